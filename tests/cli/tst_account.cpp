@@ -8,6 +8,7 @@
 
 #include "core/io/lock.h"
 #include "tests/cli/case_steps.h"
+#include "tests/cli/check_answer.h"
 #include "tests/support/damage.h"
 #include "tests/support/partition_builder.h"
 #include "tests/support/sample.h"
@@ -74,9 +75,44 @@ class TestAccount : public QObject, StepBench {
         return sum == next && next >= end ? std::string() : account.dump();
     }
 
+    static CheckAnswer checked(const std::string& paths) { return CheckAnswer(run("check --json " + paths)); }
+    static Json firstAccount(const std::string& paths) { return checked(paths).json().at("accounts").at(0); }
+
+    /// Returns the first range in this state, in the account of the replica whose name ends so, or an empty object.
+    static Json firstRange(const std::string& paths, const std::string& state, const std::string& dir = {})
+    {
+        const Json accounts = checked(paths).json().at("accounts");
+        for (const Json& account : accounts) {
+            for (const Json& range : account.at("ranges")) {
+                if (account.value("dir", "").ends_with(dir) && range.at("state") == state) {
+                    return range;
+                }
+            }
+        }
+        return Json::object();
+    }
+
     static bool isAllClear(const std::string& paths)
     {
-        return mentions(run("check " + paths).out, "No problems found");
+        const CheckAnswer answer = checked(paths);
+        return answer.isAllClear() && answer.json().at("verdict").at("complete") == true;
+    }
+
+    /// Whether the check keeps exit code 0, but gives no all-clear.
+    static bool isUnsettled(const std::string& paths)
+    {
+        const CliRun done = run("check --json " + paths);
+        return done.exitCode == 0 && done.json().at("unsettled") == true;
+    }
+
+    /// Whether the worst problem is that the replica in `dir` lacks `count` offsets that other replicas have.
+    static bool startsWithIncompleteReplica(const std::string& paths, const std::string& dir, int count)
+    {
+        const Json answer = checked(paths).json();
+        const Json& worst = answer.at("incidents").at(0);
+        const Json& cause = answer.at("findings").at(worst.at("findings").at(0).get<std::size_t>());
+        return worst.at("severity") == "loss" && cause.at("id") == "replica-incomplete" && cause.at("dir") == dir &&
+               cause.at("evidence").at("missingOffsets") == count;
     }
 
 private Q_SLOTS:
@@ -85,29 +121,37 @@ private Q_SLOTS:
         const std::string data = original("pictured") + "/data";
         QCOMPARE(ranges(data), u"deleted 0-3115, readable 3116-5365, corrupt 5366-5382, readable 5383-7811, "
                                u"missing 7812-9377, readable 9378-11709, corrupt 11710-11810, readable 11811-14716");
-        const std::string text = run("check " + data).out;
-        VERIFY_HAS(text, "Offsets 0 to 14716: 3,116 deleted by retention, 9,917 readable, 118 corrupt, 1,566 missing.");
-        QVERIFY(text.find("offset 5366") < text.find("Offsets 7812") &&
-                text.find("Offsets 7812") < text.find("t 11710"));
+        QCOMPARE(firstAccount(data).at("sum"),
+                 Json({{"deleted", 3116}, {"readable", 9917}, {"corrupt", 118}, {"missing", 1566}}));
         const Json all = run("check --json " + data).json().at("accounts").at(0).at("ranges");
         QVERIFY(all.at(2).at("correctable") == true && all.at(6).at("correctable") == false);
         QVERIFY(all.at(4).at("witnesses").at(0) == Json({{"kind", "snapshot"}, {"offset", 7812}}));
         QVERIFY(all.at(4).at("writtenAfter") < all.at(4).at("writtenBefore"));
     }
 
+    void theScreenHasTheDamageInOrderAndTheOffsetSummary()
+    {
+        const std::string data = original("pictured") + "/data";
+        const std::string text = run("check " + data).out;
+        VERIFY_HAS(text, "Offsets 0 to 14716: 3,116 deleted by retention, 9,917 readable, 118 corrupt, 1,566 missing.");
+        QVERIFY(text.find("offset 5366") < text.find("Offsets 7812") &&
+                text.find("Offsets 7812") < text.find("t 11710"));
+        VERIFY_HAS(run("info " + data + "/orders-0").out, "3,116 deleted by retention, 10,035 present, 1,566 missing.");
+    }
+
     void anAbsentOffsetIsExplained()
     {
         const std::string dir = original("pictured") + "/data/orders-0";
-        VERIFY_HAS(run("find --offset 5 " + dir).out, "Offset 5 was deleted by retention");
-        VERIFY_HAS(run("find --offset 11711 " + dir).out, "is corrupt: the data for offsets 11710 to 11810");
-        VERIFY_HAS(run("find --offset 20000 " + dir).out, "the next offset is 14717");
+        VERIFY_HAS(run("find --offset 5 " + dir).out, "retention");
+        const std::string corrupt = run("find --offset 11711 " + dir).out;
+        QVERIFY2(mentions(corrupt, "corrupt") && mentions(corrupt, "11710 to 11810"), corrupt.c_str());
+        VERIFY_HAS(run("find --offset 20000 " + dir).out, "14717");
         const CliRun found = run("find --json --offset 8000 " + dir);
         QCOMPARE(found.exitCode, 0);
         QCOMPARE(found.json().at("offset").get<int>(), 9378);
-        VERIFY_HAS(found.json().at("notes").dump(), "offsets 7812 to 9377 are gone");
+        VERIFY_HAS(found.json().at("notes").dump(), "7812 to 9377");
         VERIFY_HAS(run("records --offset 8000 " + dir).err, "Offset 8000 is missing");
         QCOMPARE(run("records --offset 4000 " + dir).err, std::string());
-        VERIFY_HAS(run("info " + dir).out, "3,116 deleted by retention, 10,035 present, 1,566 missing.");
     }
 
     void nullKeysRuleOutCompaction()
@@ -131,11 +175,14 @@ private Q_SLOTS:
         for (const auto& [name, bytes] : partition.files()) {
             writeFile("case/" + name, bytes);
         }
-        const CliRun open = run("check case");
-        QCOMPARE(open.exitCode, 0);
-        VERIFY_HAS(open.out, "2 readable, 9 missing unless compaction removed them.");
-        VERIFY_HAS(open.out, "Not fully checked.");
-        VERIFY_HAS(open.out, "Pass the topic's cleanup.policy");
+        QVERIFY(isUnsettled("case"));
+        QCOMPARE(firstAccount("case").at("sum"), Json({{"readable", 2}, {"missing", 9}}));
+        QCOMPARE(firstRange("case", "missing").value("unless", ""), "compacted");
+        const std::string screen = run("check case").out;
+        VERIFY_HAS(screen, "unless compaction");
+        VERIFY_HAS(screen, "cleanup.policy");
+
+        // Only the headline of a merged report shows an open question.
         writeFile("host.jsonl", ofText(run("check --jsonl case").out));
         const CliRun merged = run("report --from host.jsonl");
         QCOMPARE(merged.exitCode, 0);
@@ -157,9 +204,15 @@ private Q_SLOTS:
         for (const auto& [name, bytes] : partition.files()) {
             writeFile("case/" + name, bytes);
         }
-        VERIFY_HAS(run("check case/orders-0").out, "13 readable, 108 removed by compaction (inferred).");
-        VERIFY_HAS(run("check case").out, "108 of the 121 offsets of orders-0 have no record, probably");
-        VERIFY_HAS(run("check case/orders-0 --config cleanup.policy=compact").out, "108 removed by compaction.");
+        const Json sum{{"readable", 13}, {"compacted", 108}};
+        QCOMPARE(firstAccount("case/orders-0").at("sum"), sum);
+        VERIFY_HAS(run("check case/orders-0").out, "compaction (inferred)");
+        QCOMPARE(checked("case").evidence("compaction-removed-records"), Json({{"removed", 108}, {"written", 121}}));
+        VERIFY_HAS(run("check case").out, "probably");
+
+        const std::string known = "case/orders-0 --config cleanup.policy=compact";
+        QCOMPARE(firstAccount(known).at("sum"), sum);
+        QVERIFY(!mentions(run("check " + known).out, "(inferred)"));
     }
 
     void whatWasGivenUpIsNotLostAgain()
@@ -187,24 +240,25 @@ private Q_SLOTS:
     {
         const std::string cluster = original("leader-dir-deleted");
         QCOMPARE(ranges(cluster, "kafka-1/events-0"), u"missing 0-1019 (other), missing 1020-2039");
-        VERIFY_HAS(headline(cluster), "In addition, 1020 records of events-0 can no longer be recovered");
+        const Json lost = checked(cluster).loss().at("partitions").at(0);
+        QVERIFY2(lost.at("partition") == "events-0" && lost.at("missing").at("count") == 1020, lost.dump().c_str());
     }
 
     void aDeletedBeginningIsFoundWhileTheBrokersRun()
     {
         take(original("old-segments-deleted-then-started"));
         const std::string kept = " --config retention.ms=-1"; // so that the date does not matter
-        const std::string lost = "Consumers miss 2,040 records of orders-1";
-        VERIFY_HAS(run("check case" + kept).out, lost);
+        QVERIFY(startsWithIncompleteReplica("case" + kept, "kafka-2/orders-1", 2040));
         std::list<core::HeldLock> brokers;
         for (const std::string node : {"1", "2", "3"}) {
             brokers.push_back(core::HeldLock::take("case/kafka-" + node + "/.lock", true).value());
             writeFile(node + ".jsonl", ofText(run(fmt::format("check --jsonl case/kafka-{}{}", node, kept)).out));
         }
-        const std::string running = run("check case" + kept).out;
-        VERIFY_HAS(running, lost);
-        VERIFY_HAS(running, "makes the loss permanent");
-        VERIFY_HAS(run("report --from 1.jsonl 2.jsonl 3.jsonl").out, lost);
+        QVERIFY(startsWithIncompleteReplica("case" + kept, "kafka-2/orders-1", 2040));
+        VERIFY_HAS(run("check case" + kept).out, "permanent");
+        const Json merged = run("report --json --from 1.jsonl 2.jsonl 3.jsonl").json().at("causes").at(0);
+        QVERIFY2(merged.at("id") == "replica-incomplete" && merged.at("severity") == "loss", merged.dump().c_str());
+        VERIFY_HAS(merged.value("consequence", ""), "2040 records of orders-1");
         // Retention runs on each replica by itself, and the leader epochs follow it a moment later.
         QCOMPARE(ranges("case --config retention.ms=1", "kafka-2/orders-1"), u"deleted 0-2039, readable 2040-3599");
     }
@@ -217,7 +271,10 @@ private Q_SLOTS:
                     .at("rows")
                     .at(0)
                     .at("logStartOffset") == 0);
-        VERIFY_HAS(headline(original("tiered-emptied-segment")), "skip 1026 records, which are intact in tiered");
+        const Json emptied = checked(original("tiered-emptied-segment")).finding("seg-empty-middle");
+        QCOMPARE(emptied.at("evidence").value("missingOffsets", 0), 1026);
+        QCOMPARE(emptied.value("severity", ""), "wrong"); // consumers skip the records, but they are not lost
+        VERIFY_HAS(headline(original("tiered-emptied-segment")), "tiered storage");
 
         take(original("tiered-healthy"));
         for (const std::int64_t base : {8210, 9236, 10262}) {
@@ -229,19 +286,25 @@ private Q_SLOTS:
         const Json batches = run("batches --json " + events).json().at("rows");
         fs::resize_file(events, batches.at(batches.size() - 2).at("pos").get<std::uintmax_t>());
         QCOMPARE(ranges("case", "tier-0"), u"tiered 0-10261, missing 10262-11287, readable 11288-11499");
-        VERIFY_HAS(run("check case/data case/data1 --limit 9").out, "neither on this replica nor in tiered storage");
+        QVERIFY(firstRange("case/data case/data1", "missing", "tier-0").at("inTieredStorage") == false);
+        VERIFY_HAS(Json(problems("case/data case/data1")).dump(), "nor in tiered storage");
     }
 
     void compactionThatRemovedMostRecordsIsNoted()
     {
-        const CliRun checked = run("check " + original("compaction-removed-events"));
-        QCOMPARE(checked.exitCode, 0);
-        VERIFY_HAS(checked.out, "Compaction removed 1,612 of the 2,000 records of session-events-0.");
+        const CliRun screen = run("check " + original("compaction-removed-events"));
+        QCOMPARE(screen.exitCode, 0);
+        VERIFY_HAS(screen.out, "1,612");
+
+        const Json note = checked(original("compaction-removed-events")).finding("compaction-removed-records");
+        QCOMPARE(note.value("dir", ""), "session-events-0");
+        QCOMPARE(note.at("evidence"), Json({{"removed", 1612}, {"written", 2000}}));
     }
 
     void theHeadlineNamesTheFirstStopAndAllThatIsLost()
     {
         VERIFY_HAS(headline(original("three-faults")), "cannot get past offset 10.");
+        VERIFY_HAS(headline(original("leader-dir-deleted")), "1020 records of events-0 can no longer be recovered");
         VERIFY_HAS(headline(fixture("clusters/lossless-step-loses")),
                    "Another partition, rf2-2, has permanently lost 20 records.");
     }
@@ -259,10 +322,10 @@ private Q_SLOTS:
     {
         QCOMPARE(problems(original("renamed-segment")).size(), std::size_t{1});
         QCOMPARE(ranges(original("renamed-segment"), "orders-0").section(u'-', 0, 0), u"readable 0");
-        const std::string zeroed = run("check " + original("zeroed-base-last-batch")).out;
-        QVERIFY2(!mentions(zeroed, "only a backup") && !mentions(zeroed, "Permanently lost") &&
-                     !mentions(zeroed, "permanently lost") && !mentions(zeroed, "no longer be recovered"),
-                 zeroed.c_str());
+        const CheckAnswer zeroed = checked(original("zeroed-base-last-batch"));
+        QVERIFY2(zeroed.loss().at("missing") == 0 && zeroed.loss().at("suspected") == 0, zeroed.loss().dump().c_str());
+        QVERIFY(!mentions(zeroed.json().at("incidents").dump(), "only a backup"));
+
         // Behind a corrupt first batch, the snapshot of its segment makes the producer seem to skip sequences.
         take(original("pictured") + "/replica");
         const std::string log = "case/orders-0/" + segmentName(6249, ".log");
@@ -280,7 +343,8 @@ private Q_SLOTS:
         bytes.resize(core::readBatchHeader(bytes, 0)->size);
         writeFile(log, bytes);
         QCOMPARE(problems("case/orders-0").size(), std::size_t{1});
-        VERIFY_HAS(headline("case/orders-0"), "to 6248 of orders-0 are missing");
+        QCOMPARE(firstRange("case/orders-0", "missing").value("lastOffset", 0), 6248);
+        VERIFY_HAS(headline("case/orders-0"), "6248");
     }
 
     void theIndexesOfTheActiveSegmentShowALostEnd()
@@ -297,8 +361,9 @@ private Q_SLOTS:
         const std::string lost = fmt::format("missing {}-{}", first.nextOffset().value, last);
         VERIFY_HAS(ranges("case/orders-0").toStdString(), lost);
         QCOMPARE(problems("case/orders-0").size(), std::size_t{1});
-        VERIFY_HAS(run("repair case/orders-0 --accept-loss --dry-run").out,
-                   fmt::format("lost: offsets {} to {}", first.nextOffset().value, last));
+        const Json plan = run("repair case/orders-0 --accept-loss --dry-run --json").json().at("plans").at(0);
+        const Json& givenUp = plan.at("lost").at(0);
+        QVERIFY2(givenUp.at("from") == first.nextOffset().value && givenUp.at("to") == last + 1, plan.dump().c_str());
 
         fs::remove("case/orders-0/" + segmentName(14044, ".timeindex")); // one index alone may be corrupt
         QVERIFY(!ranges("case/orders-0").contains(u"missing"));
@@ -382,9 +447,7 @@ private Q_SLOTS:
                 fs::remove(entry.path());
             }
         }
-        const CliRun checked = run("check case");
-        QCOMPARE(checked.exitCode, 0);
-        VERIFY_HAS(checked.out, "Not fully checked");
+        QVERIFY(isUnsettled("case"));
         QVERIFY(ranges("case", "gone-0").endsWith(u"-1499") && ranges("case", "gone-0").contains(u"not-sent"));
     }
 
@@ -410,10 +473,10 @@ private Q_SLOTS:
     {
         take(original("pictured") + "/replica");
         removeSegment("case/orders-0", 3116);
-        const CliRun checked = run("check case/orders-0");
-        QCOMPARE(checked.exitCode, 0);
-        VERIFY_HAS(checked.out, "1,568 missing unless this is a partial copy");
-        VERIFY_HAS(checked.out, "Not fully checked");
+        QVERIFY(isUnsettled("case/orders-0"));
+        QCOMPARE(firstAccount("case/orders-0").at("sum").value("missing", 0), 1568);
+        QCOMPARE(firstRange("case/orders-0", "missing").value("unless", ""), "not-copied");
+        VERIFY_HAS(run("check case/orders-0").out, "1,568 missing unless");
     }
 
     void rangesCoverEveryOffsetOnce()
@@ -480,7 +543,7 @@ private Q_SLOTS:
                 const std::string alone = "--depth walk " + log.parent_path().string(); // without the other replicas
                 QVERIFY2(isAllClear(alone), log.c_str());
                 fs::rename(log, "aside");
-                QVERIFY2(!isAllClear(alone), log.c_str());
+                QVERIFY2(!checked(alone).isAllClear(), log.c_str());
                 fs::rename("aside", log);
                 ++removed;
             }

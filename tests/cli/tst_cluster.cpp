@@ -8,6 +8,7 @@
 #include "core/io/lock.h"
 #include "core/report/ticket/report_language.h"
 #include "tests/cli/case_steps.h"
+#include "tests/cli/check_answer.h"
 #include "tests/support/paths.h"
 
 using namespace Qt::StringLiterals;
@@ -45,13 +46,15 @@ public:
         return logs;
     }
 
-    static QString kindsOf(const test::Json& steps)
+    /// Returns the text of the step that stops the broker on this host, or an empty string.
+    static std::string stopOf(const test::Json& steps, const std::string& host)
     {
-        QStringList kinds;
         for (const test::Json& step : steps) {
-            kinds << QString::fromStdString(step.at("kind"));
+            if (step.at("kind") == "stop" && test::mentions(step.value("text", ""), host)) {
+                return step.at("text");
+            }
         }
-        return kinds.join(u' ');
+        return {};
     }
 };
 
@@ -124,7 +127,7 @@ class TestCluster : public QObject {
     }
 
 private Q_SLOTS:
-    void healthyCluster()
+    void theFirstScreenOfAHealthyCluster()
     {
         const test::CliRun run = merged({checked({healthy(1)}), checked({healthy(2)}), checked({healthy(3)})}, {});
         QCOMPARE(run.exitCode, 0);
@@ -173,12 +176,12 @@ private Q_SLOTS:
         const std::string said = report.dump(1);
         QVERIFY2(report["cluster"]["severity"] == checked["verdict"]["severity"], said.c_str());
         QVERIFY2(!test::mentions(said, "Nothing is lost"), said.c_str());
-        QVERIFY2(!HostBench::kindsOf(report["steps"]).contains(u"repair"), said.c_str());
+        QVERIFY2(!test::mentions(test::stepKinds(report["steps"]), "repair"), said.c_str());
 
         QCOMPARE(HostBench::followRepairs(report["steps"]), std::string());
         QCOMPARE(HostBench::followRepairs(checked["steps"]), std::string());
         QVERIFY(HostBench::logsIn("hosts") == HostBench::logsIn("files"));
-        QVERIFY(!HostBench::kindsOf(HostBench::merged()["steps"]).contains(u"fetch"));
+        QVERIFY(!test::mentions(test::stepKinds(HostBench::merged()["steps"]), "fetch"));
     }
 
     void foreignBatchesWithHigherOffsetsAreNotCopied()
@@ -215,8 +218,9 @@ private Q_SLOTS:
         };
         const std::array locks{lockOf(1), lockOf(2), lockOf(3)};
         const test::Json steps = HostBench::merged()["steps"];
-        QCOMPARE(HostBench::kindsOf(steps).remove(u"fetch "_s), u"stop hold start stop hold start stop hold check"_s);
-        QVERIFY2(test::mentions(steps.dump(), "Stop the broker on host2."), steps.dump().c_str());
+        QCOMPARE(QString::fromStdString(test::stepKinds(steps)).remove(u"fetch "_s),
+                 u"stop hold start stop hold start stop hold check"_s);
+        QVERIFY2(!HostBench::stopOf(steps, "host2").empty(), steps.dump().c_str());
     }
 
     void aStopThatEndsTheQuorumSaysSo()
@@ -224,25 +228,26 @@ private Q_SLOTS:
         const HostBench bench("drills/a-leader-flip", {"orders-0"});
         const auto first = core::HeldLock::take("hosts/kafka-1/.lock", true);
         const auto second = core::HeldLock::take("hosts/kafka-2/.lock", true);
-        const std::string steps = HostBench::merged()["steps"].dump();
-        QVERIFY2(test::mentions(steps, "on host1. While it is stopped, the controller quorum has no majority"),
-                 steps.c_str());
+        const std::string stop = HostBench::stopOf(HostBench::merged()["steps"], "host1");
+        QVERIFY2(test::mentions(stop, "quorum") && test::mentions(stop, "majority"), stop.c_str());
     }
 
     void withoutMetadataAnUncheckedHostMayHaveTheRecords()
     {
         const std::vector results{altered(1, R"({"damage":{"holes":[100,120,500,0]}})"),
                                   altered(2, R"({"damage":{"holes":[100,140,900,0]}})")};
-        QVERIFY(!test::mentions(merged(results).out, "Do not accept any loss"));
-        QVERIFY(test::mentions(merged({results[0], results[1], ""}).out,
-                               "Do not accept any loss until you have a result from c"));
+        // The warning has no id, and the user must not miss it.
+        const std::string warning = "Do not accept any loss";
+        QVERIFY(!test::mentions(merged(results).out, warning));
+        const std::string withUnchecked = merged({results[0], results[1], ""}).out;
+        QVERIFY(test::mentions(withUnchecked, warning) && test::mentions(withUnchecked, "result from c"));
     }
 
     void resultsOfTheLastVersionStillGiveSteps()
     {
         const std::string stored = test::fixture("stored/results-0.2.0");
         const test::Json own = merged({}, {"--json", stored + "/demo.jsonl"}).json()["causes"][0]["steps"];
-        QCOMPARE(HostBench::kindsOf(own), u"stop hold check"_s);
+        QCOMPARE(test::stepKinds(own), "stop hold check");
         QVERIFY(!test::mentions(own.dump(), "Nothing is lost"));
 
         const HostBench bench("clusters/lossless-step-loses", {"plain-0", "rf2-2"});
@@ -297,7 +302,9 @@ private Q_SLOTS:
             const auto lock = core::HeldLock::take(copy.path + "/.lock", true);
             const test::CliRun run = merged({checked({copy.path}), checked({diverged(2)})});
             QVERIFY(!problems(run).contains(u"replica-"));
-            QCOMPARE(test::mentions(run.out, "orders-0 on a lags the most, by 216 offsets"), logDir == healthy(1));
+            const std::string notes = run.json()["cluster"]["notes"].dump();
+            QCOMPARE(test::mentions(notes, "orders-0 on a") && test::mentions(notes, "216 offsets"),
+                     logDir == healthy(1));
         }
     }
 
@@ -314,7 +321,10 @@ private Q_SLOTS:
         QCOMPARE(problems(against("{\"epochs\":[0,0,1,500],\"cleanedTo\":600}")), QString());
         QCOMPARE(problems(against("{\"logEnd\":700}")), QString()); // above the high watermark
         QVERIFY(test::mentions(against("{\"topicId\":\"other\"}").out, "different topic IDs"));
-        QVERIFY(test::mentions(against("{\"epochs\":[]}").out, "divergence cannot be detected"));
+        const auto warnsOfDivergence = [&](const char* replica) {
+            return test::mentions(against(replica).json()["cluster"]["notes"].dump(), "divergence");
+        };
+        QVERIFY(warnsOfDivergence("{\"epochs\":[]}") && !warnsOfDivergence("{}"));
     }
 
     void corruptReplicaDoesNotAccuseTheOthers()
@@ -353,11 +363,17 @@ private Q_SLOTS:
             {std::string(1'000'000, '['), "too large"},
         };
         for (const auto& [content, reason] : cases) {
-            const test::CliRun run = merged({content}, {});
-            QVERIFY2(test::mentions(run.out, reason) && test::mentions(run.out, "\nNo host was checked."),
-                     run.out.c_str());
+            const test::Json host = merged({content}).json()["hosts"][0];
+            QVERIFY2(host["status"] == "not-checked" && test::mentions(host.value("reason", ""), reason),
+                     host.dump().c_str());
+            QVERIFY2(test::mentions(merged({content}, {}).out, reason), reason);
         }
         QVERIFY(merged({whole}, {"--json", at("absent.jsonl")}).json()["hosts"][0]["status"] == "not-checked");
+    }
+
+    void theHeadlineSaysThatNoHostWasChecked()
+    {
+        QVERIFY(test::mentions(merged({""}, {}).out, "\nNo host was checked."));
     }
 
     void restrictedCheckIsNotHealthy()

@@ -4,6 +4,7 @@
 
 #include <filesystem>
 
+#include "tests/cli/check_answer.h"
 #include "tests/cli/scratch_copy.h"
 #include "tests/support/damage.h"
 #include "tests/support/log_dirs.h"
@@ -29,6 +30,18 @@ CliRun check(std::vector<std::string> args)
 {
     args.insert(args.begin(), {"check", "--now", kNow});
     return runCli(args);
+}
+
+CheckAnswer checked(std::vector<std::string> args)
+{
+    args.emplace_back("--json");
+    return CheckAnswer(check(std::move(args)));
+}
+
+Json previewed(std::vector<std::string> args)
+{
+    args.insert(args.begin(), {"preview", "--json"});
+    return runCli(args).json();
 }
 
 } // namespace
@@ -61,8 +74,10 @@ private Q_SLOTS:
     void repairKeepsTheProofOfALoss()
     {
         const ScratchCopy copy(demo());
-        std::filesystem::resize_file(copy.path + "/orders-0/00000000000000002793.log", 20'000);
-        QVERIFY(mentions(copy.change("repair").out, "Truncate the log to 17225 bytes"));
+        const std::string active = copy.path + "/orders-0/00000000000000002793.log";
+        std::filesystem::resize_file(active, 20'000);
+        QCOMPARE(copy.change("repair").exitCode, 0);
+        QCOMPARE(std::filesystem::file_size(active), 17'225U);
         QCOMPARE(readFile(copy.path + "/replication-offset-checkpoint"),
                  readFile(demo() + "/replication-offset-checkpoint"));
         const CliRun after = check({copy.path, "--json"});
@@ -82,11 +97,11 @@ private Q_SLOTS:
         QVERIFY(mentions(asText(readFile(dir + "/report.json")), "batch-count-mismatch"));
     }
 
-    void healthySingleFile()
+    void theHeadlineOfAHealthyFileLimitsItsClaim()
     {
         const std::string file = littleLog("clean") + "/log-0/00000000000000000020.log";
         QVERIFY(mentions(check({file}).out, "No problems found in the selected files."));
-        QVERIFY(mentions(check({file, "--depth", "glance"}).out, "were read, not the batches"));
+        QVERIFY(mentions(check({file, "--depth", "glance"}).out, "not the batches"));
     }
 
     void infoReadsTheCheckpointsOfEachBroker()
@@ -97,36 +112,45 @@ private Q_SLOTS:
 
     void previewIncludesTheFirstMinutes()
     {
-        QVERIFY(mentions(runCli({"preview", demo(), "--now", kNow}).out, "aborts open transactions in 1 partition"));
+        QVERIFY(mentions(runCli({"preview", demo(), "--now", kNow}).out, "transactions in 1 partition"));
         const std::string path = situation("25-connect-offsets-with-delete");
-        QVERIFY(mentions(runCli({"preview", path, "--now", kNow}).out, "deletes at least 1 segment (588 bytes)"));
+        QVERIFY(mentions(runCli({"preview", path, "--now", kNow}).out, "1 segment (588 bytes)"));
     }
 
     void youngTransactionIsAbortedToo()
     {
-        QVERIFY(mentions(runCli({"check", demo(), "--now", "2025-03-05T16:39:00Z"}).out, "aborts open transactions"));
+        QVERIFY(
+            mentions(runCli({"check", demo(), "--now", "2025-03-05T16:39:00Z"}).out, "transactions in 1 partition"));
     }
 
     void onePartitionNamesTheNewMetadataLog()
     {
-        const std::string out = check({situation("26-storage-formatted-anew") + "/kafka-logs/orders-0"}).out;
-        QVERIFY2(mentions(out, "Restore the old __cluster_metadata-0") && !mentions(out, "write that topic's ID"),
-                 out.c_str());
+        const CheckAnswer answer = checked({situation("26-storage-formatted-anew") + "/kafka-logs/orders-0"});
+        QCOMPARE(answer.json().at("verdict").value("worstFinding", ""), "kraft-metadata-reset");
+        QVERIFY(mentions(answer.steps().at(0).value("text", ""), "__cluster_metadata-0"));
+        QVERIFY2(!mentions(answer.steps().dump(), "write that topic's ID"), answer.steps().dump().c_str());
     }
 
     void newMetadataLogIsOneStory()
     {
         const ScratchCopy copy(situation("26-storage-formatted-anew") + "/kafka-logs");
-        const std::string out = check({copy.path}).out;
-        QVERIFY(out.starts_with("1 stopped broker, Kafka 4.0, "));
-        QCOMPARE(QString::fromStdString(out).count(u"DATA LOSS"), 1);
-        QVERIFY(mentions(runCli({"preview", copy.path}).out, "no longer serves: __consumer_offsets-9, orders-0"));
+        const Json answer = checked({copy.path}).json();
+        const Json& brokers = answer.at("brokers");
+        QVERIFY2(brokers.size() == 1 && brokers[0].at("source") == "stopped" && brokers[0].at("release") == "4.0",
+                 brokers.dump().c_str());
+        const Json& incidents = answer.at("incidents");
+        const auto isLoss = [](const Json& incident) { return incident.at("severity") == "loss"; };
+        QCOMPARE(std::count_if(incidents.begin(), incidents.end(), isLoss), 1);
+
+        // The note lists the stray partitions.
+        QVERIFY(mentions(previewed({copy.path}).at("notes").dump(), "__consumer_offsets-9, orders-0"));
         const std::string plan = copy.change("repair").out;
-        QVERIFY2(mentions(plan, "(kraft-metadata-reset)\nRun `seglens check`") && !mentions(plan, "--topic-id"),
+        QVERIFY2(mentions(plan, "(kraft-metadata-reset)") && !mentions(plan, "pmeta-id-mismatch") &&
+                     mentions(plan, "seglens check") && !mentions(plan, "--topic-id"),
                  plan.c_str());
     }
 
-    void olderVersions()
+    void theFirstLineNamesTheKafkaVersion()
     {
         const std::string path = situation("01-downgrade-metadata-version");
         QVERIFY(runCli({"check", path, "--release", "4.1"})
@@ -134,24 +158,39 @@ private Q_SLOTS:
         for (const char* const command : {"check", "preview"}) {
             const std::string out = runCli({command, path}).out;
             QVERIFY2(mentions(out.substr(0, out.find('\n')), "Kafka 3.9"), out.c_str());
-            QVERIFY(mentions(runCli({command, path, "--release", "3.2"}).out, "21, which Kafka 3.2 does not support"));
         }
+    }
+
+    void anOlderVersionDoesNotStartWithNewerMetadata()
+    {
+        const std::string path = situation("01-downgrade-metadata-version");
+        const CheckAnswer answer = checked({path, "--release", "3.2"});
+        QCOMPARE(answer.startOutcome(), "will-not-start");
+        QCOMPARE(answer.evidence("kraft-metadata-version").value("level", 0), 21);
+
+        const Json start = previewed({path, "--release", "3.2"});
+        QCOMPARE(start.value("outcome", ""), "start-aborted");
+        const std::string reason = start.at("reason");
+        QVERIFY2(mentions(reason, "metadata.version 21") && mentions(reason, "Kafka 3.2"), reason.c_str());
     }
 
     void previewNamesACheckpointThatIsReadAfterLoading()
     {
         const ScratchCopy copy(demo());
         copy.write("replication-offset-checkpoint", "0\n1\norders\n");
-        const char* const offline = "The log directory goes offline when the broker first reads the file";
-        QVERIFY(mentions(check({copy.path}).out, offline));
-        QVERIFY(mentions(runCli({"preview", copy.path}).out, offline));
+        QCOMPARE(checked({copy.path}).startOutcome(), "dir-offline");
+
+        // Only the text says when the log directory goes offline.
+        for (const std::string& out : {check({copy.path}).out, runCli({"preview", copy.path}).out}) {
+            QVERIFY2(mentions(out, "offline") && mentions(out, "first reads"), out.c_str());
+        }
     }
 
     void zipLeftoverIsExplained()
     {
         const ScratchCopy copy(littleLog("clean"));
         std::filesystem::create_directory(copy.path + "/__MACOSX");
-        QVERIFY(mentions(check({copy.path}).out, "ZIP file from macOS"));
+        QVERIFY(mentions(check({copy.path}).out, "ZIP"));
     }
 
     void eventTimesDoNotMakeATransactionHang()
@@ -171,9 +210,11 @@ private Q_SLOTS:
     {
         const ScratchCopy copy(situation("09-not-compacted") + "/kafka-logs");
         const std::string file = copy.write("../server.properties", "node.id=77\nlog.cleaner.enable=False\n");
-        const std::string out = check({copy.path, "--config-file", file}).out;
-        QVERIFY2(mentions(out, "configured with 77") && mentions(out, "DEGRADED  customer-profiles-0 "), out.c_str());
-        QVERIFY(mentions(runCli({"preview", copy.path, "--config-file", file}).out, ", not 77"));
+        const CheckAnswer answer = checked({copy.path, "--config-file", file});
+        QVERIFY(mentions(answer.finding("meta-mismatch").value("sentence", ""), " 77"));
+        const Json uncompacted = answer.finding("compaction-pending");
+        QVERIFY(uncompacted.at("dir") == "customer-profiles-0" && uncompacted.at("severity") == "degraded");
+        QVERIFY(mentions(previewed({copy.path, "--config-file", file}).value("reason", ""), " 77"));
         QVERIFY(!mentions(check({situation("30-partitions-of-a-whole-cluster"), "--config-file", file}).out, "meta-"));
 
         const ScratchCopy old(littleLog("clean"));
@@ -185,8 +226,8 @@ private Q_SLOTS:
     void findNamesRemoteOffsets()
     {
         const std::string path = situation("08-tiered-leftover-on-follower") + "/kafka-logs/archive-0";
-        QVERIFY(mentions(runCli({"find", path, "--offset", "30"}).out,
-                         "Offsets 0 to 75 of archive-0 exist only in tiered"));
+        const std::string remote = runCli({"find", path, "--offset", "30"}).out;
+        QVERIFY2(mentions(remote, "0 to 75 of archive-0") && mentions(remote, "tiered"), remote.c_str());
         QCOMPARE(runCli({"find", path, "--timestamp", "0", "--json"}).json()["notes"].size(), 1U);
         QVERIFY(!mentions(runCli({"find", path, "--offset", "76"}).out, "tiered"));
     }

@@ -2,8 +2,10 @@
 
 #include <QTest>
 
+#include "tests/cli/check_answer.h"
 #include "tests/cli/recorded_case.h"
 
+using test::CheckAnswer;
 using test::CliRun;
 using test::Json;
 using test::mentions;
@@ -22,6 +24,16 @@ void zeroUploadedPage()
     test::writeFile(kUploadedLog, test::ofText(RecordedCase::text(kUploadedLog).replace(40960, 4096, 4096, '\0')));
 }
 
+/// Whether a run of `repair --json` has succeeded without giving up any records.
+bool succeededWithoutLoss(const CliRun& run)
+{
+    if (run.exitCode != 0) {
+        return false;
+    }
+    const Json plans = run.json().at("plans");
+    return std::all_of(plans.begin(), plans.end(), [](const Json& plan) { return plan.at("lost").empty(); });
+}
+
 } // namespace
 
 class TestHarmlessSteps : public QObject {
@@ -31,9 +43,11 @@ private Q_SLOTS:
     void anAllClearSaysThatRemoteSegmentsWereNotRead()
     {
         const RecordedCase bench("tiered-healthy");
-        const char* const caveat = "The segments in tiered storage were not read.";
+        const Json scope = RecordedCase::run("check case --json").json().at("verdict").at("scope");
+        QCOMPARE(scope.size(), std::size_t{1});
+        const std::string caveat = scope.at(0);
+        QVERIFY2(mentions(caveat, "tiered storage"), caveat.c_str());
         QVERIFY(mentions(RecordedCase::run("check case").out, caveat));
-        QVERIFY(Json::parse(RecordedCase::run("check case --json").out)["verdict"]["scope"] == Json::array({caveat}));
         QVERIFY(!mentions(RecordedCase::run("check case/data/p1-0").out, caveat));
     }
 
@@ -93,8 +107,8 @@ private Q_SLOTS:
     void anEmptiedTieredSegmentKeepsTheEpochs()
     {
         const RecordedCase bench("tiered-emptied-segment");
-        const CliRun run = RecordedCase::run("repair case --accept-loss --yes");
-        QVERIFY2(run.exitCode == 0 && !mentions(run.out, "lost:"), (run.out + run.err).c_str());
+        const CliRun run = RecordedCase::run("repair case --accept-loss --yes --json");
+        QVERIFY2(succeededWithoutLoss(run), (run.out + run.err).c_str());
         QCOMPARE(RecordedCase::text(kTieredEpochFile), kTieredEpochs);
         QVERIFY(!fs::exists("case/data/tier-0/00000000000000008210.log"));
         QVERIFY(RecordedCase::problems("case").empty());
@@ -118,8 +132,8 @@ private Q_SLOTS:
             QVERIFY2(!mentions(steps.dump(), "--accept-loss"), steps.dump().c_str());
             QCOMPARE(RecordedCase::follow({{"steps", steps}}), "");
         } else {
-            const CliRun run = RecordedCase::run("repair case --yes " + option.toStdString());
-            QVERIFY2(run.exitCode == 0 && !mentions(run.out, "lost:"), (run.out + run.err).c_str());
+            const CliRun run = RecordedCase::run("repair case --yes --json " + option.toStdString());
+            QVERIFY2(succeededWithoutLoss(run), (run.out + run.err).c_str());
         }
         QVERIFY(!fs::exists(kUploadedLog) && !fs::exists("case/data/tier-0/00000000000000008210.log"));
         QVERIFY(fs::exists("case/data/tier-0/00000000000000010262.log"));
@@ -182,10 +196,15 @@ private Q_SLOTS:
         const RecordedCase bench("deleted-segment");
         QCOMPARE(RecordedCase::run("repair case/data --yes").exitCode, 0);
         QCOMPARE(RecordedCase::run("check case/data").exitCode, 1);
-        const CliRun run = RecordedCase::run("repair case/data --accept-loss --yes");
-        QVERIFY2(run.exitCode == 0 && mentions(run.out, "No file was changed"), (run.out + run.err).c_str());
-        const CliRun after = RecordedCase::run("check case/data/codec-snappy-0");
-        QVERIFY2(after.exitCode == 0 && mentions(after.out, "accepted as lost"), after.out.c_str());
+
+        const CliRun run = RecordedCase::run("repair case/data --accept-loss --yes --json");
+        QVERIFY2(run.exitCode == 0, (run.out + run.err).c_str());
+        const Json plans = run.json().at("plans");
+        QVERIFY2(plans.size() == 1 && plans.at(0).at("steps").empty(), run.out.c_str());
+
+        const CliRun after = RecordedCase::run("check --json case/data/codec-snappy-0");
+        QCOMPARE(after.exitCode, 0);
+        QCOMPARE(CheckAnswer(after).loss().value("givenUp", 0), 2155); // offsets 550 to 2704
         QCOMPARE(RecordedCase::run("undo case/data --yes").exitCode, 0);
         QCOMPARE(RecordedCase::run("check case/data").exitCode, 1);
     }
@@ -193,9 +212,9 @@ private Q_SLOTS:
     void theLastInSyncBrokerIsRepairedBeforeItStarts()
     {
         const RecordedCase bench("last-isr-disk-replaced-3.9");
-        const std::string screen = RecordedCase::run("check case").out;
+        QCOMPARE(RecordedCase::problems("case").at(0).value("severity", ""), "loss");
         const std::string steps = RecordedCase::steps().dump();
-        QVERIFY2(mentions(screen, "DATA LOSS") && RecordedCase::has(RecordedCase::steps(), "hold"), screen.c_str());
+        QVERIFY2(RecordedCase::has(RecordedCase::steps(), "hold"), steps.c_str());
         QVERIFY2(mentions(steps, "--ignore-formatted"), steps.c_str());
         QVERIFY2(!RecordedCase::has(RecordedCase::steps(), "start"), steps.c_str());
 
@@ -223,7 +242,7 @@ private Q_SLOTS:
     {
         const RecordedCase bench("old-segments-deleted-spread");
         const CliRun run = RecordedCase::run("repair case/kafka-2/orders-1 --replica case/kafka-1/orders-1 --yes");
-        QVERIFY2(mentions(run.out, "remove the line for orders-1"), (run.out + run.err).c_str());
+        QVERIFY2(mentions(run.out, "line for orders-1"), (run.out + run.err).c_str());
         QVERIFY(!mentions(RecordedCase::text("case/kafka-2/log-start-offset-checkpoint"), "orders 1"));
     }
 

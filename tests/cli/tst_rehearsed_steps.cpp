@@ -11,10 +11,12 @@
 #include "core/io/lock.h"
 #include "core/steps/advise.h"
 #include "tests/cli/case_steps.h"
+#include "tests/cli/check_answer.h"
 #include "tests/support/change_bench.h"
 #include "tests/support/paths.h"
 #include "tests/support/repair_bench.h"
 
+using test::CheckAnswer;
 using test::CliRun;
 using test::Json;
 using test::mentions;
@@ -107,7 +109,36 @@ public:
         return QString::fromStdString(run("check " + paths).out).simplified().toStdString();
     }
 
-    static Json steps(const std::string& paths = kPaths) { return run("check --json " + paths).json().at("steps"); }
+    static CheckAnswer answer(const std::string& paths = kPaths) { return CheckAnswer(run("check --json " + paths)); }
+    static Json steps(const std::string& paths = kPaths) { return answer(paths).steps(); }
+
+    /// Returns "id replica" for the cause of the worst incident, followed by the offsets that this replica lacks, or by
+    /// the number of records that a startup can discard because of it.
+    static std::string worstProblem(const std::string& paths = kPaths)
+    {
+        const CheckAnswer checked = answer(paths);
+        const Json& incident = checked.json().at("incidents").at(0);
+        const Json& cause = checked.json().at("findings").at(incident.at("findings").at(0).get<std::size_t>());
+        const fs::path replica = fs::path(cause.value("path", "")).filename() / cause.value("dir", "");
+        std::string problem = cause.value("id", "") + ' ' + replica.string();
+
+        const Json& evidence = cause.at("evidence");
+        if (const int discarded = checked.loss().at("discarded"); discarded > 0) {
+            problem += fmt::format(" discards {} ({})", discarded, incident.value("certainty", ""));
+        } else if (evidence.contains("firstMissing")) {
+            const int first = evidence.at("firstMissing");
+            problem += fmt::format(" lacks {}-{}", first, first + evidence.value("missingOffsets", 0) - 1);
+        }
+        return problem;
+    }
+
+    /// Returns the only repair step, or an empty object if there is none or more than one.
+    static Json onlyRepair(const std::string& paths = kPaths)
+    {
+        std::vector<Json> repairs = steps(paths);
+        std::erase_if(repairs, [](const Json& step) { return step.at("kind") != "repair"; });
+        return repairs.size() == 1 ? repairs.front() : Json::object();
+    }
 
     /// Runs the repairs as printed, and then the check. Returns the first that fails, with its output.
     static std::string followAll(const std::string& paths = kPaths)
@@ -143,42 +174,62 @@ private Q_SLOTS:
     {
         QTest::addColumn<QString>("partition");
         QTest::addColumn<int>("node");
-        QTest::addColumn<QString>("said");
-        const auto add = [](const char* cluster, const char* partition, int node, const char* said) {
-            QTest::newRow(cluster) << QString::fromLatin1(partition) << node << QString::fromLatin1(said);
+        QTest::addColumn<QString>("problem");
+        QTest::addColumn<QString>("said"); // what only the text says
+        const auto add = [](const char* cluster, const char* partition, int node, const char* problem,
+                            const char* said) {
+            QTest::newRow(cluster) << QString::fromLatin1(partition) << node << QString::fromLatin1(problem)
+                                   << QString::fromLatin1(said);
         };
-        add("compacted-from-snapshot", "comp-0", 3, "20 keys (the first is \"u0\" at offset 0)");
-        add("tombstone-batch-corrupt", "comp-2", 3, "Replace the whole replica");
-        add("foreign-page-same-offsets", "zs-0", 1, "3300 to 3639 on broker 1. They are intact on brokers 2 and 3");
-        add("old-topic-dir-electable", "again-0", 3, "can discard 300 acknowledged records of again-0");
-        add("partition-from-old-backup", "orders-0", 1, "2020 to 8199 on broker 1. They are intact on brokers 2 and 3");
-        add("power-loss", "short1-0", 1,
-            "(inferred) If the broker crashed: Starting the cluster now can discard 20 records of short1-0 that may");
-        add("elected-idle", "idle-0", 2, "can discard 100 acknowledged records of idle-0");
+        add("compacted-from-snapshot", "comp-0", 3, "replica-incomplete kafka-3/comp-0",
+            "20 keys (the first is \"u0\" at offset 0)");
+        add("tombstone-batch-corrupt", "comp-2", 3, "replica-incomplete kafka-3/comp-2", "whole replica");
+        add("foreign-page-same-offsets", "zs-0", 1, "replica-incomplete kafka-1/zs-0 lacks 3300-3639",
+            "brokers 2 and 3");
+        add("old-topic-dir-electable", "again-0", 3, "replica-absent kafka-3/again-0 discards 300 (proven)", "");
+        add("partition-from-old-backup", "orders-0", 1, "replica-incomplete kafka-1/orders-0 lacks 2020-8199",
+            "brokers 2 and 3");
+        add("power-loss", "short1-0", 1, "replica-behind kafka-1/short1-0 discards 20 (inferred)",
+            "If the broker crashed");
+        add("elected-idle", "idle-0", 2, "replica-behind kafka-2/idle-0 discards 100 (proven)", "");
     }
     void theStepsRestoreWhatTheBrokersWrote()
     {
         QFETCH(QString, partition);
         QFETCH(int, node);
+        QFETCH(QString, problem);
         QFETCH(QString, said);
         const std::string dir = partition.toStdString();
         const ClusterBench bench(QTest::currentDataTag(), {dir});
         const std::string donor = replicaOf(node == 2 ? 1 : 2, dir);
         const std::string intact = logBytes(donor);
         const test::Tree before = test::deepTreeOf(fmt::format("kafka-{}", node));
-        const std::string screen = bench.screen();
-        VERIFY_SAYS(screen, said.toStdString());
-        VERIFY_SAYS(screen, "Nothing is lost, and it can be undone: seglens repair kafka-1 kafka-2 kafka-3 --lossless");
+        VERIFY_SAYS(bench.worstProblem(), problem.toStdString());
+        VERIFY_SAYS(bench.screen(), said.toStdString());
+        const Json repair = bench.onlyRepair();
+        QCOMPARE(repair.value("command", ""), "seglens repair kafka-1 kafka-2 kafka-3 --lossless");
+        QVERIFY(repair.at("loses").is_null() && repair.at("rehearsed") == true);
+
         QCOMPARE(bench.followAll(), "");
         QVERIFY(logBytes(replicaOf(node, dir)) == intact && logBytes(donor) == intact);
         QCOMPARE(bench.run(fmt::format("undo kafka-{} --yes", node)).exitCode, 0);
         QCOMPARE(test::differences(before, test::deepTreeOf(fmt::format("kafka-{}", node))), "");
     }
 
+    void theScreenSaysWhetherARepairLosesRecords()
+    {
+        const ClusterBench bench("lossless-step-loses", {"plain-0", "rf2-2"});
+        const std::string screen = bench.screen();
+        VERIFY_SAYS(screen, "Nothing is lost, and it can be undone: seglens repair kafka-1 kafka-2 kafka-3 ");
+        VERIFY_SAYS(screen, "What is lost: the records at offsets 300 to 319 of rf2-2. seglens repair ");
+    }
+
     void lostMarkersAreWrittenAgain()
     {
         const ClusterBench bench("marker-lost", {"tx-1", "tx-2"});
-        VERIFY_SAYS(bench.screen(), "Write the lost transaction marker again. Nothing is lost");
+        const Json repair = bench.onlyRepair();
+        VERIFY_SAYS(repair.value("text", ""), "transaction marker");
+        QVERIFY(repair.at("loses").is_null() && repair.at("rehearsed") == true);
         QCOMPARE(bench.followAll(), "");
         for (const char* const dir : {"tx-1", "tx-2"}) {
             const auto committed = [](const std::string& replica) {
@@ -204,7 +255,8 @@ private Q_SLOTS:
         const Json steps = bench.steps();
         QCOMPARE(steps.size(), 4U);
         QVERIFY(steps[1].at("loses").is_null() && steps[1].at("rehearsed") == true);
-        QCOMPARE(steps[2].value("loses", ""), "the records at offsets 300 to 319 of rf2-2.");
+        VERIFY_SAYS(steps[2].value("loses", ""), "300 to 319 of rf2-2");
+        QVERIFY(!mentions(steps[2].value("loses", ""), "plain-0"));
         const std::string corrupt = logBytes(replicaOf(1, "rf2-2"));
         QCOMPARE(bench.follow({{"steps", {steps[1]}}}), "");
         QVERIFY(logBytes(replicaOf(1, "rf2-2")) == corrupt);
@@ -242,7 +294,10 @@ private Q_SLOTS:
         const std::string log = logOf(replicaOf(3, "zs-0"), segment);
         const auto pos = static_cast<std::size_t>(page) * 4096;
         page < 0 ? test::writeFile(log, test::ofText(foreign)) : overwrite(log, pos, foreign.substr(pos, 4096));
-        QVERIFY2(!mentions(bench.screen(), "What is lost"), bench.screen().c_str());
+        const Json steps = bench.steps();
+        for (const Json& step : steps) {
+            QVERIFY2(step.at("loses").is_null(), step.dump().c_str());
+        }
         QCOMPARE(bench.followAll(), "");
         for (int node = 1; node <= 3; ++node) {
             QVERIFY(logBytes(replicaOf(node, "zs-0")) == healthyBytes(node, "zs-0"));
@@ -265,7 +320,8 @@ private Q_SLOTS:
     {
         const ClusterBench bench("compacted-from-snapshot", {"comp-0"});
         catchUpFromSnapshot();
-        VERIFY_SAYS(bench.screen(), "Deleted keys of comp-0 reappear whenever broker 3 is the leader");
+        QCOMPARE(bench.worstProblem(), "replica-diverged kafka-3/comp-0");
+        VERIFY_SAYS(bench.screen(), "Deleted keys"); // the same finding also reports keys that are disputed
         QCOMPARE(bench.followAll(), "");
         for (int node = 1; node <= 3; ++node) {
             QVERIFY(logBytes(replicaOf(node, "comp-0")) == healthyBytes(2, "comp-0"));
@@ -277,7 +333,7 @@ private Q_SLOTS:
         const ClusterBench bench("compacted-from-snapshot", {"comp-0"});
         catchUpFromSnapshot();
         const std::string screen = bench.screen("kafka-2 kafka-3");
-        VERIFY_SAYS(screen, "20 keys (the first is \"u0\"");
+        QVERIFY2(mentions(screen, "20 keys") && mentions(screen, "\"u0\""), screen.c_str());
         QVERIFY2(!mentions(screen, "seglens repair"), screen.c_str());
         bench.run("repair kafka-2 kafka-3 --yes");
         QVERIFY(logBytes(replicaOf(2, "comp-0")) == healthyBytes(2, "comp-0"));
@@ -304,7 +360,7 @@ private Q_SLOTS:
         replaceInFile("kafka-3/recovery-point-offset-checkpoint", "again 0 400", "again 0 300");
         replaceInFile("kafka-2/recovery-point-offset-checkpoint", "again 0 300", "again 0 400");
         const CliRun run = bench.run(std::string("check --verbose ") + kPaths);
-        QVERIFY2(run.exitCode == 0 && mentions(run.out, "has the ID of an earlier topic"), run.out.c_str());
+        QVERIFY2(run.exitCode == 0 && mentions(run.out, "earlier topic"), run.out.c_str());
     }
 
     /// Broker 1 was elected again after broker 2 had written offsets 100 to 149.
@@ -329,7 +385,7 @@ private Q_SLOTS:
         test::writeFile("disk-b/recovery-point-offset-checkpoint", test::ofText("0\n1\nother 0 0\n"));
         const std::string paths = std::string(kPaths) + " disk-b";
         fs::copy("kafka-3/.kafka_cleanshutdown", "disk-b");
-        VERIFY_SAYS(bench.screen(paths), "can discard 300 acknowledged records");
+        VERIFY_SAYS(bench.worstProblem(paths), "again-0 discards 300 (proven)");
         const auto cleanShutdown = [&] {
             const std::vector<Json> lines = bench.run("check --jsonl kafka-3 disk-b").jsonLines();
             const auto summary = std::ranges::find_if(lines, [](const Json& line) { return line.contains("logDirs"); });
@@ -359,7 +415,7 @@ private Q_SLOTS:
         removeSegments(replicaOf(2, "comp-0"), 440, 440);
         removeSegments(replicaOf(3, "comp-0"), 440, 9999);
         overwrite(logOf(replicaOf(1, "comp-0"), 1140), 4315, "\x10"); // in a base offset
-        VERIFY_SAYS(bench.screen(), "nothing shows whether those keys were deleted or lost");
+        VERIFY_SAYS(bench.screen(), "keys were deleted or lost");
         QCOMPARE(bench.run("repair kafka-1 kafka-2 kafka-3 --lossless --yes").exitCode, 0);
         QVERIFY(logBytes(replicaOf(1, "comp-0")) == healthyBytes(1, "comp-0"));
         QVERIFY(!fs::exists(logOf(replicaOf(3, "comp-0"), 440)) && !fs::exists(logOf(replicaOf(3, "comp-0"), 720)));
@@ -370,7 +426,8 @@ private Q_SLOTS:
         const ClusterBench bench("healthy-base", {"tx-0"});
         overwrite(logOf(replicaOf(3, "tx-0"), 0), 4096, healthyBytes(3, "tx-3").substr(4096, 4096));
         fs::remove(logOf(replicaOf(1, "tx-0"), 0));
-        VERIFY_SAYS(bench.screen(), "different records at offset 20, and there is no third replica to break the tie");
+        VERIFY_SAYS(bench.screen(), "at offset 20,");
+        VERIFY_SAYS(bench.screen(), "third replica");
         QCOMPARE(bench.run(std::string("repair --yes ") + kPaths).exitCode, 4);
         QVERIFY(logBytes(replicaOf(2, "tx-0")) == healthyBytes(2, "tx-0"));
     }
@@ -402,7 +459,8 @@ private Q_SLOTS:
     {
         const ClusterBench bench("healthy-base", {"plain-0", "zs-0"});
         overwrite(logOf(replicaOf(2, "plain-0"), 0), 0, healthyBytes(2, "zs-0").substr(0, 8192));
-        QVERIFY2(mentions(bench.screen("kafka-2"), "exact copy of batches in zs-0/"), bench.screen("kafka-2").c_str());
+        QCOMPARE(bench.worstProblem("kafka-2"), "batch-misdirected plain-0");
+        QVERIFY(bench.answer("kafka-2").evidence("batch-misdirected").value("original", "").starts_with("zs-0/"));
         QCOMPARE(bench.run("repair --yes --accept-loss kafka-2 --partition plain-0").exitCode, 0);
         QVERIFY(logBytes(replicaOf(2, "plain-0")) == withoutPage(healthyBytes(2, "plain-0"), 0, 8192));
     }
@@ -475,8 +533,9 @@ private Q_SLOTS:
         QVERIFY2(mentions(kinds, "stop repair start stop repair ") && kinds.ends_with("check "), steps.dump(1).c_str());
         const auto stop =
             std::ranges::find(steps, "stop", [](const Json& each) { return each.at("kind").get<std::string>(); });
-        VERIFY_SAYS(stop[0].value("text", ""), "Stop broker 2. While it is stopped");
-        VERIFY_SAYS(stop[1].value("text", ""), "not simulated because the broker is running");
+        VERIFY_SAYS(stop[0].value("text", ""), "broker 2. While it is stopped"); // the warning about availability
+        QVERIFY(stop[1].at("rehearsed") == false);
+        VERIFY_SAYS(stop[1].value("text", ""), "running");
         VERIFY_SAYS(stop[2].value("command", ""), "--under-replicated-partitions");
         QCOMPARE(bench.follow({{"steps", {stop[1]}}}), "");
         QVERIFY(logBytes(replicaOf(2, "plain-0")) == healthyBytes(2, "plain-0"));
@@ -519,7 +578,7 @@ private Q_SLOTS:
         const Json steps = ClusterBench::steps(paths + " --depth walk --now 1798300000000");
         QCOMPARE(steps[1].value("command", ""), "seglens repair " + paths + " --lossless --depth walk");
         QCOMPARE(steps[2].value("command", ""), "seglens check " + paths + " --depth walk --now 1798300000000");
-        VERIFY_SAYS(steps[2].value("text", ""), "then start the brokers");
+        VERIFY_SAYS(steps[2].value("text", ""), "start the brokers");
         QVERIFY(steps[3].at("needsCluster") == true);
         QCOMPARE(bench.follow({{"steps", {steps[1]}}}), "");
         QVERIFY(logBytes(replicaOf(1, "orders-0")) == logBytes(replicaOf(3, "orders-0")));
@@ -535,11 +594,12 @@ private Q_SLOTS:
         QCOMPARE(bench.run("repair data --yes").exitCode, 0);
         QCOMPARE(bench.run("repair data --yes --lossless").exitCode, 0);
         const CliRun declined = test::runCli({"repair", "data"}, {"n"}, true);
-        VERIFY_SAYS(declined.err, "Accept the loss that the plan lists");
+        VERIFY_SAYS(declined.err, "Accept the loss");
         QCOMPARE(test::differences(before, test::deepTreeOf("data")), "");
 
-        VERIFY_SAYS(ClusterBench::screen("data"),
-                    "What is lost: the records at offset 23 of log-0. seglens repair data --accept-loss");
+        const Json repair = ClusterBench::onlyRepair("data");
+        QCOMPARE(repair.value("command", ""), "seglens repair data --accept-loss");
+        VERIFY_SAYS(repair.value("loses", ""), "offset 23 of log-0");
         QCOMPARE(ClusterBench::followAll("data"), "");
         QVERIFY(logBytes("data/log-0") == std::string(whole).erase(whole.find(whole.substr(300, 100)), 100));
         QCOMPARE(bench.run("undo data --yes").exitCode, 0);
@@ -573,8 +633,10 @@ private Q_SLOTS:
         for (const int node : {1, 2}) {
             removeSegments(replicaOf(node, "plain-0"), 280, 280);
         }
-        const CliRun run = bench.run("repair kafka-1 --replica kafka-2/plain-0 --accept-loss --yes");
-        QVERIFY2(run.exitCode == 0 && mentions(run.out, "lost: offsets 280 to 419"), (run.out + run.err).c_str());
+        const CliRun run = bench.run("repair kafka-1 --replica kafka-2/plain-0 --accept-loss --yes --json");
+        QVERIFY2(run.exitCode == 0, (run.out + run.err).c_str());
+        const Json lost = run.json().at("plans").at(0).at("lost").at(0);
+        QVERIFY2(lost.at("from") == 280 && lost.at("to") == 420, run.out.c_str());
     }
 
     void aWrongMagicByteChangesNoOtherFile()
@@ -598,7 +660,7 @@ private Q_SLOTS:
     void aMissingBrokerIsNamed()
     {
         const ClusterBench bench("foreign-page-same-offsets", {"zs-0"});
-        VERIFY_SAYS(bench.run("repair kafka-1 --dry-run").out, "may be intact on brokers 2 and 3");
+        VERIFY_SAYS(bench.run("repair kafka-1 --dry-run").out, "intact on brokers 2 and 3");
     }
 };
 

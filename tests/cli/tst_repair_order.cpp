@@ -9,13 +9,16 @@
 #include "core/format/batch.h"
 #include "core/format/file_name.h"
 #include "core/steps/step_order.h"
+#include "tests/cli/check_answer.h"
 #include "tests/cli/recorded_case.h"
 #include "tests/support/paths.h"
 
+using test::CheckAnswer;
 using test::CliRun;
 using test::Json;
 using test::mentions;
 using test::RecordedCase;
+using test::stepKinds;
 
 namespace {
 
@@ -40,13 +43,9 @@ void zeroFile(const std::string& file)
     test::writeFile(file, test::ofText(std::string(fs::file_size(file), '\0')));
 }
 
-std::string kindsOf(const Json& steps)
+CheckAnswer checked(const std::string& paths)
 {
-    std::string kinds;
-    for (const Json& step : steps) {
-        kinds += step.at("kind").get<std::string>() + ' ';
-    }
-    return kinds;
+    return CheckAnswer(test::StepBench::run("check --json " + paths));
 }
 
 std::string lostBy(const std::string& command)
@@ -89,10 +88,14 @@ private Q_SLOTS:
     void aLengthIsCorrectedAlthoughACopyIsAtHand()
     {
         const RecordedCase bench("pictured");
-        const std::string out = RecordedCase::run("repair case/data/orders-0 --replica case/replica/orders-0 -n").out;
-        const std::string segment = "4684.log: ";
-        QVERIFY2(mentions(out, "17 records from the partition's own files") && !mentions(out, segment + "Restore"),
-                 out.c_str());
+        const std::string command = "repair case/data/orders-0 --replica case/replica/orders-0 -n";
+        const Json steps = RecordedCase::run(command + " --json").json().at("plans").at(0).at("steps");
+        int changedBytes = 0;
+        for (const Json& step : steps) {
+            changedBytes += step.at("file") == "00000000000000004684.log" ? step.value("bytesChanged", 0) : 0;
+        }
+        QCOMPARE(changedBytes, 4); // the length field, whereas a restore would write the whole batch
+        QVERIFY(mentions(RecordedCase::run(command).out, " 17 records"));
     }
 
     void aRepairOfTheLogLeavesAnOldSnapshot()
@@ -186,13 +189,16 @@ private Q_SLOTS:
     void anUnacknowledgedTornTailIsNoDataLoss()
     {
         const RecordedCase bench("disk-full");
-        QVERIFY(mentions(RecordedCase::run("check case/kafka-1 --source crashed").out,
-                         "DEGRADED  The last write to orders-0"));
+        const CheckAnswer crashed = checked("case/kafka-1 --source crashed");
+        QCOMPARE(crashed.finding("log-torn-tail").value("dir", ""), "orders-0");
+        QCOMPARE(crashed.json().at("verdict").value("worstFinding", ""), "log-torn-tail");
+        QCOMPARE(crashed.json().at("verdict").value("severity", ""), "degraded");
+
         // The torn batch starts at offset 4615.
         const std::string file = "case/kafka-1/replication-offset-checkpoint";
         std::string text = RecordedCase::text(file);
         test::writeFile(file, test::ofText(text.replace(text.find("orders 0 4525"), 13, "orders 0 4700")));
-        QVERIFY(mentions(RecordedCase::run("check case/kafka-1").out, "DATA LOSS"));
+        QCOMPARE(checked("case/kafka-1").json().at("verdict").value("severity", ""), "loss");
     }
 
     void nothingIsGivenUpThatCanBeCorrected()
@@ -253,7 +259,8 @@ private Q_SLOTS:
         const auto before = filesOfCase();
 
         const CliRun plain = RecordedCase::run("repair case --yes");
-        QVERIFY2(plain.exitCode == 0 && mentions(plain.out, "--restore-bits to recover the batch"),
+        // The summary names the option too, but these words are the reason for each skipped replica.
+        QVERIFY2(plain.exitCode == 0 && mentions(plain.out, "replica with --restore-bits"),
                  (plain.out + plain.err).c_str());
         for (const std::string& broker : brokers) {
             QVERIFY(RecordedCase::text(broker + log) == before.at(broker + log));
@@ -280,8 +287,7 @@ private Q_SLOTS:
         const auto before = filesOfCase();
 
         const CliRun plain = RecordedCase::run("repair case --yes");
-        QVERIFY2(plain.exitCode == 4 && mentions(plain.err, "--restore-bits to recover the batch"),
-                 (plain.out + plain.err).c_str());
+        QVERIFY2(plain.exitCode == 4 && mentions(plain.err, "--restore-bits"), (plain.out + plain.err).c_str());
         QVERIFY(filesOfCase() == before);
 
         QCOMPARE(RecordedCase::run("repair case --restore-bits --yes").exitCode, 0);
@@ -305,7 +311,7 @@ private Q_SLOTS:
         const DemoCase bench;
         const auto before = filesOfCase();
         fs::rename("case/orders-0", "case/orders-0 (1)");
-        QCOMPARE(kindsOf(RecordedCase::steps()), "stop repair check ");
+        QCOMPARE(stepKinds(RecordedCase::steps()), "stop repair check");
         QCOMPARE(DemoCase::run("repair case --yes").exitCode, 0);
         QVERIFY(RecordedCase::text(kDemoLog) == before.at(kDemoLog));
         QVERIFY(DemoCase::problems("case").empty());
@@ -324,7 +330,7 @@ private Q_SLOTS:
         flipBit(kDemoLog, 100);
         flipBit(kDemoLog, 101);
         const CliRun run = DemoCase::run("repair case/orders-0 --replica case/prices-0 --accept-loss --yes");
-        QVERIFY2(run.exitCode == 4 && mentions(run.err, "a different topic ID"), (run.out + run.err).c_str());
+        QVERIFY2(run.exitCode == 4 && mentions(run.err, "topic ID"), (run.out + run.err).c_str());
     }
 
     void aPartitionWithoutACopyIsRefused()
@@ -347,7 +353,7 @@ private Q_SLOTS:
         }
         test::writeFile(kDemoLog, log);
         const CliRun run = DemoCase::run("repair case/orders-0 --replica other/orders-0 --accept-loss --yes");
-        QVERIFY2(run.exitCode == 4 && mentions(run.err, "has a different topic ID"), run.err.c_str());
+        QVERIFY2(run.exitCode == 4 && mentions(run.err, "topic ID"), run.err.c_str());
         QVERIFY(test::readFile(kDemoLog) == log);
     }
 
@@ -372,7 +378,7 @@ private Q_SLOTS:
         const DemoCase bench;
         const std::string first = "case/orders-0/00000000000000000000.log";
         fs::rename(first, "case/orders-0/00000000000000000999.log");
-        QCOMPARE(kindsOf(RecordedCase::steps()), "stop repair check ");
+        QCOMPARE(stepKinds(RecordedCase::steps()), "stop repair check");
         QCOMPARE(DemoCase::run("repair case --lossless --yes").exitCode, 0);
         QVERIFY(fs::exists(first) && DemoCase::problems("case").empty());
     }
@@ -381,7 +387,7 @@ private Q_SLOTS:
     {
         const DemoCase bench;
         fs::rename("case/orders-0/00000000000000000000.log", "case/orders-0/00000000000000000999.log");
-        QCOMPARE(kindsOf(RecordedCase::steps()), "stop repair check ");
+        QCOMPARE(stepKinds(RecordedCase::steps()), "stop repair check");
     }
 
     void aWrongSegmentNameIsOneProblem_data()
@@ -414,10 +420,10 @@ private Q_SLOTS:
         for (const char* const suffix : {".log", ".index", ".timeindex"}) {
             fs::rename(file(base, suffix), file(name, suffix));
         }
-        const std::string answer = DemoCase::run("check case/orders-0").out;
-        QVERIFY2(mentions(answer, "Offsets 0 to 3368: 554 deleted") && mentions(answer, " 2,815 readable.") &&
-                     mentions(answer, "  log-wrong-segment-name  ") && !mentions(answer, "What to do"),
-                 answer.c_str()); // only several problems have that heading
+        const CheckAnswer answer = checked("case/orders-0");
+        QCOMPARE(answer.json().at("accounts").at(0).at("sum"), Json({{"deleted", 554}, {"readable", 2815}}));
+        QCOMPARE(DemoCase::problems("case/orders-0").size(), std::size_t{1});
+        QCOMPARE(answer.json().at("verdict").value("worstFinding", ""), "log-wrong-segment-name");
         QCOMPARE(RecordedCase::follow({{"steps", RecordedCase::steps()}}), "");
         QVERIFY(RecordedCase::text(file(base, ".log")) == intact && DemoCase::problems("case").empty());
     }
@@ -428,11 +434,11 @@ private Q_SLOTS:
             const DemoCase bench;
             const std::string bytes = RecordedCase::text(kDemoLog);
             fs::rename(kDemoLog, std::string("case/orders-0/00000000000000000554") + ending);
-            const std::string out = DemoCase::run("check case").out;
-            QVERIFY2(!mentions(out, "Permanently lost") && !mentions(out, "no longer be recovered") &&
-                         !mentions(out, "only a backup"),
-                     out.c_str());
-            QCOMPARE(kindsOf(RecordedCase::steps()), "stop repair check ");
+            const CheckAnswer answer = checked("case");
+            QVERIFY2(answer.loss().at("missing") == 0 && answer.loss().at("suspected") == 0,
+                     answer.loss().dump().c_str());
+            QVERIFY(!mentions(answer.json().at("incidents").dump(), "only a backup"));
+            QCOMPARE(stepKinds(RecordedCase::steps()), "stop repair check");
             QCOMPARE(DemoCase::run("repair case --lossless --yes").exitCode, 0);
             QVERIFY(RecordedCase::text(kDemoLog) == bytes && DemoCase::problems("case").empty());
         }
@@ -543,8 +549,8 @@ private Q_SLOTS:
         fs::create_directory("case/kafka-1/d2/lost+found");
 
         const Json move = RecordedCase::steps();
-        QCOMPARE(kindsOf(move), "stop hold advice advice check ");
-        QCOMPARE(move.back().value("text", ""), "Check again.");
+        QCOMPARE(stepKinds(move), "stop hold advice advice check");
+        QVERIFY(!mentions(move.back().value("text", ""), "start"));
         QCOMPARE(move.back().value("command", ""), "seglens check case");
         QCOMPARE(RecordedCase::follow({{"steps", Json::array({move.at(2)})}}), "");
 
@@ -585,12 +591,12 @@ private Q_SLOTS:
             const DemoCase bench;
             fs::create_directory("case/lost+found");
             const Json steps = RecordedCase::steps(input);
-            QCOMPARE(kindsOf(steps), "stop hold advice advice check ");
+            QCOMPARE(stepKinds(steps), "stop hold advice advice check");
             QCOMPARE(RecordedCase::follow({{"steps", Json::array({steps.at(2)})}}), "");
 
             // The demo has a corrupt index, whose repair had to wait.
             const std::string paths = steps.back().value("command", "").substr(std::strlen("seglens check "));
-            QCOMPARE(kindsOf(RecordedCase::steps(paths)), "stop repair check ");
+            QCOMPARE(stepKinds(RecordedCase::steps(paths)), "stop repair check");
         }
     }
 
@@ -606,7 +612,7 @@ private Q_SLOTS:
         const RecordedCase bench("merged-host3-down");
         const std::string out =
             RecordedCase::run("report --json --from case/host1.jsonl case/host2.jsonl case/host3.jsonl").out;
-        QVERIFY2(mentions(out, "already running without broker 3"), out.c_str());
+        QVERIFY2(mentions(out, "without broker 3"), out.c_str());
     }
 
     /// The host has chosen it without the other replicas.

@@ -7,10 +7,12 @@
 #include <map>
 
 #include "tests/cli/case_steps.h"
+#include "tests/cli/check_answer.h"
 
 using test::Json;
 using test::mentions;
 using test::StepBench;
+using test::stepKinds;
 
 namespace {
 
@@ -26,16 +28,6 @@ std::map<std::string, std::string> logsOfReplica(const std::string& dir)
         }
     }
     return logs;
-}
-
-/// The kinds of an incident's steps, each followed by a blank.
-QString kindsOfSteps(const Json& incident)
-{
-    std::string kinds;
-    for (const Json& step : incident.at("steps")) {
-        kinds += step.value("kind", "") + ' ';
-    }
-    return QString::fromStdString(kinds);
 }
 
 void copyRecording(const std::string& name)
@@ -59,10 +51,11 @@ private Q_SLOTS:
         const std::vector<Json> problems = StepBench::problems("case");
         QCOMPARE(problems.size(), std::size_t{1});
         QVERIFY2(mentions(problems.front().value("title", ""), " 150 "), problems.front().dump().c_str());
-        QVERIFY(kindsOfSteps(problems.front()).startsWith(u"stop export repair check "));
+        QVERIFY(stepKinds(problems.front().at("steps")).starts_with("stop export repair check"));
         const Json& repair = problems.front().at("steps").at(2);
         QVERIFY(repair.at("rehearsed") == true);
-        QCOMPARE(repair.value("loses", ""), std::string("150 intact records of cd-0 starting at offset 300."));
+        const std::string loses = repair.at("loses");
+        QVERIFY2(mentions(loses, "150 ") && mentions(loses, "cd-0") && mentions(loses, "offset 300"), loses.c_str());
 
         QVERIFY(StepBench::run("repair case --yes").exitCode != 0);
         QCOMPARE(StepBench::followRepairs(problems.front().at("steps")), std::string());
@@ -82,7 +75,7 @@ private Q_SLOTS:
 
         const std::vector<Json> problems = StepBench::problems("case");
         QCOMPARE(problems.size(), std::size_t{1});
-        QCOMPARE(kindsOfSteps(problems.front()), QStringLiteral("stop repair check "));
+        QCOMPARE(stepKinds(problems.front().at("steps")), "stop repair check");
         QVERIFY(mentions(problems.front().at("steps").at(1).value("command", ""), "--lossless"));
 
         QCOMPARE(StepBench::followRepairs(problems.front().at("steps")), std::string());

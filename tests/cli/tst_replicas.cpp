@@ -10,12 +10,14 @@
 
 #include "core/io/lock.h"
 #include "tests/cli/case_steps.h"
+#include "tests/cli/check_answer.h"
 #include "tests/support/change_bench.h"
 #include "tests/support/paths.h"
 #include "tests/support/repair_bench.h"
 #include "tests/support/sample.h"
 #include "tests/support/step_faults.h"
 
+using test::CheckAnswer;
 using test::CliRun;
 using test::Json;
 using test::mentions;
@@ -65,6 +67,40 @@ void flipByte(const std::string& file, std::size_t pos)
     test::writeFile(file, bytes);
 }
 
+CheckAnswer walked(const std::string& path)
+{
+    return CheckAnswer(runCli({"check", path, "--json", "--depth", "walk"}));
+}
+
+/// Returns "name=value" for each fact of the worst incident: its certainty, the id, directory and evidence of its
+/// cause, and the numbers of records that are missing or that a startup can discard.
+QStringList factsOfWorstIncident(const CheckAnswer& answer)
+{
+    const Json& incident = answer.json().at("incidents").at(0);
+    const Json& cause = answer.json().at("findings").at(incident.at("findings").at(0).get<std::size_t>());
+    Json facts = cause.at("evidence");
+    facts.update({{"id", cause.at("id")},
+                  {"dir", cause.value("dir", "")},
+                  {"certainty", incident.at("certainty")},
+                  {"missing", answer.loss().at("missing")},
+                  {"discarded", answer.loss().at("discarded")}});
+
+    QStringList listed;
+    for (const auto& fact : facts.items()) {
+        listed << QString::fromStdString(fmt::format("{}={}", fact.key(), fact.value().dump())).remove(u'"');
+    }
+    return listed;
+}
+
+/// Returns those of the blank-separated `facts` that the worst incident does not have, with the facts that it has.
+QString unlessWorstIncidentHas(const CheckAnswer& answer, const QString& facts)
+{
+    const QStringList actual = factsOfWorstIncident(answer);
+    QStringList absent = facts.split(u' ', Qt::SkipEmptyParts);
+    absent.removeIf([&actual](const QString& fact) { return actual.contains(fact); });
+    return absent.isEmpty() ? QString() : absent.join(u' ') + QStringLiteral(" not in ") + actual.join(u' ');
+}
+
 /// Some partitions of a drill's three nodes, with their root files and metadata logs.
 struct DrillCopy {
     DrillCopy(const std::string& drill, std::initializer_list<const char*> partitions)
@@ -95,7 +131,7 @@ struct DrillCopy {
     QString problems() const
     {
         std::string all;
-        const Json result = runCli({"check", path, "--json", "--depth", "walk"}).json();
+        const Json result = walked(path).json();
         for (const Json& incident : result.at("incidents")) {
             if (incident.at("severity") != "info") {
                 const Json& cause = result.at("findings").at(incident.at("findings").at(0).get<std::size_t>());
@@ -169,41 +205,51 @@ private Q_SLOTS:
     {
         QTest::addColumn<QString>("partition");
         QTest::addColumn<QString>("problem");
-        QTest::addColumn<QStringList>("phrases");
-        const auto add = [](const char* drill, const char* partition, const char* problem, const char* phrases) {
+        QTest::addColumn<QString>("facts");
+        QTest::addColumn<QStringList>("phrases"); // what only the text says
+        const auto add = [](const char* drill, const char* partition, const char* problem, const char* facts,
+                            const char* phrases) {
             QTest::newRow(drill) << QString::fromLatin1(partition) << QString::fromLatin1(problem)
-                                 << QString::fromLatin1(phrases).split(u'|');
+                                 << QString::fromLatin1(facts) << QString::fromLatin1(phrases).split(u'|');
         };
         add("a-leader-flip", "orders-0", "replica-incomplete wrong;",
-            "3000 to 3019 on broker 1|intact on brokers 2 and 3|A disk fault or a power failure.");
+            "dir=kafka-1/orders-0 firstMissing=3000 missingOffsets=20 missing=0",
+            "brokers 2 and 3|A disk fault or a power failure.");
         add("b2-moved-aside-cold", "orders-0", "replica-absent loss;",
-            "can discard|200 acknowledged|broker 2 can be elected");
-        add("c-all-three-flipped", "orders-0", "replica-incomplete wrong;", "intact on at least one replica");
-        add("d-torn-tails", "orders-0", "replica-incomplete loss;", "can discard 300 acknowledged|intact on broker 3");
-        add("e-offsets-flip", "__consumer_offsets-1", "replica-incomplete wrong;",
+            "dir=kafka-2/orders-0 discarded=8200 certainty=proven", "broker 2 can be elected");
+        add("c-all-three-flipped", "orders-0", "replica-incomplete wrong;", "missing=0", "at least one replica");
+        add("d-torn-tails", "orders-0", "replica-incomplete loss;", "discarded=300 certainty=proven missing=0",
+            "intact on broker 3");
+        add("e-offsets-flip", "__consumer_offsets-1", "replica-incomplete wrong;", "",
             "billing and shipping|NOT_COORDINATOR");
-        add("f1-metadata-one", "", "replica-incomplete degraded;", "a majority of the controller quorum is intact");
-        add("f2-metadata-two", "", "replica-incomplete loss;", "roll back its metadata|intact on broker 3");
-        add("f3-metadata-salvaged", "", "replica-incomplete fatal;", "broker 1 has a gap|offset 119");
-        add("h-unclean-election", "audit-0", "replica-diverged loss;",
-            "only copy of 300 acknowledged records|--from 500");
-        add("j-segment-deleted", "orders-0", "replica-incomplete loss;", "2020 to 4039 on broker 2");
-        add("l-followers-stuck", "events-0", "replica-incomplete loss;",
-            "20 records|brokers 2 and 3 is stuck at offset 1020");
+        add("f1-metadata-one", "", "replica-incomplete degraded;", "", "majority");
+        add("f2-metadata-two", "", "replica-incomplete loss;", "", "roll back|intact on broker 3");
+        add("f3-metadata-salvaged", "", "replica-incomplete fatal;",
+            "dir=kafka-1/__cluster_metadata-0 firstMissing=119", "has a gap");
+        add("h-unclean-election", "audit-0", "replica-diverged loss;", "offset=500 discarded=300 certainty=proven",
+            "only copy|--from 500");
+        add("j-segment-deleted", "orders-0", "replica-incomplete loss;",
+            "dir=kafka-2/orders-0 firstMissing=2020 missingOffsets=2020", "");
+        add("l-followers-stuck", "events-0", "replica-incomplete loss;", "firstMissing=1020 missing=20",
+            "brokers 2 and 3 is stuck at offset 1020");
         // These are healthy, and the copy has one of their partitions.
-        const char* const partial = "Not fully checked|partitions of brokers 1, 2 and 3 were not found";
-        add("k-ordinary-failover", "orders-0", "", partial);
-        add("m-compaction-timing", "changelog-0", "", partial);
-        add("n-quiet-index", "__transaction_state-1", "", partial);
+        add("k-ordinary-failover", "orders-0", "", "", "brokers 1, 2 and 3");
+        add("m-compaction-timing", "changelog-0", "", "", "brokers 1, 2 and 3");
+        add("n-quiet-index", "__transaction_state-1", "", "", "brokers 1, 2 and 3");
     }
     void eachDrillIsOneIncident()
     {
         QFETCH(QString, partition);
         QFETCH(QString, problem);
+        QFETCH(QString, facts);
         QFETCH(QStringList, phrases);
         const std::string name = partition.toStdString();
         const DrillCopy copy(QTest::currentDataTag(), {name.c_str()});
         QCOMPARE(copy.problems(), problem);
+        const CheckAnswer answer = walked(copy.path);
+        QCOMPARE(unlessWorstIncidentHas(answer, facts), QString());
+        QVERIFY(!problem.isEmpty() || (answer.json().at("unsettled") == true && answer.has("replica-not-here")));
+
         const CliRun run = runCli({"check", copy.path, "--depth", "walk"});
         const QString screen = QString::fromStdString(run.out).simplified();
         for (const QString& phrase : phrases) {
@@ -222,7 +268,8 @@ private Q_SLOTS:
     {
         const CliRun run = runCli({"check", drillOf("i-wiped-disk"), "--depth", "walk"});
         QCOMPARE(run.exitCode, 1);
-        QVERIFY2(mentions(run.out, "All 11 replicas of broker 3") &&
+        QCOMPARE(walked(drillOf("i-wiped-disk")).evidence("replica-log-dir-empty").value("folder", ""), "kafka-3");
+        QVERIFY2(mentions(run.out, "11 replicas of broker 3") &&
                      mentions(run.out, "--cluster-id c2VnbGVucy1kcmlsbHMtMQ"),
                  run.out.c_str());
     }
@@ -310,6 +357,7 @@ private Q_SLOTS:
                      !mentions(corrupt.out, "seglens salvage"),
                  corrupt.out.c_str());
         const CliRun absent = runCli({"check", drillOf("b2-moved-aside-cold") + "/kafka-2", "--depth", "walk"});
+        // One broker's files cannot count the records at risk, so only the text tells this from a lost partition.
         QVERIFY2(absent.exitCode == 1 && mentions(absent.out, "can empty orders-0"), absent.out.c_str());
     }
 
@@ -318,9 +366,10 @@ private Q_SLOTS:
         const DrillCopy copy("d-torn-tails", {"orders-0"});
         fs::remove_all(copy.node(3));
         const std::size_t before = batchesIn(copy.node(1) + "/orders-0").size();
-        const std::string screen = runCli({"check", copy.path, "--depth", "walk"}).out;
-        QVERIFY2(mentions(screen, "broker 3, so add that log directory") && !mentions(screen, "What is lost"),
-                 screen.c_str());
+        const Json steps = walked(copy.path).steps();
+        QCOMPARE(test::stepKinds(steps), "hold check");
+        QVERIFY2(mentions(steps.at(0).value("text", ""), "broker 3") && steps.at(0).at("loses").is_null(),
+                 steps.dump().c_str());
         QCOMPARE(copy.change({"repair", copy.path, "--depth", "walk"}).exitCode, 4);
         QCOMPARE(copy.change({"repair", copy.path, "--depth", "walk", "--finding", "replica-incomplete"}).exitCode, 0);
         const std::string restored = batchesIn(copy.node(1) + "/orders-0");
@@ -383,9 +432,14 @@ private Q_SLOTS:
         const std::size_t before = batchesIn(copy.node(1) + "/events-0").size();
         QCOMPARE(copy.change({"repair", copy.path, "--lossless"}).exitCode, 4);
         QCOMPARE(copy.change({"repair", copy.node(1) + "/events-0", "--replica", copy.node(2)}).exitCode, 4);
-        QVERIFY(mentions(copy.change({"repair", copy.path}).out, "lost: offsets 1020 to 1039"));
+        const Json plans = copy.change({"repair", copy.path, "--json"}).json().at("plans");
+        const auto losesTheBatch = [](const Json& plan) {
+            const Json& lost = plan.at("lost");
+            return lost.size() == 1 && lost.at(0).at("from") == 1020 && lost.at(0).at("to") == 1040;
+        };
+        QVERIFY2(std::any_of(plans.begin(), plans.end(), losesTheBatch), plans.dump().c_str());
         QCOMPARE(batchesIn(copy.node(1) + "/events-0").size(), before - 10341);
-        QVERIFY(mentions(runCli({"check", copy.path}).out, "No other replica has these records"));
+        QVERIFY(mentions(runCli({"check", copy.path}).out, "No other replica"));
     }
 
     void aRunningBrokerOnlyDonates()
@@ -418,7 +472,7 @@ private Q_SLOTS:
         test::copyTree(copy.node(2) + "/orders-1", copy.beside("recreated"));
         test::writeFile(copy.beside("recreated/partition.metadata"),
                         test::ofText("version: 0\ntopic_id: AAAAAAAAAAAAAAAAAAAABA"));
-        QVERIFY(mentions(restoreFrom(copy.beside("recreated")).err, "a different topic ID"));
+        QVERIFY(mentions(restoreFrom(copy.beside("recreated")).err, "topic ID"));
 
         fs::copy(segmentsIn(copy.node(2) + "/orders-1").front(), copy.beside("00000000000000000000.log"));
         const CliRun single = restoreFrom(copy.beside("00000000000000000000.log"));
@@ -432,7 +486,7 @@ private Q_SLOTS:
         flipByte(log, fs::file_size(log) - 100);
         const std::string before = batchesIn(copy.node(2) + "/audit-0");
         const CliRun run = copy.change({"repair", copy.node(2) + "/audit-0", "--replica", copy.node(1) + "/audit-0"});
-        QVERIFY2(run.exitCode == 4 && mentions(run.err, "a different leader epoch starting at offset 500"),
+        QVERIFY2(run.exitCode == 4 && mentions(run.err, "leader epoch") && mentions(run.err, "offset 500"),
                  run.err.c_str());
         QVERIFY(batchesIn(copy.node(2) + "/audit-0") == before);
     }
@@ -576,14 +630,17 @@ private Q_SLOTS:
             test::copyTree(fmt::format("{}/kafka-{}", drillOf("healthy"), id), copy.node(id));
             fs::remove_all(copy.node(id) + "/orders-0");
         }
-        const CliRun run = runCli({"check", copy.path, "--depth", "walk"});
-        QVERIFY2(mentions(run.out, "All records of orders-0 are missing"), run.out.c_str());
+        QCOMPARE(copy.problems(), QStringLiteral("replica-absent loss;"));
+        const std::vector<Json> absent = walked(copy.path).findings("replica-absent");
+        QCOMPARE(absent.size(), std::size_t{3});
+        QVERIFY(absent.front().value("dir", "").ends_with("/orders-0"));
+        QVERIFY2(mentions(absent.front().value("sentence", ""), "all brokers"), absent.front().dump().c_str());
     }
 
     void anArchiveOfKilledBrokersIsNotTakenForRunning()
     {
-        const CliRun run = runCli({"check", test::dataDir() + "/drills/d-torn-tails.tar.zst", "--depth", "walk"});
-        QVERIFY2(mentions(run.out, "can discard 300 acknowledged records"), run.out.c_str());
+        const CheckAnswer answer = walked(test::dataDir() + "/drills/d-torn-tails.tar.zst");
+        QCOMPARE(unlessWorstIncidentHas(answer, QStringLiteral("discarded=300 certainty=proven")), QString());
     }
 
     void aWipedLogDirAmongThePathsIsRecognised()
@@ -598,12 +655,11 @@ private Q_SLOTS:
                 return runCli(args);
             };
             const CliRun run = with(drill + "/kafka-3");
-            QVERIFY2(run.exitCode == (command.size() == 1 ? 1 : 0) &&
-                         mentions(run.out, "replicas of broker 3 are missing") &&
-                         !mentions(run.out + run.err, "contains no Kafka data"),
+            QVERIFY2(run.exitCode == (command.size() == 1 ? 1 : 0) && mentions(run.out, "11 replicas of broker 3") &&
+                         !mentions(run.out + run.err, "no Kafka data"),
                      (run.out + run.err).c_str());
             const CliRun other = with(unmounted.path().toStdString());
-            QVERIFY2(other.exitCode == 3 && mentions(other.out + other.err, "contains no Kafka data"),
+            QVERIFY2(other.exitCode == 3 && mentions(other.out + other.err, "no Kafka data"),
                      (other.out + other.err).c_str());
         }
     }

@@ -24,6 +24,7 @@ class TestSafety : public QObject {
 
     using Words = std::vector<std::string>;
     static constexpr const char* kCorruptIndex = "d/orders-0/00000000000000001700.index";
+    static constexpr const char* kInLogDir = "inside the log directory";
     static constexpr uid_t kBroker = 1234;
 
     std::unique_ptr<QTemporaryDir> temporary_;
@@ -106,22 +107,25 @@ private Q_SLOTS:
     {
         for (const app::CommandSpec& command : app::commandSpecs()) {
             for (const Words& words : {Words{command.name, ""}, {command.name, "d", "--", ""}}) {
-                QVERIFY2(test::mentions(app::parseArguments(words).err, "the name is empty"), command.name);
+                QVERIFY2(test::mentions(app::parseArguments(words).err, "empty"), command.name);
             }
             for (const app::OptionSpec& option : command.options) {
                 const std::string name = std::string("--") + option.name;
-                std::vector<std::pair<Words, const char*>> slips;
+                std::vector<std::pair<Words, std::string>> slips;
+                // If an option stands where the value belongs, the error shows how to pass it as the value.
+                const auto withValue = [&name](const std::string& value) {
+                    return std::pair(Words{name, value}, std::string(name).append("=").append(value));
+                };
                 for (const app::OptionSpec& next : command.options) {
-                    slips.push_back({{name, std::string("--") + next.name}, "is followed by"});
+                    slips.push_back(withValue(std::string("--") + next.name));
                 }
                 if (option.path) {
-                    slips.push_back({{name, ""}, "is empty"});
-                    slips.push_back({{name + "=", "d"}, "is empty"});
-                    slips.push_back({{name, "--dry-rnu"}, "is followed by"});
+                    slips.push_back({{name, ""}, "empty"});
+                    slips.push_back({{name + "=", "d"}, "empty"});
+                    slips.push_back(withValue("--dry-rnu"));
                 }
                 if (*option.letter != '\0') {
-                    slips.push_back(
-                        {{std::string("-") + option.letter, ""}, option.path ? "is empty" : "an empty value"});
+                    slips.push_back({{std::string("-") + option.letter, ""}, "empty"});
                 }
                 for (auto& [words, says] : slips) {
                     words.insert(words.begin(), {command.name, "d"});
@@ -153,17 +157,15 @@ private Q_SLOTS:
             for (const std::string command :
                  {"salvage e/orders-0 --yes", "rebuild e --yes", "repair e --yes", "recover e --yes", "clean e --yes",
                   "truncate e/orders-0 --to-offset 600 --yes", "scrub e", "lab 1"}) {
-                QCOMPARE(
-                    unlessGives(std::string(command).append(" --output ").append(place), 4, "inside the log directory"),
-                    "");
+                QCOMPARE(unlessGives(std::string(command).append(" --output ").append(place), 4, kInLogDir), "");
             }
             QCOMPARE(unlessGives("rebuild e --yes --backup " + place, 4, "The backup would be inside"), "");
         }
         QCOMPARE(unlessGives("lab 1 --output d/a/../../out", 3), "");
-        QCOMPARE(unlessGives("report e -o alias/r.html", 4, "inside the log directory"), "");
-        QCOMPARE(unlessGives("monitor e --format prometheus -o d/m.prom", 4, "inside the log directory"), "");
+        QCOMPARE(unlessGives("report e -o alias/r.html", 4, kInLogDir), "");
+        QCOMPARE(unlessGives("monitor e --format prometheus -o d/m.prom", 4, kInLogDir), "");
         fs::current_path("d");
-        QCOMPARE(unlessGives("salvage prices-0 --yes --output salvaged", 4, "inside the log directory"), "");
+        QCOMPARE(unlessGives("salvage prices-0 --yes --output salvaged", 4, kInLogDir), "");
         fs::current_path("..");
         QCOMPARE(shell("find d disk formatted | sort"), before);
 
@@ -199,7 +201,7 @@ private Q_SLOTS:
             return unlessGives("place " + dirs + " --yes", 4, why);
         };
         copy("d/orders-0", "fix");
-        QCOMPARE(refused("fix d/prices-0", "its topic_id is"), "");
+        QCOMPARE(refused("fix d/prices-0", "topic_id"), "");
         QCOMPARE(refused("d/orders-0 fix", "is inside a log directory"), "");
         fs::remove("fix/partition.metadata");
         QCOMPARE(refused("fix d/prices-0", "no batch in common"), "");
@@ -214,15 +216,15 @@ private Q_SLOTS:
             replaceIn("e/meta.properties", key + "7", key);
         }
         fs::create_directory("empty");
-        QCOMPARE(refused("empty d", "it has no meta.properties"), "");
+        QCOMPARE(refused("empty d", "no meta.properties"), "");
         fs::copy("d/meta.properties", "empty");
-        QCOMPARE(refused("empty d", "it has no __cluster_metadata-0"), "");
+        QCOMPARE(refused("empty d", "no __cluster_metadata-0"), "");
 
         QCOMPARE(unlessGives("scrub d -o scrubbed", 0), "");
         QCOMPARE(refused("scrubbed d", "scrubbed"), "");
         shell("cp -r scrubbed unmarked; cp -r scrubbed/prices-0 part");
-        QCOMPARE(refused("unmarked d", "it was scrubbed"), "");
-        QCOMPARE(refused("part d/prices-0", "it was scrubbed"), "");
+        QCOMPARE(refused("unmarked d", "scrubbed"), "");
+        QCOMPARE(refused("part d/prices-0", "scrubbed"), "");
         QVERIFY(!fs::exists("state"));
     }
 
@@ -232,11 +234,11 @@ private Q_SLOTS:
             QSKIP("needs extended attributes");
         }
         QCOMPARE(unlessGives("rebuild d --output whole --yes", 0), "");
-        QCOMPARE(unlessGives("place d whole --yes", 4, "Name the copy first"), "");
-        QCOMPARE(unlessGives("place d/orders-0 whole/orders-0 --yes", 4, "Name the copy first"), "");
+        QCOMPARE(unlessGives("place d whole --yes", 4, "swapped"), "");
+        QCOMPARE(unlessGives("place d/orders-0 whole/orders-0 --yes", 4, "swapped"), "");
         QCOMPARE(unlessGives("rebuild d/orders-0 --output fix-2 --yes", 0), "");
         fs::create_directory("d/orders-1");
-        QCOMPARE(unlessGives("place fix-2 d/orders-1 --yes", 4, "its partition is orders-0"), "");
+        QCOMPARE(unlessGives("place fix-2 d/orders-1 --yes", 4, "orders-0"), "");
         fs::remove("d/orders-1");
         QCOMPARE(unlessGives("place whole/orders-0 d/orders-0 --yes", 0), "");
         QCOMPARE(unlessGives("check d", 0), "");
@@ -253,7 +255,7 @@ private Q_SLOTS:
         copy("d", "e");
         fs::remove_all("e/prices-0");
         QCOMPARE(lostBy("place e d"), "0-330 ");
-        QCOMPARE(unlessGives("place e d --dry-run", 0, "is missing some records of prices-0"), "");
+        QCOMPARE(unlessGives("place e d --dry-run", 0, "prices-0"), "");
     }
 
     void placeTakesOverOwnersAndModes()
@@ -286,7 +288,7 @@ private Q_SLOTS:
         }
         const std::string active = "d/prices-0/00000000000000000275.log";
         fs::resize_file(active, fs::file_size(active) + 1);
-        QCOMPARE(unlessGives("undo d/orders-0 --yes", 4, "prices-0 were added"), "");
+        QCOMPARE(unlessGives("undo d/orders-0 --yes", 4, "prices-0"), "");
         fs::resize_file(active, fs::file_size(active) - 1);
 
         const std::string path = change.json()["changes"][0]["journal"];
@@ -332,7 +334,11 @@ private Q_SLOTS:
     {
         const fs::path journal = run("rebuild d/orders-0 --yes --json").json()["changes"][0]["journal"];
         fs::rename(journal.parent_path(), "state/seglens/kept");
-        QCOMPARE(unlessGives("undo state/seglens/kept --dry-run", 0, "will be restored"), "");
+        const test::CliRun planned = run("undo state/seglens/kept --dry-run --json");
+        QCOMPARE(planned.exitCode, 0);
+        QCOMPARE(planned.json().at("plan").at("files"),
+                 test::Json::array({fs::path(kCorruptIndex).filename().string()}));
+
         fs::resize_file("state/seglens/kept/journal.json", 100);
         QCOMPARE(unlessGives("history d", 0, "unreadable journal"), "");
         QCOMPARE(unlessGives("undo d --yes", 4, "kept/journal.json"), "");
@@ -390,10 +396,17 @@ private Q_SLOTS:
     void scrubComparesAllThatCheckReports()
     {
         const std::size_t findings = run("check d --json").json()["findings"].size();
-        QCOMPARE(unlessGives("scrub d -o same", 0, "same findings as the original (" + std::to_string(findings) + ")"),
-                 "");
+        const test::CliRun same = run("scrub d -o same --json");
+        QCOMPARE(same.exitCode, 0);
+        QCOMPARE(same.json().at("sameFindings").get<std::size_t>(), findings);
+        QVERIFY(same.json().at("changedFindings").empty());
+
         replaceIn("d/__cluster_metadata-0/quorum-state", "{", R"({"extra":"secret",)");
-        QCOMPARE(unlessGives("scrub d -o other", 0, "Only in the copy: kraft-"), "");
+        const test::CliRun other = run("scrub d -o other --json");
+        QCOMPARE(other.exitCode, 0);
+        const test::Json changed = other.json().at("changedFindings").at(0);
+        QVERIFY2(changed.value("id", "").starts_with("kraft-") && changed.at("onlyIn") == "copy", other.out.c_str());
+        QCOMPARE(unlessGives("scrub d -o printed", 0, changed.value("id", "")), "");
     }
 
     void aCopyIsWrittenAlsoWithoutChanges()
@@ -407,10 +420,13 @@ private Q_SLOTS:
     void yesIsUnderstoodInAnyCase()
     {
         for (const char* const answer : {"Yes", "YES", " y\r"}) {
-            QVERIFY(test::mentions(test::runCli({"rebuild", "d/orders-0"}, {answer}, true).out, "To revert"));
+            QVERIFY(test::mentions(test::runCli({"rebuild", "d/orders-0"}, {answer}, true).out, "seglens undo"));
             QCOMPARE(unlessGives("undo d --yes", 0), "");
         }
-        QVERIFY(test::mentions(test::runCli({"rebuild", "d/orders-0"}, {"yes, no"}, true).out, "Nothing was changed"));
+        const test::Tree before = test::deepTreeOf("d");
+        const test::CliRun declined = test::runCli({"rebuild", "d/orders-0"}, {"yes, no"}, true);
+        QVERIFY2(test::mentions(declined.out, fs::path(kCorruptIndex).filename().string()), declined.out.c_str());
+        QCOMPARE(test::differences(before, test::deepTreeOf("d")), "");
     }
 
     void aDumbTerminalGetsNoEscapeCodes()

@@ -19,6 +19,7 @@ namespace fs = std::filesystem;
 namespace {
 
 constexpr const char* kThreeHosts = "case/kafka-1 case/kafka-2 case/kafka-3";
+/// The order of the nodes is only in these words.
 constexpr const char* kStartNode2Last = "Start the other voters first. Once they have elected a leader, start node 2.";
 
 /// Returns the position of the first step whose text has these words, or the number of steps.
@@ -157,8 +158,10 @@ private Q_SLOTS:
             }
         }
         // The inferred loss follows the proven one, and comes before the milder problem of p8-0.
-        QVERIFY(mentions(report.at("causes").at(1).dump(), "All records of p5-0 are missing."));
-        QVERIFY(mentions(report.at("causes").at(1).dump(), "offset 1000")); // the high watermark on each host
+        const Json& second = report.at("causes").at(1);
+        QVERIFY2(second.at("id") == "replica-absent" && second.at("severity") == "loss", second.dump().c_str());
+        QCOMPARE(second.at("hosts").at(0).value("place", ""), "p5-0");
+        QVERIFY(mentions(second.dump(), "offset 1000")); // the high watermark on each host
     }
 
     /// The real broker refused the ID 1001 without the second setting.
