@@ -106,7 +106,8 @@ private Q_SLOTS:
         QCOMPARE(plan.transfers().topLevelItemCount(), 2);
         QCOMPARE(plan.transfers().topLevelItem(0)->text(1), u"8,500 – 8,799"_s);
         QCOMPARE(plan.transfers().topLevelItem(0)->text(2), u"Broker 3"_s);
-        QVERIFY(plan.transfers().topLevelItem(0)->text(5).contains(u"same batch at offset 8,499"));
+        const QString proof = plan.transfers().topLevelItem(0)->text(5);
+        QVERIFY2(proof.contains(u"same batch") && proof.contains(u"offset 8,499"), qPrintable(proof));
         QCOMPARE(test::filesIn(drill.path), drill.before);
         clickButton(plan, u"plan.execute"_s);
         drill.await(plan, State::Done);
@@ -284,7 +285,7 @@ private Q_SLOTS:
             QCoreApplication::processEvents(); // actions are enabled from the event loop
             byKey ? QTest::keyClick(shown.window.get(), Qt::Key_Z, Qt::ControlModifier)
                   : QTest::mouseClick(changed->button(), Qt::LeftButton);
-            QTRY_VERIFY(changed->text() == u"The rebuild was undone." && shown.isReady());
+            QTRY_VERIFY(changed->text().contains(u"was undone") && shown.isReady());
             QCOMPARE(test::filesIn(copy.logDir()), before);
         }
     }

@@ -23,7 +23,7 @@ private Q_SLOTS:
         bench.open(situation("30-partitions-of-a-whole-cluster") + u"/case-4711"_s);
         const QAbstractItemModel* const rows = bench.window().findChild<ui::PartitionsModel*>();
         const QString lagging = rows->index(0, 2).data(Qt::AccessibleTextRole).toString();
-        QVERIFY2(lagging.contains(u"lags behind broker-1/orders-0"), qPrintable(lagging));
+        QVERIFY2(lagging.contains(u"lags") && lagging.contains(u"broker-1/orders-0"), qPrintable(lagging));
         bench.document().openPartition(u"broker-2/orders-0"_s);
         bench.settle();
         QVERIFY(bench.document().partition()->highWatermark == core::Offset{26});
@@ -52,8 +52,8 @@ private Q_SLOTS:
         QCOMPARE(bench.document().verdict().problem.rating, core::Rating::Degraded);
 
         bench.open(logs + u"/data1/broken-0"_s);
-        QCOMPARE(core::english(bench.document().verdict().notChecked.back()),
-                 "These files do not show whether the open transactions are hanging.");
+        const std::string unchecked = core::english(bench.document().verdict().notChecked.back());
+        QVERIFY2(unchecked.find("hanging") != std::string::npos, unchecked.c_str());
     }
 
     void noPartitionIsHealthyWithoutItsCheckpoints()

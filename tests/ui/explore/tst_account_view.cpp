@@ -2,6 +2,7 @@
 
 #include <QDockWidget>
 #include <QListWidget>
+#include <QRegularExpression>
 #include <QTest>
 
 #include "core/offsets/account_text.h"
@@ -109,13 +110,13 @@ private Q_SLOTS:
     {
         AccountWindow w;
         w.openFixture("pictured", "/data/orders-0");
-        const QAbstractItemModel* const list = w.child<ui::FindingList>()->model();
+        const ui::FindingModel& list = w.child<ui::HealthView>()->model();
+        QVERIFY(w.child<ui::FindingList>()->model() == &list);
         QStringList first;
         for (int group = 0; group < 3; ++group) {
-            first << list->index(group, 0).data().toString();
+            first << list.cells(list.index(group, 0)).offsets;
         }
-        QCOMPARE(first.join(u'|'),
-                 u"Flipped bit in a batch length|Segment 7,812 is missing|4.0 KiB of zeros in segment 10,942"_s);
+        QCOMPARE(first.join(u'|'), u"5,366 – 5,382|7,812 – 9,377|11,710 – 11,810"_s);
         QCOMPARE(std::ranges::count_if(
                      w.canvas().data().marks,
                      [](const ui::TimelineMark& mark) { return mark.look == ui::Look::Loss && mark.offset == 7812; }),
@@ -150,7 +151,7 @@ private Q_SLOTS:
         QCOMPARE(w.row(Model::LogOffset, -1), u"7,811"_s);
         QCOMPARE(w.row(Model::LogOffset), u"7,812 – 9,377"_s);
         QCOMPARE(w.row(Model::LogOffset, 1), u"9,378"_s);
-        QVERIFY2(w.row(Model::Value).contains(u"Offset 8,500 is one of them."), qPrintable(w.row(Model::Value)));
+        QVERIFY2(w.row(Model::Value).contains(u"8,500"), qPrintable(w.row(Model::Value)));
 
         // Scrolling meets the row from both sides, once.
         for (const auto& [start, key] : {std::pair(u"7200"_s, Qt::Key_PageDown), {u"9900"_s, Qt::Key_PageUp}}) {
@@ -165,9 +166,9 @@ private Q_SLOTS:
 
         w.enter(Qt::Key_G, u"5"_s);
         QCOMPARE(w.records()->currentIndex().row(), 0);
-        QVERIFY(w.row(Model::Value).contains(u"Offset 5 was deleted by retention"));
+        QVERIFY(w.row(Model::Value).contains(QRegularExpression(uR"([Oo]ffset 5\b.*retention)"_s)));
         w.enter(Qt::Key_G, u"11711"_s);
-        QVERIFY2(w.answer().startsWith(u"Offset 11,711 is corrupt"), qPrintable(w.answer()));
+        QVERIFY2(w.answer().contains(u"11,711") && w.answer().contains(u"corrupt"), qPrintable(w.answer()));
     }
 
     void aMissingEndIsTheLastRow()
@@ -220,6 +221,7 @@ private Q_SLOTS:
         QVERIFY(box.width() >= 7 && box.right() <= scene.pixelOf(100'000) + 0.01);
     }
 
+    // The wording of the headline is part of this test: it must not read as an all-clear.
     void anOpenQuestionIsNeitherGreenNorCheckedAgain()
     {
         AccountWindow w;

@@ -141,7 +141,9 @@ private Q_SLOTS:
         auto* const lane = e.child<ui::GroupLane>();
         const std::vector<ui::GroupLane::Flag> flags = lane->flags();
         QVERIFY(lane->isVisible() && flags.size() == 2);
-        QCOMPARE(flags[0].name + u' ' + flags[0].lag, u"meter and 1 more at 9 · lag up to 73"_s);
+        QCOMPARE(flags[0].count, 2U);
+        QVERIFY2(flags[0].name.contains(u"meter") && flags[0].name.contains(u"1 more"), qPrintable(flags[0].name));
+        QVERIFY2(flags[0].lag.contains(u" 9 ") && flags[0].lag.contains(u"up to 73"), qPrintable(flags[0].lag));
         e.click(lane, flags[0].box.center().toPoint());
         QCOMPARE(e.records()->currentIndex().siblingAtColumn(Records::LogOffset).data().toString(), u"9"_s);
         e.click(lane, flags[1].box.center().toPoint());

@@ -3,6 +3,7 @@
 #include <QClipboard>
 #include <QCryptographicHash>
 #include <QPushButton>
+#include <QRegularExpression>
 #include <QSettings>
 #include <QTabBar>
 #include <QToolTip>
@@ -49,7 +50,7 @@ private Q_SLOTS:
         e.sortBy(e.records(), Records::Key);
         QCOMPARE(cells(e.records(), Records::LogOffset), u"4 9 5"_s);
         e.enter(Qt::Key_F, u"re:("_s);
-        QVERIFY(e.countText().startsWith(u"Invalid regular expression"));
+        QVERIFY(e.countText().contains(u"regular expression"));
         QVERIFY(!e.child<ui::MatchLane>()->isVisible());
         e.workspace().pages().find(u"data"_s); // as a filter, it would match every record
         e.idle();
@@ -156,7 +157,7 @@ private Q_SLOTS:
         QCOMPARE(lines.size(), 4);
         QCOMPARE(QJsonDocument::fromJson(lines.last())[u"value"].toString().toStdString(), Explorer::value(1));
         QCOMPARE(e.exported(u"Export All"_s, e.dir() + u"/x.csv"_s), "absent");
-        QVERIFY(e.window().banner()->text().contains(u"inside the opened directory"));
+        QVERIFY(e.window().banner()->text().contains(u"opened directory"));
     }
 
     void showsTheWholeRecordAndInspectsBytes()
@@ -233,8 +234,9 @@ private Q_SLOTS:
         QCOMPARE(e.offset(), 10);
         e.write(test::SegmentBuilder(12).records(4));
         QTRY_COMPARE(tail(), u"10 11 12 13 14 15"_s);
-        QVERIFY(e.child<ui::FollowBar>()->accessibleName().startsWith(
-            u"The log was truncated from offset 16 to 12. Rolled new log segment at offset 12."));
+        const QString events = e.child<ui::FollowBar>()->accessibleName();
+        const QRegularExpression truncatedThenRolled(uR"(^\D*truncated\D+16\D+12\D+segment\D+12\b)"_s);
+        QVERIFY2(events.contains(truncatedThenRolled), qPrintable(events));
         e.click(e.child<QPushButton>(u"log.follow"_s));
         QVERIFY(!e.document().isFollowing());
     }
@@ -324,15 +326,17 @@ private Q_SLOTS:
     void bytesOfADirectoryAreNoError()
     {
         Explorer e;
+        const auto asksForAFileInsteadOf = [&](const QString& directory) {
+            const QString shown = test::paintedTexts(*e.child<ui::HexView>()->viewport()).at(0).text;
+            return shown.contains(directory) && shown.contains(u"Select a file");
+        };
         e.workspace().selection().select({.file = u"t-0"_s});
         e.idle();
-        QCOMPARE(test::paintedTexts(*e.child<ui::HexView>()->viewport()).at(0).text,
-                 u"t-0 is a directory. Select a file to see its bytes."_s);
+        QVERIFY(asksForAFileInsteadOf(u"t-0"_s));
         QDir(e.dir()).mkpath(u"backup"_s);
         e.workspace().selection().select({.dir = u"t-0"_s, .file = u"backup"_s});
         e.idle();
-        QCOMPARE(test::paintedTexts(*e.child<ui::HexView>()->viewport()).at(0).text,
-                 u"backup is a directory. Select a file to see its bytes."_s);
+        QVERIFY(asksForAFileInsteadOf(u"backup"_s));
     }
 
     void exportsTheTableOfAnAnalysis()

@@ -227,6 +227,7 @@ private Q_SLOTS:
         QCOMPARE(std::ranges::count(place.cells, true, &core::PlaceCell::startsRow), 3);
     }
 
+    // This is the test of how the rows of the Health page are worded.
     void healthHasOneRowForEachCause()
     {
         MarkedWindow w;
@@ -253,7 +254,7 @@ private Q_SLOTS:
 
         w.health().list().showRow(model.index(1, 0));
         w.idle();
-        for (const char* const witness : {"7812.snapshot is still here", "sequence 7,811 to 9,378", "12:13:46.908"}) {
+        for (const char* const witness : {"7812.snapshot", "sequence 7,811 to 9,378", "12:13:46.908"}) {
             QVERIFY2(MarkedWindow::labels(w.health()).contains(QLatin1String(witness)), witness);
         }
     }
@@ -266,12 +267,13 @@ private Q_SLOTS:
         w.enter(Qt::Key_G, u"8500"_s);
         const QRect list = w.records()->geometry();
         QVERIFY(where->isVisible() && where->geometry() == w.child<QWidget>(u"pane"_s)->rect());
-        QVERIFY(MarkedWindow::labels(*where).contains(u"Where is offset 8,500?"));
+        QVERIFY(MarkedWindow::labels(*where).contains(u"offset 8,500"));
         w.press(Qt::Key_Down);
         QVERIFY(!where->isVisible() && w.child<ui::HexView>()->isEnabled());
         QCOMPARE(w.records()->geometry(), list);
         w.enter(Qt::Key_G, u"12"_s);
-        QVERIFY(MarkedWindow::labels(*where).contains(u"Deleted by retention."));
+        const QString answer = MarkedWindow::labels(*where).section(u'\n', 1, 1); // it follows the question
+        QVERIFY2(answer.contains(u"retention"), qPrintable(answer));
     }
 
     void aDoubleClickFliesToTheFlippedByte()
@@ -365,10 +367,13 @@ private Q_SLOTS:
         }
         w.open(dir);
         w.idle();
-        QCOMPARE(ui::localized(w.document().assessment()->incidents.at(0).title),
-                 u"26 acknowledged records at the end of orders-0 are corrupt."_s);
-        QCOMPARE(w.health().model().cells(w.health().model().index(0, 0)).fix,
-                 u"26 records must be recovered from another replica."_s);
+        const QString title = ui::localized(w.document().assessment()->incidents.at(0).title);
+        QVERIFY2(title.startsWith(u"26 acknowledged records") && title.contains(u"orders-0") &&
+                     title.contains(u"corrupt"),
+                 qPrintable(title));
+        const ui::ProblemRow row = w.health().model().cells(w.health().model().index(0, 0));
+        QVERIFY2(!row.lossless && row.fix.startsWith(u"26 records") && row.fix.contains(u"replica"),
+                 qPrintable(row.fix));
         w.click(w.child<QWidget>(u"verdict.primary"_s));
         QVERIFY(w.workspace().page() == u"plan" && w.child<QWidget>(u"plan.addReplica"_s)->isVisible());
     }

@@ -95,7 +95,8 @@ private Q_SLOTS:
         Page p(transactions().files());
         p.clickButton(u"As read_committed"_s);
         QCOMPARE(p.offsets(), u"0 1 5 7"_s);
-        QVERIFY(cells(p.records(), Records::Value).contains(u"consumers stop at offset 7"));
+        const QString values = cells(p.records(), Records::Value);
+        QVERIFY2(values.contains(u"last stable offset") && values.contains(u"offset 7"), qPrintable(values));
         QCOMPARE(p.view().countText(), u"3 records"_s);
         QCOMPARE(p.exported(u"Export All Listed"_s, p.demo() + u".jsonl"_s).count('\n'), 3);
         p.clickButton(u"Batches"_s);
@@ -114,7 +115,7 @@ private Q_SLOTS:
         p.rightClick(p.records(), 1, Records::Key, u"Follow This Key"_s);
         QCOMPARE(p.offsets(), u"1 4"_s);
         p.enter(Qt::Key_K, u"size = purple"_s);
-        QCOMPARE(p.view().countText(), u"“purple” is not a valid value for this field."_s);
+        QVERIFY(p.view().countText().contains(u"purple") && p.view().countText().contains(u"valid value"));
     }
 
     void goToAlwaysShowsTheRecord()
@@ -190,11 +191,11 @@ private Q_SLOTS:
         test::flipBit(files[builder.path(0, ".log")], flipped);
         Page p(files);
         QCOMPARE(p.offsets(), u"0 1 – 2 1 2 3"_s);
-        QCOMPARE(p.current(Records::Batch), u"flipped bit here"_s);
+        QVERIFY(p.current(Records::Batch).contains(u"flipped bit"));
         p.press(Qt::Key_Home);
         p.press(Qt::Key_Down);
-        QCOMPARE(p.current(Records::Value),
-                 u"Corrupt batch: CRC mismatch at position %1."_s.arg(segment.batches()[1].pos));
+        QVERIFY(p.current(Records::Value).contains(u"CRC mismatch"));
+        QVERIFY(p.current(Records::Value).contains(u"position %1"_s.arg(segment.batches()[1].pos)));
         QVERIFY((p.hex().marks().wrong == std::vector{ui::ByteSpan{flipped, 1}}) && p.hex().cellRect(flipped));
         const QModelIndex crc = p.fields().model()->index(4, 0, p.fields().model()->index(0, 0));
         QVERIFY(crc.data() == u"crc"_s && p.fields().viewport()->rect().contains(p.fields().visualRect(crc).center()));

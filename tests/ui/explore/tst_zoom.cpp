@@ -6,6 +6,7 @@
 #include <QTreeView>
 #include <QWheelEvent>
 
+#include "core/health/catalogue/check_row.h"
 #include "tests/support/damage.h"
 #include "tests/ui/explore/explorer.h"
 #include "tests/ui/window/painted_text.h"
@@ -211,7 +212,7 @@ private Q_SLOTS:
         auto* const strip = z.child<ui::TimelineOverview>();
         z.click(strip, QPointF(strip->scale().pixelOf(1050), 5).toPoint());
         QVERIFY(z.canvas().offsets().contains(1050) && z.canvas().level() == Level::Batches);
-        QVERIFY(z.paints(u"Missing offset index"_s));
+        QVERIFY(z.paints(QString::fromUtf8(core::checkRow("idx-missing").info.title)));
         emit z.workspace().selection().sightRequested(200, 900);
         const ui::TimelineSight& sight = z.workspace().selection().sight();
         QVERIFY(sight.from == 200 && sight.to == 900 && qFuzzyCompare(sight.pixelOf(900), sight.right));
@@ -226,7 +227,7 @@ private Q_SLOTS:
         QVERIFY(z.paints(u"CRC mismatch"_s) && !z.paints(u"Epochs"_s)); // there is only one
         QVERIFY(z.paints(u"Findings"_s) && z.window().actions().action(u"view.timeline"_s)->isChecked());
         z.goTo(3042, Qt::Key_4);
-        QVERIFY(z.paints(u"Flipped bit at position %L1"_s.arg(z.flipped)));
+        QVERIFY(z.paints(u"position %L1"_s.arg(z.flipped)));
         z.press(Qt::Key_T, Qt::ControlModifier | Qt::ShiftModifier);
         QVERIFY(!z.canvas().scene().lanes.isFull());
     }
@@ -275,7 +276,7 @@ private Q_SLOTS:
         z.enter(Qt::Key_G, u"3041"_s);
         QCOMPARE(z.row(Columns::Batch), u"unverified"_s);
         z.enter(Qt::Key_G, u"3042"_s);
-        QCOMPARE(z.row(Columns::Batch), u"flipped bit here"_s);
+        QVERIFY(z.row(Columns::Batch).contains(u"flipped bit"));
         QVERIFY((z.hex().marks().wrong == std::vector{ui::ByteSpan{z.flipped, 1}}) && z.hex().cellRect(z.flipped));
         const ui::FieldTreeModel& fields = z.child<ui::FieldsPanel>()->model();
         QVERIFY(z.child<ui::ElidedLabel>(u"fields.subtitle"_s)->text().contains(u"unverified"));

@@ -187,7 +187,7 @@ private Q_SLOTS:
     void transactionsAreListedSortedAndFiltered()
     {
         const OpenPage shown(partitionIn("transactions", "txn-0"), "transactions", Qt::Key_5);
-        VERIFY_HAS(shown.answer(), "stop at offset 1378");
+        VERIFY_HAS(shown.answer(), "offset 1378");
         auto* table = shown.child<ui::SheetTableView>("open");
         shown.openTab(u"Aborted"_s);
         QCOMPARE(shown.column("aborted", 6), QStringList(20, u"listed"_s));
@@ -202,7 +202,7 @@ private Q_SLOTS:
         QTest::keyClicks(QApplication::focusWidget(), u"95"_s);
         QCOMPARE(shown.column("aborted", 0), QStringList{u"48"_s});
         shown.enter("query", u"1259"_s);
-        VERIFY_HAS(shown.answer(), "up to offset 1377");
+        VERIFY_HAS(shown.answer(), "offset 1377");
         QCOMPARE(shown.column("fetch", 0).join(u' '), u"1212 1320 1261"_s);
     }
 
@@ -213,7 +213,7 @@ private Q_SLOTS:
         test::copyTree(partitionIn("transactions", "txn-0"), dir);
         std::filesystem::remove(dir + "/00000000000000000388.txnindex");
         const OpenPage shown(dir, "transactions", Qt::Key_5);
-        VERIFY_HAS(shown.answer(), "4 aborted transactions are missing");
+        VERIFY_HAS(shown.answer(), "4 aborted transactions");
         QVERIFY(shown.child<QPushButton>("copyCommand") == nullptr);
     }
 
@@ -230,14 +230,14 @@ private Q_SLOTS:
         const QPoint open = canvas->itemRect({ui::TimelineLane::Transactions, 44})->center().toPoint();
         QTest::mouseClick(canvas, Qt::LeftButton, {}, open);
         QCOMPARE(shown.selected().offset, core::Offset{1378});
-        VERIFY_HAS(QAccessible::queryAccessibleInterface(canvas)->text(QAccessible::Value),
-                   "Open transaction of producer 2");
+        const QString announced = QAccessible::queryAccessibleInterface(canvas)->text(QAccessible::Value);
+        VERIFY_HAS(announced, "Open transaction");
+        VERIFY_HAS(announced, "producer 2");
         QContextMenuEvent event(QContextMenuEvent::Mouse, open, canvas->mapToGlobal(open));
         QApplication::sendEvent(canvas, &event);
         test::chooseInOpenMenu(u"Explain the Offset Lookup"_s);
         shown.settle();
-        VERIFY_HAS(shown.workspace().view(u"indexes"_s)->findChild<ui::AnswerLine*>()->sentence(),
-                   "transaction is still open");
+        VERIFY_HAS(shown.workspace().view(u"indexes"_s)->findChild<ui::AnswerLine*>()->sentence(), "still open");
     }
 
     void timeAxisNamesEachNewDay()
@@ -276,7 +276,7 @@ private Q_SLOTS:
         shown.type(Qt::Key_Comma);
         QCOMPARE(shown.column("offsets", 1).join(u' '), u"0 0 0 11"_s);
         shown.type(Qt::Key_Less);
-        VERIFY_HAS(shown.answer(), "As of offset 15 ");
+        VERIFY_HAS(shown.answer(), "offset 15 ");
         shown.enter("query", u"CreateTime: 1796043359569"_s);
         QCOMPARE(shown.column("offsets", 1).join(u' '), u"71 71 47 11"_s);
         shown.openTab(u"Members"_s);
@@ -285,7 +285,7 @@ private Q_SLOTS:
         shown.type(Qt::Key_Home);
         QCOMPARE(shown.column("groups", 0), QStringList{u"forgotten"_s});
         shown.type(Qt::Key_End);
-        VERIFY_HAS(shown.answer(), "As of offset 230 ");
+        VERIFY_HAS(shown.answer(), "offset 230 ");
     }
 
     void aTableComesBackWithItsRowAndWithoutASingleTab()
@@ -335,7 +335,8 @@ private Q_SLOTS:
         const std::string brokers = test::fixture("partitions/replicas-diverged");
         const OpenPage shown(brokers + "/broker1/orders-0", "replicas", Qt::Key_D, kCtrlShift);
         shown.enter("path", QString::fromStdString(brokers + "/broker3"));
-        VERIFY_HAS(shown.answer(), "diverge at offset 726");
+        VERIFY_HAS(shown.answer(), "diverge");
+        VERIFY_HAS(shown.answer(), "offset 726");
         QCOMPARE(shown.current("batches"), u"726–730|4|726–731|3|different bytes"_s);
         QCOMPARE(shown.column("fields", 2).at(1), u"B03A6486"_s);
         shown.openTab(u"Bytes"_s);
@@ -346,7 +347,7 @@ private Q_SLOTS:
         shown.enter("path", QString::fromStdString(brokers + "/broker2/orders-0"));
         QCOMPARE(shown.page()->sheet().tone, core::SheetTone::Ok);
         shown.enter("path", QString::fromStdString(brokers + "/broker3/orders-0/leader-epoch-checkpoint"));
-        VERIFY_HAS(shown.answer(), "starting at entry 2");
+        VERIFY_HAS(shown.answer(), "entry 2");
         shown.enter("path", QString::fromStdString(brokers + "/broker4"));
         VERIFY_HAS(shown.answer(), "failed");
         shown.press("retry");

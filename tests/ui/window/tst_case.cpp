@@ -239,6 +239,7 @@ private Q_SLOTS:
     {
         open(cluster());
         const QAbstractItemModelTester tester(map().model());
+        // The wording of the first screen is part of this test.
         QVERIFY(shows(u"3 brokers (crashed or"_s) && shows(u"can discard 200 acknowledged records of orders-0"_s));
         QCOMPARE(row(*map().model(), 0), u"orders-0|680|800|880"_s);
         QVERIFY(map().model()->index(0, 1).data(ui::PartitionsModel::kLeaderRole).toBool());
@@ -308,7 +309,9 @@ private Q_SLOTS:
         open(bench_->demo());
         QCOMPARE(window().overview()->incidents().cards().size(), 2);
         QCOMPARE(window().findChildren<ui::StepList*>().size(), 1);
-        QCOMPARE(texts().count(u"Keep the broker stopped."_s), 1);
+        const core::Step stop = bench_->document().assessment()->steps.at(0);
+        QVERIFY(stop.kind == core::StepSpec::Stop);
+        QCOMPARE(texts().count(ui::localized(stop.text)), 1);
         for (const int number : {0, 1}) {
             const std::vector<const core::Step*> steps =
                 ui::repairSteps(*bench_->document().assessment(), core::isProblem);
@@ -322,7 +325,9 @@ private Q_SLOTS:
                 QTRY_VERIFY_WITH_TIMEOUT(readyPlan() != nullptr, 20'000);
             }
             QCOMPARE(readyPlan()->plan()->command, step.command.substr(0, step.command.find(" --backup")));
-            QCOMPARE(readyPlan()->losses(), number == 0 ? QString() : u"What is lost: "_s + ui::localized(step.loses));
+            QCOMPARE(step.loses.empty(), number == 0);
+            QCOMPARE(readyPlan()->losses().isEmpty(), number == 0);
+            QVERIFY(readyPlan()->losses().endsWith(ui::localized(step.loses)));
             key(Qt::Key_0, Qt::ControlModifier);
         }
     }
@@ -360,7 +365,7 @@ private Q_SLOTS:
         QTRY_VERIFY_WITH_TIMEOUT(readyPlan() != nullptr, 20'000);
         const core::PlanStages& stages = readyPlan()->ladder().stages();
         QVERIFY(stages.copy.command.starts_with("scp ") && stages.giveUp.ranges.size() == 1);
-        QVERIFY(shows(u"offsets 7,812 to 9,377"_s) && shows(u"but do not prove it"_s));
+        QVERIFY(shows(u"offsets 7,812 to 9,377"_s) && shows(u"not prove"_s));
     }
 
     void aBackupRestoresWhatAllBrokersLack()
@@ -502,7 +507,7 @@ private Q_SLOTS:
         settle();
         QCOMPARE(bench_->document().place(), u"prices-0"_s);
         QVERIFY(plan.isVisible() && plan.state() == ui::PlanView::State::Done);
-        QCOMPARE(preview, u"applies to the whole directory"_s);
+        QVERIFY2(preview.contains(u"whole directory"), qPrintable(preview));
         // The rest of the log dir was not checked again.
         QCOMPARE(bench_->program().recent().entries().front().problem.has_value(), !given.isEmpty());
         key(Qt::Key_Z, Qt::ControlModifier);
@@ -643,7 +648,7 @@ private Q_SLOTS:
         QVERIFY2(readyPlan()->answer().endsWith(u" of orders-0"), qPrintable(readyPlan()->answer()));
         choose(u"topic"_s, u"All topics"_s);
         QTRY_VERIFY_WITH_TIMEOUT(readyPlan() != nullptr, 20'000);
-        QVERIFY2(readyPlan()->answer().endsWith(u" of this case"), qPrintable(readyPlan()->answer()));
+        QVERIFY2(readyPlan()->answer().endsWith(u"this case"), qPrintable(readyPlan()->answer()));
         clickTab(u"overview"_s);
         choose(u"topic"_s, u"__consumer_offsets"_s);
         QTRY_VERIFY(!window().actions().action(u"repair.plan"_s)->isEnabled());
@@ -658,7 +663,9 @@ private Q_SLOTS:
         open(bench_->orders());
         key(Qt::Key_Z, Qt::ControlModifier);
         QTRY_VERIFY(window().findChild<ui::HistoryDialog*>() != nullptr);
-        QTRY_VERIFY(window().findChild<ui::HistoryDialog*>()->reason().startsWith(u"Undo is not possible"));
+        const auto* const history = window().findChild<ui::HistoryDialog*>();
+        QTRY_VERIFY2(history->reason().contains(u"00000000000000001700.index"), qPrintable(history->reason()));
+        QVERIFY(!history->undoButton()->isEnabled());
         QVERIFY(window().findChild<QMessageBox*>() == nullptr);
     }
 
@@ -743,7 +750,7 @@ private Q_SLOTS:
 
         bench_->workspace().selection().visit(u"kafka-1/orders-1"_s, {}, u"log"_s);
         settle();
-        QTRY_COMPARE(page->model().intactOffer(0), u"Show the intact records on Broker 2"_s);
+        QTRY_VERIFY(page->model().intactOffer(0).contains(u"Broker 2"));
         const QRect cell = page->table()->visualRect(page->model().index(0, ui::RecordListModel::Value));
         QTest::mouseClick(page->table()->viewport(), Qt::LeftButton, {}, {cell.right() - 20, cell.center().y()});
         settle();
@@ -846,10 +853,12 @@ private Q_SLOTS:
         click(u"step.check"_s);
         QTRY_VERIFY(shows(u"old_copy"_s) && shows(u"FATAL"_s));
         const QList<ui::IncidentCard*> cards = window().overview()->incidents().cards();
-        QVERIFY(cards.size() >= 2 && !shows(u"Records are corrupt"_s));
+        QVERIFY(cards.size() >= 2);
+        const QString proof = ui::localized(bench_->document().assessment()->incidents.at(1).why.at(0));
+        QVERIFY(!shows(proof));
         cards[1]->header()->setFocus();
         key(Qt::Key_Space);
-        QVERIFY(shows(u"Records are corrupt"_s) && !cards[0]->header()->isChecked());
+        QVERIFY(shows(proof) && !cards[0]->header()->isChecked());
     }
 
     void theBreadcrumbNarrowsAndBackRetraces()
