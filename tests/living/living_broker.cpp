@@ -95,6 +95,15 @@ bool hasLoaded(const std::string& output)
     return containsAny(output, {"Logs loading complete", "Log loading complete", "There were no logs to be loaded"});
 }
 
+/// Kafka writes the checkpoint to a temporary file, syncs that and renames it.
+bool isWritingLeaderEpochs(const std::string& logDir)
+{
+    std::error_code ignored;
+    return std::any_of(fs::directory_iterator(logDir, ignored), fs::directory_iterator(), [&](const auto& partition) {
+        return fs::exists(partition.path() / "leader-epoch-checkpoint.tmp", ignored);
+    });
+}
+
 std::string lastLines(const std::string& text)
 {
     constexpr std::size_t kMost = 3000;
@@ -307,8 +316,8 @@ LivingBroker::Loading LivingBroker::load(const std::function<void(Loading)>& loo
 {
     launch();
     waitFor(kStartSeconds, [this] { return !broker_.runs() || hasLoaded(output()); });
-    constexpr auto kLeaderEpochsAreWritten = 20ms; // by another thread, from 3.8 on
-    std::this_thread::sleep_for(kLeaderEpochsAreWritten);
+    awaitLeaderEpochs();
+
     const std::string said = output();
     Loading loading = Loading::Loaded;
     if (said.find("Stopping serving logs in dir") != std::string::npos) {
@@ -320,6 +329,17 @@ LivingBroker::Loading LivingBroker::load(const std::function<void(Loading)>& loo
     look(loading);
     kill();
     return loading;
+}
+
+void LivingBroker::awaitLeaderEpochs()
+{
+    constexpr auto kUntilWritesBegin = 20ms;
+    constexpr int kLongestSyncSeconds = 30;
+
+    std::this_thread::sleep_for(kUntilWritesBegin);
+    waitFor(kLongestSyncSeconds, [this] {
+        return !broker_.runs() || !(isWritingLeaderEpochs(cleanDir()) || isWritingLeaderEpochs(uncleanDir()));
+    });
 }
 
 std::string LivingBroker::output() const

@@ -80,6 +80,9 @@ private:
     void writeConfiguration() const;
     std::string format() const;
     std::string launch();
+    /// From 3.8 on, other threads write the leader epoch checkpoints. On a busy disk they finish long after the broker
+    /// has logged that its logs are loaded.
+    void awaitLeaderEpochs();
     bool isKraft() const { return *core::parseRelease(release_) >= core::Release{3, 3, 0, 0}; }
 
     std::string release_;

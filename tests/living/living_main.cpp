@@ -16,6 +16,7 @@
 #include <filesystem>
 #include <fmt/format.h>
 #include <fstream>
+#include <functional>
 #include <map>
 #include <regex>
 #include <set>
@@ -106,11 +107,11 @@ public:
         }
         assemble();
         std::vector<Partition> alone = takeOutFailing();
-        compareStart(partitions_, "together");
-        startRecovered();
+        confirm([&] { compareStart(partitions_, "together"); });
+        confirm([&] { startRecovered(); });
         const std::size_t starts = std::min(alone.size(), arguments_.alone);
         for (std::size_t i = 0; i < starts; ++i) {
-            compareAlone(alone[i]);
+            confirm([&] { compareAlone(alone[i]); });
         }
         fmt::print("{}: {} damaged partitions in one start, {} in starts of their own ({} more would stop it), {} "
                    "differences, seed {}\n",
@@ -122,6 +123,20 @@ public:
 private:
     fs::path copy(const char* name) const { return fs::path(home_) / name; }
     fs::path logDir(bool clean) const { return clean ? broker_.cleanDir() : broker_.uncleanDir(); }
+
+    /// Runs a comparison, and once more if it finds differences. Nothing in the broker's output says when its
+    /// background threads are done, so it can be halted too early. A wrong prediction is wrong again for the same
+    /// files.
+    void confirm(const std::function<void()>& compare)
+    {
+        const int earlier = differences_;
+        compare();
+        if (differences_ > earlier) {
+            fmt::print("Starting the broker on the same files again, to confirm these differences.\n");
+            differences_ = earlier;
+            compare();
+        }
+    }
 
     /// Makes `orderly` and `killed`: both log dirs after each kind of stop.
     std::string prepare()
@@ -437,6 +452,7 @@ private:
 
     bool recover()
     {
+        fs::remove_all(copy("backup"));
         std::vector<std::string> command = {"recover",         broker_.uncleanDir(), "--yes",           "--backup",
                                             home_ + "/backup", "--release",          arguments_.release};
         for (const char* const setting : kSettings) {
