@@ -19,6 +19,12 @@ inline std::string stepKinds(const Json& steps)
     return kinds;
 }
 
+/// The finding that causes one of the incidents of `answer`.
+inline const Json& causeOf(const Json& incident, const Json& answer)
+{
+    return answer.at("findings").at(incident.at("findings").at(0).get<std::size_t>());
+}
+
 class CheckAnswer {
 public:
     /// `run` is a run of `check --json`.
@@ -47,12 +53,13 @@ public:
     Json finding(const std::string& id) const { return findings(id).at(0); }
     Json evidence(const std::string& id) const { return finding(id).at("evidence"); }
 
-    /// Nothing is worse than a note, and no question is open.
+    /// Everything was read, nothing is worse than a note, and no question is open.
     bool isAllClear() const
     {
         const auto isNote = [](const Json& incident) { return incident.at("severity") == "info"; };
         const Json& incidents = json_.at("incidents");
-        return std::all_of(incidents.begin(), incidents.end(), isNote) && !json_.value("unsettled", false);
+        const bool isSettled = json_.at("verdict").at("complete") == true && !json_.value("unsettled", false);
+        return isSettled && std::all_of(incidents.begin(), incidents.end(), isNote);
     }
 
 private:

@@ -92,11 +92,7 @@ class TestAccount : public QObject, StepBench {
         return Json::object();
     }
 
-    static bool isAllClear(const std::string& paths)
-    {
-        const CheckAnswer answer = checked(paths);
-        return answer.isAllClear() && answer.json().at("verdict").at("complete") == true;
-    }
+    static bool isAllClear(const std::string& paths) { return checked(paths).isAllClear(); }
 
     /// Whether the check keeps exit code 0, but gives no all-clear.
     static bool isUnsettled(const std::string& paths)
@@ -110,7 +106,7 @@ class TestAccount : public QObject, StepBench {
     {
         const Json answer = checked(paths).json();
         const Json& worst = answer.at("incidents").at(0);
-        const Json& cause = answer.at("findings").at(worst.at("findings").at(0).get<std::size_t>());
+        const Json& cause = causeOf(worst, answer);
         return worst.at("severity") == "loss" && cause.at("id") == "replica-incomplete" && cause.at("dir") == dir &&
                cause.at("evidence").at("missingOffsets") == count;
     }
@@ -530,9 +526,10 @@ private Q_SLOTS:
             take(fixture(name));
             std::set<fs::path> logs;
             for (const auto& entry : fs::recursive_directory_iterator("case")) {
-                // The one exception: an empty file had no records, and a broker creates it again.
-                if (entry.path().extension() == ".log" && entry.path().stem().string().size() == 20 &&
-                    entry.file_size() > 0) {
+                // An empty file had no records, and a broker never serves those of a stray directory.
+                const bool isSegment = entry.path().extension() == ".log" && entry.path().stem().string().size() == 20;
+                const bool isStray = entry.path().parent_path().string().ends_with("-stray");
+                if (isSegment && entry.file_size() > 0 && !isStray) {
                     logs.insert(entry.path());
                 }
             }
@@ -543,7 +540,8 @@ private Q_SLOTS:
                 const std::string alone = "--depth walk " + log.parent_path().string(); // without the other replicas
                 QVERIFY2(isAllClear(alone), log.c_str());
                 fs::rename(log, "aside");
-                QVERIFY2(!checked(alone).isAllClear(), log.c_str());
+                const CheckAnswer without = checked(alone);
+                QVERIFY2(without.json().at("verdict").at("complete") == true && !without.isAllClear(), log.c_str());
                 fs::rename("aside", log);
                 ++removed;
             }

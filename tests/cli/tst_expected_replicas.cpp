@@ -34,7 +34,7 @@ class TestExpectedReplicas : public QObject, StepBench {
             if (incident.at("severity") == "info") {
                 continue;
             }
-            const Json& cause = answer.at("findings").at(incident.at("findings").at(0).get<std::size_t>());
+            const Json& cause = causeOf(incident, answer);
             all.append(all.empty() ? "" : ", ").append(incident.value("severity", ""));
             all.append(" ").append(cause.value("id", ""));
             all.append(cause.contains("dir") ? " " : "").append(cause.value("dir", ""));
@@ -62,11 +62,7 @@ class TestExpectedReplicas : public QObject, StepBench {
         return lost;
     }
 
-    static bool isAllClear(const std::string& paths)
-    {
-        const CheckAnswer answer = checked(paths);
-        return answer.isAllClear() && answer.json().at("verdict").at("complete") == true;
-    }
+    static bool isAllClear(const std::string& paths) { return checked(paths).isAllClear(); }
 
     /// Whether the check keeps exit code 0, but gives no all-clear.
     static bool isUnsettled(const std::string& paths)

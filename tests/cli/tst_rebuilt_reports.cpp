@@ -18,7 +18,7 @@ Json checked(const std::string& path)
 std::string leadOf(const Json& result)
 {
     const Json& incident = result["incidents"].at(0);
-    const Json& cause = result["findings"][incident["findings"][0].get<std::size_t>()];
+    const Json& cause = causeOf(incident, result);
     return incident["severity"].get<std::string>() + ' ' +
            cause["evidence"].value("message", cause["id"].get<std::string>());
 }

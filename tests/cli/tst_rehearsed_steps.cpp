@@ -118,7 +118,7 @@ public:
     {
         const CheckAnswer checked = answer(paths);
         const Json& incident = checked.json().at("incidents").at(0);
-        const Json& cause = checked.json().at("findings").at(incident.at("findings").at(0).get<std::size_t>());
+        const Json& cause = test::causeOf(incident, checked.json());
         const fs::path replica = fs::path(cause.value("path", "")).filename() / cause.value("dir", "");
         std::string problem = cause.value("id", "") + ' ' + replica.string();
 

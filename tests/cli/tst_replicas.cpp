@@ -77,7 +77,7 @@ CheckAnswer walked(const std::string& path)
 QStringList factsOfWorstIncident(const CheckAnswer& answer)
 {
     const Json& incident = answer.json().at("incidents").at(0);
-    const Json& cause = answer.json().at("findings").at(incident.at("findings").at(0).get<std::size_t>());
+    const Json& cause = test::causeOf(incident, answer.json());
     Json facts = cause.at("evidence");
     facts.update({{"id", cause.at("id")},
                   {"dir", cause.value("dir", "")},
@@ -134,7 +134,7 @@ struct DrillCopy {
         const Json result = walked(path).json();
         for (const Json& incident : result.at("incidents")) {
             if (incident.at("severity") != "info") {
-                const Json& cause = result.at("findings").at(incident.at("findings").at(0).get<std::size_t>());
+                const Json& cause = test::causeOf(incident, result);
                 all += cause.value("id", "") + ' ' + incident.value("severity", "") + ';';
             }
         }

@@ -53,6 +53,12 @@ CheckedBroker checkedLogDirs(const std::vector<std::shared_ptr<const core::Direc
                              const core::CheckOptions& options = {});
 CheckedBroker checkedBroker(const FileMap& files, const core::CheckOptions& options = {});
 
+/// The value that `text` gives for one of its named placeholders. Without it this throws, which fails the test.
+inline std::string valueIn(const core::Text& text, const char* placeholder)
+{
+    return core::english(text.args.find(placeholder).value());
+}
+
 /// Files of a log dir on disk: root files, and those of one partition dir.
 FileMap loadLogDir(const std::string& logDir, const std::string& dir);
 

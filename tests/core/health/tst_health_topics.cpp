@@ -55,12 +55,6 @@ bool says(const Checked& result, const std::string& id, const char* phrase)
     return result.has(id) && core::english(result.only(id).sentence).find(phrase) != std::string::npos;
 }
 
-/// The value that `text` gives for one of its named placeholders. Without it this throws, which fails the test.
-std::string valueIn(const core::Text& text, const char* placeholder)
-{
-    return core::english(text.args.find(placeholder).value());
-}
-
 /// The name of the catalogue's variant that gave the finding its message, or "" for the message of the row itself.
 std::string variantOf(const core::Finding& finding)
 {

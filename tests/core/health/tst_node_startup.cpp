@@ -45,12 +45,6 @@ bool says(const core::Text& text, std::string_view words)
     return english(text).find(words) != std::string::npos;
 }
 
-/// The value that `text` gives for one of its named placeholders. Without it this throws, which fails the test.
-std::string valueIn(const core::Text& text, const char* placeholder)
-{
-    return english(text.args.find(placeholder).value());
-}
-
 /// The name of the catalogue's variant that gave the finding its fix, or "" for the fix of the row itself.
 std::string fixVariantOf(const core::Finding& finding)
 {
@@ -121,10 +115,10 @@ private Q_SLOTS:
         const core::Finding& tooNew = old.check.only("kraft-metadata-version");
         QCOMPARE(english(old.verdict.startup.reason), english(tooNew.sentence));
         QCOMPARE(tooNew.sentenceVariant, 0);
-        QCOMPARE(valueIn(tooNew.sentence, "level"), "21");
-        QCOMPARE(valueIn(tooNew.sentence, "release"), "3.8");
-        QCOMPARE(valueIn(tooNew.sentence, "limit"), "20");
-        QCOMPARE(valueIn(tooNew.repair.how, "neededRelease"), "3.9");
+        QCOMPARE(test::valueIn(tooNew.sentence, "level"), "21");
+        QCOMPARE(test::valueIn(tooNew.sentence, "release"), "3.8");
+        QCOMPARE(test::valueIn(tooNew.sentence, "limit"), "20");
+        QCOMPARE(test::valueIn(tooNew.repair.how, "neededRelease"), "3.9");
 
         QVERIFY(Node(files, "3.9.0").starts());
         const Node newest(files);
@@ -146,11 +140,11 @@ private Q_SLOTS:
         const Node node(files);
         QVERIFY(node.failsOn("kraft-duplicate-topic"));
         const core::Finding& finding = node.check.only("kraft-duplicate-topic");
-        QCOMPARE(valueIn(finding.sentence, "firstOffset"), "3");
-        QCOMPARE(valueIn(finding.sentence, "firstLeader"), "1");
-        QCOMPARE(valueIn(finding.sentence, "offset"), "8");
-        QCOMPARE(valueIn(finding.sentence, "leader"), "2");
-        QCOMPARE(valueIn(finding.repair.how, "wipe"), "2");
+        QCOMPARE(test::valueIn(finding.sentence, "firstOffset"), "3");
+        QCOMPARE(test::valueIn(finding.sentence, "firstLeader"), "1");
+        QCOMPARE(test::valueIn(finding.sentence, "offset"), "8");
+        QCOMPARE(test::valueIn(finding.sentence, "leader"), "2");
+        QCOMPARE(test::valueIn(finding.repair.how, "wipe"), "2");
         QVERIFY(Node(files, "3.5").starts());
     }
 
@@ -160,7 +154,7 @@ private Q_SLOTS:
         FileMap files = situation("26-storage-formatted-anew");
         const Node node(files);
         QCOMPARE(node.verdict.problem.id, id);
-        QVERIFY(valueIn(node.check.only(id).sentence, "age").starts_with("25 min"));
+        QVERIFY(test::valueIn(node.check.only(id).sentence, "age").starts_with("25 min"));
         QCOMPARE(node.check.only(id).sentence.count.value(), 4);       // the older partitions
         QVERIFY(says(node.check.only(id).repair.how, "Do not start")); // the warning must be this plain
         FileMap empty = files;
