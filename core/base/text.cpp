@@ -22,6 +22,33 @@ std::string withoutPeriod(std::string text)
     return text;
 }
 
+bool isCapital(char letter)
+{
+    return letter >= 'A' && letter <= 'Z';
+}
+
+/// Whether the first word keeps its spelling in the middle of a sentence, as a value or a product name does.
+bool startsWithName(const Text& text)
+{
+    const std::string_view pattern = text.sentence.many;
+    if (pattern.starts_with("%1")) {
+        const std::vector<TextArg> args = text.args.list();
+        return args.empty() || args.front().nested == nullptr || startsWithName(*args.front().nested);
+    }
+
+    constexpr std::array<std::string_view, 6> kNames{"{", "Kafka", "KRaft", "ZooKeeper", "Graylog", "Seglens"};
+    const bool isAcronym = pattern.size() > 1 && isCapital(pattern[0]) && isCapital(pattern[1]);
+    return isAcronym || std::ranges::any_of(kNames, [&](std::string_view name) { return pattern.starts_with(name); });
+}
+
+std::string withLowerCaseStart(std::string text)
+{
+    if (!text.empty() && isCapital(text.front())) {
+        text.front() = static_cast<char>(text.front() - 'A' + 'a');
+    }
+    return text;
+}
+
 } // namespace
 
 bool operator==(const Text& a, const Text& b)
@@ -95,6 +122,13 @@ TextArg clause(Text value)
     made.clause = true;
     return made;
 }
+TextArg afterComma(Text value)
+{
+    const bool keepsSpelling = startsWithName(value);
+    TextArg made = text(std::move(value));
+    made.afterComma = !keepsSpelling;
+    return made;
+}
 } // namespace arg
 
 std::string englishTime(std::int64_t ms)
@@ -166,7 +200,12 @@ std::string english(const TextArg& arg)
 std::string fillIn(std::string_view pattern, const Text& text, const std::function<std::string(const TextArg&)>& format)
 {
     const std::vector<TextArg> args = text.args.list();
-    const auto shown = [&](const TextArg& arg) { return arg.clause ? withoutPeriod(format(arg)) : format(arg); };
+    const auto shown = [&](const TextArg& arg) {
+        if (arg.afterComma) {
+            return withLowerCaseStart(format(arg));
+        }
+        return arg.clause ? withoutPeriod(format(arg)) : format(arg);
+    };
     const std::optional<std::int64_t> count = text.count.value();
     std::string out;
     while (!pattern.empty()) {

@@ -50,6 +50,7 @@ struct TextArg {
     std::string_view key = {};               // of a named placeholder; a literal of at most 255 bytes
     std::shared_ptr<const Text> nested = {}; // set by arg::text(): the translatable source of `text`
     bool clause = false;                     // set by arg::clause()
+    bool afterComma = false;                 // set by arg::afterComma()
     friend bool operator==(const TextArg& a, const TextArg& b);
 };
 
@@ -135,8 +136,9 @@ TextArg name(std::string value);
 TextArg path(const std::string& raw); // a name that is not escaped yet
 TextArg fileSize(std::uint64_t bytes);
 TextArg words(std::string value);
-TextArg text(Text value); // a phrase that is translated with the sentence around it
-TextArg clause(Text value); // a sentence that continues another one, so its final period is dropped
+TextArg text(Text value);       // a phrase that is translated with the sentence around it
+TextArg clause(Text value);     // a sentence that continues another one, so its final period is dropped
+TextArg afterComma(Text value); // a sentence that ends another one, so it starts in lower case unless with a name
 } // namespace arg
 
 /// `pattern`, the text's sentence in any language, with its placeholders replaced. What is inserted is not scanned

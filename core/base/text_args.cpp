@@ -29,6 +29,7 @@ struct PackedArg {
     TextArg::Kind kind = TextArg::Kind::Number;
     bool hasNested = false;
     bool clause = false;
+    bool afterComma = false;
     std::uint8_t keyBytes = 0; // if not 0, the address of the key follows
 };
 
@@ -107,8 +108,8 @@ TextArgs::TextArgs(std::span<const TextArg> args)
     std::vector<std::byte> packed;
     packed.reserve(args.size() * 64);
     for (const TextArg& arg : args) {
-        appendRecord(packed,
-                     PackedArg{arg.kind, arg.nested != nullptr, arg.clause, static_cast<std::uint8_t>(arg.key.size())});
+        appendRecord(packed, PackedArg{arg.kind, arg.nested != nullptr, arg.clause, arg.afterComma,
+                                       static_cast<std::uint8_t>(arg.key.size())});
         if (!arg.key.empty()) {
             appendRecord(packed, arg.key.data());
         }
@@ -149,7 +150,7 @@ std::vector<TextArg> TextArgs::list() const
     std::vector<TextArg> args;
     for (Bytes rest = bytes(); !rest.empty();) {
         const auto packed = takeRecord<PackedArg>(rest);
-        TextArg arg{.kind = packed.kind, .clause = packed.clause};
+        TextArg arg{.kind = packed.kind, .clause = packed.clause, .afterComma = packed.afterComma};
         if (packed.keyBytes != 0) {
             arg.key = {takeRecord<const char*>(rest), packed.keyBytes};
         }
