@@ -61,6 +61,15 @@ bool isAboutFile(const CaseView& view, const Finding& finding)
            (finding.file == view.file || (base && finding.segment == base));
 }
 
+const char* summaryPattern(bool hasReadAll, std::uint64_t bytes)
+{
+    if (bytes == 0) {
+        return hasReadAll ? CORE_TEXT("core", "%1, %2, %3. No records to read.")
+                          : CORE_TEXT("core", "%1, %2, %3. No records were read.");
+    }
+    return hasReadAll ? CORE_TEXT("core", "%1, %2, %3. Read all %4.") : CORE_TEXT("core", "%1, %2, %3. Read %4.");
+}
+
 /// The answer's first line: the brokers, their Kafka versions, the number of partitions, and how much was read.
 Text summaryOf(const Case& subject, const Assessment& assessment)
 {
@@ -81,8 +90,7 @@ Text summaryOf(const Case& subject, const Assessment& assessment)
                                 : Text{{CORE_TEXT_N("core", "%n partitions"), "%n partition"}, {}, count};
 
     const bool hasReadAll = assessment.coverage.isComplete() && std::ranges::none_of(assessment.findings, saysNotSent);
-    return sentence(hasReadAll ? CORE_TEXT("core", "%1, %2, %3. Read all %4.")
-                               : CORE_TEXT("core", "%1, %2, %3. Read %4."),
+    return sentence(summaryPattern(hasReadAll, assessment.scanned.bytes),
                     {arg::text(brokersPhrase(subject, assessment.sources)), arg::text(version), arg::text(partitions),
                      arg::fileSize(assessment.scanned.bytes)});
 }

@@ -19,6 +19,7 @@
 #include "core/base/shell_word.h"
 #include "core/case/case_evidence.h"
 #include "core/health/catalogue/finding_draft.h"
+#include "core/health/catalogue/finding_sets.h"
 #include "core/health/cluster_check.h"
 #include "core/health/files_on_log.h"
 #include "core/health/files_read.h"
@@ -396,12 +397,18 @@ private:
             return ofPeer || finding.evidence.find("needed") || &case_.brokerOf(finding.logDir) == broker;
         };
 
+        // Each log dir has a largest topic, and only that of the full one explains the line.
+        const auto isOfOtherDisk = [&](const Finding& finding) {
+            return kLargestTopic.contains(finding.id) &&
+                   logDirOfFailedWrite(match, case_, broker).value_or(finding.logDir) != finding.logDir;
+        };
+
         const Finding* worst = nullptr;
         for (const std::span<const Finding> list : {ofFiles_, std::span<const Finding>(found_)}) {
             for (const Finding& finding : list) {
                 const bool isWorse = worst == nullptr || finding.severity < worst->severity;
                 if (isWorse && message.findings.contains(finding.id) && concernsAuthor(finding) &&
-                    namesPlaceOf(match, finding)) {
+                    namesPlaceOf(match, finding) && !isOfOtherDisk(finding)) {
                     worst = &finding;
                 }
             }

@@ -16,6 +16,7 @@
 #include "core/base/shell_word.h"
 #include "core/case/case_evidence.h"
 #include "core/case/unsent_files.h"
+#include "core/health/replicas/replica_phrases.h"
 #include "core/offsets/partial_copy.h"
 
 namespace core {
@@ -74,14 +75,14 @@ Text hostPhrase(const Broker& broker)
                     {arg::number(*broker.nodeId), arg::path(broker.manifest->host)});
 }
 
-Text requestSentence(const Broker& broker, const WantedFiles& wanted)
+Text requestSentence(const std::vector<Text>& hosts, const WantedFiles& wanted)
 {
     const std::vector<std::string> names = wanted.names();
-    const TextArg host = arg::text(hostPhrase(broker));
+    const TextArg host = arg::text(listPhrase(hosts, hosts.size()));
     if (names.empty()) {
         return sentence(wanted.metadataLog
                             ? CORE_TEXT("core", "Ask for the metadata log of %1. It can contain credentials.")
-                            : CORE_TEXT("core", "Ask for a file listing from %1 to see which files it has."),
+                            : CORE_TEXT("core", "Ask for a file listing from %1 to see which files exist there."),
                         {host});
     }
 
@@ -146,9 +147,9 @@ public:
     std::vector<Step> steps() const
     {
         std::vector<Step> all;
-        for (const auto& [broker, wanted] : byBroker_) {
-            all.push_back({.text = requestSentence(case_.brokers()[broker], wanted),
-                           .command = collectorCall(wanted),
+        for (const SharedRequest& request : sharedRequests()) {
+            all.push_back({.text = requestSentence(request.hosts, *request.wanted),
+                           .command = request.command,
                            .kind = StepSpec::Fetch});
         }
         if (!all.empty()) {
@@ -161,6 +162,30 @@ public:
     }
 
 private:
+    /// The brokers that are asked for the same files.
+    struct SharedRequest {
+        std::string command;
+        const WantedFiles* wanted = nullptr;
+        std::vector<Text> hosts = {};
+    };
+
+    std::vector<SharedRequest> sharedRequests() const
+    {
+        std::vector<SharedRequest> requests;
+        for (const auto& [index, wanted] : byBroker_) {
+            const Broker& broker = case_.brokers()[index];
+            std::string command = collectorCall(wanted);
+            // Brokers without an ID have no names that one sentence could list.
+            const auto same = std::ranges::find(requests, command, &SharedRequest::command);
+            if (same != requests.end() && broker.nodeId) {
+                same->hosts.push_back(hostPhrase(broker));
+            } else {
+                requests.push_back({.command = std::move(command), .wanted = &wanted, .hosts = {hostPhrase(broker)}});
+            }
+        }
+        return requests;
+    }
+
     WantedFiles& wantedOf(std::size_t logDir) { return byBroker_[case_.logDirs()[logDir].broker]; }
 
     /// A folder may be the broker's own, and then nobody needs to be asked.

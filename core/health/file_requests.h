@@ -5,7 +5,8 @@
 
 namespace core {
 
-/// Returns at most one step for each broker. `findings` are all of the case.
+/// Each broker is in at most one step, which it shares with those that get the same call. `findings` are all of the
+/// case.
 std::vector<Step> requestsFor(const Case& subject, std::span<const Finding> findings);
 /// The same for given places.
 std::vector<Step> requestsFor(const Case& subject, std::span<const UnsentPlace> places);

@@ -12,7 +12,7 @@
 #include <algorithm>
 
 #include "core/health/catalogue/finding_draft.h"
-#include "core/health/catalogue/single_findings.h"
+#include "core/health/catalogue/finding_sets.h"
 #include "core/health/dirs/disk_room.h"
 #include "core/health/incident.h"
 #include "core/health/replicas/surveyed_partition.h"

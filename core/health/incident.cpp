@@ -16,7 +16,6 @@
 #include "core/health/catalogue/finding_sets.h"
 #include "core/health/catalogue/manual_fixes.h"
 #include "core/health/catalogue/named_facts.h"
-#include "core/health/catalogue/single_findings.h"
 #include "core/health/check.h"
 
 namespace core {

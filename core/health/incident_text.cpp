@@ -15,7 +15,7 @@
 
 #include "core/base/kafka_names.h"
 #include "core/health/catalogue/finding_draft.h"
-#include "core/health/catalogue/single_findings.h"
+#include "core/health/catalogue/finding_sets.h"
 #include "core/health/verdict.h"
 
 namespace core {
@@ -211,6 +211,11 @@ bool brokerSentenceAdds(const Finding& cause)
     }
     if (stopsStartup(cause.effect) && cause.has(Trait::BeyondPrediction)) {
         return !catalogueTitle(cause); // the check has found the same as the prediction
+    }
+    const bool failsOnOwnFile =
+        stopsStartup(cause.effect) && english(cause.broker).find(cause.file) != std::string::npos;
+    if (failsOnOwnFile && kExplainsItsFailure.contains(cause.id)) {
+        return false;
     }
     const bool unchanged = cause.effect == BrokerEffect::DoesNotNotice || cause.effect == BrokerEffect::LeavesIt;
     return !unchanged || catalogueTitle(cause) || !familyTitle(cause);

@@ -1,6 +1,7 @@
 // Adds up to two sentences to the titles of an assessment, which is the result of a check: how many records the next
 // startup discards, and how many are lost for good. For each, it chooses the incident whose title gets the sentence,
-// and then the wording.
+// and then the wording. The headline also stands alone, as in the window's banner, so it names the losses of other
+// incidents too. In a list of incidents that would say them twice, so there each loss stays with its own incident.
 //
 // An incident is the findings of one cause, and `first.cause` the index of that finding. The first incident's title is
 // the headline. `copyExplains` marks a finding that is no problem if the files were copied from a running broker, and
@@ -9,9 +10,10 @@
 #include "core/health/loss_headline.h"
 
 #include <algorithm>
+#include <set>
 
 #include "core/health/catalogue/finding_draft.h"
-#include "core/health/catalogue/single_findings.h"
+#include "core/health/catalogue/finding_sets.h"
 #include "core/health/incident_text.h"
 #include "core/health/loss_words.h"
 
@@ -31,16 +33,23 @@ FindingAt findingsOf(const Assessment& assessment)
     return [&assessment](std::size_t i) -> const Finding& { return assessment.findings[i]; };
 }
 
+const Finding& causeIn(const Assessment& assessment, const CaseIncident& incident)
+{
+    return assessment.findings[incident.first.cause];
+}
+
+Text extendedTitle(const Text& title, const Text& rest)
+{
+    return sentence(CORE_TEXT("core", "%1 %2"), {arg::text(title), arg::text(rest)});
+}
+
 /// The first incident names the loss, unless a copy would explain that incident and not the loss. Its title then goes
 /// on to say that it may be no problem.
 std::size_t incidentToNameMissing(const Assessment& assessment, const Loss& lostForGood)
 {
-    const auto causeOf = [&](const CaseIncident& each) -> const Finding& {
-        return assessment.findings[each.first.cause];
-    };
-    if (causeOf(assessment.incidents.front()).copyExplains) {
+    if (causeIn(assessment, assessment.incidents.front()).copyExplains) {
         for (const CaseIncident& incident : assessment.incidents) {
-            const Finding& cause = causeOf(incident);
+            const Finding& cause = causeIn(assessment, incident);
             if (isProblem(cause) && !cause.copyExplains && lostForGood.find(lastName(cause.partition())) != nullptr) {
                 return incident.index;
             }
@@ -78,54 +87,143 @@ std::optional<std::size_t> incidentToNameDiscard(const Assessment& assessment)
     return carrier->first.severity >= Severity::Loss ? std::optional(carrier->index) : std::nullopt;
 }
 
-Text withDiscard(Text title, const Assessment& assessment, const CaseIncident& incident, const Loss& loss)
+/// The partitions of the incident's cause and its repeats.
+std::set<std::string> partitionsOfIncident(const Assessment& assessment, const CaseIncident& incident)
 {
-    const std::int64_t total = loss.total(&PartitionLoss::discarded);
-    const std::int64_t told = discardInTitle(findingsOf(assessment), incident.first);
-    if (total == 0 || total == told) {
-        return title;
+    std::set<std::string> names{lastName(causeIn(assessment, incident).partition())};
+    for (const std::size_t repeat : incident.repeats) {
+        names.insert(lastName(assessment.findings[repeat].partition()));
     }
-    const Text rest = told == 0 ? discardSentence(loss)
-                                : Text{{CORE_TEXT_N("core", "In total, startup can discard %n records of %1."),
-                                        "In total, startup can discard %n record of %1."},
-                                       {arg::text(lossPlacePhrase(loss, &PartitionLoss::discarded))},
-                                       total};
-    return sentence(CORE_TEXT("core", "%1 %2"), {arg::text(title), arg::text(rest)});
+    return names;
 }
 
-Text withLostForGood(Text title, const Finding& cause, const Loss& lostForGood)
+/// A title, and the number of records that a start discards according to it.
+struct CountedTitle {
+    Text text;
+    std::int64_t discarded = 0;
+};
+
+/// One sentence for an election that discards records of several partitions. Nothing for any other incident, or if the
+/// partitions need different words, as for records that were acknowledged and records that only may have been.
+std::optional<CountedTitle> jointElectionTitle(const Assessment& assessment, const CaseIncident& incident,
+                                               const Loss& ofCase)
 {
-    constexpr LossKind kKind = &PartitionLoss::missing;
-    const std::int64_t total = lostForGood.total(kKind);
+    constexpr LossKind kKind = &PartitionLoss::discarded;
+    const Finding& cause = causeIn(assessment, incident);
+    const auto hasSameWords = [&](std::size_t i) { return assessment.findings[i].titleFrom == cause.titleFrom; };
+    if (!cause.has(Trait::DiscardsIfElected) || discardedByElection(cause) == 0 || cause.titleFrom == nullptr ||
+        !std::ranges::all_of(incident.repeats, hasSameWords)) {
+        return std::nullopt;
+    }
+
+    const std::set<std::string> names = partitionsOfIncident(assessment, incident);
+    Loss loss = ofCase;
+    std::erase_if(loss.partitions, [&](const PartitionLoss& each) {
+        return !names.contains(each.partition) || each.discarded.count == 0;
+    });
+    if (names.size() == 1 || loss.partitions.size() != names.size()) {
+        return std::nullopt;
+    }
+
+    TextArg places = arg::text(namedLossPlacesPhrase(loss, kKind));
+    places.key = "dir";
+    return CountedTitle{.text = {cause.titleFrom->consequence, {places}, loss.total(kKind)},
+                        .discarded = loss.total(kKind)};
+}
+
+/// `title` is the incident's title from incidentTitle().
+CountedTitle countedTitle(Text title, const Assessment& assessment, const CaseIncident& incident, const Loss& loss)
+{
+    return jointElectionTitle(assessment, incident, loss)
+        .value_or(CountedTitle{.text = std::move(title),
+                               .discarded = discardInTitle(findingsOf(assessment), incident.first)});
+}
+
+/// The reasons are about the cause's partition only, which a title about several does not single out.
+void namePartitionInReasons(CaseIncident& incident, const Finding& cause)
+{
+    const TextArg partition = arg::path(lastName(cause.partition()));
+    if (!incident.why.empty() && english(incident.why.front()).find(partition.text) == std::string::npos) {
+        incident.why.front() = sentence(CORE_TEXT("core", "%1: %2"), {partition, arg::text(incident.why.front())});
+    }
+}
+
+Text withDiscard(const CountedTitle& title, const Loss& loss)
+{
+    const std::int64_t total = loss.total(&PartitionLoss::discarded);
+    if (total == 0 || total == title.discarded) {
+        return title.text;
+    }
+    if (title.discarded == 0) {
+        return extendedTitle(title.text, discardSentence(loss));
+    }
+    return extendedTitle(title.text, {{CORE_TEXT_N("core", "In total, startup can discard %n records of %1."),
+                                       "In total, startup can discard %n record of %1."},
+                                      {arg::text(lossPlacePhrase(loss, &PartitionLoss::discarded))},
+                                      total});
+}
+
+/// What makes a title complete without the sentence on what is lost for good.
+enum class ToldBy : std::uint8_t { CountOrOffsets, Count };
+
+Text withLostForGood(Text title, const Finding& cause, const Loss& lostForGood, ToldBy toldBy = ToldBy::CountOrOffsets)
+{
+    const std::int64_t total = lostForGood.total(&PartitionLoss::missing);
     const bool isOwn = lostForGood.partitions.size() == 1 && lostForGood.find(lastName(cause.partition())) != nullptr;
 
     // The number in a title about an election is that of records which still exist, even if it happens to be the same.
     const auto says = [total](const std::optional<TextArg>& count) { return count && count->number == total; };
     // Only a finding about a replica that can be elected has the time of the metadata as a fact.
     const bool isOfElection = cause.has(Trait::Replicas) && cause.evidence.find("metadataTime");
-    const bool isTold =
-        !isOfElection && (says(cause.facts.find(kPluralFact)) || says(cause.evidence.find("missingOffsets")));
+    const bool namesOffsets = toldBy == ToldBy::CountOrOffsets && says(cause.evidence.find("missingOffsets"));
+    const bool isTold = !isOfElection && (says(cause.facts.find(kPluralFact)) || namesOffsets);
     if (total == 0 || (isOwn && isTold)) {
         return title;
     }
 
-    // The title counts records that can still be saved, or is about another partition. These are further records.
-    const bool isOfOtherPartitions =
-        !cause.partition().empty() && lostForGood.find(lastName(cause.partition())) == nullptr;
-    if (isOfOtherPartitions && lostForGood.partitions.size() == 1) {
-        return sentence(CORE_TEXT("core", "%1 Another partition, %2, has permanently lost %3."),
-                        {arg::text(title), arg::text(lossPlacePhrase(lostForGood, kKind)),
-                         arg::text(lostRecordsPhrase(lostForGood, kKind))});
+    if (discardedByElection(cause) > 0) {
+        return extendedTitle(title, lostForGoodSentence(lostForGood, LostWording::BesidesDiscard));
     }
-    if (discardedByElection(cause) > 0 || isOfOtherPartitions) {
-        return sentence(CORE_TEXT("core", "%1 In addition, %2 of %3 can no longer be recovered from any replica."),
-                        {arg::text(title), arg::text(lostRecordsPhrase(lostForGood, kKind)),
-                         arg::text(lossPlacePhrase(lostForGood, kKind))});
+    return extendedTitle(title,
+                         lostForGoodSentence(lostForGood, isOwn ? LostWording::SamePartition : LostWording::WithPlace));
+}
+
+/// Which incidents name the two figures.
+struct LossPlacement {
+    std::optional<std::size_t> discard;
+    std::size_t lostForGood = 0;
+};
+
+/// The incident that names this figure in a list, if the headline has it otherwise. That is the first one about all of
+/// its partitions. It must always be on the first screen, and must not vanish in the question about the source.
+std::size_t ownerOfFigure(const Assessment& assessment, const Loss& loss, LossKind kind)
+{
+    const std::size_t candidates = std::min(assessment.incidents.size(), kTitlesAlwaysListed);
+    for (const CaseIncident& incident : std::span(assessment.incidents).first(candidates)) {
+        const Finding& cause = causeIn(assessment, incident);
+        const std::set<std::string> names = partitionsOfIncident(assessment, incident);
+        const bool coversFigure = std::ranges::all_of(loss.partitions, [&](const PartitionLoss& each) {
+            return (each.*kind).count == 0 || names.contains(each.partition);
+        });
+        const bool canOwn = incident.first.severity == Severity::Loss && isProblem(cause) && !cause.copyExplains;
+        if (coversFigure && (incident.index == 0 || canOwn)) {
+            return incident.index;
+        }
     }
-    return sentence(isOwn ? CORE_TEXT("core", "%1 Permanently lost: %2.")
-                          : CORE_TEXT("core", "%1 Permanently lost: %2 of %3."),
-                    {arg::text(title), arg::text(lostRecordsPhrase(lostForGood, kKind)),
-                     arg::text(lossPlacePhrase(lostForGood, kKind))});
+    return 0;
+}
+
+LossPlacement placementInList(LossPlacement placement, const Assessment& assessment, const Loss& lostForGood)
+{
+    // The question about the source must go on covering what its title has.
+    if (causeIn(assessment, assessment.incidents.front()).copyExplains) {
+        return placement;
+    }
+    if (placement.discard == std::size_t{0}) {
+        placement.discard = ownerOfFigure(assessment, assessment.verdict.loss, &PartitionLoss::discarded);
+    }
+    placement.lostForGood = ownerOfFigure(assessment, lostForGood, &PartitionLoss::missing);
+    return placement;
 }
 
 } // namespace
@@ -136,14 +234,29 @@ void nameLossInHeadline(Assessment& assessment)
         return;
     }
     const Loss& loss = assessment.verdict.loss;
-    if (const std::optional<std::size_t> index = incidentToNameDiscard(assessment)) {
-        CaseIncident& incident = assessment.incidents[*index];
-        incident.title = withDiscard(incident.title, assessment, incident, loss);
-    }
-
     const Loss lostForGood = finalPartOf(loss);
-    CaseIncident& incident = assessment.incidents[incidentToNameMissing(assessment, lostForGood)];
-    incident.title = withLostForGood(incident.title, assessment.findings[incident.first.cause], lostForGood);
+    const LossPlacement alone{.discard = incidentToNameDiscard(assessment),
+                              .lostForGood = incidentToNameMissing(assessment, lostForGood)};
+    const LossPlacement inList = placementInList(alone, assessment, lostForGood);
+
+    for (CaseIncident& incident : assessment.incidents) {
+        const Finding& cause = causeIn(assessment, incident);
+        const CountedTitle own = countedTitle(incident.title, assessment, incident, loss);
+        if (own.text != incident.title) {
+            namePartitionInReasons(incident, cause);
+        }
+
+        // A figure that has left the headline must not get lost on the way.
+        const ToldBy toldBy = incident.index == alone.lostForGood ? ToldBy::CountOrOffsets : ToldBy::Count;
+        const auto titleWith = [&](const LossPlacement& placement) {
+            const Text title = placement.discard == incident.index ? withDiscard(own, loss) : own.text;
+            return placement.lostForGood == incident.index ? withLostForGood(title, cause, lostForGood, toldBy) : title;
+        };
+        incident.title = titleWith(alone);
+        if (Text listed = titleWith(inList); listed != incident.title) {
+            incident.titleInList = std::move(listed);
+        }
+    }
 }
 
 Text headlineWithLoss(const Assessment& assessment, const Loss& loss)
@@ -154,11 +267,10 @@ Text headlineWithLoss(const Assessment& assessment, const Loss& loss)
         return first.title;
     }
 
-    Text title = incidentTitle(findingsOf(assessment), repeats.front());
-    if (incidentToNameDiscard(assessment) == std::size_t{0}) {
-        title = withDiscard(std::move(title), assessment, first, loss);
-    }
-    return withLostForGood(std::move(title), assessment.findings[first.first.cause], finalPartOf(loss));
+    const CountedTitle own =
+        countedTitle(incidentTitle(findingsOf(assessment), repeats.front()), assessment, first, loss);
+    const Text title = incidentToNameDiscard(assessment) == std::size_t{0} ? withDiscard(own, loss) : own.text;
+    return withLostForGood(title, causeIn(assessment, first), finalPartOf(loss));
 }
 
 bool headlineNamesDiscard(const Assessment& assessment)

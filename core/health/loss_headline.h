@@ -6,7 +6,11 @@
 
 namespace core {
 
-/// Adds what a start discards and what is lost for good to the title of the first incident that may state it.
+/// A list of incidents shows at least this many titles, however long their reasons and steps are.
+inline constexpr std::size_t kTitlesAlwaysListed = 5;
+
+/// Adds what a start discards and what is lost for good to the title of the first incident that may state it, and to
+/// the CaseIncident::titleInList of the incident that it belongs to.
 void nameLossInHeadline(Assessment& assessment);
 
 /// Returns the title of the first incident as it would be with this loss, as when an added replica restores a part.

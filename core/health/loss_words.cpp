@@ -8,6 +8,8 @@
 
 #include <algorithm>
 
+#include "core/health/replicas/replica_phrases.h"
+
 namespace core {
 
 namespace {
@@ -70,6 +72,28 @@ Text intactShareSentence(const Loss& loss)
             intact};
 }
 
+/// Each pattern takes the place of the records.
+Sentence lostForGoodPattern(LostWording wording, bool isExact)
+{
+    if (wording == LostWording::SamePartition) {
+        return isExact ? Sentence{CORE_TEXT_N("core", "%n records are lost unless you have a backup."),
+                                  "%n record is lost unless you have a backup."}
+                       : Sentence{CORE_TEXT_N("core", "Up to %n records are lost unless you have a backup."),
+                                  "Up to %n record is lost unless you have a backup."};
+    }
+    if (wording == LostWording::WithPlace) {
+        return isExact ? Sentence{CORE_TEXT_N("core", "%n records of %1 are lost unless you have a backup."),
+                                  "%n record of %1 is lost unless you have a backup."}
+                       : Sentence{CORE_TEXT_N("core", "Up to %n records of %1 are lost unless you have a backup."),
+                                  "Up to %n record of %1 is lost unless you have a backup."};
+    }
+    return isExact ? Sentence{CORE_TEXT_N("core", "%n other records of %1 are already lost unless you have a backup."),
+                              "%n other record of %1 is already lost unless you have a backup."}
+                   : Sentence{
+                         CORE_TEXT_N("core", "Up to %n other records of %1 are already lost unless you have a backup."),
+                         "Up to %n other record of %1 is already lost unless you have a backup."};
+}
+
 } // namespace
 
 Text lostRecordsPhrase(const Loss& loss, LossKind kind)
@@ -88,6 +112,25 @@ Text lossPlacePhrase(const Loss& loss, LossKind kind)
     return {{CORE_TEXT_N("core", "%n partitions"), "%n partition"}, {}, std::ssize(partitions)};
 }
 
+Text namedLossPlacesPhrase(const Loss& loss, LossKind kind)
+{
+    constexpr std::size_t kMostNamed = 3;
+    const std::vector<const PartitionLoss*> partitions = partitionsWithFigure(loss, kind);
+    if (partitions.size() <= kMostNamed) {
+        std::vector<std::string> names;
+        std::ranges::transform(partitions, std::back_inserter(names), &PartitionLoss::partition);
+        return ownTopicsFirstPhrase(std::move(names), kMostNamed);
+    }
+
+    // People look for their own topics, so an internal one is the example only if there is no other.
+    const PartitionLoss* const example = std::ranges::max(partitions, {}, [kind](const PartitionLoss* each) {
+        const bool isInternal = each->partition.starts_with("__");
+        return std::pair(!isInternal, (each->*kind).count);
+    });
+    return sentence(CORE_TEXT("core", "%1 partitions (including %2)"),
+                    {arg::count(std::ssize(partitions)), arg::path(example->partition)});
+}
+
 Text discardSentence(const Loss& loss)
 {
     constexpr LossKind kKind = &PartitionLoss::discarded;
@@ -103,6 +146,24 @@ Text givenUpSentence(const Loss& loss)
 {
     return sentenceAboutFigure(CORE_TEXT("core", "An earlier repair recorded the loss of %1 of %2."), loss,
                                &PartitionLoss::givenUp);
+}
+
+Text lostForGoodSentence(const Loss& loss, LostWording wording)
+{
+    constexpr LossKind kKind = &PartitionLoss::missing;
+    const std::vector<const PartitionLoss*> partitions = partitionsWithFigure(loss, kKind);
+    if (partitions.empty()) {
+        return {};
+    }
+
+    // Two counts of one partition can happen to be equal, and only the offsets then show that the records differ.
+    Text place = lossPlacePhrase(loss, kKind);
+    const OffsetSet& offsets = partitions.front()->missing.offsets;
+    if (wording == LostWording::BesidesDiscard && partitions.size() == 1 && offsets.spans().size() == 1) {
+        place = sentence(CORE_TEXT("core", "%1 (%2)"), {arg::text(place), arg::text(offsetsPhrase(offsets))});
+    }
+    const bool isExact = std::ranges::all_of(partitions, &PartitionLoss::onlyRecords);
+    return {lostForGoodPattern(wording, isExact), {arg::text(place)}, loss.total(kKind)};
 }
 
 std::vector<Text> lossSentences(const Loss& loss)

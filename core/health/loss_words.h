@@ -10,11 +10,20 @@ namespace core {
 Text lostRecordsPhrase(const Loss& loss, LossKind kind);
 /// "orders-0", or "3 partitions": those that have this figure.
 Text lossPlacePhrase(const Loss& loss, LossKind kind);
+/// "orders-0 and pay-1", or "5 partitions (including orders-0)". Some partition must have this figure.
+Text namedLossPlacesPhrase(const Loss& loss, LossKind kind);
 
 /// "The next startup discards 780 records of orders-1."
 Text discardSentence(const Loss& loss);
 /// "An earlier repair recorded the loss of 1,667 records of orders-0."
 Text givenUpSentence(const Loss& loss);
+/// "60 records of orders-0 are lost unless you have a backup." `loss` has only partitions whose figure is final.
+enum class LostWording : std::uint8_t {
+    SamePartition, // the sentence before has named the partition
+    WithPlace,
+    BesidesDiscard // the sentence before has counted records that can still be saved
+};
+Text lostForGoodSentence(const Loss& loss, LostWording wording);
 /// One sentence for each figure: what a start discards, and then what is missing, suspected and given up.
 std::vector<Text> lossSentences(const Loss& loss);
 

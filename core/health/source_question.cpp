@@ -96,8 +96,8 @@ Text questionTitle(const Text& ifCrashed, LikelierSource likelier, bool isOnlyPr
 {
     const Text copied = sentence(
         isOnlyProblem ? CORE_TEXT("core", "If these files were copied from a running broker, nothing is wrong.")
-                      : CORE_TEXT("core", "If these files were copied from a running broker, this is not a problem."));
-    const Text crashed = sentence(CORE_TEXT("core", "If the broker crashed: %1"), {arg::text(ifCrashed)});
+                      : CORE_TEXT("core", "If these files were copied from a running broker, ignore this problem."));
+    const Text crashed = assumingCrash(ifCrashed);
     const bool isCopyFirst = likelier == LikelierSource::Copy;
     const Text& first = isCopyFirst ? copied : crashed;
     const Text& second = isCopyFirst ? crashed : copied;
@@ -218,13 +218,20 @@ void askForSource(Assessment& assessment, LikelierSource likelier)
     CaseIncident& asked = assessment.incidents[*question];
     asked.ifCrashed = asked.title;
     asked.title = questionTitle(asked.ifCrashed, likelier, isOnlyProblem);
+    if (!asked.titleInList.empty()) {
+        asked.titleInList = questionTitle(asked.titleInList, likelier, isOnlyProblem);
+    }
+}
+
+Text assumingCrash(const Text& statement)
+{
+    return sentence(CORE_TEXT("core", "If the broker crashed, %1"), {arg::afterComma(statement)});
 }
 
 Text howToSettleSource()
 {
-    return sentence(CORE_TEXT(
-        "core",
-        "To specify which case applies, add --source live-copy or --source crashed. The steps assume a crash."));
+    return sentence(CORE_TEXT("core", "The files cannot tell a copy from a crash. Add --source live-copy or --source "
+                                      "crashed. The steps assume a crash."));
 }
 
 } // namespace core

@@ -19,6 +19,9 @@ LikelierSource likelierSourceOf(const Case& subject);
 /// severity and steps. This comes after the steps are made, since those are made for each kind of problem.
 void askForSource(Assessment& assessment, LikelierSource likelier);
 
+/// "If the broker crashed, the last 3 records of orders-0 are missing."
+Text assumingCrash(const Text& statement);
+
 /// The sentence that follows the question on the command line and in reports.
 Text howToSettleSource();
 

@@ -146,8 +146,12 @@ void addOpenQuestions(std::span<const Finding> findings, const Coverage& coverag
         if (coverage.partitions > 1 && !first.dir.empty() && !text.args.find("dir")) {
             text = sentence(CORE_TEXT("core", "%1: %2"), {arg::path(first.dir), arg::text(text)});
         }
-        if (const auto more = std::ranges::count_if(all, [](const Finding* each) { return !each->dir.empty(); }) - 1;
-            more > 0) {
+        // A sentence that names its partition covers the other replicas that have the same sentence.
+        const auto isFurtherPlace = [&first](const Finding* each) {
+            const bool isCovered = first.sentence.args.find("dir") && each->sentence == first.sentence;
+            return each != &first && !each->dir.empty() && !isCovered;
+        };
+        if (const auto more = std::ranges::count_if(all, isFurtherPlace); more > 0) {
             text = {{CORE_TEXT_N("core", "%1 The same applies in %n more places."),
                      "%1 The same applies in %n more place."},
                     {arg::text(text)},

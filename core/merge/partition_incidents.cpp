@@ -14,8 +14,8 @@
 
 #include <algorithm>
 
+#include "core/health/catalogue/finding_sets.h"
 #include "core/health/catalogue/manual_fixes.h"
-#include "core/health/catalogue/single_findings.h"
 #include "core/health/copy_judge.h"
 #include "core/health/dirs/root_check.h"
 #include "core/health/replicas/replica_findings.h"

@@ -24,7 +24,8 @@ Offset numberOf(const std::string& file, const char* section)
 {
     const std::optional<std::int64_t> number = parseJavaInteger<std::int64_t>(file.substr(0, file.find('.')));
     if (!number || file.find('.') == std::string::npos) {
-        abortStart({{CORE_TEXT("core", "The name %1 does not begin with a number.")}, {arg::name(escapeName(file))}},
+        abortStart({{CORE_TEXT("core", "The broker cannot parse a base offset from the name %1.")},
+                    {arg::name(escapeName(file))}},
                    section, file);
     }
     return {*number};

@@ -129,7 +129,8 @@ private Q_SLOTS:
     {
         const std::string data = original("pictured") + "/data";
         const std::string text = run("check " + data).out;
-        VERIFY_HAS(text, "Offsets 0 to 14716: 3,116 deleted by retention, 9,917 readable, 118 corrupt, 1,566 missing.");
+        VERIFY_HAS(text,
+                   "(offsets 0 to 14716): 3,116 deleted by retention, 9,917 readable, 118 corrupt, 1,566 missing.");
         QVERIFY(text.find("offset 5366") < text.find("Offsets 7812") &&
                 text.find("Offsets 7812") < text.find("t 11710"));
         VERIFY_HAS(run("info " + data + "/orders-0").out, "3,116 deleted by retention, 10,035 present, 1,566 missing.");
@@ -300,9 +301,40 @@ private Q_SLOTS:
     void theHeadlineNamesTheFirstStopAndAllThatIsLost()
     {
         VERIFY_HAS(headline(original("three-faults")), "cannot get past offset 10.");
-        VERIFY_HAS(headline(original("leader-dir-deleted")), "1020 records of events-0 can no longer be recovered");
-        VERIFY_HAS(headline(fixture("clusters/lossless-step-loses")),
-                   "Another partition, rf2-2, has permanently lost 20 records.");
+        VERIFY_HAS(headline(original("leader-dir-deleted")), "1020 other records of events-0 (offsets 1020 to 2039)");
+        VERIFY_HAS(headline(fixture("clusters/lossless-step-loses")), "20 other records of rf2-2");
+    }
+
+    /// The first title also stands alone, as in JSON. On the screen, the loss has a headline of its own below it.
+    void theScreenNamesALossOnce()
+    {
+        const std::string discard = "discards 99 records of gone-0";
+        VERIFY_HAS(headline(original("twin-topics")), discard);
+        const std::string screen = run("check " + original("twin-topics")).out;
+        QVERIFY2(mentions(screen, discard) && screen.find(discard) == screen.rfind(discard), screen.c_str());
+
+        const std::string spread = run("check " + original("old-segments-deleted-spread")).out;
+        QVERIFY2(spread.find("2,040 records are lost") > spread.find("users-0"), spread.c_str());
+        VERIFY_HAS(spread, "2,040 records are lost");
+    }
+
+    void anElectionHasOneFigureForAllItsPartitions()
+    {
+        const std::string title = headline(fixture("settings/unclean-capital-true"));
+        VERIFY_HAS(title, "200 acknowledged records of ");
+        QVERIFY2(!mentions(title, ". "), title.c_str());
+    }
+
+    void aDiscardThatNoTitleNamesComesBeforeTheSteps()
+    {
+        const std::string screen = run("check " + original("last-isr-disk-replaced-3.9")).out;
+        QVERIFY2(screen.find("can discard") < screen.find("  1. "), screen.c_str());
+    }
+
+    void aFullDiskNamesItsLargestTopicOnce()
+    {
+        const std::string screen = run("check " + original("disk-full")).out;
+        VERIFY_HAS(screen, "Next largest topics: users");
     }
 
     void theReasonsExplainTheirOffsets()

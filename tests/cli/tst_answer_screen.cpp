@@ -158,11 +158,11 @@ private Q_SLOTS:
         add("drills/a-leader-flip", "Records are corrupt at offsets 3000");
         add("drills/j-segment-deleted", "Records are missing at offsets 2020");
         add("clusters/old-topic-dir-electable", "the ID of an earlier topic");
-        add("account/jbod-disk-replaced", "broker 1 can be elected");
+        add("account/jbod-disk-replaced", "If broker 1 is elected");
         add("incidents/single-replica-loss", "replication factor is 1");
         add("incidents/follower-ahead-of-its-leader", "Keep the brokers stopped");
         add("account/zeroed-base-last-batch", "Repair solo-0, orders-1 and solo-1");
-        add("reports/old-broker-reads-new-acl-type", "-0: Offsets 0 to 29");
+        add("reports/old-broker-reads-new-acl-type", "-0 (offsets 0 to 29");
         add("reports/offsets-on-removed-broker", "4 partitions have no leader");
     }
 

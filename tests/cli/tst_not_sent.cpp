@@ -276,7 +276,8 @@ private Q_SLOTS:
         }
         const test::Json answer = checked(archives);
         QCOMPARE(faultsIn(answer), "");
-        QCOMPARE(callsIn(answer), fmt::format("{0} orders-0\n{1} orders-0\n{1} orders-0", kCallWithMetadata, kCall));
+        QCOMPARE(callsIn(answer), fmt::format("{} orders-0\n{} orders-0", kCallWithMetadata, kCall));
+        QVERIFY(test::mentions(answer["requests"][1]["text"].get<std::string>(), "broker 3"));
     }
 
     void aBrokerThatSentLessThanItsPeersHasLostNothing()
@@ -329,8 +330,7 @@ private Q_SLOTS:
             const test::ScratchCopy copy(at("data"));
             fs::rename(copy.path + "/" + file, copy.path + "/" + file + ".filepart");
             const std::string out = test::runCli({"check", copy.path}).out;
-            QVERIFY2(!test::mentions(out, "only a backup") && !test::mentions(out, "Permanently lost") &&
-                         !test::mentions(out, "no longer be recovered"),
+            QVERIFY2(!test::mentions(out, "only a backup") && !test::mentions(out, "unless you have a backup"),
                      out.c_str());
             QCOMPARE(copy.change("repair", {"--lossless"}).exitCode, 0);
             QVERIFY(filesBelow(copy.path) == healthy_);

@@ -216,7 +216,7 @@ private Q_SLOTS:
             "dir=kafka-1/orders-0 firstMissing=3000 missingOffsets=20 missing=0",
             "brokers 2 and 3|A disk fault or a power failure.");
         add("b2-moved-aside-cold", "orders-0", "replica-absent loss;",
-            "dir=kafka-2/orders-0 discarded=8200 certainty=proven", "broker 2 can be elected");
+            "dir=kafka-2/orders-0 discarded=8200 certainty=proven", "If broker 2 is elected");
         add("c-all-three-flipped", "orders-0", "replica-incomplete wrong;", "missing=0", "at least one replica");
         add("d-torn-tails", "orders-0", "replica-incomplete loss;", "discarded=300 certainty=proven missing=0",
             "intact on broker 3");

@@ -661,7 +661,7 @@ private:
     {
         const auto warnsOfMarkers = [&partition](const Problem& problem) {
             return problem.partition == partition.dir() &&
-                   problem.sentence.find("transaction markers may be lost") != std::string::npos;
+                   problem.sentence.find("transaction markers may already be lost") != std::string::npos;
         };
         if (!harm.outcome || truth.survived(harm.cause) || truth.outlivesStart(damaged_.files, harm)) {
             return false;

@@ -133,7 +133,8 @@ private:
             .findingsListed = !showsIncidents(),
             .say = say_,
             .inventoryCommand = result.coverage.partitions > 1 ? inventoryCommand() : "",
-            .diskUseOf = [&](std::size_t logDir) { return diskUseInBrief(logDir, result); }};
+            .diskUseOf = [&](std::size_t logDir,
+                             const std::string& namedTopic) { return diskUseInBrief(logDir, namedTopic, result); }};
         writeLines(core::answerLines(result, layout));
         if (session_.arguments().verbose && !result.outlook.downgrade.empty()) {
             document_.line(say_(result.outlook.downgrade), core::Tone::Dim);
@@ -157,7 +158,8 @@ private:
         return command;
     }
 
-    std::vector<core::Text> diskUseInBrief(std::size_t logDir, const core::Assessment& result)
+    std::vector<core::Text> diskUseInBrief(std::size_t logDir, const std::string& namedTopic,
+                                           const core::Assessment& result)
     {
         // A finding that quotes the free space has measured the disk, even that of a copy.
         const auto all = [](const core::ReplicaInventory&) { return true; };
@@ -167,7 +169,7 @@ private:
         if (std::ranges::any_of(result.findings, hasMeasuredDisk)) {
             const std::optional<core::DiskContents> disk = core::diskContentsOf(case_, logDir, session_.context());
             if (disk) {
-                return core::inventoryInBrief(disk->use, core::topicTotals(disk->inventory, all));
+                return core::inventoryInBrief(disk->use, core::topicTotals(disk->inventory, all), namedTopic);
             }
         }
 
@@ -177,7 +179,7 @@ private:
             return {};
         }
         return core::inventoryInBrief(core::diskUseOf(inventory.value(), std::span(&logDir, 1)),
-                                      core::topicTotals(inventory.value(), all));
+                                      core::topicTotals(inventory.value(), all), namedTopic);
     }
 
     /// The Kafka version, if all brokers are known to have the same.

@@ -1,4 +1,5 @@
 #pragma once
+// Names for the findings that a rule singles out, where no trait does.
 
 #include "core/health/catalogue/traits.h"
 
@@ -8,5 +9,18 @@ namespace core {
 inline constexpr FindingSet kNotAssignedHere{Trait::ForeignTopicId, "startup-stray"};
 /// What the metadata says while brokers are down.
 inline constexpr FindingSet kWaitsForBrokers{.ids = "described-unavailable cluster-reassignment-open"};
+
+inline constexpr FindingSet kCorruptProducerSnapshot{.ids = "psnap-corrupt"};
+inline constexpr FindingSet kFailedStartup{.ids = "startup-fails"};
+inline constexpr FindingSet kDivergedReplica{.ids = "replica-diverged"};
+inline constexpr FindingSet kLargestTopic{.ids = "disk-largest-topic"};
+inline constexpr FindingSet kGroupBelowLogStart{.ids = "group-offset-below-start"};
+
+/// The metadata log is corrupt on all voters. Its title names the topics that vanish, which a count of discarded
+/// metadata records would only obscure.
+inline constexpr FindingSet kTopicsVanish{.ids = "kraft-topics-lost"};
+
+/// If the file that they are about stops the startup, their own sentence says why.
+inline constexpr FindingSet kExplainsItsFailure{.ids = "pmeta-empty pmeta-malformed seg-name-not-canonical"};
 
 } // namespace core

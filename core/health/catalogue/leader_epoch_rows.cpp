@@ -43,16 +43,16 @@ const CheckRow kLeaderEpochRows[] = {
      .facts = {kLogEpoch,
                kLogBatchPosition,
                {"neighbourEpoch", FactKind::Number, CORE_TEXT("core", "Nearest known leader epoch")}},
-     .text = {.message = {CORE_TEXT("core",
-                                    "Implausible leader epoch {leaderEpoch} at position {batchPosition} of segment "
-                                    "{segment}: the nearest known epoch is {neighbourEpoch}.")},
-              .cause = CORE_TEXT("core", "A bit flip in the batch header."),
-              .effect = BrokerEffect::DoesNotNotice,
-              .inService = CORE_TEXT("core", "The CRC does not cover this field, so the broker uses the wrong value."),
-              .fix = {RepairVerb::PatchHeader, false,
-                      CORE_TEXT(
-                          "core",
-                          "Set the field to the epoch of the adjacent batches, and rebuild leader-epoch-checkpoint.")}},
+     .text =
+         {.message = {CORE_TEXT("core", "Implausible leader epoch {leaderEpoch} at position {batchPosition} of segment "
+                                        "{segment}: the nearest known epoch is {neighbourEpoch}.")},
+          .cause = CORE_TEXT("core", "A bit flip in the batch header."),
+          .effect = BrokerEffect::DoesNotNotice,
+          .inService = CORE_TEXT("core", "The CRC does not cover this field, so the broker uses the wrong value."),
+          .fix = {RepairVerb::PatchHeader, false,
+                  CORE_TEXT(
+                      "core",
+                      "Set the leader epoch to that of the adjacent batches, and rebuild leader-epoch-checkpoint.")}},
      .variants = {{.variant = "inferred",
                    .cause = CORE_TEXT("core", "A bit flip in the batch header. This is inferred, because no checksum "
                                               "covers the leader epoch."),

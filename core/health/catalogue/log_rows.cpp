@@ -303,7 +303,7 @@ const CheckRow kLogRows[] = {
               .effect = BrokerEffect::DoesNotNotice,
               .inService = CORE_TEXT("core", "The CRC does not cover this field, so the broker uses the wrong value."),
               .fix = {RepairVerb::PatchHeader, false,
-                      CORE_TEXT("core", "Set the field to the value that fits the adjacent batches.")}},
+                      CORE_TEXT("core", "Set the base offset to the value that fits the adjacent batches.")}},
      .variants = {{.variant = "leader-epoch",
                    .message =
                        {CORE_TEXT_N(
@@ -311,7 +311,9 @@ const CheckRow kLogRows[] = {
                             "Corrupt header in %n batches of segment {segment}, the first at position {batchPosition}: "
                             "leader epoch {leaderEpoch} between epochs {leaderEpochBefore} and {leaderEpochAfter}."),
                         "Corrupt header in the batch at position {batchPosition} of segment {segment}: leader epoch "
-                        "{leaderEpoch} between epochs {leaderEpochBefore} and {leaderEpochAfter}."}},
+                        "{leaderEpoch} between epochs {leaderEpochBefore} and {leaderEpochAfter}."},
+                   .fix = {RepairVerb::PatchHeader, false,
+                           CORE_TEXT("core", "Set the leader epoch to the value that fits the adjacent batches.")}},
                   {.variant = "log-end",
                    .inService = CORE_TEXT("core", "The broker takes its log end offset from this batch."),
                    .consequence = {CORE_TEXT("core",
@@ -449,8 +451,7 @@ const CheckRow kLogRows[] = {
               .inService =
                   CORE_TEXT("core", "The broker selects segments by name, so fetches can return the wrong records."),
               .fix = {RepairVerb::Names, false,
-                      CORE_TEXT("core", "Rename all files of the segment to match its first offset. The repair is "
-                                        "refused if segments would overlap.")},
+                      CORE_TEXT("core", "Rename the files of the segment to match its first offset.")},
               .consequence = {CORE_TEXT("core", "Fetches from {dir} can return the wrong records.")}},
      .variants = {kLogStopsStartup,
                   {.variant = "name-taken",

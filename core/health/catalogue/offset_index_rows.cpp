@@ -25,7 +25,7 @@ constexpr FactSpec kIdxInterval = {"interval", FactKind::Count};
 constexpr FactSpec kIdxEntriesNeeded = {"entriesNeeded", FactKind::Count, CORE_TEXT("core", "Entries needed")};
 
 constexpr FixSpec kIdxRebuild = {RepairVerb::RebuildIndexes, true,
-                                 CORE_TEXT("core", "Rebuild the index from the log.")};
+                                 CORE_TEXT("core", "Rebuild each affected index from the log.")};
 constexpr FixSpec kIdxRebuildAndRecover = {
     RepairVerb::RebuildIndexes, true,
     CORE_TEXT(
@@ -216,8 +216,7 @@ const CheckRow kOffsetIndexRows[] = {
               .fix = kIdxRebuild},
      .variants = {{.variant = "right-position-known",
                    .message = {CORE_TEXT("core", "Corrupt offset index: the entry for offset {wrongOffset} points to "
-                                                 "position {wrongPosition}. It should be {rightPosition}. Consumers "
-                                                 "can skip records.")}}}},
+                                                 "position {wrongPosition} instead of {rightPosition}.")}}}},
     {.info = {"idx-position-beyond-log", Depth::Walk, CORE_TEXT("core", "Offset index points past the end of the log"),
               CORE_TEXT("core", "The index refers to data that is not in the log. In the active segment this can reset "
                                 "the log end offset to the base offset, so offsets are reused. In a rolled segment, "

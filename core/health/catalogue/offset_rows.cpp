@@ -307,24 +307,26 @@ const CheckRow kOffsetRows[] = {
                {"from", FactKind::LogOffset},
                {"smaller", FactKind::Count, CORE_TEXT("core", "Bytes on one replica")},
                {"larger", FactKind::Count, CORE_TEXT("core", "Bytes on another replica")}},
-     .text = {.message = {CORE_TEXT("core", "Ask for {files} next.")},
+     .text = {.message = {CORE_TEXT("core", "The check needs {files}.")},
               .cause = CORE_TEXT("core", "The copy was made without these files."),
               .fix = {.how = CORE_TEXT("core", "Use the collector to add these files, and check the new archive. For a "
                                                "repair, ask for the whole partition.")}},
-     .variants = {{.variant = "logged",
-                   .message = {CORE_TEXT("core", "Ask for {files} next: the broker has logged an error there.")}},
-                  {.variant = "index",
-                   .message = {CORE_TEXT(
-                       "core",
-                       "Ask for {files} next: the offset index is corrupt or does not match the size of the log.")}},
-                  {.variant = "gap",
-                   .message = {CORE_TEXT("core", "Ask for {files} next: the small files suggest that offsets are "
-                                                 "missing before the following segment.")}},
-                  {.variant = "sizes-differ",
-                   .message = {CORE_TEXT("core", "The replicas of {dir} differ. Starting at offset {from}, one replica "
-                                                 "has {smaller} bytes and another has {larger}.")},
-                   .fix = {.how = CORE_TEXT("core", "Ask for this partition from each broker, and check the copies "
-                                                    "together before you start any stopped broker.")}}}},
+     .variants =
+         {{.variant = "logged",
+           .message = {CORE_TEXT("core", "The check needs {files}, because the broker has logged an error there.")}},
+          {.variant = "index",
+           .message = {CORE_TEXT(
+               "core",
+               "The check needs {files}, because the offset index is corrupt or does not match the size of the log.")}},
+          {.variant = "gap",
+           .message = {CORE_TEXT("core", "The check needs {files}, because the other files suggest that offsets are "
+                                         "missing before the following segment.")}},
+          {.variant = "sizes-differ",
+           .message = {CORE_TEXT(
+               "core",
+               "The replicas of {dir} differ in size ({smaller} and {larger} bytes), starting with segment {from}.")},
+           .fix = {.how = CORE_TEXT("core", "Ask for this partition from each broker, and check the copies "
+                                            "together before you start any stopped broker.")}}}},
     {.info = {"files-not-sent", Depth::Glance, CORE_TEXT("core", "A file type was not included"),
               CORE_TEXT(
                   "core",

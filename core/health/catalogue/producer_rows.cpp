@@ -309,8 +309,8 @@ const CheckRow kProducerRows[] = {
            .inService = CORE_TEXT("core", "The coordinator will not end this transaction, because __transaction_state "
                                           "on this broker does not list it as open for this partition.")},
           {.variant = "unknown",
-           .inService = CORE_TEXT("core", "The coordinator may or may not end this transaction: its state "
-                                          "could not be read from __transaction_state here.")}}},
+           .inService = CORE_TEXT("core", "Whether the coordinator will end it is unknown: its state could not be read "
+                                          "from __transaction_state here.")}}},
     {.info =
          {"txn-marker-without-data", Depth::Walk, CORE_TEXT("core", "Transaction marker without records"),
           CORE_TEXT(

@@ -11,6 +11,7 @@ constexpr FactSpec kReplicaBroker{"broker", FactKind::Words};
 constexpr FactSpec kReplicaLogEnd{"logEnd", FactKind::LogOffset, CORE_TEXT("core", "Log end offset")};
 constexpr FactSpec kWhereIntact{"intact", FactKind::Words};
 constexpr FactSpec kMetadataTime{"metadataTime", FactKind::Time, CORE_TEXT("core", "Last record of the metadata log")};
+constexpr FactSpec kMetadataMinute{"metadataMinute", FactKind::Name};
 
 /// A restore also rebuilds the files that are derived from the log.
 constexpr Explains kEffectsOnReplicas{
@@ -24,7 +25,7 @@ constexpr Explains kEffectsOnReplicas{
      "kraft-log-missing kraft-metadata-reset startup-discards-records"}};
 
 constexpr FixSpec kRestoreFix{RepairVerb::Restore, false,
-                              CORE_TEXT("core", "Copy the missing batches from the other replicas.")};
+                              CORE_TEXT("core", "Restore the records from the other replicas.")};
 constexpr FixSpec kReplaceWholeFix{RepairVerb::Restore, false,
                                    CORE_TEXT("core", "Replace the whole replica with a copy of an intact one.")};
 constexpr FixSpec kRestorePartlyFix{
@@ -66,8 +67,8 @@ constexpr FindingText kUnconfirmedVariant{
         "Starting the cluster now can discard %n record of {dir} that may have been acknowledged."}};
 constexpr FindingText kElectableVariant{
     .variant = "electable",
-    .inService = CORE_TEXT("core", "According to the metadata of {metadataTime}, {broker} can be elected. The others "
-                                   "would then truncate their logs to match.")};
+    .inService = CORE_TEXT("core", "If {broker} is elected, the others truncate their logs to match. The metadata of "
+                                   "{metadataMinute} allows that election.")};
 constexpr FindingText kVoterVariant{
     .variant = "voter",
     .inService = CORE_TEXT(
@@ -152,6 +153,7 @@ const CheckRow kReplicaRows[] = {
      .facts = {kReplicaBroker,
                kWhereIntact,
                kMetadataTime,
+               kMetadataMinute,
                {"damage", FactKind::Words},
                {"places", FactKind::Words},
                {"firstMissing", FactKind::LogOffset, CORE_TEXT("core", "First missing offset")},
@@ -246,13 +248,15 @@ const CheckRow kReplicaRows[] = {
            .cause = CORE_TEXT("core", "This replica adopted the log start offset of a leader that lacked the records, "
                                       "and then deleted its own copy.")},
           {.variant = "spreading",
-           .inService = CORE_TEXT("core", "Once {broker} becomes the leader, the other replicas adopt its log start "
-                                          "offset and delete their copies, which makes the loss permanent. That offset "
-                                          "has already reached {adopters}, but the records are still on disk."),
+           .inService = CORE_TEXT("core",
+                                  "Once {broker} becomes the leader, the other replicas adopt its log start offset and "
+                                  "delete their copies, which makes the loss permanent. On {adopters}, the log start "
+                                  "offset has already moved, but the records are still on disk."),
            .traits = Trait::StopsAllReplicas},
           {.variant = "follower",
-           .inService = CORE_TEXT("core", "The repair is optional for this replica: it cannot become the leader, and "
-                                          "fetches the missing records after startup."),
+           .inService = CORE_TEXT(
+               "core",
+               "The repair is optional, because this replica starts as a follower and fetches the missing records."),
            .fix = kRestoreFix,
            .traits = Trait::Refetched,
            .consequence = {CORE_TEXT("core",
@@ -291,7 +295,14 @@ const CheckRow kReplicaRows[] = {
            .confirm = {CORE_TEXT("core", "Confirm that the brokers were stopped when these files were copied. If not, "
                                          "check the brokers themselves instead.")}},
           {.variant = "partly", .fix = kRestorePartlyFix},
-          {.variant = "corrupt-bytes", .cause = CORE_TEXT("core", "A disk fault or a power failure.")}}},
+          {.variant = "corrupt-bytes", .cause = CORE_TEXT("core", "A disk fault or a power failure.")},
+          {.variant = "follower-tiered",
+           .consequence = {CORE_TEXT("core", "Records of {dir} are corrupt or missing on {broker}, but tiered storage "
+                                             "or another replica has them.")}},
+          {.variant = "voter-corrupt",
+           .consequence = {CORE_TEXT(
+               "core",
+               "The metadata log of {broker} is corrupt. The node must fetch the affected part again at startup.")}}}},
     {.info = {"replica-absent", Depth::Walk, CORE_TEXT("core", "Replica is absent"),
               CORE_TEXT("core",
                         "The broker is assigned this partition but has no directory for it, so it creates an empty "
@@ -301,6 +312,7 @@ const CheckRow kReplicaRows[] = {
      .facts = {kReplicaBroker,
                kWhereIntact,
                kMetadataTime,
+               kMetadataMinute,
                {"topicId", FactKind::Name},
                {"lostOffsets", FactKind::Count, CORE_TEXT("core", "Offsets that no replica has")},
                {"offsets", FactKind::Words},
@@ -311,14 +323,12 @@ const CheckRow kReplicaRows[] = {
                {"lostOffsets", FactKind::Count, CORE_TEXT("core", "Offsets that no replica has")},
                {"highWatermark", FactKind::LogOffset, CORE_TEXT("core", "High watermark")}},
      .text = {.message = {CORE_TEXT(
-                  "core",
-                  "The directory is missing on {broker}, which therefore lacks the records at {offsets}. {intact}")},
+                  "core", "The directory is missing on {broker}, and with it the records at {offsets}. {intact}")},
               .cause = CORE_TEXT("core", "The directory was moved away, or the disk was replaced."),
               .effect = BrokerEffect::LeavesIt,
               .inService = CORE_TEXT("core", "This replica cannot be elected until it has caught up."),
               .fix = {.how = CORE_TEXT(
-                          "core",
-                          "Nothing to repair: the broker fetches the partition from the leader once it runs.")},
+                          "core", "Nothing to repair: the broker fetches the partition from the leader once it runs.")},
               .consequence = {CORE_TEXT("core", "{dir} has one replica fewer until {broker} has fetched it again.")}},
      .variants = {kDiscardVariant,
                   kDiscardAtMostVariant,
@@ -486,12 +496,14 @@ const CheckRow kReplicaRows[] = {
                           "{folder} is empty, and the metadata assigns %n replica to {broker}."},
               .cause = CORE_TEXT("core", "The volume is not mounted, or the disk was replaced."),
               .effect = BrokerEffect::LeavesIt,
+              .inService = CORE_TEXT("core", "The broker cannot start until the directory is formatted."),
               .fix = {RepairVerb::Propose, false,
                       CORE_TEXT("core", "Check the mount. If the data is gone, format the log directory with the "
                                         "cluster ID {clusterId}, and check again before the broker starts.")},
-              .consequence = {CORE_TEXT_N("core",
-                                          "All %n replicas of {broker} are missing, and the broker cannot start."),
-                              "The only replica of {broker} is missing, and the broker cannot start."},
+              .consequence = {CORE_TEXT_N(
+                                  "core",
+                                  "All %n replicas of {broker} are missing, and must be restored before it starts."),
+                              "The only replica of {broker} is missing, and must be restored before it starts."},
               .confirm = {CORE_TEXT(
                   "core", "Confirm on {broker} itself that the volume is mounted and the log directory is empty.")},
               .steps = {kHoldEmptyBroker,
@@ -529,6 +541,8 @@ const CheckRow kReplicaRows[] = {
                    .consequence = {CORE_TEXT("core", "A disk of {broker} is empty. If that broker starts first, it can "
                                                      "be elected and erase the other replicas.")}},
                   {.variant = "zookeeper",
+                   .inService = CORE_TEXT("core",
+                                          "In ZooKeeper mode, an empty log directory does not stop the broker."),
                    .fix = {RepairVerb::Propose, false,
                            CORE_TEXT("core",
                                      "Check the mount. If the data is gone, start the other brokers first. Start "
@@ -548,6 +562,7 @@ const CheckRow kReplicaRows[] = {
                kReplicaBroker,
                kReplicaLogEnd,
                kMetadataTime,
+               kMetadataMinute,
                {"otherLogEnd", FactKind::LogOffset, CORE_TEXT("core", "Log end offset of the other replica")}},
      .text =
          {.message = {CORE_TEXT(
@@ -632,6 +647,7 @@ const CheckRow kReplicaRows[] = {
                kReplicaBroker,
                kReplicaLogEnd,
                kMetadataTime,
+               kMetadataMinute,
                {"keys", FactKind::Words},
                {"offset", FactKind::LogOffset, CORE_TEXT("core", "First difference")}},
      .text = {.message = {CORE_TEXT("core", "The replica on {broker} differs from {other} at offset {offset}.")},

@@ -21,9 +21,10 @@ constexpr FactSpec kTidxEntryTimestamp = {"entryTimestamp", FactKind::Time,
 constexpr FactSpec kTidxEntryOffset = {"entryOffset", FactKind::LogOffset, CORE_TEXT("core", "Offset in the entry")};
 
 constexpr FixSpec kTidxRebuild = {RepairVerb::RebuildIndexes, true,
-                                  CORE_TEXT("core", "Rebuild the index from the log.")};
-constexpr FixSpec kTidxRebuildFirst = {RepairVerb::RebuildIndexes, true,
-                                       CORE_TEXT("core", "Rebuild the index from the log before the broker starts.")};
+                                  CORE_TEXT("core", "Rebuild each affected index from the log.")};
+constexpr FixSpec kTidxRebuildFirst = {
+    RepairVerb::RebuildIndexes, true,
+    CORE_TEXT("core", "Rebuild each affected index from the log before the broker starts.")};
 constexpr const char* kTidxTrusted =
     CORE_TEXT("core", "Timestamp lookups use the index without validating it and can return wrong offsets.");
 constexpr const char* kTidxUsesFileTime = CORE_TEXT(

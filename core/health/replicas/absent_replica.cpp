@@ -67,9 +67,9 @@ Text whereAbsentRecordsAre(const ComparedPartition& compared, std::size_t replic
     if (!mayHaveBeenLongestLog(compared.partition(), compared.state(replica))) {
         return intact;
     }
-    return sentence(
-        CORE_TEXT("core", "%1 No other replica was in sync, so later records and transaction markers may be lost."),
-        {arg::text(intact)});
+    return sentence(CORE_TEXT("core", "%1 No other replica was in sync, so later records and transaction markers may "
+                                      "already be lost with the directory."),
+                    {arg::text(intact)});
 }
 
 /// The replica can be elected while it is empty, and the others would then truncate to `cut`.

@@ -18,6 +18,18 @@
 
 namespace core {
 
+namespace {
+
+/// "2026-12-26 05:37 UTC". The evidence of the finding has the exact time.
+std::string timeInMinutes(TimestampMs time)
+{
+    const std::string exact = englishTime(time.value);
+    const std::size_t seconds = exact.rfind(':');
+    return seconds == std::string::npos ? exact : exact.substr(0, seconds) + " UTC";
+}
+
+} // namespace
+
 ComparedPartition::ComparedPartition(const PartitionReplicas& partition, const ReplicaComparison& comparison,
                                      const ReplicaDetails& details)
     : partition_(partition)
@@ -251,11 +263,12 @@ void ComparedPartition::warnOfDiscard(FindingDraft& draft, std::size_t replica, 
     }
 
     // The callers have ruled out a replica that cannot be elected, so `electable` is either true or unknown. The
-    // variant says "According to the metadata of ...", because the ISR may have changed since then (`asOf`). `rules` is
+    // variant gives the time of the metadata, because the ISR may have changed since then (`asOf`). `rules` is
     // null without cluster metadata, as when the ISR comes from --describe.
     const bool isIsrKnown = needs(replica).electable.has_value();
     if (isIsrKnown && partition_.rules != nullptr && partition_.rules->asOf) {
         draft.variant("electable").fact("metadataTime", *partition_.rules->asOf);
+        draft.fact("metadataMinute", timeInMinutes(*partition_.rules->asOf));
     }
 }
 
@@ -292,6 +305,9 @@ void ComparedPartition::adviseOnMetadataLog(FindingDraft& draft, std::size_t rep
     const bool recoversByItself = std::ranges::all_of(state(replica).holes, &SurveyedHole::isCorrupt);
     draft.severity = Severity::Degraded;
     draft.variant(recoversByItself ? "voter" : "voter-gap");
+    if (recoversByItself && isDamaged(replica) && !state(replica).holes.empty()) {
+        draft.variant("voter-corrupt");
+    }
 }
 
 void ComparedPartition::askForUnreadReplicas(FindingDraft& draft, const OffsetSet& lost) const

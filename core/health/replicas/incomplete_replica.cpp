@@ -47,36 +47,34 @@ OffsetSet damagedOffsetsOf(const ComparedPartition& compared, std::size_t replic
     return compared.lackedBy(replica) - OffsetSet(std::vector<OffsetSpan>{beyondEnd});
 }
 
-/// Returns "offsets 5 to 9 on broker 1 and offset 20 on brokers 2 and 3". Replicas that lack the same offsets are named
-/// together.
-Text damagedPlacesPhrase(const ComparedPartition& compared)
+/// Replicas that lack the same offsets.
+struct DamagedPlace {
+    OffsetSet offsets;
+    std::vector<std::size_t> replicas;
+};
+
+std::vector<DamagedPlace> damagedPlacesOf(const ComparedPartition& compared)
 {
-    struct Place {
-        OffsetSet offsets;
-        std::vector<std::size_t> replicas;
-    };
-    std::vector<Place> places;
+    std::vector<DamagedPlace> places;
     for (const std::size_t replica : compared.damagedReplicas()) {
         const OffsetSet offsets = damagedOffsetsOf(compared, replica);
-        const auto same = std::ranges::find(places, offsets, &Place::offsets);
+        const auto same = std::ranges::find(places, offsets, &DamagedPlace::offsets);
         if (same == places.end()) {
             places.push_back({.offsets = offsets, .replicas = {replica}});
         } else {
             same->replicas.push_back(replica);
         }
     }
-
-    std::vector<Text> phrases;
-    phrases.reserve(places.size());
-    for (const Place& place : places) {
-        phrases.push_back(sentence(CORE_TEXT("core", "%1 on %2"), {arg::text(offsetsPhrase(place.offsets)),
-                                                                   arg::text(compared.brokersPhrase(place.replicas))}));
-    }
-    return listPhrase(phrases);
+    return places;
 }
 
-/// Returns the sentence that says where the records are corrupt or missing. It names both only if both occur.
-Text damageSentence(const ComparedPartition& compared, const Text& places)
+struct DamageWords {
+    const char* atOnePlace;      // takes "offsets 5 to 9 on broker 1"
+    const char* atSeveralPlaces; // takes "broker 1 (offsets 5 to 9) and brokers 2 and 3 (offset 20)"
+};
+
+/// The words say whether the records are corrupt or missing. They name both only if both occur.
+DamageWords damageWordsFor(const ComparedPartition& compared)
 {
     bool isAnyCorrupt = false;
     bool isAnyMissing = false;
@@ -97,11 +95,32 @@ Text damageSentence(const ComparedPartition& compared, const Text& places)
     }
 
     if (isAnyCorrupt == isAnyMissing) {
-        return sentence(CORE_TEXT("core", "Records are corrupt or missing at %1."), {arg::text(places)});
+        return {CORE_TEXT("core", "Records are corrupt or missing at %1."),
+                CORE_TEXT("core", "Records are corrupt or missing on %1.")};
     }
-    return sentence(isAnyCorrupt ? CORE_TEXT("core", "Records are corrupt at %1.")
-                                 : CORE_TEXT("core", "Records are missing at %1."),
-                    {arg::text(places)});
+    if (isAnyCorrupt) {
+        return {CORE_TEXT("core", "Records are corrupt at %1."), CORE_TEXT("core", "Records are corrupt on %1.")};
+    }
+    return {CORE_TEXT("core", "Records are missing at %1."), CORE_TEXT("core", "Records are missing on %1.")};
+}
+
+/// Returns the sentence that says where the records are corrupt or missing.
+Text damageSentence(const ComparedPartition& compared)
+{
+    const std::vector<DamagedPlace> places = damagedPlacesOf(compared);
+    const bool isOnePlace = places.size() == 1;
+
+    std::vector<Text> phrases;
+    phrases.reserve(places.size());
+    for (const DamagedPlace& place : places) {
+        const TextArg offsets = arg::text(offsetsPhrase(place.offsets));
+        const TextArg brokers = arg::text(compared.brokersPhrase(place.replicas));
+        phrases.push_back(isOnePlace ? sentence(CORE_TEXT("core", "%1 on %2"), {offsets, brokers})
+                                     : sentence(CORE_TEXT("core", "%1 (%2)"), {brokers, offsets}));
+    }
+
+    const DamageWords words = damageWordsFor(compared);
+    return sentence(isOnePlace ? words.atOnePlace : words.atSeveralPlaces, {arg::text(listPhrase(phrases))});
 }
 
 class IncompleteReplicaDraft {
@@ -152,7 +171,7 @@ private:
                  arg::text(compared_.keysPhrase(*state_.extraKeys))});
         }
 
-        draft_.phrase("damage", damageSentence(compared_, damagedPlacesPhrase(compared_)));
+        draft_.phrase("damage", damageSentence(compared_));
         draft_.phrase("intact", std::move(intact));
         draft_.fact("firstMissing", firstLacked_).fact("missingOffsets", damagedOffsetsOf(compared_, replica_).size());
     }
@@ -254,6 +273,9 @@ private:
             // end. If its election would discard records, describeConsequence() has chosen that warning instead.
             draft_.severity = Severity::Degraded;
             draft_.variant("follower");
+            if (!needs_.tiered.empty()) { // the other replicas lack these records too
+                draft_.variant("follower-tiered");
+            }
         } else if (firstForeign != state_.holes.end()) {
             draft_.variant("foreign").fact("offset", firstForeign->offsets.from);
         } else if (name.starts_with(kOffsetsTopic)) { // the two internal topics are read by coordinators, not consumers

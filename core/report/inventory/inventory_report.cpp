@@ -152,7 +152,8 @@ Sheet inventorySheet(const DiskUse& disk, std::span<const TopicTotal> topics)
     return {.answer = {countsLine(disk)}, .explanation = {diskLine(disk)}, .tables = {std::move(table)}};
 }
 
-std::vector<Text> inventoryInBrief(const DiskUse& disk, std::span<const TopicTotal> topics)
+std::vector<Text> inventoryInBrief(const DiskUse& disk, std::span<const TopicTotal> topics,
+                                   const std::string& namedTopic)
 {
     constexpr std::size_t kMostTopics = 3;
     if (topics.empty()) { // there are only logs
@@ -160,14 +161,16 @@ std::vector<Text> inventoryInBrief(const DiskUse& disk, std::span<const TopicTot
     }
     std::vector<Text> largest;
     for (const TopicTotal& topic : topics.first(std::min(topics.size(), kMostTopics))) {
-        if (topic.figures.bytes > 0) {
+        if (topic.figures.bytes > 0 && escapeName(topic.name) != namedTopic) {
             largest.push_back(sentence(CORE_TEXT("core", "%1 (%2)"),
                                        {arg::path(std::string(topic.name)), arg::fileSize(topic.figures.bytes)}));
         }
     }
     std::vector<Text> sentences{diskLine(disk)};
     if (!largest.empty()) {
-        sentences.push_back(sentence(CORE_TEXT("core", "Largest topics: %1."), {arg::text(cell::list(largest))}));
+        sentences.push_back(sentence(namedTopic.empty() ? CORE_TEXT("core", "Largest topics: %1.")
+                                                        : CORE_TEXT("core", "Next largest topics: %1."),
+                                     {arg::text(cell::list(largest))}));
     }
     return sentences;
 }

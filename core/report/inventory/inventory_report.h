@@ -11,7 +11,9 @@ namespace core {
 /// What fills the disk, and a row for each topic.
 Sheet inventorySheet(const DiskUse& disk, std::span<const TopicTotal> topics);
 /// The same in two sentences, with only the largest topics.
-std::vector<Text> inventoryInBrief(const DiskUse& disk, std::span<const TopicTotal> topics);
+/// `namedTopic` is left out, because the reader has been told its size. It is escaped, and may be empty.
+std::vector<Text> inventoryInBrief(const DiskUse& disk, std::span<const TopicTotal> topics,
+                                   const std::string& namedTopic);
 
 /// Has every figure in a column of its own, unrounded.
 SheetTable topicTableForExport(std::span<const TopicTotal* const> topics);

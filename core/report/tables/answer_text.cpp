@@ -13,14 +13,17 @@
 #include <array>
 #include <cctype>
 #include <fmt/format.h>
+#include <utility>
 
 #include "core/base/escape.h"
 #include "core/health/catalogue/finding_draft.h"
+#include "core/health/catalogue/finding_sets.h"
 #include "core/health/catalogue/named_facts.h"
 #include "core/health/loss_headline.h"
 #include "core/health/loss_words.h"
 #include "core/health/note_interest.h"
 #include "core/health/replicas/replica_findings.h"
+#include "core/health/replicas/replica_phrases.h"
 #include "core/health/source_question.h"
 #include "core/offsets/account_text.h"
 #include "core/report/tables/check_text.h"
@@ -33,7 +36,7 @@ namespace {
 constexpr std::size_t kHealthyLines = 5;
 constexpr std::size_t kIncidentLines = 20;
 constexpr std::size_t kScreenLines = 40;
-constexpr std::size_t kMostBareTitles = 5;
+constexpr std::size_t kMostBareTitles = kTitlesAlwaysListed;
 constexpr std::size_t kMostNotes = 3;
 constexpr std::size_t kMostPlaceRows = 8;
 constexpr std::size_t kMostPlaceNames = 40;
@@ -180,7 +183,7 @@ private:
     {
         const Severity severity = incident.first.severity;
         const Text label = sentence(severityBanner(severity));
-        return {say(incident.title), toneOf(severity),
+        return {say(incident.listedTitle()), toneOf(severity),
                 say(incident.inferred ? CORE_TEXT("core", "%1 (inferred)") : "%1", {arg::text(label)}) + "  ", 2};
     }
 
@@ -273,10 +276,12 @@ private:
         const bool isNamedByUser = layout_.originOf(place).dir.empty();
         const bool wanted = isNamedByUser || !problems_.empty();
 
-        // Below a problem of the whole broker, bare offsets would seem to be part of that problem.
+        // After problems and their steps, bare offsets would seem to be part of those.
         std::string summary = say(sumSentence(only.account));
-        if (!isNamedByUser && !problems_.empty() && causeOf(*problems_.front()).partition().empty()) {
-            summary = say(CORE_TEXT("core", "%1: %2"), {arg::path(lastName(only.name)), arg::words(summary)});
+        if (const std::string name = lastName(only.name); !problems_.empty() && !name.empty()) {
+            const OffsetSet offsets(std::vector<OffsetSpan>{{Offset{0}, only.account.end()}});
+            summary = say(CORE_TEXT("core", "Summary of %1 (%2): %3."),
+                          {arg::path(name), arg::text(offsetsPhrase(offsets)), arg::text(sumPhrase(only.account))});
         }
         out.push_back({.text = std::move(summary), .spare = wanted ? ifWanted : Spare::Aside});
     }
@@ -342,7 +347,9 @@ private:
         // that collects those.
         const bool asksForFiles = assessment_.coverage.onlyEvidence && assessment_.further;
         if (!verdict_.notChecked.empty()) {
-            out.push_back({joinedSentences(notChecked()), verdict_.complete ? Tone::Dim : Tone::Warning});
+            for (const std::string& paragraph : notCheckedParagraphs()) {
+                out.push_back({paragraph, verdict_.complete ? Tone::Dim : Tone::Warning});
+            }
             out.back().spare = asksForFiles && verdict_.notChecked.size() == 1 ? Spare::Aside : Spare::Never;
         }
         addRequests(out);
@@ -360,6 +367,25 @@ private:
             gaps.push_back(sentence(CORE_TEXT("core", "Use --depth decode to decode all records.")));
         }
         return gaps;
+    }
+
+    /// The same as running text. Each read error is long and ends in its own advice, so several are kept apart.
+    std::vector<std::string> notCheckedParagraphs() const
+    {
+        const std::vector<Text>& unreadable = assessment_.coverage.unreadable;
+        const auto quotesError = [&unreadable](const Text& gap) {
+            return !gap.args.empty() && std::ranges::count(unreadable, gap) > 0;
+        };
+
+        std::vector<std::string> paragraphs(1);
+        bool hasError = false;
+        for (const Text& gap : notChecked()) {
+            if (quotesError(gap) && std::exchange(hasError, true)) {
+                paragraphs.emplace_back();
+            }
+            paragraphs.back() = spacedAfter(paragraphs.back(), say(gap));
+        }
+        return paragraphs;
     }
 
     std::string scopedTitle() const
@@ -536,14 +562,27 @@ private:
         return fits(longer) ? longer : screen;
     }
 
+    /// The topic that the incident's reasons call the largest. Empty if they name none.
+    std::string largestTopicIn(const CaseIncident& incident) const
+    {
+        const std::string reasons = joinedSentences(incident.why);
+        for (const Finding& finding : assessment_.findings) {
+            if (kLargestTopic.contains(finding.id) && reasons.find(say(finding.sentence)) != std::string::npos) {
+                return finding.evidence.find("topic").value_or(TextArg()).text;
+            }
+        }
+        return {};
+    }
+
     /// For an incident about a full disk, says what fills it.
     void addDiskUse(Paragraphs& out, const CaseIncident& incident) const
     {
         const auto full = std::ranges::find_if(
             incident.findings, [this](std::size_t i) { return saysDiskIsFull(assessment_.findings[i]); });
-        const std::vector<Text> use = full != incident.findings.end() && layout_.diskUseOf
-                                          ? layout_.diskUseOf(assessment_.findings[*full].logDir)
-                                          : std::vector<Text>();
+        const std::vector<Text> use =
+            full != incident.findings.end() && layout_.diskUseOf
+                ? layout_.diskUseOf(assessment_.findings[*full].logDir, largestTopicIn(incident))
+                : std::vector<Text>();
         if (!use.empty()) {
             out.push_back(indentedParagraph(joinedSentences(use), Tone::Plain, Spare::Aside));
         }
@@ -663,10 +702,23 @@ private:
         }
     }
 
+    /// What a start discards, if no title says it.
+    Text unnamedDiscard() const { return headlineNamesDiscard(assessment_) ? Text() : discardSentence(verdict_.loss); }
+
+    /// That figure follows the headline, unless the headline is milder than a loss, or holds only after a crash.
+    bool showsDiscardBelowHeadline() const
+    {
+        const CaseIncident& first = *problems_.front();
+        return layout_.limit != std::uint64_t{0} && first.first.severity <= Severity::Loss && !first.asksForSource();
+    }
+
     void addIncident(Paragraphs& out, const CaseIncident& incident) const
     {
         out.push_back({});
         out.push_back(titleParagraph(incident));
+        if (&incident == problems_.front() && showsDiscardBelowHeadline() && !unnamedDiscard().empty()) {
+            out.push_back(indentedParagraph(say(unnamedDiscard()), Tone::Warning));
+        }
         if (!incident.why.empty()) {
             out.push_back(indentedParagraph(joinedSentences(incident.why), Tone::Plain, Spare::Detail));
             out.back().shorter = say(incident.why.front());
@@ -697,8 +749,7 @@ private:
     {
         const NextStartup& startup = verdict_.startup;
         const StartOutlook& outlook = assessment_.outlook;
-        if (const Text discard = discardSentence(verdict_.loss);
-            !discard.empty() && !headlineNamesDiscard(assessment_)) {
+        if (const Text discard = unnamedDiscard(); !discard.empty() && !showsDiscardBelowHeadline()) {
             out.push_back({say(discard), Tone::Warning});
         }
         if (const Text givenUp = givenUpSentence(verdict_.loss); !givenUp.empty()) {

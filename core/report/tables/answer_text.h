@@ -15,8 +15,8 @@ struct AnswerLayout {
     bool findingsListed = false;             // so notes are not mentioned again
     Translate say = readable;
     std::string inventoryCommand = {}; // that lists the topics; empty: the case has only one partition
-    /// For an incident about a full disk: what fills the disk of this log dir.
-    std::function<std::vector<Text>(std::size_t logDir)> diskUseOf = {};
+    /// For an incident about a full disk: what fills the disk of this log dir, besides a topic that is named already.
+    std::function<std::vector<Text>(std::size_t logDir, const std::string& namedTopic)> diskUseOf = {};
 };
 
 /// A case without a problem takes at most five rows, and one with one incident at most twenty.

@@ -20,7 +20,7 @@ struct OpeningRow {
 constexpr auto kOpeningRows = std::to_array<OpeningRow>({
     {Trait::OpenTransaction,
      CORE_TEXT("core", "An unfinished transaction holds up the applications that read topic {topic}.")},
-    {Trait::Replicas, CORE_TEXT("core", "The brokers' copies of topic {topic} no longer match.")},
+    {Trait::Replicas, CORE_TEXT("core", "At least one broker's copy of topic {topic} is incomplete or wrong.")},
     {Trait::CorruptLog | Trait::CorruptHeader | Trait::WrongCrc,
      CORE_TEXT("core", "Some of the stored data of topic {topic} is corrupt.")},
     {Trait::MissingRecords | Trait::OffsetGap,
@@ -42,7 +42,7 @@ const char* openingBySeverity(Severity severity)
     case Severity::Wrong:
         return CORE_TEXT("core", "Applications can get errors or wrong results from Kafka.");
     default:
-        return CORE_TEXT("core", "Kafka has a problem that affects its operation.");
+        return CORE_TEXT("core", "Kafka does not work as it should.");
     }
 }
 
@@ -76,7 +76,7 @@ std::vector<Text> whatHappened(const CaseIncident& incident, const Finding& caus
         Text opening = openingSentence(incident.first, cause);
         // A copy of a running broker would show the same problems, and the files do not tell it from a crash.
         if (incident.asksForSource()) {
-            opening = sentence(CORE_TEXT("core", "If the broker crashed: %1"), {arg::text(opening)});
+            opening = assumingCrash(opening);
         }
         sentences.insert(sentences.begin(), std::move(opening));
 
