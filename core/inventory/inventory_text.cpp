@@ -51,24 +51,35 @@ TextArg codecNames(const CodecSet& codecs)
     return arg::name(names);
 }
 
-Text keepsClause(const Retention* retention)
+Text retentionSentence(const Retention* retention)
 {
     if (retention == nullptr) {
-        return sentence(CORE_TEXT("core", "No topic retention applies"));
+        return sentence(CORE_TEXT("core", "No topic retention applies."));
     }
-    if (!retention->deletes) {
-        return sentence(retention->compacts ? CORE_TEXT("core", "The topic keeps the last record of each key")
-                                            : CORE_TEXT("core", "The topic keeps all records"));
+    if (!retention->deletes && retention->compacts) {
+        return sentence(CORE_TEXT("core", "The topic keeps the last record of each key."));
     }
-    if (retention->ms < 0 && retention->bytes < 0) {
-        return sentence(CORE_TEXT("core", "The topic keeps all records"));
+    const bool hasLimit = retention->ms >= 0 || retention->bytes >= 0;
+    if (!retention->deletes || !hasLimit) {
+        return sentence(CORE_TEXT("core", "The topic keeps all records."));
     }
     if (retention->ms < 0) {
-        return sentence(CORE_TEXT("core", "The topic keeps %1 per partition"), {arg::size(retention->bytes)});
+        return sentence(CORE_TEXT("core", "The topic keeps %1 per partition."), {arg::size(retention->bytes)});
     }
-    return sentence(retention->setOn == SetOn::Assumed ? CORE_TEXT("core", "Records are assumed to be kept for %1")
-                                                       : CORE_TEXT("core", "Records are kept for %1"),
+    return sentence(retention->setOn == SetOn::Assumed ? CORE_TEXT("core", "Records are assumed to be kept for %1.")
+                                                       : CORE_TEXT("core", "Records are kept for %1."),
                     {spokenDuration(retention->ms)});
+}
+
+/// `codecs` is not empty.
+Text compressionSentence(const CodecSet& codecs)
+{
+    if (codecs.size() > 1) {
+        return sentence(CORE_TEXT("core", "The data has mixed codecs."));
+    }
+    return codecs.has(CodecId::None)
+               ? sentence(CORE_TEXT("core", "The data is uncompressed."))
+               : sentence(CORE_TEXT("core", "The data is compressed with %1."), {codecNames(codecs)});
 }
 
 Text topicHeadline(const TopicTotal& topic)
@@ -78,16 +89,11 @@ Text topicHeadline(const TopicTotal& topic)
         return sentence(figures.unreadable > 0 ? CORE_TEXT("core", "The topic's files cannot be read.")
                                                : CORE_TEXT("core", "The topic has no records."));
     }
-    const TextArg keeps = arg::text(keepsClause(topic.retention));
     if (figures.codecs.size() == 0) {
-        return sentence(CORE_TEXT("core", "%1."), {keeps});
+        return retentionSentence(topic.retention);
     }
-    if (figures.codecs.size() > 1) {
-        return sentence(CORE_TEXT("core", "%1, with mixed codecs."), {keeps});
-    }
-    return figures.codecs.has(CodecId::None)
-               ? sentence(CORE_TEXT("core", "%1, uncompressed."), {keeps})
-               : sentence(CORE_TEXT("core", "%1, compressed with %2."), {keeps, codecNames(figures.codecs)});
+    return sentence(CORE_TEXT("core", "%1 %2"),
+                    {arg::text(retentionSentence(topic.retention)), arg::text(compressionSentence(figures.codecs))});
 }
 
 Text whereSetSentence(const Retention& retention)

@@ -28,16 +28,18 @@ std::vector<Text> replicaNotes(const ClusterReport& report)
             CORE_TEXT("core", "Replicas were compared by topic ID, leader epochs and offsets, not by content.")));
     }
 
-    // A note has a plural form, and a singular one if its count can be 1. It is left out if its count is 0.
+    if (counts.clusters > 1) {
+        notes.push_back(sentence(
+            CORE_TEXT("core", "The results are from %1 clusters. Replicas were compared only within each one."),
+            {arg::count(static_cast<std::int64_t>(counts.clusters))}));
+    }
+
+    // A note is left out if its count is 0.
     const auto note = [&notes](std::uint64_t count, Sentence forms, TextArgs args = {}) {
         if (count > 0) {
             notes.push_back({forms, std::move(args), static_cast<std::int64_t>(count)});
         }
     };
-    if (counts.clusters > 1) {
-        note(counts.clusters,
-             {CORE_TEXT_N("core", "%n cluster IDs were found. Replicas were compared only within each cluster.")});
-    }
     note(counts.single,
          {CORE_TEXT_N("core", "%n partitions were found on only one node, so there is nothing to compare."),
           "%n partition was found on only one node, so there is nothing to compare."});
@@ -171,13 +173,14 @@ void writeClusterSummary(JsonWriter& json, const ClusterReport& report)
 {
     const Assessment& assessment = report.assessment;
     const Problem& problem = assessment.verdict.problem;
-    // The verdict has a severity if there is a problem, and the first incident is then the leading one.
-    const std::string headline =
-        problem.severity ? english(assessment.incidents.front().title) : english(problem.title) + '.';
+    // The verdict has a severity if there is a problem, and the first incident is then the leading one. The verdict's
+    // own title has no period.
+    const Text headline = problem.severity ? assessment.incidents.front().title
+                                           : sentence(CORE_TEXT("core", "%1."), {arg::text(problem.title)});
 
     json.beginObject();
     writeOptionalText(json, "severity", problem.severity ? severityName(*problem.severity) : "");
-    json.member("sentence", headline + ' ' + english(assessment.summary));
+    json.member("sentence", english(headline) + ' ' + english(assessment.summary));
     json.member("complete", assessment.verdict.complete);
     json.member("partitions", report.counts.partitions);
     json.member("replicas", report.counts.replicas);

@@ -12,7 +12,6 @@
 #include "app/cli/frame/cli_start_options.h"
 #include "app/cli/frame/cli_targets.h"
 #include "core/base/escape.h"
-#include "core/base/kafka_names.h"
 #include "core/report/sheets/case_sheets.h"
 
 namespace app {
@@ -69,12 +68,13 @@ void listGroups(Session& session, const ClusterFiles& files, const core::GroupQu
     // The sources are the partitions of __consumer_offsets that were read.
     const auto isBroken = [](const auto& source) { return !source.second.intact; };
     if (const auto count = std::ranges::count_if(table.sources, isBroken); count > 0) {
-        session.note(
-            count == 1 ? CORE_TEXT("core", "offsets may be missing or outdated, because %1 is corrupt or unreadable, "
-                                           "lacks its .log files, or has too many groups")
-                       : CORE_TEXT("core", "offsets may be missing or outdated, because %2 partitions (including %1) "
-                                           "are corrupt or unreadable, lack their .log files, or have too many groups"),
-            {core::arg::name(std::ranges::find_if(table.sources, isBroken)->first.shown()), core::arg::count(count)});
+        constexpr core::Sentence kIncomplete{
+            CORE_TEXT_N("core", "offsets may be missing or outdated, because %n partitions (including %1) are corrupt "
+                                "or unreadable, lack their .log files, or have too many groups"),
+            "offsets may be missing or outdated, because %1 is corrupt or unreadable, lacks its .log files, or has "
+            "too many groups"};
+        const core::PartitionKey& example = std::ranges::find_if(table.sources, isBroken)->first;
+        session.note(core::Text{kIncomplete, {core::arg::name(example.shown())}, count});
     }
 
     const std::vector<core::GroupRow> rows =
@@ -87,14 +87,8 @@ void listGroups(Session& session, const ClusterFiles& files, const core::GroupQu
     }
     printGroups(session, rows, table);
 
-    // A group is stored only in the partition of its coordinator, which may be on a broker that was not given.
-    const core::ClusterTopic* const topic = replicas.metadataOf(core::kOffsetsTopic);
-    const std::size_t here = replicas.partitionsOf(core::kOffsetsTopic).size();
-    // Without a metadata log (`topic` is null), the number of partitions is unknown.
-    if (!table.sources.empty() && (topic == nullptr || here < topic->partitions.size())) {
-        session.print(
-            CORE_TEXT("core", "Partitions of __consumer_offsets here: %1. Other brokers may hold more groups."),
-            {core::arg::name(std::to_string(here))}, core::Tone::Dim);
+    if (const core::Text note = core::groupsElsewhereNote(replicas); !table.sources.empty() && !note.empty()) {
+        session.print(note, core::Tone::Dim);
     }
 }
 

@@ -97,6 +97,22 @@ openTransactionsOf(const ClusterFiles& files, const RunContext& context,
     return rows;
 }
 
+Text groupsElsewhereNote(const LocalReplicas& replicas)
+{
+    // Each group is stored in one partition of __consumer_offsets, and a broker usually has only some of these.
+    // Without a metadata log (`topic` is null), the number of partitions is unknown.
+    const ClusterTopic* const topic = replicas.metadataOf(kOffsetsTopic);
+    const std::size_t here = replicas.partitionsOf(kOffsetsTopic).size();
+    if (here == 0 || (topic != nullptr && here >= topic->partitions.size())) {
+        return {};
+    }
+    return cell::counted(
+        {CORE_TEXT_N("core",
+                     "These files have %n partitions of __consumer_offsets. Other brokers may hold more groups."),
+         "These files have %n partition of __consumer_offsets. Other brokers may hold more groups."},
+        here);
+}
+
 Sheet groupsSheet(const ClusterFiles& files, const RunContext& context)
 {
     const LocalReplicas replicas(files.logDirs, files.broker.cluster, files.broker.settings);
@@ -108,13 +124,8 @@ Sheet groupsSheet(const ClusterFiles& files, const RunContext& context)
         addOffsetDetails(sheet, rows, shares);
     }
 
-    // Each group is stored in one partition of __consumer_offsets, and a broker usually has only some of these.
-    const ClusterTopic* const topic = replicas.metadataOf(kOffsetsTopic);
-    if (const std::size_t here = replicas.partitionsOf(kOffsetsTopic).size();
-        here > 0 && (topic == nullptr || here < topic->partitions.size())) {
-        sheet.explanation.push_back(sentence(
-            CORE_TEXT("core", "Partitions of __consumer_offsets here: %1. Other brokers may hold more groups."),
-            {cell::count(here)}));
+    if (const Text note = groupsElsewhereNote(replicas); !note.empty()) {
+        sheet.explanation.push_back(note);
     }
     if (!std::ranges::all_of(table.sources, [](const auto& source) { return source.second.intact; })) {
         sheet.markIncomplete();

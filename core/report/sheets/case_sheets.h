@@ -24,6 +24,9 @@ std::vector<TransactionRow>
 openTransactionsOf(const ClusterFiles& files, const RunContext& context,
                    const std::function<bool(const PartitionKey&, std::uint64_t, bool)>& visited);
 
+/// Says that other brokers may have more groups. Empty if all partitions of __consumer_offsets are here, or none.
+Text groupsElsewhereNote(const LocalReplicas& replicas);
+
 /// The groups with offsets in or about the selected partitions, and those offsets as details.
 Sheet groupsSheet(const ClusterFiles& files, const RunContext& context);
 Sheet openTransactionsSheet(const ClusterFiles& files, const RunContext& context);

@@ -36,7 +36,7 @@ const char* fateTitle(const TransactionRow& row)
     return row.abortCommand.empty() ? CORE_TEXT("core", "unknown") : CORE_TEXT("core", "may be hanging");
 }
 
-void prepend(SheetRow& row, TextArg name)
+void prepend(SheetRow& row, SheetCell name)
 {
     row.cells.insert(row.cells.begin(), std::move(name));
 }
@@ -68,6 +68,15 @@ Text openTransactionsHeadline(std::size_t count, bool intact)
                                               "open transaction in each partition."),
                           "%n transaction is open. read_committed consumers stop at its first offset."},
                          count);
+}
+
+/// An orphaned group is stored in a partition in which its coordinator no longer looks for it.
+SheetCell groupCellOfOffset(const Group& group)
+{
+    if (group.movedTo) {
+        return sentence(CORE_TEXT("core", "%1 (Orphaned)"), {cell::text(group.id)});
+    }
+    return cell::text(group.id);
 }
 
 } // namespace
@@ -207,9 +216,7 @@ Sheet offsetsAnswer(std::span<const GroupRow> rows)
         table.needsDetails = true;
         for (const GroupRow& item : rows) {
             if (item.at != nullptr && shares == (item.group->type == "share")) {
-                // An orphaned group is stored in a partition in which its coordinator no longer looks for it.
-                prepend(table.rows.emplace_back(offsetRow(item, shares)),
-                        cell::text(item.group->id + (item.group->movedTo ? " (Orphaned)" : "")));
+                prepend(table.rows.emplace_back(offsetRow(item, shares)), groupCellOfOffset(*item.group));
             }
         }
         sheet.tables.push_back(std::move(table));
