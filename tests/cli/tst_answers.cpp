@@ -80,7 +80,7 @@ private Q_SLOTS:
             QVERIFY2(std::ranges::count(out, '\n') <= 15 && !holds(out, "events-1"), out.c_str());
             QVERIFY(holds(output({command, dir + "/events-1"}), "egment 0"));
         }
-        QVERIFY(holds(output({"preview", dir}), "29 partitions load without loss"));
+        QVERIFY(holds(output({"preview", dir}), "no records in 29 partition directories"));
     }
 
     void aShareGroupIsListedOnce()

@@ -60,6 +60,7 @@ private Q_SLOTS:
     void aProblemOfTheCheckIsNotDenied();
     void aDeletedTopicIsNoLoss();
     void aLossThatACopyExplainsIsConditional();
+    void routineActionsDoNotBuryALoss();
 };
 
 void TestPreview::aProblemOfTheCheckIsNotDenied()
@@ -93,6 +94,13 @@ void TestPreview::aLossThatACopyExplainsIsConditional()
     const std::string folder = test::fixture("incidents/single-replica-loss");
     QVERIFY(runCli({"preview", folder}).out.find("If the broker crashed") != std::string::npos);
     QVERIFY(runCli({"preview", folder, "--source", "crashed"}).out.find("If the broker crashed") == std::string::npos);
+}
+
+void TestPreview::routineActionsDoNotBuryALoss()
+{
+    const std::string out = runCli({"preview", test::fixture("account/empty-disk-host-folders")}).out;
+    QCOMPARE(QString::fromStdString(out).count(u"After loading:"), 6);
+    QVERIFY2(out.find("11 more partition directories") != std::string::npos, out.c_str());
 }
 
 void TestPreview::aCleanStart()
@@ -136,9 +144,9 @@ void TestPreview::aCutIsALoss()
     QVERIFY(cut["from"] == 181 && cut["to"] == 181 && cut["bytes"] == 100);
 
     const std::string text = preview({logDir("crc-s1-first-unclean")}).out;
-    for (const char* line : {"The broker will start (Kafka 4.4.0, unclean shutdown).",
-                             "\nDelete segment   segment 98 ", "\nLost: offsets 49 to 180, ",
-                             "\nAfterwards: log start offset 0, log end offset 49, recovery point 0. Segments: 2.\n",
+    for (const char* line : {"The broker will start (Kafka 4.4.0, unclean shutdown).", "\nDelete segment   segment 98 ",
+                             "\nLost: offsets 49 to 180, ",
+                             "\nAfter loading: log start offset 0, log end offset 49, recovery point 0, 2 segments.\n",
                              "    The batch at position 0 of 00000000000000000049.log is corrupt.\n"}) {
         QVERIFY2(text.find(line) != std::string::npos, (line + ("\n" + text)).c_str());
     }

@@ -403,8 +403,8 @@ void TestReportDialog::chosenPartitionsOfALogDir()
     QVERIFY2(two.contains(u"The broker's other 3 partitions were not checked."_s), qPrintable(two.right(2000)));
     QVERIFY(two.contains(u"## orders-0"_s) && two.contains(u"## prices-0"_s));
     QVERIFY(!two.contains(u"__transaction_state-0"_s));
-    QVERIFY(
-        two.contains(u"Afterwards: log start offset 0, log end offset 3369"_s)); // of each, what the next start leaves
+    QVERIFY(two.contains(
+        u"After loading: log start offset 0, log end offset 3369"_s)); // of each, what the next start leaves
     dialog.findChild<QComboBox*>(u"report.about"_s)->setCurrentIndex(0);
     QVERIFY(dialog.request().dirs.empty());
     QVERIFY(!commandOf(dialog).isEmpty());

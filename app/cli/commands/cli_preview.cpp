@@ -15,6 +15,7 @@
 #include "core/health/first_minutes.h"
 #include "core/health/frame/check_context.h"
 #include "core/health/loss_words.h"
+#include "core/health/source_question.h"
 #include "core/input/frozen_dir.h"
 #include "core/input/log_dir_set.h"
 #include "core/offsets/partial_copy.h"
@@ -61,6 +62,13 @@ bool isRenamed(const core::PartitionStart& partition)
     });
 }
 
+/// Whether the next attempt fails on this partition for the same reason, and changes nothing.
+bool failsAgainAlike(const core::PartitionStart& first, const core::PartitionStart& next)
+{
+    return first.failure && next.failure && first.failure->reason == next.failure->reason && next.actions.empty() &&
+           next.lost.empty();
+}
+
 /// How bad the start is, in the words of findings.
 std::optional<core::Severity> severityOf(const core::StartPrediction& prediction, bool straysAreDeleted = false)
 {
@@ -85,7 +93,7 @@ struct LogDirPreview {
     std::vector<core::Text> notes = {};
     core::Text doubt = {}; // why the node may fail although its logs load
     bool partial = false;
-    bool straysAreDeleted = false; // all are of topics that were deleted on purpose
+    bool straysAreDeleted = false;               // all are of topics that were deleted on purpose
     std::set<std::string> removedWithTopic = {}; // partition dirs whose records go because their topic was deleted
 
     /// `partition.dir` may have the path of the log dir before it.
@@ -365,8 +373,7 @@ private:
         // The worst outcome leads. That is the loss of a cluster, unless one of its brokers fails.
         const core::Sheet loss = lossSheet();
         const bool lossLeads = previews_.size() > 1 && !previews_.front().prediction.failure && !loss.answer.empty();
-        const bool showsLoggedFailure = !loss_.loggedFailure().empty() && !previews_.front().prediction.failure;
-        if (showsLoggedFailure) {
+        if (showsLoggedFailure()) {
             session_.print(loggedFailureSheet());
             document_.line();
         }
@@ -374,47 +381,77 @@ private:
             session_.print(loss);
         }
         const std::vector<core::Text> shared = sharedNotes();
-        for (const LogDirPreview& preview : previews_) {
-            core::Sheet sheet = core::startupAnswer(preview.prediction);
-            if (preview.partial && !preview.prediction.failure) {
-                sheet.answer.front() =
-                    core::sentence(CORE_TEXT("core", "It is not known whether the broker can start."));
-            } else if (!preview.doubt.empty()) {
-                sheet.answer.front() = core::sentence(
-                    CORE_TEXT("core", "It is not known whether the broker can start. Kafka %1 can load the logs."),
-                    {core::arg::name(core::releaseText(preview.prediction.release))});
-            } else if (showsLoggedFailure) {
-                sheet.answer.front() = core::loadableSentence(preview.prediction);
-            }
-            if (onlyDeletesCleanShutdownFile(preview.prediction)) {
-                sheet.tables.clear();
-            }
-            if (previews_.size() > 1) {
-                const std::string name = preview.path.empty() ? path_.shown : core::escapeName(preview.path);
-                sheet.answer.front() = core::sentence(CORE_TEXT("core", "%1: %2"),
-                                                      {core::arg::name(name), core::arg::text(sheet.answer.front())});
-            }
-            if (&preview == &previews_.front() && !lossLeads) {
-                std::ranges::copy(loss.answer, std::back_inserter(sheet.answer));
-                std::ranges::copy(loss.explanation, std::back_inserter(sheet.explanation));
-            } else {
-                document_.line();
-            }
-            const bool isLast = &preview == &previews_.back();
-            std::ranges::copy_if(preview.notes, std::back_inserter(sheet.explanation),
-                                 [&](const core::Text& note) { return std::ranges::count(shared, note) == 0; });
-            session_.print(sheet);
-            if (isLast && !shared.empty()) {
-                document_.line();
-                session_.print(core::Sheet{.explanation = shared});
-            }
-        }
+        printLogDirs(loss, lossLeads, shared);
 
         // Otherwise "The broker will start" would read as an all-clear.
-        const bool hasWarned = showsLoggedFailure || !loss.answer.empty() || previews_.front().prediction.failure;
-        if (!hasWarned && !loss_.worstProblem().empty() && session_.arguments().whatIf.empty()) {
+        const bool hasWarned = showsLoggedFailure() || !loss.answer.empty() || previews_.front().prediction.failure;
+        const bool showsOtherProblem =
+            !hasWarned && !loss_.worstProblem().empty() && session_.arguments().whatIf.empty();
+        if (showsOtherProblem) {
             document_.line();
             session_.print(otherProblemSheet());
+        }
+        if (!shared.empty()) {
+            document_.line();
+            session_.print(core::Sheet{.explanation = shared});
+        }
+        hasAdvisedCheck_ = showsOtherProblem || showsLoggedFailure() || endangersRecords();
+    }
+
+    bool showsLoggedFailure() const { return !loss_.loggedFailure().empty() && !previews_.front().prediction.failure; }
+
+    bool endangersRecords() const
+    {
+        const core::Loss& figures = loss_.figures();
+        return figures.total(&core::PartitionLoss::discarded) > 0 || figures.total(&core::PartitionLoss::missing) > 0;
+    }
+
+    /// The outcome of one log dir, with the notes that are not `shared`.
+    core::Sheet outcomeSheet(const LogDirPreview& preview, const std::vector<core::Text>& shared) const
+    {
+        core::Sheet sheet = core::startupAnswer(preview.prediction);
+        core::Text& outcome = sheet.answer.front();
+        if (preview.partial && !preview.prediction.failure) {
+            outcome = core::sentence(CORE_TEXT("core", "It is not known whether the broker can start."));
+        } else if (!preview.doubt.empty()) {
+            outcome = core::sentence(
+                CORE_TEXT("core", "It is not known whether the broker can start. Kafka %1 can load the logs."),
+                {core::arg::name(core::releaseText(preview.prediction.release))});
+        } else if (showsLoggedFailure()) {
+            outcome = core::loadableSentence(preview.prediction);
+        }
+        if (previews_.size() > 1) {
+            const std::string name = preview.path.empty() ? path_.shown : core::escapeName(preview.path);
+            outcome = core::sentence(CORE_TEXT("core", "%1: %2"), {core::arg::name(name), core::arg::text(outcome)});
+        }
+
+        if (onlyDeletesCleanShutdownFile(preview.prediction)) {
+            sheet.tables.clear();
+        }
+        std::ranges::copy_if(preview.notes, std::back_inserter(sheet.explanation),
+                             [&](const core::Text& note) { return std::ranges::count(shared, note) == 0; });
+        return sheet;
+    }
+
+    /// Unless the loss has been printed (`lossLeads`), it follows the outcome of the first log dir.
+    void printLogDirs(const core::Sheet& loss, bool lossLeads, const std::vector<core::Text>& shared)
+    {
+        bool followsSingleLine = false;
+        for (const LogDirPreview& preview : previews_) {
+            core::Sheet sheet = outcomeSheet(preview, shared);
+            const bool isFirstText = &preview == &previews_.front() && !lossLeads;
+            if (isFirstText) {
+                std::ranges::copy(loss.answer, std::back_inserter(sheet.answer));
+                sheet.explanation.insert(sheet.explanation.begin(), loss.explanation.begin(), loss.explanation.end());
+            }
+
+            // Outcomes of one line each form a list.
+            const bool isSingleLine = sheet.answer.size() == 1 && sheet.explanation.empty() && sheet.tables.empty();
+            if (!isFirstText && !(isSingleLine && followsSingleLine)) {
+                document_.line();
+            }
+            session_.print(sheet);
+            followsSingleLine = isSingleLine;
         }
     }
 
@@ -439,15 +476,13 @@ private:
 
     core::Sheet lossSheet() const
     {
-        const core::Loss& figures = loss_.figures();
-        core::Sheet sheet{.answer = core::lossSentences(figures), .tone = core::SheetTone::Loss};
+        core::Sheet sheet{.answer = core::lossSentences(loss_.figures()), .tone = core::SheetTone::Loss};
         if (loss_.assumesCrash() && !sheet.answer.empty()) {
-            sheet.answer.front() = core::sentence(CORE_TEXT("core", "If the broker crashed: %1"),
-                                                  {core::arg::text(sheet.answer.front())});
-            sheet.explanation.push_back(core::sentence(CORE_TEXT(
-                "core", "If these files were copied from a running broker, that broker has lost nothing.")));
+            sheet.answer.front() = core::assumingCrash(sheet.answer.front());
+            sheet.explanation.push_back(core::sentence(
+                CORE_TEXT("core", "If these files were copied from a running broker, that broker has lost nothing.")));
         }
-        if (figures.total(&core::PartitionLoss::discarded) > 0 || figures.total(&core::PartitionLoss::missing) > 0) {
+        if (endangersRecords()) {
             sheet.explanation.push_back(core::sentence(
                 CORE_TEXT("core", "Run seglens check before you start a broker. It lists the steps to take.")));
         }
@@ -501,6 +536,9 @@ private:
     /// Routine recovery is shown only if there is nothing else: for a single partition.
     void printPartitions()
     {
+        // Hundreds of partitions can have lost records before. Their routine actions would bury all else.
+        constexpr std::size_t kMostWithEarlierLoss = 6;
+        std::size_t withEarlierLoss = 0;
         std::vector<const core::PartitionStart*> routine;
         std::uint64_t empty = 0;
         bool eventful = false;
@@ -512,15 +550,13 @@ private:
                 }
                 const core::PartitionStart* const next = core::nextOf(preview.prediction, partition);
                 const bool changes = core::isEventful(partition) || (next != nullptr && core::isEventful(*next));
-                if (isOfOnePartition() || changes || hasLoss(partition)) {
+                if (isOfOnePartition() || changes) {
                     eventful = true;
-                    printPartition(partition, core::escapeName(partition.dir), core::toldSettings(partition.settings),
-                                   preview.isRemovedWithTopic(partition));
-                    if (next != nullptr) {
-                        printPartition(*next,
-                                       session_.say(CORE_TEXT("core", "%1 at the subsequent startup"),
-                                                    {core::arg::path(partition.dir)}),
-                                       {});
+                    printPartition(preview, partition);
+                } else if (hasLoss(partition)) {
+                    eventful = true;
+                    if (++withEarlierLoss <= kMostWithEarlierLoss) {
+                        printPartition(preview, partition);
                     }
                 } else if (isEmpty(partition)) {
                     ++empty;
@@ -529,33 +565,60 @@ private:
                 }
             }
         }
+
+        if (withEarlierLoss > kMostWithEarlierLoss) {
+            document_.line();
+            session_.print(core::cell::counted(
+                {CORE_TEXT_N("core", "The loss concerns %n more partition directories; --json lists them."),
+                 "The loss concerns %n more partition directory; --json lists it."},
+                withEarlierLoss - kMostWithEarlierLoss));
+        }
         if (routine.size() == 1 && !eventful) {
-            printPartition(*routine.front(), core::escapeName(routine.front()->dir),
-                           core::toldSettings(routine.front()->settings));
+            document_.line();
+            session_.print(partitionSheet(*routine.front()));
         } else if (!routine.empty()) {
             document_.line();
-            session_.print(core::routineStartupAnswer(routine));
+            session_.print(
+                core::routineStartupAnswer(routine, {.listsPartitions = eventful, .advisesCheck = hasAdvisedCheck_}));
         }
         noteEmptyPartitions(session_, empty);
     }
 
-    void printPartition(const core::PartitionStart& partition, std::string subject,
-                        const std::vector<core::SettingValue>& settings, bool isRemovedWithTopic = false)
+    static core::Sheet partitionSheet(const core::PartitionStart& partition)
     {
         core::Sheet sheet = core::startupAnswer(partition);
-        if (isRemovedWithTopic) {
+        sheet.subject = core::escapeName(partition.dir);
+        for (const core::SettingValue& each : core::toldSettings(partition.settings)) {
+            sheet.facts.push_back(core::cell::fact(
+                each.name, core::withSource(core::cell::asText(core::arg::path(each.value)), each.source)));
+        }
+        return sheet;
+    }
+
+    /// Prints the partition's next startup, and the one after it if that differs.
+    void printPartition(const LogDirPreview& preview, const core::PartitionStart& partition)
+    {
+        const core::PartitionStart* const next = core::nextOf(preview.prediction, partition);
+        core::Sheet sheet = partitionSheet(partition);
+        if (preview.isRemovedWithTopic(partition)) {
             sheet.answer = {core::sentence(
                 CORE_TEXT("core", "The topic was deleted, so the broker will not serve these records again."))};
             sheet.tone = core::SheetTone::Info;
             sheet.explanation.clear();
-        }
-        sheet.subject = std::move(subject);
-        for (const core::SettingValue& each : settings) {
-            sheet.facts.push_back(core::cell::fact(
-                each.name, core::withSource(core::cell::asText(core::arg::path(each.value)), each.source)));
+        } else if (hasLoss(partition) && !core::isEventful(partition) && next == nullptr) {
+            sheet.answer = {core::sentence(
+                CORE_TEXT("core", "The loss above concerns this partition, but loading this log does not cause it."))};
         }
         document_.line();
         session_.print(sheet);
+
+        if (next != nullptr && !failsAgainAlike(partition, *next)) {
+            core::Sheet second = core::startupAnswer(*next);
+            second.subject =
+                session_.say(CORE_TEXT("core", "%1 at the subsequent startup"), {core::arg::path(partition.dir)});
+            document_.line();
+            session_.print(second);
+        }
     }
 
     Session& session_;
@@ -564,6 +627,7 @@ private:
     core::Case case_;
     std::vector<LogDirPreview> previews_;
     PreviewLoss loss_;
+    bool hasAdvisedCheck_ = false;
 };
 
 } // namespace

@@ -195,6 +195,20 @@ std::size_t leadingRebuildsOf(std::span<const StartAction> actions)
     return static_cast<std::size_t>(other - actions.begin());
 }
 
+/// Speaks only of loading, because these logs can be corrupt, and another log can still stop the broker. It counts
+/// directories, because a cluster has several for each partition.
+Text routineLoadingSentence(std::size_t count, bool followsOthers)
+{
+    constexpr Sentence kAll{
+        CORE_TEXT_N("core", "Loading discards no records in %n partition directories. Pass one to see its actions."),
+        "Loading discards no records in %n partition directory. Pass it to see its actions."};
+    constexpr Sentence kOthers{
+        CORE_TEXT_N("core",
+                    "Loading discards no records in %n other partition directories. Pass one to see its actions."),
+        "Loading discards no records in %n other partition directory. Pass it to see its actions."};
+    return cell::counted(followsOthers ? kOthers : kAll, count);
+}
+
 } // namespace
 
 ActionText actionText(const StartAction& action)
@@ -273,10 +287,12 @@ Sheet startupAnswer(const PartitionStart& partition)
     }
     // A partition that could not be loaded has no result.
     if (const std::optional<PartitionStart::Result>& result = partition.result) {
-        sheet.explanation.push_back(sentence(
-            CORE_TEXT("core", "Afterwards: log start offset %1, log end offset %2, recovery point %3. Segments: %4."),
-            {cell::offset(result->logStart), cell::offset(result->logEnd), cell::offset(result->recoveryPoint),
-             cell::count(result->segments.size())}));
+        sheet.explanation.push_back(cell::counted(
+            {CORE_TEXT_N("core",
+                         "After loading: log start offset %1, log end offset %2, recovery point %3, %n segments."),
+             "After loading: log start offset %1, log end offset %2, recovery point %3, %n segment."},
+            result->segments.size(),
+            {cell::offset(result->logStart), cell::offset(result->logEnd), cell::offset(result->recoveryPoint)}));
     }
     if (const Recovered recovered = recoveredBy(partition); recovered.segments > 0) {
         sheet.explanation.push_back(cell::counted(
@@ -288,7 +304,7 @@ Sheet startupAnswer(const PartitionStart& partition)
     return sheet;
 }
 
-Sheet routineStartupAnswer(std::span<const PartitionStart* const> partitions)
+Sheet routineStartupAnswer(std::span<const PartitionStart* const> partitions, EarlierStartupText earlier)
 {
     // The metadata log is counted apart, because a broker recovers it even after a clean shutdown.
     Recovered all;
@@ -300,27 +316,23 @@ Sheet routineStartupAnswer(std::span<const PartitionStart* const> partitions)
         sum.bytes += recovered.bytes;
     }
 
-    Sheet sheet{
-        .explanation = {cell::counted(
-            {CORE_TEXT_N("core",
-                         "%n partitions load without loss. To see the actions for one of them, pass its directory."),
-             "%n partition loads without loss. To see the actions for it, pass its directory."},
-            partitions.size())}};
+    Sheet sheet{.explanation = {routineLoadingSentence(partitions.size(), earlier.listsPartitions)}};
     if (all.segments > 0) {
-        sheet.explanation.push_back(cell::counted(
-            {CORE_TEXT_N("core", "For the partitions that load without loss, the broker reads %1 to rebuild the "
-                                 "indexes of %n segments."),
-             "For the partitions that load without loss, the broker reads %1 to rebuild the indexes of %n segment."},
-            all.segments, {arg::fileSize(all.bytes)}));
+        sheet.explanation.push_back(
+            cell::counted({CORE_TEXT_N("core", "Startup reads %1 there to rebuild the indexes of %n segments."),
+                           "Startup reads %1 there to rebuild the indexes of %n segment."},
+                          all.segments, {arg::fileSize(all.bytes)}));
     }
     if (metadata.segments > 0) {
         sheet.explanation.push_back(
-            sentence(CORE_TEXT("core", "As at every startup, the broker reads %1 to recover the metadata log."),
+            sentence(CORE_TEXT("core", "As always, startup reads %1 to recover the metadata log."),
                      {arg::fileSize(metadata.bytes)}));
     }
-    sheet.explanation.push_back(
-        sentence(CORE_TEXT("core", "At startup, the broker does not detect corruption in segments and indexes that log "
-                                   "recovery skips. Run seglens check to find it.")));
+    sheet.explanation.push_back(sentence(
+        earlier.advisesCheck
+            ? CORE_TEXT("core", "Startup does not detect corruption in the files that log recovery skips.")
+            : CORE_TEXT("core", "Startup does not detect corruption in the files that log recovery skips. Run seglens "
+                                "check to find it.")));
     return sheet;
 }
 

@@ -20,8 +20,14 @@ Sheet startupAnswer(const StartPrediction& prediction);
 Text loadableSentence(const StartPrediction& prediction);
 /// What is lost, what remains, and the actions.
 Sheet startupAnswer(const PartitionStart& partition);
+
+/// What the answer has said before it gets to the partitions that are not eventful.
+struct EarlierStartupText {
+    bool listsPartitions = false;
+    bool advisesCheck = false;
+};
 /// Of partitions that are not eventful.
-Sheet routineStartupAnswer(std::span<const PartitionStart* const> partitions);
+Sheet routineStartupAnswer(std::span<const PartitionStart* const> partitions, EarlierStartupText earlier);
 
 /// Whether it is not loaded, loses bytes, is split or is set aside.
 bool isEventful(const PartitionStart& partition);
