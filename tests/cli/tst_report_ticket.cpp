@@ -141,7 +141,7 @@ private Q_SLOTS:
             std::size_t at = 0;
             for (const char* const part :
                  {merged ? ">300 missing<" : ">300 corrupt<", merged ? ">100 missing<" : ">100 corrupt<",
-                  ">200 at risk<", ">300 at risk<", "orders-0, 8500 to 8799",
+                  ">200 at risk<", ">300 at risk<", "orders-0, offsets 8500 to 8799",
                   merged ? "scp -pr" : "The repair fixes this", merged ? "seglens check " : "seglens repair "}) {
                 at = page.find(part, at);
                 QVERIFY2(at != std::string::npos, (std::string(name) + part).c_str());
@@ -169,7 +169,27 @@ private Q_SLOTS:
             }
         }
         const std::string page = demo.report("r.md");
-        QVERIFY2(test::mentions(page, "which are not listed: 50.") && page.size() < before * 5 / 4, page.c_str());
+        QVERIFY2(test::mentions(page, "50 empty partitions") && page.size() < before * 5 / 4, page.c_str());
+    }
+
+    void aLossThatACopyExplainsIsConditional()
+    {
+        const std::string page = TicketCase(test::fixture("incidents/single-replica-loss")).report("r.md");
+        QVERIFY2(test::mentions(page, "If the broker crashed, 3 records cannot be restored"), page.c_str());
+    }
+
+    /// The headline is about orders-1, which lacks as many records on one broker.
+    void aLossOfAnotherPartitionNamesIt()
+    {
+        const std::string page = TicketCase(test::fixture("account/old-segments-deleted-spread")).report("r.md");
+        for (const char* const words : {"2,040 records of users-0 cannot be restored", "Partition: users-0"}) {
+            QVERIFY2(test::mentions(page, words), page.c_str());
+        }
+    }
+
+    void aPartitionSectionHasTheLogStartOffset()
+    {
+        QVERIFY(test::mentions(TicketCase().report("r.md"), "- Log start offset: 0\n"));
     }
 
     void localPathsOnlyOnRequest_data()

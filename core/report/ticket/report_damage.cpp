@@ -15,6 +15,7 @@
 
 #include "core/format/index.h"
 #include "core/health/replicas/replica_findings.h"
+#include "core/health/replicas/replica_phrases.h"
 #include "core/health/replicas/replica_survey.h"
 #include "core/insight/record_range.h"
 #include "core/io/path.h"
@@ -182,31 +183,43 @@ const char* outlookOf(Harm harm)
 {
     switch (harm) {
     case Harm::AtRisk:
-        return CORE_TEXT("core", "The next startup can discard these records (%1).");
+        return CORE_TEXT("core", "The next startup can discard these records on %1.");
     case Harm::Missing:
-        return CORE_TEXT("core", "These records stay missing (%1).");
+        return CORE_TEXT("core", "These records stay missing on %1.");
     case Harm::Corrupt:
-        return CORE_TEXT("core", "These records stay unreadable (%1).");
+        return CORE_TEXT("core", "These records stay unreadable on %1.");
     case Harm::Diverged:
-        return CORE_TEXT("core", "These records differ from those of another replica (%1).");
+        return CORE_TEXT("core", "On %1, these records differ from those of another replica.");
     case Harm::Blocked:
-        return CORE_TEXT("core", "read_committed consumers do not get these records (%1).");
+        return CORE_TEXT("core", "read_committed consumers do not get these records from %1.");
     case Harm::BadIndex:
         break;
     }
-    return CORE_TEXT("core", "The records are intact, but consumers may skip them or get errors (%1).");
+    return CORE_TEXT("core", "The records are intact, but consumers that read from %1 may skip them or get errors.");
+}
+
+/// Lists the names of rows inside a sentence, as in "broker 1 and broker 2". A row can lack a name.
+Text harmedReplicasPhrase(const std::vector<Text>& rowNames)
+{
+    std::vector<Text> items;
+    for (const Text& name : rowNames) {
+        if (!name.empty()) {
+            items.push_back(sentence("%1", {arg::afterComma(name)}));
+        }
+    }
+    return items.empty() ? sentence(CORE_TEXT("core", "a replica")) : listPhrase(items);
 }
 
 Text recordsText(const std::string& partition, const std::vector<HarmedRange>& ranges)
 {
     const HarmedRange& first = ranges.front();
-    const char* pattern = CORE_TEXT("core", "%1, %2 to %3");
+    const char* pattern = CORE_TEXT("core", "%1, offsets %2 to %3");
     if (ranges.size() > 1) {
-        pattern = CORE_TEXT("core", "%1, in several places starting at %2");
+        pattern = CORE_TEXT("core", "%1, in several places starting at offset %2");
     } else if (!first.endKnown) {
-        pattern = CORE_TEXT("core", "%1, at %2");
+        pattern = CORE_TEXT("core", "%1, starting at offset %2");
     } else if (first.to - first.from == 1) {
-        pattern = "%1, %2";
+        pattern = CORE_TEXT("core", "%1, offset %2");
     }
     return sentence(pattern, {arg::path(partition), arg::offset(first.from), arg::offset(first.to - 1)});
 }
@@ -463,7 +476,9 @@ std::optional<FrontPage::Risk> riskOf(const std::string& partition, std::span<co
             };
             const std::size_t before = ranges.size();
             std::ranges::copy_if(row.ranges, std::back_inserter(ranges), holdsRecords);
-            replicas.push_back(ranges.size() > before ? row.name : Text{});
+            if (ranges.size() > before) {
+                replicas.push_back(row.name);
+            }
         }
         if (ranges.empty()) {
             continue;
@@ -473,7 +488,7 @@ std::optional<FrontPage::Risk> riskOf(const std::string& partition, std::span<co
         FrontPage::Risk risk{.harm = harm,
                              .partition = partition,
                              .records = recordsText(partition, ranges),
-                             .outlook = sentence(outlookOf(harm), {arg::text(cell::list(replicas))})};
+                             .outlook = sentence(outlookOf(harm), {arg::text(harmedReplicasPhrase(replicas))})};
         const bool isDated = files != nullptr && ranges.size() == 1 && ranges.front().endKnown;
         if (const Text written = isDated ? writtenText(*files, ranges.front()) : Text(); !written.empty()) {
             risk.records = sentence("%1 · %2", {arg::text(risk.records), arg::text(written)});

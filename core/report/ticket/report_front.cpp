@@ -10,6 +10,7 @@
 #include <algorithm>
 
 #include "core/report/plan/damage_phrases.h"
+#include "core/report/sheets/sheet.h"
 #include "core/report/ticket/report_words.h"
 #include "core/steps/case_commands.h"
 
@@ -30,13 +31,12 @@ public:
     std::vector<ReportBlock> write() &&
     {
         addTitle();
-        blocks_.push_back(
-            {.kind = Kind::Verdict,
-             .text = said(page_.headline),
-             .rows = linesOf(page_.outlook),
-             .style = page_.style,
-             .loss = said(page_.loss),
-             .records = recordRows(page_.records, FrontPage::kMaxRecords, language_, page_.unlistedRecords)});
+        blocks_.push_back({.kind = Kind::Verdict,
+                           .text = said(page_.headline),
+                           .rows = linesOf(page_.outlook),
+                           .style = page_.style,
+                           .loss = said(page_.loss),
+                           .records = recordRows(page_, FrontPage::kMaxRecords, language_, page_.unlistedRecords)});
         if (!page_.note.empty()) {
             blocks_.push_back({Kind::Quote, page_.note});
         }
@@ -135,8 +135,9 @@ private:
                                .id = incidentAnchor(i)});
         }
         if (const std::size_t rest = page_.incidents.size() - told_.size(); rest > 0) {
-            blocks_.push_back({Kind::Aside, said(CORE_TEXT("core", "Incidents that did not fit on this page: %1."),
-                                                 {cell::count(rest)})});
+            constexpr Sentence kNotTold{CORE_TEXT_N("core", "%n more problems did not fit on this page."),
+                                        "%n more problem did not fit on this page."};
+            blocks_.push_back({Kind::Aside, said(cell::counted(kNotTold, rest))});
         }
     }
 
@@ -224,21 +225,24 @@ std::vector<ReportBlock> frontBlocks(const FrontPage& page, const ReportLanguage
     return FrontWriter(page, language).write();
 }
 
-std::vector<std::vector<std::string>> recordRows(std::span<const DamagedRecords> records, std::size_t most,
+std::vector<std::vector<std::string>> recordRows(const FrontPage& page, std::size_t most,
                                                  const ReportLanguage& language, std::int64_t unlisted)
 {
+    const std::span<const DamagedRecords> records = page.records;
     if (records.empty()) {
         return {};
     }
 
-    // The table has a column for the partition only if there are several.
+    // The table has a column for the partition only if the headline does not tell it.
     const bool severalPartitions = std::ranges::any_of(
         records, [&records](const DamagedRecords& each) { return each.partition != records.front().partition; });
+    const bool isInHeadline = english(page.headline).find(records.front().partition) != std::string::npos;
+    const bool hasPartitionColumn = severalPartitions || !isInHeadline;
     std::vector<std::vector<std::string>> rows;
     const auto add = [&](const Text& count, const Text& partition, const Text& offsets, const Text& written) {
         std::vector<std::string>& row = rows.emplace_back();
         for (const Text* const cell : {&count, &partition, &offsets, &written}) {
-            if (severalPartitions || cell != &partition) {
+            if (hasPartitionColumn || cell != &partition) {
                 row.push_back(cell->empty() ? "" : language.text(*cell));
             }
         }
@@ -262,11 +266,10 @@ std::vector<std::vector<std::string>> recordRows(std::span<const DamagedRecords>
     // What is not listed is still counted.
     if (listed < records.size()) {
         add(counted(countOf(records.subspan(listed))), {},
-            sentence(CORE_TEXT("core", "in %1 more ranges"), {cell::count(records.size() - listed)}), {});
+            sentence(CORE_TEXT("core", "%1 more ranges"), {cell::count(records.size() - listed)}), {});
     }
     if (unlisted > 0) {
-        add(counted({unlisted, countOf(records).onlyRecords}), {}, sentence(CORE_TEXT("core", "in further places")),
-            {});
+        add(counted({unlisted, countOf(records).onlyRecords}), {}, sentence(CORE_TEXT("core", "other ranges")), {});
     }
     return rows;
 }

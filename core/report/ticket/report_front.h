@@ -47,6 +47,7 @@ struct FrontPage {
     Text headline = {};
     std::string style = {}; // as in ReportBlock
     std::vector<Text> outlook = {};
+    bool promisesAllRecords = false;      // `outlook` says that the steps save them
     std::vector<Incident> incidents = {}; // worst first; the first one has given the headline
     std::string pictured = {};
     std::vector<TimelineRow> replicas = {};
@@ -70,8 +71,8 @@ struct FrontPage {
 
 /// Each incident links to a heading with the id incidentAnchor().
 std::vector<ReportBlock> frontBlocks(const FrontPage& page, const ReportLanguage& language);
-/// The table of lost or damaged records: a header and at most `most` rows, plus one if records are `unlisted`.
-std::vector<std::vector<std::string>> recordRows(std::span<const DamagedRecords> records, std::size_t most,
+/// The table of the page's lost or damaged records: a header and at most `most` rows, plus one if some are `unlisted`.
+std::vector<std::vector<std::string>> recordRows(const FrontPage& page, std::size_t most,
                                                  const ReportLanguage& language, std::int64_t unlisted = 0);
 /// The lists of what was checked and what was not.
 ReportBlock coverageBlock(const FrontPage& page, const ReportLanguage& language);

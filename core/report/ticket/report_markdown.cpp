@@ -87,7 +87,10 @@ std::string markdownVerdict(const ReportBlock& block)
         }
         list += '\n';
     }
-    return list.empty() ? headline + " " + rest : headline + "\n\n" + list + (block.rows.empty() ? "" : "\n" + rest);
+    if (list.empty()) {
+        return headline + (block.rows.empty() ? "" : " ") + rest;
+    }
+    return headline + "\n\n" + list + (block.rows.empty() ? "" : "\n" + rest);
 }
 
 std::string markdownBlock(const ReportBlock& block)

@@ -59,7 +59,7 @@ public:
         addIncidents();
         if (front.records.size() > FrontPage::kMaxRecords) {
             section(CORE_TEXT("core", "Records that cannot be read"), Fold::Open);
-            add(Kind::Table).rows = recordRows(front.records, full_ ? SIZE_MAX : kListedRanges, language_);
+            add(Kind::Table).rows = recordRows(front, full_ ? SIZE_MAX : kListedRanges, language_);
         }
         addRepairs();
         addBookmarks();
@@ -281,7 +281,9 @@ private:
         if (!isToldOnFrontPage || !isOnFrontPage(cause.cause)) {
             lines.push_back({sentence(CORE_TEXT("core", "Likely cause")), cause.cause});
         }
-        lines.push_back({sentence(CORE_TEXT("core", "Broker behaviour")), cause.broker});
+        if (!isToldOnFrontPage || !isOnFrontPage(cause.broker)) {
+            lines.push_back({sentence(CORE_TEXT("core", "Broker behaviour")), cause.broker});
+        }
         if (!isToldOnFrontPage) {
             lines.push_back({sentence(CORE_TEXT("core", "Fix")), incident.fix.repair.how});
             lines.push_back({sentence(CORE_TEXT("core", "Cost of the fix")), incident.fix.repair.loses});
@@ -455,15 +457,17 @@ private:
             table(std::move(all));
             if (empty > 0) {
                 add(Kind::Aside,
-                    sentence(CORE_TEXT("core", "Empty partitions without problems, which are not listed: %1."),
-                             {cell::count(empty)}));
+                    cell::counted({CORE_TEXT_N("core", "%n empty partitions without problems are not listed."),
+                                   "%n empty partition without problems is not listed."},
+                                  empty));
             }
         }
     }
 
     void addPartition(const ReportPartition& partition)
     {
-        const PartitionInfo info{&partition.files->partition, partition.files->glances, partition.files->logEnd};
+        PartitionInfo info{&partition.files->partition, partition.files->glances, partition.files->logEnd};
+        info.logStart = partition.logStart;
         pairs(partitionFacts(info));
         if (partition.indexes != nullptr) {
             picture(indexChartSvg(*partition.indexes, language_));

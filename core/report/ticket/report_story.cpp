@@ -228,6 +228,30 @@ private:
                 count.offsets};
     }
 
+    static Text cannotBeRestored(RecordCount count, const std::string& partition)
+    {
+        return {count.onlyRecords
+                    ? Sentence{CORE_TEXT_N("core", "%n records of %1 cannot be restored from these files."),
+                               "%n record of %1 cannot be restored from these files."}
+                    : Sentence{CORE_TEXT_N("core", "Up to %n records of %1 cannot be restored from these files."),
+                               "Up to %n record of %1 cannot be restored from these files."},
+                {arg::path(partition)},
+                count.offsets};
+    }
+
+    /// The only partition that lacks records, if the headline is about another one. Otherwise empty.
+    std::string lackingPartitionBesideHeadline(const Loss& loss) const
+    {
+        const auto lacksRecords = [](const PartitionLoss& each) { return each.missing.count > 0; };
+        const Assessment& assessment = *report_.assessment;
+        if (assessment.incidents.empty() || std::ranges::count_if(loss.partitions, lacksRecords) != 1) {
+            return {};
+        }
+        const std::string& lacking = std::ranges::find_if(loss.partitions, lacksRecords)->partition;
+        const Finding& cause = assessment.findings[assessment.incidents.front().first.cause];
+        return lastName(cause.partition()) == lacking ? std::string() : lacking;
+    }
+
     static Text lostForGood(RecordCount count)
     {
         return {count.onlyRecords ? Sentence{CORE_TEXT_N("core", "%n records are permanently lost."),
@@ -236,6 +260,16 @@ private:
                                              "Up to %n record is permanently lost."},
                 {},
                 count.offsets};
+    }
+
+    /// Says what the table lists, which need not be the records of the headline.
+    Text captionOfRestorable() const
+    {
+        return sentence(
+            page_.promisesAllRecords
+                ? CORE_TEXT("core", "The records listed here are corrupt or missing on a replica.")
+                : CORE_TEXT("core",
+                            "The records listed here are corrupt or missing on a replica, and can be restored."));
     }
 
     void addRecords()
@@ -257,7 +291,8 @@ private:
                 CORE_TEXT("core", "In addition, an earlier repair recorded the loss of %1."), {records(givenUp_)}));
         }
         if (missing > 0) {
-            page_.loss = cannotBeRestored(count);
+            const std::string partition = lackingPartitionBesideHeadline(loss);
+            page_.loss = partition.empty() ? cannotBeRestored(count) : cannotBeRestored(count, partition);
         } else if (!lost.empty()) {
             page_.loss = lostForGood(count);
             if (!report_.verdict.problem.severity) {
@@ -269,12 +304,11 @@ private:
         page_.records = lost.empty() ? restorable : lost;
         std::ranges::sort(page_.records, {},
                           [](const DamagedRecords& each) { return std::tie(each.partition, each.offsets.from); });
-        if (!restorable.empty() && (!lost.empty() || page_.outlook.empty())) {
-            page_.outlook.push_back(sentence(
-                lost.empty()
-                    ? CORE_TEXT("core", "These records are corrupt or missing on a replica, and can be restored.")
-                    : CORE_TEXT("core", "Further damage to %1 can be repaired without loss."),
-                {records(restorable)}));
+        if (!restorable.empty() && lost.empty()) {
+            page_.outlook.insert(page_.outlook.begin(), captionOfRestorable());
+        } else if (!restorable.empty()) {
+            page_.outlook.push_back(sentence(CORE_TEXT("core", "Further damage to %1 can be repaired without loss."),
+                                             {records(restorable)}));
         }
 
         // Missing and corrupt records need no entry among the risks, because the table says more about them.

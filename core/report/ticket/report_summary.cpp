@@ -12,6 +12,7 @@
 #include "core/health/first_minutes.h"
 #include "core/health/loss_headline.h"
 #include "core/health/loss_words.h"
+#include "core/health/source_question.h"
 #include "core/io/path.h"
 #include "core/report/ticket/report_damage.h"
 #include "core/report/ticket/report_opening.h"
@@ -73,8 +74,11 @@ void addCoverage(FrontPage& page, const Report& report)
         page.checked.push_back(sentence(CORE_TEXT("core", "The next startup (simulated)")));
     }
 
-    // The server log and the other replicas go into one list or the other, by what was given.
+    // An open question that decides the next startup already stands below the headline.
     page.notChecked = report.verdict.notChecked;
+    std::erase_if(page.notChecked, [&page](const Text& each) { return std::ranges::count(page.outlook, each) > 0; });
+
+    // The server log and the other replicas go into one list or the other, by what was given.
     std::vector<Text>& serverLogList = report.hasLogs ? page.checked : page.notChecked;
     serverLogList.push_back(sentence(CORE_TEXT("core", "The broker's application log (server.log)")));
     // With several brokers and Depth::Glance, neither list names the replicas.
@@ -137,6 +141,7 @@ void addOutlook(FrontPage& page, const NextStartup& startup, const Assessment& a
     if (page.incidents.size() == 1 && worst == Severity::Loss && !page.risks.empty() &&
         page.risks.size() < FrontPage::kMaxRisks && std::ranges::all_of(page.risks, &FrontPage::Risk::saved)) {
         page.outlook.push_back(sentence(CORE_TEXT("core", "The steps below save all of these records.")));
+        page.promisesAllRecords = true;
     }
 
     // `startup.notes` are the firstMinutesNotes() of the whole outlook. They are made again without the routine one.
@@ -155,13 +160,22 @@ void dropLossFromHeadline(FrontPage& page, const Report& report)
         return;
     }
     const CaseIncident& first = report.assessment->incidents.front();
-    if (first.repeats.empty() && page.headline == first.title) {
+    if (page.headline == first.title) {
         Loss discardOnly = report.verdict.loss;
         for (PartitionLoss& partition : discardOnly.partitions) {
             // `missing` are the records that nothing in the case brings back.
             partition.missing = {};
         }
         page.headline = page.incidents.front().title = headlineWithLoss(*report.assessment, discardOnly);
+    }
+}
+
+/// If a copy of a running broker would explain every problem, the second headline holds only after a crash.
+void makeLossConditional(FrontPage& page, const Report& report)
+{
+    const bool onlyAsksForSource = page.incidents.size() == 1 && report.assessment->incidents.front().asksForSource();
+    if (onlyAsksForSource && report.verdict.loss.total(&PartitionLoss::missing) > 0) {
+        page.loss = assumingCrash(page.loss);
     }
 }
 
@@ -218,6 +232,7 @@ FrontPage frontPageOf(const Report& report, const Translate& translate)
     std::string pictured = partitionToPicture(page, report);
     addStory(page, report, translate);
     dropLossFromHeadline(page, report);
+    makeLossConditional(page, report);
     if (pictured.empty() && !page.records.empty()) {
         pictured = page.records.front().partition;
     }

@@ -44,15 +44,14 @@ std::uint64_t recoveredBytes(const ReportPartition& partition, const PartitionDi
 
 ReportVersion outcomeWith(const Release& release, const StartOutlook& outlook)
 {
-    const auto because = [](const char* result, const Text& reason) {
-        return sentence(CORE_TEXT("core", "%1. %2"), {arg::text(sentence(result)), arg::text(reason)});
-    };
     if (outlook.failure && outlook.failure->effect != StartFailure::Effect::AbortStart) {
-        return {release, "dir-offline",
-                because(CORE_TEXT("core", "Takes the log directory offline"), outlook.failure->reason)};
+        return {
+            release, "dir-offline",
+            sentence(CORE_TEXT("core", "Takes the log directory offline. %1"), {arg::text(outlook.failure->reason)})};
     }
     if (outlook.failure) {
-        return {release, "start-aborted", because(CORE_TEXT("core", "Fails to start"), outlook.failure->reason)};
+        return {release, "start-aborted",
+                sentence(CORE_TEXT("core", "Fails to start. %1"), {arg::text(outlook.failure->reason)})};
     }
 
     // The broker starts. The sentence names the worst that it does on the way.
@@ -65,7 +64,7 @@ ReportVersion outcomeWith(const Release& release, const StartOutlook& outlook)
                 static_cast<std::int64_t>(outlook.lostRecords)};
     } else if (!outlook.stray.empty()) {
         // `stray` is the reason why the broker sets a partition directory aside instead of serving it.
-        text = because(CORE_TEXT("core", "Starts without a stray partition"), outlook.stray);
+        text = sentence(CORE_TEXT("core", "Starts without a stray partition. %1"), {arg::text(outlook.stray)});
     } else if (outlook.lostBytes > 0) {
         text = sentence(CORE_TEXT("core", "Starts and truncates %1 that held no complete batch."),
                         {arg::fileSize(outlook.lostBytes)});
@@ -93,6 +92,23 @@ Text versionScopeOf(const ReportLogDir& logDir, bool clean, std::size_t compared
     return scope;
 }
 
+/// The entry in the list of what the report omits. A full report has no limits, so it only omits what is unreadable.
+Text omittedVersionsText(const ReportLogDir& logDir, std::size_t omitted, std::size_t all, bool hasReachedLimit)
+{
+    constexpr Sentence kOverLimit{
+        CORE_TEXT_N("core",
+                    "Startup by Kafka version for %1 of %n partitions in %2, because there is too much data for "
+                    "this report. The full report has no such limit."),
+        "Startup by Kafka version for the only partition in %2, because there is too much data for this report. The "
+        "full report has no such limit."};
+    constexpr Sentence kUnreadable{
+        CORE_TEXT_N("core", "Startup by Kafka version for %1 of %n partitions in %2, because not all partitions could "
+                            "be read."),
+        "Startup by Kafka version for the only partition in %2, because it could not be read."};
+    return cell::counted(hasReachedLimit ? kOverLimit : kUnreadable, all,
+                         {cell::count(omitted), arg::path(logDir.path)});
+}
+
 class VersionComparison {
 public:
     VersionComparison(Report& report, const ReportInput& input)
@@ -118,9 +134,7 @@ public:
             static_cast<std::size_t>(std::ranges::count(report_.partitions, index, &ReportPartition::logDir));
         const std::vector<PartitionDir> partitions = select(index, clean);
         if (partitions.size() < all) {
-            report_.omitted.push_back(sentence(
-                CORE_TEXT("core", "Startup by Kafka version for %1 of %2 partitions in %3. The full report has it."),
-                {cell::count(all - partitions.size()), cell::count(all), arg::path(logDir.path)}));
+            report_.omitted.push_back(omittedVersionsText(logDir, all - partitions.size(), all, hasReachedLimit_));
         }
         if (partitions.empty()) {
             return;
@@ -146,6 +160,7 @@ private:
     /// Chooses the partitions that fit within the limits, those with a section of their own first.
     std::vector<PartitionDir> select(std::size_t logDir, bool clean)
     {
+        hasReachedLimit_ = false;
         std::vector<PartitionDir> selected;
         for (const bool detailed : {true, false}) {
             for (const ReportPartition& each : report_.partitions) {
@@ -161,11 +176,16 @@ private:
     bool take(const ReportPartition& partition, bool clean, std::vector<PartitionDir>& selected)
     {
         if (report_.length != ReportLength::Full && selected.size() == kComparedPartitions) {
+            hasReachedLimit_ = true;
             return false;
         }
         Result<PartitionDir> files = glancePartition(report_, partition);
-        const std::uint64_t bytes = files ? recoveredBytes(partition, files.value(), clean) : 0;
-        if (!files || bytes > leftBytes_) {
+        if (!files) {
+            return false;
+        }
+        const std::uint64_t bytes = recoveredBytes(partition, files.value(), clean);
+        if (bytes > leftBytes_) {
+            hasReachedLimit_ = true;
             return false;
         }
         leftBytes_ -= bytes;
@@ -212,6 +232,7 @@ private:
     /// What is left of the read limit, which all log directories share. A partition is charged once, although it is
     /// predicted for each version. A full report has no limit.
     std::uint64_t leftBytes_;
+    bool hasReachedLimit_ = false; // in the last select()
     std::set<Release, std::greater<>> releases_ = {kNewestRelease, report_.settings.release};
 };
 

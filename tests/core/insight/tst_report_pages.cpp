@@ -100,12 +100,14 @@ void TestReportPages::aWrongIndexEntryConcernsItsOwnOffsets()
 {
     // The wrong entry is for offset 1981, and the next one for 2051.
     const QString page = markdown(reportOn(test::sourceDir() + "/resources/demo/orders-0"));
-    QVERIFY2(page.contains(QStringLiteral("orders-0, 1981 to 2050 · written 2025-03-04 between ")), qPrintable(page));
+    QVERIFY2(page.contains(QStringLiteral("orders-0, offsets 1981 to 2050 · written 2025-03-04 between ")),
+             qPrintable(page));
 }
 
 void TestReportPages::theLossIsCountedOnce()
 {
-    const core::Case cluster = core::openCase({test::fixture("account/leader-dir-deleted") + "/leader-dir-deleted"}, {}, {});
+    const core::Case cluster =
+        core::openCase({test::fixture("account/leader-dir-deleted") + "/leader-dir-deleted"}, {}, {});
     const QString page = markdown(core::makeReport(cluster, {}, {}).value());
     QVERIFY2(page.contains(QStringLiteral("of events-0. 1,020 records cannot be restored")),
              qPrintable(page.left(600)));
@@ -253,8 +255,7 @@ void TestReportPages::oneCorruptBatchAmongBillionsIsVisible()
     const QString svg = QString::fromStdString(core::timelineSvg("t-0", rows, {}, {}));
     const QRegularExpressionMatch box =
         QRegularExpression(QStringLiteral("width=\"([0-9.]+)\"[^>]* stroke=")).match(svg);
-    QVERIFY2(box.captured(1).toDouble() >= 5 && svg.contains(u">20 corrupt<"),
-             qPrintable(svg));
+    QVERIFY2(box.captured(1).toDouble() >= 5 && svg.contains(u">20 corrupt<"), qPrintable(svg));
 }
 
 void TestReportPages::stepsOfSeveralIncidentsAreOneSafeList()
