@@ -99,8 +99,8 @@ private Q_SLOTS:
         const std::string out = planOfPictured({});
         verifyInOrder(out, {"9,917 readable, 118 corrupt, 1,566 missing", "9,934 readable, 101 corrupt, 1,566 missing",
                             "1. Recover 17 records", "batchLength", "5169", "1073",
-                            "consumers still stop at offset 11710", "101 corrupt records and 1,566 missing records",
-                            "1,566 missing: offsets 7812 to 9377, written 2026-12-28 between 12:13 and 13:35 UTC",
+                            "consumers still stop at offset 11710", "cannot recover 1,667 records",
+                            "7812 to 9377 are missing: 1,566 records", "on 2026-12-28 between 12:13 and 13:35 UTC",
                             "--replica", "scp ", "--accept-loss", "1 file changes.", "00000000000000004684.log"});
         QVERIFY2(!test::mentions(out, "\n2. "), out.c_str());
         QVERIFY(!test::mentions(out, "ok: ") && test::mentions(planOfPictured({"--verbose"}), "ok: "));
@@ -109,16 +109,16 @@ private Q_SLOTS:
     void aLossHasItsTimeSpan()
     {
         verifyInOrder(planOfPictured({"--accept-loss"}),
-                      {"1,667 accepted as lost", "1. Recover 17 records", "\n2. Discard 101 corrupt records",
-                       "1,566 records that are already missing",
-                       "lost: offsets 11710 to 11810 (101 corrupt), written 2026-12-28 between 15:25 and 15:31 UTC"});
+                      {"1,667 lost", "1. Recover 17 records", "\n2. Discard 101 corrupt records",
+                       "1,566 records that are already missing", "11710 to 11810 are lost: 101 corrupt records",
+                       "2026-12-28 between 15:25 and 15:31 UTC"});
     }
 
     void aCopyLeavesNothingToGiveUp()
     {
         const std::string out =
             planOfPictured({"--replica", test::fixture("account/pictured") + "/pictured/replica/orders-0"});
-        verifyInOrder(out, {"11,601 readable\n", "2. Recover 1,667 records", "Offsets 7812 to 9377: "});
+        verifyInOrder(out, {"11,601 readable\n", "2. Recover 1,667 records", "offsets 7812 to 9377", "1,566 records"});
         QVERIFY2(!test::mentions(out, "\n3. ") && !test::mentions(out, "--accept-loss"), out.c_str());
     }
 
@@ -128,8 +128,8 @@ private Q_SLOTS:
         const CutPartition cut;
         flipBits(cut.dir + "/00000000000000004684.log", 1000, 0x04);
         verifyInOrder(cut.run({"repair", "--dry-run"}).out,
-                      {"still stop at offset 4684", "--restore-bits", "offsets 4684 to ", "322 missing", "--replica",
-                       "--accept-loss"});
+                      {"still stop at offset 4684", "--restore-bits", "Offsets 4684 to ", "missing: 322 records",
+                       "--replica", "--accept-loss"});
     }
 
     /// Offsets 0 to 99, then 65 to 164. The four batches that start below 100 leave a gap of five offsets.
@@ -152,7 +152,7 @@ private Q_SLOTS:
         verifyInOrder(accepted, {"1. Discard 40 records", "offsets 100 to 104"});
         const std::string plain = test::runCli({"repair", logDir, "--dry-run"}).out;
         verifyInOrder(plain, {"repeat earlier offsets", "--accept-loss"});
-        QVERIFY2(!test::mentions(accepted + plain, "5 corrupt") && !test::mentions(accepted, "5 accepted as lost"),
+        QVERIFY2(!test::mentions(accepted + plain, "5 corrupt") && !test::mentions(accepted, "5 lost"),
                  (accepted + plain).c_str());
     }
 
@@ -198,9 +198,9 @@ private Q_SLOTS:
     {
         const std::string cluster = test::fixture("account/leader-dir-deleted") + "/leader-dir-deleted";
         const std::string out = test::runCli({"repair", cluster, "--accept-loss", "--dry-run"}).out;
-        verifyInOrder(out, {"kafka-1/events-0", "2,040 missing", "1,020 readable, 1,020 accepted as lost",
+        verifyInOrder(out, {"kafka-1/events-0", "2,040 missing", "1,020 readable, 1,020 lost",
                             "1. Recover 1,020 records", "2. Accept the loss of 1,020 records",
-                            "lost: offsets 1020 to 2039 (1,020 missing), written after "});
+                            "1020 to 2039 are lost: 1,020 missing records", "written after "});
         QVERIFY2(!test::mentions(out, "kafka-3/events-0\n"), out.c_str());
     }
 
@@ -240,7 +240,7 @@ private Q_SLOTS:
         cut.removeLastSnapshot();
         const test::CliRun rebuilt = cut.run({"rebuild", "--yes"});
         QCOMPARE(rebuilt.exitCode, 0);
-        verifyInOrder(rebuilt.out, {"lost: offsets 14395 to 14662", "already missing", "seglens undo"});
+        verifyInOrder(rebuilt.out, {"14395 to 14662 are lost", "already missing", "seglens undo"});
 
         QCOMPARE(cut.offsetsThatAre("given-up"), 268);
         verifyInOrder(cut.run({"report", "-o", "-"}).out, {"accepted", "268 missing records"});
@@ -328,15 +328,15 @@ private Q_SLOTS:
         verifyInOrder(losslessPlanOf("clusters/tombstone-batch-corrupt"), {"484 readable", "is more compacted"});
         verifyInOrder(losslessPlanOf("clusters/compacted-from-snapshot"), {"484 readable", "offsets have no record"});
         verifyInOrder(losslessPlanOf("clusters/old-topic-dir-electable"),
-                      {"300 readable", "an earlier topic", "140.snapshot: Rewrite the file."});
+                      {"300 readable", "an earlier topic", "3 producer snapshots"});
     }
 
     /// The repair only deletes an overlapping segment in each of two partitions.
     void aReplacementNamesWhatChanges()
     {
         verifyInOrder(losslessPlanOf("clusters/rsync-twice"),
-                      {"Now and after: 517 readable", "1. Replace these offsets", "segment 0 covers offset 400",
-                       "and 5 more: Delete the file.", "Remove the entry for c1-0", "Remove the entry for c3-0"});
+                      {"517 readable", "the same", "replacing the files that differ", "uses segment 0 instead",
+                       "2 offset indexes", "Remove the entry for c1-0", "Remove the entry for c3-0"});
     }
 
     void aReplicaThatIsBehindGetsTheNewerRecords()
@@ -347,8 +347,65 @@ private Q_SLOTS:
     void aRewrittenMarkerIsNamedOnce()
     {
         const std::string out = losslessPlanOf("clusters/marker-lost");
-        verifyInOrder(out, {"Offset 201: This record", "is written again at offset 201"});
-        QVERIFY2(!test::mentions(out, "Then: "), out.c_str());
+        verifyInOrder(out, {"Offset 201 of tx-1: The transaction marker", "is written again at offset 201"});
+        QVERIFY2(test::mentions(out, "Replace a corrupt") && !test::mentions(out, "the corrupt data"), out.c_str());
+    }
+
+    void theFirstLineSaysWhetherThePlanPreventsTheLoss()
+    {
+        verifyInOrder(losslessPlanOf("clusters/power-loss"), {"60 records", "This plan prevents that."});
+        verifyInOrder(losslessPlanOf("clusters/elected-idle"), {"400 records", "still discard 100 records of back-0"});
+        verifyInOrder(losslessPlanOf("reports/offsets-go-back"), {"780 records", "does not prevent"});
+
+        // The startup has nothing left to discard, but only because the plan discards the same records.
+        const std::string diverged = test::fixture("ordinary/compacted-divergence");
+        const std::string out = test::runCli({"repair", diverged, "--accept-loss", "--dry-run"}).out;
+        verifyInOrder(out, {"150 records", "listed below are lost", "Discard 150 records"});
+    }
+
+    void aGainIsExactUnlessCompactionHasRemovedRecords()
+    {
+        verifyInOrder(losslessPlanOf("account/base-offset"), {"338 readable", "355 readable", "1. Recover 17 records"});
+        verifyInOrder(losslessPlanOf("clusters/tombstone-batch-corrupt"),
+                      {"the records at 20 offsets", "offsets 60 to 1219", "include the 20 offsets"});
+        verifyInOrder(losslessPlanOf("drills/d-torn-tails"),
+                      {"1. Recover 300 records", "300 records", "100 records", "counted once"});
+    }
+
+    void aMarkerAtALostOffsetIsExplained()
+    {
+        const std::string folder = test::fixture("ordinary/emptied-segment");
+        verifyInOrder(test::runCli({"repair", folder, "--accept-loss", "--dry-run"}).out,
+                      {"26 lost", "marker at offset 28", "at most 27 records"});
+    }
+
+    void aLongListCountsWhatItLeavesOut()
+    {
+        std::vector<std::string> command{"repair", test::fixture("ordinary/many-corrupt-batches-miscounted"),
+                                         "--accept-loss", "--dry-run"};
+        verifyInOrder(test::runCli(command).out,
+                      {"Discard 300 corrupt records", "295 more offsets", "--verbose", "Before you run this plan"});
+        command.emplace_back("--verbose");
+        QVERIFY(!test::mentions(test::runCli(command).out, "more offsets"));
+    }
+
+    void noReplicaIsSuggestedForPartitionsThatHaveNone()
+    {
+        const std::string out = losslessPlanOf("account/jbod-first-disk-replaced");
+        verifyInOrder(out, {"No broker has", "solo-0 and solo-1", "backup"});
+        QVERIFY2(!test::mentions(out, "scp "), out.c_str());
+    }
+
+    void recordsThatAreNotCopiedHaveTheirReason()
+    {
+        verifyInOrder(losslessPlanOf("clusters/lossless-step-loses"),
+                      {"300 to 319", "--accept-loss", "skips 20 records", "restored or discarded", "600 to 619"});
+    }
+
+    void anActionWithoutRecoveredRecordsSaysWhatItAchieves()
+    {
+        verifyInOrder(losslessPlanOf("ordinary/tiered-hole"), {"1. ", "offsets 0 to 5", "from tiered storage"});
+        verifyInOrder(losslessPlanOf("ordinary/renamed-segment"), {"Recover 200 records", "name that the broker"});
     }
 
     void aLossIsJournaledOnlyWithItsLastEvidence()

@@ -206,7 +206,7 @@ private Q_SLOTS:
         const RecordedCase bench("pictured");
         QCOMPARE(lostBy("repair case/data --accept-loss"), "7812-9378 11710-11811 ");
         const std::string out = RecordedCase::run("repair case/data --accept-loss --dry-run").out;
-        QVERIFY2(out.find("lost:") < out.find(".log:") && !mentions(out, "ok:"), out.c_str());
+        QVERIFY2(out.find("are lost") < out.find(".log") && !mentions(out, "ok:"), out.c_str());
         QVERIFY2(mentions(out, "2026-12-28 between 12:13") && mentions(out, "scp -rp "), out.c_str());
         QVERIFY(mentions(RecordedCase::run("repair case/data --accept-loss --dry-run --verbose").out, "ok:"));
 

@@ -87,7 +87,7 @@ private Q_SLOTS:
         }
         const OnDisk disk(files);
         std::vector<std::string> command = {"salvage", disk.orders, "--output", disk.home + "/copy", "--dry-run"};
-        VERIFY_SAYS(runCli(command).out, "lost: 40 records");
+        VERIFY_SAYS(runCli(command).out, "40 records of orders-0 are lost");
         VERIFY_SAYS(runCli(command).out, "before 100");
         command.emplace_back("--json");
         VERIFY_SAYS(runCli(command).out, "\"records\":40");
@@ -238,7 +238,7 @@ private Q_SLOTS:
         flipBit(fileOf(files, 100), 200);
         const std::string page = OnDisk(files).report();
         VERIFY_SAYS(page, "discard 300 records");
-        VERIFY_SAYS(page, "orders-0, 100 to 399");
+        VERIFY_SAYS(page, "orders-0, offsets 100 to 399");
     }
 
     void pageOneWarnsOfRetention()

@@ -1,37 +1,33 @@
 // Prints the first part of a repair plan: the records that a startup would discard, each replica's offsets now and
 // afterwards, the numbered actions, and advice. Most words come from core, and this file lays them out.
 //
-// An account says what became of every offset of a replica, and sumPhrase() puts it in one line. A plan has up to three
-// stages: `correct` fixes the replica's own files, `copy` takes records from another replica, and `giveUp` accepts a
-// loss. Only `giveUp` has `ranges`. A stage's `lines` say what it does (the first `linesOfAction`) and then what it
-// could do, and `unlisted` is the "and 5 more" for a list that was shortened.
+// An account says what became of every offset of a replica. Its sum has a part for each state, such as "17 corrupt".
 
 #include "app/cli/commands/cli_plan_text.h"
 
 #include <algorithm>
 
+#include "core/health/replicas/replica_phrases.h"
 #include "core/io/path.h"
 #include "core/offsets/account_text.h"
+#include "core/report/plan/plan_actions.h"
 #include "core/report/plan/plan_advice.h"
-#include "core/report/plan/plan_stages.h"
+#include "core/report/plan/startup_loss.h"
 #include "core/report/text/readable.h"
 
 namespace app {
 
 namespace {
 
-using Use = core::PlanStage::Use;
-
 constexpr const char* kDetailIndent = "     ";
 
 core::StageOptions stageOptionsOf(const Session& session)
 {
+    constexpr std::size_t kMostRows = 5;
     const Arguments& arguments = session.arguments();
-    core::StageOptions options{.hasCopies = !arguments.replicas.empty(), .acceptsLoss = arguments.acceptLoss};
-    if (arguments.verbose) {
-        options.mostRows = SIZE_MAX;
-    }
-    return options;
+    return {.hasCopies = !arguments.replicas.empty(),
+            .mostRows = arguments.verbose ? SIZE_MAX : kMostRows,
+            .acceptsLoss = arguments.acceptLoss};
 }
 
 void printPlanLine(Session& session, const std::string& indent, const core::Text& text,
@@ -42,34 +38,31 @@ void printPlanLine(Session& session, const std::string& indent, const core::Text
     }
 }
 
-/// `format` has the count as %1 and the offsets as %2.
-core::Text rangeRow(const char* format, const core::RangeWords& range)
+/// `unlisted` says what a list has left out, and is empty if the list is complete.
+void printUnlisted(Session& session, const std::string& indent, const core::Text& unlisted)
 {
-    core::Text row = core::sentence(format, {core::arg::text(range.count), core::arg::text(range.offsets)});
-    if (range.written.empty()) {
-        return row;
+    if (!unlisted.empty()) {
+        const core::Text hint = core::sentence(CORE_TEXT("core", "Add --verbose for the full list."));
+        printPlanLine(session, indent, core::joinedParagraph({unlisted, hint}));
     }
-    return core::sentence(CORE_TEXT("core", "%1, %2"), {core::arg::text(row), core::arg::text(range.written)});
 }
 
-/// Prints the details of a stage that the plan includes.
-void printStageBody(Session& session, const core::PlanStage& stage, const std::string& indent)
+void printRanges(Session& session, const core::RangeTable& ranges, const std::string& indent, core::Tone tone)
 {
-    for (const core::RangeWords& range : stage.ranges) {
-        printPlanLine(session, indent, rangeRow(CORE_TEXT("core", "lost: %2 (%1)"), range), core::Tone::Bad);
+    for (const core::RangeWords& range : ranges.rows) {
+        printPlanLine(session, indent, range.line, tone);
     }
-    if (!stage.ranges.empty()) {
-        printPlanLine(session, indent, stage.unlisted);
-    }
+    printUnlisted(session, indent, ranges.unlisted);
+}
 
-    for (const core::Text& line : std::span(stage.lines).first(stage.linesOfAction)) {
+void printActionDetails(Session& session, const core::PlanAction& action, const std::string& indent)
+{
+    printRanges(session, action.lost, indent, core::Tone::Bad);
+    for (const core::Text& line : action.lines) {
         printPlanLine(session, indent, line);
     }
-    // Otherwise the rows that are left out are about what the stage could do, which the advice lists.
-    const bool actionFillsTheList = stage.linesOfAction == stageOptionsOf(session).mostRows;
-    if (stage.ranges.empty() && actionFillsTheList) {
-        printPlanLine(session, indent, stage.unlisted);
-    }
+    printUnlisted(session, indent, action.unlisted);
+    printPlanLine(session, indent, action.remark);
 }
 
 /// Explains why a replica that gets another's batches ends up with fewer records than the figures let one expect.
@@ -106,64 +99,112 @@ core::Text whyFewerRecords(const core::PlanSummary& summary, const core::PlanSum
             : CORE_TEXT("core", "The source replica is compacted, so some of the restored offsets have no record."));
 }
 
+/// Explains why fewer offsets end up as lost than the plan lists. Empty if no marker takes one of them.
+core::Text whyFewerLostOffsets(const core::PlanSummary::Replica& replica)
+{
+    if (replica.markers.empty()) {
+        return {};
+    }
+    return core::sentence(CORE_TEXT("core", "The repair writes a transaction marker at %1, which is among the lost "
+                                            "offsets below but counts as readable here."),
+                          {core::arg::text(core::offsetsPhrase(replica.markers))});
+}
+
+/// Returns "2,894 readable, 123 lost". The words of `check` for lost offsets would speak of a repair in the past.
+core::Text sumInPlanPhrase(const core::Account& account)
+{
+    core::Text sum;
+    for (const core::SumPart& part : core::sumParts(account)) {
+        const core::Text words = part.state == core::OffsetState::GivenUp
+                                     ? core::sentence(CORE_TEXT("core", "%1 lost"), {core::arg::count(part.offsets)})
+                                     : core::partPhrase(account, part);
+        sum = sum.empty() ? words
+                          : core::sentence(CORE_TEXT("core", "%1, %2"), {core::arg::text(sum), core::arg::text(words)});
+    }
+    return sum.empty() ? core::sentence(CORE_TEXT("core", "no offsets")) : sum;
+}
+
 void printAccountChange(Session& session, const core::PlanSummary::Replica& replica)
 {
-    const core::Text now = core::sumPhrase(replica.before.account);
-    const core::Text after = core::sumPhrase(replica.after);
-    if (now == after) {
-        printPlanLine(session, "  ", core::sentence(CORE_TEXT("core", "Now and after: %1"), {core::arg::text(now)}));
-        return;
+    const core::Text now = sumInPlanPhrase(replica.before.account);
+    core::Text after = sumInPlanPhrase(replica.after);
+    if (after == now) {
+        after = core::sentence(CORE_TEXT("core", "the same"));
     }
     printPlanLine(session, "  ", core::sentence(CORE_TEXT("core", "Now:    %1"), {core::arg::text(now)}));
     printPlanLine(session, "  ", core::sentence(CORE_TEXT("core", "After:  %1"), {core::arg::text(after)}));
 }
 
+/// Whether the account would contradict the number of records that the plan discards.
+bool contradictsTheLoss(const core::PlanSummary& summary, const core::PlanSummary::Replica& replica)
+{
+    // An account has each offset once, so it cannot count records that repeat offsets.
+    const std::string& partition = replica.partition();
+    if (summary.repeatedRecords.contains(partition) || summary.stillRepeating.contains(partition)) {
+        return true;
+    }
+    // The diverged records of a compacted log are fewer than their offsets.
+    return summary.replacedRecords > 0 && replica.after.count(core::OffsetState::GivenUp) > 0 &&
+           !replica.after.onlyRecords;
+}
+
 void printAccounts(Session& session, const core::PlanSummary& summary, std::span<const core::Finding> problems)
 {
     constexpr std::size_t kMostReplicas = 3;
-    const std::size_t all = summary.replicas.size();
-    const std::size_t listed = session.arguments().verbose ? all : std::min(all, kMostReplicas);
-
-    for (const core::PlanSummary::Replica& replica : std::span(summary.replicas).first(listed)) {
-        // An offset summary has each offset once, so it would contradict the number of records that repeat offsets.
-        const std::string& partition = replica.partition();
-        if (summary.repeatedRecords.contains(partition) || summary.stillRepeating.contains(partition)) {
-            continue;
+    std::vector<const core::PlanSummary::Replica*> replicas;
+    for (const core::PlanSummary::Replica& replica : summary.replicas) {
+        if (!contradictsTheLoss(summary, replica)) {
+            replicas.push_back(&replica);
         }
-        // The same holds for the diverged records of a compacted log, which are fewer than their offsets.
-        if (summary.replacedRecords > 0 && replica.after.count(core::OffsetState::GivenUp) > 0 &&
-            !replica.after.onlyRecords) {
-            continue;
-        }
+    }
+    if (replicas.empty()) {
+        return;
+    }
+    const std::size_t listed = session.arguments().verbose ? replicas.size() : std::min(replicas.size(), kMostReplicas);
 
+    for (const core::PlanSummary::Replica* const replica : std::span(replicas).first(listed)) {
         // Replicas of the same name are told apart by their paths.
-        const auto isNamesake = [&replica](const auto& each) { return each.before.name == replica.before.name; };
+        const auto isNamesake = [replica](const auto& each) { return each.before.name == replica->before.name; };
         const bool ambiguous = std::ranges::count_if(summary.replicas, isNamesake) > 1;
-        session.print("%1", {core::arg::path(ambiguous ? replica.path : replica.before.name)}, core::Tone::Strong);
-        printAccountChange(session, replica);
-        printPlanLine(session, "  ", whyFewerRecords(summary, replica, problems));
+        session.print(CORE_TEXT("core", "Offsets of %1"),
+                      {core::arg::path(ambiguous ? replica->path : replica->before.name)}, core::Tone::Strong);
+        printAccountChange(session, *replica);
+        printPlanLine(session, "  ", whyFewerRecords(summary, *replica, problems));
+        printPlanLine(session, "  ", whyFewerLostOffsets(*replica));
     }
 
-    if (listed < all) {
-        session.print(CORE_TEXT("core", "and %1 more replicas (use --verbose to list them)"),
-                      {core::arg::count(static_cast<std::int64_t>(all - listed))});
+    if (listed < replicas.size()) {
+        printUnlisted(session, "",
+                      {{CORE_TEXT_N("core", "%n more replicas are affected."), "%n more replica is affected."},
+                       {},
+                       static_cast<std::int64_t>(replicas.size() - listed)});
     }
     session.document().line();
 }
 
-/// Numbers the stages that the plan includes.
-void printActions(Session& session, const core::PlanStages& stages)
+void printStartupLoss(Session& session, const core::PlanSummary& summary)
+{
+    const core::Text danger = core::startupLossSentence(summary);
+    if (danger.empty()) {
+        return;
+    }
+
+    // With --output, the plan repairs a copy, and the broker's own files stay in danger.
+    const bool repairsInPlace = session.arguments().outputDir.empty();
+    const core::Text outcome = repairsInPlace ? core::startupLossOutcomeSentence(summary) : core::Text();
+    printPlanLine(session, "", core::joinedParagraph({danger, outcome}), core::Tone::Bad);
+    session.document().line();
+}
+
+void printActions(Session& session, const std::vector<core::PlanAction>& actions)
 {
     int number = 0;
-    for (const core::PlanStage* const stage : {&stages.correct, &stages.copy, &stages.giveUp}) {
-        if (stage->use != Use::Included) {
-            continue;
-        }
-        const core::Text line = core::sentence("%1. %2", {core::arg::number(++number), core::arg::text(stage->action)});
+    for (const core::PlanAction& action : actions) {
+        const core::Text line = core::sentence("%1. %2", {core::arg::number(++number), core::arg::text(action.text)});
         printPlanLine(session, "", line, core::Tone::Strong);
-        printStageBody(session, *stage, kDetailIndent);
+        printActionDetails(session, action, kDetailIndent);
     }
-    if (number > 0) {
+    if (!actions.empty()) {
         session.document().line();
     }
 }
@@ -171,12 +212,9 @@ void printActions(Session& session, const core::PlanStages& stages)
 void printPlanAdvice(Session& session, const core::PlanAdvice& advice)
 {
     printPlanLine(session, "", advice.text, advice.isWarning ? core::Tone::Bad : core::Tone::Plain);
-    for (const core::RangeWords& range : advice.ranges.rows) {
-        printPlanLine(session, kDetailIndent, rangeRow(CORE_TEXT("core", "%1: %2"), range));
-    }
-    printPlanLine(session, kDetailIndent, advice.ranges.unlisted);
-    if (!advice.command.empty()) {
-        session.document().line(kDetailIndent + advice.command);
+    printRanges(session, advice.ranges, kDetailIndent, core::Tone::Plain);
+    for (const std::string& command : advice.commands) {
+        session.document().line(kDetailIndent + command);
     }
 }
 
@@ -184,17 +222,10 @@ void printPlanAdvice(Session& session, const core::PlanAdvice& advice)
 
 bool printStages(Session& session, const core::PlanSummary& summary, std::span<const core::Finding> problems)
 {
-    // What a startup would discard is the worst outcome, and the reason to accept a smaller loss.
-    printPlanLine(session, "", core::startupLossSentence(summary), core::Tone::Bad);
-
     const core::StageOptions options = stageOptionsOf(session);
-    core::PlanStages stages = core::stagesOf(summary, options);
-    if (!summary.replicas.empty()) {
-        printAccounts(session, summary, problems);
-    } else {
-        stages.correct = {}; // it recovers no record, and would only repeat the list of files
-    }
-    printActions(session, stages);
+    printStartupLoss(session, summary);
+    printAccounts(session, summary, problems);
+    printActions(session, core::planActionsOf(summary, options));
 
     const std::vector<core::PlanAdvice> advice = core::adviceAfter(summary, options);
     for (const core::PlanAdvice& paragraph : advice) {
@@ -208,10 +239,7 @@ bool printStages(Session& session, const core::PlanSummary& summary, std::span<c
 
 void printLosses(Session& session, const core::PlanSummary& summary)
 {
-    const core::PlanStage stage = core::stagesOf(summary, stageOptionsOf(session)).giveUp;
-    if (stage.use == Use::Included) {
-        printStageBody(session, stage, "");
-    }
+    printActionDetails(session, core::lossDetailsOf(summary, stageOptionsOf(session)), "");
 }
 
 } // namespace app

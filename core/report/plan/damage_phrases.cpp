@@ -75,6 +75,14 @@ Text recordsPhrase(RecordCount count)
     return Text{{CORE_TEXT_N("core", "up to %n records"), "up to %n record"}, {}, count.offsets};
 }
 
+Text recordsOrOffsetsPhrase(RecordCount count)
+{
+    if (count.onlyRecords) {
+        return recordsPhrase(count);
+    }
+    return Text{{CORE_TEXT_N("core", "the records at %n offsets"), "the record at %n offset"}, {}, count.offsets};
+}
+
 Text atMostUnlessExact(Text phrase, RecordCount count)
 {
     if (count.onlyRecords) {
@@ -152,6 +160,20 @@ Text timeSpanPhrase(const DamagedRecords& range)
         return sentence(CORE_TEXT("core", "before %1 %2 UTC"), {to->date, to->minute});
     }
     return {};
+}
+
+Text writtenPhrase(const DamagedRecords& range)
+{
+    const Text times = timeSpanPhrase(range);
+    if (times.empty()) {
+        return {};
+    }
+
+    const std::optional<DateAndMinute> from = dateAndMinuteOf(range.writtenAfter, Rounding::Down);
+    const std::optional<DateAndMinute> to = dateAndMinuteOf(range.writtenBefore, Rounding::Up);
+    const bool beginsWithDate = from && to && from->date == to->date;
+    return sentence(beginsWithDate ? CORE_TEXT("core", "written on %1") : CORE_TEXT("core", "written %1"),
+                    {arg::text(times)});
 }
 
 } // namespace core

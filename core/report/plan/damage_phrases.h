@@ -18,6 +18,10 @@ RecordCount countOf(std::span<const DamagedRecords> ranges);
 /// Returns "17 records", or "up to 17 records" if the count is not exact.
 Text recordsPhrase(RecordCount count);
 
+/// Returns "17 records", or "the records at 17 offsets" if the count is not exact. This is for sentences in which "up
+/// to" would seem to doubt the action, and not the number.
+Text recordsOrOffsetsPhrase(RecordCount count);
+
 /// Returns `phrase`, which names the records of `count`, after "at most" if that count is not exact.
 Text atMostUnlessExact(Text phrase, RecordCount count);
 
@@ -35,5 +39,8 @@ Text statePhrase(const DamagedRecords& range);
 /// Returns "2026-12-28 between 12:13 and 13:35 UTC", or an empty text if no time is known. The times are rounded
 /// outward to whole minutes, so that the span still covers all records.
 Text timeSpanPhrase(const DamagedRecords& range);
+
+/// Returns "written on 2026-12-28 between 12:13 and 13:35 UTC", or an empty text if no time is known.
+Text writtenPhrase(const DamagedRecords& range);
 
 } // namespace core

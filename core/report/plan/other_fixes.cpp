@@ -1,6 +1,10 @@
 #include "core/report/plan/other_fixes.h"
 
+#include <algorithm>
 #include <map>
+
+#include "core/format/file_name.h"
+#include "core/health/replicas/replica_phrases.h"
 
 namespace core {
 
@@ -54,11 +58,81 @@ Text describeFix(const StepsOfOneKind& steps)
                     {arg::text(files), arg::text(example.what), arg::text(example.why)});
 }
 
+/// Returns what a person calls all files of this kind.
+const char* wordsForFilesOf(FileKind kind)
+{
+    switch (kind) {
+    case FileKind::Log:
+        return CORE_TEXT("core", "the log segments");
+    case FileKind::OffsetIndex:
+    case FileKind::TimeIndex:
+    case FileKind::TxnIndex:
+        return CORE_TEXT("core", "the indexes");
+    case FileKind::ProducerSnapshot:
+        return CORE_TEXT("core", "the producer snapshots");
+    case FileKind::LeaderEpochCheckpoint:
+    case FileKind::RecoveryPointCheckpoint:
+    case FileKind::LogStartCheckpoint:
+    case FileKind::ReplicationCheckpoint:
+    case FileKind::CleanerCheckpoint:
+        return CORE_TEXT("core", "the checkpoints");
+    default:
+        return nullptr;
+    }
+}
+
+/// Returns "the indexes and the checkpoints", or "the files" if one of them is of no common kind.
+Text kindsOfFilesPhrase(std::span<const PlanStep* const> steps)
+{
+    std::vector<Text> kinds;
+    for (const PlanStep* const step : steps) {
+        const FileName name = parseFileName(step->file);
+        const char* const words = name.state == FileState::Live ? wordsForFilesOf(name.kind) : nullptr;
+        if (words == nullptr) {
+            return sentence(CORE_TEXT("core", "the files"));
+        }
+        if (std::ranges::count(kinds, sentence(words)) == 0) {
+            kinds.push_back(sentence(words));
+        }
+    }
+    return listPhrase(kinds);
+}
+
+/// Returns "Repair the indexes of orders-0.", or an empty text if there are no steps.
+Text describeAllFixes(std::span<const PlanStep* const> steps)
+{
+    if (steps.empty()) {
+        return {};
+    }
+    std::set<std::string> dirs;
+    for (const PlanStep* const step : steps) {
+        dirs.insert(step->dir);
+    }
+
+    // The root of the log dir has the empty name, and contains the other dirs.
+    const Text place = dirs.contains("") ? sentence(CORE_TEXT("core", "the log directory")) : partitionDirsPhrase(dirs);
+    return sentence(CORE_TEXT("core", "Repair %1 of %2."), {arg::text(kindsOfFilesPhrase(steps)), arg::text(place)});
+}
+
+std::set<std::string> partitionsLeftToTieredStorage(const PlanSummary& summary)
+{
+    std::set<std::string> partitions;
+    for (const PlanSummary::Replica& replica : summary.replicas) {
+        if (!replica.leftToTieredStorage().empty()) {
+            partitions.insert(replica.partition());
+        }
+    }
+    return partitions;
+}
+
 } // namespace
 
 void addOtherFixes(PlanSummary& summary, std::span<const RepairPlan> plans)
 {
     const std::set<std::string> changedPartitions = partitionsWithListedRecords(summary);
+    // The terminal has an action of its own for these partitions, which stands for their files.
+    const std::set<std::string> tieredPartitions = partitionsLeftToTieredStorage(summary);
+    std::vector<const PlanStep*> stepsOfAction;
 
     // The key is the English description, so the lines have the same order in every language.
     std::map<std::string, StepsOfOneKind> stepsByKind;
@@ -73,12 +147,16 @@ void addOtherFixes(PlanSummary& summary, std::span<const RepairPlan> plans)
             }
             ++steps.files;
             ++summary.otherFiles;
+            if (!followsChangedLog(step, tieredPartitions)) {
+                stepsOfAction.push_back(&step);
+            }
         }
     }
 
     for (const auto& [description, steps] : stepsByKind) {
         summary.otherFixes.push_back(describeFix(steps));
     }
+    summary.otherFixesAction = describeAllFixes(stepsOfAction);
 }
 
 } // namespace core

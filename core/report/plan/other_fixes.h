@@ -6,8 +6,8 @@
 
 namespace core {
 
-/// Fills `summary.otherFixes` and `summary.otherFiles`. The corrections, copies and losses must already be in the
-/// summary, because the files of their partitions are left out.
+/// Fills `otherFixes`, `otherFiles` and `otherFixesAction`. The replicas, corrections, copies and losses must already
+/// be in the summary, because the files of their partitions are left out.
 void addOtherFixes(PlanSummary& summary, std::span<const RepairPlan> plans);
 
 } // namespace core

@@ -9,12 +9,34 @@
 
 #include <algorithm>
 
-#include "core/health/loss_words.h"
+#include "core/health/replicas/replica_phrases.h"
 #include "core/report/plan/damage_phrases.h"
 
 namespace core {
 
 namespace {
+
+/// Partitions whose records must come from outside the given files, and from the same kind of source.
+struct WantedPartitions {
+    std::set<std::string> names = {};
+    bool planAcceptsLoss = false; // of some of the records, so the source should be tried before the plan
+
+    void add(const DamagedRecords& range)
+    {
+        names.insert(range.partition);
+        planAcceptsLoss = planAcceptsLoss || range.prospect == DamagedRecords::Prospect::GivenUp;
+    }
+
+    /// Returns "orders-0 and orders-1", or "60 partitions". The ranges above the advice name them.
+    Text phrase() const
+    {
+        constexpr std::size_t kMostNames = 2;
+        if (names.size() <= kMostNames) {
+            return partitionDirsPhrase(names);
+        }
+        return {{CORE_TEXT_N("core", "%n partitions"), "%n partition"}, {}, std::ssize(names)};
+    }
+};
 
 class AdviceWriter {
 public:
@@ -23,6 +45,12 @@ public:
         , options_(options)
         , remainder_(summary)
     {
+        // If the case has every broker of a partition, there is no replica left to fetch. `hasCopies` means that the
+        // user has already passed some with --replica.
+        for (const DamagedRecords& range : remainder_.needingAnotherReplica()) {
+            const bool needsBackup = remainder_.caseHasAllReplicasOf(range.partition) && !options_.hasCopies;
+            (needsBackup ? fromBackup_ : fromReplica_).add(range);
+        }
     }
 
     std::vector<PlanAdvice> write() &&
@@ -30,47 +58,168 @@ public:
         if (const Text stop = remainder_.consumersStopSentence(); !stop.empty()) {
             advice_.push_back({.text = stop, .isWarning = true});
         }
-        addWaysWithoutLoss();
+
+        std::vector<DamagedRecords> heldBack;
+        std::vector<DamagedRecords> notCopied;
+        for (const DamagedRecords& range : remainder_.elsewhere) {
+            (isHeldBackByCorruption(range) ? heldBack : notCopied).push_back(range);
+        }
+
+        addWhatCanBeCorrected();
+        addWhatIsNotCopied(notCopied);
         addWhatHasNoCopy();
-        addHowToGetACopy();
+        addHowToUseAnotherReplica();
+        addHowToUseABackup();
         addHowToAcceptTheLoss();
+        addWhatIsHeldBack(heldBack);
+        addRepeatingBatches();
         return std::move(advice_);
     }
 
 private:
-    RangeTable tableOf(const std::vector<DamagedRecords>& ranges) const
+    /// `format` has the number of records as %1.
+    void addRanges(const char* format, const std::vector<DamagedRecords>& ranges, bool isWarning = false)
     {
-        return remainder_.tableOf(ranges, options_.mostRows);
+        if (!ranges.empty()) {
+            advice_.push_back({.text = sentence(format, {arg::text(recordsOrOffsetsPhrase(countOf(ranges)))}),
+                               .isWarning = isWarning,
+                               .ranges = remainder_.tableOf(ranges, options_.mostRows)});
+        }
     }
 
-    void addWaysWithoutLoss()
+    /// A restore writes a replica without any corrupt bytes. So it cannot copy some records without a loss, as long as
+    /// the same replica has other corrupt records of which there is no copy.
+    bool isHeldBackByCorruption(const DamagedRecords& range) const
     {
-        if (!remainder_.correctable.empty()) {
-            const char* const format = summary_.hasFlippedBit
-                                           ? CORE_TEXT("core", "Add --restore-bits to recover %1 without any loss:")
-                                           : CORE_TEXT("core", "Run seglens repair --lossless to recover %1:");
-            advice_.push_back({.text = sentence(format, {arg::text(recordsPhrase(countOf(remainder_.correctable)))}),
-                               .ranges = tableOf(remainder_.correctable)});
-        }
-        if (!remainder_.elsewhere.empty()) {
-            advice_.push_back(
-                {.text = sentence(CORE_TEXT("core", "Another replica or tiered storage has %1 that this plan does "
-                                                    "not copy:"),
-                                  {arg::text(recordsPhrase(countOf(remainder_.elsewhere)))}),
-                 .ranges = tableOf(remainder_.elsewhere)});
-        }
+        const auto isCorruptWithoutCopy = [](const AccountRange& each) {
+            return each.state == OffsetState::Corrupt && !each.hasCopy() && !each.correctable;
+        };
+        const auto holdsItBack = [&](const PlanSummary::Replica& replica) {
+            const AccountRange* const damage = replica.after.at(range.offsets.from);
+            const bool lacksRange = replica.partition() == range.partition && damage != nullptr &&
+                                    isDamage(damage->state) && damage->onOtherReplica;
+            return lacksRange && std::ranges::any_of(replica.after.ranges, isCorruptWithoutCopy);
+        };
+        const bool isListedWithoutCopy =
+            std::ranges::count(remainder_.withoutCopy, range.partition, &DamagedRecords::partition) > 0;
+        return !options_.acceptsLoss && isListedWithoutCopy && std::ranges::any_of(summary_.replicas, holdsItBack);
+    }
+
+    void addWhatCanBeCorrected()
+    {
+        addRanges(summary_.hasFlippedBit ? CORE_TEXT("core", "Add --restore-bits to recover %1 without any loss:")
+                                         : CORE_TEXT("core", "Run seglens repair --lossless to recover %1:"),
+                  remainder_.correctable);
+    }
+
+    void addWhatIsNotCopied(const std::vector<DamagedRecords>& ranges)
+    {
+        addRanges(CORE_TEXT("core", "This plan does not restore %1 that another replica or tiered storage has. Run "
+                                    "`seglens check` afterwards for the next steps."),
+                  ranges);
+    }
+
+    void addWhatIsHeldBack(const std::vector<DamagedRecords>& ranges)
+    {
+        addRanges(CORE_TEXT("core", "The plan also skips %1 that another replica has. Copying is only possible once "
+                                    "the corrupt records above are restored or discarded."),
+                  ranges);
     }
 
     void addWhatHasNoCopy()
     {
-        if (!remainder_.withoutCopy.empty()) {
-            advice_.push_back({.text = sentence(CORE_TEXT("core", "This plan leaves %1 unrecovered:"),
-                                                {arg::text(recordsByStatePhrase(remainder_.withoutCopy))}),
-                               .isWarning = true,
-                               .ranges = tableOf(remainder_.withoutCopy)});
-        }
+        addRanges(CORE_TEXT("core", "This plan cannot recover %1, because no intact copy was found:"),
+                  remainder_.withoutCopy, /*isWarning=*/true);
         if (const Text unproven = remainder_.unprovenSentence(); !unproven.empty()) {
             advice_.push_back({.text = unproven});
+        }
+    }
+
+    void addHowToUseAnotherReplica()
+    {
+        if (fromReplica_.names.empty()) {
+            return;
+        }
+        const Text situation =
+            sentence(options_.hasCopies ? CORE_TEXT("core", "The replicas that you passed also lack these records of "
+                                                            "%1, but another replica may have them.")
+                                        : CORE_TEXT("core", "Another replica may have these records of %1."),
+                     {arg::text(fromReplica_.phrase())});
+
+        const std::string& first = *fromReplica_.names.begin();
+        const bool isOne = fromReplica_.names.size() == 1;
+        const Text what = sentence(isOne ? CORE_TEXT("core", "the partition") : CORE_TEXT("core", "each partition"));
+        const Text source = isOne ? remainder_.otherBrokersOf(first) : sentence(CORE_TEXT("core", "another broker"));
+        const Text action = sentence(
+            fromReplica_.planAcceptsLoss
+                ? CORE_TEXT("core", "Before you run this plan, copy %1 from %2, and try the copy with --replica.")
+                : CORE_TEXT("core", "Copy %1 from %2, and pass the copy with --replica."),
+            {arg::text(what), arg::text(source)});
+
+        std::vector<std::string> commands;
+        if (std::string fetch = remainder_.fetchCommand(first); !fetch.empty()) {
+            commands.push_back(std::move(fetch));
+        }
+        addHowToUseASource(joinedParagraph({situation, action}), std::move(commands), "COPY");
+    }
+
+    void addHowToUseABackup()
+    {
+        if (fromBackup_.names.empty()) {
+            return;
+        }
+        const Text situation = sentence(CORE_TEXT("core", "No broker has these records of %1, but a backup may."),
+                                        {arg::text(fromBackup_.phrase())});
+        const Text action =
+            sentence(fromBackup_.planAcceptsLoss
+                         ? CORE_TEXT("core", "Before you run this plan, look for one, and try it with --replica.")
+                         : CORE_TEXT("core", "If you have one, pass it with --replica."));
+        addHowToUseASource(joinedParagraph({situation, action}), /*commands=*/{}, "BACKUP");
+    }
+
+    /// `placeholder` stands for the path of the source in a command.
+    void addHowToUseASource(const Text& text, std::vector<std::string> commands, const std::string& placeholder)
+    {
+        Text introduction;
+        if (summary_.hasSeveralBrokers) { // --replica takes only one broker as its target
+            introduction = sentence(CORE_TEXT("core", "Repair one broker at a time:"));
+            commands.push_back("seglens repair LOG-DIR --replica " + placeholder);
+        } else if (!commands.empty()) {
+            introduction = sentence(CORE_TEXT("core", "For example:"));
+        }
+        advice_.push_back({.text = joinedParagraph({text, introduction}), .commands = std::move(commands)});
+    }
+
+    /// This is the alternative to the replica or backup that the last paragraph has asked for.
+    void addHowToAcceptTheLoss()
+    {
+        // A partition that has vanished from all brokers has no files, so --accept-loss is not offered for it.
+        const std::vector<DamagedRecords> ranges = remainder_.acceptableAmong(remainder_.withoutCopy);
+        if (options_.acceptsLoss || ranges.empty()) {
+            return;
+        }
+
+        const bool allAreCorrupt = std::ranges::all_of(
+            ranges, [](const DamagedRecords& range) { return range.state == OffsetState::Corrupt; });
+        const Text action = sentence(allAreCorrupt ? CORE_TEXT("core", "discard the records with --accept-loss")
+                                                   : CORE_TEXT("core", "accept the loss with --accept-loss"));
+        const Text alternative =
+            sentence(fromReplica_.names.empty() ? CORE_TEXT("core", "If there is no backup, %1.")
+                                                : CORE_TEXT("core", "If no replica or backup helps, %1."),
+                     {arg::text(action)});
+
+        PlanAdvice& last = advice_.back();
+        if (last.commands.empty()) {
+            last.text = joinedParagraph({last.text, alternative});
+        } else {
+            advice_.push_back({.text = alternative});
+        }
+    }
+
+    void addRepeatingBatches()
+    {
+        if (summary_.stillRepeating.empty()) {
+            return;
         }
         for (const std::string& partition : summary_.stillRepeating) {
             advice_.push_back(
@@ -79,62 +228,9 @@ private:
                               {arg::path(partition)}),
                  .isWarning = true});
         }
-    }
-
-    /// There is room for one command, so the first partition is the example.
-    void addHowToGetACopy()
-    {
-        const std::vector<DamagedRecords> wanted = remainder_.needingAnotherReplica();
-        if (wanted.empty()) {
-            return;
-        }
-        const std::string& partition = wanted.front().partition;
-
-        // If the case has every broker of the partition, there is no replica left to fetch. `hasCopies` means that the
-        // user has already passed some with --replica.
-        if (remainder_.caseHasAllReplicas() && !options_.hasCopies) {
-            advice_.push_back({.text = sentence(CORE_TEXT("core", "No broker has these records of %1. If a backup has "
-                                                                  "them, pass it with --replica."),
-                                                {arg::path(partition)})});
-        } else {
-            const char* const format =
-                options_.hasCopies
-                    ? CORE_TEXT("core", "The replicas provided are also missing these records. Copy %1 from %2, and "
-                                        "pass that copy with --replica as well:")
-                    : CORE_TEXT("core", "Another replica may have these records. Copy %1 from %2, and pass the copy "
-                                        "with --replica:");
-            advice_.push_back(
-                {.text = sentence(format, {arg::path(partition), arg::text(remainder_.otherBrokersPhrase())}),
-                 .command = remainder_.fetchCommand(partition)});
-        }
-
-        if (summary_.hasSeveralBrokers) {
-            advice_.push_back(
-                {.text = sentence(CORE_TEXT("core", "With --replica, repair one broker at a time: seglens "
-                                                    "repair LOG-DIR --replica COPY"))});
-        }
-    }
-
-    void addHowToAcceptTheLoss()
-    {
-        if (options_.acceptsLoss) {
-            return;
-        }
-
-        // A partition that has vanished from all brokers has no files, so --accept-loss is not offered for it.
-        const std::vector<DamagedRecords> ranges = remainder_.acceptableAmong(remainder_.withoutCopy);
-        if (!ranges.empty()) {
-            const bool allAreCorrupt = std::ranges::all_of(
-                ranges, [](const DamagedRecords& range) { return range.state == OffsetState::Corrupt; });
-            advice_.push_back(
-                {.text = sentence(allAreCorrupt ? CORE_TEXT("core", "If no replica or backup has these records, "
-                                                                    "discard them with --accept-loss.")
-                                                : CORE_TEXT("core", "If no replica or backup has these records, "
-                                                                    "accept their loss with --accept-loss."))});
-        }
 
         // The offset summary cannot count records whose offsets occur twice. Only the salvage does.
-        if (!summary_.stillRepeating.empty()) {
+        if (!options_.acceptsLoss) {
             advice_.push_back(
                 {.text = sentence(
                      CORE_TEXT("core", "--accept-loss discards the batches with repeated offsets and keeps the batches "
@@ -145,6 +241,8 @@ private:
     const PlanSummary& summary_;
     const StageOptions& options_;
     PlanRemainder remainder_;
+    WantedPartitions fromReplica_;
+    WantedPartitions fromBackup_;
     std::vector<PlanAdvice> advice_;
 };
 
@@ -153,26 +251,6 @@ private:
 std::vector<PlanAdvice> adviceAfter(const PlanSummary& summary, const StageOptions& options)
 {
     return AdviceWriter(summary, options).write();
-}
-
-Text startupLossSentence(const PlanSummary& summary)
-{
-    // A LossKind selects one figure of each partition. `discarded` are the records in the logs now and not after a
-    // start.
-    constexpr LossKind kDiscarded = &PartitionLoss::discarded;
-    const Loss& loss = summary.lossWithoutRepair;
-    const RecordCount count{.offsets = loss.total(kDiscarded)};
-    if (count.offsets == 0) {
-        return {};
-    }
-
-    // The other causes depend on the kind of the last shutdown, or on which replica is elected.
-    const bool isCertain = std::ranges::all_of(loss.partitions, [](const PartitionLoss& each) {
-        return each.discarded.count == 0 || each.cause == PartitionLoss::Cause::Recovery;
-    });
-    return sentence(isCertain ? CORE_TEXT("core", "As the files are now, the next startup discards %1 of %2.")
-                              : CORE_TEXT("core", "As the files are now, the next startup can discard %1 of %2."),
-                    {arg::text(recordsPhrase(count)), arg::text(lossPlacePhrase(loss, kDiscarded))});
 }
 
 } // namespace core

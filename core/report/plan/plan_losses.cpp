@@ -1,5 +1,5 @@
 // A plan lists the changes of a repair, and announces what they lose as LostRanges. LossLister::add() sorts these: lost
-// offsets become rows of `summary_.lost`, and any other loss becomes a line of `summary_.otherLosses`.
+// offsets become rows of `summary_.lost`, and any other loss becomes an entry of `summary_.otherLosses`.
 //
 // An account says what had become of every offset of a replica before the repair, as ranges with a state such as
 // readable or corrupt. The rows are split by that state. A restore copies batches from another replica, and a salvage
@@ -8,8 +8,8 @@
 #include "core/report/plan/plan_losses.h"
 
 #include <algorithm>
+#include <tuple>
 
-#include "core/health/replicas/replica_phrases.h"
 #include "core/io/path.h"
 #include "core/report/plan/write_times.h"
 
@@ -17,57 +17,11 @@ namespace core {
 
 namespace {
 
-/// Returns whether the text was new.
-bool appendIfNew(std::vector<Text>& texts, const Text& text)
+void appendIfNew(std::vector<Text>& texts, const Text& text)
 {
-    const bool isNew = std::ranges::find(texts, text) == texts.end();
-    if (isNew) {
+    if (std::ranges::find(texts, text) == texts.end()) {
         texts.push_back(text);
     }
-    return isNew;
-}
-
-/// What a LostRange stands for. Only the first kind leaves a gap in the offsets.
-enum class KindOfLoss : std::uint8_t {
-    Offsets,           // the records from `from` up to `to`
-    BytesWithoutBatch, // `bytes` that hold no complete batch, such as a partly written one
-    RepeatingBatches,  // `records` in `bytes` of valid batches, whose offsets earlier batches have too
-    OnlyOnThisReplica  // `records` that a restore drops, such as the diverged end of this replica's log
-};
-
-/// A LostRange does not store its kind. `records` is set only if the offsets do not count what is lost, which holds for
-/// RepeatingBatches and OnlyOnThisReplica. Of these two, only RepeatingBatches also has `bytes`.
-KindOfLoss kindOfLoss(const LostRange& lost)
-{
-    if (lost.records == 0) {
-        return lost.from < lost.to ? KindOfLoss::Offsets : KindOfLoss::BytesWithoutBatch;
-    }
-    return lost.bytes > 0 ? KindOfLoss::RepeatingBatches : KindOfLoss::OnlyOnThisReplica;
-}
-
-/// Words a loss of any kind but Offsets.
-Text describeLossWithoutOffsets(const LostRange& lost)
-{
-    const KindOfLoss kind = kindOfLoss(lost);
-    const TextArg from = arg::offset(lost.from.value);
-    const TextArg bytes = arg::count(static_cast<std::int64_t>(lost.bytes));
-    const auto records = static_cast<std::int64_t>(lost.records);
-
-    if (kind == KindOfLoss::BytesWithoutBatch) {
-        return sentence(CORE_TEXT("core", "lost: %2 bytes that start at offset %1 and hold no complete batch"),
-                        {from, bytes});
-    }
-
-    if (kind == KindOfLoss::RepeatingBatches) {
-        return Text{{CORE_TEXT_N("core", "lost: %n records in batches that repeat offsets before %1 (%2 bytes)"),
-                     "lost: %n record in a batch that repeats offsets before %1 (%2 bytes)"},
-                    {from, bytes},
-                    records};
-    }
-    return Text{{CORE_TEXT_N("core", "lost: %n records that only this replica has, starting at offset %1"),
-                 "lost: %n record that only this replica has, at offset %1"},
-                {from},
-                records};
 }
 
 /// Returns the longest beginning of `span` whose offsets all have the same state in the account.
@@ -127,7 +81,7 @@ void LossLister::add(const RepairPlan& plan, std::size_t logDir)
         if (kindOfLoss(lost) == KindOfLoss::Offsets) {
             spansByPartition[partition].push_back({lost.from, lost.to});
         } else {
-            addLossWithoutOffsets(plan, partition, lost);
+            addLossWithoutOffsets(partition, lost);
         }
     }
 
@@ -145,14 +99,14 @@ OffsetSet LossLister::offsetsLostBy(const ReplicaKey& replica) const
     return lost != lostByReplica_.end() ? lost->second : OffsetSet();
 }
 
-void LossLister::addLossWithoutOffsets(const RepairPlan& plan, const std::string& partition, const LostRange& lost)
+void LossLister::addLossWithoutOffsets(const std::string& partition, LostRange lost)
 {
-    Text line = describeLossWithoutOffsets(lost);
-    const bool planIsOnlyForPartition = joinPath(plan.rootPath, partition) == plan.partitionPath;
-    if (!planIsOnlyForPartition) {
-        line = sentence(CORE_TEXT("core", "%1 (in %2)"), {arg::text(line), arg::path(partition)});
-    }
-    if (!appendIfNew(summary_.otherLosses, line)) {
+    lost.dir = partition;
+    const auto isSameLoss = [&lost](const LostRange& listed) {
+        return std::tie(listed.dir, listed.from, listed.bytes, listed.records) ==
+               std::tie(lost.dir, lost.from, lost.bytes, lost.records);
+    };
+    if (std::ranges::any_of(summary_.otherLosses, isSameLoss)) {
         return; // another replica loses the same
     }
 
@@ -161,13 +115,8 @@ void LossLister::addLossWithoutOffsets(const RepairPlan& plan, const std::string
         summary_.replacedRecords += records;
     } else if (kindOfLoss(lost) == KindOfLoss::RepeatingBatches) {
         summary_.repeatedRecords[partition] += records;
-        // The last of these batches can reach beyond the earlier offsets. Later checks show that gap, and not the rest.
-        if (lost.from < lost.to) {
-            summary_.otherLosses.push_back(
-                sentence(CORE_TEXT("core", "These batches also hold %1 of %2, so the log will have a gap there."),
-                         {arg::text(offsetsPhrase(OffsetSet({{lost.from, lost.to}}))), arg::path(partition)}));
-        }
     }
+    summary_.otherLosses.push_back(std::move(lost));
 }
 
 void LossLister::addLostOffsets(const RepairPlan& plan, std::size_t logDir, const std::string& partition,

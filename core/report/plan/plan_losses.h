@@ -25,7 +25,7 @@ public:
     OffsetSet offsetsLostBy(const ReplicaKey& replica) const;
 
 private:
-    void addLossWithoutOffsets(const RepairPlan& plan, const std::string& partition, const LostRange& lost);
+    void addLossWithoutOffsets(const std::string& partition, LostRange lost);
     void addLostOffsets(const RepairPlan& plan, std::size_t logDir, const std::string& partition,
                         const OffsetSet& lost);
     void addRows(const RepairPlan& plan, const std::string& partition, OffsetSpan lost, const Account& account);

@@ -60,7 +60,9 @@ void appendCopiedBatches(std::vector<CopiedBatches>& copies, const SurveyedParti
                               .bytes = batches.bytes,
                               .source = brokerOrPathOf(surveyed, source),
                               .target = brokerOrPathOf(surveyed, target),
-                              .proof = log.proofs[source]});
+                              .proof = log.proofs[source],
+                              .sourceNode = surveyed.partition.replicas[source].node,
+                              .targetNode = surveyed.partition.replicas[target].node});
         }
     }
 }

@@ -17,6 +17,8 @@ struct CopiedBatches {
     Text source = {}; // "Broker 2", or a path if the node ID is unknown
     Text target = {}; // likewise
     Text proof = {};  // what shows that the batches belong to the target's log
+    std::optional<std::int32_t> sourceNode = {};
+    std::optional<std::int32_t> targetNode = {};
 };
 
 /// The problem with which `check` opens its answer.

@@ -3,7 +3,7 @@
 //
 // `replica.after` is an account: what will have become of each offset of a replica after the plan. An offset is
 // suspected if the files suggest its loss but do not prove it. The case is all the files that the user gave, and
-// `unseenBrokers` are the brokers outside it that have the partition, or nothing if that is unknown.
+// `unseenBrokers` are the brokers outside it that have a partition.
 
 #include "core/report/plan/plan_remainder.h"
 
@@ -35,18 +35,6 @@ std::vector<DamagedRecords> suspectedRanges(const PlanSummary& summary)
     return ranges;
 }
 
-bool coversSeveralPartitions(const PlanSummary& summary)
-{
-    const bool amongReplicas = std::ranges::any_of(summary.replicas, [&summary](const PlanSummary::Replica& replica) {
-        return replica.partition() != summary.replicas.front().partition();
-    });
-    // A summary that was made without a check has losses, but no replicas.
-    const bool amongLosses = std::ranges::any_of(summary.lost, [&summary](const DamagedRecords& range) {
-        return range.partition != summary.lost.front().partition;
-    });
-    return amongReplicas || amongLosses;
-}
-
 } // namespace
 
 PlanRemainder::PlanRemainder(const PlanSummary& summary)
@@ -55,7 +43,7 @@ PlanRemainder::PlanRemainder(const PlanSummary& summary)
     , suspected(suspectedRanges(summary))
     , withoutCopy(withProspect(summary.remaining, DamagedRecords::Prospect::NoCopy))
     , summary_(summary)
-    , namesPartitions_(coversSeveralPartitions(summary))
+    , lines_(summary)
 {
     withoutCopy.insert(withoutCopy.end(), suspected.begin(), suspected.end());
 }
@@ -86,15 +74,17 @@ const DamagedRecords* PlanRemainder::firstCorruption() const
     return range != summary_.remaining.end() ? &*range : nullptr;
 }
 
-bool PlanRemainder::caseHasAllReplicas() const
+bool PlanRemainder::caseHasAllReplicasOf(const std::string& partition) const
 {
-    return summary_.unseenBrokers && summary_.unseenBrokers->empty();
+    const auto unseen = summary_.unseenBrokers.find(partition);
+    return unseen != summary_.unseenBrokers.end() && unseen->second.empty();
 }
 
-Text PlanRemainder::otherBrokersPhrase() const
+Text PlanRemainder::otherBrokersOf(const std::string& partition) const
 {
-    const bool knowsBrokers = summary_.unseenBrokers && !summary_.unseenBrokers->empty();
-    return knowsBrokers ? nodesPhrase(*summary_.unseenBrokers) : sentence(CORE_TEXT("core", "another broker"));
+    const auto unseen = summary_.unseenBrokers.find(partition);
+    const bool knowsBrokers = unseen != summary_.unseenBrokers.end() && !unseen->second.empty();
+    return knowsBrokers ? nodesPhrase(unseen->second) : sentence(CORE_TEXT("core", "another broker"));
 }
 
 std::string PlanRemainder::fetchCommand(const std::string& partition) const
@@ -109,33 +99,27 @@ std::string PlanRemainder::fetchCommand(const std::string& partition) const
 
 Text PlanRemainder::offsetsOf(const DamagedRecords& range) const
 {
-    Text offsets = offsetsPhrase(OffsetSet({range.offsets}));
+    const Text offsets = lines_.offsetsOf(range.partition, range.offsets);
     // Only `scattered` of the range's offsets are damaged, in too many places to list.
-    if (range.scattered > 0) {
-        offsets = sentence(CORE_TEXT("core", "scattered over %1"), {arg::text(offsets)});
-    }
-    if (!namesPartitions_) {
-        return offsets;
-    }
-    return sentence(CORE_TEXT("core", "%1 of %2"), {arg::text(offsets), arg::path(range.partition)});
+    return range.scattered > 0 ? sentence(CORE_TEXT("core", "scattered over %1"), {arg::text(offsets)}) : offsets;
 }
 
 RangeTable PlanRemainder::tableOf(std::span<const DamagedRecords> ranges, std::size_t mostRows) const
 {
-    const std::size_t listed = std::min(ranges.size(), mostRows);
+    const std::size_t listed = listedRowsOf(ranges.size(), mostRows);
 
     RangeTable table;
     for (const DamagedRecords& range : ranges.first(listed)) {
-        RangeWords row{.state = range.state, .count = statePhrase(range), .offsets = offsetsOf(range)};
-        if (const Text times = timeSpanPhrase(range); !times.empty()) {
-            row.written = sentence(CORE_TEXT("core", "written %1"), {arg::text(times)});
-        }
-        table.rows.push_back(std::move(row));
+        table.rows.push_back({.state = range.state,
+                              .count = statePhrase(range),
+                              .offsets = offsetsOf(range),
+                              .written = writtenPhrase(range),
+                              .line = lines_.damageLine(range)});
     }
 
     // The rest is counted in offsets and not in rows, so that the table adds up to the total above it.
     if (listed < ranges.size()) {
-        table.unlisted = {{CORE_TEXT_N("core", "and %n more offsets"), "and %n more offset"},
+        table.unlisted = {{CORE_TEXT_N("core", "%n more offsets are not listed."), "%n more offset is not listed."},
                           {},
                           countOf(ranges.subspan(listed)).offsets};
     }
@@ -149,7 +133,7 @@ Text PlanRemainder::consumersStopSentence() const
     if (corrupt == nullptr || corrupt->prospect == DamagedRecords::Prospect::Elsewhere) {
         return {};
     }
-    const char* const format = namesPartitions_
+    const char* const format = lines_.namesPartitions()
                                    ? CORE_TEXT("core", "After this plan, consumers of %2 still stop at offset %1.")
                                    : CORE_TEXT("core", "After this plan, consumers still stop at offset %1.");
     return sentence(format, {arg::offset(corrupt->offsets.from.value), arg::path(corrupt->partition)});

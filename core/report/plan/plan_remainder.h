@@ -2,7 +2,7 @@
 // What a plan leaves unreadable, sorted by what can still be done about it. The window words this as stages that the
 // user can add (plan_stages.h), and the terminal as advice with options (plan_advice.h).
 
-#include "core/report/plan/plan_summary.h"
+#include "core/report/plan/plan_lines.h"
 
 namespace core {
 
@@ -11,7 +11,8 @@ struct RangeWords {
     OffsetState state = OffsetState::Missing;
     Text count = {};   // "1,566 missing"
     Text offsets = {}; // "offsets 7812 to 9377"
-    Text written = {}; // "written 2026-12-28 between 12:13 and 13:35 UTC"; empty if the times are unknown
+    Text written = {}; // "written on 2026-12-28 between 12:13 and 13:35 UTC"; empty if the times are unknown
+    Text line = {};    // all of this as one sentence, for the terminal
 };
 
 /// What the wording depends on besides the summary.
@@ -26,7 +27,7 @@ struct StageOptions {
 /// The first rows of a list of ranges.
 struct RangeTable {
     std::vector<RangeWords> rows = {};
-    Text unlisted = {}; // "and 280 more offsets"; empty if all ranges have a row
+    Text unlisted = {}; // "280 more offsets are not listed."; empty if all ranges have a row
 };
 
 class PlanRemainder {
@@ -39,9 +40,6 @@ public:
     std::vector<DamagedRecords> suspected;   // they only seem to be missing
     std::vector<DamagedRecords> withoutCopy; // no given file has them; includes `suspected`
 
-    /// Whether the summary is about several partitions, so that each row must name its own.
-    bool namesPartitions() const { return namesPartitions_; }
-
     /// Returns the damage that has no copy at hand, whether it remains or the plan accepts its loss. Intact records
     /// that the plan discards need no copy.
     std::vector<DamagedRecords> needingAnotherReplica() const;
@@ -51,10 +49,10 @@ public:
     /// Returns the first corrupt range that remains, or null.
     const DamagedRecords* firstCorruption() const;
 
-    /// Whether it is known that no broker outside the case has the first damaged partition.
-    bool caseHasAllReplicas() const;
+    /// Whether it is known that no broker outside the case has this partition.
+    bool caseHasAllReplicasOf(const std::string& partition) const;
     /// Returns "broker 2", or "another broker" if the assignment is unknown.
-    Text otherBrokersPhrase() const;
+    Text otherBrokersOf(const std::string& partition) const;
     /// Returns a shell command that copies the partition from another broker. It is empty if no path is known.
     std::string fetchCommand(const std::string& partition) const;
 
@@ -68,7 +66,7 @@ public:
 
 private:
     const PlanSummary& summary_;
-    bool namesPartitions_;
+    PlanLines lines_;
 };
 
 } // namespace core

@@ -18,7 +18,6 @@
 
 #include <algorithm>
 
-#include "core/health/replicas/replica_findings.h"
 #include "core/report/plan/damage_phrases.h"
 
 namespace core {
@@ -41,99 +40,13 @@ Text notInPlanPhrase()
     return sentence(CORE_TEXT("core", "Not in this plan"));
 }
 
-/// Names the records that the plan removes from the logs. Empty if there are none.
-Text discardedPhrase(const PlanSummary& summary)
-{
-    std::vector<Text> kinds;
-    if (const std::vector<DamagedRecords> onDisk = exceptMissing(summary.lost); !onDisk.empty()) {
-        kinds.push_back(recordsByStatePhrase(onDisk));
-    }
-
-    std::int64_t repeated = 0;
-    for (const auto& [partition, records] : summary.repeatedRecords) {
-        repeated += std::min(records, INT64_MAX - repeated);
-    }
-    if (repeated > 0) {
-        kinds.push_back({{CORE_TEXT_N("core", "%n records in batches that repeat earlier offsets"),
-                          "%n record in a batch that repeats an earlier offset"},
-                         {},
-                         repeated});
-    }
-    if (summary.replacedRecords > 0) {
-        kinds.push_back({{CORE_TEXT_N("core", "%n records that the other replicas do not have"),
-                          "%n record that the other replicas do not have"},
-                         {},
-                         summary.replacedRecords});
-    }
-    return kinds.empty() ? Text() : listPhrase(kinds);
-}
-
-/// Says what the plan loses. Records that are missing already are counted apart from those that it discards.
-Text lossAction(const PlanSummary& summary)
-{
-    const Text discarded = discardedPhrase(summary);
-    const RecordCount missing = countOf(onlyMissing(summary.lost));
-    const TextArg alreadyMissing = arg::text(atMostUnlessExact(
-        {{CORE_TEXT_N("core", "%n records that are already missing"), "%n record that is already missing"},
-         {},
-         missing.offsets},
-        missing));
-
-    if (!discarded.empty() && missing.offsets > 0) {
-        return sentence(CORE_TEXT("core", "Discard %1, and accept the loss of %2."),
-                        {arg::text(discarded), alreadyMissing});
-    }
-    if (!discarded.empty()) {
-        return sentence(CORE_TEXT("core", "Discard %1."), {arg::text(discarded)});
-    }
-    if (missing.offsets > 0) {
-        return sentence(CORE_TEXT("core", "Accept the loss of %1."), {alreadyMissing});
-    }
-    if (!summary.otherLosses.empty()) {
-        return sentence(CORE_TEXT("core", "Discard the bytes that hold no complete batch."));
-    }
-    return sentence(CORE_TEXT("core", "Accept that the outcome of a transaction can change."));
-}
-
-/// Returns the account from before the plan of the replica that gets these batches, or null if the summary has none.
-const Account* accountOfTarget(const PlanSummary& summary, const CopiedBatches& copy)
-{
-    const auto target = std::ranges::find_if(summary.replicas, [&copy](const PlanSummary::Replica& replica) {
-        return replica.before.logDir == copy.logDir && replica.partition() == copy.partition;
-    });
-    return target != summary.replicas.end() ? &target->before.account : nullptr;
-}
-
-/// Says what the copies do if their offsets were neither corrupt nor missing in the target, so none is "recovered".
-Text copyActionWithoutRecovery(const PlanSummary& summary)
-{
-    const auto appends = [&summary](const CopiedBatches& copy) {
-        const Account* const target = accountOfTarget(summary, copy);
-        return target != nullptr && copy.offsets.from >= target->end();
-    };
-    if (std::ranges::all_of(summary.copies, appends)) {
-        return sentence(CORE_TEXT("core", "Append the newer records of another replica, so that the replicas agree."));
-    }
-
-    // With overlapping segments, the replacement may only delete files, although all offsets count as copied.
-    const auto replaces = [&summary](const CopiedBatches& copy) {
-        const Account* const target = accountOfTarget(summary, copy);
-        return target != nullptr &&
-               !commonOffsets(offsetsIn(*target, OffsetState::Readable), OffsetSet({copy.offsets})).empty();
-    };
-    if (std::ranges::all_of(summary.copies, replaces)) {
-        return sentence(CORE_TEXT("core", "Replace these offsets with another replica's version. Only the files that "
-                                          "differ are changed."));
-    }
-    return sentence(CORE_TEXT("core", "Copy batches from another replica, so that the replicas agree."));
-}
-
 class StageWriter {
 public:
     StageWriter(const PlanSummary& summary, const StageOptions& options)
         : summary_(summary)
         , options_(options)
         , remainder_(summary)
+        , lines_(summary)
     {
     }
 
@@ -151,19 +64,6 @@ private:
 
     // Rows, for all stages.
 
-    /// Returns "Offsets 5 to 9: STATEMENT", after the partition's name if there are several.
-    Text lineAbout(const std::string& partition, OffsetSpan offsets, const Text& statement) const
-    {
-        const char* const format =
-            offsets.size() == 1 ? CORE_TEXT("core", "Offset %1: %3") : CORE_TEXT("core", "Offsets %1 to %2: %3");
-        Text line = sentence(
-            format, {arg::offset(offsets.from.value), arg::offset(offsets.to.value - 1), arg::text(statement)});
-        if (!remainder_.namesPartitions()) {
-            return line;
-        }
-        return sentence("%1 · %2", {arg::path(partition), arg::text(line)});
-    }
-
     /// Returns the first of `rows`, as many as fit into a stage that already has `usedRows`.
     template <class Row>
     std::span<const Row> rowsThatFit(const std::vector<Row>& rows, std::size_t usedRows) const
@@ -171,14 +71,14 @@ private:
         return std::span(rows).first(std::min(rows.size(), options_.mostRows - usedRows));
     }
 
-    /// Returns "and 5 more" for a stage that would have `rows`, or an empty text if they all fit.
-    Text unlistedPhrase(std::size_t rows) const
+    /// Says how many of the `rows` of a stage are left out. Empty if they all fit.
+    Text unlistedSentence(std::size_t rows) const
     {
         if (rows <= options_.mostRows) {
             return {};
         }
         const auto leftOut = static_cast<std::int64_t>(rows - options_.mostRows);
-        return sentence(CORE_TEXT("core", "and %1 more"), {arg::count(leftOut)});
+        return {{CORE_TEXT_N("core", "%n more lines are not shown."), "%n more line is not shown."}, {}, leftOut};
     }
 
     // Stage 1.
@@ -194,13 +94,10 @@ private:
             std::ranges::transform(summary_.corrections, std::back_inserter(corrected),
                                    &PlanSummary::Correction::range);
             stage.use = Use::Included;
-            stage.action =
-                sentence(CORE_TEXT("core", "Recover %1 from the partition's own files."), {recordsIn(corrected)});
             stage.result = recoversPhrase(corrected);
         } else if (summary_.otherFiles > 0) {
             const auto files = static_cast<std::int64_t>(summary_.otherFiles);
             stage.use = Use::Included;
-            stage.action = {{CORE_TEXT_N("core", "Repair %n files."), "Repair %n file."}, {}, files};
             stage.result = {{CORE_TEXT_N("core", "Repairs %n files"), "Repairs %n file"}, {}, files};
         } else if (!remainder_.correctable.empty()) {
             stage.use = Use::Possible;
@@ -213,23 +110,18 @@ private:
 
     void listCorrections(PlanStage& stage) const
     {
-        for (const auto& [range, how] : rowsThatFit(summary_.corrections, stage.lines.size())) {
-            const char* const effect = range.offsets.size() == 1
-                                           ? CORE_TEXT("core", "This record becomes readable again.")
-                                           : CORE_TEXT("core", "These records become readable again.");
-            const Text statement = how.empty() ? sentence(effect) : how;
-            stage.lines.push_back(lineAbout(range.partition, range.offsets, statement));
+        for (const PlanSummary::Correction& correction : rowsThatFit(summary_.corrections, stage.lines.size())) {
+            stage.lines.push_back(lines_.correctionLine(correction));
         }
         for (const Text& fix : rowsThatFit(summary_.otherFixes, stage.lines.size())) {
             stage.lines.push_back(fix);
         }
-        stage.linesOfAction = stage.lines.size();
 
         for (const DamagedRecords& range : rowsThatFit(remainder_.correctable, stage.lines.size())) {
-            stage.lines.push_back(lineAbout(range.partition, range.offsets, correctionRemedy()));
+            stage.lines.push_back(lines_.statementAbout(range, correctionRemedy()));
         }
         stage.unlisted =
-            unlistedPhrase(summary_.corrections.size() + summary_.otherFixes.size() + remainder_.correctable.size());
+            unlistedSentence(summary_.corrections.size() + summary_.otherFixes.size() + remainder_.correctable.size());
     }
 
     Text correctionRemedy() const
@@ -256,12 +148,9 @@ private:
 
         if (!summary_.copied.empty()) {
             stage.use = Use::Included;
-            stage.action =
-                sentence(CORE_TEXT("core", "Recover %1 from another replica."), {recordsIn(summary_.copied)});
             stage.result = recoversPhrase(summary_.copied);
         } else if (!summary_.copies.empty()) {
             stage.use = Use::Included;
-            stage.action = copyActionWithoutRecovery(summary_);
             stage.result = sentence(CORE_TEXT("core", "Makes the replicas agree"));
         } else if (!wanted.empty()) {
             stage.use = Use::Possible;
@@ -277,22 +166,16 @@ private:
 
     void listCopies(PlanStage& stage) const
     {
-        // With --replica, the target is the directory that the user named. Among brokers, it can be any of them.
-        const char* const format =
-            options_.hasCopies ? CORE_TEXT("core", "%1 copied from %2.") : CORE_TEXT("core", "%1 from %2 to %3.");
         for (const CopiedBatches& copy : rowsThatFit(summary_.copies, stage.lines.size())) {
-            const Text statement =
-                sentence(format, {arg::fileSize(copy.bytes), arg::text(copy.source), arg::text(copy.target)});
-            stage.lines.push_back(lineAbout(copy.partition, copy.offsets, statement));
+            stage.lines.push_back(lines_.copyLine(copy, /*namesTarget=*/!options_.hasCopies));
         }
-        stage.linesOfAction = stage.lines.size();
 
         for (const DamagedRecords& range : rowsThatFit(remainder_.elsewhere, stage.lines.size())) {
             const Text statement = sentence(CORE_TEXT("core", "Another replica or tiered storage has these records, "
                                                               "but this plan does not copy them."));
-            stage.lines.push_back(lineAbout(range.partition, range.offsets, statement));
+            stage.lines.push_back(lines_.statementAbout(range, statement));
         }
-        stage.unlisted = unlistedPhrase(summary_.copies.size() + remainder_.elsewhere.size());
+        stage.unlisted = unlistedSentence(summary_.copies.size() + remainder_.elsewhere.size());
     }
 
     /// Says why no replica has supplied the range, and how to fetch one if that can help.
@@ -302,7 +185,7 @@ private:
             stage.remark = sentence(CORE_TEXT("core", "Another replica is open, but this plan does not use it yet."));
             return;
         }
-        if (remainder_.caseHasAllReplicas() && !options_.hasCopies) {
+        if (remainder_.caseHasAllReplicasOf(range.partition) && !options_.hasCopies) {
             stage.remark = sentence(CORE_TEXT("core", "No broker has %1, but a backup may."),
                                     {arg::text(remainder_.offsetsOf(range))});
             return;
@@ -316,8 +199,9 @@ private:
 
         stage.command = remainder_.fetchCommand(range.partition);
         if (!stage.command.empty()) {
-            stage.lines.push_back(sentence(CORE_TEXT("core", "To fetch %1 from %2:"),
-                                           {arg::path(range.partition), arg::text(remainder_.otherBrokersPhrase())}));
+            stage.lines.push_back(
+                sentence(CORE_TEXT("core", "To fetch %1 from %2:"),
+                         {arg::path(range.partition), arg::text(remainder_.otherBrokersOf(range.partition))}));
         }
     }
 
@@ -326,11 +210,7 @@ private:
     PlanStage giveUpStage() const
     {
         PlanStage stage{.title = sentence(CORE_TEXT("core", "Accept the loss"))};
-
-        // A transaction whose outcome changes counts as a loss, even if no record is removed.
-        const bool planLoses =
-            !summary_.lost.empty() || !summary_.otherLosses.empty() || !summary_.transactions.empty();
-        if (planLoses) {
+        if (summary_.hasLoss()) {
             describeLosses(stage);
         } else {
             describePossibleLosses(stage);
@@ -342,12 +222,9 @@ private:
     void describeLosses(PlanStage& stage) const
     {
         // These lines are never left out. Only ranges can be, because their total is in the title.
-        stage.lines = summary_.otherLosses;
-        stage.lines.insert(stage.lines.end(), summary_.transactions.begin(), summary_.transactions.end());
-        stage.linesOfAction = stage.lines.size();
+        stage.lines = lines_.otherLossLines();
 
         stage.use = Use::Included;
-        stage.action = lossAction(summary_);
         const Text discarded = discardedPhrase(summary_);
         stage.result = discarded.empty() ? sentence(CORE_TEXT("core", "In this plan"))
                                          : sentence(CORE_TEXT("core", "Discards %1"), {arg::text(discarded)});
@@ -432,6 +309,7 @@ private:
     const PlanSummary& summary_;
     const StageOptions& options_;
     PlanRemainder remainder_;
+    PlanLines lines_;
 };
 
 } // namespace

@@ -1,8 +1,7 @@
 #pragma once
 // Puts the summary of a repair into words. A repair has three stages, in the order in which the planner tries them:
 // correct from the partition's own files, copy from another replica, and accept the loss of the rest. The window shows
-// all three, with what an unused stage could add. The terminal numbers only those that the plan includes, and goes on
-// with plan_advice.h.
+// all three, with what an unused stage could add. The terminal prints plan_actions.h and plan_advice.h instead.
 
 #include "core/report/plan/plan_remainder.h"
 
@@ -17,15 +16,13 @@ struct PlanStage {
     };
 
     Use use = Use::NotNeeded;
-    Text action = {}; // what an included stage does, as one sentence: "Recover 20 records from another replica."
     Text title = {};
     Text remark = {}; // a sentence that goes with the title; may be empty
     Text result = {}; // "Recovers 17 records"
     /// The details of what the stage does, followed by those of what it could do.
     std::vector<Text> lines = {};
-    std::size_t linesOfAction = 0;       // how many of `lines` are about what it does
     std::vector<RangeWords> ranges = {}; // only the last stage has these
-    Text unlisted = {};                  // "and 5 more", if StageOptions::mostRows has left rows out
+    Text unlisted = {};                  // a sentence about the rows that StageOptions::mostRows has left out
     std::string command = {};            // a shell command that fetches a replica; the last line introduces it
 };
 

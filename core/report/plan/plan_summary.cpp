@@ -45,6 +45,31 @@ void giveUpRangesWithoutCopy(Account& account)
 
 } // namespace
 
+/// A LostRange does not store its kind. `records` is set only if the offsets do not count what is lost, which holds for
+/// RepeatingBatches and OnlyOnThisReplica. Of these two, only RepeatingBatches also has `bytes`.
+KindOfLoss kindOfLoss(const LostRange& lost)
+{
+    if (lost.records == 0) {
+        return lost.from < lost.to ? KindOfLoss::Offsets : KindOfLoss::BytesWithoutBatch;
+    }
+    return lost.bytes > 0 ? KindOfLoss::RepeatingBatches : KindOfLoss::OnlyOnThisReplica;
+}
+
+OffsetSet PlanSummary::Replica::leftToTieredStorage() const
+{
+    const OffsetSet newlyTiered =
+        offsetsIn(after, OffsetState::Tiered) - offsetsIn(before.account, OffsetState::Tiered);
+    return commonOffsets(newlyTiered, damagedOffsets(before.account)).empty() ? OffsetSet() : newlyTiered;
+}
+
+const PlanSummary::Replica* PlanSummary::targetOf(const CopiedBatches& copy) const
+{
+    const auto target = std::ranges::find_if(replicas, [&copy](const Replica& replica) {
+        return replica.before.logDir == copy.logDir && replica.partition() == copy.partition;
+    });
+    return target != replicas.end() ? &*target : nullptr;
+}
+
 std::vector<DamagedRecords> PlanSummary::recovered() const
 {
     std::vector<DamagedRecords> ranges = copied;

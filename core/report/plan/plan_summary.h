@@ -1,7 +1,8 @@
 #pragma once
 // What a repair does to the records: which it recovers by a correction or a copy, which it gives up, and which stay
 // unreadable. A repair has one plan for each log dir, and one summary for all of them. summarize_plans.h makes the
-// summary, plan_stages.h puts it into words, and the journal keeps a part of it for the report (journaled_account.h).
+// summary, plan_stages.h and plan_actions.h put it into words, and the journal keeps a part of it for the report
+// (journaled_account.h).
 
 #include <map>
 
@@ -11,17 +12,30 @@
 
 namespace core {
 
+/// What a LostRange stands for. Only the first kind leaves a gap in the offsets.
+enum class KindOfLoss : std::uint8_t {
+    Offsets,           // the records from `from` up to `to`
+    BytesWithoutBatch, // `bytes` that hold no complete batch, such as a partly written one
+    RepeatingBatches,  // `records` in `bytes` of valid batches, whose offsets earlier batches have too
+    OnlyOnThisReplica  // `records` that a restore drops, such as the diverged end of this replica's log
+};
+
+KindOfLoss kindOfLoss(const LostRange& lost);
+
 struct PlanSummary {
     /// A replica whose records are damaged or change.
     struct Replica {
         ReplicaAccount before = {};
         Account after = {};
         OffsetSet recovered = {}; // corrupt or missing before, and readable afterwards
+        OffsetSet markers = {};   // lost offsets at which the plan writes a transaction marker
         std::string path = {};    // of the partition dir on disk
         FormerLog former = {};    // `before`, as the journal keeps it
 
         /// Returns the name of the partition dir before the plan, such as "orders-0".
         const std::string& partition() const { return former.dir; }
+        /// Returns the offsets that the plan leaves to tiered storage, as a way around corrupt or missing ones.
+        OffsetSet leftToTieredStorage() const;
     };
 
     /// Records that become readable through a correction from the partition's own files.
@@ -38,20 +52,24 @@ struct PlanSummary {
     /// example is an index that is rebuilt because it is corrupt itself.
     std::vector<Text> otherFixes = {};
     std::size_t otherFiles = 0; // how many files `otherFixes` stands for
+    Text otherFixesAction = {}; // all of them in one sentence: "Repair the indexes of orders-0."; may be empty
 
     // What the plans copy from other replicas.
     std::vector<CopiedBatches> copies = {};  // the batches that are taken over, by partition and log dir
     std::vector<DamagedRecords> copied = {}; // the damaged records that those batches make readable
 
     // What the plans give up.
-    std::vector<DamagedRecords> lost = {}; // each in its state before the plan
-    std::vector<Text> otherLosses = {};    // bytes and records that have no offsets of their own
-    std::vector<Text> transactions = {};   // a line for each transaction whose outcome changes
+    std::vector<DamagedRecords> lost = {};   // each in its state before the plan
+    std::vector<LostRange> otherLosses = {}; // bytes and records that have no offsets of their own; `dir` is set
+    std::vector<Text> transactions = {};     // a line for each transaction whose outcome changes
     /// The records in discarded batches that repeat earlier offsets, by partition. They are among `otherLosses`.
     std::map<std::string, std::int64_t> repeatedRecords = {};
     std::int64_t replacedRecords = 0; // likewise: those that only the replica had which a restore replaces
 
     Loss lossWithoutRepair = {}; // as the check before the plans has it, for the requested partitions
+    /// What a startup still discards after the plans, in the partitions where it discards records without them. It is
+    /// nothing if that is unknown.
+    std::optional<Loss> lossAfterRepair = {};
 
     // What stays wrong.
     std::set<std::string> stillRepeating = {};  // the partitions that keep batches which repeat earlier offsets
@@ -60,12 +78,15 @@ struct PlanSummary {
     /// The "dir/file" of each finding behind `remaining`, or behind `lost` if nothing remains. The summary already
     /// tells of these files, so a brief plan leaves out its omissions about them.
     std::set<std::string> explainedFiles = {};
-    /// The brokers outside the case that have the first partition of those ranges, or nothing if that is unknown.
-    /// The text shows how to fetch a replica of only that partition.
-    std::optional<std::vector<std::int32_t>> unseenBrokers = {};
+    /// The brokers outside the case that have a partition of `replicas`. A partition has no entry if that is unknown.
+    std::map<std::string, std::vector<std::int32_t>> unseenBrokers = {};
 
     bool hasSeveralBrokers = false; // in the case
 
+    /// Whether the plans lose anything. A transaction whose outcome changes counts, even if no record is removed.
+    bool hasLoss() const { return !lost.empty() || !otherLosses.empty() || !transactions.empty(); }
+    /// Returns the replica that gets these batches, or null if it is not among `replicas`.
+    const Replica* targetOf(const CopiedBatches& copy) const;
     /// Returns the records that become readable, first the copied and then the corrected ones.
     std::vector<DamagedRecords> recovered() const;
     /// Returns the accounts that the journal of this plan keeps: those of the replicas whose records it changes.

@@ -34,6 +34,7 @@
 
 #include "core/base/equal_span.h"
 #include "core/change/plan_after.h"
+#include "core/format/file_name.h"
 #include "core/health/catalogue/marks.h"
 #include "core/health/catalogue/named_facts.h"
 #include "core/health/replicas/replica_check.h"
@@ -42,6 +43,7 @@
 #include "core/report/plan/journaled_account.h"
 #include "core/report/plan/other_fixes.h"
 #include "core/report/plan/plan_losses.h"
+#include "core/report/plan/startup_loss.h"
 #include "core/report/plan/write_times.h"
 
 namespace core {
@@ -73,6 +75,41 @@ Text describeCorrection(const Finding& finding)
             {arg::name(std::string(mark.field->name)), arg::offset(*mark.stored), arg::offset(*mark.right)});
     }
     return isCorrection(finding) ? finding.repair.how : Text();
+}
+
+/// Whether the check has found that a transaction marker belongs at this offset of the replica.
+bool isOffsetOfLostMarker(std::span<const Finding> problems, const ReplicaAccount& replica, Offset offset)
+{
+    return std::ranges::any_of(problems, [&](const Finding& finding) {
+        if (finding.logDir != replica.logDir || !finding.has(Trait::LostMarker)) {
+            return false;
+        }
+        const std::optional<TextArg> marker = finding.evidence.find("markerOffset");
+        return marker && marker->number == offset.value && lastName(finding.partition()) == lastName(replica.name);
+    });
+}
+
+/// Says which file becomes the segment that begins in these offsets. The text is empty if the plan renames none.
+Text describeRename(const RepairPlan& plan, const std::string& partition, OffsetSpan offsets)
+{
+    for (const PlanStep& step : plan.steps) {
+        if (step.kind != StepKind::Rename || step.dir != partition || !step.to.ends_with(".log")) {
+            continue;
+        }
+        const std::optional<Offset> base = parseFileName(lastName(step.to)).base;
+        if (base && offsets.contains(*base)) {
+            return sentence(CORE_TEXT("core", "The records are in %1, which gets the name that the broker expects."),
+                            {arg::path(step.file)});
+        }
+    }
+    return {};
+}
+
+/// Whether the replica can read a record at each recovered offset. Transaction markers count as records here, as they
+/// do in the number of readable offsets that the user compares with.
+bool recoversOnlyRecords(const Account& before, const Account& after)
+{
+    return after.onlyRecords || after.count(OffsetState::Compacted) == before.count(OffsetState::Compacted);
 }
 
 /// Whether the replica lacks records before the plan.
@@ -112,7 +149,7 @@ public:
         summary_.lossWithoutRepair = notes_.loss;
         addCopies();
 
-        // This fills `summary_.lost`, which addReplicas() and addCausesOfDamage() read.
+        // This fills `summary_.lost`, which addReplicas() and addExplainedFiles() read.
         LossLister losses(summary_, accountsBefore_, case_.logDirs());
         for (const RepairPlan& plan : plans_) {
             // A plan knows its log dir only by the path, and indexOf() takes a Directory. It reads only the path of
@@ -126,7 +163,8 @@ public:
         addReplicas(losses);
         addRemainingDamage();
         addRepeatingBatches();
-        addCausesOfDamage();
+        addExplainedFiles();
+        addUnseenBrokers();
         addOtherFixes(summary_, plans_);
         return std::move(summary_);
     }
@@ -205,6 +243,7 @@ private:
         summary_.replicas.push_back({.before = before,
                                      .after = after,
                                      .recovered = recovered,
+                                     .markers = offsetsTakenByMarkers(partition, recovered - byMeans.copied, after),
                                      .path = joinPath(logDirPath, partition),
                                      .former = formerLogOf(withTimesOfLosses(before), notes_.problems, byMeans)});
     }
@@ -225,19 +264,48 @@ private:
         return {.corrected = corrected, .copied = copied};
     }
 
+    /// Returns those of the `readable` offsets whose records are lost nevertheless, so that only a marker can be there.
+    OffsetSet offsetsTakenByMarkers(const std::string& partition, const OffsetSet& readable, const Account& after) const
+    {
+        std::vector<OffsetSpan> lostSpans;
+        for (const DamagedRecords& lost : summary_.lost) {
+            if (lost.partition == partition && isDamage(lost.state)) {
+                lostSpans.push_back(lost.offsets);
+            }
+        }
+
+        // A segment with very many gaps has them inside a readable range, although nothing can be read there.
+        const OffsetSet withUnlistedGaps = offsetsWhere(after, [](const AccountRange& range) {
+            return range.holes > 0 && range.holeState != OffsetState::Compacted;
+        });
+        return commonOffsets(readable, OffsetSet(std::move(lostSpans))) - withUnlistedGaps;
+    }
+
+    /// Says how these offsets become readable without a copy. The text is empty if that is unknown.
+    Text howCorrected(const ReplicaAccount& replica, OffsetSpan offsets) const
+    {
+        const Finding* const cause = causeOf(notes_.problems, replica, offsets);
+        if (Text how = cause != nullptr ? describeCorrection(*cause) : Text(); !how.empty()) {
+            return how;
+        }
+        if (offsets.size() == 1 && isOffsetOfLostMarker(notes_.problems, replica, offsets.from)) {
+            return sentence(CORE_TEXT("core", "The transaction marker is written again."));
+        }
+        const auto plan = planByLogDir_.find(replica.logDir);
+        return plan != planByLogDir_.end() ? describeRename(*plan->second, lastName(replica.name), offsets) : Text();
+    }
+
     void addRecoveredRanges(const ReplicaAccount& before, const Account& after, const RecoveredOffsets& recovered)
     {
         const std::string partition = lastName(before.name);
         const auto describe = [&](OffsetSpan span) {
             DamagedRecords range = rangeIn(before.account, partition, span);
-            range.onlyRecords = after.onlyRecords; // only the later check could read these records
+            range.onlyRecords = recoversOnlyRecords(before.account, after);
             return range;
         };
 
         for (const OffsetSpan& span : recovered.corrected.spans()) {
-            const Finding* const cause = causeOf(notes_.problems, before, span);
-            const Text how = cause != nullptr ? describeCorrection(*cause) : Text();
-            summary_.corrections.push_back({.range = describe(span), .how = how});
+            summary_.corrections.push_back({.range = describe(span), .how = howCorrected(before, span)});
         }
         for (const OffsetSpan& span : recovered.copied.spans()) {
             summary_.copied.push_back(describe(span));
@@ -395,17 +463,15 @@ private:
         });
     }
 
-    /// Fills two members of the summary. `explainedFiles` are the files whose damage the summary tells of, so that a
-    /// brief plan need not repeat its omissions about them. `unseenBrokers` are the brokers outside the case from which
-    /// the user could fetch a replica.
-    void addCausesOfDamage()
+    /// Finds the files whose damage the summary tells of, so that a brief plan need not repeat its omissions about
+    /// them.
+    void addExplainedFiles()
     {
         // Each search for a cause goes through all findings, so only the first ranges get one.
         constexpr std::size_t kMostRanges = 100;
 
         // The remaining damage is what the user must still act on, so its causes are looked up. If none remains, the
-        // plan has repaired or given up everything. The lost ranges are taken then, so that the user hears of a broker
-        // that may still have them before accepting the loss.
+        // plan has repaired or given up everything. The lost ranges are taken then.
         //
         // With both kinds, the lost ranges get no cause. Their files are then not in `explainedFiles`, which at worst
         // prints an omission that repeats the summary.
@@ -417,16 +483,30 @@ private:
                     continue;
                 }
                 const Finding* const cause = causeOf(notes_.problems, replica.before, range.offsets);
-                if (cause == nullptr) {
-                    continue;
+                if (cause != nullptr) {
+                    summary_.explainedFiles.insert(joinPath(range.partition, cause->file));
                 }
-                summary_.explainedFiles.insert(joinPath(range.partition, cause->file));
+            }
+        }
+    }
 
-                // The printed plan shows how to fetch a replica of the first partition only. Any of its findings will
-                // do to look up that partition's brokers, so the last one stays.
-                if (range.partition == ranges.front().partition) {
-                    summary_.unseenBrokers = unseenReplicasOf(case_, *cause);
-                }
+    /// Finds the brokers outside the case from which the user could fetch a replica.
+    void addUnseenBrokers()
+    {
+        std::set<ReplicaKey> affected;
+        for (const PlanSummary::Replica& replica : summary_.replicas) {
+            affected.insert({replica.before.logDir, replica.partition()});
+        }
+
+        // The lookup takes a finding, of which it needs only the replica. So one for each replica is enough.
+        for (const Finding& finding : notes_.problems) {
+            const std::string partition = lastName(finding.partition());
+            const bool isFirstOfReplica = affected.erase({finding.logDir, partition}) > 0;
+            if (!isFirstOfReplica || summary_.unseenBrokers.contains(partition)) {
+                continue;
+            }
+            if (std::optional<std::vector<std::int32_t>> unseen = unseenReplicasOf(case_, finding)) {
+                summary_.unseenBrokers[partition] = std::move(*unseen);
             }
         }
     }
@@ -442,14 +522,15 @@ private:
     PlanSummary summary_;
 };
 
-/// Narrows the view of the case to the partitions whose records the plans change, with all their replicas.
-Case viewingChangedPartitions(const Case& subject, std::span<const RepairPlan> plans)
+/// Narrows the view of the case to the partitions whose records the plans change and to `others`, with all their
+/// replicas.
+Case viewingChangedPartitions(const Case& subject, std::span<const RepairPlan> plans, std::set<std::string> others = {})
 {
-    std::set<std::string> changedDirs;
+    std::set<std::string> wantedDirs = std::move(others);
     std::map<std::size_t, std::set<std::string>> changedByLogDir;
     for (const RepairPlan& plan : plans) {
         const std::set<std::string> dirs = dirsWithChangedRecords(plan);
-        changedDirs.insert(dirs.begin(), dirs.end());
+        wantedDirs.insert(dirs.begin(), dirs.end());
         const std::size_t logDir = subject.indexOf(diskDirectory(plan.rootPath, /*hasRootFiles=*/false).get());
         changedByLogDir[logDir].insert(dirs.begin(), dirs.end());
     }
@@ -457,7 +538,7 @@ Case viewingChangedPartitions(const Case& subject, std::span<const RepairPlan> p
     std::map<std::size_t, std::optional<std::vector<std::string>>> dirsByLogDir;
     for (std::size_t logDir = 0; logDir < subject.logDirs().size(); ++logDir) {
         std::vector<std::string> dirsInView;
-        for (const std::string& dir : changedDirs) {
+        for (const std::string& dir : wantedDirs) {
             // Not every log dir has a replica of each partition, and the check of a directory that does not exist
             // fails. A directory that the plan of this log dir creates exists by then.
             const auto entry = subject.logDirs()[logDir].directory->find(dir);
@@ -471,6 +552,32 @@ Case viewingChangedPartitions(const Case& subject, std::span<const RepairPlan> p
         }
     }
     return subject.viewing(dirsByLogDir);
+}
+
+/// Predicts what a startup still discards after the plans, or returns nothing if that cannot be told. `outcome` is the
+/// check of the partitions whose records change, or null if there are none.
+std::optional<Loss> predictLossAfterPlans(std::span<const RepairPlan> plans, const Case& subject,
+                                          const PlanNotes& notes, const PlanOutcome* outcome, const RunContext& context)
+{
+    const std::set<std::string> endangered = partitionsEndangeredByStartup(notes.loss);
+    if (endangered.empty() || std::ranges::all_of(plans, &RepairPlan::isEmpty)) {
+        return notes.loss;
+    }
+
+    std::set<std::string> unchecked = endangered;
+    for (const RepairPlan& plan : plans) {
+        for (const std::string& dir : dirsWithChangedRecords(plan)) {
+            unchecked.erase(dir);
+        }
+    }
+    if (outcome != nullptr && unchecked.empty()) {
+        return startupLossIn(*outcome, notes);
+    }
+
+    // A plan can also save records without touching them, as by repairing an index or a checkpoint.
+    const Result<PlanOutcome> wider = planOutcome(plans, viewingChangedPartitions(subject, plans, endangered),
+                                                  AssessOptions::atDepth(Depth::Walk), context);
+    return wider ? startupLossIn(wider.value(), notes) : std::nullopt;
 }
 
 } // namespace
@@ -497,13 +604,16 @@ Result<PlanSummary> checkAndSummarize(std::span<const RepairPlan> plans, const C
                                       const RunContext& context)
 {
     if (!changesRecords(plans)) {
-        return summarize(plans, subject, notes, /*after=*/nullptr);
+        PlanSummary summary = summarize(plans, subject, notes, /*after=*/nullptr);
+        summary.lossAfterRepair = predictLossAfterPlans(plans, subject, notes, /*outcome=*/nullptr, context);
+        return summary;
     }
     const Case changedPartitions = viewingChangedPartitions(subject, plans);
     const AssessOptions options = AssessOptions::atDepth(Depth::Walk);
 
     // Commands such as `truncate` and `rebuild` plan without a check.
-    if (!notes.checked) {
+    const bool plannerHasChecked = notes.checked;
+    if (!plannerHasChecked) {
         const Assessment before = assess(changedPartitions, options, context);
         if (before.error) {
             return *before.error;
@@ -517,7 +627,11 @@ Result<PlanSummary> checkAndSummarize(std::span<const RepairPlan> plans, const C
     if (!after) {
         return after.error();
     }
-    return summarize(plans, subject, notes, &after.value());
+    PlanSummary summary = summarize(plans, subject, notes, &after.value());
+    if (plannerHasChecked) {
+        summary.lossAfterRepair = predictLossAfterPlans(plans, subject, notes, &after.value(), context);
+    }
+    return summary;
 }
 
 } // namespace core

@@ -1,0 +1,251 @@
+// An account says what became of each offset of a replica. `before` and `after` are its accounts around the plan. A
+// Text is a sentence that is translated later, and its form with %n is {{plural, singular}, arguments, n}.
+
+#include "core/report/plan/plan_lines.h"
+
+#include <algorithm>
+
+#include "core/health/replicas/replica_phrases.h"
+#include "core/report/plan/damage_phrases.h"
+
+namespace core {
+
+namespace {
+
+bool coversSeveralPartitions(const PlanSummary& summary)
+{
+    const bool amongReplicas = std::ranges::any_of(summary.replicas, [&summary](const PlanSummary::Replica& replica) {
+        return replica.partition() != summary.replicas.front().partition();
+    });
+    // A summary that was made without a check has losses, but no replicas.
+    const bool amongLosses = std::ranges::any_of(summary.lost, [&summary](const DamagedRecords& range) {
+        return range.partition != summary.lost.front().partition;
+    });
+    return amongReplicas || amongLosses;
+}
+
+/// Returns the sentence for the state of the range, with its offsets as %1 and its records as %2.
+const char* damageFormatOf(const DamagedRecords& range)
+{
+    const bool isOne = range.offsets.size() == 1;
+    if (range.prospect == DamagedRecords::Prospect::GivenUp) {
+        return isOne ? CORE_TEXT("core", "%1 is lost: %2.") : CORE_TEXT("core", "%1 are lost: %2.");
+    }
+    if (range.state == OffsetState::Corrupt) {
+        return isOne ? CORE_TEXT("core", "%1 is corrupt: %2.") : CORE_TEXT("core", "%1 are corrupt: %2.");
+    }
+    return isOne ? CORE_TEXT("core", "%1 is missing: %2.") : CORE_TEXT("core", "%1 are missing: %2.");
+}
+
+/// Returns "broker 2", or `path` if the node ID is unknown.
+Text brokerInSentence(std::optional<std::int32_t> node, const Text& path)
+{
+    return node ? nodesPhrase({*node}) : path;
+}
+
+/// Whether the replica can read a record at each of these offsets.
+bool hasRecordAtEachOffset(const Account& account, OffsetSpan offsets)
+{
+    const OffsetSet withoutHoles = offsetsWhere(
+        account, [](const AccountRange& range) { return range.state == OffsetState::Readable && range.holes == 0; });
+    return (OffsetSet({offsets}) - withoutHoles).empty();
+}
+
+/// Returns "300 records, 151.5 KiB". The records are left out if compaction has made their number unknown.
+Text amountOfCopy(const CopiedBatches& copy, const PlanSummary::Replica* target)
+{
+    const TextArg size = arg::fileSize(copy.bytes);
+    if (target == nullptr || !hasRecordAtEachOffset(target->after, copy.offsets)) {
+        return sentence("%1", {size});
+    }
+    return sentence(CORE_TEXT("core", "%1, %2"), {arg::text(recordsPhrase({.offsets = copy.offsets.size()})), size});
+}
+
+/// A compacted log is restored as a whole, so a copy can be much longer than the damage that it repairs.
+Text damagedShareOfCopy(const CopiedBatches& copy, const PlanSummary::Replica* target)
+{
+    if (target == nullptr) {
+        return {};
+    }
+    const std::int64_t damaged = commonOffsets(target->recovered, OffsetSet({copy.offsets})).size();
+    if (damaged == 0 || damaged == copy.offsets.size()) {
+        return {};
+    }
+    return {{CORE_TEXT_N("core", "They include the %n offsets that are corrupt or missing there."),
+             "They include the %n offset that is corrupt or missing there."},
+            {},
+            damaged};
+}
+
+Text describeOtherLoss(const LostRange& lost)
+{
+    const TextArg partition = arg::path(lost.dir);
+    const TextArg from = arg::offset(lost.from.value);
+    const auto bytes = static_cast<std::int64_t>(lost.bytes);
+    const auto records = static_cast<std::int64_t>(lost.records);
+
+    const KindOfLoss kind = kindOfLoss(lost);
+    if (kind == KindOfLoss::BytesWithoutBatch) {
+        return {{CORE_TEXT_N("core", "%n bytes at offset %2 of %1 are lost. They hold no complete batch."),
+                 "%n byte at offset %2 of %1 is lost. It holds no complete batch."},
+                {partition, from},
+                bytes};
+    }
+    if (kind == KindOfLoss::RepeatingBatches) {
+        return {{CORE_TEXT_N("core", "%n records of %1 are lost, because their batches (%3 bytes) repeat offsets "
+                                     "before %2."),
+                 "%n record of %1 is lost, because its batch (%3 bytes) repeats offsets before %2."},
+                {partition, from, arg::count(bytes)},
+                records};
+    }
+    return {{CORE_TEXT_N("core", "%n records of %1 are lost, starting at offset %2. Only this replica has them."),
+             "%n record of %1 is lost, at offset %2. Only this replica has it."},
+            {partition, from},
+            records};
+}
+
+} // namespace
+
+std::size_t listedRowsOf(std::size_t rows, std::size_t mostRows)
+{
+    const bool leavesOutSeveral = rows > mostRows && rows - mostRows > 1;
+    return leavesOutSeveral ? mostRows : rows;
+}
+
+Text unlistedRangesSentence(std::size_t ranges)
+{
+    if (ranges == 0) {
+        return {};
+    }
+    return {{CORE_TEXT_N("core", "%n more ranges are not listed."), "%n more range is not listed."},
+            {},
+            static_cast<std::int64_t>(ranges)};
+}
+
+Text joinedParagraph(std::initializer_list<Text> sentences)
+{
+    Text paragraph;
+    for (const Text& next : sentences) {
+        if (paragraph.empty()) {
+            paragraph = next;
+        } else if (!next.empty()) {
+            paragraph = sentence(CORE_TEXT("core", "%1 %2"), {arg::text(paragraph), arg::text(next)});
+        }
+    }
+    return paragraph;
+}
+
+PlanLines::PlanLines(const PlanSummary& summary)
+    : summary_(summary)
+    , namesPartitions_(coversSeveralPartitions(summary))
+{
+}
+
+Text PlanLines::offsetsOf(const std::string& partition, OffsetSpan offsets) const
+{
+    if (!namesPartitions_) {
+        return offsetsPhrase(OffsetSet({offsets}));
+    }
+    return sentence(offsets.size() == 1 ? CORE_TEXT("core", "offset %1 of %3")
+                                        : CORE_TEXT("core", "offsets %1 to %2 of %3"),
+                    {arg::offset(offsets.from.value), arg::offset(offsets.to.value - 1), arg::path(partition)});
+}
+
+/// Returns "Offsets 5 to 9 of orders-0", for the beginning of a sentence.
+Text PlanLines::subjectOf(const DamagedRecords& range) const
+{
+    // Only `scattered` of the range's offsets are meant, in too many places to list.
+    if (range.scattered > 0) {
+        return sentence(CORE_TEXT("core", "Some of %1"), {arg::text(offsetsOf(range.partition, range.offsets))});
+    }
+
+    const TextArgs args{arg::offset(range.offsets.from.value), arg::offset(range.offsets.to.value - 1),
+                        arg::path(range.partition)};
+    if (range.offsets.size() == 1) {
+        return sentence(namesPartitions_ ? CORE_TEXT("core", "Offset %1 of %3") : CORE_TEXT("core", "Offset %1"), args);
+    }
+    return sentence(
+        namesPartitions_ ? CORE_TEXT("core", "Offsets %1 to %2 of %3") : CORE_TEXT("core", "Offsets %1 to %2"), args);
+}
+
+Text PlanLines::statementAbout(const DamagedRecords& range, const Text& statement) const
+{
+    return sentence(CORE_TEXT("core", "%1: %2"), {arg::text(subjectOf(range)), arg::text(statement)});
+}
+
+Text PlanLines::damageLine(const DamagedRecords& range) const
+{
+    // "Lost" does not say which state the records are in now, so their count does.
+    const bool isLost = range.prospect == DamagedRecords::Prospect::GivenUp;
+    Text records = isLost ? recordsByStatePhrase({&range, 1}) : recordsPhrase(countOf({&range, 1}));
+    if (const Text written = writtenPhrase(range); !written.empty()) {
+        records = sentence(CORE_TEXT("core", "%1, %2"), {arg::text(records), arg::text(written)});
+    }
+    return sentence(damageFormatOf(range), {arg::text(subjectOf(range)), arg::text(records)});
+}
+
+Text PlanLines::correctionLine(const PlanSummary::Correction& correction) const
+{
+    if (!correction.how.empty()) {
+        return statementAbout(correction.range, correction.how);
+    }
+    return sentence(correction.range.offsets.size() == 1 ? CORE_TEXT("core", "%1 becomes readable.")
+                                                         : CORE_TEXT("core", "%1 become readable."),
+                    {arg::text(subjectOf(correction.range))});
+}
+
+Text PlanLines::copyLine(const CopiedBatches& copy, bool namesTarget) const
+{
+    const PlanSummary::Replica* const target = summary_.targetOf(copy);
+    const Text action = sentence(
+        namesTarget ? CORE_TEXT("core", "Copy %1 from %3 to %4 (%2).") : CORE_TEXT("core", "Copy %1 from %3 (%2)."),
+        {arg::text(offsetsOf(copy.partition, copy.offsets)), arg::text(amountOfCopy(copy, target)),
+         arg::text(brokerInSentence(copy.sourceNode, copy.source)),
+         arg::text(brokerInSentence(copy.targetNode, copy.target))});
+    return joinedParagraph({action, damagedShareOfCopy(copy, target)});
+}
+
+std::vector<Text> PlanLines::otherLossLines() const
+{
+    std::vector<Text> lines;
+    for (const LostRange& lost : summary_.otherLosses) {
+        lines.push_back(describeOtherLoss(lost));
+
+        // The last repeating batch can reach beyond the earlier offsets. Later checks show that gap, and not the rest.
+        if (kindOfLoss(lost) == KindOfLoss::RepeatingBatches && lost.from < lost.to) {
+            lines.push_back(
+                sentence(CORE_TEXT("core", "These batches also hold %1 of %2, so the log will have a gap there."),
+                         {arg::text(offsetsPhrase(OffsetSet({{lost.from, lost.to}}))), arg::path(lost.dir)}));
+        }
+    }
+    lines.insert(lines.end(), summary_.transactions.begin(), summary_.transactions.end());
+    return lines;
+}
+
+Text discardedPhrase(const PlanSummary& summary)
+{
+    std::vector<Text> kinds;
+    if (const std::vector<DamagedRecords> onDisk = exceptMissing(summary.lost); !onDisk.empty()) {
+        kinds.push_back(recordsByStatePhrase(onDisk));
+    }
+
+    std::int64_t repeated = 0;
+    for (const auto& [partition, records] : summary.repeatedRecords) {
+        repeated += std::min(records, INT64_MAX - repeated);
+    }
+    if (repeated > 0) {
+        kinds.push_back({{CORE_TEXT_N("core", "%n records in batches that repeat earlier offsets"),
+                          "%n record in a batch that repeats an earlier offset"},
+                         {},
+                         repeated});
+    }
+    if (summary.replacedRecords > 0) {
+        kinds.push_back({{CORE_TEXT_N("core", "%n records that the other replicas do not have"),
+                          "%n record that the other replicas do not have"},
+                         {},
+                         summary.replacedRecords});
+    }
+    return kinds.empty() ? Text() : listPhrase(kinds);
+}
+
+} // namespace core

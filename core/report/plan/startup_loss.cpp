@@ -1,0 +1,128 @@
+// The check before the plans has seen the whole case, but the one after them reads only some partitions. A danger that
+// the second check no longer reports therefore counts as ended only if that check was in a position to see it.
+
+#include "core/report/plan/startup_loss.h"
+
+#include <algorithm>
+
+#include "core/health/loss_words.h"
+#include "core/io/path.h"
+#include "core/report/plan/damage_phrases.h"
+#include "core/report/plan/plan_lines.h"
+
+namespace core {
+
+namespace {
+
+/// Selects the figure of each partition for the records that are in the logs now, and not after a startup.
+constexpr LossKind kDiscardedAtStartup = &PartitionLoss::discarded;
+
+/// Whether the check after the plans has read each replica of these partitions. It leaves out one that stays absent.
+bool hasReadAllReplicas(const PlanOutcome& outcome, const PlanNotes& notes, const std::set<std::string>& partitions)
+{
+    std::set<std::pair<std::size_t, std::string>> read;
+    std::set<std::string> readPartitions;
+    for (const ReplicaAccount& replica : outcome.accounts) {
+        read.emplace(replica.logDir, lastName(replica.name));
+        readPartitions.insert(lastName(replica.name));
+    }
+
+    const auto isLeftOut = [&](const ReplicaAccount& replica) {
+        const std::string partition = lastName(replica.name);
+        return partitions.contains(partition) && !read.contains({replica.logDir, partition});
+    };
+    return std::ranges::includes(readPartitions, partitions) && std::ranges::none_of(notes.accounts, isLeftOut);
+}
+
+/// Whether a broker with an empty disk erases the other replicas. Only a check of its whole log dir finds that.
+bool hasErasingBroker(const PlanNotes& notes)
+{
+    return std::ranges::any_of(notes.problems,
+                               [](const Finding& finding) { return finding.evidence.find("erasingNode").has_value(); });
+}
+
+/// The other causes depend on the kind of the last shutdown, or on which replica is elected.
+bool isDiscardCertain(const Loss& loss)
+{
+    return std::ranges::all_of(loss.partitions, [](const PartitionLoss& each) {
+        return each.discarded.count == 0 || each.cause == PartitionLoss::Cause::Recovery;
+    });
+}
+
+/// `format` has the number of records as %1, and their partitions as %2.
+Text sentenceAboutDiscard(const char* format, const Loss& loss)
+{
+    return sentence(format, {arg::text(recordsPhrase({.offsets = loss.total(kDiscardedAtStartup)})),
+                             arg::text(lossPlacePhrase(loss, kDiscardedAtStartup))});
+}
+
+} // namespace
+
+std::set<std::string> partitionsEndangeredByStartup(const Loss& loss)
+{
+    std::set<std::string> partitions;
+    for (const PartitionLoss& each : loss.partitions) {
+        if (each.discarded.count > 0) {
+            partitions.insert(each.partition);
+        }
+    }
+    return partitions;
+}
+
+std::optional<Loss> startupLossIn(const PlanOutcome& outcome, const PlanNotes& notes)
+{
+    const std::set<std::string> endangered = partitionsEndangeredByStartup(notes.loss);
+    // A startup that fails discards nothing, but will once its failure is fixed.
+    const bool startupFails = outcome.verdict.startup.rating == Rating::Blocked;
+    if (startupFails || hasErasingBroker(notes) || !hasReadAllReplicas(outcome, notes, endangered)) {
+        return std::nullopt;
+    }
+
+    Loss loss = outcome.verdict.loss;
+    std::erase_if(loss.partitions,
+                  [&endangered](const PartitionLoss& each) { return !endangered.contains(each.partition); });
+    return loss;
+}
+
+Text startupLossSentence(const PlanSummary& summary)
+{
+    const Loss& loss = summary.lossWithoutRepair;
+    if (loss.total(kDiscardedAtStartup) == 0) {
+        return {};
+    }
+    return sentenceAboutDiscard(isDiscardCertain(loss)
+                                    ? CORE_TEXT("core", "As the files are now, the next startup discards %1 of %2.")
+                                    : CORE_TEXT("core", "As the files are now, the next startup can discard %1 of %2."),
+                                loss);
+}
+
+Text startupLossOutcomeSentence(const PlanSummary& summary)
+{
+    const std::int64_t before = summary.lossWithoutRepair.total(kDiscardedAtStartup);
+    if (before == 0) {
+        return {};
+    }
+    if (!summary.lossAfterRepair) {
+        return sentence(CORE_TEXT("core", "That danger may remain after this plan, so check again before you start."));
+    }
+
+    const Loss& remaining = *summary.lossAfterRepair;
+    const std::int64_t after = remaining.total(kDiscardedAtStartup);
+    if (after == before) {
+        return sentence(CORE_TEXT("core", "This plan does not prevent that."));
+    }
+    if (after > 0) {
+        return sentenceAboutDiscard(isDiscardCertain(remaining)
+                                        ? CORE_TEXT("core", "After this plan, it still discards %1 of %2.")
+                                        : CORE_TEXT("core", "After this plan, it can still discard %1 of %2."),
+                                    remaining);
+    }
+
+    // The startup may have nothing left to discard only because the plan discards the same records first.
+    if (!discardedPhrase(summary).empty()) {
+        return sentence(CORE_TEXT("core", "With this plan, only the records listed below are lost."));
+    }
+    return sentence(CORE_TEXT("core", "This plan prevents that."));
+}
+
+} // namespace core

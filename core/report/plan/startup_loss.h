@@ -1,0 +1,23 @@
+#pragma once
+// What the next startup discards without a repair, and whether the plan ends that danger. This is the first line of a
+// plan, because it is the reason to accept a smaller loss.
+
+#include "core/repair/planner/plan_outcome.h"
+#include "core/report/plan/plan_summary.h"
+
+namespace core {
+
+/// Returns the partitions of which a startup discards records, or can do so.
+std::set<std::string> partitionsEndangeredByStartup(const Loss& loss);
+
+/// Returns what a startup still discards of the partitions that were endangered before the plans. `outcome` is the
+/// check of those partitions after the plans. Returns nothing if that check could have missed a danger.
+std::optional<Loss> startupLossIn(const PlanOutcome& outcome, const PlanNotes& notes);
+
+/// Says how many records the next startup discards from the files as they are now. Empty if it discards none.
+Text startupLossSentence(const PlanSummary& summary);
+
+/// Returns the sentence that follows startupLossSentence(), and says whether the plan prevents that loss.
+Text startupLossOutcomeSentence(const PlanSummary& summary);
+
+} // namespace core
