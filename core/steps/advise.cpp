@@ -26,6 +26,7 @@
 #include "core/steps/rehearsal.h"
 #include "core/steps/step_limit.h"
 #include "core/steps/step_order.h"
+#include "core/steps/step_parts.h"
 #include "core/steps/step_rules.h"
 #include "core/steps/stop_warning.h"
 
@@ -209,11 +210,26 @@ void insertCheckBeforeRepairs(std::vector<Step>& procedure)
     if (firstRepair == procedure.end()) {
         return;
     }
-    const Text text =
-        sentence(CORE_TEXT("core", "If you have restored or changed any file, repeat this check and follow the new "
-                                   "steps. The steps below apply to the files before any change."));
+    const Text text = sentence(CORE_TEXT(
+        "core",
+        "If you have restored or changed any file, repeat this check and follow its steps instead of those below."));
     const Step check{.text = text, .incidents = firstRepair->incidents};
     procedure.insert(firstRepair, check);
+}
+
+/// Several problems in an archive share the step that says to extract it. That step stands behind the advice for the
+/// first of them, where it would seem not to concern the others, so it is moved behind theirs too.
+void moveExtractionBehindAdvice(std::vector<Step>& procedure, const CaseFacts& facts)
+{
+    const auto extraction = std::ranges::find(procedure, extractionText(facts), &Step::text);
+    if (extraction == procedure.end()) {
+        return;
+    }
+    const auto isPlainAdvice = [](const Step& step) {
+        return step.kind == StepSpec::Own && step.command.empty() && !step.needsCluster;
+    };
+    const auto next = std::next(extraction);
+    std::rotate(extraction, next, std::find_if_not(next, procedure.end(), isPlainAdvice));
 }
 
 /// Fills in the procedure of the assessment, and the steps of each of its incidents.
@@ -238,6 +254,7 @@ void fillInSteps(Assessment& assessment, const CaseFacts& facts, ChosenRepairs r
     // Each problem shows the steps of the common procedure that serve it.
     const std::vector<StepBroker> brokers = stepBrokersOf(facts.subject(), ofProblems);
     assessment.steps = orderSteps(ofProblems, std::move(repairs.steps), brokers, closingCheck(facts, workingDir));
+    moveExtractionBehindAdvice(assessment.steps, facts);
     if (mayChangeFilesByHand) {
         insertCheckBeforeRepairs(assessment.steps);
     }

@@ -126,7 +126,7 @@ RehearsalDecision decideOnRehearsal(const Case& subject, const Assessment& asses
         return {.whyNot = sentence(CORE_TEXT("core", "another broker is still running"))};
     }
     if (!assessment.verdict.complete) {
-        return {.whyNot = sentence(CORE_TEXT("core", "not everything was checked"))};
+        return {.whyNot = sentence(CORE_TEXT("core", "the check is incomplete"))};
     }
     return {.rehearses = true};
 }

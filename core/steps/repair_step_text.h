@@ -10,6 +10,7 @@ namespace core {
 struct HelpedProblem {
     const Finding* fix = nullptr;
     std::vector<const Finding*> openBefore = {}; // the occurrence's repairable problems before the command
+    bool hasNothingToRestore = false;            // its fix is a restore, but no replica has what another lacks
 };
 
 /// What the trial of a command has shown. A trial is a rehearsal if one is possible, and otherwise assumes success.

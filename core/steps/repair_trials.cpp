@@ -20,6 +20,7 @@
 
 #include <algorithm>
 
+#include "core/repair/planner/case_dir.h"
 #include "core/steps/loss_text.h"
 #include "core/steps/repair_step_text.h"
 
@@ -52,7 +53,32 @@ Text lossOfRequest(const RepairRequest& request, const CaseRepair& before, const
             transactions.push_back(now.transactions[i]);
         }
     }
-    return lossText(lost, transactions);
+
+    // A step's loss completes a sentence, so it must begin with a thing that is lost.
+    Text loss = lossText(lost, transactions);
+    if (!transactions.empty() && lossText(lost, {}).empty()) {
+        return sentence(CORE_TEXT("core", "the outcome of at least one transaction. %1"), {arg::text(loss)});
+    }
+    return loss;
+}
+
+/// Whether the fix is a restore from other replicas although none of them has anything to give, so that the command can
+/// only accept the loss. `open` are the problems of the fix's incident, in all replicas.
+bool isRestoreWithoutSource(const Finding& fix, const std::vector<const Finding*>& open, const Assessment& assessment)
+{
+    // A restore with steps of its own replaces records that the replica has, whatever it lacks.
+    if (fix.repair.verb != RepairVerb::Restore || fix.stepsFrom != nullptr || fix.repair.loses.empty()) {
+        return false;
+    }
+
+    const auto mayGetBatches = [&assessment](const Finding* problem) {
+        if (problem->repair.verb != RepairVerb::Restore) {
+            return false;
+        }
+        const ReplicaNeeds* const needs = needsAmongPeers(*problem, assessment.replicas);
+        return needs == nullptr || !needs->fills.empty() || needs->lost.empty();
+    };
+    return std::ranges::count(open, &fix) > 0 && std::ranges::none_of(open, mayGetBatches);
 }
 
 } // namespace
@@ -119,7 +145,11 @@ void RepairTrials::offer(const RepairRequest& request, const CandidateGroup& gro
     for (const Member& member : members) {
         if (wasHelped(member)) {
             incidents.insert(member.candidate->incident);
-            effect.helped.push_back({.fix = &problems_.fixOf(*member.candidate), .openBefore = member.openBefore});
+            const Finding& fix = problems_.fixOf(*member.candidate);
+            effect.helped.push_back(
+                {.fix = &fix,
+                 .openBefore = member.openBefore,
+                 .hasNothingToRestore = isRestoreWithoutSource(fix, member.openBefore, assessment_)});
         }
     }
     if (effect.helped.empty()) {
@@ -188,7 +218,7 @@ Text RepairTrials::assumedLoss(const RepairRequest& request, const CandidateGrou
     if (group.size() == 1 && !ofFirst.empty()) {
         return ofFirst;
     }
-    return sentence(CORE_TEXT("core", "the records that its plan lists."));
+    return sentence(CORE_TEXT("core", "the records that the plan lists."));
 }
 
 /// A command helps if it ends a decisive problem. Ending another problem counts only once no decisive one remains.

@@ -320,6 +320,23 @@ std::vector<Step> stepsForMeasuredDisks(const IncidentFacts& incident)
     return steps;
 }
 
+/// Names the brokers whose server logs report the full disk, if the case has several brokers and all those are in it.
+Text whereDiskWasFull(const IncidentFacts& incident)
+{
+    const Case& subject = incident.ofCase().subject();
+    std::set<std::int32_t> nodes;
+    for (const Incident* const occurrence : incident.occurrences()) {
+        // A finding from the log of a broker outside the case is filed under the first log directory.
+        const Broker& broker = subject.brokerOf(incident.ofCase().finding(occurrence->cause).logDir);
+        const bool isAuthor = loggedFullDisk(subject, broker) != nullptr;
+        if (subject.brokers().size() == 1 || !isAuthor || !broker.nodeId) {
+            return sentence(CORE_TEXT("core", "the broker's host"));
+        }
+        nodes.insert(*broker.nodeId);
+    }
+    return nodesPhrase(std::vector<std::int32_t>(nodes.begin(), nodes.end()));
+}
+
 std::vector<Step> stepsForLoggedFullDisk(const IncidentFacts& incident)
 {
     const CaseFacts& ofCase = incident.ofCase();
@@ -337,9 +354,11 @@ std::vector<Step> stepsForLoggedFullDisk(const IncidentFacts& incident)
                                     "broker ran out of inodes or quota. This command shows the free inodes.")),
                         .command = "df -i " + shellPath(logDir)});
     } else {
-        work.push_back({.text = sentence(CORE_TEXT(
-                            "core", "Enlarge the volume on the broker's host, unless space was freed since this was "
-                                    "logged. On a full disk, log recovery in Kafka 4.x can empty a segment."))});
+        work.push_back(
+            {.text =
+                 sentence(CORE_TEXT("core", "Enlarge the volume on %1, unless space has been freed since the error was "
+                                            "logged. On a full disk, log recovery in Kafka 4.x can empty a segment."),
+                          {arg::text(whereDiskWasFull(incident))})});
         work.push_back(listLargestFilesStep("LOG_DIR"));
     }
 

@@ -66,7 +66,8 @@ void recheckAfterStart(const IncidentFacts& /*incident*/, std::vector<Step>& ste
 {
     for (Step& step : steps) {
         if (step.kind == StepSpec::Recheck) {
-            step.text = sentence(CORE_TEXT("core", "Check again with the broker's new server log."));
+            step.text =
+                sentence(CORE_TEXT("core", "After the startup, repeat the check with the broker's new server log."));
             step.needsCluster = true;
         }
     }
@@ -113,7 +114,8 @@ void holdBeforeCheck(const IncidentFacts& incident, std::vector<Step>& steps)
     // would be followed by that start, so the Hold goes before it. `rehearsed` tells the reader of the JSON report that
     // the loss was simulated, and is no generic warning.
     const Text text = sentence(
-        CORE_TEXT("core", "Do not start a broker yet. A simulated startup after these repairs still lost records: %1"),
+        CORE_TEXT("core",
+                  "Do not start a broker yet, because a simulated startup after these repairs still lost records. %1"),
         {arg::text(incident.lossAfterRepairs())});
     const auto checkOrEnd = std::ranges::find(steps, StepSpec::Check, &Step::kind);
     steps.insert(checkOrEnd, Step{.text = text, .kind = StepSpec::Hold, .rehearsed = true});
@@ -149,8 +151,8 @@ void postponeToNextCheck(const IncidentFacts& incident, std::vector<Step>& steps
     const bool worksOnFiles = stopsBroker(steps);
     if (worksOnFiles || incident.isOnBrokerWithManualChange()) {
         const Text text =
-            sentence(CORE_TEXT("core", "Do not start a broker yet. Files must be changed manually first. The next "
-                                       "check then gives the steps for the remaining problems."));
+            sentence(CORE_TEXT("core", "Once you have changed the files by hand, the next check gives the steps for "
+                                       "the remaining problems. Do not start a broker before that check."));
         steps = {Step{.text = text, .kind = StepSpec::Hold}};
     }
 }
@@ -159,8 +161,8 @@ void postponeUntilThereIsRoom(const IncidentFacts& incident, std::vector<Step>& 
 {
     const bool comesAfterStart = std::ranges::all_of(steps, &Step::needsCluster);
     if (!comesAfterStart && (stopsBroker(steps) || incident.isOnBrokerWithoutRoom())) {
-        const Text text = sentence(CORE_TEXT("core", "Do not start a broker yet. Once the disk has room, the next "
-                                                     "check gives the steps for the remaining problems."));
+        const Text text = sentence(CORE_TEXT("core", "Once the disk has room, the next check gives the steps for the "
+                                                     "remaining problems. Do not start a broker before that check."));
         steps = {Step{.text = text, .kind = StepSpec::Hold}};
     }
 }

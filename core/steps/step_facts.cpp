@@ -62,12 +62,15 @@ std::vector<const Finding*> disksWithoutRoom(const CaseFacts& ofCase)
     return disks;
 }
 
-bool hasLogDirThatIsNotOnDisk(const Case& subject)
+const CaseLogDir* firstLogDirThatIsNotOnDisk(const Case& subject)
 {
-    return std::ranges::any_of(subject.logDirs(), [](const CaseLogDir& logDir) {
+    for (const CaseLogDir& logDir : subject.logDirs()) {
         const bool isAskedAbout = !logDir.views.empty();
-        return isAskedAbout && !logDir.directory->diskPath();
-    });
+        if (isAskedAbout && !logDir.directory->diskPath()) {
+            return &logDir;
+        }
+    }
+    return nullptr;
 }
 
 } // namespace
@@ -201,7 +204,7 @@ CaseFacts::CaseFacts(const Case& subject, const AssessOptions& options, const As
     , assessment_(assessment)
     , commands_(subject, options)
     , incidents_(std::move(incidents))
-    , isReadOnly_(hasLogDirThatIsNotOnDisk(subject))
+    , readOnlyLogDir_(firstLogDirThatIsNotOnDisk(subject))
     , hasUnreadFiles_(unreadReplicas(subject, assessment).has_value())
 {
     // Behind a problem that comes first, the others already wait for the next check.

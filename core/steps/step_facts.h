@@ -62,7 +62,9 @@ public:
     const Finding& finding(std::size_t index) const { return assessment_.findings[index]; }
     FindingFacts factsOf(const Finding& finding) const { return {case_, assessment_, finding}; }
 
-    bool isReadOnly() const { return isReadOnly_; }
+    bool isReadOnly() const { return readOnlyLogDir_ != nullptr; }
+    /// Returns the first log directory that was asked about and is not on disk, or null.
+    const CaseLogDir* readOnlyLogDir() const { return readOnlyLogDir_; }
     bool hasUnreadFiles() const { return hasUnreadFiles_; }
     /// Whether all other problems must wait for one, such as an interrupted repair or lost cluster metadata.
     bool hasProblemThatComesFirst() const;
@@ -77,7 +79,7 @@ private:
     const Assessment& assessment_;
     CaseCommands commands_;
     std::vector<Repeats> incidents_;
-    bool isReadOnly_;
+    const CaseLogDir* readOnlyLogDir_;
     bool hasUnreadFiles_;
     std::vector<const Finding*> manualChanges_;
 };

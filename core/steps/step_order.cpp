@@ -268,14 +268,10 @@ private:
             return;
         }
 
-        // The same step starts the last turn's brokers, unless an incident forbids that or has its own words for it.
-        // Such words stand for the start of all these brokers, and follow this check whichever turn their own broker
-        // was in.
-        const bool startsBrokers = !lastTurn.empty() && !isStartForbidden_ && stages_[Stage::Start].empty();
-        if (startsBrokers && isClusterDown(lastTurn)) {
-            check_.text = sentence(CORE_TEXT("core", "Check again, then start the brokers."));
-        } else if (startsBrokers) {
-            check_.text = sentence(CORE_TEXT("core", "Check again, then start %1."), {arg::text(namesOf(lastTurn))});
+        // The same step starts the last turn's brokers, unless an incident has its own words for that. Such words stand
+        // for the start of all these brokers, and follow this check whichever turn their own broker was in.
+        if (!lastTurn.empty() && stages_[Stage::Start].empty()) {
+            check_.text = checkAndStartText(lastTurn);
         }
 
         // A later check has the same command, and would look like this step printed twice.
@@ -285,6 +281,21 @@ private:
             }
         }
         procedure_.push_back(std::move(check_));
+    }
+
+    Text checkAndStartText(const Turn& turn) const
+    {
+        const bool isWholeCluster = isClusterDown(turn);
+        const Text brokers = isWholeCluster ? sentence(CORE_TEXT("core", "the brokers")) : namesOf(turn);
+        if (isStartForbidden_) {
+            return sentence(
+                CORE_TEXT("core", "Check again, and start %1 only when no earlier step or check still forbids it."),
+                {arg::text(brokers)});
+        }
+        if (isWholeCluster) {
+            return sentence(CORE_TEXT("core", "Check again, then start the brokers."));
+        }
+        return sentence(CORE_TEXT("core", "Check again, then start %1."), {arg::text(brokers)});
     }
 
     void appendStartsOfIncidents()

@@ -96,6 +96,56 @@ Step fetchCopyStep(const CaseFacts& ofCase, const Finding& fix)
             .takesCopy = true};
 }
 
+std::set<std::string> partitionsOfIncident(const IncidentFacts& incident)
+{
+    std::set<std::string> partitions;
+    for (const Incident* const occurrence : incident.occurrences()) {
+        partitions.insert(lastName(incident.ofCase().finding(occurrence->fix).partition()));
+    }
+    return partitions;
+}
+
+/// Returns the command that accepts the loss in the incident's partitions and in no others. Returns nothing if it could
+/// not run on these files, or would be too long to stand in a sentence.
+std::optional<std::string> commandToAcceptLoss(const IncidentFacts& incident)
+{
+    constexpr std::size_t kMostPartitions = 3;
+    const CaseFacts& ofCase = incident.ofCase();
+    RepairRequest request = ofCase.commands().request();
+    request.acceptLoss = true;
+    request.partitions = partitionsOfIncident(incident);
+
+    const bool canRun = !ofCase.isReadOnly() && !incident.isOnlyInLiveCopy();
+    const bool canNamePartitions = !request.partitions.contains("") && request.partitions.size() <= kMostPartitions;
+    if (!canRun || !canNamePartitions) {
+        return std::nullopt;
+    }
+    return ofCase.commands().repair(request);
+}
+
+/// Returns the name by which the user knows the files that cannot be changed. Standard input and pasted bytes have
+/// none.
+std::string nameOfReadOnlyLogDir(const CaseFacts& ofCase)
+{
+    const CaseLogDir* const logDir = ofCase.readOnlyLogDir();
+    if (logDir == nullptr) {
+        return {};
+    }
+    const CaseView& view = logDir->views.front();
+    if (!view.prefix.empty()) {
+        return view.prefix;
+    }
+    const std::vector<std::string>& given = ofCase.subject().inputs()[view.input].paths;
+    return given.empty() || given.front() == "-" ? std::string() : lastName(given.front());
+}
+
+/// A refusal is either a clause, as errors usually are, or whole sentences.
+bool isWholeSentence(const TextArg& refusal)
+{
+    const std::string words = english(refusal);
+    return !words.empty() && words.front() >= 'A' && words.front() <= 'Z';
+}
+
 } // namespace
 
 std::vector<Step> give::stop(const IncidentFacts& incident)
@@ -164,10 +214,19 @@ std::vector<Step> give::acceptLoss(const IncidentFacts& incident)
                                                        "records back. The broker can run without them.")
                                    : kNoOtherReplica;
 
-    // The step has no command to paste, because the user must look for a backup first.
-    const Text text = sentence(CORE_TEXT("core", "%1 If there is no backup, run repair with --accept-loss to record "
-                                                 "the loss. Later checks then no longer count it as a problem."),
-                               {arg::text(sentence(reason))});
+    // The command is only mentioned, and is not one to run, because the user must look for a backup first.
+    const std::optional<std::string> command = commandToAcceptLoss(incident);
+    if (!command) {
+        return {
+            Step{.text = sentence(CORE_TEXT("core", "%1 If there is no backup, run seglens repair with --accept-loss, "
+                                                    "so that later checks do not report the loss as a problem."),
+                                  {arg::text(sentence(reason))})}};
+    }
+    const Text text = sentence(
+        CORE_TEXT("core",
+                  "%1 If there is no backup of %2, run %3 so that later checks do not report the loss as a problem."),
+        {arg::text(sentence(reason)), arg::text(partitionDirsPhrase(partitionsOfIncident(incident))),
+         arg::name(escapeName(*command))});
     return {Step{.text = text}};
 }
 
@@ -185,9 +244,10 @@ std::vector<Step> give::hintAtOtherReplica(const IncidentFacts& incident)
     // Unlike in fetchCopyStep(), there may be no other replica. So the command is only mentioned, and is not one to
     // run.
     const std::string restore = incident.ofCase().commands().restoreFromCopy(incident.fix());
-    const Text text = sentence(CORE_TEXT("core", "Before you accept a loss, look for a replica of the partition on "
-                                                 "another broker. If there is one, copy it here and run %1 instead."),
-                               {arg::name(escapeName(restore))});
+    const Text text =
+        sentence(CORE_TEXT("core", "Before you accept a loss, look for a replica of the partition on another broker. "
+                                   "If there is one, copy it here and restore the records from it with %1."),
+                 {arg::name(escapeName(restore))});
     return {Step{.text = text, .takesCopy = true}};
 }
 
@@ -213,11 +273,9 @@ std::vector<Step> give::checkOriginal(const IncidentFacts& /*incident*/)
     return {Step{.text = text}};
 }
 
-std::vector<Step> give::extractFirst(const IncidentFacts& /*incident*/)
+std::vector<Step> give::extractFirst(const IncidentFacts& incident)
 {
-    const Text text = sentence(CORE_TEXT("core", "To get the repair commands, extract or copy the whole partition into "
-                                                 "a directory and check that."));
-    return {Step{.text = text}};
+    return {Step{.text = extractionText(incident.ofCase())}};
 }
 
 std::vector<Step> give::grantAccess(const IncidentFacts& /*incident*/)
@@ -268,9 +326,14 @@ Step instead::runFullCheck(const OccurrenceFacts& /*occurrence*/)
 
 Step instead::holdAfterRefusal(const OccurrenceFacts& occurrence)
 {
-    const Text text = sentence(CORE_TEXT("core", "Seglens has no safe repair for this: %1. Back up the files, and do "
-                                                 "not start any broker until you have decided what to keep."),
-                               {arg::error(*occurrence.candidate().refusal)});
+    const TextArg refusal = arg::error(*occurrence.candidate().refusal);
+    const Text reason = sentence(isWholeSentence(refusal)
+                                     ? CORE_TEXT("core", "Seglens has no safe repair for this problem. %1.")
+                                     : CORE_TEXT("core", "Seglens has no safe repair for this problem, because %1."),
+                                 {refusal});
+    const Text text = sentence(
+        CORE_TEXT("core", "%1 Back up the files, and do not start any broker until you have decided what to keep."),
+        {arg::text(reason)});
     return {.text = text, .kind = StepSpec::Hold};
 }
 
@@ -278,10 +341,24 @@ Step instead::fixByHand(const OccurrenceFacts& occurrence)
 {
     const Finding& fix = occurrence.fix();
     const Text text = sentence(
-        CORE_TEXT("core", "In a simulation, this problem remained after all repairs: %1 To fix it by hand: %2"),
+        CORE_TEXT("core", "The simulated repairs left the following problem, so you must fix it by hand. %1 %2"),
         {arg::text(fix.sentence), arg::text(fix.repair.how)});
     const bool isLossOrWorse = fix.severity <= Severity::Loss;
     return {.text = text, .kind = isLossOrWorse ? StepSpec::Hold : StepSpec::Own};
+}
+
+Text extractionText(const CaseFacts& ofCase)
+{
+    // One archive withholds the commands of the whole case, so a problem in a plain directory can get this step too.
+    const std::string name = nameOfReadOnlyLogDir(ofCase);
+    if (name.empty()) {
+        return sentence(CORE_TEXT(
+            "core",
+            "To get the repair commands, extract or copy the whole partition into a directory and check that."));
+    }
+    return sentence(CORE_TEXT("core", "Seglens cannot change the files in %1. To get the repair commands, extract or "
+                                      "copy the whole partition into a directory, and check that directory instead."),
+                    {arg::path(name)});
 }
 
 void appendCatalogueStep(std::vector<Step>& steps, const StepSpec& spec, const Finding& finding,

@@ -56,11 +56,11 @@ Text outageOfPartitions(const ClusterState& cluster, const PlannedStop& stop, co
     }
 
     if (!offline.empty()) {
-        return sentence(CORE_TEXT("core", "Stopping it takes %1 offline until it restarts."),
+        return sentence(CORE_TEXT("core", "Stopping this broker takes %1 offline until the broker is back."),
                         {arg::text(listPhrase(offline))});
     }
     if (!readOnly.empty()) {
-        return sentence(CORE_TEXT("core", "While it is stopped, writes with acks=all fail for %1."),
+        return sentence(CORE_TEXT("core", "While this broker is stopped, writes with acks=all fail for %1."),
                         {arg::text(listPhrase(readOnly))});
     }
     return {};
@@ -75,8 +75,8 @@ Text worstOutage(const ClusterState& cluster, const PlannedStop& stop, const Min
         return {};
     }
     if (endsQuorumMajority(cluster, stop)) {
-        return sentence(CORE_TEXT("core", "While it is stopped, the controller quorum has no majority, so no leader "
-                                          "can be elected and the cluster can go offline."));
+        return sentence(CORE_TEXT("core", "While this node is stopped, the controller quorum has no majority, so no "
+                                          "leader can be elected and the cluster can go offline."));
     }
     return outageOfPartitions(cluster, stop, minIsrOf);
 }

@@ -533,7 +533,7 @@ private Q_SLOTS:
         QVERIFY2(mentions(kinds, "stop repair start stop repair ") && kinds.ends_with("check "), steps.dump(1).c_str());
         const auto stop =
             std::ranges::find(steps, "stop", [](const Json& each) { return each.at("kind").get<std::string>(); });
-        VERIFY_SAYS(stop[0].value("text", ""), "broker 2. While it is stopped"); // the warning about availability
+        VERIFY_SAYS(stop[0].value("text", ""), "broker 2. While this"); // the warning about availability
         QVERIFY(stop[1].at("rehearsed") == false);
         VERIFY_SAYS(stop[1].value("text", ""), "running");
         VERIFY_SAYS(stop[2].value("command", ""), "--under-replicated-partitions");
