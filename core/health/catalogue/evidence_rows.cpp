@@ -84,7 +84,7 @@ const CheckRow kEvidenceRows[] = {
               kEvidenceSection},
      .traits = Trait::Logged,
      .facts = kLoggedFacts,
-     .verify = {CORE_TEXT("core", "Verify that the broker does not log this error again.")},
+     .verify = {CORE_TEXT("core", "Verify that the error is not logged again.")},
      .text = {.message = {kLoggedProof},
               .cause = kLoggedMeaning,
               .effect = BrokerEffect::LeavesIt,
@@ -93,7 +93,7 @@ const CheckRow kEvidenceRows[] = {
               .consequence = {CORE_TEXT("core", "{problem}.")}},
      .variants =
          {kNoLongerShown,
-          {.variant = "of-broker", .consequence = {CORE_TEXT("core", "{broker} reports a problem. {problem}.")}},
+          {.variant = "of-broker", .consequence = {CORE_TEXT("core", "{problem}. {broker} logged this.")}},
           {.variant = "loss", .consequence = {CORE_TEXT("core", "Records of {where} may be lost. {problem}.")}},
           {.variant = "unavailable", .consequence = {CORE_TEXT("core", "Clients cannot use {where}. {problem}.")}},
           {.variant = "writes", .consequence = {CORE_TEXT("core", "Writes to {where} are rejected. {problem}.")}},

@@ -35,13 +35,12 @@ const CheckRow kSegmentSetRows[] = {
                                             "{firstBase}, above the high watermark {highWatermark}.")},
               .cause = CORE_TEXT("core", "The first segments were deleted manually."),
               .effect = BrokerEffect::DoesNotNotice,
-              .inService = CORE_TEXT("core", "Consumers cannot fetch offsets below {firstBase} from this replica."),
+              .inService = CORE_TEXT("core", "This broker cannot serve offsets below {firstBase}."),
               .fix = {RepairVerb::Propose, false,
                       CORE_TEXT("core", "Restore the segments from a backup, or copy the partition from a replica "
                                         "that has these offsets and all later ones intact."),
                       CORE_TEXT("core", "The records before the first segment.")},
-              .consequence = {CORE_TEXT("core",
-                                        "Consumers cannot read {dir} below offset {firstBase} from this replica.")}},
+              .consequence = {CORE_TEXT("core", "The records of {dir} below offset {firstBase} are missing.")}},
      .variants =
          {{.variant = "leader-epoch",
            .message = {CORE_TEXT("core",

@@ -239,20 +239,19 @@ const CheckRow kStartupRows[] = {
                {"newClusterId", FactKind::Name},
                {"check", FactKind::Name},
                {"snapshotOffset", FactKind::LogOffset}},
-     .text =
-         {.message = {CORE_TEXT("core", "__cluster_metadata-0 has indexes or producer snapshots, but no .log file.")},
-          .cause = CORE_TEXT("core", "The files were mistaken for application logs and deleted, or a copy "
-                                     "filter or .gitignore dropped *.log."),
-          .effect = BrokerEffect::MakesWorse,
-          .inService = CORE_TEXT("core", "Unless other controllers have the metadata, the node forgets its topics. "
-                                         "It stops serving their partitions, and can delete them."),
-          .fix = {RepairVerb::Propose, false,
-                  CORE_TEXT(
-                      "core",
-                      "If only your copy lacks the .log files, copy them too. Otherwise restore them from a backup, or "
-                      "start this node only while other controllers that have the metadata are running.")},
-          .consequence = {CORE_TEXT("core", "The files of the metadata log are missing, so this node no longer "
-                                            "knows its topics.")}},
+     .text = {.message = {CORE_TEXT("core",
+                                    "__cluster_metadata-0 has indexes or producer snapshots, but no .log file.")},
+              .cause = CORE_TEXT("core", "The files were mistaken for application logs and deleted, or a copy "
+                                         "filter or .gitignore dropped *.log."),
+              .effect = BrokerEffect::MakesWorse,
+              .inService = CORE_TEXT("core", "Unless other controllers have the metadata, the node forgets its topics. "
+                                             "It stops serving their partitions, and can delete them."),
+              .fix = {RepairVerb::Propose, false,
+                      CORE_TEXT("core", "Confirm that the .log files are missing on the node too, and not only in your "
+                                        "copy. Then restore them from a backup, or start this node only while other "
+                                        "controllers that have the metadata are running.")},
+              .consequence = {CORE_TEXT("core", "The files of the metadata log are missing, so this node no longer "
+                                                "knows its topics.")}},
      .variants = {kBeginAdoption,
                   {.variant = "after-snapshot",
                    .message = {CORE_TEXT("core", "__cluster_metadata-0 has no .log file. The node starts from its "
@@ -261,9 +260,10 @@ const CheckRow kStartupRows[] = {
                                           "Unless other controllers have the later changes, the node stops serving the "
                                           "topics and partitions that were created after the snapshot."),
                    .fix = {RepairVerb::Propose, false,
-                           CORE_TEXT("core", "If only your copy lacks the .log files, copy them too. Otherwise keep "
-                                             "the snapshot: never empty or reformat a single controller. Start the "
-                                             "other controllers first, or restore the files from a backup.")},
+                           CORE_TEXT("core",
+                                     "Confirm that the .log files are missing on the node too, and not only in your "
+                                     "copy. Then restore them from a backup, or start the other controllers first. "
+                                     "Keep the snapshot, and never empty or reformat a single controller.")},
                    .traits = Trait::MissingRecords,
                    .consequence = {CORE_TEXT(
                        "core", "This node has lost the metadata changes at or after offset {snapshotOffset}.")}},
@@ -416,7 +416,10 @@ const CheckRow kStartupRows[] = {
               .effect = BrokerEffect::LeavesIt,
               .fix = {.how = kOtherVotersFirst},
               .consequence = {CORE_TEXT("core", "Node {node} can fail to start if it starts before the other voters.")},
-              .steps = {{.text = kOtherVotersFirst,
+              .steps = {{.text =
+                             CORE_TEXT("core", "Start the other voters first. Once they have elected a leader, start "
+                                               "node {node}. If it still exits with an IllegalStateException, start it "
+                                               "again. This command shows whether there is a leader."),
                          .command = "kafka-metadata-quorum.sh --bootstrap-server HOST:PORT describe --status",
                          .kind = StepSpec::Start}}},
      .variants = {{.variant = "outdated",
@@ -527,25 +530,24 @@ const CheckRow kStartupRows[] = {
      .text = {.message = {CORE_TEXT("core", "{earlier} and {current} have the same node ID, but different metadata "
                                             "logs. The one in {current} is newer.")},
               .cause = CORE_TEXT("core", "The cluster was set up again in other directories."),
-              .inService = CORE_TEXT("core", "A broker that uses {current} does not read these files."),
+              .inService = CORE_TEXT("core", "A broker that uses the newer directory does not read these files."),
               .fix = {.how = CORE_TEXT(
                           "core", "Never list both directories in log.dirs, and do not copy topic IDs between them.")},
               .consequence = {CORE_TEXT("core", "{earlier} is probably left over from an earlier cluster.")},
               .confirm = {CORE_TEXT("core", "Confirm that the broker's log.dirs lists {current}.")}},
-     .variants = {{.variant = "container",
-                   .message = {CORE_TEXT("core", "{earlier} and {current} are named after two containers, and "
-                                                 "{current} was written later.")},
-                   .cause = CORE_TEXT("core", "log.dirs contains the host name, which changes with each container."),
-                   .fix = {.how = CORE_TEXT("core", "Set log.dirs (KAFKA_LOG_DIRS) and the broker's ID to fixed values "
-                                                    "that match the directory whose records you need. Keep the other "
-                                                    "directory as a backup, and never list both.")},
-                   .consequence = {CORE_TEXT_N("core", "A new container started with an empty log directory, and left "
-                                                       "the records of %n partitions behind in {earlier}."),
-                                   "A new container started with an empty log directory, and left the records of %n "
-                                   "partition behind in {earlier}."}},
-                  {.variant = "container-with-id",
-                   .fix = {.how = CORE_TEXT("core",
-                                            "To serve these records again, stop the broker, point log.dirs "
+     .variants =
+         {{.variant = "container",
+           .message = {CORE_TEXT("core", "This log directory and the newer {current} are named after two containers.")},
+           .cause = CORE_TEXT("core", "log.dirs contains the host name, which changes with each container."),
+           .fix = {.how = CORE_TEXT("core", "Set log.dirs (KAFKA_LOG_DIRS) and the broker's ID to fixed values "
+                                            "that match the directory whose records you need. Keep the other "
+                                            "directory as a backup, and never list both.")},
+           .consequence = {CORE_TEXT_N("core", "A new container started with an empty log directory, and left "
+                                               "the records of %n partitions behind in {earlier}."),
+                           "A new container started with an empty log directory, and left the records of %n "
+                           "partition behind in {earlier}."}},
+          {.variant = "container-with-id",
+           .fix = {.how = CORE_TEXT("core", "To serve these records again, stop the broker, point log.dirs "
                                             "(KAFKA_LOG_DIRS) to {earlier} only, and set {settings}. Move {current}, "
                                             "which holds the records written since then, to a backup location.")}}}},
     {.info = {"dir-unknown-to-version", Depth::Glance, CORE_TEXT("core", "Directory from a newer Kafka version"),

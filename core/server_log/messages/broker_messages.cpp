@@ -201,7 +201,9 @@ const LogMessage kBrokerMessages[] = {
      .title = CORE_TEXT("core", "broker.id is higher than reserved.broker.max.id allows"),
      .meaning = CORE_TEXT(
          "core", "In ZooKeeper mode, IDs above reserved.broker.max.id, 1000 by default, cannot be set by hand."),
-     .fix = CORE_TEXT("core", "To keep this ID, set broker.id.generation.enable=false."),
+     .fix = CORE_TEXT(
+         "core", "If you need to set broker.id, use the ID in meta.properties of the log directory that the broker is "
+                 "to serve, and also set broker.id.generation.enable=false. Otherwise remove broker.id."),
      .impact = Impact::Problem},
 
     // This row, like the others about one setting, must come before invalid-setting, which takes any ConfigException.

@@ -35,7 +35,7 @@ constexpr const char* kFixLostLogDir =
 const LogMessage kKilledInRecovery = {
     .id = "killed-in-recovery",
     .versions = "0.8+",
-    .title = CORE_TEXT("core", "The broker is killed or stopped during log recovery"),
+    .title = CORE_TEXT("core", "Kafka is killed or stopped before log recovery can finish"),
     .meaning = CORE_TEXT("core", "A liveness probe, a service timeout or a memory limit ends the process too early, so "
                                  "the next startup has to run log recovery again."),
     .fix = CORE_TEXT("core",
@@ -50,7 +50,7 @@ const LogMessage kKilledInStartup = {
     .patterns = {"Kafka server is still starting up, cannot shut down", "failed startup probe", "failed liveness probe",
                  "start operation timed out"},
     .versions = "0.8+",
-    .title = CORE_TEXT("core", "The broker is killed or stopped before it is ready"),
+    .title = CORE_TEXT("core", "Kafka is killed or stopped before it is ready"),
     .meaning = CORE_TEXT(
         "core", "A liveness probe, a service timeout or a memory limit ends the process. The lines before that "
                 "show what it was waiting for."),

@@ -52,7 +52,7 @@ const LogMessage kDirectoryMessages[] = {
                   "There is not enough space on the disk", "设备上没有空间", "磁盘空间不足"},
      .versions = "0.8+",
      .findings = {.ids = "fs-disk-full disk-largest-topic setting-keeps-data"},
-     .title = CORE_TEXT("core", "No space left on the disk"),
+     .title = CORE_TEXT("core", "The disk has no space left"),
      .meaning = CORE_TEXT(
          "core", "A write failed because the file system has no free blocks, inodes or quota. If it holds a log "
                  "directory, the broker takes that directory offline."),
@@ -65,7 +65,7 @@ const LogMessage kDirectoryMessages[] = {
     {.id = "too-many-open-files",
      .patterns = {"Exception*Too many open files", "打开的文件过多"},
      .versions = "0.8+",
-     .title = CORE_TEXT("core", "File descriptor limit reached"),
+     .title = CORE_TEXT("core", "The file descriptor limit was reached"),
      .meaning = CORE_TEXT("core", "The process has run out of file descriptors. A broker needs one for each segment "
                                   "and each connection, so they can be used up by a flood of new topics, a low "
                                   "segment.ms or segment.bytes, or connections that clients leave open."),
@@ -76,7 +76,7 @@ const LogMessage kDirectoryMessages[] = {
     {.id = "map-failed",
      .patterns = {"IOException: Map failed", "OutOfMemoryError: Map failed"},
      .versions = "0.8+",
-     .title = CORE_TEXT("core", "File cannot be memory-mapped"),
+     .title = CORE_TEXT("core", "A file cannot be memory-mapped"),
      .meaning =
          CORE_TEXT("core", "The process has run out of memory mappings or address space. A broker maps up to two index "
                            "files for each segment."),
@@ -147,7 +147,7 @@ const LogMessage kDirectoryMessages[] = {
      .patterns = {"Failed to acquire lock on file .lock"},
      .versions = "0.8+",
      .findings = {.ids = "lock-held"},
-     .title = CORE_TEXT("core", "Log directory is in use"),
+     .title = CORE_TEXT("core", "The log directory is in use"),
      .meaning =
          CORE_TEXT("core", "Another process holds the lock on .lock: a running broker, or a repair in progress. The "
                            "existence of the file alone does not cause this error."),
@@ -178,7 +178,7 @@ const LogMessage kDirectoryMessages[] = {
                   "Received invalid partition leader epoch entry"},
      .versions = "0.8+",
      .findings = {.ids = "ck-malformed lepoch-malformed lepoch-negative"},
-     .title = CORE_TEXT("core", "Checkpoint file cannot be read"),
+     .title = CORE_TEXT("core", "A checkpoint file cannot be read"),
      .meaning = CORE_TEXT(
          "core",
          "A checkpoint file is malformed, typically after a power failure or a manual edit. Depending on the file and "
@@ -192,7 +192,7 @@ const LogMessage kDirectoryMessages[] = {
                   "caused truncation of conflicting entries"},
      .versions = "2.0+",
      .findings = {.traits = Trait::LeaderEpochs, .ids = "batch-header-outside-crc-damaged"},
-     .title = CORE_TEXT("core", "Conflicting leader epoch entries dropped"),
+     .title = CORE_TEXT("core", "Conflicting leader epoch entries were dropped"),
      .meaning = CORE_TEXT(
          "core",
          "A new leader epoch replaced entries with the same or a higher epoch or start offset. This is harmless "
@@ -204,7 +204,7 @@ const LogMessage kDirectoryMessages[] = {
      .patterns = {"is not in the form of topic-partition"},
      .versions = "0.9+",
      .findings = {.ids = "dir-foreign-name"},
-     .title = CORE_TEXT("core", "Unexpected directory in the log directory"),
+     .title = CORE_TEXT("core", "The log directory contains an unexpected directory"),
      .meaning = CORE_TEXT("core", "Every subdirectory of a log directory must be named TOPIC-PARTITION. Any other "
                                   "directory, such as lost+found or a backup, makes startup fail."),
      .fix = CORE_TEXT(
@@ -217,7 +217,7 @@ const LogMessage kDirectoryMessages[] = {
      .patterns = {"during logs loading*NumberFormatException"},
      .versions = "0.8+",
      .findings = {.ids = "seg-name-not-canonical psnap-bad-name lepoch-malformed"},
-     .title = CORE_TEXT("core", "Invalid number while loading logs"),
+     .title = CORE_TEXT("core", "Kafka found an invalid number while loading logs"),
      .meaning = CORE_TEXT("core", "A file in a partition directory has a segment suffix but no numeric name, or "
                                   "leader-epoch-checkpoint contains text. Startup fails."),
      .fix = CORE_TEXT("core",
@@ -228,7 +228,7 @@ const LogMessage kDirectoryMessages[] = {
     {.id = "duplicate-partition",
      .patterns = {"Duplicate log directories for", "Duplicate log directories found"},
      .versions = "0.8+",
-     .title = CORE_TEXT("core", "Partition exists in two log directories"),
+     .title = CORE_TEXT("core", "A partition exists in two log directories"),
      .meaning = CORE_TEXT("core", "The broker does not start with two copies of a partition. Duplicates are left "
                                   "behind after a manual copy, or after a disk fails during a replica move."),
      .fix = CORE_TEXT(
@@ -291,7 +291,7 @@ const LogMessage kDirectoryMessages[] = {
                   "Failed to read meta.properties file under dir *(No such file"},
      .versions = "0.9+",
      .findings = {.ids = "meta-missing"},
-     .title = CORE_TEXT("core", "meta.properties not found"),
+     .title = CORE_TEXT("core", "meta.properties was not found"),
      .meaning = CORE_TEXT(
          "core",
          "The log directory is not formatted, the volume is not mounted, or log.dirs points to the wrong directory."),
@@ -380,7 +380,7 @@ const LogMessage kDirectoryMessages[] = {
     {.id = "corrupt-bootstrap-checkpoint",
      .patterns = {"No FeatureLevelRecord for metadata.version"},
      .versions = "3.3+ (KRaft)",
-     .title = CORE_TEXT("core", "Bootstrap metadata is incomplete"),
+     .title = CORE_TEXT("core", "The bootstrap metadata is incomplete"),
      .meaning = CORE_TEXT("core", "bootstrap.checkpoint contains no metadata.version, and the node does not start."),
      .fix = CORE_TEXT(
          "core", "If the metadata log already contains records, move bootstrap.checkpoint out of the log directory."),
@@ -391,7 +391,7 @@ const LogMessage kDirectoryMessages[] = {
                   "Unable to register because the broker does not support",
                   "Unable to register broker *UNSUPPORTED_VERSION", "Unable to register broker *API version problem"},
      .versions = "3.3+ (KRaft)",
-     .title = CORE_TEXT("core", "Unsupported metadata.version"),
+     .title = CORE_TEXT("core", "The metadata.version is not supported"),
      .meaning =
          CORE_TEXT("core", "The metadata has a feature level that this Kafka version does not know. This happens after "
                            "a downgrade, or after an upgrade to Kafka 4 from a metadata.version below 3.3."),
@@ -403,7 +403,7 @@ const LogMessage kDirectoryMessages[] = {
      .patterns = {"Found duplicate TopicRecord"},
      .versions = "3.6+ (KRaft)",
      .findings = {.ids = "kraft-duplicate-topic"},
-     .title = CORE_TEXT("core", "Topic created twice in the metadata log"),
+     .title = CORE_TEXT("core", "A topic is created twice in the metadata log"),
      .meaning =
          CORE_TEXT("core", "The metadata log creates a topic that already exists, so the controller stops. Two quorums "
                            "wrote to this log, for example after controllers were added to controller.quorum.voters."),
@@ -416,7 +416,7 @@ const LogMessage kDirectoryMessages[] = {
      .patterns = {"Resetting first dirty offset of {dir}"},
      .versions = "0.8+",
      .findings = {.ids = "ck-cleaner-out-of-range"},
-     .title = CORE_TEXT("core", "Cleaner checkpoint out of range"),
+     .title = CORE_TEXT("core", "The cleaner checkpoint is out of range"),
      .meaning = CORE_TEXT(
          "core", "The offset in cleaner-offset-checkpoint is outside the log, so log compaction starts again at "
                  "the log start offset."),
@@ -470,7 +470,7 @@ const LogMessage kDirectoryMessages[] = {
      .patterns = {"from interrupted swap operation"},
      .versions = "0.8+",
      .findings = {.ids = "tmp-swap tmp-cleaned seg-duplicate-base-swap"},
-     .title = CORE_TEXT("core", "Interrupted log compaction"),
+     .title = CORE_TEXT("core", "Log compaction was interrupted"),
      .meaning = CORE_TEXT("core", "The broker stopped while it was replacing segments with their compacted version. It "
                                   "completes the replacement at startup."),
      .fix = kFixNothing,
@@ -479,7 +479,7 @@ const LogMessage kDirectoryMessages[] = {
     {.id = "unclean-shutdown",
      .patterns = {"Recovering unflushed segment", "since no clean shutdown file was found"},
      .versions = "0.8+",
-     .title = CORE_TEXT("core", "Log recovery at startup"),
+     .title = CORE_TEXT("core", "Log recovery ran at startup"),
      .meaning = CORE_TEXT(
          "core", "After an unclean shutdown, the broker verifies every segment from the recovery point onwards. The "
                  "metadata log is verified at every startup. This message does not indicate corruption."),
@@ -521,7 +521,7 @@ const LogMessage kDirectoryMessages[] = {
      .versions = "1.0+",
      .findings = {.ids = "fs-unreadable fs-log-not-writable fs-index-not-writable fs-dir-not-writable fs-disk-full "
                          "lock-not-writable ck-malformed lepoch-malformed pmeta-malformed"},
-     .title = CORE_TEXT("core", "An I/O error in a log directory"),
+     .title = CORE_TEXT("core", "An I/O error occurred in a log directory"),
      .meaning = CORE_TEXT("core", "An I/O error takes a log directory offline. The broker stops if that was its last "
                                   "online log directory, or the one with the metadata log."),
      .fix =

@@ -71,7 +71,7 @@ const LogMessage kSegmentMessages[] = {
      .file = ".index",
      .findings = {.ids = "idx-zero-tail-active idx-zero-tail-inactive idx-all-zero idx-size-not-multiple "
                          "idx-last-offset-below-base idx-last-offset-not-above-base"},
-     .title = CORE_TEXT("core", "Offset index failed its sanity check"),
+     .title = CORE_TEXT("core", "An offset index failed its sanity check"),
      .meaning = CORE_TEXT("core", "Usually the broker was killed, so its preallocated index still ends in zeros. Kafka "
                                   "mistakes these zeros for an entry at the base offset. The message says nothing "
                                   "about the records, and Kafka 2.3 and later no longer make this check."),
@@ -88,7 +88,7 @@ const LogMessage kSegmentMessages[] = {
      .versions = "0.10.1–2.2, kafka-dump-log",
      .file = ".timeindex",
      .findings = {.traits = Trait::TimeIndex},
-     .title = CORE_TEXT("core", "Time index failed its sanity check"),
+     .title = CORE_TEXT("core", "A time index failed its sanity check"),
      .meaning = CORE_TEXT("core", "The last entry or the size of the .timeindex file is invalid. A last timestamp of 0 "
                                   "means that the preallocated file was not trimmed. Kafka 2.2 and older rebuild the "
                                   "file. Later versions trust it, so retention can delete the segment early."),
@@ -103,7 +103,7 @@ const LogMessage kSegmentMessages[] = {
      .versions = "0.11+",
      .file = ".txnindex",
      .findings = {.traits = Trait::TxnIndex},
-     .title = CORE_TEXT("core", "Invalid transaction index entry"),
+     .title = CORE_TEXT("core", "A transaction index has an invalid entry"),
      .meaning =
          CORE_TEXT("core", "An entry of the .txnindex file is invalid. An offset below the base offset triggers log "
                            "recovery of the segment. An unknown version stops startup."),
@@ -128,7 +128,7 @@ const LogMessage kSegmentMessages[] = {
      .versions = "0.8–1.0, 2.3+",
      .file = ".index",
      .findings = {.ids = "idx-missing"},
-     .title = CORE_TEXT("core", "Offset index not found"),
+     .title = CORE_TEXT("core", "An offset index was not found"),
      .meaning = CORE_TEXT("core",
                           "A segment has no .index file. The broker recovers the segment, even after a clean shutdown, "
                           "and truncates it at its first corrupt batch, if any."),
@@ -139,7 +139,7 @@ const LogMessage kSegmentMessages[] = {
      .patterns = {"Found an orphaned index file"},
      .versions = "0.8+",
      .findings = {.ids = "idx-orphan seg-missing seg-gap seg-active-missing"},
-     .title = CORE_TEXT("core", "Index file without a log file"),
+     .title = CORE_TEXT("core", "An index has no .log file"),
      .meaning = CORE_TEXT(
          "core", "The broker deletes an index whose .log file is missing. This is harmless after an interrupted "
                  "deletion. If the segment was in the middle or at the end of the log, its records are gone."),
@@ -154,13 +154,13 @@ const LogMessage kSegmentMessages[] = {
      .versions = "0.8+",
      .findings = {.traits = Trait::OffsetIndex | Trait::TimeIndex,
                   .ids = "batch-offset-backwards batch-header-outside-crc-damaged"},
-     .title = CORE_TEXT("core", "Index entry out of order"),
+     .title = CORE_TEXT("core", "An index entry is out of order"),
      .meaning = CORE_TEXT(
          "core", "A new index entry is lower than the last one. Either offsets go backwards in the log, or the "
                  "index is ahead of the log. Startup or the append fails."),
-     .fix =
-         CORE_TEXT("core", "Run seglens check. Rebuild the index if only the index is wrong. If offsets go backwards, "
-                           "copy the partition from a replica that has all its offsets intact."),
+     .fix = CORE_TEXT("core",
+                      "Give seglens check the partition's directory. Rebuild the index if only the index is wrong. If "
+                      "offsets go backwards, copy the partition from a replica that has all its offsets intact."),
      .impact = Impact::Problem},
 
     {.id = "index-too-small",
@@ -168,7 +168,7 @@ const LogMessage kSegmentMessages[] = {
                   "during logs loading*newPosition > limit"},
      .versions = "0.8+",
      .findings = {.ids = "idx-unindexable idx-active-larger-than-config"},
-     .title = CORE_TEXT("core", "Index does not fit segment.index.bytes"),
+     .title = CORE_TEXT("core", "An index does not fit segment.index.bytes"),
      .meaning = CORE_TEXT(
          "core", "The segment needs more index entries than segment.index.bytes allows. Usually that setting or "
                  "index.interval.bytes was lowered after the segment was written."),
@@ -180,7 +180,7 @@ const LogMessage kSegmentMessages[] = {
      .patterns = {"Trying to roll a new log segment*while it already exists"},
      .versions = "1.1–2.1",
      .findings = {.ids = "idx-full-empty-segment"},
-     .title = CORE_TEXT("core", "Empty segment cannot be rolled"),
+     .title = CORE_TEXT("core", "An empty segment cannot be rolled"),
      .meaning = CORE_TEXT("core",
                           "The active segment is empty but its index counts as full. Kafka 1.1.0 to 2.1.0 reject every "
                           "append. Later versions log a warning and recreate the segment."),
@@ -249,14 +249,15 @@ const LogMessage kSegmentMessages[] = {
      .versions = "0.10+",
      .file = ".log",
      .findings = {.traits = Trait::CorruptLog, .ids = "idx-position-not-batch-start"},
-     .title = CORE_TEXT("core", "Invalid batch length"),
+     .title = CORE_TEXT("core", "A batch has an invalid length"),
      .meaning = CORE_TEXT(
          "core",
          "Kafka expected a batch and read an impossible length. A size of 0 means zeros in the .log file, typically "
          "after a power failure. An index entry that points into the middle of a batch has the same effect."),
-     .fix = CORE_TEXT("core",
-                      "Run seglens check on the partition's files to find the cause. Trailing zeros and an incorrect "
-                      "index can be repaired. Repairing corruption inside a segment requires another replica."),
+     .fix = CORE_TEXT(
+         "core",
+         "To find the cause, give seglens check the partition's directory with its .log files. Trailing zeros and an "
+         "incorrect index can be repaired. Repairing corruption inside a segment requires another replica."),
      .impact = Impact::Reads},
 
     {.id = "codec-library",
@@ -294,7 +295,7 @@ const LogMessage kSegmentMessages[] = {
      .versions = "0.8+",
      .file = ".log",
      .findings = {.traits = Trait::CorruptLog, .ids = "idx-position-not-batch-start"},
-     .title = CORE_TEXT("core", "Batch failed its CRC check"),
+     .title = CORE_TEXT("core", "A batch failed its CRC check"),
      .meaning = CORE_TEXT(
          "core",
          "The bytes of a batch changed on disk, in memory or on the network. Brokers serve batches without "
@@ -307,7 +308,7 @@ const LogMessage kSegmentMessages[] = {
      .versions = "0.11+",
      .file = ".log",
      .findings = {.traits = Trait::CorruptLog, .ids = "idx-position-not-batch-start"},
-     .title = CORE_TEXT("core", "Unknown message format version"),
+     .title = CORE_TEXT("core", "A batch has an unknown message format version"),
      .meaning = CORE_TEXT(
          "core", "The magic byte is not 0, 1 or 2. Either the batch header is corrupt, or the read did not start "
                  "at a batch boundary."),
@@ -320,7 +321,7 @@ const LogMessage kSegmentMessages[] = {
      .versions = "0.11+",
      .file = ".log",
      .findings = {.ids = "batch-undecodable batch-count-mismatch batch-crc-mismatch"},
-     .title = CORE_TEXT("core", "Records of a batch cannot be decoded"),
+     .title = CORE_TEXT("core", "The records of a batch cannot be decoded"),
      .meaning = CORE_TEXT(
          "core", "The records do not match the batch header or cannot be decompressed. If the CRC is valid, the "
                  "batch was written this way and every replica has it."),
@@ -335,7 +336,7 @@ const LogMessage kSegmentMessages[] = {
      .versions = "0.8+",
      .file = ".log",
      .findings = {.traits = Trait::CorruptLog, .ids = "idx-position-not-batch-start"},
-     .title = CORE_TEXT("core", "Fetch returned corrupt data"),
+     .title = CORE_TEXT("core", "A fetch returned corrupt data"),
      .meaning = CORE_TEXT(
          "core", "A follower or consumer cannot get past this offset. The data comes from the leader, so check "
                  "the leader's files."),
@@ -350,7 +351,7 @@ const LogMessage kSegmentMessages[] = {
      .findings =
          {.ids =
               "batch-offset-overflow batch-offset-below-base log-wrong-segment-name batch-header-outside-crc-damaged"},
-     .title = CORE_TEXT("core", "Offset does not fit its segment"),
+     .title = CORE_TEXT("core", "An offset does not fit its segment"),
      .meaning = CORE_TEXT(
          "core", "An offset is below the base offset or more than 2147483647 above it. Kafka 2.0 and later split "
                  "a segment whose last batch overflows. In the other cases startup fails."),
@@ -362,7 +363,7 @@ const LogMessage kSegmentMessages[] = {
      .versions = "2.1+",
      .file = ".log",
      .findings = {.ids = "log-size-limit"},
-     .title = CORE_TEXT("core", "Segment exceeds 2 GiB"),
+     .title = CORE_TEXT("core", "A segment exceeds 2 GiB"),
      .meaning = CORE_TEXT(
          "core", "Positions in a segment are 32-bit integers, so the broker cannot open this file and does not "
                  "start. The segment has to be split."),
@@ -373,7 +374,7 @@ const LogMessage kSegmentMessages[] = {
      .patterns = {"Deleting all segments because logEndOffset"},
      .versions = "2.2.1+",
      .findings = {.ids = "log-start-beyond-leo"},
-     .title = CORE_TEXT("core", "All segments deleted at startup"),
+     .title = CORE_TEXT("core", "All segments were deleted at startup"),
      .meaning = CORE_TEXT(
          "core", "The offset in log-start-offset-checkpoint is above the log end offset, so the broker discards the "
                  "whole log. This happens when segments are removed by hand or restored from an older backup."),
@@ -387,7 +388,7 @@ const LogMessage kSegmentMessages[] = {
      .versions = "0.11+",
      .file = ".snapshot",
      .findings = {.ids = "psnap-corrupt"},
-     .title = CORE_TEXT("core", "Producer snapshot cannot be loaded"),
+     .title = CORE_TEXT("core", "A producer snapshot cannot be loaded"),
      .meaning = CORE_TEXT(
          "core", "The broker deletes the snapshot and rebuilds the producer state from an older one and the log. "
                  "Startup takes longer."),
@@ -400,7 +401,7 @@ const LogMessage kSegmentMessages[] = {
      .versions = "0.11+",
      .file = ".log",
      .findings = {.ids = "txn-marker-undecodable"},
-     .title = CORE_TEXT("core", "Transaction marker cannot be decoded"),
+     .title = CORE_TEXT("core", "A transaction marker cannot be decoded"),
      .meaning = CORE_TEXT(
          "core",
          "A control batch is not a valid COMMIT or ABORT marker. Startup fails whenever the broker replays it."),
@@ -411,12 +412,13 @@ const LogMessage kSegmentMessages[] = {
      .patterns = {"Expected transactional write from producer"},
      .versions = "0.11+",
      .findings = {.ids = "txn-nontransactional-inside psnap-content-mismatch psnap-open-txn-stale"},
-     .title = CORE_TEXT("core", "Non-transactional batch in an open transaction"),
+     .title = CORE_TEXT("core", "An open transaction contains a non-transactional batch"),
      .meaning = CORE_TEXT(
          "core", "A producer with an open transaction wrote a non-transactional batch. If the batch is already "
                  "in the log, startup fails when the broker replays it."),
-     .fix = CORE_TEXT("core", "Run seglens check. Rebuild the producer snapshots if they are stale; otherwise copy the "
-                              "partition from a replica that has all its offsets intact."),
+     .fix =
+         CORE_TEXT("core", "Give seglens check the partition's directory. Rebuild the producer snapshots if they are "
+                           "stale; otherwise copy the partition from a replica that has all its offsets intact."),
      .impact = Impact::Problem},
 
     {.id = "producer-state-not-replayed",
@@ -429,8 +431,9 @@ const LogMessage kSegmentMessages[] = {
      .meaning =
          CORE_TEXT("core", "While rebuilding the producer state, the broker finds an older producer or coordinator "
                            "epoch after a newer one, and fails to start. No running producer is involved."),
-     .fix = CORE_TEXT("core", "Run seglens check. Rebuild the producer snapshots if they are stale; otherwise copy the "
-                              "partition from a replica that has all its offsets intact."),
+     .fix =
+         CORE_TEXT("core", "Give seglens check the partition's directory. Rebuild the producer snapshots if they are "
+                           "stale; otherwise copy the partition from a replica that has all its offsets intact."),
      .impact = Impact::Problem},
 
     {.id = "sequence-out-of-order",
@@ -439,7 +442,7 @@ const LogMessage kSegmentMessages[] = {
      .versions = "0.11+",
      .findings = {.ids =
                       "pid-sequence-gap psnap-none-clean psnap-content-mismatch ck-hw-beyond-leo seg-active-missing"},
-     .title = CORE_TEXT("core", "Unexpected producer sequence number"),
+     .title = CORE_TEXT("core", "A batch has an unexpected producer sequence number"),
      .meaning = CORE_TEXT(
          "core", "The leader rejected a batch because it does not follow the producer's previous one. An earlier "
                  "request failed, or the leader lost records or producer state."),
@@ -563,7 +566,7 @@ const LogMessage kSegmentMessages[] = {
                   "Offset mismatch for partition"},
      .versions = "0.8+",
      .findings = {.ids = "batch-offset-backwards batch-overlaps-next-segment batch-header-outside-crc-damaged"},
-     .title = CORE_TEXT("core", "Follower cannot append the fetched offsets"),
+     .title = CORE_TEXT("core", "A follower cannot append the fetched offsets"),
      .meaning = CORE_TEXT(
          "core", "The fetched batches do not continue the follower's log. The replicas have diverged, or offsets "
                  "go backwards on the leader."),
