@@ -14,6 +14,7 @@
 #include "core/base/kafka_names.h"
 #include "core/base/release_rules.h"
 #include "core/base/shell_word.h"
+#include "core/health/replicas/replica_phrases.h"
 #include "core/io/copy_tree.h"
 #include "core/io/file_writer.h"
 #include "core/io/path.h"
@@ -226,7 +227,7 @@ private:
             }
         }
         for (const PartitionKey& key : absent) {
-            skip(CORE_TEXT("core", "Not found in these log directories: %1 (%2 in all)."), key);
+            skip(CORE_TEXT("core", "These log directories do not contain %1."), key);
         }
     }
 
@@ -236,32 +237,30 @@ private:
         const StorageDir& dir = storage_.logDirs[live.logDir];
         const std::vector<std::int32_t> replicas = currentReplicas(dir, key, request_.current);
         if (replicas.empty()) {
-            skip(CORE_TEXT("core", "Not planned, because the replica list is unknown or changing: %1 (%2 in all). Pass "
+            skip(CORE_TEXT("core", "No move is planned for %1, because the replica list is unknown or changing. Pass "
                                    "the current output of kafka-topics.sh --describe to seglens move --assignment."),
                  key);
         } else if (dirs.live.size() > 1 || std::ranges::count(replicas, *dir.broker.nodeId) == 0) {
-            skip(CORE_TEXT("core", "Not planned, because the partition is in two log directories or is not assigned to "
-                                   "this broker: %1 (%2 in all)."),
+            skip(CORE_TEXT("core", "No move is planned for %1. A partition cannot be moved if it is in two log "
+                                   "directories or is not assigned to this broker."),
                  key);
         } else if (live.logDir != request_.target) {
             movable_[live.logDir].emplace(live.use.logBytes, key);
         }
     }
 
-    /// Each reason has one note, which names its first partition and counts them all.
+    /// Each reason has one note, which names its first few partitions and counts the rest.
     void skip(const char* reason, const PartitionKey& key)
     {
         plan_.complete = false;
-        const auto [known, isNew] = skipped_.try_emplace(reason, plan_.notes.size());
+        const auto [known, isNew] = skipped_.try_emplace(reason, SkippedPartitions{.note = plan_.notes.size()});
         if (isNew) {
-            plan_.notes.push_back(sentence(reason, {arg::name(key.shown()), arg::count(1)}));
-        } else {
-            Text& note = plan_.notes[known->second];
-            const std::vector<TextArg> args = note.args.list();
-            const TextArg& firstPartition = args[0];
-            const std::int64_t count = args[1].number;
-            note.args = {firstPartition, arg::count(count + 1)};
+            plan_.notes.emplace_back();
         }
+
+        SkippedPartitions& skipped = known->second;
+        skipped.names.push_back(sentence("%1", {arg::name(key.shown())}));
+        plan_.notes[skipped.note] = sentence(reason, {arg::text(listPhrase(skipped.names))});
     }
 
     void add(const BySize::value_type& replica, std::size_t from, std::size_t to)
@@ -292,11 +291,10 @@ private:
                 if (to != targets_.end()) {
                     add(*each, from, *to);
                 } else if (targets_.empty()) {
-                    skip(CORE_TEXT("core", "Not planned, because there is no destination: %1 (%2 in all)."), key);
+                    skip(CORE_TEXT("core", "No move is planned for %1, because there is no destination."), key);
                 } else {
-                    skip(
-                        CORE_TEXT("core", "Not planned, because no destination has enough free space: %1 (%2 in all)."),
-                        key);
+                    skip(CORE_TEXT("core", "No move is planned for %1, because no destination has enough free space."),
+                         key);
                 }
             }
         }
@@ -397,7 +395,12 @@ private:
     std::map<std::uint64_t, std::int64_t> room_; // by device
     std::vector<std::size_t> targets_;           // the log dirs that may receive replicas
     std::int64_t plannedBytes_ = 0;
-    std::map<const char*, std::size_t> skipped_; // the note for each reason
+
+    struct SkippedPartitions {
+        std::size_t note = 0; // index in the plan's notes
+        std::vector<Text> names = {};
+    };
+    std::map<const char*, SkippedPartitions> skipped_; // by reason
 };
 
 /// Reads a replica that is in its destination, and tells whether it is intact and complete.

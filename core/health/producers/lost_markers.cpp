@@ -256,56 +256,61 @@ Text placeOfLostMarker(const LostMarker& lost)
     const bool isOneOffset = lost.exactOffset || lost.holeTo - lost.holeFrom == 1;
     const TextArg from = arg::offset((isOneOffset && lost.marker ? lost.marker->offset : lost.holeFrom).value);
     if (isOneOffset) {
-        return sentence(CORE_TEXT("core", "at offset %1"), {from});
+        return sentence(CORE_TEXT("core", "It belongs at offset %1."), {from});
     }
     if (lost.holeTo == kNoEnd) {
-        return sentence(CORE_TEXT("core", "at or after offset %1"), {from});
+        return sentence(CORE_TEXT("core", "It belongs at or after offset %1."), {from});
     }
-    return sentence(CORE_TEXT("core", "between offsets %1 and %2"), {from, arg::offset(lost.holeTo.value - 1)});
+    return sentence(CORE_TEXT("core", "It belongs between offsets %1 and %2."),
+                    {from, arg::offset(lost.holeTo.value - 1)});
 }
 
 const char* patternOfLostMarker(const LostMarker& lost)
 {
     if (lost.outcome == TxnEnd::Abort) {
-        return CORE_TEXT("core", "%1 lacks the ABORT marker of producer %2 %3.");
+        return CORE_TEXT("core", "%1 lacks an ABORT marker of producer %2.");
     }
     if (lost.outcome == TxnEnd::Commit) {
-        return CORE_TEXT("core", "%1 lacks the COMMIT marker of producer %2 %3.");
+        return CORE_TEXT("core", "%1 lacks a COMMIT marker of producer %2.");
     }
     if (lost.ended) {
-        return CORE_TEXT("core",
-                         "%1 lacks a marker of producer %2 %3, and nothing shows whether it was COMMIT or ABORT.");
+        return CORE_TEXT("core", "%1 lacks a marker of producer %2, and nothing shows whether it was COMMIT or ABORT.");
     }
-    return CORE_TEXT("core", "%1 may lack a COMMIT or ABORT marker of producer %2 %3.");
+    return CORE_TEXT("core", "%1 may lack a COMMIT or ABORT marker of producer %2.");
 }
 
-Text whatIsLost(const LostMarker& lost, const std::string& dir)
+Text recordsOfLostTransaction(const LostMarker& lost)
 {
-    return sentence(patternOfLostMarker(lost),
-                    {arg::path(dir), arg::number(lost.producerId), arg::text(placeOfLostMarker(lost))});
+    const TextArgs offsets{arg::offset(lost.firstOffset.value), arg::offset(lost.lastOffset.value)};
+    if (lost.records == 0) { // they are not on this disk
+        return sentence(CORE_TEXT("core", "The transaction spans offsets %1 to %2."), offsets);
+    }
+    return {{CORE_TEXT_N("core", "The transaction has %n records at offsets %1 to %2."),
+             "The transaction has %n record at offset %1."},
+            offsets,
+            static_cast<std::int64_t>(lost.records)};
 }
 
 const char* withoutMarker(const LostMarker& lost)
 {
     if (lost.otherwise == TxnEnd::Unknown) {
-        return CORE_TEXT("core", "Without the marker, the transaction with %1 stays open and blocks read_committed "
-                                 "consumers until the producer's next marker decides its outcome.");
+        return CORE_TEXT("core", "Without the marker, it stays open and blocks read_committed consumers until the "
+                                 "producer's next marker decides its outcome.");
     }
     if (lost.outcome == lost.otherwise) {
-        return CORE_TEXT(
-            "core",
-            "Without the marker, the transaction with %1 merges into the next one, which has the same outcome.");
+        return CORE_TEXT("core", "Without the marker, it merges into the next one, which has the same outcome.");
     }
     if (lost.otherwise == TxnEnd::Commit) {
         return lost.outcome == TxnEnd::Abort
-                   ? CORE_TEXT("core", "Without the marker, read_committed consumers get an aborted transaction: %1.")
-                   : CORE_TEXT("core", "Without the marker, read_committed consumers get a transaction that may have "
-                                       "been aborted: %1.");
+                   ? CORE_TEXT("core", "Without the marker, read_committed consumers get it although it was aborted.")
+                   : CORE_TEXT(
+                         "core",
+                         "Without the marker, read_committed consumers get it although it may have been aborted.");
     }
     return lost.outcome == TxnEnd::Commit
-               ? CORE_TEXT("core", "Without the marker, read_committed consumers skip a committed transaction: %1.")
-               : CORE_TEXT("core", "Without the marker, read_committed consumers skip a transaction that may have been "
-                                   "committed: %1.");
+               ? CORE_TEXT("core", "Without the marker, read_committed consumers skip it although it was committed.")
+               : CORE_TEXT("core",
+                           "Without the marker, read_committed consumers skip it although it may have been committed.");
 }
 
 } // namespace
@@ -347,15 +352,12 @@ OffsetSet regainedOffsets(std::span<const LostMarker> markers, const OffsetSet& 
 
 Text lostMarkerText(const LostMarker& lost, const std::string& dir)
 {
-    const TextArg first = arg::offset(lost.firstOffset.value);
-    const TextArg last = arg::offset(lost.lastOffset.value);
-    const Text records = lost.records == 0 // they are not on this disk
-                             ? sentence(CORE_TEXT("core", "records at offsets %1 to %2"), {first, last})
-                             : Text{{CORE_TEXT_N("core", "%n records at offsets %1 to %2"), "%n record at offset %1"},
-                                    {first, last},
-                                    static_cast<std::int64_t>(lost.records)};
-    return sentence(CORE_TEXT("core", "%1 %2"),
-                    {arg::text(whatIsLost(lost, dir)), arg::text(sentence(withoutMarker(lost), {arg::text(records)}))});
+    const Text whatIsLost = sentence(patternOfLostMarker(lost), {arg::path(dir), arg::number(lost.producerId)});
+    const auto inSequence = [](const Text& first, const Text& second) {
+        return sentence(CORE_TEXT("core", "%1 %2"), {arg::text(first), arg::text(second)});
+    };
+    return inSequence(inSequence(whatIsLost, placeOfLostMarker(lost)),
+                      inSequence(recordsOfLostTransaction(lost), sentence(withoutMarker(lost))));
 }
 
 Text markerProofText(MarkerProof proof)
