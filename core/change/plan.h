@@ -87,6 +87,7 @@ struct PlanStep {
     FileOwner ownerAfter = {};             // Attributes
     std::vector<TakenOver> takenOver = {}; // MoveIn
     std::optional<FileSpan> only = {};     // Write: no other byte changes, so these are written in place
+    std::string copiedFrom = {};           // the replica, if copying from it is all that the step does; not escaped
 
     std::string path() const { return joinPath(dir, file); }
     FileContent wholeContent() const;   // with those zeros

@@ -87,7 +87,7 @@ Text defaultWhy(const PlanStep& step)
     case StepKind::RenameDir:
         return {{CORE_TEXT("core", "The content is unchanged.")}};
     case StepKind::MakeDir:
-        return {{CORE_TEXT("core", "Needed for the new files.")}};
+        return {{CORE_TEXT("core", "It does not exist yet.")}};
     case StepKind::MoveOut:
         return {{CORE_TEXT("core", "The directory is kept intact so that undo can restore it.")}};
     case StepKind::Attributes:

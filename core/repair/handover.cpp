@@ -7,10 +7,9 @@ namespace core {
 namespace {
 
 constexpr Sentence kDropMarker{CORE_TEXT("core", "Delete the clean shutdown file")};
-constexpr Sentence kDropMarkerWhy{
-    CORE_TEXT("core", "With this file, the next startup would skip log recovery. Without it, the broker recovers each "
-                      "partition in this log directory from its recovery point. If the cluster uses eligible leader "
-                      "replicas, the broker also leaves the ISR of all its partitions until it has caught up.")};
+constexpr Sentence kDropMarkerWhy{CORE_TEXT(
+    "core", "The next startup then runs log recovery on every partition in this log directory. If the cluster uses "
+            "eligible leader replicas, the broker also leaves all its ISRs until it has caught up.")};
 constexpr Sentence kLower{CORE_TEXT("core", "Lower the recovery point")};
 constexpr Sentence kLowerWhy{
     CORE_TEXT("core", "The next startup must run log recovery on %2, beginning with segment %1.")};

@@ -404,7 +404,9 @@ private:
         NotesByPath byPath;
         for (const std::vector<RepairNote>* notes : {&std::as_const(handOverNotes_), &outcome_.notes}) {
             for (const RepairNote& note : *notes) {
-                byPath.emplace(note.path, &note); // the first counts
+                if (!byPath.emplace(note.path, &note).second) { // the first counts
+                    laterNotes_[note.path] = &note;
+                }
             }
         }
         std::map<std::string_view, RepairNote> joined; // a log may be corrected, and then lose what is still corrupt
@@ -413,8 +415,9 @@ private:
             if (note.path.ends_with(".log") && first->what != note.what && !note.why.empty() &&
                 !joined.contains(note.path)) {
                 RepairNote& both = joined[note.path] = *first;
-                both.why = sentence(CORE_TEXT("core", "%1 Then: %2. %3"),
+                both.why = sentence(CORE_TEXT("core", "%1 %2. %3"),
                                     {arg::text(both.why), arg::text(note.what), arg::text(note.why)});
+                both.copiedFrom.clear();
                 first = &both;
             }
         }
@@ -442,12 +445,12 @@ private:
 
         const TextArgs args{arg::text(step.why), arg::text(*further.front())};
         if (further.size() == 1) {
-            step.why = sentence(CORE_TEXT("core", "%1 Then: %2."), args);
+            step.why = sentence(CORE_TEXT("core", "%1 %2 as well."), args);
         } else {
-            step.why =
-                Text{{CORE_TEXT_N("core", "%1 Then: %2, and %n more changes."), "%1 Then: %2, and %n more change."},
-                     args,
-                     std::ssize(further) - 1};
+            step.why = Text{{CORE_TEXT_N("core", "%1 %2 as well, and change %n more entries."),
+                             "%1 %2 as well, and change %n more entry."},
+                            args,
+                            std::ssize(further) - 1};
         }
     }
 
@@ -463,6 +466,7 @@ private:
                 const RepairNote& note = *at->second;
                 step.what = note.what;
                 step.why = note.why;
+                step.copiedFrom = note.copiedFrom;
                 step.segment = note.segment ? note.segment : step.segment;
                 break;
             }
@@ -473,6 +477,11 @@ private:
         const bool isRecreated = step.kind == StepKind::Write && step.what == defaultWhat(deletion);
         if (step.what.empty() || isRecreated) {
             step.what = defaultWhat(step);
+        }
+        // The later note says where the new content comes from. A log has that in its joined reason.
+        const auto later = laterNotes_.find(step.basePath);
+        if (isRecreated && later != laterNotes_.end() && !step.file.ends_with(".log")) {
+            step.what = later->second->what;
         }
         if (step.why.empty()) {
             step.why = defaultWhy(step);
@@ -518,6 +527,7 @@ private:
     const Overlay& after_;
     const Directory& base_;
     std::vector<RepairNote> handOverNotes_;
+    NotesByPath laterNotes_; // the last note of each file that has several
     RepairPlan plan_;
     std::map<std::string, std::vector<DirEntry>> before_; // by directory
     std::map<std::string, std::string> dirAfter_;

@@ -22,6 +22,7 @@ struct RepairNote {
     Text what; // "Cut the log behind its last good batch"
     Text why;
     std::optional<FileSpan> only = {}; // the bytes that change, if the file keeps its size
+    std::string copiedFrom = {};       // see PlanStep
     friend bool operator==(const RepairNote&, const RepairNote&) = default;
 };
 

@@ -142,8 +142,7 @@ private:
         }
         const Offset base = *file.name.base;
         if (isCovered({base, base + 1})) {
-            remove(file.entry.name,
-                   {CORE_TEXT("core", "This index has no .log file, but no records are missing.")});
+            remove(file.entry.name, {CORE_TEXT("core", "There is no matching .log file, but no records are missing.")});
         } else {
             keep(file,
                  {CORE_TEXT(

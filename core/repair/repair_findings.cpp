@@ -19,7 +19,7 @@ namespace {
 
 constexpr Sentence kGiveTopicId{
     CORE_TEXT("core", "partition.metadata has two lines, \"version: 0\" and \"topic_id: ID\". The cluster assigns the "
-                      "id: copy it from another replica and pass it with --topic-id.")};
+                      "topic ID: copy it from another replica and pass it with --topic-id.")};
 constexpr Sentence kNormal{CORE_TEXT("core", "This is normal, so there is nothing to repair.")};
 
 bool restoresBits(const Finding& finding, const FindingRepairRequest& request)
@@ -478,9 +478,8 @@ private:
     {
         for (const Finding* finding : with(RepairVerb::PartitionMetadata)) {
             if (const std::string id = topicIdToWrite(*finding, request_); !id.empty()) {
-                const Text why = request_.topicId
-                                     ? sentence(CORE_TEXT("core", "The topic id was specified by the user."))
-                                     : finding->sentence;
+                const Text why =
+                    request_.topicId ? sentence(CORE_TEXT("core", "You specified this topic ID.")) : finding->sentence;
                 attempt(*finding, [&] { partitionMetadataStep(work_, id, why); });
                 continue;
             }
@@ -585,6 +584,18 @@ bool mayHaveFlippedBits(const Finding& finding)
            (finding.count > 1 || finding.evidence.find("flippedBit"));
 }
 
+namespace {
+
+/// Whether repairing other problems may end this one too. No repair changes a server log, but one may remove the cause
+/// of a failure in it. Likewise, a log dir's checkpoints are no longer ahead of its logs once those are restored.
+bool isSymptomOfOtherProblems(const Finding& finding)
+{
+    const bool isUncleanLogDir = finding.partition().empty() && finding.repair.verb == RepairVerb::HandOver;
+    return finding.has(Trait::Logged) || isUncleanLogDir;
+}
+
+} // namespace
+
 Text whyLeft(const Finding& finding)
 {
     if (finding.count > 1 && mayHaveFlippedBits(finding)) {
@@ -596,8 +607,7 @@ Text whyLeft(const Finding& finding)
             "core",
             "The cause is a single flipped bit. With --restore-bits, the repair corrects it without any loss."));
     }
-    // No repair changes a server log, but one may well remove the cause of the failure in it.
-    if (finding.has(Trait::Logged)) {
+    if (isSymptomOfOtherProblems(finding)) {
         return sentence(
             CORE_TEXT("core", "After this repair, run `seglens check` again to see whether the problem remains."));
     }
@@ -606,6 +616,10 @@ Text whyLeft(const Finding& finding)
 
 Text problemWithReason(const Finding& finding, const Text& reason)
 {
+    // The id is there to be passed to --finding, which repairs nothing that was only logged.
+    if (finding.has(Trait::Logged)) {
+        return sentence(CORE_TEXT("core", "%1. %2"), {arg::text(findingTitle(finding)), arg::text(reason)});
+    }
     return sentence(CORE_TEXT("core", "%1 (%2). %3"),
                     {arg::text(findingTitle(finding)), arg::words(finding.id), arg::text(reason)});
 }

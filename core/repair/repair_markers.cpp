@@ -206,6 +206,13 @@ void insertMarkers(RepairWork& work, const Segment& segment, const std::vector<c
     work.write(path, logWithMarkers(log, markers, work.run().withoutProgress()),
                sentence(CORE_TEXT("core", "Write the lost transaction markers again")), /*why=*/{});
 
+    // With nothing left to lose, the corrupt data held only these markers.
+    if (work.outcome().lost.empty()) {
+        const Sentence replace{CORE_TEXT_N("core", "Replace %n corrupt transaction markers"),
+                               "Replace a corrupt transaction marker"};
+        work.replaceAction(path, removeCorruptDataAction(), {replace, /*args=*/{}, std::ssize(markers)});
+    }
+
     // The markers are the reason. If the repair has already changed this file, they follow the reason for that change.
     for (std::size_t i = 0; i < std::min(markers.size(), kMostNamedMarkers); ++i) {
         work.addReason(path, describeMarker(*markers[i]));
@@ -219,6 +226,11 @@ void insertMarkers(RepairWork& work, const Segment& segment, const std::vector<c
 }
 
 } // namespace
+
+Text removeCorruptDataAction()
+{
+    return sentence(CORE_TEXT("core", "Remove the corrupt data from the segment"));
+}
 
 OffsetSet offsetsGivenUpBy(const RepairWork& work)
 {

@@ -27,6 +27,10 @@ Result<std::vector<ChangedTransaction>> transactionsCutOff(const Overlay& after,
                                                            const std::vector<LostRange>& lost,
                                                            const RunContext& context);
 
+/// The plan's words for a segment that loses its corrupt data. restoreMarkersStep() replaces them if that data held
+/// nothing but markers, which it writes again.
+Text removeCorruptDataAction();
+
 /// Records in `work` the transactions whose markers were in the end that it has cut off its partition.
 void stateCutOffTransactionsStep(RepairWork& work);
 

@@ -10,11 +10,11 @@ void partitionMetadataStep(RepairWork& work, const std::string& topicId, const T
 {
     std::vector<std::byte> content = writePartitionMetadata(topicId);
     if (!isTopicId(topicId)) {
-        refuse({{CORE_TEXT("core", "%1 is not a valid topic id (expected 22 characters of URL-safe base64).")},
+        refuse({{CORE_TEXT("core", "%1 is not a valid topic ID (expected 22 characters of URL-safe base64).")},
                 {arg::words(topicId)}});
     }
     work.write(work.in(kPartitionMetadataFile), std::move(content),
-               {{CORE_TEXT("core", "Write partition.metadata with topic id %1")}, {arg::words(topicId)}}, why);
+               {{CORE_TEXT("core", "Write the file with the topic ID %1")}, {arg::words(topicId)}}, why);
 }
 
 void removeDirectoryIdStep(RepairWork& work)

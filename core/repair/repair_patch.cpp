@@ -162,12 +162,11 @@ void patchStep(RepairWork& work, const PartitionDir& partition, Offset segment, 
     const auto count = static_cast<std::int64_t>(patches.size());
     writePatched(work, path, std::move(patched), patches,
                  {{CORE_TEXT_N("core", "Correct %n batch header fields"), "Correct a batch header field"}, {}, count},
-                 {{CORE_TEXT_N("core", "The checksum does not cover these fields, and each has only one consistent "
-                                       "value. The first field, at position %1, changes from %2 to %3."),
-                   "The checksum does not cover this field, and only one value is consistent. The field at position %1 "
-                   "changes from %2 to %3."},
-                  {arg::byte(static_cast<std::int64_t>(patches.front().filePos)), arg::count(patches.front().from),
-                   arg::count(patches.front().to)},
+                 {{CORE_TEXT_N("core", "For each field, only one value fits the rest of the log. The first, at "
+                                       "position %1, changes from %2 to %3."),
+                   "The value at position %1 is %2, but only %3 fits the rest of the log."},
+                  {arg::byte(static_cast<std::int64_t>(patches.front().filePos)), arg::number(patches.front().from),
+                   arg::number(patches.front().to)},
                   count});
 }
 

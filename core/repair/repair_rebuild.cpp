@@ -267,7 +267,7 @@ private:
         for (const NamedFile& file : partition_.files) {
             if (liveBase(file.name, FileKind::ProducerSnapshot) > first && !kept.contains(file.entry.name)) {
                 work_.unlink(work_.in(file.entry.name), {{CORE_TEXT("core", "Remove the producer snapshot")}},
-                             {{CORE_TEXT("core", "Log recovery would remove it too.")}});
+                             {{CORE_TEXT("core", "Log recovery would do the same.")}});
             }
         }
     }

@@ -350,13 +350,14 @@ private:
     void writeLog(const Segment& segment)
     {
         const std::string path = work_.in(segment.log.name);
-        const Text what{{CORE_TEXT("core", "Write the log without the corrupt data")}};
+        Text what = removeCorruptDataAction();
         Text why{{CORE_TEXT("core", "Valid batches before and after the corrupt data keep their offsets.")}};
         if (anyBackwards_) {
             why = sentence(CORE_TEXT(
                 "core", "Where offsets are repeated, the first batch is kept and the later ones are left out."));
         }
         if (!madeFrom_.empty()) {
+            what = sentence(CORE_TEXT("core", "Rewrite the segment with the records that can be decoded"));
             why = madeFrom_.front();
             for (std::size_t i = 1; i < madeFrom_.size(); ++i) {
                 work_.omit(segment.base, segment.log.name, madeFrom_[i]);

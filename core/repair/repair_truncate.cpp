@@ -54,8 +54,7 @@ const Text& ofTruncation()
 
 void dropLaterSegments(RepairWork& work, const PartitionDir& partition, Offset to)
 {
-    const Text why{{CORE_TEXT("core", "The segment contains only data at or after offset %1.")},
-                   {arg::offset(to.value)}};
+    const Text why{{CORE_TEXT("core", "All data at or after offset %1 is removed.")}, {arg::offset(to.value)}};
     for (const Segment& segment : partition.segments) {
         if (segment.base <= to) {
             continue;

@@ -168,6 +168,23 @@ void RepairWork::addReason(const std::string& path, const Text& more)
     if (first != outcome_.notes.end()) {
         first->why =
             first->why.empty() ? more : sentence(CORE_TEXT("core", "%1 %2"), {arg::text(first->why), arg::text(more)});
+        first->copiedFrom.clear();
+    }
+}
+
+void RepairWork::replaceAction(const std::string& path, const Text& what, Text instead)
+{
+    const auto first = std::ranges::find(outcome_.notes, path, &RepairNote::path);
+    if (first != outcome_.notes.end() && first->what == what) {
+        first->what = std::move(instead);
+    }
+}
+
+void RepairWork::markAsCopied(const std::string& path, const std::string& replica)
+{
+    // A write that changes nothing leaves no note.
+    if (!outcome_.notes.empty() && outcome_.notes.back().path == path) {
+        outcome_.notes.back().copiedFrom = replica;
     }
 }
 

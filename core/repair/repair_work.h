@@ -59,6 +59,10 @@ public:
     void change(ChangedTransaction transaction) { outcome_.transactions.push_back(std::move(transaction)); }
     /// Adds a sentence to the reason that the plan gives for changing the file.
     void addReason(const std::string& path, const Text& more);
+    /// Gives the file's change the description `instead`, if it has the description `what` so far.
+    void replaceAction(const std::string& path, const Text& what, Text instead);
+    /// Says that the change which was just made to the file only copies from this replica.
+    void markAsCopied(const std::string& path, const std::string& replica);
     /// Every lost transaction marker is written again or stated, so the files that told of it may be rebuilt.
     void settleMarkers() { markersSettled_ = true; }
     bool markersAreSettled() const { return markersSettled_; }

@@ -78,9 +78,9 @@ void TestRestore::forcedRecoveryIsNotLossless()
     const auto corrupt = filesIn(copy.path);
     const CliRun refused = copy.change("repair", {"--lossless"});
     QCOMPARE(refused.exitCode, 4);
-    QVERIFY2(mentions(refused.err, "from 2 to 8"), refused.err.c_str()); // offsets 24 to 31
+    QVERIFY2(mentions(refused.err, "8 of its intact records instead of 2"), refused.err.c_str()); // offsets 24 to 31
     QCOMPARE(filesIn(copy.path), corrupt);
-    QVERIFY(mentions(copy.change("repair", {"--dry-run"}).out, "from 2 to 8"));
+    QVERIFY(mentions(copy.change("repair", {"--dry-run"}).out, "8 of its intact records instead of 2"));
 }
 
 void TestRestore::twoBitsInOneBatchAreLeft()

@@ -11,10 +11,11 @@
 #include "core/change/write_copy.h"
 #include "core/io/copy_tree.h"
 #include "core/io/path.h"
-#include "core/repair/repair_findings.h"
 #include "core/report/plan/plan_stages.h"
 #include "core/report/plan/summarize_plans.h"
 #include "core/report/tables/change_rows.h"
+#include "core/report/tables/file_change_lines.h"
+#include "core/report/text/readable.h"
 
 namespace app {
 
@@ -43,6 +44,67 @@ const char* reasonForEmptyPlan(const core::Finding& finding)
                                  "clients, and not in a corrupt file:");
     }
     return CORE_TEXT("core", "This plan changes no file, because the problem needs manual steps:");
+}
+
+core::Text titleWithId(const core::LeadingProblem& leading)
+{
+    return core::sentence(CORE_TEXT("core", "%1 (%2)"),
+                          {core::arg::text(leading.title), core::arg::words(leading.fix.id)});
+}
+
+/// A plan that only removes leftovers, for example, must not be taken for the fix of a problem that no repair fixes.
+bool makesOnlyMinorChanges(const Arguments& arguments, const core::PlanSummary& summary, const core::PlanNotes& notes)
+{
+    const bool hasOwnPurpose = !arguments.findings.empty() || arguments.downgrade || !arguments.topicId.empty();
+    const bool concernsRecords = !summary.replicas.empty() || arguments.acceptLoss || !arguments.replicas.empty();
+    return !hasOwnPurpose && !concernsRecords && std::ranges::none_of(notes.problems, mayBeRepairable);
+}
+
+/// To undo a new file, a new name or a new owner, the journal is enough.
+bool needsBackup(const core::PlanStep& step)
+{
+    using enum core::StepKind;
+    const bool overwrites = step.kind == Write && step.before.exists;
+    return overwrites || step.kind == Unlink || step.kind == Truncate || step.kind == MoveOut;
+}
+
+/// Says how many files a repair in place changes, and that it can be undone.
+void printNumberOfChanges(Session& session, std::span<const core::RepairPlan> plans)
+{
+    std::size_t files = 0;
+    bool makesBackup = false;
+    for (const core::RepairPlan& plan : plans) {
+        files += plan.steps.size();
+        makesBackup = makesBackup || std::ranges::any_of(plan.steps, needsBackup);
+    }
+    if (files == 0) {
+        return;
+    }
+
+    const core::Text safety =
+        makesBackup ? core::backupSentence(files)
+                    : core::sentence(CORE_TEXT("core", "No data is overwritten, and the repair can be undone."));
+    session.print(CORE_TEXT("core", "%1 %2"),
+                  {core::arg::text(core::fileChangesSentence(files)), core::arg::text(safety)});
+}
+
+const char* patternOfPrecondition(const core::PreflightLine& line)
+{
+    if (line.unverified) {
+        return CORE_TEXT("core", "not checked: %1");
+    }
+    return line.ok ? CORE_TEXT("core", "ok: %1") : CORE_TEXT("core", "failed: %1");
+}
+
+void printPreflight(Session& session, const std::vector<core::PreflightLine>& checks)
+{
+    for (const core::PreflightLine& line : checks) {
+        const bool isMet = line.ok && !line.unverified;
+        if (!isMet || session.arguments().verbose) {
+            session.document().line("  " + session.say(patternOfPrecondition(line), {core::arg::text(line.text)}),
+                                    line.ok ? core::Tone::Plain : core::Tone::Bad);
+        }
+    }
 }
 
 } // namespace
@@ -106,6 +168,7 @@ PlanRun::PlanRun(Session& session, const OpenedPath& path)
     , path_(path)
     , backupRoot_(backupRootOf(session.arguments()))
     , outputDir_(session.arguments().outputDir)
+    , repeated_(session.arguments())
 {
 }
 
@@ -133,99 +196,81 @@ void PlanRun::add(core::RepairPlan plan, const std::string& dir)
     if (document_.isText()) {
         printLosses(session_, core::summarize({&plan, 1}));
     }
-    show(std::move(plan), dir, {});
+    show(std::move(plan), dir);
 }
 
-void PlanRun::add(std::vector<core::RepairPlan> plans, const core::Case& subject, core::PlanNotes notes)
+void PlanRun::add(std::vector<core::RepairPlan> plans, const core::Case& subject, const core::PlanNotes& notes)
 {
-    const bool repairs = session_.arguments().command == "repair";
-    foundNoProblem_ = notes.checked && notes.problems.empty();
-    const core::PlanNotes found{.problems = notes.problems, .leading = notes.leading};
     const bool journaled = outputDir_.empty() && !session_.arguments().dryRun && core::changesRecords(plans);
     core::Result<core::PlanSummary> checked = core::Error{};
-    if (journaled || (repairs && document_.isText())) {
-        checked = core::checkAndSummarize(plans, subject, std::move(notes), session_.context().withoutProgress());
+    if (journaled || (isRepair() && document_.isText())) {
+        checked = core::checkAndSummarize(plans, subject, notes, session_.context().withoutProgress());
     }
     // The planner has rehearsed the plans, so they stand even if the files could not be read once more.
     const core::PlanSummary summary = checked ? std::move(checked).value() : core::summarize(plans);
-    std::size_t files = 0;
     for (core::RepairPlan& plan : plans) {
         plan.formerLogs = summary.formerLogsOf(plan);
-        files += plan.steps.size();
     }
-    if (repairs) {
-        hasAdvised_ = printStages(session_, summary, found.problems);
-        noteWhatStays(plans, summary, found);
+
+    foundNoProblem_ = notes.checked && notes.problems.empty();
+    if (isRepair()) {
+        introduceRepair(plans, summary, notes);
     } else {
         printLosses(session_, summary);
     }
-    const bool concernsRecords = !summary.replicas.empty() || !summary.lost.empty() || !summary.otherLosses.empty();
-    if (repairs && concernsRecords && files > 0 && outputDir_.empty()) {
-        session_.print(CORE_TEXT("core", "%1 %2"), {core::arg::text(core::fileChangesSentence(files)),
-                                                    core::arg::text(core::backupSentence(files))});
-    }
-    // Whoever asked to restore bits must learn why that failed.
-    const bool brief = repairs && !session_.arguments().verbose && !session_.arguments().restoreBits;
+
+    omissions_.nameLogDirsOf(subject);
     for (core::RepairPlan& plan : plans) {
-        show(std::move(plan), {}, brief ? summary.explainedFiles : std::set<std::string>());
+        show(std::move(plan), /*dir=*/{});
     }
 }
 
-void PlanRun::noteWhatStays(const std::vector<core::RepairPlan>& plans, const core::PlanSummary& summary,
-                            const core::PlanNotes& notes)
+bool PlanRun::isRepair() const
 {
-    const auto markAsTold = [this](const core::Finding& finding) {
-        if (!session_.arguments().verbose) {
-            repeatedOmissions_.push_back(core::problemWithReason(finding, core::whyLeft(finding)));
-        }
-    };
+    return session_.arguments().command == "repair";
+}
+
+void PlanRun::introduceRepair(std::span<const core::RepairPlan> plans, const core::PlanSummary& summary,
+                              const core::PlanNotes& notes)
+{
+    hasAdvised_ = printStages(session_, summary, notes.problems);
+    repeated_.addSummary(summary);
 
     if (hasAdvised_) {
-        std::set<std::string> advised;
-        for (const core::DamagedRecords& range : summary.remaining) {
-            advised.insert(range.partition);
-        }
-        for (const core::Finding& finding : notes.problems) {
-            const bool showsMissingEnd = finding.has(core::Trait::MissingRecords | core::Trait::BeyondLogEnd);
-            if (showsMissingEnd && advised.contains(core::lastName(finding.partition()))) {
-                markAsTold(finding);
-            }
-        }
-        return;
-    }
-    if (!notes.leading) {
-        return;
+        repeated_.addAdvice(summary, notes.problems);
+    } else if (notes.leading && std::ranges::all_of(plans, &core::RepairPlan::isEmpty)) {
+        keepReasonForEmptyPlan(*notes.leading);
+    } else if (notes.leading && makesOnlyMinorChanges(session_.arguments(), summary, notes)) {
+        warnThatProblemRemains(*notes.leading);
     }
 
-    const core::LeadingProblem& leading = *notes.leading;
-    const core::Text problem = core::sentence(CORE_TEXT("core", "%1 (%2)"),
-                                              {core::arg::text(leading.title), core::arg::words(leading.fix.id)});
-    if (std::ranges::all_of(plans, &core::RepairPlan::isEmpty)) {
-        left_ = {.title = problem, .reason = core::sentence(reasonForEmptyPlan(leading.fix))};
-        if (!mayBeRepairable(leading.fix)) {
-            markAsTold(leading.fix);
-        }
-        return;
-    }
-
-    // A plan that only removes leftovers, for example, must not be taken for the fix.
-    const Arguments& arguments = session_.arguments();
-    const bool hasOwnPurpose = !arguments.findings.empty() || arguments.downgrade || !arguments.topicId.empty();
-    const bool concernsRecords = !summary.replicas.empty() || arguments.acceptLoss || !arguments.replicas.empty();
-    if (!hasOwnPurpose && !concernsRecords && std::ranges::none_of(notes.problems, mayBeRepairable)) {
-        session_.print(core::sentence(CORE_TEXT("core", "This plan only makes minor changes. It does not fix this problem:")));
-        document_.line("  " + session_.say(problem));
-        document_.line(session_.say(CORE_TEXT("core", "Run `seglens check` for the steps that fix this.")));
-        document_.line();
-        markAsTold(leading.fix);
+    if (outputDir_.empty()) {
+        printNumberOfChanges(session_, plans);
     }
 }
 
-void PlanRun::show(core::RepairPlan plan, const std::string& dir, const std::set<std::string>& explained)
+void PlanRun::keepReasonForEmptyPlan(const core::LeadingProblem& leading)
 {
-    const std::vector<core::PreflightLine> checks = outputDir_.empty() && !plan.isEmpty()
-                                                        ? core::preflight(plan, backupRoot_)
-                                                        : std::vector<core::PreflightLine>();
+    left_ = {.title = titleWithId(leading), .reason = core::sentence(reasonForEmptyPlan(leading.fix))};
+    if (!mayBeRepairable(leading.fix)) {
+        repeated_.addProblem(leading.fix);
+    }
+}
+
+void PlanRun::warnThatProblemRemains(const core::LeadingProblem& leading)
+{
+    session_.print(
+        core::sentence(CORE_TEXT("core", "This plan only makes minor changes. It does not fix this problem:")));
+    document_.line("  " + session_.say(titleWithId(leading)));
+    document_.line(session_.say(CORE_TEXT("core", "Run `seglens check` for the steps that fix this.")));
+    document_.line();
+    repeated_.addProblem(leading.fix);
+}
+
+void PlanRun::show(core::RepairPlan plan, const std::string& dir)
+{
+    const std::vector<core::PreflightLine> checks =
+        outputDir_.empty() && !plan.isEmpty() ? core::preflight(plan, backupRoot_) : std::vector<core::PreflightLine>();
     document_.object([&](core::JsonWriter& json) {
         if (!dir.empty()) {
             json.member("dir", dir);
@@ -234,42 +279,68 @@ void PlanRun::show(core::RepairPlan plan, const std::string& dir, const std::set
         json.key("preflight");
         core::writePreflight(json, checks);
     });
+
     if (document_.isText()) {
         core::RepairPlan shown = forCopy(plan).value_or(plan);
-        std::erase_if(shown.omissions, [&](const core::PlanOmission& each) {
-            const bool isRepeated = std::ranges::find(repeatedOmissions_, each.why) != repeatedOmissions_.end();
-            return explained.contains(each.file) || isRepeated ||
-                   (hasAdvised_ && each.why == core::corruptDataStaysSentence());
-        });
-        // A path with nothing below it would read like a change.
-        if (!shown.isEmpty() || !shown.omissions.empty()) {
-            document_.line(core::escapeName(plan.partitionPath), core::Tone::Strong);
-        }
-        if (shown.steps.empty() && !shown.lost.empty() && outputDir_.empty()) {
-            document_.line("  " +
-                           session_.say(CORE_TEXT("core", "No files are changed. The journal records the loss, so that "
-                                                          "later checks do not report it as a problem.")));
-        }
-        core::writePlanLines(shown, session_.arguments().verbose,
-                             [this](const core::Text& line) { document_.line(session_.say(line)); });
-        for (const core::PreflightLine& line : checks) {
-            if (line.ok && !line.unverified && !session_.arguments().verbose) {
-                continue;
-            }
-            document_.line("  " + session_.say(core::sentence(line.unverified ? CORE_TEXT("core", "not checked: %1")
-                                                              : line.ok       ? CORE_TEXT("core", "ok: %1")
-                                                                              : CORE_TEXT("core", "failed: %1"),
-                                                              {core::arg::text(line.text)})),
-                           line.ok ? core::Tone::Plain : core::Tone::Bad);
-        }
+        printFiles(shown);
+        printPreflight(session_, checks);
         document_.flush();
+
+        std::erase_if(shown.omissions, [this](const core::PlanOmission& each) { return repeated_.contains(each); });
+        omissions_.add(shown, /*isOneOfSeveralPartitions=*/!dir.empty());
     }
     plans_.push_back(std::move(plan));
+}
+
+void PlanRun::printFiles(const core::RepairPlan& plan)
+{
+    if (plan.steps.empty() && !plan.lost.empty() && outputDir_.empty()) {
+        document_.line(core::escapeName(plan.partitionPath), core::Tone::Strong);
+        document_.line("  " +
+                       session_.say(CORE_TEXT("core", "No files are changed. The journal records the loss, so that "
+                                                      "later checks do not report it as a problem.")));
+    }
+
+    core::FileListStyle style = isRepair() ? core::kBriefFileList : core::kFileListWithSizes;
+    if (session_.arguments().verbose) {
+        style = core::kCompleteFileList;
+    }
+    const Wording words = session_.wording(core::readable);
+    for (const core::ChangedDirectory& directory : core::listFileChanges(plan, style)) {
+        document_.line(core::escapeName(directory.path), core::Tone::Strong);
+        for (const core::FileChangeLine& line : directory.lines) {
+            document_.line("  " + words(line.change));
+            if (!line.size.empty()) {
+                document_.line("    " + words(line.size));
+            }
+            hasShortenedList_ = hasShortenedList_ || line.standsForSeveral;
+        }
+    }
+}
+
+void PlanRun::printNotes()
+{
+    if (hasShortenedList_) {
+        document_.line(session_.say(CORE_TEXT("core", "Add --verbose to list every file.")));
+    }
+
+    const std::vector<core::Text> notes = omissions_.sentences(session_.arguments().verbose);
+    if (!notes.empty() && steps() > 0) {
+        document_.line();
+    }
+    const Wording words = session_.wording(core::readable);
+    for (const core::Text& note : notes) {
+        document_.line(words(note));
+    }
+    if (document_.isText()) {
+        document_.flush(); // before a failure that is printed on standard error
+    }
 }
 
 void PlanRun::end()
 {
     document_.endRows();
+    printNotes();
     if (session_.mustEnd()) {
         return;
     }
@@ -338,8 +409,9 @@ std::string PlanRun::question(std::size_t steps) const
     });
     if (loses && outputDir_.empty()) {
         return session_.say(
-            steps == 0 ? core::sentence(CORE_TEXT("core", "Accept the loss that the plan lists?"))
-                       : core::sentence(CORE_TEXT("core", "Accept the loss that the plan lists, and change %1?"), {files}));
+            steps == 0
+                ? core::sentence(CORE_TEXT("core", "Accept the loss that the plan lists?"))
+                : core::sentence(CORE_TEXT("core", "Accept the loss that the plan lists, and change %1?"), {files}));
     }
     return session_.say(core::sentence(outputDir_.empty() ? CORE_TEXT("core", "Change %1?")
                                                           : CORE_TEXT("core", "Copy to %2 and change %1 there?"),

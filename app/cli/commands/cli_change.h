@@ -2,17 +2,20 @@
 // What every command that changes files does the same way: the plan is shown, then asked for, then carried out, in
 // place or in a copy (--output).
 
-#include <set>
+#include <span>
 #include <string>
 #include <vector>
 
+#include "app/cli/commands/repeated_omissions.h"
 #include "app/cli/frame/cli_session.h"
 #include "app/cli/frame/cli_start_options.h"
 #include "app/cli/frame/cli_targets.h"
 #include "core/change/plan.h"
+#include "core/report/tables/omission_list.h"
 
 namespace core {
 class Case;
+struct LeadingProblem;
 struct PlanNotes;
 struct PlanSummary;
 } // namespace core
@@ -58,16 +61,22 @@ public:
     /// Shows a plan. `dir`: the partition dir's name, escaped, where the path is a log dir and the plan is of one.
     void add(core::RepairPlan plan, const std::string& dir = {});
     /// Shows the plans of one request, after what they do to the records of `subject`.
-    void add(std::vector<core::RepairPlan> plans, const core::Case& subject, core::PlanNotes notes);
+    void add(std::vector<core::RepairPlan> plans, const core::Case& subject, const core::PlanNotes& notes);
     /// Asks, and carries out. Without steps only a copy is written, and that only if nothing has failed.
     void end();
 
 private:
-    /// Call it after the advice is printed, with the notes of the check before the plans.
-    void noteWhatStays(const std::vector<core::RepairPlan>& plans, const core::PlanSummary& summary,
-                       const core::PlanNotes& notes);
-    /// Without the omissions of `explained` files.
-    void show(core::RepairPlan plan, const std::string& dir, const std::set<std::string>& explained);
+    bool isRepair() const;
+    /// Prints all that comes before the files of a repair.
+    void introduceRepair(std::span<const core::RepairPlan> plans, const core::PlanSummary& summary,
+                         const core::PlanNotes& notes);
+    void keepReasonForEmptyPlan(const core::LeadingProblem& leading);
+    void warnThatProblemRemains(const core::LeadingProblem& leading);
+    /// Prints the files of the plan, and keeps its omissions for printNotes().
+    void show(core::RepairPlan plan, const std::string& dir);
+    void printFiles(const core::RepairPlan& plan);
+    /// Prints what follows the files of all plans.
+    void printNotes();
     /// Nothing if the plan itself is carried out.
     std::optional<core::RepairPlan> forCopy(const core::RepairPlan& plan) const;
     std::size_t steps() const;
@@ -92,7 +101,10 @@ private:
         core::Text reason; // introduces the title
     };
     std::optional<LeftProblem> left_;
-    std::vector<core::Text> repeatedOmissions_; // they add nothing to the advice or to `left_`
+
+    RepeatedOmissions repeated_;
+    core::OmissionList omissions_;
+    bool hasShortenedList_ = false; // some line stands for several files
 };
 
 } // namespace app

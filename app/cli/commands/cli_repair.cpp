@@ -71,7 +71,7 @@ core::RepairEvents eventsFor(Session& session, std::optional<std::string>& repor
         session.fail(error);
         reported = error.detail;
     };
-    events.unread = [&](const core::Error& error) { session.note(sentenceOf(error)); };
+    events.unread = [&](const core::Error& error) { session.noteOnce(error); };
     events.partitionRead = [&](const core::PartitionDir& partition) {
         session.progress().pieceDone(partition.logBytes());
     };
@@ -100,7 +100,7 @@ void addRequestedPlan(Session& session, const core::Case& subject, const core::R
     if (!request.ids.empty() && plan.steps.empty() && !plan.omissions.empty() && !session.failed()) {
         session.fail(core::makeError(core::Errc::Refused, "%1", {core::arg::text(plan.omissions.front().why)}));
     }
-    plans.add({std::move(plan)}, subject, std::move(notes));
+    plans.add({std::move(plan)}, subject, notes);
 }
 
 bool mayDowngrade(Session& session, const core::StartOptions& start)
@@ -217,7 +217,7 @@ void repairCase(Session& session)
     if (!planned) {
         session.fail(planned.error());
     } else if (plans.begin()) {
-        plans.add(std::move(planned).value(), *subject, std::move(notes));
+        plans.add(std::move(planned).value(), *subject, notes);
         plans.end();
     }
 }

@@ -156,12 +156,20 @@ bool Session::write(std::string_view text)
 
 void Session::note(const std::string& sentence)
 {
-    if (sentence == lastNote_) { // one error can be reported by several steps of a command
+    // One error can be reported by several steps of a command.
+    if (sentence == lastNote_ || notedOnce_.contains(sentence)) {
         return;
     }
     lastNote_ = sentence;
     progress_.clear();
     streams_.err("seglens: " + sentence + "\n");
+}
+
+void Session::noteOnce(const core::Error& error)
+{
+    std::string sentence = say(sentenceOf(error));
+    note(sentence);
+    notedOnce_.insert(std::move(sentence));
 }
 
 void Session::fail(const core::Error& error)

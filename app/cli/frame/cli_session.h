@@ -74,7 +74,9 @@ public:
     void note(const std::string& sentence);
     void note(const core::Text& text) { note(say(text)); }
     void note(const char* english, core::TextArgs args = {}) { note(say(english, std::move(args))); }
-    /// The same, and the run has failed.
+    /// A note about an error that may come up again, even as the failure of the run. It is printed only once.
+    void noteOnce(const core::Error& error);
+    /// A sentence on standard error, and the run has failed.
     void fail(const core::Error& error);
     void failUsage(const std::string& sentence);
     void failUsage(const char* english, core::TextArgs args = {}) { failUsage(say(english, std::move(args))); }
@@ -101,6 +103,7 @@ private:
     std::shared_ptr<const core::CaseEvidence> namedEvidence_;
     core::ReadFailures readFailures_;
     std::set<std::string> toldErrors_;
+    std::set<std::string> notedOnce_;
     std::string lastNote_;
     std::string failure_; // the first
     int result_ = kExitDone;

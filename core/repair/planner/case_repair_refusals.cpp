@@ -155,7 +155,7 @@ void CaseRepair::explainWhatStays()
         //   - The repair of a single directory tries the repair of every finding, and each says itself what it leaves
         //     out.
         //   - The repair of a whole case tries only some. Say it has refused to restore orders-0. The plan then has
-        //     "Left unchanged: REASON" for orders-0. That omission is "tentative", because it is dropped if a later
+        //     that reason as an omission for orders-0. That omission is "tentative", because it is dropped if a later
         //     round repairs orders-0 after all. One that is still there explains the problem.
         if (scope_ == Scope::OneDirectory || workOf(dir.logDir).hasTentativeOmissions(dir.name)) {
             continue;

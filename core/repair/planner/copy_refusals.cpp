@@ -82,9 +82,15 @@ Error nothingToRestore(const SurveyedPartition& surveyed)
 {
     const std::vector<ReplicaNeeds>& needs = surveyed.comparison.needs;
     const TextArg lastCopyPath = arg::path(surveyed.files.back().shown);
-    // Only the last copy is examined, since there is usually just one. If nothing could be compared, the reason is not
-    // known here, and the message about the topic ID is a guess.
-    if (needs.empty() || needs.back().otherTopic) {
+    if (needs.empty()) {
+        return makeError(
+            Errc::Refused,
+            CORE_TEXT("core", "%1 could not be compared with this replica; run seglens check on both to see why"),
+            {lastCopyPath});
+    }
+
+    // Only the last copy is examined, since there is usually just one.
+    if (needs.back().otherTopic) {
         return makeError(Errc::Refused, CORE_TEXT("core", "%1 has a different topic ID"), {lastCopyPath});
     }
 

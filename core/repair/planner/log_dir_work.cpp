@@ -116,7 +116,7 @@ bool LogDirWork::mayForceRecovery() const
 
 void LogDirWork::leaveOut(const std::string& dir, const Error& why)
 {
-    const Text reason = sentence(CORE_TEXT("core", "Left unchanged: %1."), {arg::error(why)});
+    const Text reason = sentence(CORE_TEXT("core", "%1."), {arg::error(why)});
     omissions_[dir].tentative = {PlanOmission{.segment = {}, .file = dir, .why = reason}};
 }
 

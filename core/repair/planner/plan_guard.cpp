@@ -113,20 +113,21 @@ Status checkKeepsNoMisplacedBatches(const SurveyedPartition& before, const Surve
     const Offset formerEnd =
         std::ranges::max_element(before.partition.replicas, {}, &ReplicaState::formerEnd)->formerEnd;
     if (after.comparison.end > formerEnd) {
-        return makeError(
-            Errc::Refused,
-            CORE_TEXT("core",
-                      "%1 would keep batches beyond its former log end offset %2. They probably belong to another log"),
-            {dir, arg::offset(formerEnd.value)});
+        return makeError(Errc::Refused,
+                         CORE_TEXT("core", "this repair would keep batches in %1 that lie beyond its former log end "
+                                           "offset %2. They probably belong to another log"),
+                         {dir, arg::offset(formerEnd.value)});
     }
 
     // Announcing this loss does not excuse it, as it does in checkSurveyLosesNoRecords(). The plan is meant to give up
     // corrupt bytes, and here it would give up intact records in favour of batches that may be of another log.
     const OffsetSet displaced = intactOffsetsOf(before) - intactOffsetsOf(after);
     if (!displaced.empty()) {
-        return makeError(Errc::Refused,
-                         CORE_TEXT("core", "%1 would keep misplaced batches, and lose the intact records at %2"),
-                         {dir, arg::text(offsetsPhrase(displaced))});
+        return makeError(
+            Errc::Refused,
+            CORE_TEXT("core",
+                      "this repair would keep batches with wrong offsets in %1, and lose the intact records at %2"),
+            {dir, arg::text(offsetsPhrase(displaced))});
     }
     return Done{};
 }
@@ -295,10 +296,12 @@ Status checkCorrectedLogKeepsCount(const GuardedFiles& before, const GuardedFile
     if (lost <= 0) {
         return Done{};
     }
-    return makeError(Errc::Refused,
-                     CORE_TEXT("core", "in a simulation, the repair lost records of %1 (number of offsets: %2), "
-                                       "although the plan does not list them"),
-                     {arg::path(dir), arg::count(lost)});
+    const Sentence unlisted{
+        CORE_TEXT_N(
+            "core",
+            "in a simulation, the repair lost the records at %n offsets of %1, although the plan does not list them"),
+        "in a simulation, the repair lost a record of %1, although the plan does not list it"};
+    return makeError(Errc::Refused, "%1", {arg::text({unlisted, {arg::path(dir)}, lost})});
 }
 
 /// Makes the comparisons 1 to 3, and returns the first refusal.
@@ -376,8 +379,8 @@ Result<std::vector<Text>> warningsAboutForcedRecovery(const Case& before, const 
         const std::uint64_t discardedAnyway = withoutPlan.value()[dir];
         if (discarded > discardedAnyway) {
             warnings.push_back(sentence(
-                CORE_TEXT("core", "This plan forces log recovery, which truncates %1. The number of intact records "
-                                  "discarded at startup rises from %3 to %2. Repair that partition first."),
+                CORE_TEXT("core", "This plan forces log recovery, which truncates %1. The next startup would then "
+                                  "discard %2 of its intact records instead of %3. Repair that partition first."),
                 {arg::path(dir), arg::count(static_cast<std::int64_t>(discarded)),
                  arg::count(static_cast<std::int64_t>(discardedAnyway))}));
         }

@@ -41,8 +41,9 @@ void deleteProducerFiles(RepairWork& work, const PartitionDir& before)
         const bool isProducerFile =
             file.name.kind == FileKind::ProducerSnapshot || file.name.kind == FileKind::TxnIndex;
         if (isProducerFile && file.name.state == FileState::Live) {
-            work.unlink(work.in(file.entry.name), sentence(CORE_TEXT("core", "Delete the file")),
-                        sentence(CORE_TEXT("core", "The file describes the log that is being replaced.")));
+            work.unlink(
+                work.in(file.entry.name), sentence(CORE_TEXT("core", "Delete the file")),
+                sentence(CORE_TEXT("core", "The producer state of the old log does not apply to the restored one.")));
         }
     }
 }
@@ -147,8 +148,10 @@ void writeRestoredReplica(RepairWork& work, const RestoreRequest& request, const
 void requireLossAllowed(const std::vector<OffsetSpan>& lost, AllowedLoss allowed)
 {
     if (allowed == AllowedLoss::None && !lost.empty()) {
-        refuse(sentence(CORE_TEXT("core", "No replica has offsets %1 to %2 intact, so this repair is not lossless."),
-                        {arg::offset(lost.front().from.value), arg::offset(lost.front().to.value - 1)}));
+        refuse(sentence(
+            CORE_TEXT("core",
+                      "No replica has offsets %1 to %2 intact, so the partition cannot be restored without loss."),
+            {arg::offset(lost.front().from.value), arg::offset(lost.front().to.value - 1)}));
     }
 }
 

@@ -34,7 +34,8 @@ void copyFilesThatCannotBeRebuilt(RepairWork& work, const RestoreTarget& target,
         if ((lacksValidFile && file.name.state == FileState::Live) || isFirstProducerSnapshot) {
             work.write(path, orThrow(openFile(source, file.entry.name)),
                        sentence(CORE_TEXT("core", "Copy the file from %1"), {target.nameOf(first.replica)}),
-                       sentence(CORE_TEXT("core", "The restored log needs this file, which cannot be rebuilt.")));
+                       sentence(CORE_TEXT("core", "Its content cannot be rebuilt from the log.")));
+            work.markAsCopied(path, target.surveyed.files[first.replica].shown);
         }
     }
 }

@@ -11,6 +11,7 @@
 #include "core/io/content_parts.h"
 #include "core/io/disk_file.h"
 #include "core/io/growing_content.h"
+#include "core/repair/repair_markers.h"
 #include "core/segment/walk.h"
 
 namespace core {
@@ -24,6 +25,7 @@ constexpr std::size_t kMostDescribedPieces = 16;
 struct SegmentChangeText {
     Text what;
     Text why;
+    std::string copiedFrom = {}; // the source, if there is exactly one
 };
 
 class RestoredSegmentWriter {
@@ -74,11 +76,12 @@ public:
             return false;
         }
 
-        auto [what, why] = describe(pieces);
+        auto [what, why, copiedFrom] = describe(pieces);
         const std::uint64_t changedFrom = patches.front().pos;
         const std::uint64_t changedTo = patches.back().pos + patches.back().bytes.size();
         work_.patch(path, orThrow(openPatchedFile(fileOnDisk, old.log.size, patches)),
                     {.pos = changedFrom, .length = changedTo - changedFrom}, std::move(what), std::move(why));
+        work_.markAsCopied(path, copiedFrom);
         return true;
     }
 
@@ -94,11 +97,12 @@ public:
             return;
         }
 
-        auto [what, why] = describe(pieces);
+        auto [what, why, copiedFrom] = describe(pieces);
         if (isPrefixOfOwnFile(pieces)) {
             work_.resize(path, sizeOfPieces(pieces), std::move(what), std::move(why));
         } else {
             work_.write(path, contentOf(pieces), std::move(what), std::move(why));
+            work_.markAsCopied(path, copiedFrom);
         }
     }
 
@@ -159,10 +163,9 @@ private:
             return describeCopies({firstCopied, pieces.end()});
         }
         const bool hasOtherReplicas = target_.surveyed.files.size() > 1;
-        return {.what = sentence(CORE_TEXT("core", "Write the log without the corrupt data")),
-                .why = sentence(hasOtherReplicas
-                                    ? CORE_TEXT("core", "No replica has an intact copy of these bytes.")
-                                    : CORE_TEXT("core", "These bytes are corrupt, and no other replica was given."))};
+        return {.what = removeCorruptDataAction(),
+                .why = sentence(hasOtherReplicas ? CORE_TEXT("core", "No replica has an intact copy.")
+                                                 : CORE_TEXT("core", "The repair has no other replica to copy from."))};
     }
 
     /// Lists the copied ranges, and gives each source's proof once, which is the sentence that says why it is the same
@@ -194,7 +197,11 @@ private:
                 break;
             }
         }
-        return {.what = sentence(CORE_TEXT("core", "Restore %1"), {arg::text(*ranges)}), .why = proofsOf(sources)};
+
+        const bool hasOneSource = sources.size() == 1 && next == pieces.size();
+        return {.what = sentence(CORE_TEXT("core", "Restore %1"), {arg::text(*ranges)}),
+                .why = proofsOf(sources),
+                .copiedFrom = hasOneSource ? target_.surveyed.files[*sources.begin()].shown : std::string()};
     }
 
     Text describeRange(OffsetSpan offsets, std::size_t source) const
@@ -233,9 +240,11 @@ void deleteDroppedLog(RepairWork& work, const Segment& segment, const RestoredLa
     if (next != layout.begin()) {
         const auto& [base, pieces] = *std::prev(next);
         if (!pieces.empty() && pieces.back().run.offsets.to > segment.base) {
-            work.unlink(work.in(segment.log.name), sentence(CORE_TEXT("core", "Delete the file")),
-                        sentence(CORE_TEXT("core", "In the restored log, segment %1 covers offset %2."),
-                                 {arg::offset(base.value), arg::offset(segment.base.value)}));
+            work.unlink(
+                work.in(segment.log.name), sentence(CORE_TEXT("core", "Delete the file")),
+                sentence(
+                    CORE_TEXT("core", "The restored log has other segment boundaries, and uses segment %1 instead."),
+                    {arg::offset(base.value)}));
             return;
         }
     }

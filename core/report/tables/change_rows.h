@@ -17,8 +17,6 @@ void writePreflight(JsonWriter& json, const std::vector<PreflightLine>& lines);
 /// Members of an object: verb, state, journal, path, time, files, bytes of the backup.
 void writeChange(JsonWriter& json, const ChangeRecord& change);
 
-/// The file changes and what is left out. Unless `verbose`, many changes of one kind are summed up.
-void writePlanLines(const RepairPlan& plan, bool verbose, const std::function<void(const Text&)>& line);
 Text changeLine(const ChangeRecord& change);
 
 /// The member "lost" of a plan or a predicted startup.
