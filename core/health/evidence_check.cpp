@@ -439,9 +439,7 @@ private:
         if (counterpart != nullptr) {
             const bool isNoProof = counterpart->inferred || counterpart->harmless ||
                                    (!isProblem(*counterpart) && counterpart->has(Trait::Topic));
-            return isNoProof
-                       ? counterpart->sentence
-                       : sentence(CORE_TEXT("core", "The files confirm this (%1)."), {arg::name(counterpart->id)});
+            return isNoProof ? counterpart->sentence : sentence(CORE_TEXT("core", "The data files confirm this."));
         }
         if (!isIntact(broker) || match.message->impact == Impact::Writes || match.message->impact == Impact::Loss ||
             match.message->runEffect == RunEffect::Transient) {

@@ -33,13 +33,19 @@ struct Step {
     bool isListed(std::size_t listed) const { return isShared() || incidents.empty() || incidents.front() < listed; }
 };
 
+/// Makes a sentence of what a step or a repair loses, such as "The incomplete batch."
+inline Text lossSentence(const Text& loses)
+{
+    return sentence(CORE_TEXT("core", "You lose %1"), {arg::afterComma(loses)});
+}
+
 /// Returns the step's text, followed by what its command loses.
 inline Text sentenceOf(const Step& step)
 {
     if (step.command.empty() || step.loses.empty()) {
         return step.text;
     }
-    return sentence(CORE_TEXT("core", "%1 What is lost: %2"), {arg::text(step.text), arg::text(step.loses)});
+    return sentence(CORE_TEXT("core", "%1 %2"), {arg::text(step.text), arg::text(lossSentence(step.loses))});
 }
 
 } // namespace core

@@ -405,7 +405,7 @@ private Q_SLOTS:
         for (const char* const stored :
              {"CRC mismatch in the batch at position 0 of segment 0: stored DD6C8D7F, computed B93ABDCD.",
               "Offset gap between segments (orders-0/0.log), and 1 more finding.",
-              "server.log, line 2: \"Halting. Now\". The files confirm this (idx-orphan)."}) {
+              "server.log, line 2: \"Halting. Now\". The data files confirm this."}) {
             const QString words = QString::fromStdString(inChinese(stored));
             QVERIFY2(!words.contains(u"segment") && !words.contains(u"line") && !words.contains(u"confirm"),
                      qPrintable(words));

@@ -9,6 +9,7 @@
 
 #include "core/format/batch_layout.h"
 #include "core/health/check.h"
+#include "core/health/step.h"
 #include "ui/details/absence_panel.h"
 #include "ui/document/document.h"
 #include "ui/document/file_marks.h"
@@ -241,7 +242,7 @@ void FindingDetail::showWords(const core::Finding& finding, const core::AccountR
     headline_->setText(headline);
     sentence_->setText(story.isEmpty() ? localized(finding.sentence) : story);
     const QString cost = steps_.isEmpty() && !finding.repair.loses.empty()
-                             ? tr("What is lost: %1").arg(localized(finding.repair.loses))
+                             ? localized(core::lossSentence(finding.repair.loses))
                              : QString();
     QStringList advice{fixOf(finding), cost};
     if (range != nullptr && range->correctable && mark.flippedBit) { // the finding's own advice fits any CRC mismatch

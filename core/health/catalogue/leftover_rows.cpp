@@ -312,9 +312,8 @@ const CheckRow kLeftoverRows[] = {
                    .inService = CORE_TEXT(
                        "core", "The broker serves the segments below the recovery points without validating them."),
                    .fix = {RepairVerb::HandOver, true,
-                           CORE_TEXT("core",
-                                     "Let the broker run log recovery. First remove any checkpoint entries that are "
-                                     "beyond the log end offset.")},
+                           CORE_TEXT("core", "Remove any checkpoint entries that are beyond the log end offset, and "
+                                             "then let the broker run log recovery.")},
                    .consequence = {CORE_TEXT("core",
                                              "The broker's checkpoints refer to records that are not in its logs.")}},
                   {.variant = "known",

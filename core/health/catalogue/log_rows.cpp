@@ -37,11 +37,12 @@ constexpr FindingText kDamageNotRecovered{
     .inService = CORE_TEXT("core", "Consumers and followers cannot read past this position.")};
 constexpr FindingText kSingleBitFlip{
     .variant = "single-bit",
-    .fix = {RepairVerb::Salvage, false,
-            CORE_TEXT("core", "Copy the partition from a replica that has these offsets and all later ones intact. If "
-                              "there is none, either correct the flipped bit that explains the mismatch (position "
-                              "{flippedByte}) or remove only the corrupt batches."),
-            CORE_TEXT("core", "The records of the removed batches. They leave an offset gap.")}};
+    .fix = {
+        RepairVerb::Salvage, false,
+        CORE_TEXT("core",
+                  "Copy the partition from a replica that has these offsets and all later ones intact. If there is "
+                  "none, correct the flipped bit at position {flippedByte}, and remove any batch that stays corrupt."),
+        CORE_TEXT("core", "Only the records of batches that have to be removed, which leaves an offset gap.")}};
 constexpr FindingText kDamageRecovered{.variant = "recovered", .effect = BrokerEffect::MakesWorse};
 constexpr FindingText kDamageTailRecovered{.variant = "tail-recovered", .effect = BrokerEffect::Repairs};
 // Startup cannot be predicted without the files of the log dir, so these two describe both possibilities.

@@ -100,8 +100,9 @@ constexpr StepSpec kExportTail{
     .command = "seglens records {dirPath} --from {offset} --jsonl --payload base64 > {dir}-from-{offset}.jsonl",
     .kind = StepSpec::Export};
 constexpr StepSpec kProduceAgain{
-    .text = CORE_TEXT("core", "Start the brokers. If you still need the exported records, produce them again. They get "
-                              "new offsets. Until the brokers have run, the check still reports this problem."),
+    .text = CORE_TEXT("core",
+                      "Once you have started the brokers, produce the exported records again if you still need them. "
+                      "They get new offsets. It is normal that a check before that start still reports this problem."),
     .kind = StepSpec::OnCluster};
 
 constexpr StepSpec kExportOverlap{
@@ -132,11 +133,11 @@ constexpr const char* kFormatEmptyDir =
 constexpr StepSpec kFormatForDynamicQuorum =
     replacingLogDir({kFormatEmptyDir, "kafka-storage.sh format --cluster-id {clusterId} --config SERVER_PROPERTIES "
                                       "--ignore-formatted --no-initial-controllers"});
-constexpr StepSpec kCheckFormatted{
-    .text = CORE_TEXT("core", "Run seglens check again. It prints the command that restores the replicas of {broker}. "
-                              "Start {broker} only when the check says so."),
-    .command = "seglens check {inputs}",
-    .kind = StepSpec::Recheck};
+constexpr StepSpec kCheckFormatted{.text =
+                                       CORE_TEXT("core", "Check again to get the command that restores the replicas of "
+                                                         "{broker}, and start that broker only when a check says so."),
+                                   .command = "seglens check {inputs}",
+                                   .kind = StepSpec::Recheck};
 
 constexpr const char* kCheckEmptyHost =
     CORE_TEXT("core", "Check the mount. If the data is gone, check the files of all brokers together before this "

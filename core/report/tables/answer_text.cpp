@@ -190,8 +190,7 @@ private:
     /// With `namesPartition`, a step about one partition starts with its name, unless its text has the name already.
     Paragraph stepParagraph(const Step& step, std::size_t number, bool namesPartition) const
     {
-        std::string text = say(step.loses.empty() ? "%1" : CORE_TEXT("core", "%1 What is lost: %2"),
-                               {arg::text(step.text), arg::text(step.loses)});
+        std::string text = step.loses.empty() ? say(step.text) : joinedSentences({step.text, lossSentence(step.loses)});
         if (!step.command.empty() && step.loses.empty()) {
             endWithColon(text);
         }
@@ -688,13 +687,25 @@ private:
                });
     }
 
+    /// The question whether the files were copied takes in several problems, but their steps stay apart.
+    bool isOneQuestionOnSeveralPartitions() const
+    {
+        std::set<std::string> partitions;
+        for (const Step& step : assessment_.steps) {
+            if (!step.partition.empty()) {
+                partitions.insert(lastName(step.partition));
+            }
+        }
+        return problems_.size() == 1 && problems_.front()->asksForSource() && partitions.size() > 1;
+    }
+
     template <class Wanted>
     void addSteps(Paragraphs& out, const Wanted& wanted) const
     {
         std::size_t number = 0;
         for (const Step& step : assessment_.steps) {
             if (wanted(step)) {
-                out.push_back(stepParagraph(step, ++number, hasOneStepList()));
+                out.push_back(stepParagraph(step, ++number, hasOneStepList() || isOneQuestionOnSeveralPartitions()));
                 if (!step.command.empty()) {
                     out.push_back(commandParagraph(commandOf(step), "       "));
                 }

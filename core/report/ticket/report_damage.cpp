@@ -251,7 +251,7 @@ void addResult(FrontPage::Risk& risk, std::span<const Step> steps, bool recordsE
     const auto losing = std::ranges::find_if(steps, [](const Step& step) { return !step.loses.empty(); });
     const auto repairs = [](const Step& step) { return step.kind == StepSpec::Repair; };
     if (losing != steps.end()) {
-        risk.result = sentence(CORE_TEXT("core", "What is lost: %1"), {arg::text(losing->loses)});
+        risk.result = lossSentence(losing->loses);
     } else if (!recordsExist) {
         risk.result = sentence(CORE_TEXT("core", "The records cannot be restored from these files."));
     } else {

@@ -200,8 +200,7 @@ private:
         // Chinese is the only translation. With --lang, the command answers in the language of the report.
         const std::string command = language_.code == "en" ? step.command : withLanguageOption(step.command, "zh_CN");
         const std::string commandCell = command.empty() ? "" : said("%1", {arg::words(command)});
-        const std::string lossCell =
-            step.loses.empty() ? "" : said(CORE_TEXT("core", "What is lost: %1"), {arg::text(step.loses)});
+        const std::string lossCell = step.loses.empty() ? "" : said(lossSentence(step.loses));
         // The partition is not named again if the step's text has it already.
         const std::string subjectCell = text.find(where) == std::string::npos ? where : "";
         blocks_.push_back({.kind = Kind::Step,
