@@ -392,7 +392,7 @@ private:
         const ComparedCopy& b = of_.copy(CopySide::B);
         if (!a.topicId.empty() && !b.topicId.empty() && a.topicId != b.topicId) {
             of_.sentence = {
-                {CORE_TEXT("core", "The topic ids differ, %1 and %2: these are not replicas of one partition.")},
+                {CORE_TEXT("core", "The topic IDs differ, %1 and %2: these are not replicas of one partition.")},
                 {arg::words(a.topicId), arg::words(b.topicId)}};
         } else if (a.partition && b.partition && a.partition != b.partition) {
             of_.sentence = {

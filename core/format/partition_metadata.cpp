@@ -115,11 +115,11 @@ PartitionMetadata readPartitionMetadata(Bytes file)
         out.topicId = id->text;
         break;
     case IdState::Zero:
-        out.fault = faultAt(*idLine, id->at, {CORE_TEXT("core", "The topic id is all zeros: %1")}, id->text);
+        out.fault = faultAt(*idLine, id->at, {CORE_TEXT("core", "The topic ID is all zeros: %1")}, id->text);
         break;
     case IdState::Malformed:
         out.fault =
-            faultAt(*idLine, id->at, {CORE_TEXT("core", "The topic id is not 22 characters of base64: %1")}, id->text);
+            faultAt(*idLine, id->at, {CORE_TEXT("core", "The topic ID is not 22 characters of base64: %1")}, id->text);
         out.fault->badId = true;
         break;
     }

@@ -7,7 +7,7 @@
 
 namespace core {
 
-/// Returns the text that follows "What is lost:", which is a list of the lost records and then a sentence about each
+/// Returns the text that follows "You lose", which is a list of the lost records and then a sentence about each
 /// transaction whose outcome can change. It is empty if nothing is lost. The replicas of a partition lose the same
 /// offsets, which are named once.
 Text lossText(std::span<const LostRange> lost, std::span<const ChangedTransaction> transactions);

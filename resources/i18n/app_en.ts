@@ -365,10 +365,10 @@
 <context>
     <name>ui::PlanTopicId</name>
     <message numerus="yes">
-        <source>Invalid topic id: %Ln character(s), expected %1.</source>
+        <source>Invalid topic ID: %Ln character(s), expected %1.</source>
         <translation>
-            <numerusform>Invalid topic id: %Ln character, expected %1.</numerusform>
-            <numerusform>Invalid topic id: %Ln characters, expected %1.</numerusform>
+            <numerusform>Invalid topic ID: %Ln character, expected %1.</numerusform>
+            <numerusform>Invalid topic ID: %Ln characters, expected %1.</numerusform>
         </translation>
     </message>
 </context>

@@ -254,14 +254,6 @@
         <translation>缺少这一行。</translation>
     </message>
     <message>
-        <source>The topic id is all zeros: %1</source>
-        <translation>主题 ID 全为零：%1</translation>
-    </message>
-    <message>
-        <source>The topic id is not 22 characters of base64: %1</source>
-        <translation>主题 ID 不是 22 个 base64 字符：%1</translation>
-    </message>
-    <message>
         <source>One producer.</source>
         <translation>一个生产者。</translation>
     </message>
@@ -460,10 +452,6 @@
     <message>
         <source>The batch at offset %1 is not transactional, but its producer %2 has an open transaction.</source>
         <translation>偏移量 %1 处的批次不是事务性的，但其生产者 %2 有未结束的事务。</translation>
-    </message>
-    <message>
-        <source>The name %1 does not begin with a number.</source>
-        <translation>名称 %1 不以数字开头。</translation>
     </message>
     <message>
         <source>leader-epoch-checkpoint has a negative entry: epoch %1 from offset %2.</source>
@@ -734,10 +722,6 @@
     <message>
         <source>leader-epoch-checkpoint cannot be read.</source>
         <translation>无法读取 leader-epoch-checkpoint。</translation>
-    </message>
-    <message>
-        <source>Write partition.metadata with topic id %1</source>
-        <translation>写入 partition.metadata，主题 ID 为 %1</translation>
     </message>
     <message>
         <source>Remove the producer snapshot</source>
@@ -1426,10 +1410,6 @@
         <translation>崩溃，或对运行中 broker 的磁盘做了快照或复制。</translation>
     </message>
     <message>
-        <source>Let the broker run log recovery. First remove any checkpoint entries that are beyond the log end offset.</source>
-        <translation>让 broker 执行日志恢复。先删除超出日志末端偏移量的检查点条目。</translation>
-    </message>
-    <message>
         <source>The broker serves the segments below the recovery points without validating them.</source>
         <translation>broker 不做校验就对外提供恢复点之前的日志段。</translation>
     </message>
@@ -1774,10 +1754,6 @@
     <message>
         <source>The first segments were deleted manually.</source>
         <translation>最前面的日志段被手动删除。</translation>
-    </message>
-    <message>
-        <source>Consumers cannot fetch offsets below {firstBase} from this replica.</source>
-        <translation>消费者无法从此副本拉取小于 {firstBase} 的偏移量。</translation>
     </message>
     <message>
         <source>Earlier segments are missing: the first segment starts at offset {firstBase}, but leader epoch {epoch} still starts at offset {firstEpochStart}.</source>
@@ -2516,16 +2492,8 @@
         <translation>%1。%2</translation>
     </message>
     <message>
-        <source>Fails to start</source>
-        <translation>无法启动</translation>
-    </message>
-    <message>
         <source>fails</source>
         <translation>启动失败</translation>
-    </message>
-    <message>
-        <source>Takes the log directory offline</source>
-        <translation>日志目录将离线</translation>
     </message>
     <message>
         <source>dir offline</source>
@@ -2548,10 +2516,6 @@
     <message>
         <source>loses %1</source>
         <translation>丢失 %1 条</translation>
-    </message>
-    <message>
-        <source>Starts without a stray partition</source>
-        <translation>可以启动，但会移除 stray 分区</translation>
     </message>
     <message>
         <source>marked stray</source>
@@ -2758,10 +2722,6 @@
     <message>
         <source>The content is unchanged.</source>
         <translation>其内容保持不变。</translation>
-    </message>
-    <message>
-        <source>Needed for the new files.</source>
-        <translation>用于存放新文件。</translation>
     </message>
     <message>
         <source>The directory is kept intact so that undo can restore it.</source>
@@ -3398,10 +3358,6 @@
         <translation>%1 不是普通文件。</translation>
     </message>
     <message>
-        <source>Left unchanged: %1.</source>
-        <translation>保持原样：%1。</translation>
-    </message>
-    <message>
         <source>Segment %1 has an offset overflow and must be split first.</source>
         <translation>日志段 %1 存在偏移量溢出，须先拆分。</translation>
     </message>
@@ -3514,24 +3470,12 @@
         <translation>检查点的条目与批次中的 Leader Epoch 不一致。</translation>
     </message>
     <message>
-        <source>partition.metadata has two lines, &quot;version: 0&quot; and &quot;topic_id: ID&quot;. The cluster assigns the id: copy it from another replica and pass it with --topic-id.</source>
-        <translation>partition.metadata 有两行：“version: 0”和“topic_id: ID”。该 ID 由集群决定：从另一副本取得，用 --topic-id 指定。</translation>
-    </message>
-    <message>
         <source>Repairs do not change the log directory itself: run chown and chmod on it manually.</source>
         <translation>日志目录本身不在修复范围内：请手动执行 chown 和 chmod。</translation>
     </message>
     <message>
         <source>The correct value of some fields is uncertain, or there are too many for one repair. Check again afterwards.</source>
         <translation>部分字段没有确定的值，或数量超出一次修复的上限。请在修复后重新检查。</translation>
-    </message>
-    <message>
-        <source>%1 is not a valid topic id (expected 22 characters of URL-safe base64).</source>
-        <translation>%1 不是主题 ID：应为 22 个 URL 安全的 base64 字符。</translation>
-    </message>
-    <message>
-        <source>The topic id was specified by the user.</source>
-        <translation>主题 ID 由用户指定。</translation>
     </message>
     <message>
         <source>Move it into the backup</source>
@@ -3577,12 +3521,6 @@
         <source>Correct %n batch header fields</source>
         <translation>
             <numerusform>改正 %n 个批次头字段</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>The checksum does not cover these fields, and each has only one consistent value. The first field, at position %1, changes from %2 to %3.</source>
-        <translation>
-            <numerusform>校验和不覆盖这类字段，且只有一个值与其余内容相符。物理位置 %1 处：%2 改为 %3。</numerusform>
         </translation>
     </message>
     <message>
@@ -3654,10 +3592,6 @@
         <translation>日志段 %1 没有留下任何批次。</translation>
     </message>
     <message>
-        <source>Write the log without the corrupt data</source>
-        <translation>写出不含损坏内容的日志</translation>
-    </message>
-    <message>
         <source>Valid batches before and after the corrupt data keep their offsets.</source>
         <translation>损坏数据前后的有效批次保持原有偏移量。</translation>
     </message>
@@ -3700,10 +3634,6 @@
     <message>
         <source>Kafka %1 runs log recovery on swapped-in segments. Use the recover command, which performs log recovery along with the other startup steps.</source>
         <translation>Kafka %1 会恢复换入的日志段；请用 recover 完成，它会连同启动的其余步骤一起进行。</translation>
-    </message>
-    <message>
-        <source>The segment contains only data at or after offset %1.</source>
-        <translation>该日志段只含偏移量 %1 及之后的数据。</translation>
     </message>
     <message>
         <source>Truncate the transaction index</source>
@@ -5020,18 +4950,6 @@
         <translation>服务端日志中还提到了其他位置，此处未列出。</translation>
     </message>
     <message>
-        <source>No space left on the disk</source>
-        <translation>磁盘空间不足</translation>
-    </message>
-    <message>
-        <source>File descriptor limit reached</source>
-        <translation>文件描述符达到上限</translation>
-    </message>
-    <message>
-        <source>File cannot be memory-mapped</source>
-        <translation>文件无法映射到内存</translation>
-    </message>
-    <message>
         <source>The process has run out of memory mappings or address space. A broker maps up to two index files for each segment.</source>
         <translation>进程的内存映射数或地址空间已用尽。broker 为每个日志段最多映射两个索引文件。</translation>
     </message>
@@ -5046,10 +4964,6 @@
     <message>
         <source>The process is not allowed to read or write a file, often because a tool was run as root. If the file is in a log directory, the broker takes that directory offline.</source>
         <translation>进程无权读写某个文件，常见原因是曾以 root 身份运行工具。如果该文件位于日志目录中，broker 会使该目录离线。</translation>
-    </message>
-    <message>
-        <source>Log directory is in use</source>
-        <translation>日志目录正在使用</translation>
     </message>
     <message>
         <source>Another process holds the lock on .lock: a running broker, or a repair in progress. The existence of the file alone does not cause this error.</source>
@@ -5072,16 +4986,8 @@
         <translation>停止 broker，运行 seglens repair --topic-id，并给出 kafka-topics --describe 显示的 ID。不要在 KRaft broker 上删除该文件。</translation>
     </message>
     <message>
-        <source>Checkpoint file cannot be read</source>
-        <translation>无法读取检查点文件</translation>
-    </message>
-    <message>
         <source>A checkpoint file is malformed, typically after a power failure or a manual edit. Depending on the file and the Kafka version, the log directory goes offline, startup fails or the checkpoint is ignored.</source>
         <translation>检查点文件格式错误，常见于断电或手动编辑之后。根据文件和 Kafka 版本的不同，日志目录会离线、启动会失败，或该检查点被忽略。</translation>
-    </message>
-    <message>
-        <source>Conflicting leader epoch entries dropped</source>
-        <translation>冲突的 Leader Epoch 条目已被丢弃</translation>
     </message>
     <message>
         <source>A new leader epoch replaced entries with the same or a higher epoch or start offset. This is harmless if the previous leader wrote no records. A far higher epoch points to a corrupt batch header.</source>
@@ -5092,24 +4998,12 @@
         <translation>运行 seglens check，将 Leader Epoch 检查点与各批次进行比对。</translation>
     </message>
     <message>
-        <source>Unexpected directory in the log directory</source>
-        <translation>日志目录中有多余的目录</translation>
-    </message>
-    <message>
         <source>Every subdirectory of a log directory must be named TOPIC-PARTITION. Any other directory, such as lost+found or a backup, makes startup fail.</source>
         <translation>日志目录的每个子目录都必须命名为 TOPIC-PARTITION。其他目录（例如 lost+found 或备份）会导致启动失败。</translation>
     </message>
     <message>
-        <source>Invalid number while loading logs</source>
-        <translation>加载日志时遇到无效数字</translation>
-    </message>
-    <message>
         <source>A file in a partition directory has a segment suffix but no numeric name, or leader-epoch-checkpoint contains text. Startup fails.</source>
         <translation>分区目录中有文件使用了日志段的后缀但名称不是数字，或 leader-epoch-checkpoint 中含有非数字内容。启动会失败。</translation>
-    </message>
-    <message>
-        <source>Partition exists in two log directories</source>
-        <translation>分区同时存在于两个日志目录</translation>
     </message>
     <message>
         <source>The broker does not start with two copies of a partition. Duplicates are left behind after a manual copy, or after a disk fails during a replica move.</source>
@@ -5122,10 +5016,6 @@
     <message>
         <source>The IDs in meta.properties differ from the configuration, the cluster or another log directory. The wrong volume is mounted, or the cluster&apos;s metadata was recreated. After a downgrade, directory.id lines can also cause this.</source>
         <translation>meta.properties 中的 ID 与配置、集群或另一个日志目录不一致。可能是挂载了错误的卷，或集群元数据被重新创建。降级之后，directory.id 行也可能导致此错误。</translation>
-    </message>
-    <message>
-        <source>meta.properties not found</source>
-        <translation>找不到 meta.properties</translation>
     </message>
     <message>
         <source>The log directory is not formatted, the volume is not mounted, or log.dirs points to the wrong directory.</source>
@@ -5148,20 +5038,12 @@
         <translation>将 quorum-state 移出日志目录，节点会重新创建它。这会清除节点记录的投票，因此每次只处理一个节点。</translation>
     </message>
     <message>
-        <source>Bootstrap metadata is incomplete</source>
-        <translation>引导元数据不完整</translation>
-    </message>
-    <message>
         <source>bootstrap.checkpoint contains no metadata.version, and the node does not start.</source>
         <translation>bootstrap.checkpoint 中没有 metadata.version，节点无法启动。</translation>
     </message>
     <message>
         <source>If the metadata log already contains records, move bootstrap.checkpoint out of the log directory.</source>
         <translation>如果元数据日志中已有消息，请将 bootstrap.checkpoint 移出日志目录。</translation>
-    </message>
-    <message>
-        <source>Topic created twice in the metadata log</source>
-        <translation>元数据日志中重复创建了主题</translation>
     </message>
     <message>
         <source>The offset in cleaner-offset-checkpoint is outside the log, so log compaction starts again at the log start offset.</source>
@@ -5184,16 +5066,8 @@
         <translation>用 seglens check --depth decode 并结合 log-cleaner.log 查找原因，解决后重启 broker。</translation>
     </message>
     <message>
-        <source>Interrupted log compaction</source>
-        <translation>日志压实被中断</translation>
-    </message>
-    <message>
         <source>The broker stopped while it was replacing segments with their compacted version. It completes the replacement at startup.</source>
         <translation>broker 在用压实结果替换日志段的过程中停止了。启动时会完成替换。</translation>
-    </message>
-    <message>
-        <source>Log recovery at startup</source>
-        <translation>启动时的日志恢复</translation>
     </message>
     <message>
         <source>After an unclean shutdown, the broker verifies every segment from the recovery point onwards. The metadata log is verified at every startup. This message does not indicate corruption.</source>
@@ -5260,20 +5134,8 @@
         <translation>解决方法</translation>
     </message>
     <message>
-        <source>Offset index failed its sanity check</source>
-        <translation>偏移量索引未通过完整性检查</translation>
-    </message>
-    <message>
-        <source>Time index failed its sanity check</source>
-        <translation>时间索引未通过完整性检查</translation>
-    </message>
-    <message>
         <source>The last entry or the size of the .timeindex file is invalid. A last timestamp of 0 means that the preallocated file was not trimmed. Kafka 2.2 and older rebuild the file. Later versions trust it, so retention can delete the segment early.</source>
         <translation>.timeindex 文件的最后一个索引项或文件大小无效。最后的时间戳为 0 表示预分配的文件未被裁剪。Kafka 2.2 及更早版本会重建它；更高版本直接使用它，保留策略可能因此提前删除该日志段。</translation>
-    </message>
-    <message>
-        <source>Invalid transaction index entry</source>
-        <translation>事务索引项无效</translation>
     </message>
     <message>
         <source>An entry of the .txnindex file is invalid. An offset below the base offset triggers log recovery of the segment. An unknown version stops startup.</source>
@@ -5292,16 +5154,8 @@
         <translation>broker 会恢复该日志段并重建其索引。自 Kafka 2.3 起，启动时只检查事务索引。</translation>
     </message>
     <message>
-        <source>Offset index not found</source>
-        <translation>找不到偏移量索引</translation>
-    </message>
-    <message>
         <source>A segment has no .index file. The broker recovers the segment, even after a clean shutdown, and truncates it at its first corrupt batch, if any.</source>
         <translation>某个日志段没有 .index 文件。即使是正常关闭，broker 也会恢复该日志段，如有损坏的批次则从第一个损坏处截断。</translation>
-    </message>
-    <message>
-        <source>Index file without a log file</source>
-        <translation>索引文件没有对应的日志文件</translation>
     </message>
     <message>
         <source>The broker deletes an index whose .log file is missing. This is harmless after an interrupted deletion. If the segment was in the middle or at the end of the log, its records are gone.</source>
@@ -5312,16 +5166,8 @@
         <translation>用 seglens check 检查偏移量是否有空缺，并从其他副本或备份恢复缺失的消息。</translation>
     </message>
     <message>
-        <source>Index entry out of order</source>
-        <translation>索引项顺序错误</translation>
-    </message>
-    <message>
         <source>A new index entry is lower than the last one. Either offsets go backwards in the log, or the index is ahead of the log. Startup or the append fails.</source>
         <translation>新的索引项小于最后一个索引项。可能是日志中的偏移量发生回退，也可能是索引超前于日志。启动或写入会失败。</translation>
-    </message>
-    <message>
-        <source>Index does not fit segment.index.bytes</source>
-        <translation>索引超出 segment.index.bytes</translation>
     </message>
     <message>
         <source>The segment needs more index entries than segment.index.bytes allows. Usually that setting or index.interval.bytes was lowered after the segment was written.</source>
@@ -5330,10 +5176,6 @@
     <message>
         <source>Raise segment.index.bytes (log.index.size.max.bytes on the broker) and start the broker again.</source>
         <translation>调高 segment.index.bytes（broker 配置为 log.index.size.max.bytes），然后重新启动 broker。</translation>
-    </message>
-    <message>
-        <source>Empty segment cannot be rolled</source>
-        <translation>空日志段无法滚动</translation>
     </message>
     <message>
         <source>The active segment is empty but its index counts as full. Kafka 1.1.0 to 2.1.0 reject every append. Later versions log a warning and recreate the segment.</source>
@@ -5368,32 +5210,16 @@
         <translation>偏移量发生回退，因此 broker 会清空该日志段，并删除其后的所有日志段。自 Kafka 4.0 起，恢复期间的 I/O 错误（例如目录只读）也有同样的后果。</translation>
     </message>
     <message>
-        <source>Invalid batch length</source>
-        <translation>批次长度无效</translation>
-    </message>
-    <message>
         <source>Kafka expected a batch and read an impossible length. A size of 0 means zeros in the .log file, typically after a power failure. An index entry that points into the middle of a batch has the same effect.</source>
         <translation>Kafka 在应为批次的位置读到了不可能的长度。大小为 0 表示 .log 文件中有一段零，常见于断电之后。索引项指向批次中间时也会如此。</translation>
-    </message>
-    <message>
-        <source>Batch failed its CRC check</source>
-        <translation>批次未通过 CRC 校验</translation>
     </message>
     <message>
         <source>The bytes of a batch changed on disk, in memory or on the network. Brokers serve batches without verifying them, so consumers and followers usually report this first. Check the files of the leader.</source>
         <translation>批次的字节在磁盘、内存或网络中发生了变化。broker 发送批次时不做校验，因此通常由消费者或 follower 先报告。请检查 leader 上的文件。</translation>
     </message>
     <message>
-        <source>Unknown message format version</source>
-        <translation>未知的消息格式版本</translation>
-    </message>
-    <message>
         <source>The magic byte is not 0, 1 or 2. Either the batch header is corrupt, or the read did not start at a batch boundary.</source>
         <translation>magic 字节不是 0、1 或 2。可能是批次头损坏，也可能是读取未从批次边界开始。</translation>
-    </message>
-    <message>
-        <source>Records of a batch cannot be decoded</source>
-        <translation>批次中的消息无法解码</translation>
     </message>
     <message>
         <source>The records do not match the batch header or cannot be decompressed. If the CRC is valid, the batch was written this way and every replica has it.</source>
@@ -5404,72 +5230,36 @@
         <translation>用 seglens check --depth decode 找到该批次，并让消费者跳过它的最后一个偏移量。</translation>
     </message>
     <message>
-        <source>Fetch returned corrupt data</source>
-        <translation>拉取到损坏的数据</translation>
-    </message>
-    <message>
         <source>A follower or consumer cannot get past this offset. The data comes from the leader, so check the leader&apos;s files.</source>
         <translation>follower 或消费者无法越过该偏移量。数据来自 leader，请检查 leader 上的文件。</translation>
-    </message>
-    <message>
-        <source>Offset does not fit its segment</source>
-        <translation>偏移量超出日志段的范围</translation>
     </message>
     <message>
         <source>An offset is below the base offset or more than 2147483647 above it. Kafka 2.0 and later split a segment whose last batch overflows. In the other cases startup fails.</source>
         <translation>某个偏移量小于基准偏移量，或比它大 2147483647 以上。Kafka 2.0 及更高版本会拆分最后一个批次溢出的日志段；其他情况下启动失败。</translation>
     </message>
     <message>
-        <source>Segment exceeds 2 GiB</source>
-        <translation>日志段超过 2 GiB</translation>
-    </message>
-    <message>
         <source>Positions in a segment are 32-bit integers, so the broker cannot open this file and does not start. The segment has to be split.</source>
         <translation>日志段中的物理位置是 32 位整数，因此 broker 无法打开该文件，也无法启动。必须拆分该日志段。</translation>
-    </message>
-    <message>
-        <source>All segments deleted at startup</source>
-        <translation>启动时删除了所有日志段</translation>
     </message>
     <message>
         <source>The offset in log-start-offset-checkpoint is above the log end offset, so the broker discards the whole log. This happens when segments are removed by hand or restored from an older backup.</source>
         <translation>log-start-offset-checkpoint 中的偏移量大于日志末端偏移量，因此 broker 丢弃整个日志。手动删除日志段或从较旧的备份恢复后会出现这种情况。</translation>
     </message>
     <message>
-        <source>Producer snapshot cannot be loaded</source>
-        <translation>无法加载生产者快照</translation>
-    </message>
-    <message>
         <source>The broker deletes the snapshot and rebuilds the producer state from an older one and the log. Startup takes longer.</source>
         <translation>broker 会删除该快照，并根据更早的快照和日志重建生产者状态。启动会更慢。</translation>
-    </message>
-    <message>
-        <source>Transaction marker cannot be decoded</source>
-        <translation>事务标记无法解码</translation>
     </message>
     <message>
         <source>A control batch is not a valid COMMIT or ABORT marker. Startup fails whenever the broker replays it.</source>
         <translation>某个控制批次不是有效的 COMMIT 或 ABORT 标记。只要 broker 重放到它，启动就会失败。</translation>
     </message>
     <message>
-        <source>Non-transactional batch in an open transaction</source>
-        <translation>未结束的事务中出现非事务批次</translation>
-    </message>
-    <message>
         <source>A producer with an open transaction wrote a non-transactional batch. If the batch is already in the log, startup fails when the broker replays it.</source>
         <translation>有未结束事务的生产者写入了非事务批次。如果该批次已在日志中，broker 重放到它时启动会失败。</translation>
     </message>
     <message>
-        <source>Unexpected producer sequence number</source>
-        <translation>生产者序列号不符合预期</translation>
-    </message>
-    <message>
         <source>The leader rejected a batch because it does not follow the producer&apos;s previous one. An earlier request failed, or the leader lost records or producer state.</source>
         <translation>leader 拒绝了一个批次，因为它与该生产者的上一个批次不连续。可能是之前的请求失败，也可能是 leader 丢失了消息或生产者状态。</translation>
-    </message>
-    <message>
-        <source>Follower cannot append the fetched offsets</source>
-        <translation>follower 无法追加拉取到的偏移量</translation>
     </message>
     <message>
         <source>The fetched batches do not continue the follower&apos;s log. The replicas have diverged, or offsets go backwards on the leader.</source>
@@ -7488,22 +7278,6 @@
         <translation>%1 只包含元数据日志，可能不在 log.dirs 中，因此不选作目标。</translation>
     </message>
     <message>
-        <source>Not found in these log directories: %1 (%2 in all).</source>
-        <translation>在这些日志目录中未找到：%1（共 %2 个）。</translation>
-    </message>
-    <message>
-        <source>Not planned, because the replica list is unknown or changing: %1 (%2 in all). Pass the current output of kafka-topics.sh --describe to seglens move --assignment.</source>
-        <translation>副本列表未知或正在变化，未列入计划：%1（共 %2 个）。请将 kafka-topics.sh --describe 的最新输出传给 seglens move --assignment。</translation>
-    </message>
-    <message>
-        <source>Not planned, because the partition is in two log directories or is not assigned to this broker: %1 (%2 in all).</source>
-        <translation>同时位于两个日志目录或未分配给此 broker，未列入计划：%1（共 %2 个）。</translation>
-    </message>
-    <message>
-        <source>Not planned, because no destination has enough free space: %1 (%2 in all).</source>
-        <translation>没有可用空间足够的目标，未列入计划：%1（共 %2 个）。</translation>
-    </message>
-    <message>
         <source>No further moves are planned; some are in progress.</source>
         <translation>没有新的迁移计划；部分迁移正在进行。</translation>
     </message>
@@ -8158,10 +7932,6 @@
         <translation>可以启动，会截断 %1，其中没有完整的批次。</translation>
     </message>
     <message>
-        <source>Startup by Kafka version for %1 of %2 partitions in %3. The full report has it.</source>
-        <translation>%3 的 %2 个分区中，有 %1 个未按 Kafka 版本预测启动结果，见完整报告。</translation>
-    </message>
-    <message>
         <source>Covers the top-level files and %1 of %2 partitions.</source>
         <translation>涵盖顶层文件及 %2 个分区中的 %1 个。</translation>
     </message>
@@ -8400,10 +8170,6 @@
         <translation>请从备份恢复这些日志段，或从这些偏移量及其后所有偏移量都完好的副本复制该分区。</translation>
     </message>
     <message>
-        <source>%1 What is lost: %2</source>
-        <translation>%1将丢失：%2</translation>
-    </message>
-    <message>
         <source>Restore the flipped bit that causes the CRC mismatch.</source>
         <translation>恢复导致 CRC 不匹配的翻转位。</translation>
     </message>
@@ -8456,18 +8222,6 @@
     <message>
         <source>%1: %2. %3</source>
         <translation>%1：%2。%3</translation>
-    </message>
-    <message>
-        <source>Run seglens check on all replicas. Copy the partition from a replica in which these offsets and all later ones are intact. Let the broker replicate the partition again only while another in-sync replica is the running leader. If no replica has the records, copy the valid batches with seglens salvage. Never use salvage on the metadata log.</source>
-        <translation>请对所有副本运行 seglens check，并从这些偏移量及其后所有偏移量都完好的副本复制该分区。只有当另一个同步副本是正在运行的 leader 时，才可以让 broker 重新复制该分区。如果没有副本拥有这些消息，请用 seglens salvage 复制有效的批次。切勿对元数据日志使用 salvage。</translation>
-    </message>
-    <message>
-        <source>Run seglens check. Rebuild the index if only the index is wrong. If offsets go backwards, copy the partition from a replica that has all its offsets intact.</source>
-        <translation>请运行 seglens check。如果只是索引有误，请重建索引。如果偏移量倒退，请从所有偏移量都完好的副本复制该分区。</translation>
-    </message>
-    <message>
-        <source>Run seglens check. Rebuild the producer snapshots if they are stale; otherwise copy the partition from a replica that has all its offsets intact.</source>
-        <translation>请运行 seglens check。如果生产者快照已过时，请重建；否则请从所有偏移量都完好的副本复制该分区。</translation>
     </message>
     <message>
         <source>%1 is a link that points into the original directory</source>
@@ -8937,10 +8691,6 @@
         <source>This replica of {dir}.</source>
         <translation>{dir} 的这个副本。</translation>
     </message>
-    <message>
-        <source>Consumers cannot read {dir} below offset {firstBase} from this replica.</source>
-        <translation>消费者无法从此副本读取 {dir} 中低于偏移量 {firstBase} 的消息。</translation>
-    </message>
     <message numerus="yes">
         <source>The last %n records of {dir} are missing from this replica.</source>
         <translation>
@@ -9048,10 +8798,6 @@
         <translation>集群在其他目录中被重新搭建。</translation>
     </message>
     <message>
-        <source>A broker that uses {current} does not read these files.</source>
-        <translation>使用 {current} 的 broker 不会读取这些文件。</translation>
-    </message>
-    <message>
         <source>Never list both directories in log.dirs, and do not copy topic IDs between them.</source>
         <translation>切勿在 log.dirs 中同时列出这两个目录，也不要在它们之间复制主题 ID。</translation>
     </message>
@@ -9062,10 +8808,6 @@
     <message>
         <source>Confirm that the broker&apos;s log.dirs lists {current}.</source>
         <translation>确认 broker 的 log.dirs 指向 {current}。</translation>
-    </message>
-    <message>
-        <source>{earlier} and {current} are named after two containers, and {current} was written later.</source>
-        <translation>{earlier} 和 {current} 以两个容器命名，且 {current} 的写入时间较晚。</translation>
     </message>
     <message>
         <source>log.dirs contains the host name, which changes with each container.</source>
@@ -9402,10 +9144,6 @@
         <translation>%1 在 cordoned.log.dirs 中，因此不能向其迁入副本。</translation>
     </message>
     <message>
-        <source>Not planned, because there is no destination: %1 (%2 in all).</source>
-        <translation>未纳入计划，因为没有目标目录：%1（共 %2 个）。</translation>
-    </message>
-    <message>
         <source>The commands need Kafka 2.6 or newer. With older tools, add --zookeeper and leave out --preserve-throttles.</source>
         <translation>这些命令需要 Kafka 2.6 或更新版本。使用更早的工具时，请加上 --zookeeper 并去掉 --preserve-throttles。</translation>
     </message>
@@ -9418,18 +9156,6 @@
     <message>
         <source>Broker %1</source>
         <translation>broker %1</translation>
-    </message>
-    <message>
-        <source>%1, in several places starting at %2</source>
-        <translation>%1，从 %2 起的多处</translation>
-    </message>
-    <message>
-        <source>%1, at %2</source>
-        <translation>%1，位于 %2</translation>
-    </message>
-    <message>
-        <source>%1, %2 to %3</source>
-        <translation>%1，%2 至 %3</translation>
     </message>
     <message>
         <source>What was checked</source>
@@ -9490,10 +9216,6 @@
     <message>
         <source>For information</source>
         <translation>仅供参考</translation>
-    </message>
-    <message>
-        <source>Empty partitions without problems, which are not listed: %1.</source>
-        <translation>另有 %1 个没有问题的空分区未列出。</translation>
     </message>
     <message>
         <source>Every record in the partitions (%1)</source>
@@ -10316,10 +10038,6 @@
         <translation>将 broker.id 或 node.id 设为已存储的 ID，或挂载该 broker 自己的卷。不要删除 meta.properties：使用新 ID 时 broker 不会提供这些分区。</translation>
     </message>
     <message>
-        <source>An I/O error in a log directory</source>
-        <translation>日志目录中发生 I/O 错误</translation>
-    </message>
-    <message>
         <source>The controller started with an empty set of voters.</source>
         <translation>控制器启动时的投票者集合为空。</translation>
     </message>
@@ -10828,16 +10546,8 @@
         <translation>从 %1 复制该文件</translation>
     </message>
     <message>
-        <source>The restored log needs this file, which cannot be rebuilt.</source>
-        <translation>恢复后的日志需要此文件，且此文件无法重建。</translation>
-    </message>
-    <message>
         <source>The records before this offset were deleted.</source>
         <translation>此偏移量之前的消息已被删除。</translation>
-    </message>
-    <message>
-        <source>No replica has offsets %1 to %2 intact, so this repair is not lossless.</source>
-        <translation>没有副本完好地保存着偏移量 %1 至 %2，因此此修复并非无损。</translation>
     </message>
     <message>
         <source>Offset %1 is in the middle of a batch in %2, so that copy is not the same log.</source>
@@ -10870,10 +10580,6 @@
     <message>
         <source>%1: &quot;%2&quot;, caused by &quot;%3&quot;.</source>
         <translation>%1：“%2”，原因是“%3”。</translation>
-    </message>
-    <message>
-        <source>{broker} reports a problem. {problem}.</source>
-        <translation>{broker} 报告了问题。{problem}。</translation>
     </message>
     <message>
         <source>Read %1 (%2) from Kafka %3.</source>
@@ -11680,16 +11386,8 @@
         <translation>未列出：%1。</translation>
     </message>
     <message>
-        <source>With this file, the next startup would skip log recovery. Without it, the broker recovers each partition in this log directory from its recovery point. If the cluster uses eligible leader replicas, the broker also leaves the ISR of all its partitions until it has caught up.</source>
-        <translation>该文件存在时，下次启动会跳过日志恢复。删除后，broker 会从恢复点起恢复该日志目录的每个分区。如果集群启用了 ELR，该 broker 还会退出其所有分区的 ISR，直到追上 leader。</translation>
-    </message>
-    <message>
         <source>Share groups</source>
         <translation>共享组</translation>
-    </message>
-    <message>
-        <source>Partitions of __consumer_offsets here: %1. Other brokers may hold more groups.</source>
-        <translation>这里有 %1 个 __consumer_offsets 分区。其他 broker 上可能还有更多消费者组。</translation>
     </message>
     <message>
         <source>Broker %1 was fenced, so it cannot lead any partition.</source>
@@ -12836,14 +12534,6 @@
         <translation>位置 %1 处的批次偏移量为 %2，但其后的偏移量更小。</translation>
     </message>
     <message>
-        <source>Reading the log directory %1. The outer directory also has the files of a log directory, but no partitions. log.dirs must point to the inner directory.</source>
-        <translation>读取日志目录 %1。外层目录也有日志目录的文件，但没有分区：log.dirs 必须指向内层目录。</translation>
-    </message>
-    <message>
-        <source>Reading the log directory %1.</source>
-        <translation>读取日志目录 %1。</translation>
-    </message>
-    <message>
         <source>The leadership of a partition cannot move to another replica</source>
         <translation>分区的 Leader 无法转移到其他副本</translation>
     </message>
@@ -12878,10 +12568,6 @@
     <message>
         <source>In ZooKeeper mode, IDs above reserved.broker.max.id, 1000 by default, cannot be set by hand.</source>
         <translation>在 ZooKeeper 模式下，不能手动设置大于 reserved.broker.max.id（默认 1000）的 ID。</translation>
-    </message>
-    <message>
-        <source>To keep this ID, set broker.id.generation.enable=false.</source>
-        <translation>若要保留此 ID，请设置 broker.id.generation.enable=false。</translation>
     </message>
     <message>
         <source>Kafka rejected its configuration. The message names the setting or its value. A comment or quotes on the same line count as part of the value.</source>
@@ -13646,10 +13332,6 @@
     <message>
         <source>Stop the clients and monitoring tools that use the topic, or set auto.create.topics.enable=false. Then delete the topic again.</source>
         <translation>请停止使用它的客户端和监控程序，或设置 auto.create.topics.enable=false，然后再次删除它。</translation>
-    </message>
-    <message>
-        <source>Run seglens check on the partition&apos;s files to find the cause. Trailing zeros and an incorrect index can be repaired. Repairing corruption inside a segment requires another replica.</source>
-        <translation>请对该分区的文件运行 seglens check 以查明原因。尾部的零字节和错误的索引可以修复；日志段内部的损坏需要从其他副本恢复。</translation>
     </message>
     <message>
         <source>If the error names ld-linux, as on Alpine, install gcompat or use an image with glibc. Otherwise point java.io.tmpdir at a writable directory without noexec. Then restart the broker.</source>
@@ -14500,60 +14182,6 @@
         <translation>%1 显示，broker 为与 Leader 保持一致而截断了日志。</translation>
     </message>
     <message>
-        <source>at or after offset %1</source>
-        <translation>在偏移量 %1 处或其后</translation>
-    </message>
-    <message>
-        <source>between offsets %1 and %2</source>
-        <translation>在偏移量 %1 至 %2 之间</translation>
-    </message>
-    <message>
-        <source>%1 lacks the ABORT marker of producer %2 %3.</source>
-        <translation>%1 缺少生产者 %2 的 ABORT 标记（%3）。</translation>
-    </message>
-    <message>
-        <source>%1 lacks the COMMIT marker of producer %2 %3.</source>
-        <translation>%1 缺少生产者 %2 的 COMMIT 标记（%3）。</translation>
-    </message>
-    <message>
-        <source>%1 lacks a marker of producer %2 %3, and nothing shows whether it was COMMIT or ABORT.</source>
-        <translation>%1 缺少生产者 %2 的一个标记（%3），且无法确定它是 COMMIT 还是 ABORT。</translation>
-    </message>
-    <message>
-        <source>%1 may lack a COMMIT or ABORT marker of producer %2 %3.</source>
-        <translation>%1 可能缺少生产者 %2 的一个 COMMIT 或 ABORT 标记（%3）。</translation>
-    </message>
-    <message>
-        <source>Without the marker, the transaction with %1 stays open and blocks read_committed consumers until the producer&apos;s next marker decides its outcome.</source>
-        <translation>缺少该标记时，包含%1的事务会保持未结束并阻塞 read_committed 消费者，直到该生产者的下一个标记决定其结果。</translation>
-    </message>
-    <message>
-        <source>Without the marker, the transaction with %1 merges into the next one, which has the same outcome.</source>
-        <translation>缺少该标记时，包含%1的事务会并入下一个事务，两者结果相同。</translation>
-    </message>
-    <message>
-        <source>Without the marker, read_committed consumers get an aborted transaction: %1.</source>
-        <translation>缺少该标记时，read_committed 消费者会读到一个已中止的事务：%1。</translation>
-    </message>
-    <message>
-        <source>Without the marker, read_committed consumers get a transaction that may have been aborted: %1.</source>
-        <translation>缺少该标记时，read_committed 消费者会读到一个可能已中止的事务：%1。</translation>
-    </message>
-    <message>
-        <source>Without the marker, read_committed consumers skip a committed transaction: %1.</source>
-        <translation>缺少该标记时，read_committed 消费者会跳过一个已提交的事务：%1。</translation>
-    </message>
-    <message>
-        <source>Without the marker, read_committed consumers skip a transaction that may have been committed: %1.</source>
-        <translation>缺少该标记时，read_committed 消费者会跳过一个可能已提交的事务：%1。</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n records at offsets %1 to %2</source>
-        <translation>
-            <numerusform>偏移量 %1 至 %2 的 %n 条消息</numerusform>
-        </translation>
-    </message>
-    <message>
         <source>A copy of the marker is intact.</source>
         <translation>该标记有一份完好的拷贝。</translation>
     </message>
@@ -14916,10 +14544,6 @@
         <translation>仅显示批次头，不显示其中的消息。</translation>
     </message>
     <message>
-        <source>Seglens has no safe repair for this: %1. Back up the files, and do not start any broker until you have decided what to keep.</source>
-        <translation>Seglens 没有安全的修复方法：%1。请备份这些文件，在决定保留哪些数据之前不要启动任何 broker。</translation>
-    </message>
-    <message>
         <source>The records at %2 of %1 are already missing. This plan replaces the only files that show this loss.</source>
         <translation>%1 中%2 的消息已经缺失。此方案会替换唯一能证明这一点的文件。</translation>
     </message>
@@ -14950,14 +14574,6 @@
         <translation>broker 正在运行</translation>
     </message>
     <message>
-        <source>not everything was checked</source>
-        <translation>检查不完整</translation>
-    </message>
-    <message>
-        <source>the records that its plan lists.</source>
-        <translation>其方案列出的消息。</translation>
-    </message>
-    <message>
         <source>Write the lost transaction marker again.</source>
         <translation>重新写入丢失的事务标记。</translation>
     </message>
@@ -14982,14 +14598,6 @@
         <translation>%1不会改动任何 .log 文件，并且可以撤销。</translation>
     </message>
     <message>
-        <source>%1 This was not simulated because %2, but --lossless refuses any plan that loses records.</source>
-        <translation>%1因为%2，此步骤未经模拟，但 --lossless 会拒绝任何丢失消息的方案。</translation>
-    </message>
-    <message>
-        <source>%1 This was not simulated because %2. Read the plan first.</source>
-        <translation>%1因为%2，此步骤未经模拟。请先阅读方案。</translation>
-    </message>
-    <message>
         <source>the broker</source>
         <translation>broker</translation>
     </message>
@@ -15004,22 +14612,6 @@
     <message>
         <source>Check again, then start %1.</source>
         <translation>再检查一次，然后启动 %1。</translation>
-    </message>
-    <message>
-        <source>While it is stopped, the controller quorum has no majority, so no leader can be elected and the cluster can go offline.</source>
-        <translation>停止期间，控制器仲裁达不到多数，因此无法选举 Leader，集群可能离线。</translation>
-    </message>
-    <message>
-        <source>Stopping it takes %1 offline until it restarts.</source>
-        <translation>停止期间，%1 会离线。</translation>
-    </message>
-    <message>
-        <source>While it is stopped, writes with acks=all fail for %1.</source>
-        <translation>停止期间，对 %1 的 acks=all 写入会失败。</translation>
-    </message>
-    <message>
-        <source>Copy the missing batches from the other replicas.</source>
-        <translation>从其他副本复制缺失的批次。</translation>
     </message>
     <message>
         <source>Restore the data that is intact on any replica, and remove the remaining corrupt bytes.</source>
@@ -15114,10 +14706,6 @@
         <translation>%1 的偏移量 %2 至 %3 同样不完好。如果其他副本也没有，请加上 --accept-loss</translation>
     </message>
     <message>
-        <source>This plan forces log recovery, which truncates %1. The number of intact records discarded at startup rises from %3 to %2. Repair that partition first.</source>
-        <translation>此方案会强制进行日志恢复，从而截断 %1。启动时丢弃的完好消息将是 %2 条，而不是 %3 条。请先修复该分区。</translation>
-    </message>
-    <message>
         <source>The records at or after offset %1 exist only on this replica. Export them, then add --accept-loss.</source>
         <translation>从偏移量 %1 起的消息只有此副本才有。请先导出，再加上 --accept-loss。</translation>
     </message>
@@ -15196,14 +14784,6 @@
         </translation>
     </message>
     <message>
-        <source>%1 (in %2)</source>
-        <translation>%1（位于 %2）</translation>
-    </message>
-    <message>
-        <source>%1 would keep batches beyond its former log end offset %2. They probably belong to another log</source>
-        <translation>%1 将保留超出其原日志末端偏移量 %2 的批次，它们很可能属于另一个日志</translation>
-    </message>
-    <message>
         <source>an integer</source>
         <translation>整数</translation>
     </message>
@@ -15242,12 +14822,6 @@
     <message>
         <source>Merge the results again afterwards to get the remaining steps.</source>
         <translation>之后请再次合并结果，以获得剩余步骤。</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n cluster IDs were found. Replicas were compared only within each cluster.</source>
-        <translation>
-            <numerusform>发现 %n 个集群 ID，只在同一集群内比较了副本。</numerusform>
-        </translation>
     </message>
     <message numerus="yes">
         <source>%n partitions were found on only one node, so there is nothing to compare.</source>
@@ -15298,14 +14872,6 @@
     <message>
         <source>No in-sync replica is running, so nobody can read from or write to the partition.</source>
         <translation>没有正在运行的同步副本，因此该分区既不能读也不能写。</translation>
-    </message>
-    <message>
-        <source>The broker is killed or stopped during log recovery</source>
-        <translation>broker 在日志恢复期间被外部终止</translation>
-    </message>
-    <message>
-        <source>The broker is killed or stopped before it is ready</source>
-        <translation>broker 在就绪之前被外部终止</translation>
     </message>
     <message>
         <source>The process was ended by a memory limit, a power failure or a shutdown timeout that is too short. Each time, the next startup runs log recovery.</source>
@@ -15456,10 +15022,6 @@
         <translation>重启 broker，使日志目录恢复在线。然后用其新的服务端日志再次检查。</translation>
     </message>
     <message>
-        <source>Verify that the broker does not log this error again.</source>
-        <translation>确认服务端日志中不再出现此错误。</translation>
-    </message>
-    <message>
         <source>Replication of {where} is impaired. {problem}.</source>
         <translation>{where} 的副本复制受到干扰。{problem}。</translation>
     </message>
@@ -15512,10 +15074,6 @@
         <translation>以 root 身份将日志目录交给 broker 的用户。</translation>
     </message>
     <message>
-        <source>According to the metadata of {metadataTime}, {broker} can be elected. The others would then truncate their logs to match.</source>
-        <translation>根据 {metadataTime} 的元数据，{broker} 可能当选 leader，其他副本随后会截断到它的日志末尾。</translation>
-    </message>
-    <message>
         <source>Do not start any broker yet. The records at {lost} may be on {others}, so add that log directory and check again. Run seglens repair with --accept-loss only if that directory is gone.</source>
         <translation>暂时不要启动任何 broker。{lost} 的消息可能在 {others} 上，请加上该日志目录再检查一次。仅当该目录已不存在时，才使用 --accept-loss 运行 seglens repair。</translation>
     </message>
@@ -15562,12 +15120,6 @@
     <message>
         <source>The metadata assigns replicas to a broker, but the folder that should be its log directory is empty. Its volume is not mounted, or its disk was replaced.</source>
         <translation>根据元数据，某个 broker 拥有副本，但本应是其日志目录的文件夹为空。它的卷没有挂载，或磁盘已被更换。</translation>
-    </message>
-    <message numerus="yes">
-        <source>All %n replicas of {broker} are missing, and the broker cannot start.</source>
-        <translation>
-            <numerusform>{broker} 的全部 %n 个副本都不存在，它无法启动。</numerusform>
-        </translation>
     </message>
     <message>
         <source>The missing records are above every checkpointed high watermark, so the files do not show that they were acknowledged.</source>
@@ -15816,10 +15368,6 @@
         <translation>该主题很可能从 {earlierPartitions} 个分区增加到了 {partitions} 个：{dir} 中截至偏移量 {offset} 的 {keys} 个键里，有 {movedKeys} 个现在写入其他分区。</translation>
     </message>
     <message>
-        <source>The files confirm this (%1).</source>
-        <translation>文件与此一致（%1）。</translation>
-    </message>
-    <message>
         <source>The log directories show no damage that could cause this.</source>
         <translation>日志目录中没有会导致此问题的损坏。</translation>
     </message>
@@ -15900,10 +15448,6 @@
         <translation>该值不是元数据消息：无法读取其类型和版本。</translation>
     </message>
     <message>
-        <source>%1 would keep misplaced batches, and lose the intact records at %2</source>
-        <translation>%1 将保留错位的批次，却丢失%2 处完好的消息</translation>
-    </message>
-    <message>
         <source>%1 is a link, not a copy, so place would remove the directory %2</source>
         <translation>%1 是链接而不是拷贝：place 会移走目录 %2</translation>
     </message>
@@ -15930,10 +15474,6 @@
     <message>
         <source>leader-epoch-checkpoint is malformed at line %1.</source>
         <translation>leader-epoch-checkpoint 第 %1 行格式有误。</translation>
-    </message>
-    <message>
-        <source>No replica has an intact copy of these bytes.</source>
-        <translation>没有任何副本保存着这些字节的完好内容。</translation>
     </message>
     <message>
         <source>The whole replica must be replaced, but %1 may lack some keys at or after offset %2. Add a third replica. If there is none, add --accept-loss.</source>
@@ -15970,16 +15510,6 @@
     <message>
         <source>and %1 more; %2</source>
         <translation>还有 %1 个；%2</translation>
-    </message>
-    <message>
-        <source>Afterwards: log start offset %1, log end offset %2, recovery point %3. Segments: %4.</source>
-        <translation>启动后：日志起始偏移量 %1，日志末端偏移量 %2，恢复点 %3，日志段数 %4。</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n partitions load without loss. To see the actions for one of them, pass its directory.</source>
-        <translation>
-            <numerusform>%n 个分区可无损加载。要查看某个分区的操作，请传入其目录。</numerusform>
-        </translation>
     </message>
     <message numerus="yes">
         <source>Add --verbose to see %n minor details.</source>
@@ -16082,42 +15612,6 @@
     <message>
         <source>garbage</source>
         <translation>无法识别的数据</translation>
-    </message>
-    <message>
-        <source>new file of %1</source>
-        <translation>新文件，%1</translation>
-    </message>
-    <message>
-        <source>was %1</source>
-        <translation>原为 %1</translation>
-    </message>
-    <message>
-        <source>still %1</source>
-        <translation>仍为 %1</translation>
-    </message>
-    <message>
-        <source>%1 → %2 entries</source>
-        <translation>%1 → %2 项</translation>
-    </message>
-    <message numerus="yes">
-        <source>lost: %n records in batches that repeat offsets before %1 (%2 bytes)</source>
-        <translation>
-            <numerusform>丢失：%n 条消息，其批次重复了 %1 之前的偏移量（%2 字节）</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>lost: %n records that only this replica has, starting at offset %1</source>
-        <translation>
-            <numerusform>丢失：从偏移量 %1 起仅此副本才有的 %n 条消息</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>lost: %2 bytes that start at offset %1 and hold no complete batch</source>
-        <translation>丢失：从偏移量 %1 起的 %2 字节，其中没有完整的批次</translation>
-    </message>
-    <message>
-        <source>note: %1</source>
-        <translation>注意：%1</translation>
     </message>
     <message>
         <source>%1  unreadable journal  %2</source>
@@ -16310,30 +15804,6 @@
         <translation>非批次数据</translation>
     </message>
     <message>
-        <source>The next startup can discard these records (%1).</source>
-        <translation>下次启动可能丢弃这些消息（%1）。</translation>
-    </message>
-    <message>
-        <source>These records stay missing (%1).</source>
-        <translation>这些消息仍然缺失（%1）。</translation>
-    </message>
-    <message>
-        <source>These records stay unreadable (%1).</source>
-        <translation>这些消息仍然无法读取（%1）。</translation>
-    </message>
-    <message>
-        <source>These records differ from those of another replica (%1).</source>
-        <translation>这些消息与另一个副本不一致（%1）。</translation>
-    </message>
-    <message>
-        <source>read_committed consumers do not get these records (%1).</source>
-        <translation>read_committed 消费者读不到这些消息（%1）。</translation>
-    </message>
-    <message>
-        <source>The records are intact, but consumers may skip them or get errors (%1).</source>
-        <translation>消息完好，但消费者可能跳过它们或遇到错误（%1）。</translation>
-    </message>
-    <message>
         <source>The records cannot be restored from these files.</source>
         <translation>无法从这些文件恢复这些消息。</translation>
     </message>
@@ -16344,10 +15814,6 @@
     <message>
         <source>The outcome depends on the manual steps.</source>
         <translation>结果取决于手动步骤。</translation>
-    </message>
-    <message>
-        <source>Incidents that did not fit on this page: %1.</source>
-        <translation>另有 %1 个故障未列在本页。</translation>
     </message>
     <message>
         <source>Part of the partition data: %1 (batches: %2)</source>
@@ -16558,10 +16024,6 @@
     <message>
         <source>%1 is skipped: this command needs a directory named TOPIC-PARTITION</source>
         <translation>已跳过 %1：此命令需要名为 TOPIC-PARTITION 的目录</translation>
-    </message>
-    <message>
-        <source>offsets may be missing or outdated, because %1 is corrupt or unreadable, lacks its .log files, or has too many groups</source>
-        <translation>偏移量可能缺失或已过时，因为 %1 已损坏、无法读取、缺少 .log 文件或消费者组过多</translation>
     </message>
     <message>
         <source>%1 is corrupt or unreadable: transactions that began earlier may be missing</source>
@@ -17354,10 +16816,6 @@
         <translation>使 meta.properties 适用于较旧的 --release</translation>
     </message>
     <message>
-        <source>The topic id for a partition.metadata that is missing or corrupt</source>
-        <translation>partition.metadata 缺失或损坏时使用的主题 ID</translation>
-    </message>
-    <message>
         <source>How much to read when checking: glance, walk or decode. The default is the same as for check</source>
         <translation>检查时读取多少：glance、walk 或 decode。默认与 check 相同</translation>
     </message>
@@ -17476,10 +16934,6 @@
     <message>
         <source>--topic-ids: expected a UTF-8 text file of at most 64 MiB and 1 million lines</source>
         <translation>--topic-ids：需要不超过 64 MiB 和 100 万行的 UTF-8 文本文件</translation>
-    </message>
-    <message>
-        <source>--topic-ids: line %1 of %2 is not a topic name followed by a topic id</source>
-        <translation>--topic-ids：%2 的第 %1 行不是“主题名 主题 ID”</translation>
     </message>
     <message>
         <source>--log-dir expects a log directory, not %1</source>
@@ -17694,10 +17148,6 @@
         <translation>假定正常关闭（clean）或非正常关闭（unclean）；auto（默认）根据正常关闭标记文件判断</translation>
     </message>
     <message>
-        <source>The cluster&apos;s topics, one name and topic id per line (default: read from the metadata log; if there is no metadata log, any id is accepted)</source>
-        <translation>集群的主题，每行一个名称和主题 ID（默认：来自元数据日志；没有元数据日志时接受任何 ID）</translation>
-    </message>
-    <message>
         <source>Another log directory of the same broker; repeatable</source>
         <translation>同一 broker 的另一个日志目录；可重复</translation>
     </message>
@@ -17812,10 +17262,6 @@
     <message>
         <source>start offset of each leader epoch</source>
         <translation>各 Leader Epoch 的起始偏移量</translation>
-    </message>
-    <message>
-        <source>topic id</source>
-        <translation>主题 ID</translation>
     </message>
     <message>
         <source>vote and leader of the metadata quorum</source>
@@ -18074,10 +17520,6 @@
         <translation>%1 的高水位是 %2：偏移量 %3 至 %4 在该副本上已提交，但仍会被截断，与 unclean leader 选举之后一样。</translation>
     </message>
     <message>
-        <source>The topic ids differ, %1 and %2: these are not replicas of one partition.</source>
-        <translation>主题 ID 不同，分别是 %1 和 %2：它们不是同一分区的副本。</translation>
-    </message>
-    <message>
         <source>The partition numbers differ, %1 and %2: these are not replicas of one partition.</source>
         <translation>分区号不同（%1 和 %2）：它们不是同一分区的副本。</translation>
     </message>
@@ -18150,10 +17592,6 @@
     <message>
         <source>The CRC does not cover this field, so the broker uses the wrong value.</source>
         <translation>该字段不在 CRC 的校验范围内，因此 broker 会使用错误的值。</translation>
-    </message>
-    <message>
-        <source>Set the field to the epoch of the adjacent batches, and rebuild leader-epoch-checkpoint.</source>
-        <translation>将该字段改为相邻批次的 Epoch，并重建 leader-epoch-checkpoint。</translation>
     </message>
     <message>
         <source>Malformed leader-epoch-checkpoint</source>
@@ -18356,10 +17794,6 @@
     <message>
         <source>Consumers and followers cannot read past this position.</source>
         <translation>消费者和 follower 无法越过此位置继续读取。</translation>
-    </message>
-    <message>
-        <source>Copy the partition from a replica that has these offsets and all later ones intact. If there is none, either correct the flipped bit that explains the mismatch (position {flippedByte}) or remove only the corrupt batches.</source>
-        <translation>请从这些偏移量及其后所有偏移量都完好的副本复制该分区。如果没有这样的副本，请恢复物理位置 {flippedByte} 处导致不匹配的翻转位，或仅移除损坏的批次。</translation>
     </message>
     <message>
         <source>The records of the removed batches. They leave an offset gap.</source>
@@ -18604,10 +18038,6 @@
     <message>
         <source>A bit flip in the first 16 bytes of the batch.</source>
         <translation>批次的前 16 个字节中发生位翻转。</translation>
-    </message>
-    <message>
-        <source>Set the field to the value that fits the adjacent batches.</source>
-        <translation>将该字段改为与相邻批次一致的值。</translation>
     </message>
     <message numerus="yes">
         <source>Corrupt header in %n batches of segment {segment}, the first at position {batchPosition}: leader epoch {leaderEpoch} between epochs {leaderEpochBefore} and {leaderEpochAfter}.</source>
@@ -18892,10 +18322,6 @@
     <message>
         <source>Entries needed</source>
         <translation>需要的索引项数</translation>
-    </message>
-    <message>
-        <source>Rebuild the index from the log.</source>
-        <translation>根据日志重建索引。</translation>
     </message>
     <message>
         <source>Check whether the log has lost records. Then rebuild the index and force log recovery at the next startup.</source>
@@ -20142,10 +19568,6 @@
         <translation>协调器不会结束该事务，因为此 broker 上的 __transaction_state 未将其列为此分区的未结束事务。</translation>
     </message>
     <message>
-        <source>The coordinator may or may not end this transaction: its state could not be read from __transaction_state here.</source>
-        <translation>无法确定协调器是否会结束该事务：此处无法从 __transaction_state 读取其当前状态。</translation>
-    </message>
-    <message>
         <source>Transaction marker without records</source>
         <translation>没有对应消息的事务标记</translation>
     </message>
@@ -20944,10 +20366,6 @@
     <message>
         <source>Timestamp in the entry</source>
         <translation>索引项中的时间戳</translation>
-    </message>
-    <message>
-        <source>Rebuild the index from the log before the broker starts.</source>
-        <translation>在 broker 启动前根据日志重建索引。</translation>
     </message>
     <message>
         <source>Timestamp lookups use the index without validating it and can return wrong offsets.</source>
@@ -21864,10 +21282,6 @@
         <translation>现在启动集群可能回滚其元数据，包括主题和 ISR。</translation>
     </message>
     <message>
-        <source>The directory is missing on {broker}, which therefore lacks the records at {offsets}. {intact}</source>
-        <translation>{broker} 上缺少该目录及其中位于{offsets} 的消息。{intact}</translation>
-    </message>
-    <message>
         <source>The controllers were formatted or started as separate quorums, and joined later.</source>
         <translation>各控制器曾作为不同的仲裁组被格式化或启动，之后才合并。</translation>
     </message>
@@ -21891,12 +21305,6 @@
         <source>The broker reads %1 to rebuild the indexes of %n segments before it serves the partition.</source>
         <translation>
             <numerusform>broker 需要先读取 %1 以重建 %n 个日志段的索引，然后才为该分区提供服务。</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>For the partitions that load without loss, the broker reads %1 to rebuild the indexes of %n segments.</source>
-        <translation>
-            <numerusform>对于可无损加载的分区，broker 会读取 %1，为 %n 个日志段重建索引。</numerusform>
         </translation>
     </message>
     <message numerus="yes">
@@ -22208,14 +21616,6 @@
         <translation>正常</translation>
     </message>
     <message>
-        <source>As at every startup, the broker reads %1 to recover the metadata log.</source>
-        <translation>与每次启动一样，broker 会读取 %1 来恢复元数据日志。</translation>
-    </message>
-    <message>
-        <source>At startup, the broker does not detect corruption in segments and indexes that log recovery skips. Run seglens check to find it.</source>
-        <translation>不参与日志恢复的日志段和索引即使已损坏，启动时也不会被发现。seglens check 可以找出这类损坏。</translation>
-    </message>
-    <message>
         <source>, </source>
         <translation>、</translation>
     </message>
@@ -22310,10 +21710,6 @@
         <translation>加上 --payload text 可查看键和值。</translation>
     </message>
     <message>
-        <source>offsets may be missing or outdated, because %2 partitions (including %1) are corrupt or unreadable, lack their .log files, or have too many groups</source>
-        <translation>偏移量可能缺失或已过时，因为有 %2 个分区（包括 %1）已损坏、无法读取、缺少 .log 文件或消费者组过多</translation>
-    </message>
-    <message>
         <source>It is not known whether the broker can start. Kafka %1 can load the logs.</source>
         <translation>无法确定 broker 能否启动。Kafka %1 可以加载这些日志。</translation>
     </message>
@@ -22332,14 +21728,6 @@
     <message>
         <source>%1 is not a .log or .checkpoint file. seglens fields shows what is in it</source>
         <translation>%1 不是 .log 或 .checkpoint 文件。seglens fields 可以显示其内容</translation>
-    </message>
-    <message>
-        <source>In a simulation, this problem remained after all repairs: %1 To fix it by hand: %2</source>
-        <translation>在模拟中，所有修复之后仍存在此问题：%1手动修复方法：%2</translation>
-    </message>
-    <message>
-        <source>Check again with the broker&apos;s new server log.</source>
-        <translation>用 broker 新的服务端日志再次检查。</translation>
     </message>
     <message>
         <source>For %1 only, since a repair skips running brokers: %2</source>
@@ -22593,14 +21981,6 @@
             <numerusform>最多 %n 条消息</numerusform>
         </translation>
     </message>
-    <message>
-        <source>%1 Permanently lost: %2.</source>
-        <translation>%1永久丢失：%2。</translation>
-    </message>
-    <message>
-        <source>%1 Permanently lost: %2 of %3.</source>
-        <translation>%1永久丢失：%3 的 %2。</translation>
-    </message>
     <message numerus="yes">
         <source>%1 The same applies in %n more places.</source>
         <translation>
@@ -22636,10 +22016,6 @@
         <translation>原因是一个比特发生了翻转。使用 --restore-bits 可无损修复。</translation>
     </message>
     <message>
-        <source>These bytes are corrupt, and no other replica was given.</source>
-        <translation>这些字节已损坏，且没有给出其他副本。</translation>
-    </message>
-    <message>
         <source>List every file in the plan, and the preconditions that are met</source>
         <translation>列出方案中的每个文件，以及已满足的前提条件</translation>
     </message>
@@ -22668,10 +22044,6 @@
     <message>
         <source>The broker reads from tiered storage only below its first local segment.</source>
         <translation>broker 只对第一个本地日志段之前的偏移量读取分层存储。</translation>
-    </message>
-    <message>
-        <source>%1 Then: %2. %3</source>
-        <translation>%1然后：%2。%3</translation>
     </message>
     <message>
         <source>The files do not show that the broker can read the offsets up to %1 from tiered storage.</source>
@@ -22792,14 +22164,6 @@
         <translation>%1 / %2</translation>
     </message>
     <message>
-        <source>Offset %1: %3</source>
-        <translation>偏移量 %1：%3</translation>
-    </message>
-    <message>
-        <source>Offsets %1 to %2: %3</source>
-        <translation>偏移量 %1 至 %2：%3</translation>
-    </message>
-    <message>
         <source>written %1</source>
         <translation>写入于 %1</translation>
     </message>
@@ -22822,10 +22186,6 @@
     <message>
         <source>Not needed</source>
         <translation>不需要</translation>
-    </message>
-    <message>
-        <source>%1 from %2 to %3.</source>
-        <translation>从 %2 复制 %1 到 %3。</translation>
     </message>
     <message>
         <source>Makes the replicas agree</source>
@@ -22898,20 +22258,8 @@
         <translation>需要索取的日志段</translation>
     </message>
     <message>
-        <source>Ask for {files} next.</source>
-        <translation>接下来请索取 {files}。</translation>
-    </message>
-    <message>
         <source>The copy was made without these files.</source>
         <translation>复制时没有包含这些文件。</translation>
-    </message>
-    <message>
-        <source>Ask for {files} next: the broker has logged an error there.</source>
-        <translation>接下来请索取 {files}：服务端日志在该处报告了错误。</translation>
-    </message>
-    <message>
-        <source>Ask for {files} next: the offset index is corrupt or does not match the size of the log.</source>
-        <translation>接下来请索取 {files}：偏移量索引已损坏，或与日志大小不符。</translation>
     </message>
     <message>
         <source>The broker&apos;s file list shows .log files that are missing from the copy, or no data partition has a .log file. The records cannot be checked, and the next startup cannot be predicted.</source>
@@ -23058,24 +22406,12 @@
         <translation>第 %1 行</translation>
     </message>
     <message>
-        <source>and %1 more segments, which --verbose lists</source>
-        <translation>另有 %1 个日志段，用 --verbose 列出</translation>
-    </message>
-    <message>
-        <source>lost: %2 (%1)</source>
-        <translation>丢失：%2（%1）</translation>
-    </message>
-    <message>
         <source>Now:    %1</source>
         <translation>现在：  %1</translation>
     </message>
     <message>
         <source>After:  %1</source>
         <translation>修复后：%1</translation>
-    </message>
-    <message>
-        <source>and %1 more replicas (use --verbose to list them)</source>
-        <translation>另有 %1 个副本（用 --verbose 列出）</translation>
     </message>
     <message numerus="yes">
         <source>%n partitions are left out, because segments were not sent.</source>
@@ -23086,10 +22422,6 @@
     <message>
         <source>It is not known whether the broker can start.</source>
         <translation>无法确定 broker 能否启动。</translation>
-    </message>
-    <message>
-        <source>Ask for {files} next: the small files suggest that offsets are missing before the following segment.</source>
-        <translation>接下来请索取 {files}：从小文件看，下一个日志段之前可能缺少偏移量。</translation>
     </message>
     <message numerus="yes">
         <source>Repairs %n files</source>
@@ -23144,10 +22476,6 @@
     <message>
         <source>Written</source>
         <translation>写入时间</translation>
-    </message>
-    <message>
-        <source>in %1 more ranges</source>
-        <translation>另外 %1 个范围</translation>
     </message>
     <message>
         <source>Records that cannot be read</source>
@@ -23362,16 +22690,8 @@
         <translation>启动后再次检查。</translation>
     </message>
     <message>
-        <source>%1 copied from %2.</source>
-        <translation>从 %2 复制 %1。</translation>
-    </message>
-    <message>
         <source>Restore the file&apos;s original name.</source>
         <translation>把文件改回原来的名字。</translation>
-    </message>
-    <message>
-        <source>These records are corrupt or missing on a replica, and can be restored.</source>
-        <translation>这些消息在某个副本上已损坏或缺失，但可以恢复。</translation>
     </message>
     <message numerus="yes">
         <source>The logs of %1 had damage in %n places.</source>
@@ -23390,10 +22710,6 @@
     <message>
         <source>These segments were not sent. They are needed to investigate a possible problem in the files that were sent.</source>
         <translation>这些日志段未发送。已发送的文件显示可能存在问题，需要这些日志段才能查明。</translation>
-    </message>
-    <message>
-        <source>Do not start a broker yet. A simulated startup after these repairs still lost records: %1</source>
-        <translation>暂时不要启动任何 broker。完成这些修复后，模拟启动仍然丢失了消息：%1</translation>
     </message>
     <message>
         <source>Repair the log using the partition&apos;s own files.</source>
@@ -23435,10 +22751,6 @@
             <numerusform>%1 末尾有 %n 条已确认的消息已损坏。</numerusform>
         </translation>
     </message>
-    <message>
-        <source>%1 No other replica was in sync, so later records and transaction markers may be lost.</source>
-        <translation>%1其他副本都不在同步状态，因此之后的消息和事务标记可能已丢失。</translation>
-    </message>
     <message numerus="yes">
         <source>Records in %n partitions (%1) were not decoded, because the decoding limit is %2.</source>
         <translation>
@@ -23460,10 +22772,6 @@
     <message>
         <source>%1 A repair can correct %2.</source>
         <translation>%1修复可以纠正%2。</translation>
-    </message>
-    <message>
-        <source>%1 If there is no backup, run repair with --accept-loss to record the loss. Later checks then no longer count it as a problem.</source>
-        <translation>%1如果没有备份，可以用 repair 加 --accept-loss 记下这次丢失，之后的检查不再把它算作问题。</translation>
     </message>
     <message>
         <source>After this plan, a replica still seems to lack %1.</source>
@@ -23488,10 +22796,6 @@
     <message>
         <source>Restore the missing end of the log first, because it may hold the markers of the open transactions. Without those markers, a rebuilt snapshot blocks read_committed consumers. Without a snapshot, these consumers get the records even if the transactions were aborted.</source>
         <translation>请先恢复缺失的日志末尾，因为其中可能有这些未完成事务的事务标记。缺少这些标记时，重建的快照会阻塞 read_committed 消费者。如果没有快照，即使事务已中止，消费者也会读到这些消息。</translation>
-    </message>
-    <message>
-        <source>in a simulation, the repair lost records of %1 (number of offsets: %2), although the plan does not list them</source>
-        <translation>模拟执行时，修复丢失了 %1 的消息（%2 个偏移量），而方案并未列出这些消息</translation>
     </message>
     <message>
         <source>The journal records the loss in %1. No file was changed.</source>
@@ -23546,10 +22850,6 @@
     <message>
         <source>leader-epoch-checkpoint is missing or empty, but the log has records in tiered storage.</source>
         <translation>leader-epoch-checkpoint 缺失或为空，但该日志在分层存储中有消息。</translation>
-    </message>
-    <message>
-        <source>records at offsets %1 to %2</source>
-        <translation>偏移量 %1 至 %2 的消息</translation>
     </message>
     <message numerus="yes">
         <source>Rewrite the checkpoint with its %n intact entries</source>
@@ -23612,10 +22912,6 @@
     <message>
         <source>Use the collector to add these files, and check the new archive. For a repair, ask for the whole partition.</source>
         <translation>用收集脚本加入这些文件，然后检查新的归档。如需修复，请索取整个分区。</translation>
-    </message>
-    <message>
-        <source>The replicas of {dir} differ. Starting at offset {from}, one replica has {smaller} bytes and another has {larger}.</source>
-        <translation>{dir} 的副本不一致。从偏移量 {from} 起，一个副本有 {smaller} 字节，另一个有 {larger} 字节。</translation>
     </message>
     <message>
         <source>Ask for this partition from each broker, and check the copies together before you start any stopped broker.</source>
@@ -23718,10 +23014,6 @@
         <translation>请索取 %1 的元数据日志，其中可能含有凭据。</translation>
     </message>
     <message>
-        <source>Ask for a file listing from %1 to see which files it has.</source>
-        <translation>请索取 %1 的文件清单，以确认它有哪些文件。</translation>
-    </message>
-    <message>
         <source>Ask for %2 and the metadata log from %1. The metadata log can contain credentials.</source>
         <translation>请索取 %1 的 %2 及其元数据日志，后者可能含有凭据。</translation>
     </message>
@@ -23776,20 +23068,8 @@
         <translation>如果这些文件是从运行中的 broker 复制的，则一切正常。</translation>
     </message>
     <message>
-        <source>If these files were copied from a running broker, this is not a problem.</source>
-        <translation>如果这些文件是从运行中的 broker 复制的，则这不是问题。</translation>
-    </message>
-    <message>
-        <source>If the broker crashed: %1</source>
-        <translation>如果 broker 曾崩溃：%1</translation>
-    </message>
-    <message>
         <source>%1 brokers (%2)</source>
         <translation>%1 个 broker（%2）</translation>
-    </message>
-    <message>
-        <source>To specify which case applies, add --source live-copy or --source crashed. The steps assume a crash.</source>
-        <translation>请加上 --source live-copy 或 --source crashed 说明是哪种情况。下列步骤适用于崩溃的情况。</translation>
     </message>
     <message>
         <source>The archive is incomplete, and the rest was not sent. Ask for it again.</source>
@@ -23816,48 +23096,12 @@
         <translation>在日志最新的 %3 中，键的格式为 %1，值的格式为 %2。</translation>
     </message>
     <message>
-        <source>No topic retention applies</source>
-        <translation>不适用主题保留策略</translation>
-    </message>
-    <message>
-        <source>The topic keeps the last record of each key</source>
-        <translation>保留每个键的最新消息</translation>
-    </message>
-    <message>
-        <source>The topic keeps all records</source>
-        <translation>永久保留</translation>
-    </message>
-    <message>
-        <source>The topic keeps %1 per partition</source>
-        <translation>每个分区保留 %1</translation>
-    </message>
-    <message>
-        <source>Records are assumed to be kept for %1</source>
-        <translation>推测保留 %1</translation>
-    </message>
-    <message>
-        <source>Records are kept for %1</source>
-        <translation>保留 %1</translation>
-    </message>
-    <message>
         <source>The topic&apos;s files cannot be read.</source>
         <translation>无法读取该主题的文件。</translation>
     </message>
     <message>
         <source>The topic has no records.</source>
         <translation>该主题没有消息。</translation>
-    </message>
-    <message>
-        <source>%1, with mixed codecs.</source>
-        <translation>%1，混用多种压缩算法。</translation>
-    </message>
-    <message>
-        <source>%1, uncompressed.</source>
-        <translation>%1，未压缩。</translation>
-    </message>
-    <message>
-        <source>%1, compressed with %2.</source>
-        <translation>%1，使用 %2 压缩。</translation>
     </message>
     <message>
         <source>The topic appears to be compacted, so retention does not limit its size.</source>
@@ -24362,10 +23606,6 @@
         </translation>
     </message>
     <message>
-        <source>Corrupt offset index: the entry for offset {wrongOffset} points to position {wrongPosition}. It should be {rightPosition}. Consumers can skip records.</source>
-        <translation>偏移量索引损坏：偏移量 {wrongOffset} 的索引项指向物理位置 {wrongPosition}，应为 {rightPosition}。消费者可能跳过消息。</translation>
-    </message>
-    <message>
         <source>Stop the broker, and check its log directory together with those of the other replicas. A repair then replaces this replica with an intact one. If no replica is intact, move the files of the outdated segment out of the directory.</source>
         <translation>停止 broker，并将它的日志目录与其他副本的日志目录一起检查：修复会用完好的副本替换此副本。如果没有完好的副本，请把过时日志段的文件移出该目录。</translation>
     </message>
@@ -24386,10 +23626,6 @@
     <message>
         <source>Compare the time on the host of {broker} with the time on the other hosts, and correct the clock. If the clock is ahead, retention deletes the restored records again.</source>
         <translation>比较 {broker} 所在主机与其他主机的时间并校正。时钟偏快会使保留策略再次删除已恢复的消息。</translation>
-    </message>
-    <message>
-        <source>Run seglens check again. It prints the command that restores the replicas of {broker}. Start {broker} only when the check says so.</source>
-        <translation>再次运行 seglens check，它会给出恢复 {broker} 各副本的命令。检查结果允许后再启动 {broker}。</translation>
     </message>
     <message>
         <source>Offsets that only tiered storage has</source>
@@ -24732,10 +23968,6 @@
         <translation>请在此 broker 启动前导出只有它才有的消息：%1</translation>
     </message>
     <message>
-        <source>This index has no .log file, but no records are missing.</source>
-        <translation>此索引没有对应的 .log 文件，但没有消息缺失。</translation>
-    </message>
-    <message>
         <source>Log recovery is not forced. %1</source>
         <translation>不会强制执行日志恢复。%1</translation>
     </message>
@@ -24828,24 +24060,8 @@
         <translation>运行 seglens repair --lossless 可恢复 %1：</translation>
     </message>
     <message>
-        <source>Another replica or tiered storage has %1 that this plan does not copy:</source>
-        <translation>其他副本或分层存储中有 %1，但本方案不复制它们：</translation>
-    </message>
-    <message>
         <source>After this plan, %1 still has batches that repeat earlier offsets.</source>
         <translation>执行本方案后，%1 中仍有偏移量与前面重复的批次。</translation>
-    </message>
-    <message>
-        <source>No broker has these records of %1. If a backup has them, pass it with --replica.</source>
-        <translation>所有 broker 上都没有 %1 的这些消息。如果备份中有，请用 --replica 传入该备份。</translation>
-    </message>
-    <message>
-        <source>The replicas provided are also missing these records. Copy %1 from %2, and pass that copy with --replica as well:</source>
-        <translation>已给出的副本也缺少这些消息。请从 %2 拷贝 %1，同样用 --replica 传入：</translation>
-    </message>
-    <message>
-        <source>Another replica may have these records. Copy %1 from %2, and pass the copy with --replica:</source>
-        <translation>其他副本上可能还有这些消息。请从 %2 拷贝 %1，再用 --replica 传入：</translation>
     </message>
     <message>
         <source>--accept-loss discards the batches with repeated offsets and keeps the batches after them. Add --dry-run to see how many records would be discarded.</source>
@@ -24866,12 +24082,6 @@
     <message>
         <source>scattered over %1</source>
         <translation>分散在%1</translation>
-    </message>
-    <message numerus="yes">
-        <source>and %n more offsets</source>
-        <translation>
-            <numerusform>另有 %n 个偏移量</numerusform>
-        </translation>
     </message>
     <message numerus="yes">
         <source>%n records in batches that repeat earlier offsets</source>
@@ -24910,20 +24120,6 @@
     <message>
         <source>Accept that the outcome of a transaction can change.</source>
         <translation>接受事务结果可能改变。</translation>
-    </message>
-    <message>
-        <source>Recover %1 from the partition&apos;s own files.</source>
-        <translation>根据分区自身的文件恢复 %1。</translation>
-    </message>
-    <message numerus="yes">
-        <source>Repair %n files.</source>
-        <translation>
-            <numerusform>修复 %n 个文件。</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>These records become readable again.</source>
-        <translation>这些消息将恢复可读。</translation>
     </message>
     <message>
         <source>A repair with --restore-bits recovers these records without any loss.</source>
@@ -25010,28 +24206,12 @@
         <translation>再次启动（%2）可以成功。</translation>
     </message>
     <message>
-        <source>note on %1: %2</source>
-        <translation>关于 %1 的说明：%2</translation>
-    </message>
-    <message>
-        <source>skipped %1: %2</source>
-        <translation>已跳过 %1：%2</translation>
-    </message>
-    <message>
         <source>The broker fetches these records again after startup.</source>
         <translation>broker 启动后会重新拉取这些消息。</translation>
     </message>
     <message>
-        <source>in further places</source>
-        <translation>位于其他位置</translation>
-    </message>
-    <message>
         <source>An unfinished transaction holds up the applications that read topic {topic}.</source>
         <translation>一个未结束的事务阻塞了读取主题 {topic} 的应用。</translation>
-    </message>
-    <message>
-        <source>The brokers&apos; copies of topic {topic} no longer match.</source>
-        <translation>各 broker 保存的主题 {topic} 的副本已不一致。</translation>
     </message>
     <message>
         <source>Some of the stored data of topic {topic} is corrupt.</source>
@@ -25062,10 +24242,6 @@
         <translation>应用可能从 Kafka 得到报错或错误的结果。</translation>
     </message>
     <message>
-        <source>Kafka has a problem that affects its operation.</source>
-        <translation>Kafka 存在影响运行的问题。</translation>
-    </message>
-    <message>
         <source>In addition, an earlier repair recorded the loss of %1.</source>
         <translation>此外，此前的修复已确认丢失了 %1。</translation>
     </message>
@@ -25080,10 +24256,6 @@
     <message>
         <source>Raise the limit to 100000, or double it if it is that high already: ulimit -n before startup, or LimitNOFILE with systemd.</source>
         <translation>把该限制提高到 100000；如果已经这么高，则加倍：启动前执行 ulimit -n，或设置 systemd 的 LimitNOFILE。</translation>
-    </message>
-    <message>
-        <source>If you have restored or changed any file, repeat this check and follow the new steps. The steps below apply to the files before any change.</source>
-        <translation>如果你已恢复或更改了任何文件，请重新执行这次检查，并按新的步骤操作。下面的步骤针对的是更改前的文件。</translation>
     </message>
     <message>
         <source>Their partitions go offline, but a broker left running can delete its copy of the missing records at its next retention check (every 5 minutes by default).</source>
@@ -25158,18 +24330,6 @@
         <translation>磁盘现在有可用空间。如果故障之后没有人腾出空间，那么耗尽的是 inode 或配额。此命令显示可用的 inode。</translation>
     </message>
     <message>
-        <source>Enlarge the volume on the broker&apos;s host, unless space was freed since this was logged. On a full disk, log recovery in Kafka 4.x can empty a segment.</source>
-        <translation>在 broker 所在主机上扩容该卷，除非此后已经腾出空间。磁盘写满时，Kafka 4.x 的日志恢复可能清空日志段。</translation>
-    </message>
-    <message>
-        <source>Do not start a broker yet. Files must be changed manually first. The next check then gives the steps for the remaining problems.</source>
-        <translation>暂时不要启动任何 broker。必须先手动更改文件，之后的检查会给出其余问题的步骤。</translation>
-    </message>
-    <message>
-        <source>Do not start a broker yet. Once the disk has room, the next check gives the steps for the remaining problems.</source>
-        <translation>暂时不要启动 Broker。磁盘腾出空间后，下一次检查会给出其余问题的处理步骤。</translation>
-    </message>
-    <message>
         <source>No files are changed. The journal records the loss, so that later checks do not report it as a problem.</source>
         <translation>不更改任何文件。操作日志会记下这一丢失，之后的检查不再将其报告为问题。</translation>
     </message>
@@ -25204,10 +24364,6 @@
     <message>
         <source>Records that are already corrupt or missing were not counted. Run seglens check to count them.</source>
         <translation>未统计原本就已损坏或缺失的消息。可运行 seglens check 统计。</translation>
-    </message>
-    <message>
-        <source>This plan leaves %1 unrecovered:</source>
-        <translation>本方案无法恢复 %1：</translation>
     </message>
     <message>
         <source>Last offset of the repeated batches</source>
@@ -25394,10 +24550,6 @@
         </translation>
     </message>
     <message>
-        <source>The repair is optional for this replica: it cannot become the leader, and fetches the missing records after startup.</source>
-        <translation>此副本可以不修复：它不会成为 Leader，并会在启动后拉取缺失的消息。</translation>
-    </message>
-    <message>
         <source>The groups in {dir} can lose their coordinator or their committed offsets whenever {broker} is the leader.</source>
         <translation>只要 {broker} 担任 Leader，{dir} 中的消费者组就可能失去协调器或已提交的偏移量。</translation>
     </message>
@@ -25440,10 +24592,6 @@
     <message>
         <source>This message was logged %1 times.</source>
         <translation>这条日志出现了 %1 次。</translation>
-    </message>
-    <message>
-        <source>%1 In addition, %2 of %3 can no longer be recovered from any replica.</source>
-        <translation>%1此外，%3 另有 %2已无法从任何副本恢复。</translation>
     </message>
     <message>
         <source>Records are corrupt or missing at %1.</source>
@@ -25522,10 +24670,6 @@
         <translation>副本因子为 1，因此只有备份才能找回这些消息。缺少它们，Broker 仍可运行。</translation>
     </message>
     <message>
-        <source>Before you accept a loss, look for a replica of the partition on another broker. If there is one, copy it here and run %1 instead.</source>
-        <translation>在接受丢失之前，请先查看其他 broker 上是否有该分区的副本。如果有，请将其复制到这里，并改为运行 %1。</translation>
-    </message>
-    <message>
         <source>When the other steps are done and all brokers are running again, check whether any partition is still unavailable or waiting for a broker.</source>
         <translation>完成其他步骤且所有 broker 恢复运行后，检查是否仍有分区不可用或在等待某个 broker。</translation>
     </message>
@@ -25600,10 +24744,6 @@
         <translation>缺失的消息，但仅当其他副本和备份中也没有时才会丢失。</translation>
     </message>
     <message>
-        <source>Rename all files of the segment to match its first offset. The repair is refused if segments would overlap.</source>
-        <translation>按日志段的第一个偏移量重命名它的所有文件。如果日志段会因此重叠，修复将被拒绝。</translation>
-    </message>
-    <message>
         <source>Segment {segment} is missing, which leaves an offset gap {range}. {file} shows that the segment existed.</source>
         <translation>日志段 {segment} 缺失，导致缺少偏移量 {range}。{file} 表明该日志段曾经存在。</translation>
     </message>
@@ -25626,20 +24766,12 @@
         <translation>{broker} 的元数据日志不完整，该节点启动时必须拉取其余部分。</translation>
     </message>
     <message>
-        <source>Start the brokers. If you still need the exported records, produce them again. They get new offsets. Until the brokers have run, the check still reports this problem.</source>
-        <translation>启动各 Broker。如果仍需要导出的消息，请重新生产，它们会获得新的偏移量。在 Broker 运行之前，检查仍会报告此问题。</translation>
-    </message>
-    <message>
         <source>If you still need the exported records, produce them again. They get new offsets, and so replace any newer values of the same keys.</source>
         <translation>如果仍需要导出的消息，请重新生产。它们会获得新的偏移量，因此会覆盖相同键的较新值。</translation>
     </message>
     <message>
         <source>The metadata log of {broker} has a gap, so the node will not start.</source>
         <translation>{broker} 的元数据日志有缺口，因此该节点无法启动。</translation>
-    </message>
-    <message>
-        <source>Once {broker} becomes the leader, the other replicas adopt its log start offset and delete their copies, which makes the loss permanent. That offset has already reached {adopters}, but the records are still on disk.</source>
-        <translation>一旦 {broker} 成为 Leader，其他副本就会采用它的日志起始偏移量并删除各自的数据，消息将永久丢失。{adopters} 已采用该偏移量，但消息仍在磁盘上。</translation>
     </message>
     <message>
         <source>Replication to {stuck} is stuck at offset {offset}. Replacing a longer replica with a stuck one would lose all later records.</source>
@@ -25712,14 +24844,6 @@
         <translation>此节点的分区与控制器 {keep} 的元数据一致。请备份所有节点，恢复一份仅由控制器 {keep} 所在仲裁写入的元数据日志，然后清除控制器 {wipe} 的元数据日志以及两个仲裁都写入过的所有拷贝。仅在控制器 {wipe} 下创建的主题会丢失。</translation>
     </message>
     <message>
-        <source>If only your copy lacks the .log files, copy them too. Otherwise restore them from a backup, or start this node only while other controllers that have the metadata are running.</source>
-        <translation>如果只是这份拷贝缺少 .log 文件，请补上这些文件。否则，请从备份恢复，或者仅在其他持有元数据的控制器运行时才启动此节点。</translation>
-    </message>
-    <message>
-        <source>If only your copy lacks the .log files, copy them too. Otherwise keep the snapshot: never empty or reformat a single controller. Start the other controllers first, or restore the files from a backup.</source>
-        <translation>如果只是这份拷贝缺少 .log 文件，请补上这些文件。否则，请保留快照：切勿清空或重新格式化唯一的控制器。请先启动其他控制器，或从备份恢复这些文件。</translation>
-    </message>
-    <message>
         <source>In KRaft mode, write version=1, this node&apos;s node.id and the cluster.id that the other nodes have into the file. In ZooKeeper mode, set broker.id to the broker&apos;s old ID and delete the file. An ID above 1000 also needs broker.id.generation.enable=false. Never reformat a log directory that contains data.</source>
         <translation>在 KRaft 模式下，请在该文件中写入 version=1、此节点的 node.id 以及其他节点所用的 cluster.id。在 ZooKeeper 模式下，请将 broker.id 设为该 broker 原来的 ID 并删除该文件；ID 大于 1000 时还需设置 broker.id.generation.enable=false。切勿重新格式化含有数据的日志目录。</translation>
     </message>
@@ -25744,10 +24868,6 @@
         <translation>需要重建历史：如果连接器停止后表结构未变，可使用 snapshot.mode=recovery，否则需重新做快照。在此之前，请先在主题上设置 {required}。</translation>
     </message>
     <message>
-        <source>%1 Another partition, %2, has permanently lost %3.</source>
-        <translation>%1 另一个分区 %2 已永久丢失 %3。</translation>
-    </message>
-    <message>
         <source>Only transaction markers are affected, and other files show their outcome.</source>
         <translation>受影响的只有事务标记，其他文件表明了这些事务的结果。</translation>
     </message>
@@ -25768,42 +24888,8 @@
         <translation>下次启动时必须从日志段 %1 开始对 %2 执行日志恢复。</translation>
     </message>
     <message>
-        <source>%1 Then: %2.</source>
-        <translation>%1然后：%2。</translation>
-    </message>
-    <message numerus="yes">
-        <source>%1 Then: %2, and %n more changes.</source>
-        <translation>
-            <numerusform>%1然后：%2，另有 %n 处修改。</numerusform>
-        </translation>
-    </message>
-    <message>
         <source>Rebuild the leader epoch checkpoint</source>
         <translation>重建 Leader Epoch 检查点</translation>
-    </message>
-    <message>
-        <source>Log recovery would remove it too.</source>
-        <translation>日志恢复同样会删除该快照。</translation>
-    </message>
-    <message>
-        <source>The file describes the log that is being replaced.</source>
-        <translation>该文件描述的是即将被替换的日志。</translation>
-    </message>
-    <message>
-        <source>In the restored log, segment %1 covers offset %2.</source>
-        <translation>在恢复后的日志中，偏移量 %2 属于日志段 %1。</translation>
-    </message>
-    <message>
-        <source>With --replica, repair one broker at a time: seglens repair LOG-DIR --replica COPY</source>
-        <translation>使用 --replica 时，每次只能修复一个 broker：seglens repair LOG-DIR --replica COPY</translation>
-    </message>
-    <message>
-        <source>If no replica or backup has these records, discard them with --accept-loss.</source>
-        <translation>如果所有副本和备份中都没有这些消息，可用 --accept-loss 将其丢弃。</translation>
-    </message>
-    <message>
-        <source>If no replica or backup has these records, accept their loss with --accept-loss.</source>
-        <translation>如果所有副本和备份中都没有这些消息，可用 --accept-loss 接受丢失。</translation>
     </message>
     <message>
         <source>These batches also hold %1 of %2, so the log will have a gap there.</source>
@@ -25812,14 +24898,6 @@
     <message>
         <source>Append the newer records of another replica, so that the replicas agree.</source>
         <translation>追加另一个副本中较新的消息，使各副本一致。</translation>
-    </message>
-    <message>
-        <source>Replace these offsets with another replica&apos;s version. Only the files that differ are changed.</source>
-        <translation>用另一个副本的内容替换这些偏移量。只修改有差异的文件。</translation>
-    </message>
-    <message>
-        <source>This record becomes readable again.</source>
-        <translation>这条消息将恢复可读。</translation>
     </message>
     <message>
         <source>broker.id is higher than reserved.broker.max.id allows</source>
@@ -25934,8 +25012,1508 @@
         <translation>源副本经过日志压实，因此部分恢复的偏移量上没有消息。</translation>
     </message>
     <message>
-        <source>Now and after: %1</source>
-        <translation>修复前后相同：%1</translation>
+        <source>It does not exist yet.</source>
+        <translation>该目录尚不存在。</translation>
+    </message>
+    <message>
+        <source>The topic IDs differ, %1 and %2: these are not replicas of one partition.</source>
+        <translation>主题 ID 不同，分别是 %1 和 %2：它们不是同一分区的副本。</translation>
+    </message>
+    <message>
+        <source>The topic ID is all zeros: %1</source>
+        <translation>主题 ID 全为零：%1</translation>
+    </message>
+    <message>
+        <source>The topic ID is not 22 characters of base64: %1</source>
+        <translation>主题 ID 不是 22 个 base64 字符：%1</translation>
+    </message>
+    <message>
+        <source>%1, %2, %3. No records to read.</source>
+        <translation>%1，%2，%3。没有可读取的消息。</translation>
+    </message>
+    <message>
+        <source>%1, %2, %3. No records were read.</source>
+        <translation>%1，%2，%3。未读取任何消息。</translation>
+    </message>
+    <message>
+        <source>Verify that the error is not logged again.</source>
+        <translation>确认日志中不再出现此错误。</translation>
+    </message>
+    <message>
+        <source>{problem}. {broker} logged this.</source>
+        <translation>{problem}。这是 {broker} 的日志报告的。</translation>
+    </message>
+    <message>
+        <source>Set the leader epoch to that of the adjacent batches, and rebuild leader-epoch-checkpoint.</source>
+        <translation>将 Leader Epoch 改为相邻批次的值，并重建 leader-epoch-checkpoint。</translation>
+    </message>
+    <message>
+        <source>Remove any checkpoint entries that are beyond the log end offset, and then let the broker run log recovery.</source>
+        <translation>先删除超出日志末端偏移量的检查点条目，然后让 broker 执行日志恢复。</translation>
+    </message>
+    <message>
+        <source>Copy the partition from a replica that has these offsets and all later ones intact. If there is none, correct the flipped bit at position {flippedByte}, and remove any batch that stays corrupt.</source>
+        <translation>从这些偏移量及其后所有偏移量都完好的副本复制该分区。如果没有这样的副本，请更正物理位置 {flippedByte} 处翻转的比特，并移除仍然损坏的批次。</translation>
+    </message>
+    <message>
+        <source>Only the records of batches that have to be removed, which leaves an offset gap.</source>
+        <translation>仅限必须移除的批次中的消息，移除后会留下偏移量空缺。</translation>
+    </message>
+    <message>
+        <source>Set the base offset to the value that fits the adjacent batches.</source>
+        <translation>将基准偏移量改为与相邻批次一致的值。</translation>
+    </message>
+    <message>
+        <source>Set the leader epoch to the value that fits the adjacent batches.</source>
+        <translation>将 Leader Epoch 改为与相邻批次一致的值。</translation>
+    </message>
+    <message>
+        <source>Rename the files of the segment to match its first offset.</source>
+        <translation>按日志段的第一个偏移量重命名它的文件。</translation>
+    </message>
+    <message>
+        <source>Rebuild each affected index from the log.</source>
+        <translation>根据日志重建受影响的索引。</translation>
+    </message>
+    <message>
+        <source>Corrupt offset index: the entry for offset {wrongOffset} points to position {wrongPosition} instead of {rightPosition}.</source>
+        <translation>偏移量索引损坏：偏移量 {wrongOffset} 的索引项指向物理位置 {wrongPosition}，应为 {rightPosition}。</translation>
+    </message>
+    <message>
+        <source>The check needs {files}.</source>
+        <translation>检查需要 {files}。</translation>
+    </message>
+    <message>
+        <source>The check needs {files}, because the broker has logged an error there.</source>
+        <translation>检查需要 {files}，因为服务端日志在该处报告了错误。</translation>
+    </message>
+    <message>
+        <source>The check needs {files}, because the offset index is corrupt or does not match the size of the log.</source>
+        <translation>检查需要 {files}，因为偏移量索引已损坏，或与日志大小不符。</translation>
+    </message>
+    <message>
+        <source>The check needs {files}, because the other files suggest that offsets are missing before the following segment.</source>
+        <translation>检查需要 {files}，因为从其他文件看，下一个日志段之前可能缺少偏移量。</translation>
+    </message>
+    <message>
+        <source>The replicas of {dir} differ in size ({smaller} and {larger} bytes), starting with segment {from}.</source>
+        <translation>从日志段 {from} 起，{dir} 的副本大小不一致（{smaller} 字节和 {larger} 字节）。</translation>
+    </message>
+    <message>
+        <source>Whether the coordinator will end it is unknown: its state could not be read from __transaction_state here.</source>
+        <translation>无法确定协调器是否会结束该事务：此处无法从 __transaction_state 读取其状态。</translation>
+    </message>
+    <message>
+        <source>Restore the records from the other replicas.</source>
+        <translation>从其他副本恢复这些消息。</translation>
+    </message>
+    <message>
+        <source>If {broker} is elected, the others truncate their logs to match. The metadata of {metadataMinute} allows that election.</source>
+        <translation>如果 {broker} 当选 Leader，其他副本会截断日志与它保持一致。根据 {metadataMinute} 的元数据，它有资格当选。</translation>
+    </message>
+    <message>
+        <source>Once you have started the brokers, produce the exported records again if you still need them. They get new offsets. It is normal that a check before that start still reports this problem.</source>
+        <translation>启动各 broker 之后，如果仍需要导出的消息，请重新生产，它们会获得新的偏移量。启动之前的检查仍会报告此问题，这是正常的。</translation>
+    </message>
+    <message>
+        <source>Check again to get the command that restores the replicas of {broker}, and start that broker only when a check says so.</source>
+        <translation>再次检查，以获得恢复 {broker} 各副本的命令。只有检查结果允许后，才启动该 broker。</translation>
+    </message>
+    <message>
+        <source>Once {broker} becomes the leader, the other replicas adopt its log start offset and delete their copies, which makes the loss permanent. On {adopters}, the log start offset has already moved, but the records are still on disk.</source>
+        <translation>一旦 {broker} 成为 Leader，其他副本就会采用它的日志起始偏移量并删除各自的数据，消息将永久丢失。{adopters} 上的日志起始偏移量已经前移，但消息仍在磁盘上。</translation>
+    </message>
+    <message>
+        <source>The repair is optional, because this replica starts as a follower and fetches the missing records.</source>
+        <translation>可以不修复，因为此副本会以 Follower 身份启动并拉取缺失的消息。</translation>
+    </message>
+    <message>
+        <source>Records of {dir} are corrupt or missing on {broker}, but tiered storage or another replica has them.</source>
+        <translation>{broker} 上 {dir} 的部分消息已损坏或缺失，但分层存储或其他副本中还有这些消息。</translation>
+    </message>
+    <message>
+        <source>The metadata log of {broker} is corrupt. The node must fetch the affected part again at startup.</source>
+        <translation>{broker} 的元数据日志已损坏。该节点启动时必须重新拉取受影响的部分。</translation>
+    </message>
+    <message>
+        <source>The directory is missing on {broker}, and with it the records at {offsets}. {intact}</source>
+        <translation>{broker} 上缺少该目录及其中位于{offsets} 的消息。{intact}</translation>
+    </message>
+    <message>
+        <source>The broker cannot start until the directory is formatted.</source>
+        <translation>该目录格式化之前，broker 无法启动。</translation>
+    </message>
+    <message numerus="yes">
+        <source>All %n replicas of {broker} are missing, and must be restored before it starts.</source>
+        <translation>
+            <numerusform>{broker} 的全部 %n 个副本都已缺失，必须先恢复再启动。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>In ZooKeeper mode, an empty log directory does not stop the broker.</source>
+        <translation>在 ZooKeeper 模式下，日志目录为空不会阻止 broker 启动。</translation>
+    </message>
+    <message>
+        <source>This broker cannot serve offsets below {firstBase}.</source>
+        <translation>此 broker 无法提供低于 {firstBase} 的偏移量。</translation>
+    </message>
+    <message>
+        <source>The records of {dir} below offset {firstBase} are missing.</source>
+        <translation>{dir} 中偏移量低于 {firstBase} 的消息缺失。</translation>
+    </message>
+    <message>
+        <source>Confirm that the .log files are missing on the node too, and not only in your copy. Then restore them from a backup, or start this node only while other controllers that have the metadata are running.</source>
+        <translation>确认节点上也缺少 .log 文件，而不只是这份拷贝缺少。然后从备份恢复，或者仅在其他持有元数据的控制器运行时才启动此节点。</translation>
+    </message>
+    <message>
+        <source>Confirm that the .log files are missing on the node too, and not only in your copy. Then restore them from a backup, or start the other controllers first. Keep the snapshot, and never empty or reformat a single controller.</source>
+        <translation>确认节点上也缺少 .log 文件，而不只是这份拷贝缺少。然后从备份恢复，或者先启动其他控制器。请保留快照，切勿清空或重新格式化唯一的控制器。</translation>
+    </message>
+    <message>
+        <source>Start the other voters first. Once they have elected a leader, start node {node}. If it still exits with an IllegalStateException, start it again. This command shows whether there is a leader.</source>
+        <translation>先启动其他投票者，等它们选出 leader 后再启动节点 {node}。如果节点 {node} 仍因 IllegalStateException 退出，请再次启动。以下命令可以查看是否已有 leader。</translation>
+    </message>
+    <message>
+        <source>A broker that uses the newer directory does not read these files.</source>
+        <translation>使用较新目录的 broker 不会读取这些文件。</translation>
+    </message>
+    <message>
+        <source>This log directory and the newer {current} are named after two containers.</source>
+        <translation>此日志目录和较新的 {current} 分别以两个容器命名。</translation>
+    </message>
+    <message>
+        <source>Rebuild each affected index from the log before the broker starts.</source>
+        <translation>在 broker 启动前根据日志重建受影响的索引。</translation>
+    </message>
+    <message>
+        <source>The data files confirm this.</source>
+        <translation>数据文件证实了这一点。</translation>
+    </message>
+    <message>
+        <source>Ask for a file listing from %1 to see which files exist there.</source>
+        <translation>请索取 %1 的文件清单，以确认那里有哪些文件。</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n records are lost unless you have a backup.</source>
+        <translation>
+            <numerusform>除非有备份，否则 %n 条消息无法找回。</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Up to %n records are lost unless you have a backup.</source>
+        <translation>
+            <numerusform>除非有备份，否则最多 %n 条消息无法找回。</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n records of %1 are lost unless you have a backup.</source>
+        <translation>
+            <numerusform>除非有备份，否则 %1 的 %n 条消息无法找回。</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Up to %n records of %1 are lost unless you have a backup.</source>
+        <translation>
+            <numerusform>除非有备份，否则 %1 的最多 %n 条消息无法找回。</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n other records of %1 are already lost unless you have a backup.</source>
+        <translation>
+            <numerusform>除非有备份，否则 %1 另有 %n 条消息已经丢失。</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Up to %n other records of %1 are already lost unless you have a backup.</source>
+        <translation>
+            <numerusform>除非有备份，否则 %1 另有最多 %n 条消息已经丢失。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1 partitions (including %2)</source>
+        <translation>%1 个分区（包括 %2）</translation>
+    </message>
+    <message>
+        <source>It belongs at offset %1.</source>
+        <translation>它应位于偏移量 %1。</translation>
+    </message>
+    <message>
+        <source>It belongs at or after offset %1.</source>
+        <translation>它应位于偏移量 %1 或之后。</translation>
+    </message>
+    <message>
+        <source>It belongs between offsets %1 and %2.</source>
+        <translation>它应位于偏移量 %1 到 %2 之间。</translation>
+    </message>
+    <message>
+        <source>%1 lacks an ABORT marker of producer %2.</source>
+        <translation>%1 缺少生产者 %2 的一个 ABORT 标记。</translation>
+    </message>
+    <message>
+        <source>%1 lacks a COMMIT marker of producer %2.</source>
+        <translation>%1 缺少生产者 %2 的一个 COMMIT 标记。</translation>
+    </message>
+    <message>
+        <source>%1 lacks a marker of producer %2, and nothing shows whether it was COMMIT or ABORT.</source>
+        <translation>%1 缺少生产者 %2 的一个标记，且无法确定它是 COMMIT 还是 ABORT。</translation>
+    </message>
+    <message>
+        <source>%1 may lack a COMMIT or ABORT marker of producer %2.</source>
+        <translation>%1 可能缺少生产者 %2 的一个 COMMIT 或 ABORT 标记。</translation>
+    </message>
+    <message>
+        <source>The transaction spans offsets %1 to %2.</source>
+        <translation>该事务位于偏移量 %1 到 %2。</translation>
+    </message>
+    <message numerus="yes">
+        <source>The transaction has %n records at offsets %1 to %2.</source>
+        <translation>
+            <numerusform>该事务有 %n 条消息，位于偏移量 %1 到 %2。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Without the marker, it stays open and blocks read_committed consumers until the producer&apos;s next marker decides its outcome.</source>
+        <translation>缺少该标记时，事务会保持未结束并阻塞 read_committed 消费者，直到该生产者的下一个标记决定其结果。</translation>
+    </message>
+    <message>
+        <source>Without the marker, it merges into the next one, which has the same outcome.</source>
+        <translation>缺少该标记时，它会并入下一个事务，两者结果相同。</translation>
+    </message>
+    <message>
+        <source>Without the marker, read_committed consumers get it although it was aborted.</source>
+        <translation>缺少该标记时，read_committed 消费者会读到这个已中止的事务。</translation>
+    </message>
+    <message>
+        <source>Without the marker, read_committed consumers get it although it may have been aborted.</source>
+        <translation>缺少该标记时，read_committed 消费者会读到这个可能已中止的事务。</translation>
+    </message>
+    <message>
+        <source>Without the marker, read_committed consumers skip it although it was committed.</source>
+        <translation>缺少该标记时，read_committed 消费者会跳过这个已提交的事务。</translation>
+    </message>
+    <message>
+        <source>Without the marker, read_committed consumers skip it although it may have been committed.</source>
+        <translation>缺少该标记时，read_committed 消费者会跳过这个可能已提交的事务。</translation>
+    </message>
+    <message>
+        <source>%1 No other replica was in sync, so later records and transaction markers may already be lost with the directory.</source>
+        <translation>%1其他副本都不在同步状态，因此之后的消息和事务标记可能已随该目录一起丢失。</translation>
+    </message>
+    <message>
+        <source>Records are corrupt or missing on %1.</source>
+        <translation>以下位置的消息已损坏或缺失：%1。</translation>
+    </message>
+    <message>
+        <source>Records are corrupt on %1.</source>
+        <translation>以下位置的消息已损坏：%1。</translation>
+    </message>
+    <message>
+        <source>Records are missing on %1.</source>
+        <translation>以下位置的消息缺失：%1。</translation>
+    </message>
+    <message>
+        <source>If these files were copied from a running broker, ignore this problem.</source>
+        <translation>如果这些文件是从运行中的 broker 复制的，可以忽略此问题。</translation>
+    </message>
+    <message>
+        <source>If the broker crashed, %1</source>
+        <translation>如果 broker 曾崩溃：%1</translation>
+    </message>
+    <message>
+        <source>The files cannot tell a copy from a crash. Add --source live-copy or --source crashed. The steps assume a crash.</source>
+        <translation>仅凭文件无法区分是复制还是崩溃。请加上 --source live-copy 或 --source crashed。下列步骤按崩溃处理。</translation>
+    </message>
+    <message>
+        <source>You lose %1</source>
+        <translation>将丢失：%1</translation>
+    </message>
+    <message>
+        <source>No topic retention applies.</source>
+        <translation>不适用主题保留策略。</translation>
+    </message>
+    <message>
+        <source>The topic keeps the last record of each key.</source>
+        <translation>该主题保留每个键的最新消息。</translation>
+    </message>
+    <message>
+        <source>The topic keeps all records.</source>
+        <translation>该主题永久保留所有消息。</translation>
+    </message>
+    <message>
+        <source>The topic keeps %1 per partition.</source>
+        <translation>该主题每个分区保留 %1。</translation>
+    </message>
+    <message>
+        <source>Records are assumed to be kept for %1.</source>
+        <translation>推测消息保留 %1。</translation>
+    </message>
+    <message>
+        <source>Records are kept for %1.</source>
+        <translation>消息保留 %1。</translation>
+    </message>
+    <message>
+        <source>The data has mixed codecs.</source>
+        <translation>数据混用多种压缩算法。</translation>
+    </message>
+    <message>
+        <source>The data is uncompressed.</source>
+        <translation>数据未压缩。</translation>
+    </message>
+    <message>
+        <source>The data is compressed with %1.</source>
+        <translation>数据使用 %1 压缩。</translation>
+    </message>
+    <message>
+        <source>The results are from %1 clusters. Replicas were compared only within each one.</source>
+        <translation>这些结果来自 %1 个集群。副本只在各自的集群内比较。</translation>
+    </message>
+    <message>
+        <source>These log directories do not contain %1.</source>
+        <translation>这些日志目录中没有 %1。</translation>
+    </message>
+    <message>
+        <source>No move is planned for %1, because the replica list is unknown or changing. Pass the current output of kafka-topics.sh --describe to seglens move --assignment.</source>
+        <translation>副本列表未知或正在变化，因此未计划移动 %1。请将 kafka-topics.sh --describe 的最新输出传给 seglens move --assignment。</translation>
+    </message>
+    <message>
+        <source>No move is planned for %1. A partition cannot be moved if it is in two log directories or is not assigned to this broker.</source>
+        <translation>未计划移动 %1。同时位于两个日志目录或未分配给该 broker 的分区无法移动。</translation>
+    </message>
+    <message>
+        <source>No move is planned for %1, because there is no destination.</source>
+        <translation>没有目标目录，因此未计划移动 %1。</translation>
+    </message>
+    <message>
+        <source>No move is planned for %1, because no destination has enough free space.</source>
+        <translation>所有目标目录的可用空间都不足，因此未计划移动 %1。</translation>
+    </message>
+    <message>
+        <source>The next startup then runs log recovery on every partition in this log directory. If the cluster uses eligible leader replicas, the broker also leaves all its ISRs until it has caught up.</source>
+        <translation>这样下次启动会对该日志目录的每个分区进行日志恢复。如果集群启用了 ELR，该 broker 还会退出其所有 ISR，直到追上 leader。</translation>
+    </message>
+    <message>
+        <source>%1 %2. %3</source>
+        <translation>%1%2。%3</translation>
+    </message>
+    <message>
+        <source>%1 %2 as well.</source>
+        <translation>%1同时%2。</translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 %2 as well, and change %n more entries.</source>
+        <translation>
+            <numerusform>%1同时%2，并更改另外 %n 个条目。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1 could not be compared with this replica; run seglens check on both to see why</source>
+        <translation>无法将 %1 与本副本比较；请对两者运行 seglens check 查看原因</translation>
+    </message>
+    <message>
+        <source>this repair would keep batches in %1 that lie beyond its former log end offset %2. They probably belong to another log</source>
+        <translation>此修复会在 %1 中保留超出其原日志末端偏移量 %2 的批次，它们很可能属于另一个日志</translation>
+    </message>
+    <message>
+        <source>this repair would keep batches with wrong offsets in %1, and lose the intact records at %2</source>
+        <translation>此修复会在 %1 中保留偏移量错误的批次，却丢失%2 处完好的消息</translation>
+    </message>
+    <message numerus="yes">
+        <source>in a simulation, the repair lost the records at %n offsets of %1, although the plan does not list them</source>
+        <translation>
+            <numerusform>模拟时，修复丢失了 %1 中 %n 个偏移量处的消息，而方案并未列出</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>This plan forces log recovery, which truncates %1. The next startup would then discard %2 of its intact records instead of %3. Repair that partition first.</source>
+        <translation>此方案会强制进行日志恢复，从而截断 %1。下次启动将丢弃其中 %2 条完好的消息，而不是 %3 条。请先修复该分区。</translation>
+    </message>
+    <message>
+        <source>There is no matching .log file, but no records are missing.</source>
+        <translation>没有对应的 .log 文件，但没有消息缺失。</translation>
+    </message>
+    <message>
+        <source>partition.metadata has two lines, &quot;version: 0&quot; and &quot;topic_id: ID&quot;. The cluster assigns the topic ID: copy it from another replica and pass it with --topic-id.</source>
+        <translation>partition.metadata 有两行：“version: 0”和“topic_id: ID”。主题 ID 由集群分配：请从另一副本取得，并用 --topic-id 指定。</translation>
+    </message>
+    <message>
+        <source>You specified this topic ID.</source>
+        <translation>该主题 ID 由你指定。</translation>
+    </message>
+    <message numerus="yes">
+        <source>Replace %n corrupt transaction markers</source>
+        <translation>
+            <numerusform>替换 %n 个损坏的事务标记</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Remove the corrupt data from the segment</source>
+        <translation>从日志段中移除损坏的数据</translation>
+    </message>
+    <message>
+        <source>%1 is not a valid topic ID (expected 22 characters of URL-safe base64).</source>
+        <translation>%1 不是有效的主题 ID：应为 22 个 URL 安全的 base64 字符。</translation>
+    </message>
+    <message>
+        <source>Write the file with the topic ID %1</source>
+        <translation>写入该文件，主题 ID 为 %1</translation>
+    </message>
+    <message numerus="yes">
+        <source>For each field, only one value fits the rest of the log. The first, at position %1, changes from %2 to %3.</source>
+        <translation>
+            <numerusform>每个字段都只有一个值与日志的其余部分吻合。第一个字段位于物理位置 %1，从 %2 改为 %3。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Log recovery would do the same.</source>
+        <translation>日志恢复也会这样做。</translation>
+    </message>
+    <message>
+        <source>Rewrite the segment with the records that can be decoded</source>
+        <translation>用能解码的消息重写日志段</translation>
+    </message>
+    <message>
+        <source>All data at or after offset %1 is removed.</source>
+        <translation>偏移量 %1 及之后的数据全部移除。</translation>
+    </message>
+    <message>
+        <source>The producer state of the old log does not apply to the restored one.</source>
+        <translation>旧日志的生产者状态不适用于恢复后的日志。</translation>
+    </message>
+    <message>
+        <source>No replica has offsets %1 to %2 intact, so the partition cannot be restored without loss.</source>
+        <translation>所有副本上的偏移量 %1 到 %2 都不完好，因此无法无损恢复该分区。</translation>
+    </message>
+    <message>
+        <source>Its content cannot be rebuilt from the log.</source>
+        <translation>其内容无法根据日志重建。</translation>
+    </message>
+    <message>
+        <source>No replica has an intact copy.</source>
+        <translation>所有副本上都没有完好的数据。</translation>
+    </message>
+    <message>
+        <source>The repair has no other replica to copy from.</source>
+        <translation>此次修复没有其他副本可供复制。</translation>
+    </message>
+    <message>
+        <source>The restored log has other segment boundaries, and uses segment %1 instead.</source>
+        <translation>恢复后的日志分段不同，改用日志段 %1。</translation>
+    </message>
+    <message>
+        <source>Next largest topics: %1.</source>
+        <translation>其次最大的主题：%1。</translation>
+    </message>
+    <message numerus="yes">
+        <source>the records at %n offsets</source>
+        <translation>
+            <numerusform>%n 个偏移量上的消息</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>written on %1</source>
+        <translation>写入于 %1</translation>
+    </message>
+    <message>
+        <source>the log segments</source>
+        <translation>日志段</translation>
+    </message>
+    <message>
+        <source>the indexes</source>
+        <translation>索引</translation>
+    </message>
+    <message>
+        <source>the producer snapshots</source>
+        <translation>生产者快照</translation>
+    </message>
+    <message>
+        <source>the checkpoints</source>
+        <translation>检查点</translation>
+    </message>
+    <message>
+        <source>the files</source>
+        <translation>文件</translation>
+    </message>
+    <message>
+        <source>Repair %1 of %2.</source>
+        <translation>修复 %2 的%1。</translation>
+    </message>
+    <message>
+        <source>Make the log match another replica by replacing the files that differ.</source>
+        <translation>替换有差异的文件，使日志与另一个副本一致。</translation>
+    </message>
+    <message>
+        <source>Recover %1 by correcting the files.</source>
+        <translation>通过更正文件恢复 %1。</translation>
+    </message>
+    <message>
+        <source>Records that several replicas lack are counted once.</source>
+        <translation>多个副本都缺少的消息只计一次。</translation>
+    </message>
+    <message>
+        <source>The broker then reads %1 of %2 from tiered storage.</source>
+        <translation>之后 broker 会从分层存储读取 %2 的%1。</translation>
+    </message>
+    <message>
+        <source>Make the local log start after the corrupt or missing data.</source>
+        <translation>让本地日志从损坏或缺失的数据之后开始。</translation>
+    </message>
+    <message numerus="yes">
+        <source>Discard %n bytes at offset %2 of %1, which hold no complete batch.</source>
+        <translation>
+            <numerusform>丢弃 %1 中偏移量 %2 处的 %n 字节，其中没有完整的批次。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>This plan does not restore %1 that another replica or tiered storage has. Run `seglens check` afterwards for the next steps.</source>
+        <translation>其他副本或分层存储中有 %1，但本方案不恢复它们。修复后请运行 `seglens check` 查看后续步骤。</translation>
+    </message>
+    <message>
+        <source>The plan also skips %1 that another replica has. Copying is only possible once the corrupt records above are restored or discarded.</source>
+        <translation>本方案还跳过了其他副本上有的 %1。必须先恢复或丢弃上面那些损坏的消息，才能复制它们。</translation>
+    </message>
+    <message>
+        <source>This plan cannot recover %1, because no intact copy was found:</source>
+        <translation>没有找到完好的拷贝，因此本方案无法恢复 %1：</translation>
+    </message>
+    <message>
+        <source>The replicas that you passed also lack these records of %1, but another replica may have them.</source>
+        <translation>你传入的副本也缺少 %1 的这些消息，但其他副本上可能还有。</translation>
+    </message>
+    <message>
+        <source>Another replica may have these records of %1.</source>
+        <translation>其他副本上可能还有 %1 的这些消息。</translation>
+    </message>
+    <message>
+        <source>the partition</source>
+        <translation>该分区</translation>
+    </message>
+    <message>
+        <source>each partition</source>
+        <translation>每个分区</translation>
+    </message>
+    <message>
+        <source>Before you run this plan, copy %1 from %2, and try the copy with --replica.</source>
+        <translation>执行本方案之前，请先从 %2 拷贝%1，用 --replica 传入试一试。</translation>
+    </message>
+    <message>
+        <source>Copy %1 from %2, and pass the copy with --replica.</source>
+        <translation>请从 %2 拷贝%1，再用 --replica 传入。</translation>
+    </message>
+    <message>
+        <source>No broker has these records of %1, but a backup may.</source>
+        <translation>所有 broker 上都没有 %1 的这些消息，但备份中可能有。</translation>
+    </message>
+    <message>
+        <source>Before you run this plan, look for one, and try it with --replica.</source>
+        <translation>执行本方案之前，请先查找备份，用 --replica 传入试一试。</translation>
+    </message>
+    <message>
+        <source>If you have one, pass it with --replica.</source>
+        <translation>如果你有备份，请用 --replica 传入。</translation>
+    </message>
+    <message>
+        <source>Repair one broker at a time:</source>
+        <translation>每次只能修复一个 broker：</translation>
+    </message>
+    <message>
+        <source>For example:</source>
+        <translation>例如：</translation>
+    </message>
+    <message>
+        <source>discard the records with --accept-loss</source>
+        <translation>可用 --accept-loss 丢弃这些消息</translation>
+    </message>
+    <message>
+        <source>accept the loss with --accept-loss</source>
+        <translation>可用 --accept-loss 接受丢失</translation>
+    </message>
+    <message>
+        <source>If there is no backup, %1.</source>
+        <translation>如果没有备份，%1。</translation>
+    </message>
+    <message>
+        <source>If no replica or backup helps, %1.</source>
+        <translation>如果副本和备份中都没有，%1。</translation>
+    </message>
+    <message>
+        <source>%1 is lost: %2.</source>
+        <translation>%1 丢失：%2。</translation>
+    </message>
+    <message>
+        <source>%1 are lost: %2.</source>
+        <translation>%1 丢失：%2。</translation>
+    </message>
+    <message>
+        <source>%1 is corrupt: %2.</source>
+        <translation>%1 损坏：%2。</translation>
+    </message>
+    <message>
+        <source>%1 are corrupt: %2.</source>
+        <translation>%1 损坏：%2。</translation>
+    </message>
+    <message>
+        <source>%1 is missing: %2.</source>
+        <translation>%1 缺失：%2。</translation>
+    </message>
+    <message>
+        <source>%1 are missing: %2.</source>
+        <translation>%1 缺失：%2。</translation>
+    </message>
+    <message numerus="yes">
+        <source>They include the %n offsets that are corrupt or missing there.</source>
+        <translation>
+            <numerusform>其中包括目标副本上损坏或缺失的 %n 个偏移量。</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n bytes at offset %2 of %1 are lost. They hold no complete batch.</source>
+        <translation>
+            <numerusform>%1 中偏移量 %2 处的 %n 字节将丢失，其中没有完整的批次。</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n records of %1 are lost, because their batches (%3 bytes) repeat offsets before %2.</source>
+        <translation>
+            <numerusform>%1 的 %n 条消息将丢失，因为它们所在的批次（%3 字节）重复了 %2 之前的偏移量。</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n records of %1 are lost, starting at offset %2. Only this replica has them.</source>
+        <translation>
+            <numerusform>%1 中从偏移量 %2 起的 %n 条消息将丢失。只有此副本有这些消息。</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n more ranges are not listed.</source>
+        <translation>
+            <numerusform>另有 %n 个范围未列出。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>offset %1 of %3</source>
+        <translation>%3 的偏移量 %1</translation>
+    </message>
+    <message>
+        <source>offsets %1 to %2 of %3</source>
+        <translation>%3 的偏移量 %1 至 %2</translation>
+    </message>
+    <message>
+        <source>Some of %1</source>
+        <translation>%1 中的一部分</translation>
+    </message>
+    <message>
+        <source>Offset %1 of %3</source>
+        <translation>%3 的偏移量 %1</translation>
+    </message>
+    <message>
+        <source>Offset %1</source>
+        <translation>偏移量 %1</translation>
+    </message>
+    <message>
+        <source>Offsets %1 to %2 of %3</source>
+        <translation>%3 的偏移量 %1 至 %2</translation>
+    </message>
+    <message>
+        <source>Offsets %1 to %2</source>
+        <translation>偏移量 %1 至 %2</translation>
+    </message>
+    <message>
+        <source>%1 becomes readable.</source>
+        <translation>%1 将恢复可读。</translation>
+    </message>
+    <message>
+        <source>%1 become readable.</source>
+        <translation>%1 将恢复可读。</translation>
+    </message>
+    <message>
+        <source>Copy %1 from %3 to %4 (%2).</source>
+        <translation>从 %3 复制到 %4：%1（%2）。</translation>
+    </message>
+    <message>
+        <source>Copy %1 from %3 (%2).</source>
+        <translation>从 %3 复制：%1（%2）。</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n more offsets are not listed.</source>
+        <translation>
+            <numerusform>另有 %n 个偏移量未列出。</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n more lines are not shown.</source>
+        <translation>
+            <numerusform>另有 %n 行未显示。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>That danger may remain after this plan, so check again before you start.</source>
+        <translation>执行本方案后这一风险可能仍然存在，启动前请再检查一次。</translation>
+    </message>
+    <message>
+        <source>This plan does not prevent that.</source>
+        <translation>本方案不能避免这一丢失。</translation>
+    </message>
+    <message>
+        <source>After this plan, it still discards %1 of %2.</source>
+        <translation>执行本方案后，启动仍会丢弃 %2 的 %1。</translation>
+    </message>
+    <message>
+        <source>After this plan, it can still discard %1 of %2.</source>
+        <translation>执行本方案后，启动仍可能丢弃 %2 的 %1。</translation>
+    </message>
+    <message>
+        <source>With this plan, only the records listed below are lost.</source>
+        <translation>执行本方案则只会丢失下面列出的消息。</translation>
+    </message>
+    <message>
+        <source>This plan prevents that.</source>
+        <translation>本方案可以避免这一丢失。</translation>
+    </message>
+    <message>
+        <source>The records are in %1, which gets the name that the broker expects.</source>
+        <translation>这些消息在 %1 中，该文件将改为 broker 能识别的名称。</translation>
+    </message>
+    <message>
+        <source>The transaction marker is written again.</source>
+        <translation>重新写入事务标记。</translation>
+    </message>
+    <message numerus="yes">
+        <source>These files have %n partitions of __consumer_offsets. Other brokers may hold more groups.</source>
+        <translation>
+            <numerusform>这些文件包含 %n 个 __consumer_offsets 分区。其他 broker 上可能还有更多消费者组。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1 (Orphaned)</source>
+        <translation>%1（Orphaned，已孤立）</translation>
+    </message>
+    <message>
+        <source>topic ID</source>
+        <translation>主题 ID</translation>
+    </message>
+    <message numerus="yes">
+        <source>Loading discards no records in %n partition directories. Pass one to see its actions.</source>
+        <translation>
+            <numerusform>加载 %n 个分区目录时不会丢弃消息。传入某个目录可查看对它的操作。</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Loading discards no records in %n other partition directories. Pass one to see its actions.</source>
+        <translation>
+            <numerusform>加载另外 %n 个分区目录时不会丢弃消息。传入某个目录可查看对它的操作。</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>After loading: log start offset %1, log end offset %2, recovery point %3, %n segments.</source>
+        <translation>
+            <numerusform>加载后：日志起始偏移量 %1，日志末端偏移量 %2，恢复点 %3，共 %n 个日志段。</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Startup reads %1 there to rebuild the indexes of %n segments.</source>
+        <translation>
+            <numerusform>启动时会从中读取 %1，为 %n 个日志段重建索引。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>As always, startup reads %1 to recover the metadata log.</source>
+        <translation>每次启动都会恢复元数据日志，本次需读取 %1。</translation>
+    </message>
+    <message>
+        <source>Startup does not detect corruption in the files that log recovery skips.</source>
+        <translation>不参与日志恢复的文件即使已损坏，启动时也不会被发现。</translation>
+    </message>
+    <message>
+        <source>Startup does not detect corruption in the files that log recovery skips. Run seglens check to find it.</source>
+        <translation>不参与日志恢复的文件即使已损坏，启动时也不会被发现。seglens check 可以找出这类损坏。</translation>
+    </message>
+    <message>
+        <source>Summary of %1 (%2): %3.</source>
+        <translation>%1 的概况（%2）：%3。</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n offset indexes</source>
+        <translation>
+            <numerusform>%n 个偏移量索引</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n time indexes</source>
+        <translation>
+            <numerusform>%n 个时间索引</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n transaction indexes</source>
+        <translation>
+            <numerusform>%n 个事务索引</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n producer snapshots</source>
+        <translation>
+            <numerusform>%n 个生产者快照</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n bytes</source>
+        <translation>
+            <numerusform>%n 字节</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The new file has %1.</source>
+        <translation>新文件大小为 %1。</translation>
+    </message>
+    <message>
+        <source>The file has %1.</source>
+        <translation>文件大小为 %1。</translation>
+    </message>
+    <message>
+        <source>The size stays at %1.</source>
+        <translation>大小仍为 %1。</translation>
+    </message>
+    <message>
+        <source>The file shrinks from %1 to %2.</source>
+        <translation>文件从 %1 缩小到 %2。</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n segments shrink by %1 in total.</source>
+        <translation>
+            <numerusform>%n 个日志段共缩小 %1。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>They are missing.</source>
+        <translation>这些文件缺失。</translation>
+    </message>
+    <message>
+        <source>The existing files do not match it.</source>
+        <translation>现有文件与日志不一致。</translation>
+    </message>
+    <message>
+        <source>They are missing or do not match it.</source>
+        <translation>这些文件缺失或与日志不一致。</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n more files change in the same way.</source>
+        <translation>
+            <numerusform>另有 %n 个文件做同类更改。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Create the directories %1.</source>
+        <translation>创建目录 %1。</translation>
+    </message>
+    <message numerus="yes">
+        <source>Copy %n files that cannot be rebuilt, such as %2, from %1.</source>
+        <translation>
+            <numerusform>从 %1 复制 %n 个无法重建的文件，例如 %2。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Delete %1.</source>
+        <translation>删除 %1。</translation>
+    </message>
+    <message>
+        <source>Rebuild %1 from the log.</source>
+        <translation>根据日志重建 %1。</translation>
+    </message>
+    <message numerus="yes">
+        <source>Copy batches from %1 into %n segments.</source>
+        <translation>
+            <numerusform>从 %1 复制批次到 %n 个日志段。</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Copy batches from %1 into %n segments of %2.</source>
+        <translation>
+            <numerusform>从 %1 复制批次到 %2 的 %n 个日志段。</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n segments (%1)</source>
+        <translation>
+            <numerusform>%n 个日志段（%1）</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>This plan skips %1: %2</source>
+        <translation>此方案跳过 %1：%2</translation>
+    </message>
+    <message>
+        <source>Note on %1: %2</source>
+        <translation>关于 %1 的提示：%2</translation>
+    </message>
+    <message>
+        <source>Note: %1</source>
+        <translation>提示：%1</translation>
+    </message>
+    <message>
+        <source>The next startup can discard these records on %1.</source>
+        <translation>下次启动可能丢弃 %1 上的这些消息。</translation>
+    </message>
+    <message>
+        <source>These records stay missing on %1.</source>
+        <translation>%1 上的这些消息仍然缺失。</translation>
+    </message>
+    <message>
+        <source>These records stay unreadable on %1.</source>
+        <translation>%1 上的这些消息仍然无法读取。</translation>
+    </message>
+    <message>
+        <source>On %1, these records differ from those of another replica.</source>
+        <translation>%1 上的这些消息与另一个副本不一致。</translation>
+    </message>
+    <message>
+        <source>read_committed consumers do not get these records from %1.</source>
+        <translation>read_committed 消费者无法从 %1 读到这些消息。</translation>
+    </message>
+    <message>
+        <source>The records are intact, but consumers that read from %1 may skip them or get errors.</source>
+        <translation>消息完好，但从 %1 读取的消费者可能跳过它们或遇到错误。</translation>
+    </message>
+    <message>
+        <source>a replica</source>
+        <translation>某个副本</translation>
+    </message>
+    <message>
+        <source>%1, offsets %2 to %3</source>
+        <translation>%1，偏移量 %2 至 %3</translation>
+    </message>
+    <message>
+        <source>%1, in several places starting at offset %2</source>
+        <translation>%1，从偏移量 %2 起的多处</translation>
+    </message>
+    <message>
+        <source>%1, starting at offset %2</source>
+        <translation>%1，从偏移量 %2 起</translation>
+    </message>
+    <message>
+        <source>%1, offset %2</source>
+        <translation>%1，偏移量 %2</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n more problems did not fit on this page.</source>
+        <translation>
+            <numerusform>另有 %n 个问题未列在本页。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1 more ranges</source>
+        <translation>另外 %1 个范围</translation>
+    </message>
+    <message>
+        <source>other ranges</source>
+        <translation>其他范围</translation>
+    </message>
+    <message>
+        <source>At least one broker&apos;s copy of topic {topic} is incomplete or wrong.</source>
+        <translation>至少有一个 broker 上主题 {topic} 的副本不完整或不正确。</translation>
+    </message>
+    <message>
+        <source>Kafka does not work as it should.</source>
+        <translation>Kafka 未能正常工作。</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n empty partitions without problems are not listed.</source>
+        <translation>
+            <numerusform>另有 %n 个没有问题的空分区未列出。</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n records of %1 cannot be restored from these files.</source>
+        <translation>
+            <numerusform>%1 的 %n 条消息无法从这些文件中恢复。</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Up to %n records of %1 cannot be restored from these files.</source>
+        <translation>
+            <numerusform>%1 中最多 %n 条消息无法从这些文件中恢复。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The records listed here are corrupt or missing on a replica.</source>
+        <translation>这里列出的消息在某个副本上已损坏或缺失。</translation>
+    </message>
+    <message>
+        <source>The records listed here are corrupt or missing on a replica, and can be restored.</source>
+        <translation>这里列出的消息在某个副本上已损坏或缺失，但可以恢复。</translation>
+    </message>
+    <message>
+        <source>Takes the log directory offline. %1</source>
+        <translation>日志目录将离线。%1</translation>
+    </message>
+    <message>
+        <source>Fails to start. %1</source>
+        <translation>无法启动。%1</translation>
+    </message>
+    <message>
+        <source>Starts without a stray partition. %1</source>
+        <translation>可以启动，但会移除 stray 分区。%1</translation>
+    </message>
+    <message numerus="yes">
+        <source>Startup by Kafka version for %1 of %n partitions in %2, because there is too much data for this report. The full report has no such limit.</source>
+        <translation>
+            <numerusform>%2 的 %n 个分区中，有 %1 个未按 Kafka 版本预测启动结果，因为数据量超出了本报告的上限。完整报告没有此上限。</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Startup by Kafka version for %1 of %n partitions in %2, because not all partitions could be read.</source>
+        <translation>
+            <numerusform>%2 的 %n 个分区中，有 %1 个未按 Kafka 版本预测启动结果，因为有分区无法读取。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Reading the log directory &quot;%1&quot;. The outer directory also has the files of a log directory, but no partitions. log.dirs must point to the inner directory.</source>
+        <translation>读取日志目录“%1”。外层目录也有日志目录的文件，但没有分区：log.dirs 必须指向内层目录。</translation>
+    </message>
+    <message>
+        <source>Reading the log directory &quot;%1&quot;.</source>
+        <translation>读取日志目录“%1”。</translation>
+    </message>
+    <message>
+        <source>If you need to set broker.id, use the ID in meta.properties of the log directory that the broker is to serve, and also set broker.id.generation.enable=false. Otherwise remove broker.id.</source>
+        <translation>如果需要设置 broker.id，请使用该 broker 要加载的日志目录中 meta.properties 里的 ID，并同时设置 broker.id.generation.enable=false。否则请删除 broker.id。</translation>
+    </message>
+    <message>
+        <source>Kafka is killed or stopped before log recovery can finish</source>
+        <translation>broker 在日志恢复期间被外部终止</translation>
+    </message>
+    <message>
+        <source>Kafka is killed or stopped before it is ready</source>
+        <translation>broker 在就绪之前被外部终止</translation>
+    </message>
+    <message>
+        <source>The disk has no space left</source>
+        <translation>磁盘空间不足</translation>
+    </message>
+    <message>
+        <source>The file descriptor limit was reached</source>
+        <translation>文件描述符达到上限</translation>
+    </message>
+    <message>
+        <source>A file cannot be memory-mapped</source>
+        <translation>文件无法映射到内存</translation>
+    </message>
+    <message>
+        <source>The log directory is in use</source>
+        <translation>日志目录正在使用</translation>
+    </message>
+    <message>
+        <source>A checkpoint file cannot be read</source>
+        <translation>无法读取检查点文件</translation>
+    </message>
+    <message>
+        <source>Conflicting leader epoch entries were dropped</source>
+        <translation>冲突的 Leader Epoch 条目已被丢弃</translation>
+    </message>
+    <message>
+        <source>The log directory contains an unexpected directory</source>
+        <translation>日志目录中有多余的目录</translation>
+    </message>
+    <message>
+        <source>Kafka found an invalid number while loading logs</source>
+        <translation>加载日志时遇到无效数字</translation>
+    </message>
+    <message>
+        <source>A partition exists in two log directories</source>
+        <translation>分区同时存在于两个日志目录</translation>
+    </message>
+    <message>
+        <source>meta.properties was not found</source>
+        <translation>找不到 meta.properties</translation>
+    </message>
+    <message>
+        <source>The bootstrap metadata is incomplete</source>
+        <translation>引导元数据不完整</translation>
+    </message>
+    <message>
+        <source>The metadata.version is not supported</source>
+        <translation>不支持的 metadata.version</translation>
+    </message>
+    <message>
+        <source>A topic is created twice in the metadata log</source>
+        <translation>元数据日志中重复创建了主题</translation>
+    </message>
+    <message>
+        <source>The cleaner checkpoint is out of range</source>
+        <translation>清理线程检查点超出范围</translation>
+    </message>
+    <message>
+        <source>Log compaction was interrupted</source>
+        <translation>日志压实被中断</translation>
+    </message>
+    <message>
+        <source>Log recovery ran at startup</source>
+        <translation>启动时的日志恢复</translation>
+    </message>
+    <message>
+        <source>An I/O error occurred in a log directory</source>
+        <translation>日志目录中发生 I/O 错误</translation>
+    </message>
+    <message>
+        <source>Give seglens check the files of all replicas. Copy the partition from a replica in which these offsets and all later ones are intact. Let the broker replicate the partition again only while another in-sync replica is the running leader. If no replica has the records, copy the valid batches with seglens salvage. Never use salvage on the metadata log.</source>
+        <translation>把所有副本的文件交给 seglens check，并从这些偏移量及其后所有偏移量都完好的副本复制该分区。只有当另一个同步副本是正在运行的 leader 时，才可以让 broker 重新复制该分区。如果没有副本拥有这些消息，请用 seglens salvage 复制有效的批次。切勿对元数据日志使用 salvage。</translation>
+    </message>
+    <message>
+        <source>An offset index failed its sanity check</source>
+        <translation>偏移量索引未通过完整性检查</translation>
+    </message>
+    <message>
+        <source>A time index failed its sanity check</source>
+        <translation>时间索引未通过完整性检查</translation>
+    </message>
+    <message>
+        <source>A transaction index has an invalid entry</source>
+        <translation>事务索引项无效</translation>
+    </message>
+    <message>
+        <source>An offset index was not found</source>
+        <translation>找不到偏移量索引</translation>
+    </message>
+    <message>
+        <source>An index has no .log file</source>
+        <translation>索引文件没有对应的日志文件</translation>
+    </message>
+    <message>
+        <source>An index entry is out of order</source>
+        <translation>索引项顺序错误</translation>
+    </message>
+    <message>
+        <source>Give seglens check the partition&apos;s directory. Rebuild the index if only the index is wrong. If offsets go backwards, copy the partition from a replica that has all its offsets intact.</source>
+        <translation>把分区目录交给 seglens check。如果只是索引有误，请重建索引。如果偏移量倒退，请从所有偏移量都完好的副本复制该分区。</translation>
+    </message>
+    <message>
+        <source>An index does not fit segment.index.bytes</source>
+        <translation>索引超出 segment.index.bytes</translation>
+    </message>
+    <message>
+        <source>An empty segment cannot be rolled</source>
+        <translation>空日志段无法滚动</translation>
+    </message>
+    <message>
+        <source>A batch has an invalid length</source>
+        <translation>批次长度无效</translation>
+    </message>
+    <message>
+        <source>To find the cause, give seglens check the partition&apos;s directory with its .log files. Trailing zeros and an incorrect index can be repaired. Repairing corruption inside a segment requires another replica.</source>
+        <translation>要查明原因，请把包含 .log 文件的分区目录交给 seglens check。尾部的零字节和错误的索引可以修复；日志段内部的损坏需要从其他副本恢复。</translation>
+    </message>
+    <message>
+        <source>A batch failed its CRC check</source>
+        <translation>批次未通过 CRC 校验</translation>
+    </message>
+    <message>
+        <source>A batch has an unknown message format version</source>
+        <translation>未知的消息格式版本</translation>
+    </message>
+    <message>
+        <source>The records of a batch cannot be decoded</source>
+        <translation>批次中的消息无法解码</translation>
+    </message>
+    <message>
+        <source>A fetch returned corrupt data</source>
+        <translation>拉取到损坏的数据</translation>
+    </message>
+    <message>
+        <source>An offset does not fit its segment</source>
+        <translation>偏移量超出日志段的范围</translation>
+    </message>
+    <message>
+        <source>A segment exceeds 2 GiB</source>
+        <translation>日志段超过 2 GiB</translation>
+    </message>
+    <message>
+        <source>All segments were deleted at startup</source>
+        <translation>启动时删除了所有日志段</translation>
+    </message>
+    <message>
+        <source>A producer snapshot cannot be loaded</source>
+        <translation>无法加载生产者快照</translation>
+    </message>
+    <message>
+        <source>A transaction marker cannot be decoded</source>
+        <translation>事务标记无法解码</translation>
+    </message>
+    <message>
+        <source>An open transaction contains a non-transactional batch</source>
+        <translation>未结束的事务中出现非事务批次</translation>
+    </message>
+    <message>
+        <source>Give seglens check the partition&apos;s directory. Rebuild the producer snapshots if they are stale; otherwise copy the partition from a replica that has all its offsets intact.</source>
+        <translation>把分区目录交给 seglens check。如果生产者快照已过时，请重建；否则请从所有偏移量都完好的副本复制该分区。</translation>
+    </message>
+    <message>
+        <source>A batch has an unexpected producer sequence number</source>
+        <translation>生产者序列号不符合预期</translation>
+    </message>
+    <message>
+        <source>A follower cannot append the fetched offsets</source>
+        <translation>follower 无法追加拉取到的偏移量</translation>
+    </message>
+    <message>
+        <source>The broker cannot parse a base offset from the name %1.</source>
+        <translation>broker 无法从名称 %1 解析出基准偏移量。</translation>
+    </message>
+    <message>
+        <source>If you have restored or changed any file, repeat this check and follow its steps instead of those below.</source>
+        <translation>如果你已恢复或更改了任何文件，请重新执行这次检查，并按新的步骤操作，不要再执行下面的步骤。</translation>
+    </message>
+    <message>
+        <source>the check is incomplete</source>
+        <translation>检查不完整</translation>
+    </message>
+    <message>
+        <source>rebuilding indexes</source>
+        <translation>重建索引</translation>
+    </message>
+    <message>
+        <source>rebuilding producer snapshots</source>
+        <translation>重建生产者快照</translation>
+    </message>
+    <message>
+        <source>truncating segments</source>
+        <translation>截断日志段</translation>
+    </message>
+    <message>
+        <source>splitting segments</source>
+        <translation>拆分日志段</translation>
+    </message>
+    <message>
+        <source>rewriting leader-epoch-checkpoint</source>
+        <translation>重写 leader-epoch-checkpoint 文件</translation>
+    </message>
+    <message>
+        <source>correcting checkpoint files</source>
+        <translation>更正检查点文件</translation>
+    </message>
+    <message>
+        <source>rewriting partition.metadata</source>
+        <translation>重写 partition.metadata 文件</translation>
+    </message>
+    <message>
+        <source>removing obsolete files</source>
+        <translation>删除过时的文件</translation>
+    </message>
+    <message>
+        <source>making the broker run log recovery</source>
+        <translation>让 broker 执行日志恢复</translation>
+    </message>
+    <message>
+        <source>correcting batch headers</source>
+        <translation>更正批次头</translation>
+    </message>
+    <message>
+        <source>restoring ownership and permissions</source>
+        <translation>恢复属主和权限</translation>
+    </message>
+    <message>
+        <source>correcting the modification times of files</source>
+        <translation>更正文件的修改时间</translation>
+    </message>
+    <message>
+        <source>renaming or moving files</source>
+        <translation>重命名或移动文件</translation>
+    </message>
+    <message>
+        <source>finishing interrupted segment swaps</source>
+        <translation>完成中断的日志段替换</translation>
+    </message>
+    <message>
+        <source>restoring batches from the other replicas</source>
+        <translation>从其他副本恢复批次</translation>
+    </message>
+    <message>
+        <source>letting tiered storage serve the earlier records</source>
+        <translation>改由分层存储提供较早的消息</translation>
+    </message>
+    <message>
+        <source>Accept the loss of the missing records.</source>
+        <translation>接受缺失消息的丢失。</translation>
+    </message>
+    <message>
+        <source>accepting the loss of the missing records</source>
+        <translation>接受缺失消息的丢失</translation>
+    </message>
+    <message>
+        <source>Remove the batches that repeat earlier offsets.</source>
+        <translation>移除与前面偏移量重复的批次。</translation>
+    </message>
+    <message>
+        <source>removing the batches that repeat earlier offsets</source>
+        <translation>移除与前面偏移量重复的批次</translation>
+    </message>
+    <message>
+        <source>removing the corrupt data</source>
+        <translation>移除损坏的数据</translation>
+    </message>
+    <message>
+        <source>restoring a flipped bit</source>
+        <translation>还原翻转的比特</translation>
+    </message>
+    <message>
+        <source>correcting the log from its own files</source>
+        <translation>用分区自身的文件更正日志</translation>
+    </message>
+    <message>
+        <source>writing the lost transaction marker again</source>
+        <translation>重新写入丢失的事务标记</translation>
+    </message>
+    <message>
+        <source>accepting the loss of the records that no replica has</source>
+        <translation>放弃所有副本都没有的消息</translation>
+    </message>
+    <message>
+        <source>Repair %1 by %2.</source>
+        <translation>修复 %1：%2。</translation>
+    </message>
+    <message>
+        <source>%1 The repair was not simulated because %2. With --lossless, it refuses to lose records.</source>
+        <translation>%1因为%2，此修复未经模拟。加上 --lossless 后，它会拒绝任何丢失消息的方案。</translation>
+    </message>
+    <message>
+        <source>%1 The repair was not simulated because %2, so read its plan before you confirm it.</source>
+        <translation>%1因为%2，此修复未经模拟，请先阅读方案再确认。</translation>
+    </message>
+    <message>
+        <source>the outcome of at least one transaction. %1</source>
+        <translation>至少一个事务的结果。%1</translation>
+    </message>
+    <message>
+        <source>the records that the plan lists.</source>
+        <translation>方案中列出的消息。</translation>
+    </message>
+    <message>
+        <source>the broker&apos;s host</source>
+        <translation>broker 所在主机</translation>
+    </message>
+    <message>
+        <source>Enlarge the volume on %1, unless space has been freed since the error was logged. On a full disk, log recovery in Kafka 4.x can empty a segment.</source>
+        <translation>扩容 %1 上的卷，除非报错之后已经腾出空间。磁盘写满时，Kafka 4.x 的日志恢复可能清空日志段。</translation>
+    </message>
+    <message>
+        <source>After the startup, repeat the check with the broker&apos;s new server log.</source>
+        <translation>启动之后，用 broker 新的服务端日志再检查一次。</translation>
+    </message>
+    <message>
+        <source>Do not start a broker yet, because a simulated startup after these repairs still lost records. %1</source>
+        <translation>暂时不要启动任何 broker，因为完成这些修复后，模拟启动仍然丢失了消息。%1</translation>
+    </message>
+    <message>
+        <source>Once you have changed the files by hand, the next check gives the steps for the remaining problems. Do not start a broker before that check.</source>
+        <translation>手动更改文件之后，下一次检查会给出其余问题的处理步骤。在那次检查之前不要启动任何 broker。</translation>
+    </message>
+    <message>
+        <source>Once the disk has room, the next check gives the steps for the remaining problems. Do not start a broker before that check.</source>
+        <translation>磁盘腾出空间后，下一次检查会给出其余问题的处理步骤。在那次检查之前不要启动任何 broker。</translation>
+    </message>
+    <message>
+        <source>Check again, and start %1 only when no earlier step or check still forbids it.</source>
+        <translation>再次检查。只有前面的步骤和检查都不再禁止启动时，才启动 %1。</translation>
+    </message>
+    <message>
+        <source>%1 If there is no backup, run seglens repair with --accept-loss, so that later checks do not report the loss as a problem.</source>
+        <translation>%1如果没有备份，请运行 seglens repair 并加上 --accept-loss，之后的检查就不再把这次丢失报告为问题。</translation>
+    </message>
+    <message>
+        <source>%1 If there is no backup of %2, run %3 so that later checks do not report the loss as a problem.</source>
+        <translation>%1如果没有 %2 的备份，请运行 %3，之后的检查就不再把这次丢失报告为问题。</translation>
+    </message>
+    <message>
+        <source>Before you accept a loss, look for a replica of the partition on another broker. If there is one, copy it here and restore the records from it with %1.</source>
+        <translation>在接受丢失之前，请先查看其他 broker 上是否有该分区的副本。如果有，请将其复制到这里，再用 %1 从中恢复消息。</translation>
+    </message>
+    <message>
+        <source>Seglens has no safe repair for this problem. %1.</source>
+        <translation>Seglens 无法安全地修复此问题。%1。</translation>
+    </message>
+    <message>
+        <source>Seglens has no safe repair for this problem, because %1.</source>
+        <translation>Seglens 无法安全地修复此问题，因为%1。</translation>
+    </message>
+    <message>
+        <source>%1 Back up the files, and do not start any broker until you have decided what to keep.</source>
+        <translation>%1请备份这些文件，在决定保留哪些数据之前不要启动任何 broker。</translation>
+    </message>
+    <message>
+        <source>The simulated repairs left the following problem, so you must fix it by hand. %1 %2</source>
+        <translation>模拟修复之后仍存在以下问题，需要你手动修复。%1%2</translation>
+    </message>
+    <message>
+        <source>Seglens cannot change the files in %1. To get the repair commands, extract or copy the whole partition into a directory, and check that directory instead.</source>
+        <translation>Seglens 无法更改 %1 中的文件。要获得修复命令，请将整个分区解压或复制到一个目录，然后改为检查该目录。</translation>
+    </message>
+    <message>
+        <source>Stopping this broker takes %1 offline until the broker is back.</source>
+        <translation>该 broker 停止期间，%1 会离线。</translation>
+    </message>
+    <message>
+        <source>While this broker is stopped, writes with acks=all fail for %1.</source>
+        <translation>该 broker 停止期间，对 %1 的 acks=all 写入会失败。</translation>
+    </message>
+    <message>
+        <source>While this node is stopped, the controller quorum has no majority, so no leader can be elected and the cluster can go offline.</source>
+        <translation>该节点停止期间，控制器仲裁达不到多数，因此无法选举 Leader，集群可能离线。</translation>
+    </message>
+    <message>
+        <source>No data is overwritten, and the repair can be undone.</source>
+        <translation>不会覆盖任何数据，修复可以撤销。</translation>
+    </message>
+    <message>
+        <source>Add --verbose to list every file.</source>
+        <translation>加上 --verbose 可列出每个文件。</translation>
+    </message>
+    <message numerus="yes">
+        <source>offsets may be missing or outdated, because %n partitions (including %1) are corrupt or unreadable, lack their .log files, or have too many groups</source>
+        <translation>
+            <numerusform>偏移量可能缺失或已过时，因为有 %n 个分区（包括 %1）已损坏、无法读取、缺少 .log 文件或消费者组过多</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Add --verbose for the full list.</source>
+        <translation>加上 --verbose 可查看完整列表。</translation>
+    </message>
+    <message>
+        <source>The repair writes a transaction marker at %1, which is among the lost offsets below but counts as readable here.</source>
+        <translation>修复会在%1 处写入事务标记。它属于下面列出的丢失范围，但在这里计为可读。</translation>
+    </message>
+    <message>
+        <source>no offsets</source>
+        <translation>没有偏移量</translation>
+    </message>
+    <message>
+        <source>the same</source>
+        <translation>不变</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n more replicas are affected.</source>
+        <translation>
+            <numerusform>另有 %n 个副本受影响。</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>The loss concerns %n more partition directories; --json lists them.</source>
+        <translation>
+            <numerusform>上述丢失还涉及另外 %n 个分区目录，可用 --json 列出。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The loss above concerns this partition, but loading this log does not cause it.</source>
+        <translation>上述丢失涉及此分区，但并非由加载此日志造成。</translation>
+    </message>
+    <message>
+        <source>The topic ID for a partition.metadata that is missing or corrupt</source>
+        <translation>partition.metadata 缺失或损坏时使用的主题 ID</translation>
+    </message>
+    <message>
+        <source>--topic-ids: line %1 of %2 is not a topic name followed by a topic ID</source>
+        <translation>--topic-ids：%2 的第 %1 行不是“主题名 主题 ID”</translation>
+    </message>
+    <message>
+        <source>The cluster&apos;s topics, one name and topic ID per line (default: read from the metadata log; if there is no metadata log, any id is accepted)</source>
+        <translation>集群的主题，每行一个名称和主题 ID（默认：来自元数据日志；没有元数据日志时接受任何 ID）</translation>
     </message>
 </context>
 <context>
@@ -27853,10 +28431,6 @@
     <message>
         <source>One bit is flipped in the %1 field.</source>
         <translation>%1 字段中有一位被翻转。</translation>
-    </message>
-    <message>
-        <source>What is lost: %1</source>
-        <translation>将丢失：%1</translation>
     </message>
     <message>
         <source>Add a replica…</source>
@@ -30314,34 +30888,34 @@ Uses Qt %1.</source>
 <context>
     <name>ui::PlanTopicId</name>
     <message>
-        <source>&amp;Topic id</source>
-        <translation>主题 ID(&amp;T)</translation>
-    </message>
-    <message>
         <source>The cluster assigns this id. Copy it from another replica&apos;s partition.metadata.</source>
         <translation>该 ID 由集群分配。请从另一副本的 partition.metadata 中复制。</translation>
-    </message>
-    <message>
-        <source>Invalid topic id: it is all zeros, or has characters other than A to Z, a to z, 0 to 9, - and _.</source>
-        <translation>主题 ID 无效：全为零，或含有 A 到 Z、a 到 z、0 到 9、- 和 _ 以外的字符。</translation>
-    </message>
-    <message numerus="yes">
-        <source>Invalid topic id: %Ln character(s), expected %1.</source>
-        <translation>
-            <numerusform>主题 ID 无效：应有 %1 个字符，现有 %Ln 个。</numerusform>
-        </translation>
     </message>
     <message>
         <source>Taken from the cluster metadata or the topic&apos;s other partitions.</source>
         <translation>来自集群的元数据或该主题的其他分区。</translation>
     </message>
     <message>
-        <source>The topic id in the cluster is %1.</source>
-        <translation>集群中该主题的 ID 是 %1。</translation>
-    </message>
-    <message>
         <source>Entered manually. With a wrong id, the broker marks the directory as stray.</source>
         <translation>手动输入。若 ID 错误，broker 会将该目录标记为 stray。</translation>
+    </message>
+    <message>
+        <source>&amp;Topic ID</source>
+        <translation>主题 ID(&amp;T)</translation>
+    </message>
+    <message>
+        <source>Invalid topic ID: it is all zeros, or has characters other than A to Z, a to z, 0 to 9, - and _.</source>
+        <translation>主题 ID 无效：全为零，或含有 A 到 Z、a 到 z、0 到 9、- 和 _ 以外的字符。</translation>
+    </message>
+    <message numerus="yes">
+        <source>Invalid topic ID: %Ln character(s), expected %1.</source>
+        <translation>
+            <numerusform>主题 ID 无效：应有 %1 个字符，现有 %Ln 个。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The topic ID in the cluster is %1.</source>
+        <translation>集群中该主题的 ID 是 %1。</translation>
     </message>
 </context>
 <context>
@@ -30490,10 +31064,6 @@ Uses Qt %1.</source>
         <translation>
             <numerusform>%Ln 个分区</numerusform>
         </translation>
-    </message>
-    <message>
-        <source>The topic id of %1 is needed</source>
-        <translation>需要 %1 的主题 ID</translation>
     </message>
     <message>
         <source>The copy is written to %1. %2 is not modified.</source>
@@ -30656,6 +31226,10 @@ Uses Qt %1.</source>
     <message>
         <source>The loss in %1 is no longer recorded</source>
         <translation>已撤销 %1 中的丢失记录</translation>
+    </message>
+    <message>
+        <source>The topic ID of %1 is needed</source>
+        <translation>需要 %1 的主题 ID</translation>
     </message>
 </context>
 <context>

@@ -63,7 +63,7 @@ void PlanTopicId::take()
 
 void PlanTopicId::refresh()
 {
-    label_->setText(tr("&Topic id"));
+    label_->setText(tr("&Topic ID"));
     label_->setFont(bold(bodyFont()));
     field_->setFont(fixedFont());
     field_->setFixedWidth(field_->fontMetrics().averageCharWidth() * (kIdCharacters + 8));
@@ -77,14 +77,14 @@ void PlanTopicId::refresh()
     } else if (!valid) {
         hint_->setText(
             id.size() == kIdCharacters
-                ? tr("Invalid topic id: it is all zeros, or has characters other than A to Z, a to z, 0 to 9, - and _.")
-                : tr("Invalid topic id: %Ln character(s), expected %1.", nullptr, static_cast<int>(id.size()))
+                ? tr("Invalid topic ID: it is all zeros, or has characters other than A to Z, a to z, 0 to 9, - and _.")
+                : tr("Invalid topic ID: %Ln character(s), expected %1.", nullptr, static_cast<int>(id.size()))
                       .arg(kIdCharacters));
         colors.setColor(QPalette::WindowText, tints.foreground(Look::Block));
     } else if (id.toStdString() == suggested_) {
         hint_->setText(tr("Taken from the cluster metadata or the topic's other partitions."));
     } else if (!suggested_.empty()) {
-        hint_->setText(tr("The topic id in the cluster is %1.").arg(QString::fromStdString(suggested_)));
+        hint_->setText(tr("The topic ID in the cluster is %1.").arg(QString::fromStdString(suggested_)));
         colors.setColor(QPalette::WindowText, tints.foreground(Look::Loss));
     } else {
         hint_->setText(tr("Entered manually. With a wrong id, the broker marks the directory as stray."));

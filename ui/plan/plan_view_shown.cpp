@@ -216,7 +216,7 @@ void PlanView::refreshAnswer()
         answer = !summary_->copies.empty() ? tr("Restore the replicas of %1").arg(partitionName())
                  : count > 0               ? wordReady(way(), *plan(), partitionName(), count)
                  : isOfCase(way())         ? tr("No file repair applies to %1").arg(partitionName())
-                 : wantsTopicId()          ? tr("The topic id of %1 is needed").arg(partitionName())
+                 : wantsTopicId()          ? tr("The topic ID of %1 is needed").arg(partitionName())
                                            : wordNothing(way(), partitionName());
         detail = count == 0 ? QString() : tr("Nothing has been written yet.");
         break;

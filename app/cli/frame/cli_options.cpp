@@ -461,7 +461,7 @@ CommandSpec repairSpec()
         {.name = "topic-id",
          .value = "ID",
          .target = &Arguments::topicId,
-         .help = CORE_TEXT("core", "The topic id for a partition.metadata that is missing or corrupt")},
+         .help = CORE_TEXT("core", "The topic ID for a partition.metadata that is missing or corrupt")},
         {.name = "depth",
          .value = "DEPTH",
          .target = &Arguments::depth,

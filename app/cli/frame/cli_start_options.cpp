@@ -70,7 +70,7 @@ std::optional<std::set<std::string>> topicIdsOf(Session& session, const std::str
         }
         if (!(words >> second) || words >> surplus || !(isTopicId(first) || isTopicId(second))) {
             session.failUsage(
-                CORE_TEXT("core", "--topic-ids: line %1 of %2 is not a topic name followed by a topic id"),
+                CORE_TEXT("core", "--topic-ids: line %1 of %2 is not a topic name followed by a topic ID"),
                 {core::arg::name(std::to_string(line->number)), core::arg::path(path)});
             return std::nullopt;
         }

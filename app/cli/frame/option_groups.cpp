@@ -192,7 +192,7 @@ Options brokerStart()
         {.name = "topic-ids",
          .value = "FILE",
          .target = &Arguments::topicIds,
-         .help = CORE_TEXT("core", "The cluster's topics, one name and topic id per line (default: read from the "
+         .help = CORE_TEXT("core", "The cluster's topics, one name and topic ID per line (default: read from the "
                                    "metadata log; if there is no metadata log, any id is accepted)"),
          .path = true},
         {.name = "log-dir",

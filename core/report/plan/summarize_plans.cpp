@@ -600,7 +600,7 @@ PlanSummary summarize(std::span<const RepairPlan> plans, const Case& subject, co
     return Summarizer(plans, subject, notes, after).run();
 }
 
-Result<PlanSummary> checkAndSummarize(std::span<const RepairPlan> plans, const Case& subject, PlanNotes notes,
+Result<PlanSummary> checkAndSummarize(std::span<const RepairPlan> plans, const Case& subject, const PlanNotes& notes,
                                       const RunContext& context)
 {
     if (!changesRecords(plans)) {
@@ -612,23 +612,24 @@ Result<PlanSummary> checkAndSummarize(std::span<const RepairPlan> plans, const C
     const AssessOptions options = AssessOptions::atDepth(Depth::Walk);
 
     // Commands such as `truncate` and `rebuild` plan without a check.
-    const bool plannerHasChecked = notes.checked;
-    if (!plannerHasChecked) {
+    std::optional<PlanNotes> withOwnCheck;
+    if (!notes.checked) {
         const Assessment before = assess(changedPartitions, options, context);
         if (before.error) {
             return *before.error;
         }
-        notes.take(before, /*partitions=*/{}); // no names means all partitions
+        withOwnCheck = notes;
+        withOwnCheck->take(before, /*partitions=*/{}); // no names means all partitions
         // take() keeps only the partitions with findings, but such a command can also change a healthy one.
-        notes.accounts = before.accounts;
+        withOwnCheck->accounts = before.accounts;
     }
 
     const Result<PlanOutcome> after = planOutcome(plans, changedPartitions, options, context);
     if (!after) {
         return after.error();
     }
-    PlanSummary summary = summarize(plans, subject, notes, &after.value());
-    if (plannerHasChecked) {
+    PlanSummary summary = summarize(plans, subject, withOwnCheck ? *withOwnCheck : notes, &after.value());
+    if (notes.checked) {
         summary.lossAfterRepair = predictLossAfterPlans(plans, subject, notes, &after.value(), context);
     }
     return summary;

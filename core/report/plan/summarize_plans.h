@@ -19,7 +19,7 @@ PlanSummary summarize(std::span<const RepairPlan> plans, const Case& subject, co
 /// Checks the partitions whose records change as they will be after the plans, and then summarizes. If the notes have
 /// no check from before the plans, it makes that one too. Fails if a check does.
 /// Only this function fills PlanSummary::lossAfterRepair.
-Result<PlanSummary> checkAndSummarize(std::span<const RepairPlan> plans, const Case& subject, PlanNotes notes,
+Result<PlanSummary> checkAndSummarize(std::span<const RepairPlan> plans, const Case& subject, const PlanNotes& notes,
                                       const RunContext& context);
 
 } // namespace core

@@ -55,7 +55,7 @@ const char* kindMeaning(FileKind kind)
     case FileKind::LeaderEpochCheckpoint:
         return CORE_TEXT("core", "start offset of each leader epoch");
     case FileKind::PartitionMetadata:
-        return CORE_TEXT("core", "topic id");
+        return CORE_TEXT("core", "topic ID");
     case FileKind::QuorumState:
         return CORE_TEXT("core", "vote and leader of the metadata quorum");
     case FileKind::RecoveryPointCheckpoint:
