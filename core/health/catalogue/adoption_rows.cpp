@@ -1,3 +1,6 @@
+// Catalogue rows about old partitions in a new cluster. adoption_check.cpp and adoption_warnings.cpp in
+// core/health/adoption raise them.
+
 #include "core/health/catalogue/adoption_rows.h"
 
 namespace core {
@@ -97,6 +100,7 @@ const CheckRow kAdoptionRows[] = {
               .fix = kPrepareFirst,
               .consequence = {CORE_TEXT("core", "Followers of {partition} would never catch up in the new cluster, and "
                                                 "writes with acks=all would fail.")}},
+     // The partition has only one replica in the new cluster.
      .variants = {{.variant = "one-replica",
                    .fix = {RepairVerb::None, false,
                            CORE_TEXT("core",
@@ -184,7 +188,8 @@ const CheckRow kAdoptionRows[] = {
                         {CORE_TEXT("core", "Carry over the old log start offsets. This can be undone."), "{place}"},
                         kCheckStep}},
      .variants =
-         {{.variant = "inferred",
+         {// No checkpoint has the log start offset; only the leader epochs suggest it.
+          {.variant = "inferred",
            .message = {CORE_TEXT(
                "core",
                "The leader epochs of {partition} begin at offset {logStart}, so earlier records may have been deleted. "

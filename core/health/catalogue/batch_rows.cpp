@@ -1,4 +1,5 @@
 // Catalogue rows of batch headers and the records inside a batch (health checks 5).
+// batch_shape_check.cpp in core/health/log raises those about headers, and records_check.cpp those about records.
 
 #include "core/health/catalogue/log_row_parts.h"
 

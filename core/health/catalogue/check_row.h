@@ -102,6 +102,9 @@ private:
 };
 
 /// What a finding says. A variant replaces the members that it sets.
+///
+/// Variants stack. A check can apply several with FindingDraft::variant(), each over the result so far. The last one
+/// that sets a member wins, and traits add up. So the order of the check's calls counts, and not the order in the row.
 struct FindingText {
     const char* variant = "";
     const char* title = nullptr; // CORE_TEXT: replaces the row's. Requires a message

@@ -1,4 +1,5 @@
 // Catalogue rows about the leaders, replicas and brokers that the cluster metadata or kafka-topics.sh lists.
+// core/health/cluster_check.cpp raises them.
 
 #include "core/health/catalogue/check_row.h"
 
@@ -43,10 +44,13 @@ const CheckRow kClusterRows[] = {
           .consequence = {CORE_TEXT("core",
                                     "Clients cannot read from or write to {partition}, because it has no leader.")}},
      .variants =
-         {{.variant = "symptom", .traits = Trait::Symptom},
+         {// Added if the partition has no leader or too few in-sync replicas.
+          {.variant = "symptom", .traits = Trait::Symptom},
+          // The partition has no leader, and only one replica.
           {.variant = "only-replica",
            .fix = {.how = CORE_TEXT("core", "Start broker {needed} with its data, because no other broker has a "
                                             "replica. Before you remove a broker, reassign its partitions.")}},
+          // The partition without a leader belongs to __consumer_offsets.
           {.variant = "groups",
            .consequence = {CORE_TEXT("core", "Some groups cannot join or commit, because {partition} has no leader.")}},
           {.variant = "under-min-isr",
@@ -56,21 +60,25 @@ const CheckRow kClusterRows[] = {
            .fix = {.how = CORE_TEXT(
                        "core", "Start broker {needed}, or check its server log to see why it is not catching up.")},
            .consequence = {CORE_TEXT("core", "Writes to {partition} with acks=all are rejected.")}},
+          // Applied over "under-min-isr" if the ISR is incomplete, but large enough.
           {.variant = "under-replicated",
            .message = {CORE_TEXT_N("core", "{source} shows that broker {needed} is not in the ISR of {partition}. In "
                                            "total, %n partitions are in this state."),
                        "{source} shows that broker {needed} is not in the ISR of {partition}."},
            .consequence = {CORE_TEXT("core", "{partition} is under-replicated.")}},
+          // Added to "under-replicated" without cluster metadata, if a log says that no coordinator is found.
           {.variant = "no-coordinator",
            .consequence = {CORE_TEXT("core", "Groups find no coordinator, probably because broker {needed} is down.")},
            .confirm = {CORE_TEXT("core", "Confirm that a partition of __consumer_offsets has no leader."),
                        "kafka-topics.sh --bootstrap-server HOST:PORT --describe --topic __consumer_offsets"}},
+          // A partition of a coordinator's topic has one replica.
           {.variant = "single-coordinator",
            .message = {CORE_TEXT("core", "{partition} has only one replica, so its groups or transactions stop "
                                          "whenever broker {replicas} is down.")},
            .fix = {.how = CORE_TEXT("core", "Add replicas with kafka-reassign-partitions. The replication factor in "
                                             "the broker's settings applies only when the topic is created.")},
            .consequence = {CORE_TEXT("core", "{partition} has no second replica.")}},
+          // Applied over "under-min-isr" if even all replicas together are too few.
           {.variant = "too-few-replicas",
            .fix = {.how = CORE_TEXT("core", "The topic has too few replicas. Add some, or lower its "
                                             "min.insync.replicas, which makes acknowledged writes less durable.")}}}},

@@ -1,4 +1,5 @@
 // Catalogue rows about where log dirs live.
+// core/health/dirs/leftover_check.cpp raises the finding.
 
 #include "core/health/catalogue/check_row.h"
 

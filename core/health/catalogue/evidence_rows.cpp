@@ -1,5 +1,7 @@
 // Catalogue rows about what logs, settings and the output of Kafka's tools show. The texts of a log message come from
 // its own row in core/server_log/messages.
+// In core/health, evidence_check.cpp raises logged-* and quorum-voters-missing, and settings_check.cpp raises
+// setting-*.
 
 #include "core/health/catalogue/check_row.h"
 
@@ -38,6 +40,7 @@ constexpr const char* kLoggedProof = CORE_TEXT("core", "{proof}");
 constexpr const char* kLoggedMeaning = CORE_TEXT("core", "{meaning}");
 constexpr const char* kLoggedFix = CORE_TEXT("core", "{fix}");
 constexpr const char* kLoggedWithTitle = CORE_TEXT("core", "{problem}. {proof}");
+/// A repair of the files could fix the logged error, but the broker's files are intact.
 constexpr FindingText kNoLongerShown{
     .variant = "not-in-files",
     .confirm = {CORE_TEXT("core", "If you have repaired the files since this was logged, start the broker and check "
@@ -61,9 +64,11 @@ const CheckRow kEvidenceRows[] = {
               .consequence = {CORE_TEXT("core", "{broker} does not start. {problem}.")},
               .steps = {{kLoggedFix}, kStartAndCheckStep}},
      .variants = {kNoLongerShown,
+                  // The logged error delays the startup.
                   {.variant = "not-ready",
                    .effect = BrokerEffect::LeavesIt,
                    .consequence = {CORE_TEXT("core", "{broker} does not become ready. {problem}.")}},
+                  // The logged error ended the broker's last run.
                   {.variant = "stopped",
                    .effect = BrokerEffect::LeavesIt,
                    .consequence = {CORE_TEXT("core", "{broker} has stopped. {problem}.")}},
@@ -74,6 +79,7 @@ const CheckRow kEvidenceRows[] = {
                              {CORE_TEXT("core", "Restart the broker to bring the log directory back online. Then check "
                                                 "again with its new server log."),
                               "seglens check {inputs}", "", StepSpec::Recheck}}},
+                  // The logged error ended an earlier run.
                   {.variant = "restarted",
                    .effect = BrokerEffect::LeavesIt,
                    .consequence = {CORE_TEXT("core", "{broker} failed and was started again. {problem}.")},
@@ -93,10 +99,13 @@ const CheckRow kEvidenceRows[] = {
               .consequence = {CORE_TEXT("core", "{problem}.")}},
      .variants =
          {kNoLongerShown,
+          // No variant fits the message's impact, and the log is one of several or is a container's.
           {.variant = "of-broker", .consequence = {CORE_TEXT("core", "{problem}. {broker} logged this.")}},
+          // From here to "compaction", the Impact of the logged message selects the variant.
           {.variant = "loss", .consequence = {CORE_TEXT("core", "Records of {where} may be lost. {problem}.")}},
           {.variant = "unavailable", .consequence = {CORE_TEXT("core", "Clients cannot use {where}. {problem}.")}},
           {.variant = "writes", .consequence = {CORE_TEXT("core", "Writes to {where} are rejected. {problem}.")}},
+          // Impact::Writes in __consumer_offsets.
           {.variant = "group-writes",
            .consequence = {CORE_TEXT("core", "Consumer groups cannot join or commit, because writes to {where} "
                                              "are rejected. {problem}.")}},
@@ -105,11 +114,15 @@ const CheckRow kEvidenceRows[] = {
            .consequence = {CORE_TEXT("core", "Replication of {where} is impaired. {problem}.")}},
           {.variant = "compaction",
            .consequence = {CORE_TEXT("core", "Log compaction has stopped, so the disk will fill up. {problem}.")}},
+          // A note beside the files, for a current message that is neither routine nor transient.
           {.variant = "symptom", .traits = Trait::Symptom},
+          // The message is from the past, or the files show that it is out of date.
           {.variant = "past",
            .message = {CORE_TEXT("core", "Earlier in the server log: {problem}. {proof}")},
            .consequence = {CORE_TEXT("core", "Earlier in the server log: {problem}.")}},
+          // A note beside the files, for a message that points to no finding, or a past one that names no cause.
           {.variant = "routine", .traits = Trait::Routine},
+          // Any message that is only a note. "symptom", "past" or "routine" can follow.
           {.variant = "note", .message = {kLoggedWithTitle}}}},
     {.info = {"logged-deletion", Depth::Glance, CORE_TEXT("core", "The server log shows why records were deleted"),
               CORE_TEXT("core",
@@ -135,6 +148,7 @@ const CheckRow kEvidenceRows[] = {
               .effect = BrokerEffect::Repairs,
               .fix = {RepairVerb::None, false,
                       CORE_TEXT("core", "Start the broker. Kafka 0.9 and later rebuild the index themselves.")}},
+     // The broker's server log was given, and has no message about these indexes.
      .variants = {{.variant = "not-logged", .traits = Trait::Routine}}},
     {.info = {"quorum-voters-missing", Depth::Glance, CORE_TEXT("core", "Static quorum without voters"),
               CORE_TEXT("core", "This metadata log belongs to a static quorum, whose voters are defined only in "
@@ -154,6 +168,7 @@ const CheckRow kEvidenceRows[] = {
               .steps = {{CORE_TEXT("core", "Set controller.quorum.voters={voters} on every node, with the address of "
                                            "each controller listener. Do not format or delete anything.")},
                         kStartAndCheckStep}},
+     // Only the settings suggest this; no server log shows the error.
      .variants = {{.variant = "no-log",
                    .confirm = {CORE_TEXT("core", "Confirm that the node uses {source}, and that no environment "
                                                  "variable or --override sets the voters.")}}}},
@@ -195,6 +210,7 @@ const CheckRow kEvidenceRows[] = {
               .effect = BrokerEffect::WillNotStart,
               .fix = {RepairVerb::Propose, false, CORE_TEXT("core", "Correct {name} in {source}.")},
               .consequence = {CORE_TEXT("core", "Kafka does not start with {source}, because {name} is invalid.")}},
+     // The invalid value contains a #.
      .variants = {{.variant = "comment",
                    .cause = CORE_TEXT("core", "In a properties file, # starts a comment only at the start of a line."),
                    .fix = {RepairVerb::Propose, false,
@@ -255,7 +271,8 @@ const CheckRow kEvidenceRows[] = {
           .fix = {.how = CORE_TEXT("core",
                                    "To keep records longer, raise this setting or set retention.ms on the topic.")}},
      .variants =
-         {{.variant = "topic",
+         {// The short retention is the topic's own, not the broker's.
+          {.variant = "topic",
            .message = {CORE_TEXT(
                "core",
                "retention.ms={value} deletes the records of {topic} after {time}, even if nobody has read them.")},
@@ -286,7 +303,8 @@ const CheckRow kEvidenceRows[] = {
               .fix = {.how = CORE_TEXT("core", "Lower log.retention.bytes or log.segment.bytes until all partitions of "
                                                "the broker fit on its disk.")}},
      .variants =
-         {{.variant = "topic",
+         {// The topic keeps records longer than the default, and the server log shows a full disk.
+          {.variant = "topic",
            .message = {CORE_TEXT(
                "core",
                "{topic} has its own retention.ms={value} and no size limit, so the broker's "

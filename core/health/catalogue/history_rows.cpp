@@ -1,3 +1,5 @@
+// Catalogue rows about the changes that Seglens has made. core/health/history_check.cpp raises them.
+
 #include "core/health/catalogue/history_rows.h"
 
 namespace core {
@@ -29,7 +31,9 @@ const CheckRow kHistoryRows[] = {
                          kResumeChange.command},
                         kCheckStep}},
      .variants =
-         {{.variant = "only-resume", .steps = {kStopStep, kResumeChange, kCheckStep}},
+         {// The change can be resumed, but not undone.
+          {.variant = "only-resume", .steps = {kStopStep, kResumeChange, kCheckStep}},
+          // The change can be undone, but not resumed.
           {.variant = "only-undo",
            .steps = {kStopStep,
                      {CORE_TEXT("core", "Revert the change, since it cannot be completed."), "seglens undo {journal}"},

@@ -1,5 +1,6 @@
 // Catalogue rows for a bad outcome of the predicted startup that no check has accounted for, and the advice for the
 // metadata log.
+// core/health/broker_agreement.cpp raises the findings.
 
 #include "core/health/catalogue/check_row.h"
 
@@ -23,6 +24,7 @@ const CheckRow kPredictionRows[] = {
               .fix = {RepairVerb::Propose, false,
                       CORE_TEXT("core", "Fix any other findings first, then remove the cause of this failure. seglens "
                                         "preview shows how far startup gets.")}},
+     // The failure takes a log directory offline, and does not abort the startup.
      .variants = {{.variant = "offline", .effect = BrokerEffect::DirOffline},
                   {.variant = "incompatible",
                    .title = CORE_TEXT("core", "Wrong Kafka version for these files"),

@@ -1,4 +1,14 @@
 // Catalogue rows about the replicas of a partition on different brokers.
+// These files raise them, in core/health/replicas unless a folder is given:
+//   replica-incomplete      incomplete_replica.cpp, overlapping_replica.cpp
+//   replica-absent          absent_replica.cpp, absence_findings.cpp, core/merge/partition_incidents.cpp
+//   replica-not-here        absence_findings.cpp, missing_log_dirs.cpp
+//   replica-not-checked     cluster_survey.cpp, missing_log_dirs.cpp
+//   replica-log-dir-empty   empty_log_dir.cpp, core/health/host_check.cpp
+//   replica-behind          lagging_replica.cpp
+//   replica-starts-later    missing_beginning.cpp
+//   replica-diverged        diverged_replica.cpp
+// compared_partition.cpp applies the variants that several rows share.
 
 #include "core/health/catalogue/check_row.h"
 
@@ -45,6 +55,7 @@ constexpr const char* kAllRecordsMissing = CORE_TEXT("core", "All records of {di
 constexpr FixSpec kPutItBack{
     .how = CORE_TEXT("core", "Put the directory back, or restore it from a backup, before the broker starts.")};
 
+/// The replica can be elected, and the others would then discard acknowledged records.
 constexpr FindingText kDiscardVariant{
     .variant = "discard",
     .inService = kIfElected,
@@ -52,10 +63,12 @@ constexpr FindingText kDiscardVariant{
     .traits = Trait::MissingRecords | Trait::DiscardsIfElected,
     .consequence = {CORE_TEXT_N("core", "Starting the cluster now can discard %n acknowledged records of {dir}."),
                     "Starting the cluster now can discard %n acknowledged record of {dir}."}};
+/// Added to "discard" if the number of records is only an upper bound.
 constexpr FindingText kDiscardAtMostVariant{
     .variant = "discard-at-most",
     .consequence = {CORE_TEXT_N("core", "Starting the cluster now can discard up to %n acknowledged records of {dir}."),
                     "Starting the cluster now can discard up to %n acknowledged record of {dir}."}};
+/// Like "discard", but nothing shows that the records were acknowledged.
 constexpr FindingText kUnconfirmedVariant{
     .variant = "discard-unconfirmed",
     .inService = kIfElected,
@@ -65,10 +78,12 @@ constexpr FindingText kUnconfirmedVariant{
         CORE_TEXT_N("core",
                     "Starting the cluster now can discard %n records of {dir} that may have been acknowledged."),
         "Starting the cluster now can discard %n record of {dir} that may have been acknowledged."}};
+/// Added to a discard if cluster metadata of a known time shows that the replica can be elected.
 constexpr FindingText kElectableVariant{
     .variant = "electable",
     .inService = CORE_TEXT("core", "If {broker} is elected, the others truncate their logs to match. The metadata of "
                                    "{metadataMinute} allows that election.")};
+/// In the metadata log, if a majority of the voters is intact and the node recovers by itself.
 constexpr FindingText kVoterVariant{
     .variant = "voter",
     .inService = CORE_TEXT(
@@ -78,6 +93,7 @@ constexpr FindingText kVoterVariant{
     .traits = Trait::Refetched,
     .consequence = {
         CORE_TEXT("core", "The metadata log of {broker} is incomplete. The node must fetch the rest at startup.")}};
+/// In the metadata log, if no majority of the voters is intact.
 constexpr FindingText kQuorumVariant{
     .variant = "quorum",
     .inService = CORE_TEXT("core", "The affected nodes are a majority of the controller quorum, so they can elect a "
@@ -87,6 +103,7 @@ constexpr FindingText kQuorumVariant{
     .consequence = {
         CORE_TEXT("core", "Starting the cluster now can roll back its metadata, including topics and ISRs.")}};
 
+/// Records seem lost, but some assigned replicas were not given.
 constexpr FindingText kAskOthersVariant{
     .variant = "ask-others",
     .fix = {
@@ -180,10 +197,12 @@ const CheckRow kReplicaRows[] = {
           kElectableVariant,
           kVoterVariant,
           kQuorumVariant,
+          // Instead of "voter" if the metadata log has a gap without corrupt bytes.
           {.variant = "voter-gap",
            .inService = CORE_TEXT("core", "A node fetches only the end of its log, so it never fills this gap."),
            .fix = kRestoreFix,
            .consequence = {CORE_TEXT("core", "The metadata log of {broker} has a gap, so the node will not start.")}},
+          // Corrupt bytes stay in the log, and other replicas have the records.
           {.variant = "corrupt",
            .fix = kRestoreFix,
            .consequence = {CORE_TEXT(
@@ -198,6 +217,7 @@ const CheckRow kReplicaRows[] = {
                    CORE_TEXT("core", "Replace the wrong batches with those of the other replicas.")},
            .consequence = {CORE_TEXT("core", "Whenever {broker} is the leader, consumers of {dir} get errors or "
                                              "another log's records, starting at offset {offset}.")}},
+          // The replica also holds keys that the others have deleted, so filling its holes is not enough.
           {.variant = "replace-whole", .fix = kReplaceWholeFix},
           {.variant = "overlap",
            .title = CORE_TEXT("core", "Replica has overlapping segments"),
@@ -210,25 +230,31 @@ const CheckRow kReplicaRows[] = {
            .consequence = {CORE_TEXT(
                "core",
                "Consumers of {dir} can get different records for the same offsets whenever {broker} is the leader.")}},
+          // Added to "overlap" if the overlapping segments have records of their own.
           {.variant = "overlap-own-records",
            .fix = {RepairVerb::Restore, false, kReplaceWholeFix.how,
                    CORE_TEXT("core", "The records that only the overlapping segments of {broker} have.")},
            .steps = {kStopStep, kExportOverlap, kRepairStep, kCheckStep}},
+          // Tiered storage has records that the replicas lack, and nothing is lost for good.
           {.variant = "tiered",
            .fix = {RepairVerb::Restore, false,
                    CORE_TEXT("core", "Make the local log start after the corrupt or missing data, so that the broker "
                                      "serves the earlier records from tiered storage.")}},
+          // The replica lacks only a transaction marker whose outcome other files show.
           {.variant = "marker",
            .fix = {RepairVerb::Restore, false, CORE_TEXT("core", "Write the lost transaction marker again.")}},
+          // Records are missing without corrupt bytes, and other replicas have them.
           {.variant = "gap",
            .fix = kRestoreFix,
            .traits = Trait::MissingRecords,
            .consequence = {CORE_TEXT_N("core", "Consumers miss %n records of {dir} whenever {broker} is the leader."),
                            "Consumers miss %n record of {dir} whenever {broker} is the leader."}},
+          // Added to "gap" if compaction may have left fewer records than offsets.
           {.variant = "gap-at-most",
            .consequence = {CORE_TEXT_N("core",
                                        "Consumers miss up to %n records of {dir} whenever {broker} is the leader."),
                            "Consumers miss up to %n record of {dir} whenever {broker} is the leader."}},
+          // The replica lacks its oldest records. The next four variants replace the cause, by EarlyDeletion::Cause.
           {.variant = "beginning",
            .cause = CORE_TEXT("core", "The oldest segments were deleted by hand."),
            .inService = CORE_TEXT("core", "Once {broker} becomes the leader, the other replicas adopt its log start "
@@ -248,12 +274,14 @@ const CheckRow kReplicaRows[] = {
           {.variant = "adopted-start",
            .cause = CORE_TEXT("core", "This replica adopted the log start offset of a leader that lacked the records, "
                                       "and then deleted its own copy.")},
+          // Added to "beginning" if other replicas have already adopted the log start offset.
           {.variant = "spreading",
            .inService = CORE_TEXT("core",
                                   "Once {broker} becomes the leader, the other replicas adopt its log start offset and "
                                   "delete their copies, which makes the loss permanent. On {adopters}, the log start "
                                   "offset has already moved, but the records are still on disk."),
            .traits = Trait::StopsAllReplicas},
+          // The replica lacks only its end, or fetches what it lacks, and no election discards records.
           {.variant = "follower",
            .inService = CORE_TEXT(
                "core",
@@ -262,44 +290,56 @@ const CheckRow kReplicaRows[] = {
            .traits = Trait::Refetched,
            .consequence = {CORE_TEXT("core",
                                      "The end of {dir} is missing on {broker}, but not on the other replicas.")}},
+          // In __consumer_offsets, if no affected group can be named.
           {.variant = "offsets",
            .inService = CORE_TEXT("core", "The coordinator fails to load (NOT_COORDINATOR) or serves wrong offsets."),
            .fix = kRestoreFix,
            .consequence = {CORE_TEXT("core", "The groups in {dir} can lose their coordinator or their committed "
                                              "offsets whenever {broker} is the leader.")}},
+          // In __consumer_offsets, if the affected groups are known.
           {.variant = "groups",
            .inService = CORE_TEXT("core", "The coordinator fails to load (NOT_COORDINATOR) or serves wrong offsets."),
            .fix = kRestoreFix,
            .consequence = {CORE_TEXT("core", "The groups in {dir} ({groups}) can lose their coordinator or their "
                                              "committed offsets whenever {broker} is the leader.")}},
+          // In __transaction_state.
           {.variant = "transactions",
            .inService = CORE_TEXT("core", "The coordinator logs the error and continues with what it has read."),
            .fix = kRestoreFix,
            .consequence = {CORE_TEXT(
                "core", "Transactions in {dir} can hang or be forgotten whenever {broker} is the leader.")}},
+          // No replica has the records, and all replicas were given.
           {.variant = "lost",
            .fix = kRestorePartlyFix,
            .consequence = {CORE_TEXT_N("core", "%n records of {dir} are lost on all replicas."),
                            "%n record of {dir} is lost on all replicas."}},
+          // No given replica has the records, but there may be other replicas.
           {.variant = "lost-here",
            .inService = CORE_TEXT("core", "A replica that you did not include may still have them."),
            .fix = kRestorePartlyFix,
            .consequence = {CORE_TEXT_N("core", "%n records of {dir} are missing from all of these replicas."),
                            "%n record of {dir} is missing from all of these replicas."}},
+          // Added if some replicas end at the lost offsets while another goes on.
           {.variant = "stuck",
            .inService = CORE_TEXT("core", "Replication to {stuck} is stuck at offset {offset}. Replacing a longer "
                                           "replica with a stuck one would lose all later records.")},
           kAskOthersVariant,
+          // The replica lacks only its end after a crash, and another replica has that end.
           {.variant = "unclean-end", .cause = kUncleanEnd},
+          // The same, but no replica has the end. A copy of running brokers looks alike.
           {.variant = "copied-or-lost",
            .cause = kUncleanEnd,
            .confirm = {CORE_TEXT("core", "Confirm that the brokers were stopped when these files were copied. If not, "
                                          "check the brokers themselves instead.")}},
+          // Some records are lost for good, but the consequence is about the quorum or an election.
           {.variant = "partly", .fix = kRestorePartlyFix},
+          // The first damage is corrupt bytes, so deleted files are no likely cause.
           {.variant = "corrupt-bytes", .cause = CORE_TEXT("core", "A disk fault or a power failure.")},
+          // Added to "follower" if some of the records are only in tiered storage.
           {.variant = "follower-tiered",
            .consequence = {CORE_TEXT("core", "Records of {dir} are corrupt or missing on {broker}, but tiered storage "
                                              "or another replica has them.")}},
+          // Added to "voter" if the log has corrupt bytes, and does not merely end early.
           {.variant = "voter-corrupt",
            .consequence = {CORE_TEXT(
                "core",
@@ -350,11 +390,14 @@ const CheckRow kReplicaRows[] = {
                        "core", "The directory on {broker} has the ID of an earlier topic ({topicId}). The broker will "
                                "not use it, and starts without the records at {offsets}. {intact}")},
                    .cause = CORE_TEXT("core", "The directory is from before the topic was deleted and created again.")},
+                  // The earlier topic's directory must be replaced, because its election would discard records.
                   {.variant = "replace-old-topic",
                    .fix = {RepairVerb::Restore, false,
                            CORE_TEXT("core", "Move the earlier topic's files into the backup, and copy the current "
                                              "records from the other replicas.")}},
+                  // Added to "old-topic" if no election of this replica discards records.
                   {.variant = "old-topic-follower", .traits = Trait::Refetched},
+                  // The absent directory is the metadata log.
                   {.variant = "metadata-log-dir",
                    .confirm = {CORE_TEXT("core",
                                          "Confirm that {broker} sets no metadata.log.dir. If it does, check again with "
@@ -376,12 +419,14 @@ const CheckRow kReplicaRows[] = {
                                             "Before the broker starts, copy the directory from the old disk or a "
                                             "backup. If you have neither, the partition starts with an empty log.")},
                    .consequence = {CORE_TEXT("core", "All records of {dir} are lost.")}},
+                  // Added if the only replica went with its disk, and the server log shows its end offset.
                   {.variant = "logged-end",
                    .message = {CORE_TEXT(
                        "core", "A disk of {broker} has been replaced or reformatted. According to the server log, it "
                                "held up to {total} records of {partitions}, which have no other replica.")},
                    .consequence = {CORE_TEXT_N("core", "All records of {dir} are lost, up to %n of them."),
                                    "All records of {dir} are lost, up to %n of them."}},
+                  // Added to "alone" if the replica went with its disk.
                   {.variant = "alone-new-disk",
                    .message = {CORE_TEXT(
                        "core", "The replica was on a disk of {broker} that has been replaced or reformatted.")},
@@ -393,9 +438,11 @@ const CheckRow kReplicaRows[] = {
                    .fix = kPutItBack,
                    .consequence = {kAllRecordsMissing},
                    .confirm = kConfirmAbsence},
+                  // Added to "everywhere" in a merge, if a host's result has the high watermark.
                   {.variant = "everywhere-checkpointed",
                    .message = {CORE_TEXT("core", "The directory is missing on all brokers that it is assigned to. A "
                                                  "checkpoint shows that its log had reached offset {highWatermark}.")}},
+                  // No given broker has the partition, but one that was not given may have it.
                   {.variant = "alone",
                    .message = {CORE_TEXT("core",
                                          "The directory is missing, although the partition is assigned to {broker} and "
@@ -433,6 +480,7 @@ const CheckRow kReplicaRows[] = {
                    .fix = {.how = CORE_TEXT("core",
                                             "Add the output of kafka-topics.sh --describe to the check, and look for "
                                             "the missing partitions on the broker.")}},
+                  // The replicas may be in a log directory of this broker that was not given.
                   {.variant = "other-disk",
                    .message =
                        {CORE_TEXT_N(
@@ -444,6 +492,7 @@ const CheckRow kReplicaRows[] = {
                    .fix = {.how = CORE_TEXT("core",
                                             "Check all log directories of each broker together. If a broker has no "
                                             "others, add its server.properties.")}},
+                  // Another broker has segments of these partitions that were not sent.
                   {.variant = "others-not-sent",
                    .message = {CORE_TEXT("core", "These partitions have no directory on {broker}: {partitions}. If "
                                                  "such a replica is elected, the others delete their records.")},
@@ -511,6 +560,7 @@ const CheckRow kReplicaRows[] = {
                         replacingLogDir({kFormatEmptyDir, "kafka-storage.sh format --cluster-id {clusterId} --config "
                                                           "SERVER_PROPERTIES --ignore-formatted"}),
                         kCheckFormatted}},
+     // The controller quorum is dynamic, which changes the format command.
      .variants = {{.variant = "dynamic-quorum", .steps = {kHoldEmptyBroker, kFormatForDynamicQuorum, kCheckFormatted}},
                   {.variant = "by-settings",
                    .message = {CORE_TEXT("core", "{folder} is empty, but {source} names it as a log directory of "
@@ -521,6 +571,7 @@ const CheckRow kReplicaRows[] = {
                    .consequence = {CORE_TEXT("core", "The log directory of {broker} is empty. Starting {broker} can "
                                                      "erase records on the other replicas.")},
                    .steps = {kHoldEmptyBroker, {kCheckEmptyHost}}},
+                  // The metadata shows that starting this broker erases topics. It adds to "dynamic-quorum".
                   {.variant = "last-in-sync",
                    .inService = CORE_TEXT("core",
                                           "The broker was the last in-sync replica, so it is elected as soon as it "
@@ -528,15 +579,18 @@ const CheckRow kReplicaRows[] = {
                    .traits = Trait::MissingRecords,
                    .consequence = {CORE_TEXT("core", "The log directory of {broker} is empty. Starting {broker} erases "
                                                      "{erased} on all replicas.")}},
+                  // One of several log directories of a KRaft node is empty.
                   {.variant = "one-disk",
                    .message = kOneDiskEmpty,
                    .effect = BrokerEffect::WillNotStart,
                    .inService = CORE_TEXT("core", "A KRaft node exits if one of its log directories is not formatted."),
                    .traits = Trait::ComesFirst,
                    .consequence = {CORE_TEXT("core", "A disk of {broker} is empty, so the broker will not start.")}},
+                  // Added to "one-disk" if it is known which partitions the disk held.
                   {.variant = "one-disk-with-replicas",
                    .consequence = {CORE_TEXT("core", "A disk of {broker} is empty, so the broker will not start. First "
                                                      "restore the partitions that the disk held: {partitions}.")}},
+                  // One of several log directories of a ZooKeeper broker is empty.
                   {.variant = "one-disk-zookeeper",
                    .message = kOneDiskEmpty,
                    .consequence = {CORE_TEXT("core", "A disk of {broker} is empty. If that broker starts first, it can "
@@ -581,24 +635,29 @@ const CheckRow kReplicaRows[] = {
           kDiscardAtMostVariant,
           kUnconfirmedVariant,
           kElectableVariant,
+          // The replica is known not to be electable.
           {.variant = "follower",
            .inService = CORE_TEXT("core", "As a follower, it fetches the missing records from the leader."),
            .fix = {.how = CORE_TEXT("core", "Nothing to do: this replica cannot be elected until it has caught up.")},
            .traits = Trait::Routine},
+          // The replica lacks no record that is known or likely to have been acknowledged.
           {.variant = "uncommitted",
            .inService = CORE_TEXT("core", "The missing records are above every checkpointed high watermark, so the "
                                           "files do not show that they were acknowledged."),
            .fix = {.how = CORE_TEXT("core", "Nothing to do, unless the hosts lost power. In that case, run seglens "
                                             "repair on all log directories to keep these records.")},
            .traits = Trait::Routine},
+          // Its last leader epoch begins at its log end, so it has been elected already.
           {.variant = "elected",
            .cause = CORE_TEXT(
                "core", "This replica was elected while it was out of sync, and nothing has been written since.")},
+          // The broker crashed, and may have lost acknowledged records that were not flushed.
           {.variant = "power-loss",
            .cause = kUncleanEnd,
            .confirm = {CORE_TEXT("core", "Confirm that these are the files that the brokers will use. Ignore this "
                                          "warning if you copied them from brokers that are still running, or if only "
                                          "the processes were killed and all producers use acks=all.")}},
+          // The replica is a copy of the metadata log.
           {.variant = "metadata-log",
            .inService = CORE_TEXT("core", "As a follower, it fetches the missing records from the leader."),
            .fix = {.how = CORE_TEXT("core",
@@ -638,7 +697,10 @@ const CheckRow kReplicaRows[] = {
                                                     "kafka-topics.sh --describe.")},
                    .consequence = {CORE_TEXT("core", "{dir} has a higher log start offset on {broker} than on "
                                                      "{holder}, and its retention is unknown.")}},
+                  // Added to "unknown-settings" if the replica still has records, as healthy ones often differ by a
+                  // segment.
                   {.variant = "common", .traits = Trait::Routine},
+                  // The replica is empty, or the retention settings are known.
                   {.variant = "rare", .traits = Trait::Symptom}}},
     {.info = {"replica-diverged", Depth::Walk, CORE_TEXT("core", "Replicas have diverged"),
               CORE_TEXT("core", "Two brokers have different data for the same partition. What consumers read depends "
@@ -660,18 +722,21 @@ const CheckRow kReplicaRows[] = {
               .consequence = {CORE_TEXT("core",
                                         "What consumers read from {dir} depends on which broker is the leader.")}},
      .variants =
-         {{.variant = "only-copy",
+         {// The diverged end is not known to be uncommitted, and this replica truncates it as a follower.
+          {.variant = "only-copy",
            .cause = CORE_TEXT("core", "A replica that was out of sync was elected."),
-           .inService = CORE_TEXT("core",
-                                  "The other replica has a newer leader epoch, so {broker} will truncate to "
-                                  "offset {offset} as its follower."),
+           .inService = CORE_TEXT(
+               "core",
+               "The other replica has a newer leader epoch, so {broker} will truncate to "
+               "offset {offset} as its follower."),
            .fix = {RepairVerb::Propose, false,
                    CORE_TEXT("core", "Before this broker starts, export the records at or after offset {offset}.")},
            .traits = Trait::DiscardsOwnRecords,
-           .consequence = {CORE_TEXT_N("core",
-                                       "Starting {broker} discards the only copy of %n acknowledged records of {dir}."),
-                           "Starting {broker} discards the only copy of %n acknowledged record of {dir}."},
+           .consequence =
+               {CORE_TEXT_N("core", "Starting {broker} discards the only copy of %n acknowledged records of {dir}."),
+                "Starting {broker} discards the only copy of %n acknowledged record of {dir}."},
            .steps = {kStopStep, kExportTail, kProduceAgain}},
+          // Added to "only-copy" if the number of records is only an upper bound.
           {.variant = "only-copy-at-most",
            .consequence = {CORE_TEXT_N(
                                "core",
@@ -682,10 +747,12 @@ const CheckRow kReplicaRows[] = {
                "core",
                "The replica on {broker} differs from {other} at offset {offset}, and was compacted beyond that offset. "
                "If it is only truncated, it rejoins the ISR without the keys whose older values compaction removed.")}},
+          // Added to "compacted" if a restore must also replace the diverged end.
           {.variant = "replace-compacted",
            .fix = {RepairVerb::Restore, false, kReplaceWholeFix.how,
                    CORE_TEXT("core", "The records that only {broker} has, starting at offset {offset}.")},
            .steps = {kStopStep, kExportTail, kRepairStep, kCheckStep, kProduceIntoCompactedTopic}},
+          // Added to "only-copy" for records above a high watermark that may lag, if elections can be unclean.
           {.variant = "only-copy-unconfirmed",
            .cause = CORE_TEXT("core", "The leader failed, and the topic allows unclean elections."),
            .consequence =
@@ -697,6 +764,7 @@ const CheckRow kReplicaRows[] = {
           kDiscardAtMostVariant,
           kUnconfirmedVariant,
           kElectableVariant,
+          // The diverged replica can be elected, and the others would then discard committed records.
           {.variant = "follow",
            .cause = CORE_TEXT("core", "This replica missed an election, or was restored from an old copy."),
            .fix = {RepairVerb::Restore, false,
@@ -718,6 +786,7 @@ const CheckRow kReplicaRows[] = {
            .fix = {RepairVerb::Propose, false,
                    CORE_TEXT("core", "Back up both replicas. Check again with the log directory of a third replica, or "
                                      "ask the topic's owner whether these keys were deleted.")}},
+          // The diverged records are above the high watermark, or in the metadata log.
           {.variant = "uncommitted",
            .cause = CORE_TEXT("core", "The leader changed before these records were replicated."),
            .inService = CORE_TEXT("core", "This replica will truncate to offset {offset} as a follower."),

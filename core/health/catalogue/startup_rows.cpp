@@ -1,4 +1,11 @@
 // Catalogue rows of what a node reads at startup besides its partitions.
+// core/health/dirs/node_check.cpp raises most of them, some from the faults that core/start/start_node.cpp finds.
+// The others come from these files in core/health:
+//   kraft-topics-lost            replicas/metadata_findings.cpp
+//   kraft-metadata-reset         node_check.cpp, and also adoption/lost_metadata.cpp and its callers
+//   kraft-quorum-state-missing   last_quorum_leader.cpp
+//   meta-invalid                 dirs/across_dirs_check.cpp, broker_agreement.cpp
+//   dir-left-behind              check_log_dir.cpp
 
 #include "core/health/catalogue/adoption_rows.h"
 #include "core/health/catalogue/check_row.h"
@@ -58,16 +65,19 @@ const CheckRow kStartupRows[] = {
                           "Go back to Kafka {neededRelease} or newer. Do not delete or reformat the metadata log.")},
               .consequence = {CORE_TEXT("core", "Kafka {release} will not start with this cluster metadata.")}},
      .variants =
-         {{.variant = "unknown-level",
+         {// metadata.version is above the newest level that this Kafka version supports.
+          {.variant = "unknown-level",
            .cause =
                CORE_TEXT("core", "A newer Kafka version wrote the log, or unstable feature versions were enabled."),
            .fix = {RepairVerb::Propose, false,
                    CORE_TEXT("core",
                              "Run the Kafka version and settings that wrote this log. Do not delete or reformat it.")}},
+          // An enabled feature needs a newer Kafka version.
           {.variant = "feature",
            .title = CORE_TEXT("core", "Unsupported feature level"),
            .message = {kFeatureTooNew},
            .cause = CORE_TEXT("core", "Kafka was downgraded after the feature had been enabled.")},
+          // The feature was lowered again, but the node still replays the record that had raised it.
           {.variant = "replayed",
            .title = CORE_TEXT("core", "Unsupported feature level"),
            .message = {kFeatureReplayed},
@@ -77,17 +87,20 @@ const CheckRow kStartupRows[] = {
                                      "snapshot, and only then downgrade. A lower "
                                      "metadata.log.max.snapshot.interval.ms makes that happen sooner.")},
            .consequence = {CORE_TEXT("core", "The controller does not start with Kafka {release}.")}},
+          // The log has no metadata.version, and this Kafka version requires one.
           {.variant = "missing",
            .message = {kLevelMissing},
            .cause = CORE_TEXT("core", "Kafka 3.2 or older wrote the metadata log."),
            .fix = kRaiseMetadataVersion,
            .consequence = {CORE_TEXT("core", "The node does not start with Kafka {release}.")},
            .steps = kRaiseMetadataVersionSteps},
+          // metadata.version is below the oldest level that this Kafka version supports.
           {.variant = "too-old",
            .message = {kLevelTooOld},
            .cause = CORE_TEXT("core", "Kafka was upgraded without raising metadata.version first."),
            .fix = kRaiseMetadataVersion,
            .steps = kRaiseMetadataVersionSteps},
+          // The unsupported level is that of bootstrap.checkpoint.
           {.variant = "bootstrap",
            .message = {kBootstrapLevelUnknown},
            .cause = CORE_TEXT("core", "Another Kafka version formatted the storage."),
@@ -122,6 +135,7 @@ const CheckRow kStartupRows[] = {
                "core",
                "Two quorums wrote the metadata log: the TopicRecord at offset {offset} (leader {leader}) contradicts "
                "the one at offset {firstOffset} (leader {firstLeader}), giving {topic} a different ID.")}},
+          // Added to "two-leaders" if this node has partitions with only one of the two topic IDs.
           {.variant = "side-known",
            .fix = {RepairVerb::Propose, false,
                    CORE_TEXT("core", "This node's partitions match the metadata of controller {keep}. Back up all "
@@ -144,7 +158,8 @@ const CheckRow kStartupRows[] = {
                    "Restore the snapshot. Move it out of the log directory only if the metadata log starts at offset 0 "
                    "or an older snapshot reaches the log start offset. Never reformat a single controller.")}},
      .variants =
-         {{.variant = "bootstrap", .fix = {RepairVerb::Propose, false, kReplaceBootstrap}},
+         {// The corrupt file is bootstrap.checkpoint.
+          {.variant = "bootstrap", .fix = {RepairVerb::Propose, false, kReplaceBootstrap}},
           {.variant = "quorum-state",
            .fix =
                {RepairVerb::Propose, false,
@@ -152,6 +167,7 @@ const CheckRow kStartupRows[] = {
                     "core",
                     "Move quorum-state out of the log directory, and the node will recreate it. On a controller this "
                     "erases its recorded vote, so if there are other controllers, let them elect a leader first.")}},
+          // partition.metadata of the metadata log has the wrong topic ID.
           {.variant = "topic-id",
            .message = {kMetadataTopicIdWrong},
            .cause = CORE_TEXT("core", "The file was edited or copied from another partition."),
@@ -267,6 +283,7 @@ const CheckRow kStartupRows[] = {
                    .traits = Trait::MissingRecords,
                    .consequence = {CORE_TEXT(
                        "core", "This node has lost the metadata changes at or after offset {snapshotOffset}.")}},
+                  // There are several partitions, and none has a .log file (check_log_dir.cpp).
                   {.variant = "no-logs-at-all",
                    .consequence = {CORE_TEXT("core", "No partition here has a .log file: they were left out of the "
                                                      "copy, or deleted.")}}}},
@@ -313,6 +330,7 @@ const CheckRow kStartupRows[] = {
                    CORE_TEXT("core",
                              "Start this node only if other controllers still have the metadata. Otherwise "
                              "restore the old __cluster_metadata-0 first.")}},
+          // The broker has already renamed all the old partitions to -stray.
           {.variant = "set-aside",
            .fix = {RepairVerb::Propose, false,
                    CORE_TEXT(
@@ -342,16 +360,19 @@ const CheckRow kStartupRows[] = {
                                        "broker had not fetched.")}),
                 {CORE_TEXT("core", "Check again. Then start the controllers, followed by the brokers."),
                  "seglens check {inputs}", "", StepSpec::Recheck}}},
+          // Applied over "controllers-empty" if the broker's copy cannot restore the controllers.
           {.variant = "copy-unfit",
            .message = {CORE_TEXT("core", "The controllers began a new metadata log at {created}. {source} cannot "
                                          "replace it, because it is corrupt or already has records of the new log.")},
            .fix = {RepairVerb::Propose, false,
-                   CORE_TEXT("core",
-                             "Stop all nodes, and keep every partition directory, including -stray directories. Check "
-                             "again with a backup of a controller, or with a broker that has stayed down. If you have "
-                             "neither, a new cluster can adopt the records: see seglens explain adoption.")},
+                   CORE_TEXT(
+                       "core",
+                       "Stop all nodes, and keep every partition directory, including -stray directories. Check "
+                       "again with a backup of a controller, or with a broker that has stayed down. If you have "
+                       "neither, a new cluster can adopt the records: see seglens explain adoption.")},
            .consequence = {CORE_TEXT(
                "core", "All topics are gone from the metadata, so the brokers stop serving their partitions.")}},
+          // The next startup would rename the partitions to -stray.
           {.variant = "zookeeper",
            .title = CORE_TEXT("core", "Log directory from ZooKeeper mode, settings for KRaft"),
            .message = {CORE_TEXT("core", "{source} sets process.roles, but broker {node} wrote this log directory in "
@@ -363,11 +384,13 @@ const CheckRow kStartupRows[] = {
                {CORE_TEXT_N("core", "Starting in KRaft mode loses all topics: the broker stops serving %n partitions "
                                     "and can delete them."),
                 "Starting in KRaft mode loses all topics: the broker stops serving %n partition and can delete it."},
-           .steps = {kStopStep,
-                     {CORE_TEXT("core", "Do not start the broker in KRaft mode, not even with node.id={node}.")},
-                     {kStayWithZooKeeper},
-                     kMigrateOrAdopt,
-                     kCheckStep}},
+           .steps =
+               {kStopStep,
+                {CORE_TEXT("core", "Do not start the broker in KRaft mode, not even with node.id={node}.")},
+                {kStayWithZooKeeper},
+                kMigrateOrAdopt,
+                kCheckStep}},
+          // A startup has already renamed the partitions to -stray.
           {.variant = "zookeeper-set-aside",
            .title = CORE_TEXT("core", "Log directory from ZooKeeper mode was started with KRaft"),
            .message = {CORE_TEXT("core", "Broker {node} wrote this log directory in ZooKeeper mode, and was then "
@@ -454,6 +477,7 @@ const CheckRow kStartupRows[] = {
                     {CORE_TEXT("core", "Confirm that the controller is listed under CurrentVoters."),
                      "kafka-metadata-quorum.sh --bootstrap-server HOST:PORT describe --status", "",
                      StepSpec::OnCluster}}},
+     // The quorum has only one or two voters, so none can be spared.
      .variants = {{.variant = "no-majority",
                    .inService = CORE_TEXT(
                        "core", "The quorum cannot elect a leader without this voter, so no broker becomes ready."),
@@ -482,10 +506,12 @@ const CheckRow kStartupRows[] = {
                          "kafka-cluster.sh unregister --bootstrap-server HOST:PORT --id {node}"},
                         kCheckStep}},
      .variants =
-         {{.variant = "controller",
+         {// The registration is that of a controller, not of a broker.
+          {.variant = "controller",
            .fix = {RepairVerb::Propose, false,
                    CORE_TEXT("core",
                              "Start controller {node} with the new Kafka version, so that it registers again.")}},
+          // The same, but the controller is no voter, and this Kafka version can unregister it.
           {.variant = "former-controller",
            .fix = {RepairVerb::Propose, false,
                    CORE_TEXT("core", "Upgrade controller {node}. If it was permanently removed, unregister it.")},
@@ -504,7 +530,8 @@ const CheckRow kStartupRows[] = {
                       CORE_TEXT("core",
                                 "Correct or restore the file. Never reformat a log directory that contains data.")}},
      .variants =
-         {{.variant = "empty",
+         {// meta.properties is blank.
+          {.variant = "empty",
            .message = {kBlankMeta},
            .cause = CORE_TEXT("core", "A full disk or a power failure while the file was being written."),
            .fix = {RepairVerb::Propose, false,
@@ -513,6 +540,7 @@ const CheckRow kStartupRows[] = {
                              "nodes have into the file. In ZooKeeper mode, set broker.id to the broker's old ID and "
                              "delete the file. An ID above 1000 also needs broker.id.generation.enable=false. Never "
                              "reformat a log directory that contains data.")}},
+          // Added to "empty" in ZooKeeper mode, for the Kafka versions that rewrite a blank file.
           {.variant = "rewritten",
            .effect = BrokerEffect::Repairs,
            .inService = CORE_TEXT("core", "In ZooKeeper mode the broker rewrites the file at startup."),
@@ -546,6 +574,7 @@ const CheckRow kStartupRows[] = {
                                                "the records of %n partitions behind in {earlier}."),
                            "A new container started with an empty log directory, and left the records of %n "
                            "partition behind in {earlier}."}},
+          // Added to "container" if the node ID of the earlier directory is known.
           {.variant = "container-with-id",
            .fix = {.how = CORE_TEXT("core", "To serve these records again, stop the broker, point log.dirs "
                                             "(KAFKA_LOG_DIRS) to {earlier} only, and set {settings}. Move {current}, "

@@ -1,4 +1,6 @@
 // Catalogue rows of intact partitions that behave otherwise than their users expect. All of them are notes.
+// In core/health/topics, group_progress_check.cpp raises group-*, client_check.cpp raises partition-skew, and
+// kept_data_check.cpp raises the rest.
 
 #include "core/health/catalogue/check_row.h"
 
@@ -137,6 +139,7 @@ const CheckRow kSymptomRows[] = {
                   {.how = CORE_TEXT(
                        "core",
                        "Use more varied keys, or no key if order does not matter. Adding partitions will not help.")}},
+     // No single key explains the skew, which leaves the producers' choice of partition.
      .variants = {{.variant = "chosen",
                    .message = {CORE_TEXT("core", "{dir} received {percent}% of the records in the topic's {partitions} "
                                                  "partitions found here. The skew is not caused by a single key.")},

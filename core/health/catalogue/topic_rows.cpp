@@ -1,4 +1,11 @@
 // Catalogue rows of groups, topic owners, record formats and log compaction.
+// These files in core/health/topics raise them:
+//   group_check.cpp          group-*, share-records-archived
+//   owner_check.cpp          topic-owner-settings, topic-state-deleted
+//   value_format_check.cpp   record-poison
+//   compaction_check.cpp     compaction-pending
+//   client_check.cpp         topic-min-isr-unreachable, topic-seems-empty, compaction-removed-records
+//   moved_keys_check.cpp     keys-moved
 
 #include <algorithm>
 
@@ -27,6 +34,7 @@ constexpr FactSpec kTopicExpiresAt = {"expiresAt", FactKind::Time, CORE_TEXT("co
 
 constexpr const char* kTopicResets =
     CORE_TEXT("core", "Consumers fall back to auto.offset.reset: by default they skip to the log end.");
+/// For a group that is known to reset to the earliest offset (group_findings.h).
 constexpr FindingText kTopicToEarliest = {
     .variant = "to-earliest",
     .inService = CORE_TEXT("core", "Kafka Streams and Connect sinks then start again at the earliest offset.")};
@@ -40,6 +48,7 @@ constexpr StepSpec kTopicVerifyOwner = {
                       "state before a restart.")};
 constexpr const char* kTopicAutoCreated =
     CORE_TEXT("core", "The topic was created automatically or by hand, not by its application.");
+/// Added to "expires" if the retention is only assumed.
 constexpr FindingText kTopicDefaultRetention = {
     .variant = "default-retention",
     .cause = CORE_TEXT("core", "The topic sets no retention.ms, so the broker's setting applies. Seglens assumes "
@@ -66,12 +75,14 @@ const CheckRow kTopicRows[] = {
               .consequence = {CORE_TEXT("core", "Group {group} can skip new records of {dir}.")}},
      .variants =
          {kTopicToEarliest,
+          // The commit is for an earlier topic, or is older than the first record of the log.
           {.variant = "recreated",
            .message = {CORE_TEXT("core", "Group {group} committed offset {committedOffset}, but {dir} ends at "
                                          "{logEnd}. The log was probably lost, or the topic was recreated.")},
            .cause =
                CORE_TEXT("core", "The offset was committed at {committedAt} for an earlier log with the same name."),
            .fix = {.how = CORE_TEXT("core", "Stop group {group} and reset it to the earliest offset.")}},
+          // Another replica may be ahead, or the files may have been copied from a running broker.
           {.variant = "may-lag",
            .message = {CORE_TEXT(
                "core",
@@ -79,6 +90,7 @@ const CheckRow kTopicRows[] = {
            .cause = CORE_TEXT("core", "A lagging follower, files copied from a running broker, or lost records."),
            .fix = {.how = CORE_TEXT("core",
                                     "Reset the group only if the leader's log also ends below {committedOffset}.")}},
+          // This is the only replica, it was closed cleanly, and the commit is not known to be a consumer's.
           {.variant = "set-by-hand",
            .message = {CORE_TEXT(
                "core",
@@ -101,11 +113,14 @@ const CheckRow kTopicRows[] = {
          {.message = {CORE_TEXT(
               "core", "Group {group} committed offset {committedOffset}, but {dir} starts at {logStart}. Offsets "
                       "{committedOffset} to {lastMissed} were probably deleted before it read them.")},
-          .cause = CORE_TEXT(
-              "core", "Retention or a DeleteRecords request deleted records while the group was slow or stopped."),
+          .cause =
+              CORE_TEXT("core",
+                        "Retention or a DeleteRecords request deleted records while the group was slow or stopped."),
           .inService = kTopicResets,
-          .fix = {.how = CORE_TEXT("core", "If the running cluster shows the same offsets, stop the group and "
-                                           "reset it to the earliest offset.")},
+          .fix =
+              {.how =
+                   CORE_TEXT("core", "If the running cluster shows the same offsets, stop the group and "
+                                     "reset it to the earliest offset.")},
           .consequence = {CORE_TEXT(
               "core",
               "Group {group} missed offsets {committedOffset} to {lastMissed} of {dir}, which have been deleted.")}},
@@ -125,7 +140,8 @@ const CheckRow kTopicRows[] = {
               .cause = "",
               .fix = {.how = CORE_TEXT("core", "Repair the partition. The group then continues by itself.")}},
      .variants =
-         {{.variant = "skip",
+         {// The batch only has a wrong CRC, so the broker can find the offset after it.
+          {.variant = "skip",
            .steps =
                {{CORE_TEXT(
                      "core",
@@ -213,6 +229,7 @@ const CheckRow kTopicRows[] = {
                    "Restart each broker that has not been restarted since the partitions were added. To resume where "
                    "the group left off, stop it and reset it to the offsets that seglens groups lists as Orphaned.")},
           .consequence = {CORE_TEXT("core", "Group {group} no longer finds its committed offsets.")}},
+     // No cluster metadata gives the partition count of __consumer_offsets.
      .variants = {{.variant = "inferred",
                    .message = {CORE_TEXT(
                        "core", "Group {group} now uses {coordinatorPartition}, but its earlier offsets are in {dir} "
@@ -292,14 +309,17 @@ const CheckRow kTopicRows[] = {
                "core",
                "{dir} probably belongs to {owner}, which needs its old records. Offsets 0 to {lastDeleted} have been "
                "deleted, and retention ({retention}) will delete the rest by {expiresAt}.")}},
+          // The deleted records are an application's state, not a schema history.
           {.variant = "state",
            .fix = {.how = CORE_TEXT("core", "Retention keeps deleting older state. Before you restore what the "
                                             "application is missing, set {required} on the topic.")}},
+          // The deleted records are a connector's schema history.
           {.variant = "history",
            .fix = {.how = CORE_TEXT(
                        "core",
                        "The history has to be rebuilt: with snapshot.mode=recovery if no schema changed since the "
                        "connector stopped, otherwise with a new snapshot. Before that, set {required} on the topic.")}},
+          // Records were deleted, but the settings are right by now.
           {.variant = "corrected",
            .fix = {.how = CORE_TEXT("core", "Retention is unlimited now. If the connector reports a missing history, "
                                             "rebuild it or take a new snapshot.")}}}},
@@ -325,6 +345,7 @@ const CheckRow kTopicRows[] = {
                   {CORE_TEXT("core",
                              "Look at the record, and confirm in a consumer's log that it cannot be deserialized."),
                    "seglens find {dirPath} --offset {offset}"}},
+     // One variant says what is wrong with the record. Its name ends in -stuck if a group waits there.
      .variants = {{.variant = "json",
                    .message = {CORE_TEXT("core",
                                          "Record {offset} is plain JSON among records with schema ID {schemaId}. "
@@ -361,12 +382,15 @@ const CheckRow kTopicRows[] = {
                                                  "{valuePosition} of the value. Group {group} is at offset "
                                                  "{committedOffset}.")},
                    .cause = kMismatchCause},
+                  // Added if a registered schema proves that the record cannot be decoded.
                   {.variant = "proven",
                    .consequence = {CORE_TEXT("core", "Consumers cannot deserialize record {offset} of {dir}.")},
                    .confirm = {""}},
+                  // Added to "skip" if the record is proven to be undecodable.
                   {.variant = "proven-skip",
                    .consequence = {CORE_TEXT("core", "Group {group} is stuck on record {offset} of {dir}, which cannot "
                                                      "be deserialized.")}},
+                  // Added if a group waits at the record.
                   {.variant = "skip",
                    .fix = {.how = CORE_TEXT("core",
                                             "To skip it, stop group {group} and reset it to offset {nextOffset}.")},
@@ -439,13 +463,16 @@ const CheckRow kTopicRows[] = {
                                     "cleaner's offset map was too small, increase log.cleaner.dedupe.buffer.size.")},
            .confirm = {CORE_TEXT("core", "Confirm that log-cleaner.log ends with an error, or that "
                                          "log.cleaner.enable is false.")}},
+          // Applied over "stalled" if the sign is a backlog of segments, and not the time that has passed.
           {.variant = "backlog",
            .message = {CORE_TEXT(
                "core", "The partition has {records} records for {keys} keys. The log cleaner is still at offset "
                        "{offset}, although {segments} segments have rolled since compaction became due.")},
            .cause = CORE_TEXT("core", "The cleaner thread died, is disabled, or marked the partition uncleanable.")},
+          // Added if the cause makes this a problem, not a note.
           {.variant = "grows",
            .consequence = {CORE_TEXT("core", "{dir} keeps growing because it is no longer compacted.")}},
+          // The same for __consumer_offsets.
           {.variant = "offsets-grow",
            .consequence = {CORE_TEXT(
                "core", "Groups take longer and longer to load, because {dir} is no longer compacted.")}}}},
@@ -467,9 +494,11 @@ const CheckRow kTopicRows[] = {
               .fix = {.how = CORE_TEXT("core", "Lower min.insync.replicas of {topic} to {replicas}. If there are "
                                                "enough brokers, add replicas afterwards and raise the setting again.")},
               .consequence = {CORE_TEXT("core", "Producers with acks=all cannot write to {topic}.")}},
+     // The topic is __consumer_offsets.
      .variants = {{.variant = "offsets",
                    .consequence = {CORE_TEXT(
                        "core", "No group can join or commit offsets, so consumers in groups receive no records.")}},
+                  // No cluster metadata has the topic, so its replication factor comes from the settings.
                   {.variant = "by-settings",
                    .message = {CORE_TEXT("core",
                                          "{topic} is created with a replication factor of {replicas} "
