@@ -1,3 +1,9 @@
+// Writes the key and value of a record as their schemas decode them. For a plain key and an Avro value, the JSON is:
+//
+//   {"value":{"id":7},"valueSchema":{"state":"decoded","format":"avro","id":12,"name":"shop.Order"}}
+//
+// A part that cannot be decoded is null, and its "keySchema" or "valueSchema" says why in "reason".
+
 #include "core/report/text/schema_text.h"
 
 #include <array>
@@ -12,14 +18,26 @@ namespace {
 
 // Pieces of JSON, in the order of Decoding::State, SchemaFormat and FramingKind. They are joined in advance, because
 // they are appended for every record. A state continues the name that `"key` or `"value` has begun.
-constexpr auto kDecodingStates =
-    std::to_array<std::string_view>({"", R"(Schema":{"state":"decoded")", R"(Schema":{"state":"tolerated")",
-                                     R"(Schema":{"state":"unknown")", R"(Schema":{"state":"mismatch")"});
-constexpr auto kDecodedFormats =
-    std::to_array<std::string_view>({R"(,"format":"avro")", R"(,"format":"protobuf")", R"(,"format":"json")"});
-constexpr auto kDecodedFramings =
-    std::to_array<std::string_view>({"", "", R"(,"framing":"apicurio")", R"(,"framing":"glue")",
-                                     R"(,"framing":"single-object")", R"(,"framing":"container")"});
+constexpr auto kDecodingStates = std::to_array<std::string_view>({
+    "",                                // Plain: the whole part is left out
+    R"(Schema":{"state":"decoded")",   // Decoded
+    R"(Schema":{"state":"tolerated")", // Tolerated
+    R"(Schema":{"state":"unknown")",   // Unknown
+    R"(Schema":{"state":"mismatch")",  // Mismatch
+});
+constexpr auto kDecodedFormats = std::to_array<std::string_view>({
+    R"(,"format":"avro")",     // Avro
+    R"(,"format":"protobuf")", // Protobuf
+    R"(,"format":"json")",     // Json
+});
+constexpr auto kDecodedFramings = std::to_array<std::string_view>({
+    "",                              // None
+    "",                              // Confluent, which the JSON does not name
+    R"(,"framing":"apicurio")",      // Apicurio
+    R"(,"framing":"glue")",          // Glue
+    R"(,"framing":"single-object")", // SingleObject
+    R"(,"framing":"container")",     // Container
+});
 
 /// Appends `"key":...,"keySchema":{...},` or the same for the value. Appends nothing if no schema applies.
 void appendDecodedPart(std::string& out, const Record& record, RecordPart part, const SchemaDecoder& schemas)

@@ -79,5 +79,11 @@ ReportBlock coverageBlock(const FrontPage& page, const ReportLanguage& language)
 /// Whether page 1 leaves those lists to the evidence, as it does when it lists records or repairs.
 bool leavesCoverageOut(const FrontPage& page);
 std::string incidentAnchor(std::size_t index);
+/// FrontPage::pictured for the replicas of a partition such as "orders-0". The evidence compares with this name, so
+/// that it does not draw the picture of page 1 again.
+inline std::string pictureName(const std::string& partition)
+{
+    return english(arg::path(partition));
+}
 
 } // namespace core

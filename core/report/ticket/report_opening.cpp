@@ -10,7 +10,7 @@ namespace core {
 
 namespace {
 
-/// The sentence for a cause that has one of these traits.
+/// The sentence for an incident whose lead finding has one of these traits.
 struct OpeningRow {
     Traits traits;
     const char* pattern;
@@ -29,7 +29,7 @@ constexpr auto kOpeningRows = std::to_array<OpeningRow>({
      CORE_TEXT("core", "An index that Kafka uses to find the records of topic {topic} is missing or wrong.")},
 });
 
-/// For all other causes.
+/// For all other incidents.
 const char* openingBySeverity(Severity severity)
 {
     switch (severity) {
@@ -46,43 +46,45 @@ const char* openingBySeverity(Severity severity)
     }
 }
 
-Text openingSentence(const Incident& incident, const Finding& cause)
+Text openingSentence(const Incident& incident, const Finding& leadFinding)
 {
     // That a broker is down matters more to the reader than which of its files is at fault.
     const bool isOutage = incident.severity == Severity::Fatal || incident.severity == Severity::Offline;
-    const auto* const row =
-        std::ranges::find_if(kOpeningRows, [&cause](const OpeningRow& each) { return cause.has(each.traits); });
+    const auto* const row = std::ranges::find_if(
+        kOpeningRows, [&leadFinding](const OpeningRow& each) { return leadFinding.has(each.traits); });
     if (row != kOpeningRows.end() && !isOutage) {
-        if (std::optional<Text> bound = boundText({row->pattern}, cause)) {
+        if (std::optional<Text> bound = boundText({row->pattern}, leadFinding)) {
             return std::move(*bound);
         }
     }
     return sentence(openingBySeverity(incident.severity));
 }
 
-bool namesCause(const std::vector<Text>& sentences, const Finding& cause)
+bool mentions(const std::vector<Text>& sentences, const Text& phrase)
 {
-    const std::string words = english(cause.cause);
+    const std::string words = english(phrase);
     return std::ranges::any_of(sentences,
                                [&](const Text& each) { return english(each).find(words) != std::string::npos; });
 }
 
 } // namespace
 
-std::vector<Text> whatHappened(const CaseIncident& incident, const Finding& cause, bool isFirst)
+std::vector<Text> whatHappened(const CaseIncident& incident, const Finding& leadFinding, bool isFirst)
 {
     std::vector<Text> sentences = incident.why;
     if (isFirst) {
-        Text opening = openingSentence(incident.first, cause);
+        Text opening = openingSentence(incident.first, leadFinding);
         // A copy of a running broker would show the same problems, and the files do not tell it from a crash.
         if (incident.asksForSource()) {
             opening = assumingCrash(opening);
         }
         sentences.insert(sentences.begin(), std::move(opening));
 
-        // The terminal leaves the cause out if the proof is long, as it is for a cluster.
-        if (!cause.cause.empty() && !namesCause(sentences, cause)) {
-            sentences.push_back(sentence(CORE_TEXT("core", "Likely cause: %1"), {arg::text(cause.cause)}));
+        // `incident.why` is what `check` prints, and incidentReasons() limits its length. The likely cause is dropped
+        // there if the proof is long, as it is for a cluster. A report has room for it.
+        const Text& likelyCause = leadFinding.cause;
+        if (!likelyCause.empty() && !mentions(sentences, likelyCause)) {
+            sentences.push_back(sentence(CORE_TEXT("core", "Likely cause: %1"), {arg::text(likelyCause)}));
         }
     }
     if (incident.asksForSource()) {

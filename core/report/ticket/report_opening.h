@@ -6,8 +6,8 @@
 
 namespace core {
 
-/// `cause` is the finding that leads the incident. Only the first incident of a page has room for the opening sentence
+/// `leadFinding` is the finding at Incident::cause. Only the first incident of a page has room for the opening sentence
 /// and is sure to name its cause.
-std::vector<Text> whatHappened(const CaseIncident& incident, const Finding& cause, bool isFirst);
+std::vector<Text> whatHappened(const CaseIncident& incident, const Finding& leadFinding, bool isFirst);
 
 } // namespace core

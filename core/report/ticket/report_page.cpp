@@ -27,7 +27,8 @@ constexpr std::size_t kListedRanges = 200;
 
 /// Appends the blocks of a report in reading order; build() is the table of contents. The length of the report decides
 /// how much follows page 1: a short one has only repairs and bookmarks, a standard one cuts each list off after
-/// kListedItems, and a full one has everything.
+/// kListedItems, and a full one has everything. Only a full one has the normal states, the startup by Kafka version,
+/// the checksums, the changes to top-level files, the actions of an uneventful startup and the density of the indexes.
 class PageBuilder {
 public:
     PageBuilder(const Report& report, const ReportLanguage& language)
@@ -66,8 +67,10 @@ public:
         addPartitions(front.pictured);
         addNotes();
         addLogDirs();
-        addVersions();
-        addChecksums();
+        if (full_) {
+            addVersions();
+            addChecksums();
+        }
         addAbout(front);
         if (!report_.partitions.empty()) {
             addSettings();
@@ -204,8 +207,10 @@ private:
             blocks_.push_back(coverageBlock(front, language_));
         }
 
-        // The verdict's list is left out only if the block above has just shown all of it.
-        if (!leavesCoverageOut(front) || front.notChecked.size() > FrontPage::kMaxCoverageItems) {
+        // A coverage block cuts a long list off, so it replaces the verdict's own list only if that is short.
+        const bool isListCompleteAbove =
+            leavesCoverageOut(front) && front.notChecked.size() <= FrontPage::kMaxCoverageItems;
+        if (!isListCompleteAbove) {
             addSentences(CORE_TEXT("core", "What was not checked"), report_.verdict.notChecked);
         }
         addSentences(CORE_TEXT("core", "Omitted from this report"), report_.omitted);
@@ -299,14 +304,18 @@ private:
         std::vector<const Finding*> notes;
         std::vector<const Finding*> normal;
         for (const ReportIncident& incident : report_.incidents) {
-            if (!incident.isProblem() &&
-                (full_ || std::ranges::count(notes, incident.cause.finding.id, &Finding::id) == 0)) {
+            if (incident.isProblem()) {
+                continue;
+            }
+            if (full_ || std::ranges::count(notes, incident.cause.finding.id, &Finding::id) == 0) {
                 notes.push_back(&incident.cause.finding);
             }
         }
-        for (const Finding& finding : report_.assessment->findings) {
-            if (full_ && finding.harmless) {
-                normal.push_back(&finding);
+        if (full_) {
+            for (const Finding& finding : report_.assessment->findings) {
+                if (finding.harmless) {
+                    normal.push_back(&finding);
+                }
             }
         }
 
@@ -315,6 +324,15 @@ private:
         }
         findingList(CORE_TEXT("core", "For information"), notes);
         findingList(CORE_TEXT("core", "Normal, nothing to do"), normal);
+    }
+
+    /// If records are hidden, excerptAt() cuts the excerpt of a batch down to the 61 bytes of its header. An excerpt
+    /// has no flag for that, but any other one has 64 bytes, unless the file ends before.
+    bool showsOnlyBatchHeader(const ReportIncident& incident) const
+    {
+        const bool hidesRecords =
+            report_.payload == PayloadForm::Hidden && incident.cause.finding.file.ends_with(".log");
+        return hidesRecords && incident.cause.excerpt && incident.cause.excerpt->bytes.size() == kMinBatchBytesV2;
     }
 
     void addEvidence(const ReportIncident& incident)
@@ -326,9 +344,7 @@ private:
             code(excerptText(*incident.cause.excerpt, report_.payload));
         }
 
-        // If records are hidden, excerptAt() cuts the excerpt of a batch down to its header. Its size shows that.
-        if (incident.cause.excerpt && report_.payload == PayloadForm::Hidden &&
-            incident.cause.excerpt->bytes.size() == kMinBatchBytesV2 && incident.cause.finding.file.ends_with(".log")) {
+        if (showsOnlyBatchHeader(incident)) {
             add(Kind::Aside, sentence(CORE_TEXT("core", "Only the batch header is shown, not the records.")));
         }
         findingList(CORE_TEXT("core", "Related findings"), incident.related);
@@ -374,7 +390,7 @@ private:
     {
         bool first = true;
         for (const ReportLogDir& logDir : report_.logDirs) {
-            if (logDir.versions.empty() || !full_) {
+            if (logDir.versions.empty()) {
                 continue;
             }
             if (std::exchange(first, false)) {
@@ -395,7 +411,7 @@ private:
         }
         section(CORE_TEXT("core", "Log directories"));
         table(logDirTable(report_));
-        if (report_.start != nullptr && full_) {
+        if (full_ && report_.start != nullptr) {
             addActions(actionTable(report_.start->rootActions),
                        CORE_TEXT("core", "Changes to top-level files at the next startup"));
         }
@@ -414,9 +430,15 @@ private:
             std::ranges::count_if(actions.rows, [](const SheetRow& each) { return each.tone != SheetTone::Plain; });
         std::vector<SheetRow> rows;
         for (SheetRow& each : actions.rows) {
-            if (rows.size() < listed(count) && (each.tone != SheetTone::Plain || roomForRoutine-- > 0)) {
-                rows.push_back(std::move(each));
+            const bool isRoutine = each.tone == SheetTone::Plain;
+            const bool hasRoom = rows.size() < listed(count) && (!isRoutine || roomForRoutine > 0);
+            if (!hasRoom) {
+                continue;
             }
+            if (isRoutine) {
+                --roomForRoutine;
+            }
+            rows.push_back(std::move(each));
         }
 
         // This goes from the bottom up, so that each row is compared with one that still has its own words.
@@ -431,6 +453,7 @@ private:
         noteUnlisted(count);
     }
 
+    /// `onFrontPage` is the pictureName() of the partition that page 1 has drawn, if any.
     void addPartitions(const std::string& onFrontPage)
     {
         // A picture shows all replicas of a partition, so only the first replica gets one.
@@ -440,7 +463,7 @@ private:
             // `files`.
             if (partition.detailed && (report_.partitions.size() == 1 || !isEmptyAndHealthy(partition))) {
                 section(cell::asText(arg::path(partition.dir)), Fold::Closed);
-                if (const std::string name = escapeName(partition.localDir); pictured.insert(name).second) {
+                if (const std::string name = pictureName(partition.localDir); pictured.insert(name).second) {
                     std::vector<RowAccount> accounts;
                     const std::vector<TimelineRow> rows = timelineRows(report_, partition.localDir, &accounts);
                     picture(timelineSvg(name, rows, partition.groups, language_, accounts));
@@ -510,7 +533,7 @@ private:
         for (const ReportChecksum& each : report_.checksums) {
             lines += (lines.empty() ? "" : "\n") + each.sha256 + "  " + escapeName(each.path);
         }
-        if (!lines.empty() && full_) {
+        if (!lines.empty()) {
             section(CORE_TEXT("core", "File checksums"));
             add(Kind::Aside, sentence(CORE_TEXT("core", "SHA-256, in the format of sha256sum.")));
             code(lines);

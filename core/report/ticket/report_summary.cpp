@@ -1,11 +1,11 @@
 // Gathers the content of page 1 from the report on a case. report_front.cpp lays it out.
 //
 // A case is everything that the user gave. Its assessment is the whole answer of the check, and the verdict is the
-// rating with the headline. An incident is a group of findings with one cause: `told.first` is its first occurrence,
-// and `repeats` are those in other places. A risk is a set of records that it endangers. Coverage is how much was
-// checked: Depth::Glance reads only names, sizes and small files, Walk checks every CRC, and Decode reads the records
-// too. `Assessment::outlook` is the predicted next startup, and a discard is what that startup removes. The story tells
-// of a repair that has been made. Severity is ordered worst first, so a greater value is milder.
+// rating with the headline. An incident is a group of findings with one cause: CaseIncident::first is its first
+// occurrence, and `repeats` are those in other places. A risk is a set of records that it endangers. Coverage is how
+// much was checked: Depth::Glance reads only names, sizes and small files, Walk checks every CRC, and Decode reads the
+// records too. `Assessment::outlook` is the predicted next startup, and a discard is what that startup removes. The
+// story tells of a repair that has been made. Severity is ordered worst first, so a greater value is milder.
 
 #include <algorithm>
 
@@ -96,17 +96,20 @@ void addCoverage(FrontPage& page, const Report& report)
 
 void addIncident(FrontPage& page, const Report& report, const ReportIncident& incident)
 {
-    const CaseIncident& told = incident.told;
-    const Finding& cause = report.assessment->findings[told.first.cause];
-    page.incidents.push_back(
-        {incident.severity, told.title, whatHappened(told, cause, page.incidents.empty()), told.inferred});
+    const CaseIncident& assessed = incident.told; // with the title, reasons and steps that `check` prints
+    const Finding& leadFinding = report.assessment->findings[assessed.first.cause];
+    const bool isFirst = page.incidents.empty();
+    page.incidents.push_back({.severity = incident.severity,
+                              .title = assessed.title,
+                              .why = whatHappened(assessed, leadFinding, isFirst),
+                              .inferred = assessed.inferred});
 
     // All incidents are listed, but page 1 tells only the first few, and shows only the risks of those.
     if (page.incidents.size() > FrontPage::kMaxIncidents) {
         return;
     }
 
-    for (const FrontPage::Risk& risk : risksOf(report, told)) {
+    for (const FrontPage::Risk& risk : risksOf(report, assessed)) {
         const auto same = [&](const FrontPage::Risk& each) {
             return each.harm == risk.harm && each.records == risk.records;
         };
@@ -137,9 +140,13 @@ void addOutlook(FrontPage& page, const NextStartup& startup, const Assessment& a
         page.outlook.push_back(startup.sentence);
     }
 
+    // The promise stands below the headline, and "these records" are those that the headline calls lost or at risk.
+    // With another severity the headline is about something else, such as a broker that does not start. With several
+    // incidents, the risks are no longer those of the headline alone.
+    const bool isOnlyAboutOneLoss = page.incidents.size() == 1 && worst == Severity::Loss;
     // A full list of risks may have been cut off, and then nothing can be promised for all records.
-    if (page.incidents.size() == 1 && worst == Severity::Loss && !page.risks.empty() &&
-        page.risks.size() < FrontPage::kMaxRisks && std::ranges::all_of(page.risks, &FrontPage::Risk::saved)) {
+    const bool listsAllRisks = !page.risks.empty() && page.risks.size() < FrontPage::kMaxRisks;
+    if (isOnlyAboutOneLoss && listsAllRisks && std::ranges::all_of(page.risks, &FrontPage::Risk::saved)) {
         page.outlook.push_back(sentence(CORE_TEXT("core", "The steps below save all of these records.")));
         page.promisesAllRecords = true;
     }
@@ -152,8 +159,11 @@ void addOutlook(FrontPage& page, const NextStartup& startup, const Assessment& a
     }
 }
 
-/// The title of the first incident may end with what is lost for good. The page says that in its second headline, so
-/// the title is made again without it.
+/// The title of the first incident may end with what is lost for good. The page says that in its second headline
+/// (`page.loss`), so the title is made again as if nothing were missing. For example,
+///   "Starting the cluster now can discard 80 acknowledged records of orders-0. 12 other records of payments-0 are
+///   already lost unless you have a backup."
+/// keeps only its first sentence, because "12 records of payments-0 cannot be restored from these files." follows.
 void dropLossFromHeadline(FrontPage& page, const Report& report)
 {
     if (page.incidents.empty() || page.loss.empty()) {
@@ -174,7 +184,9 @@ void dropLossFromHeadline(FrontPage& page, const Report& report)
 void makeLossConditional(FrontPage& page, const Report& report)
 {
     const bool onlyAsksForSource = page.incidents.size() == 1 && report.assessment->incidents.front().asksForSource();
-    if (onlyAsksForSource && report.verdict.loss.total(&PartitionLoss::missing) > 0) {
+    // With nothing missing, `page.loss` is empty or tells what a repair gave up. That is lost with or without a crash.
+    const bool isAboutMissingRecords = report.verdict.loss.total(&PartitionLoss::missing) > 0;
+    if (onlyAsksForSource && isAboutMissingRecords) {
         page.loss = assumingCrash(page.loss);
     }
 }
@@ -190,7 +202,7 @@ std::string partitionToPicture(const FrontPage& page, const Report& report)
 
 void addReplicaPicture(FrontPage& page, const Report& report, const std::string& partition)
 {
-    page.pictured = english(arg::path(partition));
+    page.pictured = pictureName(partition);
     page.replicas = timelineRows(report, partition, &page.accounts);
     for (const ReportPartition& replica : report.partitions) {
         // `localDir` is "orders-0" for every replica. The first one that has consumer groups supplies them.
@@ -202,6 +214,11 @@ void addReplicaPicture(FrontPage& page, const Report& report, const std::string&
 
 } // namespace
 
+// The headline is the first of these that applies:
+//   - "The files are repaired." or the like, from addStory(), if a repair has left the files healthy;
+//   - the title of the first incident, from which dropLossFromHeadline() may take the last sentence;
+//   - the sentence of the verdict, if no incident is a problem.
+// They are set in the reverse order, each over the one before.
 FrontPage frontPageOf(const Report& report, const Translate& translate)
 {
     const Verdict& verdict = report.verdict;
@@ -226,13 +243,19 @@ FrontPage frontPageOf(const Report& report, const Translate& translate)
         page.headline = page.incidents.front().title;
     }
     page.hasEvidence = report.length != ReportLength::Short;
+
+    // addOutlook() reads the incidents and all their risks, and addStory() reads its `promisesAllRecords`.
     addOutlook(page, verdict.startup, *report.assessment);
 
     // The partition is chosen before addStory(), which can remove risks and can draw a picture of its own.
     std::string pictured = partitionToPicture(page, report);
+
+    // addStory() sets the second headline (`page.loss`), which the two calls after it need, and the table of lost or
+    // damaged records (`page.records`). After a repair it also sets `page.done`, and may fill `page.replicas`.
     addStory(page, report, translate);
     dropLossFromHeadline(page, report);
     makeLossConditional(page, report);
+
     if (pictured.empty() && !page.records.empty()) {
         pictured = page.records.front().partition;
     }
@@ -250,6 +273,8 @@ FrontPage frontPageOf(const Report& report, const Translate& translate)
             sentence(CORE_TEXT("core", "Paths in the commands are relative to the folder that contains %1."),
                      {arg::path(report.localPaths.front().shown)});
     }
+
+    // This needs the finished `page.outlook`, whose sentences it does not repeat.
     addCoverage(page, report);
     return page;
 }
