@@ -49,6 +49,8 @@ bool BatchFilter::needsSchemas() const
     return std::ranges::any_of(steps_, [](const Step& step) { return step.field == Field::Decoded; });
 }
 
+/// Returns what MatchFinder highlights in a record that was found. Negated tests are left out, because `not value: x`
+/// does not search for an x.
 std::vector<BatchFilter::ContentTest> BatchFilter::soughtContent() const
 {
     // In postfix order, the operand of a "not" reaches from the first step of that operand up to the "not".
@@ -118,8 +120,8 @@ bool BatchFilter::testRecord(const Step& step, const Record& record) const
     case Field::Header:
         return std::ranges::any_of(record.headers,
                                    [&](const RecordHeader& header) { return headerMatches(header, *step.pattern); });
-    default:
-        // Field::AnyText
+    case Field::AnyText:
+    default: // the other fields belong to the batch, and are not tested here
         return foundAnywhere();
     }
 }
@@ -127,8 +129,10 @@ bool BatchFilter::testRecord(const Step& step, const Record& record) const
 /// False only if no record of the batch can pass the step, which saves decoding it.
 bool BatchFilter::mayHoldMatch(const Step& step, Bytes log, const BatchHeader& header)
 {
-    if (step.field == Field::LogOffset) { // a compressed legacy batch stores only its last offset
-        return header.lastOffset.value >= step.low && (header.count < 0 || header.baseOffset.value <= step.high);
+    if (step.field == Field::LogOffset) {
+        // A compressed batch of magic 0 or 1 stores only its last offset, and its count is then -1.
+        const bool isFirstOffsetUnknown = header.count < 0;
+        return header.lastOffset.value >= step.low && (isFirstOffsetUnknown || header.baseOffset.value <= step.high);
     }
     // The bytes of a batch show a match only if they are not compressed. NAME=VALUE and decoded fields are not in them.
     return step.pattern == nullptr || step.field == Field::Header || step.field == Field::Decoded ||

@@ -36,7 +36,7 @@ std::string_view followEventName(FollowEvent::Kind kind)
 LogFollower::LogFollower(const PartitionDir& partition, std::optional<Offset> from)
     : logDir_(partition.directory)
     , dir_(partition.dir)
-    , from_(from)
+    , reportFrom_(from)
 {
     for (const Segment& segment : partition.segments) {
         logs_[segment.base] = joinPath(dir_, segment.log.name);
@@ -90,12 +90,12 @@ Status LogFollower::advance(const RunContext& context, const Sink& sink)
     logs_ = std::move(listed).value();
     // With no segment yet, all that appears later is new. So the poll that finds it must not skip to the end.
     if (logs_.empty()) {
-        from_ = from_.value_or(next_);
+        reportFrom_ = reportFrom_.value_or(next_);
         return Done{};
     }
 
     if (!segment_) {
-        if (const auto found = seek(from_, context); !found) {
+        if (const auto found = seek(reportFrom_, context); !found) {
             return found.error();
         }
     }
@@ -117,8 +117,8 @@ Status LogFollower::advance(const RunContext& context, const Sink& sink)
     }
 
     // Without a start offset, the first poll only finds the end of the log.
-    if (status && !from_) {
-        from_ = next_;
+    if (status && !reportFrom_) {
+        reportFrom_ = next_;
     }
     return status;
 }
@@ -135,8 +135,14 @@ Result<Offset> LogFollower::seek(std::optional<Offset> target, const RunContext&
         return Error{Errc::Io, "the partition has no log segments"};
     }
 
-    const Offset end = glanceLogEnd(partition).value_or(target.value_or(partition.segments.back().base));
-    const Offset wanted = std::min(target.value_or(end), end);
+    // Without a target, the follower goes to the end of the log. If a glance does not show the end, a target is taken
+    // as it is, and the start of the last segment is the nearest known place.
+    const std::optional<Offset> logEnd = glanceLogEnd(partition);
+    Offset wanted = logEnd.value_or(partition.segments.back().base);
+    if (target) {
+        wanted = logEnd ? std::min(*target, *logEnd) : *target;
+    }
+
     const Segment* const segment = partition.segmentOf(wanted);
     segment_ = next_ = (segment != nullptr ? *segment : partition.segments.front()).base;
     pos_ = searchedSize_ = 0;
@@ -144,7 +150,10 @@ Result<Offset> LogFollower::seek(std::optional<Offset> target, const RunContext&
 
     // Far into a segment, the index saves reading it from its start.
     if (wanted - next_ > kRememberedBatches) {
-        const auto found = findOffset(partition, wanted + -kRememberedBatches, context, {.withTruth = false});
+        // A batch has at least one offset, so no more batches than `recent_` holds lie in between. Offset has no
+        // operator that subtracts a number.
+        const Offset earlier = wanted + (-kRememberedBatches);
+        const auto found = findOffset(partition, earlier, context, {.withTruth = false});
         const auto place = found ? found.value().broker : std::nullopt;
         // The index may be corrupt, so its answer counts only inside this segment and not beyond the target.
         if (place && place->segment == next_ && place->batch.baseOffset <= wanted) {
@@ -179,11 +188,14 @@ Result<std::size_t> LogFollower::countIntact() const
 /// If what was last read is no longer in the log, reports that and moves to where following goes on.
 Status LogFollower::recoverIfLogChanged(const RunContext& context, const Sink& sink)
 {
+    // seek() below changes `segment_`, so this keeps the segment that was being read.
+    const Offset formerSegment = *segment_;
+    const bool exists = logs_.contains(formerSegment);
+
     // Nothing that was read is in question if retention has deleted all of it, or if the segment was not begun yet.
-    const Offset segment = *segment_;
-    const bool exists = logs_.contains(segment);
-    const bool expired = logs_.begin()->first > segment && logs_.begin()->first >= next_;
-    if (expired || (exists && pos_ == 0)) {
+    const Offset firstBase = logs_.begin()->first;
+    const bool startsAfterAllThatWasRead = firstBase > formerSegment && firstBase >= next_;
+    if (startsAfterAllThatWasRead || (exists && pos_ == 0)) {
         return Done{};
     }
     const auto intact = countIntact();
@@ -196,10 +208,11 @@ Status LogFollower::recoverIfLogChanged(const RunContext& context, const Sink& s
 
     // Once a segment has rolled, the cleaner can have changed it too, and following goes on at the same offset.
     // Otherwise it is a truncation, and following goes back to the last batch that is left, or as far as it remembers.
-    const bool rolled = logs_.rbegin()->first >= next_;
+    const Offset activeBase = logs_.rbegin()->first;
+    const bool hasRolledSinceRead = activeBase >= next_;
     const Offset oldEnd = next_;
     Offset resume = next_;
-    if (!rolled && !recent_.empty()) {
+    if (!hasRolledSinceRead && !recent_.empty()) {
         resume = intact.value() > 0 ? recent_[intact.value() - 1].batch.nextOffset() : recent_.front().batch.baseOffset;
     }
     const auto found = seek(resume, context);
@@ -208,19 +221,23 @@ Status LogFollower::recoverIfLogChanged(const RunContext& context, const Sink& s
     }
 
     // seek() has moved to before that offset. The batches in between are read again, but not reported again.
-    from_ = found.value();
+    reportFrom_ = found.value();
 
-    if (rolled) {
-        sink({FollowEvent::Kind::Rewritten, segment,
-              sentence(CORE_TEXT("core", "Segment %1 was rewritten by compaction or truncation."),
-                       {arg::offset(segment.value)}),
-              from_});
+    // A rewrite names the segment that was being read, and a truncation the one in which the log now goes on.
+    if (hasRolledSinceRead) {
+        sink({.kind = FollowEvent::Kind::Rewritten,
+              .segment = formerSegment,
+              .message = sentence(CORE_TEXT("core", "Segment %1 was rewritten by compaction or truncation."),
+                                  {arg::offset(formerSegment.value)}),
+              .offset = reportFrom_});
     } else {
-        sink({FollowEvent::Kind::Truncated, *segment_,
-              sentence(intact.value() > 0 ? CORE_TEXT("core", "The log was truncated from offset %1 to %2.")
-                                          : CORE_TEXT("core", "The log was truncated from offset %1 to %2 or lower."),
-                       {arg::offset(oldEnd.value), arg::offset(from_->value)}),
-              from_});
+        sink({.kind = FollowEvent::Kind::Truncated,
+              .segment = *segment_,
+              .message = sentence(intact.value() > 0
+                                      ? CORE_TEXT("core", "The log was truncated from offset %1 to %2.")
+                                      : CORE_TEXT("core", "The log was truncated from offset %1 to %2 or lower."),
+                                  {arg::offset(oldEnd.value), arg::offset(reportFrom_->value)}),
+              .offset = reportFrom_});
     }
     return Done{};
 }
@@ -244,7 +261,7 @@ Status LogFollower::readSegment(bool active, const RunContext& context, const Si
             if (std::ssize(recent_) > kRememberedBatches) {
                 recent_.pop_front();
             }
-            if (from_ && batch->lastOffset >= *from_) {
+            if (reportFrom_ && batch->lastOffset >= *reportFrom_) {
                 sink({.segment = *segment_, .batch = *batch});
             }
             pages.reached(pos_);
@@ -268,15 +285,18 @@ bool LogFollower::skipCorrupt(const FileContent& log, bool active, const RunCont
 
     const bool zeros =
         std::ranges::all_of(log.bytes(pos_, kLogOverhead), [](std::byte b) { return b == std::byte{0}; });
-    // No batch follows. In a closed segment, that is corruption unless the rest is preallocated zeros.
-    if (next == log.size() && (active || zeros)) {
+    // Bytes without a batch after them are no corruption if the broker may still be writing them, or if they are
+    // preallocated zeros.
+    const bool noBatchFollows = next == log.size();
+    if (noBatchFollows && (active || zeros)) {
         searchedSize_ = log.size();
         return false;
     }
 
     // Corrupt bytes that lie wholly before the start offset are skipped silently.
     const auto after = validBatchAt(log.bytes(), next);
-    if (from_ && (!after || after->baseOffset > *from_ || !isSkipping())) {
+    const bool isBeforeStart = !reportFrom_ || (isSkipping() && after && after->baseOffset <= *reportFrom_);
+    if (!isBeforeStart) {
         sink({FollowEvent::Kind::Corrupt, *segment_,
               sentence(CORE_TEXT("core", "Skipped %1 of corrupt data at position %2 of segment %3."),
                        {arg::fileSize(next - pos_), arg::byte(static_cast<std::int64_t>(pos_)),

@@ -53,12 +53,15 @@ private:
     Status recoverIfLogChanged(const RunContext& context, const Sink& sink);
     Status readSegment(bool active, const RunContext& context, const Sink& sink);
     bool skipCorrupt(const FileContent& log, bool active, const RunContext& context, const Sink& sink);
-    bool isSkipping() const { return !from_ || next_ < *from_; }
+    bool isSkipping() const { return !reportFrom_ || next_ < *reportFrom_; }
 
     std::shared_ptr<const Directory> logDir_;
     std::shared_ptr<const Directory> directory_; // logDir_ as the current poll sees it
     std::string dir_;
-    std::optional<Offset> from_;     // batches before it are not reported
+    /// Batches before this offset are read, but not reported. It begins as the offset that the caller asked for. If
+    /// there was none, it is empty, and nothing is reported until the first poll sets it to the end of the log. After a
+    /// truncation or a rewrite, it is the offset at which following continues.
+    std::optional<Offset> reportFrom_;
     Logs logs_;                      // as last listed
     std::optional<Offset> segment_;  // that is being read; nothing before the first seek()
     std::uint64_t pos_ = 0;          // of the next batch in that segment
