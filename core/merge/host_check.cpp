@@ -63,8 +63,9 @@ public:
         HostProcedure steps = fetchSteps();
         const bool hasCopies = !steps.empty();
 
-        // Whole log dirs include the host's metadata log anyway. A check with copies is a known limit: it gets a
-        // metadata log only if one lies beside its own partitions, or if a peer's is newer and so was fetched too.
+        // Whole log dirs include the host's metadata log anyway. A check with copies gets a metadata log only if one
+        // lies beside its own partitions, or if a peer's is newer and so was fetched too. That is a known limit: if the
+        // host's metadata log is on another disk and up to date, such a check runs without that log's topic IDs.
         if (!hasCopies && !checksWholeLogDirs_) {
             addOwnMetadataLog();
         }
@@ -79,16 +80,21 @@ public:
             steps.push_back(stop);
         }
 
-        // The mark Repair puts the check behind the fetches of all hosts. All copies are then taken before any repair,
-        // so that each host's check sees the same files and decides alike.
+        // orderSteps() sorts the steps of all hosts by their kinds, so here a kind only gives a step's place.
         //
-        // The check is a Hold, so that no step starts a broker before the repairs that the check prints are done. The
-        // last mark becomes the step that says to merge the results again.
-        steps.push_back({.kind = StepSpec::Repair});
-        steps.push_back({.text = onHost(hosts_[host_].name, checkText(hasCopies)),
-                         .command = checkCommand(),
-                         .kind = StepSpec::Hold});
-        steps.push_back({.kind = StepSpec::Check});
+        // This mark prints nothing. It puts the check behind the fetches of all hosts. All copies are then taken before
+        // any repair, so that each host's check sees the same files and decides alike.
+        const Step afterAllFetches{.kind = StepSpec::Repair};
+        // As a Hold, the check lets no step start a broker before the repairs that it prints are done.
+        const Step checkOnThisHost{.text = onHost(hosts_[host_].name, checkText(hasCopies)),
+                                   .command = checkCommand(),
+                                   .kind = StepSpec::Hold};
+        // The final check of a merge is another merge. orderedSteps() in host_steps.cpp gives this mark its words.
+        const Step mergeAgain{.kind = StepSpec::Check};
+
+        steps.push_back(afterAllFetches);
+        steps.push_back(checkOnThisHost);
+        steps.push_back(mergeAgain);
         return steps;
     }
 
@@ -185,11 +191,13 @@ private:
     {
         // Normally only the partitions are fetched whose repair depends on other replicas. But a check of a whole log
         // dir would report a partition that was not fetched as absent from the other brokers. So it gets the copies of
-        // all partitions that have a problem on this host. Healthy partitions are never fetched for their own sake.
+        // all partitions that have a problem on this host, and of those that the host lacks. Healthy partitions can
+        // stay unfetched: the host has them, and absence_findings.cpp reports a loss only if no broker in the check has
+        // the partition.
         PartitionNames wanted = trouble_.needingOtherReplicas;
         if (checksWholeLogDirs_) {
             wanted.insert(trouble_.partitions.begin(), trouble_.partitions.end());
-            wanted.insert(trouble_.needingNoRepair.begin(), trouble_.needingNoRepair.end());
+            wanted.insert(trouble_.absentWithoutRepair.begin(), trouble_.absentWithoutRepair.end());
         }
 
         HostProcedure steps;

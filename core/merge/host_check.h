@@ -10,7 +10,9 @@ namespace core {
 struct HostTrouble {
     PartitionNames partitions = {};           // "" stands for the root of a log dir
     PartitionNames needingOtherReplicas = {}; // those of them whose other replicas the check must see
-    PartitionNames needingNoRepair = {};      // others, which only a check of whole log dirs comes across
+    /// Other partitions, whose replica is absent on this host but gets no check. Only a check of whole log dirs comes
+    /// across them, and it then needs their other replicas.
+    PartitionNames absentWithoutRepair = {};
     bool needsStop = false;
 };
 

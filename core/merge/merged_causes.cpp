@@ -186,7 +186,7 @@ void MergedCauses::noteTrouble(std::size_t host, const std::string& partition, C
 {
     HostTrouble& trouble = troubles_[host];
     if (needs.needsNoRepair) {
-        trouble.needingNoRepair.insert(partition);
+        trouble.absentWithoutRepair.insert(partition);
         return;
     }
     trouble.partitions.insert(partition);

@@ -132,7 +132,7 @@ private:
         }
 
         const AdoptedPartitions corrupt =
-            partitionsWhere([](const AdoptedPartition& each) { return !each.best.intact; });
+            partitionsWhere([](const AdoptedPartition& each) { return each.best.needsRepair(); });
         addObstacle("adopt-pending", Severity::Loss, corrupt, [&](FindingDraft& finding, const AdoptedPartition& each) {
             const PartitionDir& files = each.best.files;
             finding.variant("corrupt").fact("source", escapeName(files.directory->displayPath(files.dir)));

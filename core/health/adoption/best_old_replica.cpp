@@ -2,8 +2,8 @@
 //   1. Scan each replica (ReplicaScanner).
 //   2. Rank them (AdoptionRank), and take the first.
 //   3. Give it the highest log start offset among the replicas that end with the same batch.
-//   4. Mark it as not intact if it has a gap that another replica could fill. Adoption copies one replica as it is, so
-//      the user must repair the old files first.
+//   4. Note whether it has a gap that another replica could fill. Adoption copies one replica as it is, so the user
+//      must repair the old files first.
 
 #include "core/health/adoption/best_old_replica.h"
 
@@ -224,7 +224,8 @@ ScannedReplica chooseBestOldReplica(const std::vector<PartitionDir>& replicas,
 
     // A follower learns the log start offset late, and a copy of a log dir may lack the checkpoint.
     // Only a replica with the same last batch is surely the same log; the offset of another could delete the wrong
-    // records. The CRC is enough to recognise that batch.
+    // records. That batch is recognised by its CRC, which covers its records, timestamps and producer, though not its
+    // base offset or leader epoch.
     for (const ScannedReplica& each : scanned) {
         const bool endsWithSameBatch = each.lastBatch && best.lastBatch && each.lastBatch->crc == best.lastBatch->crc;
         if (endsWithSameBatch) {
@@ -237,9 +238,7 @@ ScannedReplica chooseBestOldReplica(const std::vector<PartitionDir>& replicas,
     const auto fillsGapOfBest = [&](const ScannedReplica& each) {
         return isOfLatestTopic(each) && lacksOffsetsOf(best, each);
     };
-    if (best.intact && std::ranges::any_of(scanned, fillsGapOfBest)) {
-        best.intact = false;
-    }
+    best.hasFillableGap = best.intact && std::ranges::any_of(scanned, fillsGapOfBest);
     return best;
 }
 

@@ -15,13 +15,19 @@ struct ScannedReplica {
     TimestampMs newestTimestamp = {-1};
     std::uint64_t batchCount = 0;
     /// False if a segment is corrupt or unreadable. An incomplete last batch was never acknowledged, and does not
-    /// count. The best replica is not intact either if it lacks offsets that another replica has.
+    /// count.
     bool intact = true;
+    /// Whether another old replica has offsets that this one lacks. It is set only for the best replica, if that is
+    /// intact.
+    bool hasFillableGap = false;
     std::int32_t highestEpoch = -1;
     std::int64_t highestProducerId = -1;          // in __transaction_state, the highest that a record names
     std::set<std::int64_t> openTransactions = {}; // by producer ID
     /// The runs of consecutive offsets, in order. After very many gaps, the last run includes the rest of the log.
     std::vector<OffsetSpan> offsetRuns = {};
+
+    /// Adoption copies one replica as it is, so the user must first repair the old files if this is true.
+    bool needsRepair() const { return !intact || hasFillableGap; }
 };
 
 /// Scans all `replicas`, of which there must be one at least, and returns the one to adopt.

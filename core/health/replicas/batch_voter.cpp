@@ -37,7 +37,7 @@ bool wasRewrittenByCleaner(const BatchHeader& batch)
 
 } // namespace
 
-bool isSameBatchOnBoth(const BatchHeader& a, const BatchHeader& b)
+bool mayBeSameBatch(const BatchHeader& a, const BatchHeader& b)
 {
     // Magic 0 and 1 have no leader epoch, so any difference could be an unclean election. None is held against them.
     if (a.isLegacy() || b.isLegacy()) {
@@ -175,7 +175,7 @@ void BatchVoter::weighRivals(UnconfirmedBatches& batches, const BatchHeader& bat
     for (const BatchHeader* const rival : rivals) {
         // No rival is of magic 0 or 1 here, because such a counterpart would have confirmed the batch.
         const auto agreesWithRival = [rival](const BatchHeader* third) {
-            return third != rival && isSameBatchOnBoth(*third, *rival);
+            return third != rival && mayBeSameBatch(*third, *rival);
         };
         batches.contradicted = true;
         batches.contradictedByTwo |= std::ranges::any_of(rivals, agreesWithRival);
@@ -227,8 +227,10 @@ void BatchVoter::advance()
     gap_.corruptBytes = 0;
 
     const std::vector<BatchRun>& runs = files_->runs;
-    std::uint64_t posAfterPrevious = previous_ ? previous_->end() : 0;
-    const bool runIsFinished = previous_ && posAfterPrevious >= runs[run_].pos + runs[run_].bytes;
+    // The gap begins where the previous batch ends, or at position 0 if the next batch is in another segment. A run has
+    // only intact batches, so the gap is empty unless a new run begins further on.
+    std::uint64_t gapStartPos = previous_ ? previous_->end() : 0;
+    const bool runIsFinished = previous_ && gapStartPos >= runs[run_].pos + runs[run_].bytes;
     if (runIsFinished) {
         ++run_;
     }
@@ -242,15 +244,15 @@ void BatchVoter::advance()
     const BatchRun& run = runs[run_];
     if (segment_ != run.segment) {
         openSegment(run.segment);
-        posAfterPrevious = 0;
+        gapStartPos = 0;
     }
 
-    const std::uint64_t pos = std::max(posAfterPrevious, run.pos);
-    gap_.corruptBytes = pos - posAfterPrevious;
+    const std::uint64_t pos = std::max(gapStartPos, run.pos);
+    gap_.corruptBytes = pos - gapStartPos;
     gap_.from = std::max(run.segment, previous_ ? previous_->nextOffset() : Offset{});
     std::ranges::fill(gap_.bytesOnOthers, 0);
 
-    pages_.reached(posAfterPrevious);
+    pages_.reached(gapStartPos);
     current_ = readBatchHeader(log_.bytes(), pos);
     unreadable_ = unreadable_ || !current_;
 }

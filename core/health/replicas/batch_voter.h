@@ -7,9 +7,9 @@
 
 namespace core {
 
-/// Whether the headers prove no difference between the batches of two replicas. Compaction may have rewritten either,
-/// and nothing is ever proven about a batch of magic 0 or 1.
-bool isSameBatchOnBoth(const BatchHeader& a, const BatchHeader& b);
+/// False only if the headers prove that the batches of two replicas differ. So it is also true if compaction explains
+/// the difference, and for any batch of magic 0 or 1, about which nothing is ever proven.
+bool mayBeSameBatch(const BatchHeader& a, const BatchHeader& b);
 
 /// Whether `set` has all of `offsets`. Unlike the operators of OffsetSet, this allocates nothing.
 bool coversAllOffsets(const OffsetSet& set, OffsetSpan offsets);
@@ -19,7 +19,8 @@ bool coversAllOffsets(const OffsetSet& set, OffsetSpan offsets);
 ///   unchallenged      the others merely lack them                         are forgotten
 ///   challenged        another replica has something else in their place   stay, as an election may explain that
 ///   disputed          no election explains the other batches              stay, but no restore copies them
-///   suspect           they are disputed, and their own files agree        are foreign, unless the rival is distrusted
+///   suspect           they are disputed, and their replica's own files    are foreign, unless the rival is distrusted
+///                     speak against them too (areSuspect())
 ///   outvoted          two replicas agree against them, or they displace   are foreign
 ///                     the batches that another replica has there
 struct UnconfirmedBatches {
@@ -46,8 +47,9 @@ struct UnconfirmedBatches {
     bool areDisputed() const { return contradicted && noElectionExplains(); }
     /// Whether the other replicas prove the batches foreign.
     bool areOutvoted() const { return displaceOthersBatches || (contradictedByTwo && noElectionExplains()); }
-    /// Whether the batches are disputed, and their replica's own files cast a second vote against them. If there are
-    /// only two replicas, nothing else can decide a dispute.
+    /// Whether the batches are disputed, and their replica's own files cast a second vote against them: corrupt bytes
+    /// lie beside them, or leader-epoch-checkpoint contradicts them. If there are only two replicas, nothing else can
+    /// decide a dispute.
     bool areSuspect() const;
 
 private:

@@ -131,7 +131,7 @@ bool voteOnAllBatches(std::vector<BatchVoter>& voters, const OffsetSet& agreed, 
             other.noteBatchOfOther(*owner, batch); // voters know each other by their index in `voters`
             othersHaveEnded = othersHaveEnded && !other.current();
             if (const BatchHeader* const counterpart = other.counterpartOf(batch)) {
-                confirmed = confirmed || isSameBatchOnBoth(batch, *counterpart);
+                confirmed = confirmed || mayBeSameBatch(batch, *counterpart);
                 counterparts.push_back(counterpart);
             }
         }
