@@ -19,6 +19,8 @@ namespace {
 
 /// Half of the range, which leaves room for the offsets that are appended after it.
 constexpr std::int64_t kMaxLabOffset = INT64_MAX / 2;
+/// The same for a pasted leader epoch, which can be any number, and which elections and `truncate` go on to raise.
+constexpr std::int32_t kMaxPastedLeaderEpoch = INT32_MAX / 2;
 
 /// Validates the values that Settings stores as text only, and rejects the settings that the lab does not model.
 void checkTopicSetting(const std::string& name, const std::string& value)
@@ -123,6 +125,9 @@ void doWait(LabCall& call)
     constexpr std::int64_t kExpiryCheckMs = 600'000; // producer.id.expiration.check.interval.ms
     const std::int64_t ms = labDurationMs(call.words.next("DURATION").text);
     advanceClock(call, ms);
+
+    // A broker looks for idle producers once in this interval. The lab keeps no such timer, so producers expire only
+    // during a wait that is sure to include a check. Shorter waits do not add up, which lab.md lists as a limit.
     if (ms >= kExpiryCheckMs) {
         for (auto& [topic, log] : call.broker.logs) {
             log.expireProducers(call.files.now());
@@ -159,8 +164,10 @@ public:
     /// Adds the record that a word describes: KEY=VALUE, or -KEY for a tombstone. @TIME may follow the key.
     void add(const LabWord& word)
     {
-        // A quoted '=' is the separator only if there is no other, as in "key=value" quoted as a whole.
-        // `syntax` is `text` with the quoted characters blanked, so a position in one is valid in the other.
+        // `word.text` is the word without its quotes. `word.syntax` is the same with the quoted characters blanked, so
+        // a position in one is valid in the other. Searching `syntax` finds only a '-', '=' or '@' that was not quoted:
+        //   "a=b"=c   has the key a=b and the value c
+        //   "a=b"     has the key a and the value b, because a quoted '=' is the separator if there is no other
         const bool tombstone = word.syntax.starts_with('-');
         const bool hasBareEquals = word.syntax.find('=') != std::string::npos;
         const std::size_t equals = (tombstone || hasBareEquals ? word.syntax : word.text).find('=');
@@ -180,7 +187,9 @@ public:
             key.resize(sign);
         }
 
-        if (!key.empty() || word.startsQuoted) { // =1 has a null key, and ""=1 an empty one
+        // =1 has a null key, and ""=1 an empty one. Both have the same `text`, so only `startsQuoted` tells them apart.
+        const bool hasKey = !key.empty() || word.startsQuoted;
+        if (hasKey) {
             record.key = keep(key.substr(tombstone ? 1 : 0));
         }
         if (!tombstone) {
@@ -288,7 +297,7 @@ void doPaste(LabCall& call)
     const BatchHeader first = readTornHeader(bytes).value_or(BatchHeader{});
     const Offset base{first.isLegacy() ? 0 : std::clamp<std::int64_t>(first.baseOffset.value, 0, kMaxLabOffset)};
     LabLog& log = createLog(call, topic, "", {}, base);
-    log.leaderEpoch = std::clamp(first.partitionLeaderEpoch, 0, INT32_MAX / 2);
+    log.leaderEpoch = std::clamp(first.partitionLeaderEpoch, 0, kMaxPastedLeaderEpoch);
     log.becomeLeader(call.files);
     log.appendRaw(call.files, bytes);
 
@@ -482,13 +491,13 @@ Text corruptIndexWarning(const LabFiles& before, const std::string& dir, Offset 
     }
 
     // Kafka 1.1 reworded the message.
-    const bool rebuildsInPlace = release >= Release{1, 1, 0, 0};
+    const bool hasNewerWording = release >= Release{1, 1, 0, 0};
     const std::string cause = fmt::format("Corrupt index found, index file ({0}) has non-zero size but the last offset "
                                           "is {1} which is no {2} than the base offset {1}.",
-                                          path(".index"), base.value, rebuildsInPlace ? "greater" : "larger");
+                                          path(".index"), base.value, hasNewerWording ? "greater" : "larger");
     return sentence(
         "WARN %1",
-        {arg::path(rebuildsInPlace ? fmt::format("Found a corrupted index file corresponding to log file {} due to {}",
+        {arg::path(hasNewerWording ? fmt::format("Found a corrupted index file corresponding to log file {} due to {}",
                                                  path(".log"), cause)
                                    : "Found a corrupted index file due to requirement failed: " + cause)});
 }

@@ -59,18 +59,25 @@ LabConsole::LabConsole(QWidget* parent)
     , saveFiles_(new QPushButton(this))
 {
     auto* grid = new QGridLayout(this);
-    int cell = 0;
-    for (; cell < std::ssize(kLabButtons); ++cell) {
+    constexpr int kColumns = 2;
+    constexpr int kButtonCount = static_cast<int>(std::size(kLabButtons));
+    for (int i = 0; i < kButtonCount; ++i) {
         QPushButton* button = buttons_.emplace_back(new QPushButton(this));
-        // The tool tip is the command; setLab() fills it in.
+        // setLab() puts the command with the current topic into the tool tip, and keeps it nowhere else. So a button
+        // runs exactly what its tool tip shows, and any other words there would be run as a command too.
         connect(button, &QPushButton::clicked, this, [this, button] { emit commandEntered(button->toolTip()); });
-        grid->addWidget(button, cell / 2, cell % 2);
+        grid->addWidget(button, i / kColumns, i % kColumns);
     }
-    grid->addWidget(field_, cell, 0, 1, 2);
-    grid->addWidget(usage_, cell + 1, 0, 1, 2);
-    grid->setRowStretch(cell + 1, 1);
-    grid->addWidget(saveLesson_, cell + 2, 0);
-    grid->addWidget(saveFiles_, cell + 2, 1);
+
+    // Any row below the buttons will do, because empty rows take no room.
+    constexpr int kFieldRow = kButtonCount;
+    constexpr int kUsageRow = kFieldRow + 1;
+    constexpr int kSaveRow = kUsageRow + 1;
+    grid->addWidget(field_, kFieldRow, 0, 1, kColumns);
+    grid->addWidget(usage_, kUsageRow, 0, 1, kColumns);
+    grid->setRowStretch(kUsageRow, 1);
+    grid->addWidget(saveLesson_, kSaveRow, 0);
+    grid->addWidget(saveFiles_, kSaveRow, 1);
 
     usage_->setAlignment(Qt::AlignTop);
     field_->setMaxLength(static_cast<int>(core::kMaxLabTextBytes));
@@ -90,6 +97,7 @@ void LabConsole::setLab(const core::Lab& lab, const QStringList& history)
     for (std::size_t i = 0; i < buttons_.size(); ++i) {
         const LabButton& spec = kLabButtons[i];
         buttons_[i]->setText(tr(spec.text));
+        // A click runs the tool tip as the command.
         buttons_[i]->setToolTip(QString::fromLatin1(spec.command)
                                     .replace(u"TOPIC"_s, QString::fromStdString(lab.focus().topic).toHtmlEscaped()));
         // The focused log is that of the topic that the lab shows. There is none until a topic exists.

@@ -22,10 +22,25 @@ namespace ui {
 
 namespace {
 
+// These sizes in pixels go through scaled().
 constexpr int kBarTop = 6;
+constexpr int kBarTitleHeight = 20;
 constexpr int kBarHeight = 28;
-constexpr int kDeletedWidth = 110;
+constexpr int kGapAboveSum = 5;
+constexpr int kDeletedWidth = 110; // of the box for the offsets below the log start offset
 constexpr int kNarrowestDamage = 7;
+constexpr int kNarrowestSegmentBox = 12;
+constexpr int kTickSide = 16;
+constexpr int kLabelGroundHeight = 16;
+
+// These do not.
+constexpr int kTickInset = 2; // from the ends of the bar
+constexpr int kGapAfterTick = 4;
+constexpr int kGapBeforeLabel = 5; // that stands beside its box
+constexpr int kLabelPadding = 8;   // of a label inside its box, on both sides together
+constexpr int kGroundPadding = 6;  // of the ground behind such a label, likewise
+constexpr int kGapAfterDeleted = 3;
+constexpr int kSamePlaceWithin = 2; // edges that are closer than this count as one
 
 /// Paints in three layers: the records that are kept, as boxes for their segments; the other ranges on top, each wide
 /// enough to be seen; and the labels, which go inside their range, or beside it if nothing else has taken that room.
@@ -56,7 +71,7 @@ public:
             const QRectF box = boxOf(range.offsets, scaled(kNarrowestDamage));
             // Ranges that the previous box covers are skipped, which keeps the work in proportion to the width. Deleted
             // offsets lie before the axis, where paintEvent() draws them.
-            const bool covered = !painted.empty() && box.right() < painted.back().box.right() + 2;
+            const bool covered = !painted.empty() && box.right() < painted.back().box.right() + kSamePlaceWithin;
             if (!isKept(range) && range.state != core::OffsetState::Deleted && !box.isNull() && !covered) {
                 paintFate(painter_, box, {range.state, range.unless});
                 painted.push_back({box, &range});
@@ -72,27 +87,18 @@ public:
     /// Puts a tick on the offsets, with `text` if there is room.
     void markRecovered(core::OffsetSpan offsets, const QString& text)
     {
-        const QRectF box = boxOf(offsets, 1);
-        const double side = scaled(16);
-        const double left = std::min(box.center().x() - side / 2, band_.right() - side - 2);
-        // `mark` is the tick alone, and `whole` the tick with its text. Both are kept inside the band.
-        QRectF mark(std::max(band_.left() + 2, left), band_.top(), side, band_.height());
-        QRectF whole = mark.adjusted(0, 0, widthOf(text) + 4, 0);
-        whole.moveRight(std::min(whole.right(), band_.right() - 2));
-        const QRectF centred = whole.translated(box.center().x() - whole.center().x(), 0);
-        const QRectF wanted = centred.width() < box.width() ? centred : whole;
-        if (box.isNull()) {
+        const QRectF range = boxOf(offsets, 1);
+        if (range.isNull()) {
             return;
         }
 
-        if (take(wanted)) {
-            mark.moveLeft(wanted.left());
-            writeOnLog(wanted.adjusted(side + 4, 0, 0, 0), text, Tints::current().foreground(Look::Ok));
-        } else if (!take(mark)) {
-            return;
+        if (const QRectF withText = roomForTickWithText(range, text); take(withText)) {
+            writeOnLog(withText.adjusted(scaled(kTickSide) + kGapAfterTick, 0, 0, 0), text,
+                       Tints::current().foreground(Look::Ok));
+            paintTick(withText.left());
+        } else if (const QRectF alone = roomForTick(range); take(alone)) {
+            paintTick(alone.left());
         }
-        painter_.drawPixmap(QPointF(mark.left(), mark.center().y() - side / 2),
-                            glyph(Look::Ok, scaled(16), painter_.device()->devicePixelRatioF()));
     }
 
 private:
@@ -106,6 +112,33 @@ private:
 
     double widthOf(const QString& text) const { return QFontMetricsF(font_).horizontalAdvance(text) + 2; }
 
+    /// The middle of `range`, moved as far as is needed to stay inside the band.
+    QRectF roomForTick(const QRectF& range) const
+    {
+        const double side = scaled(kTickSide);
+        const double left = std::min(range.center().x() - side / 2, band_.right() - side - kTickInset);
+        return {std::max(band_.left() + kTickInset, left), band_.top(), side, band_.height()};
+    }
+
+    /// The tick and its text are centred together if they fit into `range`. Otherwise the tick keeps its own place and
+    /// the text follows it, unless the end of the band pushes both to the left.
+    QRectF roomForTickWithText(const QRectF& range, const QString& text) const
+    {
+        QRectF room = roomForTick(range).adjusted(0, 0, widthOf(text) + kGapAfterTick, 0);
+        room.moveRight(std::min(room.right(), band_.right() - kTickInset));
+        if (room.width() < range.width()) {
+            room.translate(range.center().x() - room.center().x(), 0);
+        }
+        return room;
+    }
+
+    void paintTick(double left)
+    {
+        const double side = scaled(kTickSide);
+        painter_.drawPixmap(QPointF(left, band_.center().y() - side / 2),
+                            glyph(Look::Ok, scaled(kTickSide), painter_.device()->devicePixelRatioF()));
+    }
+
     /// Inside the box goes the whole label or only its number. If neither fits, the label goes to its right.
     void paintLabel(const core::Account& account, const core::AccountRange& range, const QRectF& box)
     {
@@ -117,15 +150,16 @@ private:
                           : core::partPhrase(account, {range.state, range.unless, size, range.inferred}));
         const QColor ink = inkOf({range.state, range.unless});
 
-        if (const QString count = formatCount(size); widthOf(count) + 8 < box.width()) {
-            const QString& words = widthOf(text) + 8 < box.width() ? text : count;
-            QRectF ground(0, 0, widthOf(words) + 6, scaled(16));
+        if (const QString count = formatCount(size); widthOf(count) + kLabelPadding < box.width()) {
+            const QString& words = widthOf(text) + kLabelPadding < box.width() ? text : count;
+            QRectF ground(0, 0, widthOf(words) + kGroundPadding, scaled(kLabelGroundHeight));
             ground.moveCenter(box.center());
             if (range.state == core::OffsetState::Corrupt) { // no hatching runs through the text
                 drawRounded(&painter_, ground, Qt::NoPen, Tints::current().color(Tint::Base), 3);
             }
             drawElided(&painter_, box, words, font_, ink, Qt::AlignHCenter);
-        } else if (const QRectF beside(box.right() + 5, box.top(), widthOf(text), box.height()); take(beside)) {
+        } else if (const QRectF beside(box.right() + kGapBeforeLabel, box.top(), widthOf(text), box.height());
+                   take(beside)) {
             writeOnLog(beside, text, ink);
         }
     }
@@ -157,7 +191,7 @@ private:
         }
 
         // Neighbouring ranges, such as those that a correction or a copy has joined, continue one box.
-        const bool continuesBox = !openBox_.isNull() && box.left() < openBox_.right() + 2;
+        const bool continuesBox = !openBox_.isNull() && box.left() < openBox_.right() + kSamePlaceWithin;
         if (!continuesBox) {
             openBox_ = box;
         }
@@ -169,15 +203,17 @@ private:
         // A new box begins with each segment, unless the last one would be too narrow.
         for (auto base = std::ranges::lower_bound(bases, range.offsets.from.value);
              base != bases.end() && *base < range.offsets.to.value; ++base) {
-            if (const double at = pixelOf_(*base); at > openBox_.left() + scaled(12) && at < box.right()) {
+            if (const double at = pixelOf_(*base);
+                at > openBox_.left() + scaled(kNarrowestSegmentBox) && at < box.right()) {
                 draw(at - 1);
                 openBox_.setLeft(at);
             }
         }
 
-        if (box.right() >= drawnTo_ + 1) { // many ranges can share one pixel
-            drawnTo_ = box.right();
-            draw(drawnTo_);
+        // Many ranges can share one pixel, so the open box is painted again only when it has grown by a whole one.
+        if (box.right() >= keptPaintedToX_ + 1) {
+            keptPaintedToX_ = box.right();
+            draw(keptPaintedToX_);
         }
         openBox_.setRight(box.right());
     }
@@ -197,9 +233,9 @@ private:
     QRectF band_;
     std::function<double(std::int64_t)> pixelOf_;
     QFont font_ = bold(smallFont());
-    QRectF openBox_; // the box of kept records that is being extended
-    double drawnTo_ = 0;
-    std::vector<QRectF> taken_;
+    QRectF openBox_;            // the box of kept records that is being extended
+    double keptPaintedToX_ = 0; // the x up to which kept records are painted; openBox_ can reach up to a pixel further
+    std::vector<QRectF> taken_; // by damage, labels and ticks
 };
 
 } // namespace
@@ -218,7 +254,7 @@ AccountBar::AccountBar(QWidget* parent)
 void AccountBar::setContent(Content content)
 {
     content_ = std::move(content);
-    layout()->setContentsMargins(0, barTop() + scaled(kBarHeight + 5), 0, 3);
+    layout()->setContentsMargins(0, barTop() + scaled(kBarHeight + kGapAboveSum), 0, 3);
     sum_->setAccount(&content_.account);
     setAccessibleName(content_.caption + QStringLiteral(": ") + localized(core::sumPhrase(content_.account)));
     update();
@@ -226,7 +262,7 @@ void AccountBar::setContent(Content content)
 
 int AccountBar::barTop() const
 {
-    return scaled(kBarTop + (content_.title.isEmpty() ? 0 : 20));
+    return scaled(kBarTop + (content_.title.isEmpty() ? 0 : kBarTitleHeight));
 }
 
 void AccountBar::follow(TimelineCanvas* timeline)
@@ -267,8 +303,9 @@ void AccountBar::paintEvent(QPaintEvent*)
     }
 
     // A timeline that is zoomed in on later offsets does not show the start of the log.
-    if (deleted && atStart && scale.left() > gutter + 3) {
-        paintFate(painter, QRectF(gutter, top, scale.left() - gutter - 3, height), {core::OffsetState::Deleted});
+    if (deleted && atStart && scale.left() > gutter + kGapAfterDeleted) {
+        paintFate(painter, QRectF(gutter, top, scale.left() - gutter - kGapAfterDeleted, height),
+                  {core::OffsetState::Deleted});
     }
     BarPainter bar(painter, QRectF(scale.left(), top, scale.width(), height), pixelOf);
     bar.paint(content_.account, bases);

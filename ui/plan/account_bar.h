@@ -33,6 +33,7 @@ protected:
     void paintEvent(QPaintEvent* event) override;
 
 private:
+    /// The y of the bar, which is below the title if there is one.
     int barTop() const;
 
     Content content_;
