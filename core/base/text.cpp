@@ -27,16 +27,42 @@ bool isCapital(char letter)
     return letter >= 'A' && letter <= 'Z';
 }
 
+std::string_view firstWord(std::string_view text)
+{
+    return text.substr(0, text.find(' '));
+}
+
+/// The argument that fills the placeholder at the start of the English pattern, if there is one.
+std::optional<TextArg> leadingArg(const Text& text)
+{
+    const std::string_view pattern = text.sentence.many;
+    if (pattern.starts_with('{')) {
+        return text.args.find(pattern.substr(1, pattern.find('}') - 1));
+    }
+    if (pattern.size() < 2 || pattern[0] != '%' || pattern[1] < '1' || pattern[1] > '9') {
+        return std::nullopt;
+    }
+    const std::vector<TextArg> args = text.args.list();
+    const auto index = static_cast<std::size_t>(pattern[1] - '1');
+    return index < args.size() ? std::optional(args[index]) : std::nullopt;
+}
+
 /// Whether the first word keeps its spelling in the middle of a sentence, as a value or a product name does.
 bool startsWithName(const Text& text)
 {
     const std::string_view pattern = text.sentence.many;
-    if (pattern.starts_with("%1")) {
-        const std::vector<TextArg> args = text.args.list();
-        return args.empty() || args.front().nested == nullptr || startsWithName(*args.front().nested);
+    if (const std::optional<TextArg> leading = leadingArg(text)) {
+        // A sentence from a stored result (storedSentence()) no longer shows which of its words are names. So only the
+        // words that our own sentences open with count as ordinary.
+        if (pattern == "{storedEnglish}") {
+            constexpr std::array<std::string_view, 11> kOpenings{
+                "All", "Any", "Consumers", "Entries", "Everything", "Evidence", "Only", "Records", "The", "This", "Up"};
+            return std::ranges::count(kOpenings, firstWord(leading->text)) == 0;
+        }
+        return leading->nested == nullptr || startsWithName(*leading->nested);
     }
 
-    constexpr std::array<std::string_view, 6> kNames{"{", "Kafka", "KRaft", "ZooKeeper", "Graylog", "Seglens"};
+    constexpr std::array<std::string_view, 5> kNames{"Kafka", "KRaft", "ZooKeeper", "Graylog", "Seglens"};
     const bool isAcronym = pattern.size() > 1 && isCapital(pattern[0]) && isCapital(pattern[1]);
     return isAcronym || std::ranges::any_of(kNames, [&](std::string_view name) { return pattern.starts_with(name); });
 }
@@ -200,9 +226,12 @@ std::string english(const TextArg& arg)
 std::string fillIn(std::string_view pattern, const Text& text, const std::function<std::string(const TextArg&)>& format)
 {
     const std::vector<TextArg> args = text.args.list();
+    const bool isEnglish = pattern == text.sentence.many || pattern == text.sentence.one;
     const auto shown = [&](const TextArg& arg) {
         if (arg.afterComma) {
-            return withLowerCaseStart(format(arg));
+            // Only the English first word is known to be no name. A translation can start with any of its values.
+            const std::string words = format(arg);
+            return isEnglish && firstWord(words) == firstWord(arg.text) ? withLowerCaseStart(words) : words;
         }
         return arg.clause ? withoutPeriod(format(arg)) : format(arg);
     };

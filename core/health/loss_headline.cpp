@@ -12,6 +12,7 @@
 #include <algorithm>
 #include <set>
 
+#include "core/base/whole_name.h"
 #include "core/health/catalogue/finding_draft.h"
 #include "core/health/catalogue/finding_sets.h"
 #include "core/health/incident_text.h"
@@ -97,6 +98,21 @@ std::set<std::string> partitionsOfIncident(const Assessment& assessment, const C
     return names;
 }
 
+/// The most records of the partition that an election discards according to the incident's cause and its repeats.
+std::int64_t discardedByIncident(const Assessment& assessment, const CaseIncident& incident,
+                                 const std::string& partition)
+{
+    const auto discardedBy = [&](std::size_t i) -> std::int64_t {
+        const Finding& finding = assessment.findings[i];
+        return lastName(finding.partition()) == partition ? discardedByElection(finding) : 0;
+    };
+    std::int64_t most = discardedBy(incident.first.cause);
+    for (const std::size_t repeat : incident.repeats) {
+        most = std::max(most, discardedBy(repeat));
+    }
+    return most;
+}
+
 /// A title, and the number of records that a start discards according to it.
 struct CountedTitle {
     Text text;
@@ -125,6 +141,15 @@ std::optional<CountedTitle> jointElectionTitle(const Assessment& assessment, con
         return std::nullopt;
     }
 
+    // A partition's figure can come from another incident, or be all of its records. This incident's words, such as
+    // "acknowledged", hold only for the records that its own findings count.
+    const auto isOwnFigure = [&](const PartitionLoss& each) {
+        return each.discarded.count == discardedByIncident(assessment, incident, each.partition);
+    };
+    if (!std::ranges::all_of(loss.partitions, isOwnFigure)) {
+        return std::nullopt;
+    }
+
     TextArg places = arg::text(namedLossPlacesPhrase(loss, kKind));
     places.key = "dir";
     return CountedTitle{.text = {cause.titleFrom->consequence, {places}, loss.total(kKind)},
@@ -143,7 +168,7 @@ CountedTitle countedTitle(Text title, const Assessment& assessment, const CaseIn
 void namePartitionInReasons(CaseIncident& incident, const Finding& cause)
 {
     const TextArg partition = arg::path(lastName(cause.partition()));
-    if (!incident.why.empty() && english(incident.why.front()).find(partition.text) == std::string::npos) {
+    if (!incident.why.empty() && !hasWholeName(english(incident.why.front()), partition.text)) {
         incident.why.front() = sentence(CORE_TEXT("core", "%1: %2"), {partition, arg::text(incident.why.front())});
     }
 }
@@ -163,8 +188,11 @@ Text withDiscard(const CountedTitle& title, const Loss& loss)
                                       total});
 }
 
-/// What makes a title complete without the sentence on what is lost for good.
-enum class ToldBy : std::uint8_t { CountOrOffsets, Count };
+/// How a title may already tell what is lost for good, in which case the sentence about that is not added.
+enum class ToldBy : std::uint8_t {
+    CountOrOffsets, // it has the number of lost records, or its finding names that many missing offsets
+    Count           // only the number will do, because this title stands in for the headline's figure in a list
+};
 
 Text withLostForGood(Text title, const Finding& cause, const Loss& lostForGood, ToldBy toldBy = ToldBy::CountOrOffsets)
 {

@@ -17,12 +17,14 @@ Text namedLossPlacesPhrase(const Loss& loss, LossKind kind);
 Text discardSentence(const Loss& loss);
 /// "An earlier repair recorded the loss of 1,667 records of orders-0."
 Text givenUpSentence(const Loss& loss);
-/// "60 records of orders-0 are lost unless you have a backup." `loss` has only partitions whose figure is final.
+
+/// How lostForGoodSentence() connects to the sentence before it.
 enum class LostWording : std::uint8_t {
     SamePartition, // the sentence before has named the partition
     WithPlace,
     BesidesDiscard // the sentence before has counted records that can still be saved
 };
+/// "60 records of orders-0 are lost unless you have a backup." `loss` has only partitions whose figure is final.
 Text lostForGoodSentence(const Loss& loss, LostWording wording);
 /// One sentence for each figure: what a start discards, and then what is missing, suspected and given up.
 std::vector<Text> lossSentences(const Loss& loss);

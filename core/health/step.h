@@ -28,9 +28,6 @@ struct Step {
     {
         return kind == StepSpec::Stop || kind == StepSpec::Repair || kind == StepSpec::Start || kind == StepSpec::Check;
     }
-
-    /// Whether the step is shown by an answer that has room for only the first `listed` incidents.
-    bool isListed(std::size_t listed) const { return isShared() || incidents.empty() || incidents.front() < listed; }
 };
 
 /// Makes a sentence of what a step or a repair loses, such as "The incomplete batch."

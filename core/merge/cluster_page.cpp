@@ -58,11 +58,11 @@ void addProblems(FrontPage& page, const ClusterReport& report)
 
 void addSteps(FrontPage& page, const Assessment& assessment)
 {
-    // The page has room for only the first incidents, and leaves out the steps of the others. It could then show "start
-    // the brokers" without the hold "start no broker yet" of a later incident.
+    // The page has room for only the first incidents. listedSteps() would refer to `seglens check` for the holds of the
+    // others, but no single check lists the steps of several hosts.
     //
-    // A step that belongs to no incident is always shown (Step::isListed()). So every step is detached from its
-    // incidents here, except for plain advice, which may be left out together with its incident.
+    // A step that belongs to no incident is always shown. So every step is detached from its incidents here, except for
+    // plain advice, which may be left out together with its incident.
     page.steps = assessment.steps;
     for (Step& step : page.steps) {
         const bool isPlainAdvice = step.kind == StepSpec::Own;

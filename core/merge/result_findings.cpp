@@ -62,8 +62,8 @@ void takeSteps(HostIncident& incident, std::span<const JsonNode> steps)
     for (const JsonNode& step : steps) {
         const std::string kind = textOf(step["kind"]);
         const bool needsCluster = isTrue(step["needsCluster"]); // such a step comes after the brokers have started
-        // Whatever its kind, such a step counts as advice. So "Check again with the broker's new log" goes into the
-        // report as it is, and does not ask for a check of the host before the start.
+        // Whatever its kind, such a step counts as advice. So "Check again after startup" goes into the report as it
+        // is, and does not ask for a check of the host before the start.
         const bool isAdvice = kind == "advice" || needsCluster;
         // Advice goes into the merged report as it is. A command that was cut could do something else, so an overlong
         // one is left to a new check on the host, like every kind of step that is not advice.

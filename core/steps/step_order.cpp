@@ -125,6 +125,10 @@ void addOnce(std::vector<Step>& steps, const Step& step, std::size_t incident)
     } else if (same->partition != step.partition) {
         same->partition.clear(); // the step is now about several partitions
     }
+    // The same words can be mere advice for one incident, and forbid a start for another.
+    if (step.kind == StepSpec::Hold && same->kind == StepSpec::Own) {
+        same->kind = StepSpec::Hold;
+    }
 
     for (const std::size_t broker : step.brokers) {
         if (std::ranges::count(same->brokers, broker) == 0) {

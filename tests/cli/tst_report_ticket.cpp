@@ -175,7 +175,7 @@ private Q_SLOTS:
     void aLossThatACopyExplainsIsConditional()
     {
         const std::string page = TicketCase(test::fixture("incidents/single-replica-loss")).report("r.md");
-        QVERIFY2(test::mentions(page, "If the broker crashed, 3 records cannot be restored"), page.c_str());
+        QVERIFY2(test::mentions(page, "After a crash, 3 records cannot be restored"), page.c_str());
     }
 
     /// The headline is about orders-1, which lacks as many records on one broker.

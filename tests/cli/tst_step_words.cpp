@@ -2,6 +2,8 @@
 
 #include <QTest>
 
+#include "core/health/listed_steps.h"
+#include "core/report/ticket/report_language.h"
 #include "tests/cli/recorded_case.h"
 #include "tests/support/log_dirs.h"
 
@@ -58,6 +60,34 @@ private Q_SLOTS:
 
         const std::string texts = textsOfKind(RecordedCase::steps(), kind.toStdString());
         QVERIFY2(mentions(texts, words.toStdString()), texts.c_str());
+    }
+
+    void aHoldIsListedWithoutItsProblem()
+    {
+        const RecordedCase recorded("twin-topics");
+        const std::string screen = RecordedCase::run("check case --limit 1").out;
+        QVERIFY2(mentions(screen, "gone-0: Before this broker starts"), screen.c_str());
+    }
+
+    void manyHoldsAreCountedInOne()
+    {
+        std::vector<core::Step> steps;
+        for (std::size_t i = 0; i < 60; ++i) {
+            steps.push_back({.text = core::sentence("Wait."), .kind = core::StepSpec::Hold, .incidents = {i}});
+        }
+        const std::vector<core::Step> shown = core::listedSteps(steps, 1);
+        QCOMPARE(shown.size(), std::size_t{4});
+        QVERIFY(shown.back().kind == core::StepSpec::Hold);
+        QVERIFY(mentions(core::english(shown.back().text), "57 more steps"));
+        QVERIFY(mentions(core::english(shown.back().text), "--limit 60"));
+        QCOMPARE(core::listedSteps(steps, 60).size(), steps.size());
+    }
+
+    void aStoredLossContinuesTheSentence()
+    {
+        const auto lossOf = [](const char* stored) { return core::lossSentence(core::storedSentence(stored)); };
+        QVERIFY(core::english(lossOf("The incomplete batch.")) == "You lose the incomplete batch.");
+        QVERIFY(core::english(lossOf("Pay-0 as a whole.")) == "You lose Pay-0 as a whole.");
     }
 
     void theStepToExtractNamesTheArchiveAndComesLast()

@@ -95,6 +95,12 @@ struct LogDirPreview {
     bool partial = false;
     bool straysAreDeleted = false;               // all are of topics that were deleted on purpose
     std::set<std::string> removedWithTopic = {}; // partition dirs whose records go because their topic was deleted
+    std::size_t index = 0;                       // in Case::logDirs()
+
+    PreviewedReplica replicaOf(const core::PartitionStart& partition) const
+    {
+        return {.logDir = index, .partition = core::lastName(partition.dir)};
+    }
 
     /// `partition.dir` may have the path of the log dir before it.
     bool isRemovedWithTopic(const core::PartitionStart& partition) const
@@ -263,6 +269,7 @@ private:
             return false;
         }
         LogDirPreview preview{case_.logDirs()[index].path, std::move(prediction).value()};
+        preview.index = index;
         preview.leaveOut([&](const core::PartitionStart& each) { return core::lacksSegments(case_, index, each.dir); });
         noteFilesNotSent(preview, index);
         for (const core::PartitionStart& partition : preview.prediction.partitions) {
@@ -508,11 +515,33 @@ private:
         return shared;
     }
 
-    /// A replica can load as it is, and still lack records or lose them in an election.
-    bool hasLoss(const core::PartitionStart& partition) const
+    /// Whether the next startup, or the one after it, does more than routine recovery.
+    static bool changesAtStartup(const LogDirPreview& preview, const core::PartitionStart& partition)
     {
-        const core::PartitionLoss* const own = loss_.figures().find(core::lastName(partition.dir));
-        return own != nullptr && (own->discarded.count > 0 || own->missing.count > 0 || own->suspected.count > 0);
+        const core::PartitionStart* const next = core::nextOf(preview.prediction, partition);
+        return core::isEventful(partition) || (next != nullptr && core::isEventful(*next));
+    }
+
+    /// A replica can load as it is, and still lack records or lose them in an election. Hundreds can, and their routine
+    /// actions would bury all else. Returns the few to print, and prefers those that have a problem of their own.
+    std::set<const core::PartitionStart*> examplesOfLoss() const
+    {
+        constexpr std::size_t kMostExamples = 6;
+        std::vector<const core::PartitionStart*> candidates;
+        std::vector<const core::PartitionStart*> intact;
+        for (const LogDirPreview& preview : previews_) {
+            for (const core::PartitionStart& partition : preview.prediction.partitions) {
+                const PreviewedReplica replica = preview.replicaOf(partition);
+                if (loss_.concerns(replica) && !preview.isRemovedWithTopic(partition) &&
+                    !changesAtStartup(preview, partition)) {
+                    (loss_.hasProblem(replica) ? candidates : intact).push_back(&partition);
+                }
+            }
+        }
+
+        candidates.insert(candidates.end(), intact.begin(), intact.end());
+        candidates.resize(std::min(candidates.size(), kMostExamples));
+        return {candidates.begin(), candidates.end()};
     }
 
     void showPartitions()
@@ -536,9 +565,8 @@ private:
     /// Routine recovery is shown only if there is nothing else: for a single partition.
     void printPartitions()
     {
-        // Hundreds of partitions can have lost records before. Their routine actions would bury all else.
-        constexpr std::size_t kMostWithEarlierLoss = 6;
-        std::size_t withEarlierLoss = 0;
+        const std::set<const core::PartitionStart*> examples = examplesOfLoss();
+        std::size_t unlistedWithLoss = 0;
         std::vector<const core::PartitionStart*> routine;
         std::uint64_t empty = 0;
         bool eventful = false;
@@ -548,16 +576,11 @@ private:
                     eventful = true; // a note above names it
                     continue;
                 }
-                const core::PartitionStart* const next = core::nextOf(preview.prediction, partition);
-                const bool changes = core::isEventful(partition) || (next != nullptr && core::isEventful(*next));
-                if (isOfOnePartition() || changes) {
+                if (isOfOnePartition() || changesAtStartup(preview, partition) || examples.contains(&partition)) {
                     eventful = true;
                     printPartition(preview, partition);
-                } else if (hasLoss(partition)) {
-                    eventful = true;
-                    if (++withEarlierLoss <= kMostWithEarlierLoss) {
-                        printPartition(preview, partition);
-                    }
+                } else if (loss_.concerns(preview.replicaOf(partition))) {
+                    ++unlistedWithLoss;
                 } else if (isEmpty(partition)) {
                     ++empty;
                 } else {
@@ -566,12 +589,12 @@ private:
             }
         }
 
-        if (withEarlierLoss > kMostWithEarlierLoss) {
+        if (unlistedWithLoss > 0) {
             document_.line();
             session_.print(core::cell::counted(
                 {CORE_TEXT_N("core", "The loss concerns %n more partition directories; --json lists them."),
                  "The loss concerns %n more partition directory; --json lists it."},
-                withEarlierLoss - kMostWithEarlierLoss));
+                unlistedWithLoss));
         }
         if (routine.size() == 1 && !eventful) {
             document_.line();
@@ -605,7 +628,7 @@ private:
                 CORE_TEXT("core", "The topic was deleted, so the broker will not serve these records again."))};
             sheet.tone = core::SheetTone::Info;
             sheet.explanation.clear();
-        } else if (hasLoss(partition) && !core::isEventful(partition) && next == nullptr) {
+        } else if (loss_.concerns(preview.replicaOf(partition)) && !core::isEventful(partition) && next == nullptr) {
             sheet.answer = {core::sentence(
                 CORE_TEXT("core", "The loss above concerns this partition, but loading this log does not cause it."))};
         }

@@ -65,6 +65,11 @@ bool copyExplainsLoss(const core::Assessment& assessment, const core::Loss& loss
     return !explained.empty() && explained.size() == loss.partitions.size();
 }
 
+bool haveCommonOffsets(const core::OffsetSet& a, const core::OffsetSet& b)
+{
+    return a - b != a;
+}
+
 } // namespace
 
 void PreviewLoss::add(const core::Directory& logDir, const core::PartitionStart& partition,
@@ -113,7 +118,42 @@ core::Status PreviewLoss::count(const core::Case& subject, bool isAsOnDisk, cons
     }
     figures_ = core::lossOf(assessment, subject);
     assumesCrash_ = copyExplainsLoss(assessment, figures_);
+    findConcernedReplicas(assessment);
     return core::Done{};
+}
+
+/// The figures are by partition name, which a separate copy of a log dir shares. So each replica's own offsets decide.
+/// What log recovery discards is left out, because the prediction for that replica shows it.
+void PreviewLoss::findConcernedReplicas(const core::Assessment& assessment)
+{
+    const auto isElection = [](const core::PartitionLoss& loss) {
+        return loss.discarded.count > 0 && loss.cause == core::PartitionLoss::Cause::Election;
+    };
+    for (const core::Finding& finding : assessment.findings) {
+        const core::PartitionLoss* const loss = figures_.find(core::lastName(finding.partition()));
+        if (loss != nullptr && core::isProblem(finding)) {
+            withProblem_.insert({finding.logDir, loss->partition});
+            if (isElection(*loss) && finding.has(core::Trait::Replicas)) {
+                concerned_.insert({finding.logDir, loss->partition});
+            }
+        }
+    }
+
+    for (const core::ReplicaAccount& replica : assessment.accounts) {
+        const core::PartitionLoss* const loss = figures_.find(core::lastName(replica.name));
+        if (loss == nullptr) {
+            continue;
+        }
+        const core::OffsetSet damaged = core::offsetsWhere(
+            replica.account, [](const core::AccountRange& range) { return core::isDamage(range.state); });
+        const core::OffsetSet readable = core::offsetsWhere(replica.account, [](const core::AccountRange& range) {
+            return range.state == core::OffsetState::Readable;
+        });
+        const bool lacksRecords = haveCommonOffsets(damaged, loss->missing.offsets | loss->suspected.offsets);
+        if (lacksRecords || (isElection(*loss) && haveCommonOffsets(readable, loss->discarded.offsets))) {
+            concerned_.insert({replica.logDir, loss->partition});
+        }
+    }
 }
 
 } // namespace app

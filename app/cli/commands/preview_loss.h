@@ -3,9 +3,18 @@
 // What is missing already, and what an election discards, take a check of the logs. That check also
 // finds the problems that a prediction does not show, which `preview` must not seem to deny.
 
+#include <set>
+
 #include "core/health/assessment.h"
 
 namespace app {
+
+/// One partition directory of the case.
+struct PreviewedReplica {
+    std::size_t logDir = 0; // an index of Case::logDirs()
+    std::string partition;  // "orders-0"
+    friend auto operator<=>(const PreviewedReplica&, const PreviewedReplica&) = default;
+};
 
 class PreviewLoss {
 public:
@@ -17,6 +26,10 @@ public:
     core::Status count(const core::Case& subject, bool isAsOnDisk, const core::RunContext& context);
 
     const core::Loss& figures() const { return figures_; }
+    /// Whether the replica lacks records that the figures count as lost, or has records that an election discards.
+    bool concerns(const PreviewedReplica& replica) const { return concerned_.contains(replica); }
+    /// Whether the check has found a problem in the replica itself. An election also costs intact replicas records.
+    bool hasProblem(const PreviewedReplica& replica) const { return withProblem_.contains(replica); }
     /// Otherwise the figures have only what the predictions discard.
     bool hasReadLogs() const { return hasReadLogs_; }
     bool isCluster() const { return isCluster_; }
@@ -29,10 +42,14 @@ public:
     const core::Text& loggedFailure() const { return loggedFailure_; }
 
 private:
+    void findConcernedReplicas(const core::Assessment& assessment);
+
     std::vector<core::StartupDiscard> discards_;
     std::uint64_t logBytes_ = 0;
     std::size_t replicas_ = 0;
     core::Loss figures_;
+    std::set<PreviewedReplica> concerned_;
+    std::set<PreviewedReplica> withProblem_;
     bool hasReadLogs_ = false;
     bool isCluster_ = false;
     bool assumesCrash_ = false;

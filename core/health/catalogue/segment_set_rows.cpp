@@ -40,7 +40,8 @@ const CheckRow kSegmentSetRows[] = {
                       CORE_TEXT("core", "Restore the segments from a backup, or copy the partition from a replica "
                                         "that has these offsets and all later ones intact."),
                       CORE_TEXT("core", "The records before the first segment.")},
-              .consequence = {CORE_TEXT("core", "The records of {dir} below offset {firstBase} are missing.")}},
+              .consequence = {CORE_TEXT(
+                  "core", "The records of {dir} below offset {firstBase} are missing from this replica.")}},
      .variants =
          {{.variant = "leader-epoch",
            .message = {CORE_TEXT("core",

@@ -147,7 +147,8 @@ const CheckRow kTopicRows[] = {
                      "core",
                      "If group {group} cannot wait for the repair, stop it and reset it to offset {nextGoodOffset}."),
                  "{command}",
-                 CORE_TEXT("core", "The group never reads offsets {committedOffset} to {lastSkipped}.")}}}}},
+                 CORE_TEXT("core", "The records at offsets {committedOffset} to {lastSkipped}, but only for this "
+                                   "group, which skips them.")}}}}},
     {.info = {"group-offsets-expired", Depth::Walk, CORE_TEXT("core", "Expired group offsets"),
               CORE_TEXT("core", "The coordinator removes the offsets of an inactive group after "
                                 "offsets.retention.minutes. The old values stay in the log until it is compacted."),

@@ -16,9 +16,11 @@
 #include <utility>
 
 #include "core/base/escape.h"
+#include "core/base/whole_name.h"
 #include "core/health/catalogue/finding_draft.h"
 #include "core/health/catalogue/finding_sets.h"
 #include "core/health/catalogue/named_facts.h"
+#include "core/health/listed_steps.h"
 #include "core/health/loss_headline.h"
 #include "core/health/loss_words.h"
 #include "core/health/note_interest.h"
@@ -195,7 +197,7 @@ private:
             endWithColon(text);
         }
         if (const std::string place = escapeName(lastName(step.partition));
-            namesPartition && !step.isShared() && text.find(place) == std::string::npos) {
+            namesPartition && !step.isShared() && !place.empty() && !hasWholeName(text, place)) {
             text = say(CORE_TEXT("core", "%1: %2"), {arg::name(place), arg::words(text)});
         }
         const std::string lead = fmt::format("  {}. ", number);
@@ -699,16 +701,13 @@ private:
         return problems_.size() == 1 && problems_.front()->asksForSource() && partitions.size() > 1;
     }
 
-    template <class Wanted>
-    void addSteps(Paragraphs& out, const Wanted& wanted) const
+    void addSteps(Paragraphs& out, std::span<const Step> steps) const
     {
         std::size_t number = 0;
-        for (const Step& step : assessment_.steps) {
-            if (wanted(step)) {
-                out.push_back(stepParagraph(step, ++number, hasOneStepList() || isOneQuestionOnSeveralPartitions()));
-                if (!step.command.empty()) {
-                    out.push_back(commandParagraph(commandOf(step), "       "));
-                }
+        for (const Step& step : steps) {
+            out.push_back(stepParagraph(step, ++number, hasOneStepList() || isOneQuestionOnSeveralPartitions()));
+            if (!step.command.empty()) {
+                out.push_back(commandParagraph(commandOf(step), "       "));
             }
         }
     }
@@ -746,10 +745,12 @@ private:
         // With several problems, the step that checks again comes once, in the ending.
         Paragraphs steps{{}}; // starts with a blank line
         // A step that serves several incidents is shown with the first of them.
-        addSteps(steps, [&](const Step& step) {
+        std::vector<Step> own;
+        std::ranges::copy_if(assessment_.steps, std::back_inserter(own), [&](const Step& step) {
             return !hasOneStepList() && step.incidents.front() == incident.index &&
                    (problems_.size() == 1 || step.kind != StepSpec::Check);
         });
+        addSteps(steps, own);
         if (steps.size() > 1) {
             out.insert(out.end(), steps.begin(), steps.end());
         }
@@ -845,7 +846,7 @@ private:
             std::ranges::copy(remainingTitles(listed), std::back_inserter(screen));
             if (hasOneStepList()) {
                 screen.insert(screen.end(), {{}, {say(CORE_TEXT("core", "What to do")), Tone::Strong}});
-                addSteps(screen, [listed](const Step& step) { return step.isListed(listed); });
+                addSteps(screen, listedSteps(assessment_.steps, listed));
             }
             std::ranges::copy(end, std::back_inserter(screen));
             return screen;

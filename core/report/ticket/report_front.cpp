@@ -9,6 +9,8 @@
 
 #include <algorithm>
 
+#include "core/base/whole_name.h"
+#include "core/health/listed_steps.h"
 #include "core/report/plan/damage_phrases.h"
 #include "core/report/sheets/sheet.h"
 #include "core/report/ticket/report_words.h"
@@ -166,13 +168,11 @@ private:
     void addSteps()
     {
         const bool several = told_.size() > 1;
-        for (const Step& step : page_.steps) {
-            // A step is left out if it serves only incidents that did not fit on the page. A shared step (stop, repair,
-            // start or check) belongs to the whole procedure, so it is not labelled with a partition.
-            if (step.isListed(told_.size())) {
-                const bool named = several && !step.isShared() && !step.partition.empty();
-                addStep(step, named ? sentence("%1", {arg::path(lastName(step.partition))}) : Text{});
-            }
+        for (const Step& step : listedSteps(page_.steps, told_.size())) {
+            // A shared step (stop, repair, start or check) belongs to the whole procedure, so it is not labelled with a
+            // partition.
+            const bool named = several && !step.isShared() && !step.partition.empty();
+            addStep(step, named ? sentence("%1", {arg::path(lastName(step.partition))}) : Text{});
         }
         if (page_.further) {
             addStep(*page_.further, {});
@@ -202,7 +202,7 @@ private:
         const std::string commandCell = command.empty() ? "" : said("%1", {arg::words(command)});
         const std::string lossCell = step.loses.empty() ? "" : said(lossSentence(step.loses));
         // The partition is not named again if the step's text has it already.
-        const std::string subjectCell = text.find(where) == std::string::npos ? where : "";
+        const std::string subjectCell = hasWholeName(text, where) ? "" : where;
         blocks_.push_back({.kind = Kind::Step,
                            .text = text,
                            .rows = {{commandCell, lossCell, subjectCell}},
@@ -235,7 +235,7 @@ std::vector<std::vector<std::string>> recordRows(const FrontPage& page, std::siz
     // The table has a column for the partition only if the headline does not tell it.
     const bool severalPartitions = std::ranges::any_of(
         records, [&records](const DamagedRecords& each) { return each.partition != records.front().partition; });
-    const bool isInHeadline = english(page.headline).find(records.front().partition) != std::string::npos;
+    const bool isInHeadline = hasWholeName(english(page.headline), records.front().partition);
     const bool hasPartitionColumn = severalPartitions || !isInHeadline;
     std::vector<std::vector<std::string>> rows;
     const auto add = [&](const Text& count, const Text& partition, const Text& offsets, const Text& written) {

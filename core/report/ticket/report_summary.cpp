@@ -12,7 +12,6 @@
 #include "core/health/first_minutes.h"
 #include "core/health/loss_headline.h"
 #include "core/health/loss_words.h"
-#include "core/health/source_question.h"
 #include "core/io/path.h"
 #include "core/report/ticket/report_damage.h"
 #include "core/report/ticket/report_opening.h"
@@ -187,7 +186,8 @@ void makeLossConditional(FrontPage& page, const Report& report)
     // With nothing missing, `page.loss` is empty or tells what a repair gave up. That is lost with or without a crash.
     const bool isAboutMissingRecords = report.verdict.loss.total(&PartitionLoss::missing) > 0;
     if (onlyAsksForSource && isAboutMissingRecords) {
-        page.loss = assumingCrash(page.loss);
+        // The first headline has just said "If the broker crashed", but may end with the other reading.
+        page.loss = sentence(CORE_TEXT("core", "After a crash, %1"), {arg::afterComma(page.loss)});
     }
 }
 

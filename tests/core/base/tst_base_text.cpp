@@ -6,6 +6,7 @@
 
 #include "core/base/escape.h"
 #include "core/base/text.h"
+#include "core/base/whole_name.h"
 
 using namespace core;
 
@@ -24,6 +25,8 @@ private Q_SLOTS:
     void argumentsFillPlaces();
     void countsChooseTheForm();
     void argumentsOfEachKind();
+    void onlyEnglishWordsAreLowercased();
+    void namesMatchAsAWhole();
     void times();
     void durations();
     void equality();
@@ -52,6 +55,26 @@ void TestBaseText::countsChooseTheForm()
     COMPARE(english({lost, {}, -1}), "-1 records are lost.");
     COMPARE(english({{"%n of %1"}, {arg::number(9)}, 1}), "1 of 9"); // no form for one
     COMPARE(english({{"%n"}}), "%n");
+}
+
+void TestBaseText::onlyEnglishWordsAreLowercased()
+{
+    const auto after = [](const Text& text) { return sentence("If so, %1", {arg::afterComma(text)}); };
+    const Text text = after(sentence("The end of %1 is missing.", {arg::name("TcpMessage-1")}));
+    COMPARE(english(text), "If so, the end of TcpMessage-1 is missing.");
+    COMPARE(english(after(sentence("%2 lacks %1.", {arg::count(3), arg::name("Pay-0")}))), "If so, Pay-0 lacks 3.");
+
+    const auto translated = [](const TextArg&) { return std::string("TcpMessage-1 的末尾缺失。"); };
+    COMPARE(fillIn("如果是这样：%1", text, translated), "如果是这样：TcpMessage-1 的末尾缺失。");
+    COMPARE(fillIn("If so, %1", text, translated), "If so, TcpMessage-1 的末尾缺失。");
+}
+
+void TestBaseText::namesMatchAsAWhole()
+{
+    QVERIFY(hasWholeName("orders-1", "orders-1"));
+    QVERIFY(hasWholeName("Records of orders-10 and data/orders-1.", "orders-1"));
+    QVERIFY(!hasWholeName("Records of orders-10.", "orders-1"));
+    QVERIFY(!hasWholeName("eu.orders-1 and orders-1.eu-0", "orders-1"));
 }
 
 void TestBaseText::argumentsOfEachKind()
