@@ -98,6 +98,7 @@ struct PlanOmission { // what was asked for and is left out
     std::optional<Offset> segment;
     std::string file;
     Text why;
+    bool warnsOfLoss = false; // the plan forces a log recovery that discards intact records
 };
 
 /// A transaction whose marker is lost and is not written again, so its outcome can change. It counts like a loss.

@@ -242,9 +242,9 @@ void relyOnTieredStorageStep(RepairWork& work, Offset localStart)
 
 Text remoteSegmentsWereNotRead()
 {
-    return sentence(CORE_TEXT(
-        "core", "Seglens has not read the remote segments, and the repair cannot be undone once the broker has written "
-                "to the partition. Keep a copy of the partition until a consumer has read these offsets."));
+    return sentence(
+        CORE_TEXT("core", "Seglens has not read the remote segments. Undo works only until the broker writes to the "
+                          "partition, so keep a copy of the partition until a consumer has read these offsets."));
 }
 
 Text whyTieredOffsetsStay(const std::string& dir, const OffsetSet& offsets)

@@ -3,6 +3,8 @@
 
 #include <QTest>
 
+#include <filesystem>
+
 #include "tests/cli/cli_run.h"
 #include "tests/cli/scratch_copy.h"
 #include "tests/support/bytes.h"
@@ -37,6 +39,40 @@ void addCarriageReturnsTo(const std::string& path)
     test::writeFile(path, altered);
 }
 
+std::vector<std::filesystem::path> logsIn(const std::string& dir)
+{
+    std::vector<std::filesystem::path> logs;
+    for (const std::filesystem::directory_entry& entry : std::filesystem::directory_iterator(dir)) {
+        if (entry.path().extension() == ".log") {
+            logs.push_back(entry.path());
+        }
+    }
+    return logs;
+}
+
+/// A healthy partition of eight segments, without its log dir.
+struct EightSegments {
+    EightSegments() { test::copyTree(test::fixture("account/pictured") + "/pictured/replica/orders-0", dir); }
+
+    void corruptEachFirstBatch() const
+    {
+        for (const std::filesystem::path& log : logsIn(dir)) {
+            std::vector<std::byte> bytes = test::readFile(log.string());
+            bytes.at(100) ^= std::byte{0xff};
+            test::writeFile(log.string(), bytes);
+        }
+    }
+
+    std::string planOf(std::vector<std::string> args) const
+    {
+        args.insert(args.end(), {dir, "--dry-run"});
+        return test::runCli(args).out;
+    }
+
+    QTemporaryDir folder;
+    std::string dir = folder.path().toStdString() + "/orders-0";
+};
+
 } // namespace
 
 class TestPlanFiles : public QObject {
@@ -70,6 +106,49 @@ private Q_SLOTS:
 
         const std::string tiered = lowerHalfOfPlan("account/tiered-emptied-segment", {"--finding", "seg-empty-middle"});
         QVERIFY2(test::mentions(tiered, "8210.log"), tiered.c_str());
+    }
+
+    void eachDeletedSegmentIsNamedWithItsSize()
+    {
+        const std::string partition = test::fixture("account/pictured") + "/pictured/data/orders-0";
+        const std::string out = test::runCli({"truncate", partition, "--to-offset", "3500", "--dry-run"}).out;
+        for (const char* name :
+             {"4684.log: ", "6249.log: ", "9378.log: ", "10942.log: ", "12497.log: ", "14044.log: "}) {
+            QVERIFY2(test::mentions(out, name), out.c_str());
+        }
+        // The seventh deleted file with a size is the clean shutdown file.
+        QVERIFY2(timesPrinted(out, "The file has ") == 7 && test::mentions(out, "6 offset indexes"), out.c_str());
+    }
+
+    void eachShortenedSegmentIsNamedWithItsSize()
+    {
+        const EightSegments partition;
+        partition.corruptEachFirstBatch();
+        const std::string out = partition.planOf({"repair", "--accept-loss"});
+        QVERIFY2(timesPrinted(out, "The file shrinks from ") == 8, out.c_str());
+    }
+
+    void aRemovedLogWithAnInvalidNameIsNamedToo()
+    {
+        const EightSegments partition;
+        for (const std::filesystem::path& log : logsIn(partition.dir)) {
+            std::filesystem::copy_file(log, log.parent_path() / log.stem().concat(" - Copy.log"));
+        }
+        const std::string out = partition.planOf({"repair"});
+        QVERIFY2(timesPrinted(out, " - Copy.log: Move it") == 8 && timesPrinted(out, "\n    The file has ") == 8,
+                 out.c_str());
+    }
+
+    void aShortenedListOfSkippedFilesPointsToVerbose()
+    {
+        const EightSegments partition;
+        partition.corruptEachFirstBatch();
+        const std::string brief = partition.planOf({"rebuild"});
+        QVERIFY2(test::mentions(brief, "and 2 more: ") && test::mentions(brief, "--verbose for the full list"),
+                 brief.c_str());
+
+        const std::string full = partition.planOf({"rebuild", "--verbose"});
+        QVERIFY2(timesPrinted(full, "This plan skips ") == 8 && !test::mentions(full, "--verbose"), full.c_str());
     }
 
     void aBackupIsPromisedOnlyIfOneIsMade()

@@ -363,6 +363,32 @@ private Q_SLOTS:
         verifyInOrder(out, {"150 records", "listed below are lost", "Discard 150 records"});
     }
 
+    /// The repair of gone-0 forces log recovery, which truncates inside-first-0.
+    void aLossThatThePlanCausesComesFirst()
+    {
+        const std::string logDir = test::fixture("account/twin-topics") + "/twin-topics";
+        const std::string out = test::runCli({"repair", logDir, "--dry-run"}).out;
+        QVERIFY2(out.starts_with("Warning: This plan forces log recovery"), out.c_str());
+        verifyInOrder(out, {"truncates inside-first-0", "99 records of gone-0", "files change."});
+        QVERIFY2(!test::mentions(out, "prevents that") && !test::mentions(out, "listed below"), out.c_str());
+        QCOMPARE(out.find("forces log recovery"), out.rfind("forces log recovery"));
+    }
+
+    /// The copy has the missing offsets 7812 to 9377 but not the corrupt ones, so a lossless restore is refused.
+    void aCopyThatIsNotUsedIsNotSaidToLackTheRecords()
+    {
+        const QTemporaryDir folder;
+        const std::string copy = folder.path().toStdString() + "/orders-0";
+        test::copyTree(test::fixture("account/pictured") + "/pictured/replica/orders-0", copy);
+        for (const char* suffix : {".log", ".index", ".timeindex", ".snapshot"}) {
+            std::filesystem::remove(std::filesystem::path(copy) / test::segmentName(10942, suffix));
+        }
+
+        const std::string out = planOfPictured({"--lossless", "--replica", copy});
+        verifyInOrder(out, {"does not recover 1,667 records", "No replica has offsets 11710 to 11810"});
+        QVERIFY2(!test::mentions(out, "no intact copy") && !test::mentions(out, "also lack"), out.c_str());
+    }
+
     void aGainIsExactUnlessCompactionHasRemovedRecords()
     {
         verifyInOrder(losslessPlanOf("account/base-offset"), {"338 readable", "355 readable", "1. Recover 17 records"});

@@ -202,9 +202,13 @@ void PlanRun::add(core::RepairPlan plan, const std::string& dir)
 void PlanRun::add(std::vector<core::RepairPlan> plans, const core::Case& subject, const core::PlanNotes& notes)
 {
     const bool journaled = outputDir_.empty() && !session_.arguments().dryRun && core::changesRecords(plans);
+    const bool printsSummary = isRepair() && document_.isText();
     core::Result<core::PlanSummary> checked = core::Error{};
-    if (journaled || (isRepair() && document_.isText())) {
-        checked = core::checkAndSummarize(plans, subject, notes, session_.context().withoutProgress());
+    if (journaled || printsSummary) {
+        // Only the text of a repair in place says what a startup discards afterwards.
+        const core::LossAfterRepair lossAfterRepair =
+            printsSummary && outputDir_.empty() ? core::LossAfterRepair::Predict : core::LossAfterRepair::Skip;
+        checked = core::checkAndSummarize(plans, subject, notes, session_.context().withoutProgress(), lossAfterRepair);
     }
     // The planner has rehearsed the plans, so they stand even if the files could not be read once more.
     const core::PlanSummary summary = checked ? std::move(checked).value() : core::summarize(plans);

@@ -182,6 +182,17 @@ void printAccounts(Session& session, const core::PlanSummary& summary, std::span
     session.document().line();
 }
 
+void printForcedRecoveryWarnings(Session& session, const core::PlanSummary& summary)
+{
+    for (const core::Text& warning : summary.forcedRecoveryWarnings) {
+        printPlanLine(session, "", core::sentence(CORE_TEXT("core", "Warning: %1"), {core::arg::text(warning)}),
+                      core::Tone::Bad);
+    }
+    if (!summary.forcedRecoveryWarnings.empty()) {
+        session.document().line();
+    }
+}
+
 void printStartupLoss(Session& session, const core::PlanSummary& summary)
 {
     const core::Text danger = core::startupLossSentence(summary);
@@ -223,6 +234,7 @@ void printPlanAdvice(Session& session, const core::PlanAdvice& advice)
 bool printStages(Session& session, const core::PlanSummary& summary, std::span<const core::Finding> problems)
 {
     const core::StageOptions options = stageOptionsOf(session);
+    printForcedRecoveryWarnings(session, summary);
     printStartupLoss(session, summary);
     printAccounts(session, summary, problems);
     printActions(session, core::planActionsOf(summary, options));
@@ -239,6 +251,7 @@ bool printStages(Session& session, const core::PlanSummary& summary, std::span<c
 
 void printLosses(Session& session, const core::PlanSummary& summary)
 {
+    printForcedRecoveryWarnings(session, summary);
     printActionDetails(session, core::lossDetailsOf(summary, stageOptionsOf(session)), "");
 }
 

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "app/cli/frame/cli_session.h"
+#include "core/io/path.h"
 #include "core/repair/repair_findings.h"
 #include "core/report/plan/plan_summary.h"
 
@@ -67,6 +68,10 @@ void RepeatedOmissions::addProblem(const core::Finding& finding)
 
 bool RepeatedOmissions::contains(const core::PlanOmission& omission) const
 {
+    if (omission.warnsOfLoss) {
+        return true; // every plan opens with these warnings
+    }
+
     const auto isSame = [&omission](const PartitionProblem& each) {
         return each.partition == omission.file && each.segment == omission.segment && each.reason == omission.why;
     };

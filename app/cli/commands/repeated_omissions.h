@@ -2,10 +2,13 @@
 // A plan has an omission for each problem that it leaves. The terminal drops those that would only repeat what is
 // printed above the list of files.
 
+#include <optional>
 #include <set>
 #include <span>
 #include <string>
+#include <vector>
 
+#include "core/base/text.h"
 #include "core/change/plan.h"
 
 namespace core {
@@ -33,8 +36,10 @@ public:
 private:
     bool verbose_;
     bool restoresBits_;
-    std::set<std::string> files_;   // every omission about one of these is a repetition
-    std::set<std::string> reasons_; // in English; likewise, whatever the file
+    /// An omission about one of these files is a repetition, whatever its reason.
+    std::set<std::string> files_;
+    /// An omission with one of these reasons is a repetition, whatever its file. The reasons are kept in English.
+    std::set<std::string> reasons_;
 
     /// For the omissions that name a partition instead of its corrupt segment.
     struct PartitionProblem {

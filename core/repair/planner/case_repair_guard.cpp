@@ -219,13 +219,15 @@ Status CaseRepair::guardForcedRecoveries()
         if (!warnings) {
             return warnings.error();
         }
-        Result<std::vector<Text>> all = warningsAboutHangs(original_, current_, logDir, findings_, context_);
-        if (!all) {
-            return all.error();
+        const Result<std::vector<Text>> hangs = warningsAboutHangs(original_, current_, logDir, findings_, context_);
+        if (!hangs) {
+            return hangs.error();
         }
-        std::ranges::copy(warnings.value(), std::back_inserter(all.value()));
-        for (const Text& warning : all.value()) {
+        for (const Text& warning : hangs.value()) {
             work.omit(/*dir=*/{}, {.segment = {}, .file = {}, .why = warning});
+        }
+        for (const Text& warning : warnings.value()) {
+            work.omit(/*dir=*/{}, {.segment = {}, .file = {}, .why = warning, .warnsOfLoss = true});
         }
     }
     return Done{};

@@ -277,7 +277,7 @@ private:
             return warnings.error();
         }
         for (const Text& warning : warnings.value()) {
-            plan.omissions.push_back({.segment = {}, .file = {}, .why = warning});
+            plan.omissions.push_back({.segment = {}, .file = {}, .why = warning, .warnsOfLoss = true});
         }
         return Done{};
     }

@@ -91,18 +91,24 @@ private:
     /// the same replica has other corrupt records of which there is no copy.
     bool isHeldBackByCorruption(const DamagedRecords& range) const
     {
+        if (options_.acceptsLoss) {
+            return false;
+        }
+
         const auto isCorruptWithoutCopy = [](const AccountRange& each) {
             return each.state == OffsetState::Corrupt && !each.hasCopy() && !each.correctable;
         };
         const auto holdsItBack = [&](const PlanSummary::Replica& replica) {
+            if (replica.partition() != range.partition) {
+                return false;
+            }
             const AccountRange* const damage = replica.after.at(range.offsets.from);
-            const bool lacksRange = replica.partition() == range.partition && damage != nullptr &&
-                                    isDamage(damage->state) && damage->onOtherReplica;
+            const bool lacksRange = damage != nullptr && isDamage(damage->state) && damage->onOtherReplica;
             return lacksRange && std::ranges::any_of(replica.after.ranges, isCorruptWithoutCopy);
         };
         const bool isListedWithoutCopy =
             std::ranges::count(remainder_.withoutCopy, range.partition, &DamagedRecords::partition) > 0;
-        return !options_.acceptsLoss && isListedWithoutCopy && std::ranges::any_of(summary_.replicas, holdsItBack);
+        return isListedWithoutCopy && std::ranges::any_of(summary_.replicas, holdsItBack);
     }
 
     void addWhatCanBeCorrected()
@@ -128,7 +134,11 @@ private:
 
     void addWhatHasNoCopy()
     {
-        addRanges(CORE_TEXT("core", "This plan cannot recover %1, because no intact copy was found:"),
+        // The accounts do not cover the replicas of --replica. One of those can have some of these records and still
+        // stay unused, because a restore is refused as a whole.
+        addRanges(options_.hasCopies
+                      ? CORE_TEXT("core", "This plan does not recover %1:")
+                      : CORE_TEXT("core", "This plan cannot recover %1, because no intact copy was found:"),
                   remainder_.withoutCopy, /*isWarning=*/true);
         if (const Text unproven = remainder_.unprovenSentence(); !unproven.empty()) {
             advice_.push_back({.text = unproven});
@@ -141,8 +151,8 @@ private:
             return;
         }
         const Text situation =
-            sentence(options_.hasCopies ? CORE_TEXT("core", "The replicas that you passed also lack these records of "
-                                                            "%1, but another replica may have them.")
+            sentence(options_.hasCopies ? CORE_TEXT("core", "The plan does not restore these records of %1 from the "
+                                                            "replicas that you passed. Another replica may have them.")
                                         : CORE_TEXT("core", "Another replica may have these records of %1."),
                      {arg::text(fromReplica_.phrase())});
 

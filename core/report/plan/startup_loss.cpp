@@ -84,6 +84,23 @@ std::optional<Loss> startupLossIn(const PlanOutcome& outcome, const PlanNotes& n
     return loss;
 }
 
+std::vector<Text> forcedRecoveryWarningsOf(std::span<const RepairPlan> plans)
+{
+    std::vector<Text> warnings;
+    for (const RepairPlan& plan : plans) {
+        for (const PlanOmission& omission : plan.omissions) {
+            if (!omission.warnsOfLoss) {
+                continue;
+            }
+            // The warning names only the partition, of which each log dir can have a replica.
+            const Text withLogDir =
+                sentence(CORE_TEXT("core", "%1: %2"), {arg::path(plan.rootPath), arg::text(omission.why)});
+            warnings.push_back(plans.size() > 1 ? withLogDir : omission.why);
+        }
+    }
+    return warnings;
+}
+
 Text startupLossSentence(const PlanSummary& summary)
 {
     const Loss& loss = summary.lossWithoutRepair;
@@ -116,6 +133,11 @@ Text startupLossOutcomeSentence(const PlanSummary& summary)
                                         ? CORE_TEXT("core", "After this plan, it still discards %1 of %2.")
                                         : CORE_TEXT("core", "After this plan, it can still discard %1 of %2."),
                                     remaining);
+    }
+
+    // Both sentences below would be read as a promise that the next startup is safe.
+    if (!summary.forcedRecoveryWarnings.empty()) {
+        return {};
     }
 
     // The startup may have nothing left to discard only because the plan discards the same records first.

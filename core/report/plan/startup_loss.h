@@ -14,10 +14,14 @@ std::set<std::string> partitionsEndangeredByStartup(const Loss& loss);
 /// check of those partitions after the plans. Returns nothing if that check could have missed a danger.
 std::optional<Loss> startupLossIn(const PlanOutcome& outcome, const PlanNotes& notes);
 
+/// Returns the warnings of the plans that the log recovery which they force discards intact records.
+std::vector<Text> forcedRecoveryWarningsOf(std::span<const RepairPlan> plans);
+
 /// Says how many records the next startup discards from the files as they are now. Empty if it discards none.
 Text startupLossSentence(const PlanSummary& summary);
 
-/// Returns the sentence that follows startupLossSentence(), and says whether the plan prevents that loss.
+/// Returns the sentence that follows startupLossSentence(), and says whether the plan prevents that loss. Empty if
+/// the plan prevents it but causes another.
 Text startupLossOutcomeSentence(const PlanSummary& summary);
 
 } // namespace core

@@ -591,21 +591,27 @@ PlanSummary summarize(std::span<const RepairPlan> plans)
     for (const RepairPlan& plan : plans) {
         losses.add(plan, /*logDir=*/0);
     }
+    summary.forcedRecoveryWarnings = forcedRecoveryWarningsOf(plans);
     return summary;
 }
 
 PlanSummary summarize(std::span<const RepairPlan> plans, const Case& subject, const PlanNotes& notes,
                       const PlanOutcome* after)
 {
-    return Summarizer(plans, subject, notes, after).run();
+    PlanSummary summary = Summarizer(plans, subject, notes, after).run();
+    summary.forcedRecoveryWarnings = forcedRecoveryWarningsOf(plans);
+    return summary;
 }
 
 Result<PlanSummary> checkAndSummarize(std::span<const RepairPlan> plans, const Case& subject, const PlanNotes& notes,
-                                      const RunContext& context)
+                                      const RunContext& context, LossAfterRepair lossAfterRepair)
 {
+    const bool predictsLoss = lossAfterRepair == LossAfterRepair::Predict;
     if (!changesRecords(plans)) {
         PlanSummary summary = summarize(plans, subject, notes, /*after=*/nullptr);
-        summary.lossAfterRepair = predictLossAfterPlans(plans, subject, notes, /*outcome=*/nullptr, context);
+        if (predictsLoss) {
+            summary.lossAfterRepair = predictLossAfterPlans(plans, subject, notes, /*outcome=*/nullptr, context);
+        }
         return summary;
     }
     const Case changedPartitions = viewingChangedPartitions(subject, plans);
@@ -629,7 +635,7 @@ Result<PlanSummary> checkAndSummarize(std::span<const RepairPlan> plans, const C
         return after.error();
     }
     PlanSummary summary = summarize(plans, subject, withOwnCheck ? *withOwnCheck : notes, &after.value());
-    if (notes.checked) {
+    if (predictsLoss && notes.checked) {
         summary.lossAfterRepair = predictLossAfterPlans(plans, subject, notes, &after.value(), context);
     }
     return summary;

@@ -16,10 +16,13 @@ PlanSummary summarize(std::span<const RepairPlan> plans);
 PlanSummary summarize(std::span<const RepairPlan> plans, const Case& subject, const PlanNotes& notes,
                       const PlanOutcome* after);
 
+/// Whether to fill PlanSummary::lossAfterRepair. That can mean reading whole partitions once more.
+enum class LossAfterRepair : std::uint8_t { Skip, Predict };
+
 /// Checks the partitions whose records change as they will be after the plans, and then summarizes. If the notes have
 /// no check from before the plans, it makes that one too. Fails if a check does.
-/// Only this function fills PlanSummary::lossAfterRepair.
 Result<PlanSummary> checkAndSummarize(std::span<const RepairPlan> plans, const Case& subject, const PlanNotes& notes,
-                                      const RunContext& context);
+                                      const RunContext& context,
+                                      LossAfterRepair lossAfterRepair = LossAfterRepair::Skip);
 
 } // namespace core

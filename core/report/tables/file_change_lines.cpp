@@ -1,10 +1,11 @@
 // The list of a directory is made in three steps:
-//   1. Steps that one sentence can describe form a group (groupKeyOf). That sentence gives a reason only if it holds
-//   for
-//      every file of the group.
-//   2. A large group becomes one line, and a small one a line for each file.
-//   3. Lines can still be many if each has its own numbers, as when 50 segments are renamed. Of such similar lines only
-//      the first few are kept.
+//
+//   1. Steps that one sentence can describe form a group (groupKeyOf). That sentence gives a reason only if the
+//      reason holds for every file of the group.
+//   2. A large group becomes one line, and a small one a line for each file. A log that is deleted or shortened
+//      has its own line, except that the segments which a restore deletes are named in one.
+//   3. Lines can still be many if each has its own numbers, as when 50 segments are renamed. Of such similar
+//      lines only the first few are kept.
 
 #include "core/report/tables/file_change_lines.h"
 
@@ -22,6 +23,9 @@ namespace core {
 namespace {
 
 using PlanSteps = std::vector<const PlanStep*>;
+
+/// Whoever confirms a plan must see which logs it deletes or shortens, so even a brief list names this many.
+constexpr std::size_t kMostLinesThatRemoveData = 20;
 
 // What a step does
 
@@ -58,10 +62,27 @@ bool shrinksLog(const PlanStep* step)
     return changesContent && step->sizeAfter < step->before.size && concernsLog(step);
 }
 
-bool deletesSegmentFile(const PlanStep& step)
+/// A file with an invalid name, such as "BASE - Copy.log", can hold records too.
+bool deletesLog(const PlanStep& step)
+{
+    return step.kind == StepKind::Unlink && step.file.ends_with(".log");
+}
+
+bool removesLogData(const PlanStep& step)
+{
+    return deletesLog(step) || shrinksLog(&step);
+}
+
+/// An action such as "Move it into the backup" cannot follow the names of several files.
+bool callsItsFileIt(const PlanStep& step)
+{
+    return std::string_view(step.what.sentence.many).find(" it ") != std::string_view::npos;
+}
+
+bool deletesDerivedFile(const PlanStep& step)
 {
     const auto isOfKind = [&step](const DerivedFileKind& kind) { return concernsLive(step, kind.file); };
-    return step.kind == StepKind::Unlink && (concernsLog(&step) || std::ranges::any_of(kDerivedFileKinds, isOfKind));
+    return step.kind == StepKind::Unlink && std::ranges::any_of(kDerivedFileKinds, isOfKind);
 }
 
 bool rebuildsFromLog(const PlanStep& step)
@@ -73,7 +94,16 @@ bool rebuildsFromLog(const PlanStep& step)
 
 // Groups
 
-enum class GroupAction : std::uint8_t { CreateDirectories, CopyBatches, CopyFiles, Delete, Rebuild, AsEachStepSays };
+enum class GroupAction : std::uint8_t {
+    CreateDirectories,
+    CopyBatches,
+    CopyFiles,
+    DeleteReplacedSegments, // of a replica that is restored from another
+    RemoveLogData,          // any other log that is deleted or shortened
+    DeleteDerivedFiles,
+    Rebuild,
+    AsEachStepSays,
+};
 
 struct StepGroupKey {
     GroupAction action = GroupAction::AsEachStepSays;
@@ -94,18 +124,25 @@ std::string folderOfSource(const PlanStep& step)
     return step.copiedFrom.find('/') == std::string::npos ? step.copiedFrom : parentPath(step.copiedFrom);
 }
 
-StepGroupKey groupKeyOf(const PlanStep& step)
+/// `isInRestoredReplica`: the partition of the step gets batches or files from another replica.
+StepGroupKey groupKeyOf(const PlanStep& step, bool isInRestoredReplica)
 {
     if (step.kind == StepKind::MakeDir) {
         return {.action = GroupAction::CreateDirectories};
     }
-    // A segment that shrinks must not disappear among those that only receive batches.
-    if (!step.copiedFrom.empty() && !shrinksLog(&step)) {
+    if (isInRestoredReplica && deletesLog(step) && concernsLog(&step)) {
+        return {.action = GroupAction::DeleteReplacedSegments, .sharedDetail = english(step.why)};
+    }
+    // A segment that shrinks must not disappear among those that only receive batches, so this test comes first.
+    if (removesLogData(step)) {
+        return {.action = GroupAction::RemoveLogData, .sharedDetail = step.what.sentence.many};
+    }
+    if (!step.copiedFrom.empty()) {
         return {.action = concernsLog(&step) ? GroupAction::CopyBatches : GroupAction::CopyFiles,
                 .sharedDetail = folderOfSource(step)};
     }
-    if (deletesSegmentFile(step)) {
-        return {.action = GroupAction::Delete, .sharedDetail = english(step.why)};
+    if (deletesDerivedFile(step)) {
+        return {.action = GroupAction::DeleteDerivedFiles, .sharedDetail = english(step.why)};
     }
     if (rebuildsFromLog(step)) {
         return {.action = GroupAction::Rebuild};
@@ -119,10 +156,17 @@ std::vector<StepGroup> groupSteps(PlanSteps steps)
     std::stable_partition(steps.begin(), steps.end(),
                           [](const PlanStep* step) { return step->file.empty() || concernsLog(step); });
 
+    std::set<std::string> restoredDirs;
+    for (const PlanStep* const step : steps) {
+        if (!step->copiedFrom.empty()) {
+            restoredDirs.insert(step->dir);
+        }
+    }
+
     std::vector<StepGroup> groups;
     std::map<StepGroupKey, std::size_t> indexByKey;
     for (const PlanStep* const step : steps) {
-        const StepGroupKey key = groupKeyOf(*step);
+        const StepGroupKey key = groupKeyOf(*step, restoredDirs.contains(step->dir));
         const auto [known, isNew] = indexByKey.try_emplace(key, groups.size());
         if (isNew) {
             groups.push_back({.action = key.action});
@@ -172,19 +216,22 @@ Text sizeSentenceOf(const PlanStep& step)
                     {before, after});
 }
 
-/// Empty if no segment shrinks.
-Text shrinkageSentenceOf(const PlanSteps& steps)
+/// For steps with the same action. Empty if they neither delete nor shorten a log.
+Text removedBytesSentenceOf(const PlanSteps& steps)
 {
     std::int64_t segments = 0;
     std::uint64_t bytes = 0;
     for (const PlanStep* const step : steps) {
-        if (shrinksLog(step)) {
+        if (removesLogData(*step)) {
             ++segments;
-            bytes += step->before.size - step->sizeAfter;
+            bytes += deletesLog(*step) ? step->before.size : step->before.size - step->sizeAfter;
         }
     }
     if (segments == 0) {
         return {};
+    }
+    if (deletesLog(*steps.front())) {
+        return sentence(CORE_TEXT("core", "This removes %1 in total."), {arg::text(exactBytesPhrase(bytes))});
     }
     return {{CORE_TEXT_N("core", "%n segments shrink by %1 in total."), "%n segment shrinks by %1."},
             {arg::text(exactBytesPhrase(bytes))},
@@ -237,9 +284,12 @@ public:
         std::vector<SimilarLines> all;
         for (const StepGroup& group : groupSteps(std::move(steps))) {
             const std::string_view pattern = group.steps.front()->what.sentence.many;
-            auto similar = std::ranges::find(all, pattern, &SimilarLines::pattern);
+            const bool removesData = removesLogData(*group.steps.front());
+            auto similar = std::ranges::find_if(all, [&](const SimilarLines& each) {
+                return each.pattern == pattern && each.removesData == removesData;
+            });
             if (similar == all.end()) {
-                similar = all.insert(all.end(), SimilarLines{.pattern = pattern});
+                similar = all.insert(all.end(), SimilarLines{.pattern = pattern, .removesData = removesData});
             }
             addGroup(group, *similar);
         }
@@ -251,7 +301,7 @@ public:
                 const Sentence more{CORE_TEXT_N("core", "%n more files change in the same way."),
                                     "%n more file changes in the same way."};
                 lines.push_back({.change = {more, {}, std::ssize(similar.unlisted)},
-                                 .size = shrinkageSentenceOf(similar.unlisted),
+                                 .size = removedBytesSentenceOf(similar.unlisted),
                                  .standsForSeveral = true});
             }
         }
@@ -262,32 +312,39 @@ private:
     /// The lines whose action is one sentence with different arguments.
     struct SimilarLines {
         std::string_view pattern = {};
+        bool removesData = false; // logs and indexes are deleted with the same sentence, but are counted apart
         std::vector<FileChangeLine> lines = {};
         PlanSteps unlisted = {};
     };
 
-    bool hasRoomFor(const PlanStep& step, const SimilarLines& similar) const
+    bool sharesOneLine(const StepGroup& group) const
     {
-        // Whoever confirms a plan must see which segments it deletes or shortens.
-        constexpr std::size_t kMostLinesThatRemoveData = 20;
-        const bool removesData = shrinksLog(&step) || (step.kind == StepKind::Unlink && concernsLog(&step));
+        const bool needsSingleFile =
+            group.action == GroupAction::AsEachStepSays && callsItsFileIt(*group.steps.front());
+        return group.steps.size() > style_.mostUngroupedFiles && group.action != GroupAction::RemoveLogData &&
+               !needsSingleFile;
+    }
+
+    bool hasRoomIn(const SimilarLines& similar) const
+    {
         const std::size_t lines = similar.lines.size();
-        return lines < style_.mostSimilarLines || (removesData && lines < kMostLinesThatRemoveData);
+        return lines < style_.mostSimilarLines || (similar.removesData && lines < kMostLinesThatRemoveData);
     }
 
     void addGroup(const StepGroup& group, SimilarLines& similar) const
     {
-        if (group.steps.size() <= style_.mostUngroupedFiles) {
+        if (!sharesOneLine(group)) {
             for (const PlanStep* const step : group.steps) {
-                if (hasRoomFor(*step, similar)) {
+                if (hasRoomIn(similar)) {
                     similar.lines.push_back(lineOfStep(*step));
                 } else {
                     similar.unlisted.push_back(step);
                 }
             }
-        } else if (hasRoomFor(*group.steps.front(), similar)) {
-            similar.lines.push_back(
-                {.change = describeGroup(group), .size = shrinkageSentenceOf(group.steps), .standsForSeveral = true});
+        } else if (hasRoomIn(similar)) {
+            similar.lines.push_back({.change = describeGroup(group),
+                                     .size = removedBytesSentenceOf(group.steps),
+                                     .standsForSeveral = true});
         } else {
             similar.unlisted.insert(similar.unlisted.end(), group.steps.begin(), group.steps.end());
         }
@@ -295,7 +352,7 @@ private:
 
     FileChangeLine lineOfStep(const PlanStep& step) const
     {
-        const bool showsSize = style_.showsAllSizes || shrinksLog(&step);
+        const bool showsSize = style_.showsAllSizes || removesLogData(step);
         return {.change = stepSentenceFor(nameOf(step), step), .size = showsSize ? sizeSentenceOf(step) : Text{}};
     }
 
@@ -313,17 +370,23 @@ private:
                 {CORE_TEXT_N("core", "Copy %n files that cannot be rebuilt, such as %2, from %1."), "Copy %2 from %1."},
                 {sourceArgOf(steps), arg::path(first.file)},
                 std::ssize(steps)};
-        case GroupAction::Delete:
-            return withReasonAppended(sentence(CORE_TEXT("core", "Delete %1."), {arg::text(segmentFilesPhrase(steps))}),
+        case GroupAction::DeleteReplacedSegments:
+            return withReasonAppended(sentence(CORE_TEXT("core", "Delete %1."), {arg::text(deletedLogsPhrase(steps))}),
+                                      first.why);
+        case GroupAction::DeleteDerivedFiles:
+            return withReasonAppended(sentence(CORE_TEXT("core", "Delete %1."), {arg::text(derivedFilesPhrase(steps))}),
                                       first.why);
         case GroupAction::Rebuild:
             return withReasonAppended(
-                sentence(CORE_TEXT("core", "Rebuild %1 from the log."), {arg::text(segmentFilesPhrase(steps))}),
+                sentence(CORE_TEXT("core", "Rebuild %1 from the log."), {arg::text(derivedFilesPhrase(steps))}),
                 whyAllAreRebuilt(steps));
+        case GroupAction::RemoveLogData: // never shares a line
         case GroupAction::AsEachStepSays:
             break;
         }
-        return stepSentenceFor(namesOf(steps, /*most=*/shrinksLog(&first) ? 2 : 1), first);
+        // The action and the reason of a step are worded for one file.
+        return stepSentenceFor(sentence(CORE_TEXT("core", "For each of %1"), {arg::text(namesOf(steps, /*most=*/1))}),
+                               first);
     }
 
     /// The reason of such a step is the proof that its source is the same log, which differs between partitions.
@@ -346,8 +409,19 @@ private:
         return std::ranges::all_of(steps, hasSameProof) ? withReasonAppended(action, proof) : action;
     }
 
-    /// Returns "BASE.log, 2 offset indexes and 1 time index". Logs are named, and the files made from them are counted.
-    Text segmentFilesPhrase(const PlanSteps& steps) const
+    /// Returns "BASE.log (1,024 bytes) and BASE.log (512 bytes)".
+    Text deletedLogsPhrase(const PlanSteps& steps) const
+    {
+        std::vector<Text> logs;
+        for (const PlanStep* const step : steps) {
+            logs.push_back(sentence(CORE_TEXT("core", "%1 (%2)"),
+                                    {arg::text(nameOf(*step)), arg::text(exactBytesPhrase(step->before.size))}));
+        }
+        return listPhrase(logs, kMostLinesThatRemoveData);
+    }
+
+    /// Returns "2 offset indexes and 1 time index". Only a few files are named instead.
+    Text derivedFilesPhrase(const PlanSteps& steps) const
     {
         constexpr std::size_t kMostNames = 2;
         if (steps.size() <= kMostNames) {
@@ -355,13 +429,6 @@ private:
         }
 
         std::vector<Text> parts;
-        PlanSteps logs;
-        std::ranges::copy_if(steps, std::back_inserter(logs), concernsLog);
-        if (!logs.empty()) {
-            parts.push_back({{CORE_TEXT_N("core", "%n segments (%1)"), "%1"},
-                             {arg::text(namesOf(logs, kMostNames))},
-                             std::ssize(logs)});
-        }
         for (const DerivedFileKind& kind : kDerivedFileKinds) {
             const std::int64_t files =
                 std::ranges::count_if(steps, [&kind](const PlanStep* step) { return concernsLive(*step, kind.file); });

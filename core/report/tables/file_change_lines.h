@@ -1,6 +1,7 @@
 #pragma once
 // The files of a plan, for the terminal. A restored replica has dozens of them but only a few actions, so steps with
-// the same action share a line. JSON and the window always list every step.
+// the same action share a line. Logs that are deleted or shortened are named all the same. JSON and the window always
+// list every step.
 
 #include <string>
 #include <vector>
@@ -12,7 +13,7 @@ namespace core {
 struct FileListStyle {
     std::size_t mostUngroupedFiles = 0; // more files with the same action share a line
     std::size_t mostSimilarLines = 0;   // lines that differ only in their details; the files of the rest are counted
-    bool showsAllSizes = false;         // otherwise only those of the segments that shrink
+    bool showsAllSizes = false;         // otherwise only those of the logs that shrink or are deleted
 };
 inline constexpr FileListStyle kBriefFileList{.mostUngroupedFiles = 1, .mostSimilarLines = 5, .showsAllSizes = false};
 inline constexpr FileListStyle kFileListWithSizes{

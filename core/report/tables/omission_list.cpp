@@ -134,6 +134,12 @@ std::vector<Text> OmissionList::sentences(bool verbose) const
             std::ranges::for_each(places, addSentenceAbout); // one sentence could have thousands of names
         } else {
             addSentenceAbout(listPhrase(places, kMostNamedPlaces));
+
+            const bool isShortened = places.size() > kMostNamedPlaces + 1; // listPhrase() never says "and 1 more"
+            if (isShortened) {
+                const Text hint = sentence(CORE_TEXT("core", "Add --verbose for the full list."));
+                all.back() = sentence(CORE_TEXT("core", "%1 %2"), {arg::text(all.back()), arg::text(hint)});
+            }
         }
     }
     return all;
