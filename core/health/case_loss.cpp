@@ -16,6 +16,7 @@
 #include <map>
 
 #include "core/base/kafka_names.h"
+#include "core/health/catalogue/named_facts.h"
 #include "core/health/files_read.h"
 #include "core/health/incident_text.h"
 #include "core/health/replicas/empty_log_dir.h"
@@ -185,6 +186,13 @@ private:
     {
         // The other voters have the metadata log, although no assignment lists them.
         if (loss_.partition == kClusterMetadataDir || (isCompared() && !lostOnAllReplicas())) {
+            return false;
+        }
+        // Decompressing the files brings their records back.
+        const auto isOnlyCompressed = [](const Finding* each) {
+            return each->has(Trait::MissingRecords) && areRecordsInCompressedFiles(*each);
+        };
+        if (std::ranges::any_of(evidence_.problems, isOnlyCompressed)) {
             return false;
         }
         return std::ranges::any_of(evidence_.problems, [this](const Finding* finding) {

@@ -293,7 +293,7 @@ private:
         const Text brokers = isWholeCluster ? sentence(CORE_TEXT("core", "the brokers")) : namesOf(turn);
         if (isStartForbidden_) {
             return sentence(
-                CORE_TEXT("core", "Check again, and start %1 only when no earlier step or check still forbids it."),
+                CORE_TEXT("core", "Check again. Start %1 only when the steps above and that check allow it."),
                 {arg::text(brokers)});
         }
         if (isWholeCluster) {
@@ -368,7 +368,7 @@ private:
         if (!isStartForbidden_) {
             return start;
         }
-        return sentence(CORE_TEXT("core", "Only when no earlier step or check still forbids a startup: %1"),
+        return sentence(CORE_TEXT("core", "Only when the steps above and the last check allow a startup: %1"),
                         {arg::text(start)});
     }
 

@@ -8864,10 +8864,6 @@
         <translation>如果消费者组 {group} 等不及修复，请停止它并将其重置到偏移量 {nextGoodOffset}。</translation>
     </message>
     <message>
-        <source>The group never reads offsets {committedOffset} to {lastSkipped}.</source>
-        <translation>该消费者组永远不会读取偏移量 {committedOffset} 到 {lastSkipped}。</translation>
-    </message>
-    <message>
         <source>Group {group} lost its position in {partition} while it was inactive.</source>
         <translation>消费者组 {group} 在不活跃期间丢失了它在 {partition} 中的位置。</translation>
     </message>
@@ -22630,10 +22626,6 @@
         <translation>%1 条丢失</translation>
     </message>
     <message>
-        <source>Only when no earlier step or check still forbids a startup: %1</source>
-        <translation>只有在前面的步骤和检查都不再禁止启动时：%1</translation>
-    </message>
-    <message>
         <source>The removed data is in the backup.</source>
         <translation>被移除的内容保存在备份中。</translation>
     </message>
@@ -22816,10 +22808,6 @@
     <message>
         <source>%1 has no loss for this repair to accept</source>
         <translation>%1 中没有需要此修复接受的丢失</translation>
-    </message>
-    <message>
-        <source>Seglens has not read the remote segments, and the repair cannot be undone once the broker has written to the partition. Keep a copy of the partition until a consumer has read these offsets.</source>
-        <translation>Seglens 没有读取远程日志段，而且 broker 写入该分区之后就无法撤销。在消费者读到这些偏移量之前，请保留该分区的一份拷贝。</translation>
     </message>
     <message>
         <source>After startup, the coordinator aborts the open transactions of %1 replicas once they have timed out.</source>
@@ -25158,10 +25146,6 @@
         <translation>此 broker 无法提供低于 {firstBase} 的偏移量。</translation>
     </message>
     <message>
-        <source>The records of {dir} below offset {firstBase} are missing.</source>
-        <translation>{dir} 中偏移量低于 {firstBase} 的消息缺失。</translation>
-    </message>
-    <message>
         <source>Confirm that the .log files are missing on the node too, and not only in your copy. Then restore them from a backup, or start this node only while other controllers that have the metadata are running.</source>
         <translation>确认节点上也缺少 .log 文件，而不只是这份拷贝缺少。然后从备份恢复，或者仅在其他持有元数据的控制器运行时才启动此节点。</translation>
     </message>
@@ -25576,10 +25560,6 @@
         <translation>没有找到完好的拷贝，因此本方案无法恢复 %1：</translation>
     </message>
     <message>
-        <source>The replicas that you passed also lack these records of %1, but another replica may have them.</source>
-        <translation>你传入的副本也缺少 %1 的这些消息，但其他副本上可能还有。</translation>
-    </message>
-    <message>
         <source>Another replica may have these records of %1.</source>
         <translation>其他副本上可能还有 %1 的这些消息。</translation>
     </message>
@@ -25929,12 +25909,6 @@
         <source>Copy batches from %1 into %n segments of %2.</source>
         <translation>
             <numerusform>从 %1 复制批次到 %2 的 %n 个日志段。</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n segments (%1)</source>
-        <translation>
-            <numerusform>%n 个日志段（%1）</numerusform>
         </translation>
     </message>
     <message>
@@ -26410,10 +26384,6 @@
         <translation>磁盘腾出空间后，下一次检查会给出其余问题的处理步骤。在那次检查之前不要启动任何 broker。</translation>
     </message>
     <message>
-        <source>Check again, and start %1 only when no earlier step or check still forbids it.</source>
-        <translation>再次检查。只有前面的步骤和检查都不再禁止启动时，才启动 %1。</translation>
-    </message>
-    <message>
         <source>%1 If there is no backup, run seglens repair with --accept-loss, so that later checks do not report the loss as a problem.</source>
         <translation>%1如果没有备份，请运行 seglens repair 并加上 --accept-loss，之后的检查就不再把这次丢失报告为问题。</translation>
     </message>
@@ -26514,6 +26484,56 @@
     <message>
         <source>The cluster&apos;s topics, one name and topic ID per line (default: read from the metadata log; if there is no metadata log, any id is accepted)</source>
         <translation>集群的主题，每行一个名称和主题 ID（默认：来自元数据日志；没有元数据日志时接受任何 ID）</translation>
+    </message>
+    <message>
+        <source>The records of {dir} below offset {firstBase} are missing from this replica.</source>
+        <translation>此副本缺少 {dir} 中偏移量低于 {firstBase} 的消息。</translation>
+    </message>
+    <message>
+        <source>The records at offsets {committedOffset} to {lastSkipped}, but only for this group, which skips them.</source>
+        <translation>偏移量 {committedOffset} 到 {lastSkipped} 的消息，但只影响该消费者组，它会跳过这些消息。</translation>
+    </message>
+    <message numerus="yes">
+        <source>Start no broker until you have followed %n more steps for other problems. To list them, run seglens check with --limit %1.</source>
+        <translation>
+            <numerusform>其他问题还有 %n 个步骤，完成之前不要启动任何 broker。运行 seglens check 并加上 --limit %1 可列出这些步骤。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Seglens has not read the remote segments. Undo works only until the broker writes to the partition, so keep a copy of the partition until a consumer has read these offsets.</source>
+        <translation>Seglens 没有读取远程日志段。撤销只能在 broker 写入该分区之前进行，因此在消费者读到这些偏移量之前，请保留该分区的一份拷贝。</translation>
+    </message>
+    <message>
+        <source>This plan does not recover %1:</source>
+        <translation>本方案不会恢复 %1：</translation>
+    </message>
+    <message>
+        <source>The plan does not restore these records of %1 from the replicas that you passed. Another replica may have them.</source>
+        <translation>本方案不会从你传入的副本恢复 %1 的这些消息。其他副本上可能还有。</translation>
+    </message>
+    <message>
+        <source>This removes %1 in total.</source>
+        <translation>共移除 %1。</translation>
+    </message>
+    <message>
+        <source>For each of %1</source>
+        <translation>对于 %1，逐个处理</translation>
+    </message>
+    <message>
+        <source>After a crash, %1</source>
+        <translation>如果是崩溃：%1</translation>
+    </message>
+    <message>
+        <source>Warning: %1</source>
+        <translation>警告：%1</translation>
+    </message>
+    <message>
+        <source>Check again. Start %1 only when the steps above and that check allow it.</source>
+        <translation>再次检查。只有前面的步骤和这次检查都允许时，才启动 %1。</translation>
+    </message>
+    <message>
+        <source>Only when the steps above and the last check allow a startup: %1</source>
+        <translation>只有前面的步骤和最后一次检查都允许启动时：%1</translation>
     </message>
 </context>
 <context>

@@ -186,8 +186,8 @@ private Q_SLOTS:
              {std::vector{top + "/dir", top + "/server.log"}, {top + "/server.log", top + "/dir"}, {top}, {archive}}) {
             const Told told(paths);
             QCOMPARE(told.problems.c_str(), "fatal removed-below-tmp");
-            // The proof names the finding about the files that confirms the log line.
-            QVERIFY2(told.showsAll({"Kafka 3.9.2", "(idx-orphan)"}), told.screen.c_str());
+            // The orphaned index confirms the log line.
+            QVERIFY2(told.has("idx-orphan") && told.showsAll({"Kafka 3.9.2", "files confirm"}), told.screen.c_str());
             std::vector<std::string> report = {"report", "-o", "-"};
             report.insert(report.end(), paths.begin(), paths.end());
             QVERIFY(mentions(runCli(report).out, told.titleOf("removed-below-tmp")));

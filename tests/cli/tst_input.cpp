@@ -85,7 +85,7 @@ private Q_SLOTS:
     void logDirBelowTheMount()
     {
         for (const char* const name : {"/mount", "/data-0", "/mount-tried-before"}) {
-            firstScreenSays(volumes() + name, 0, {"the log directory kafka-log0", "No problems found"});
+            firstScreenSays(volumes() + name, 0, {"the log directory \"kafka-log0\"", "No problems found"});
         }
         firstScreenSays(volumes() + "/mount-tried-before", 0, {"log.dirs", "inner directory"});
         firstScreenSays(volumes(), 0, {"3 log directories", "separately", "copies"});

@@ -355,10 +355,10 @@ private Q_SLOTS:
     {
         verifyInOrder(losslessPlanOf("clusters/power-loss"), {"60 records", "This plan prevents that."});
         verifyInOrder(losslessPlanOf("clusters/elected-idle"), {"400 records", "still discard 100 records of back-0"});
-        verifyInOrder(losslessPlanOf("reports/offsets-go-back"), {"780 records", "does not prevent"});
+        verifyInOrder(losslessPlanOf("account/offsets-go-back"), {"780 records", "does not prevent"});
 
         // The startup has nothing left to discard, but only because the plan discards the same records.
-        const std::string diverged = test::fixture("ordinary/compacted-divergence");
+        const std::string diverged = test::fixture("clusters/compacted-divergence");
         const std::string out = test::runCli({"repair", diverged, "--accept-loss", "--dry-run"}).out;
         verifyInOrder(out, {"150 records", "listed below are lost", "Discard 150 records"});
     }
@@ -400,15 +400,15 @@ private Q_SLOTS:
 
     void aMarkerAtALostOffsetIsExplained()
     {
-        const std::string folder = test::fixture("ordinary/emptied-segment");
+        const std::string folder = test::fixture("account/emptied-segment");
         verifyInOrder(test::runCli({"repair", folder, "--accept-loss", "--dry-run"}).out,
                       {"26 lost", "marker at offset 28", "at most 27 records"});
     }
 
     void aLongListCountsWhatItLeavesOut()
     {
-        std::vector<std::string> command{"repair", test::fixture("ordinary/many-corrupt-batches-miscounted"),
-                                         "--accept-loss", "--dry-run"};
+        std::vector<std::string> command{"repair", test::fixture("account/many-corrupt-batches"), "--accept-loss",
+                                         "--dry-run"};
         verifyInOrder(test::runCli(command).out,
                       {"Discard 300 corrupt records", "295 more offsets", "--verbose", "Before you run this plan"});
         command.emplace_back("--verbose");
@@ -430,8 +430,8 @@ private Q_SLOTS:
 
     void anActionWithoutRecoveredRecordsSaysWhatItAchieves()
     {
-        verifyInOrder(losslessPlanOf("ordinary/tiered-hole"), {"1. ", "offsets 0 to 5", "from tiered storage"});
-        verifyInOrder(losslessPlanOf("ordinary/renamed-segment"), {"Recover 200 records", "name that the broker"});
+        verifyInOrder(losslessPlanOf("account/tiered-hole"), {"1. ", "offsets 0 to 5", "from tiered storage"});
+        verifyInOrder(losslessPlanOf("account/segment-with-suffix"), {"Recover 522 records", "name that the broker"});
     }
 
     void aLossIsJournaledOnlyWithItsLastEvidence()

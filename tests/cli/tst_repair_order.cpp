@@ -550,7 +550,7 @@ private Q_SLOTS:
 
         const Json move = RecordedCase::steps();
         QCOMPARE(stepKinds(move), "stop hold advice advice check");
-        QVERIFY(!mentions(move.back().value("text", ""), "start"));
+        QVERIFY(mentions(move.back().value("text", ""), "only when")); // the start depends on that check
         QCOMPARE(move.back().value("command", ""), "seglens check case");
         QCOMPARE(RecordedCase::follow({{"steps", Json::array({move.at(2)})}}), "");
 

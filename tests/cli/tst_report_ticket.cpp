@@ -110,7 +110,7 @@ private Q_SLOTS:
         std::size_t at = 0;
         for (const std::string& part :
              {incident.value("title", "?"), std::string("<svg class=\"timeline"), std::string("What happened"),
-              std::string("What is at risk"), std::string("-0, 49 to 180"), std::string("What to do"),
+              std::string("What is at risk"), std::string("-0, offsets 49 to 180"), std::string("What to do"),
               std::string("seglens check logs"), std::string("<nav>"), std::string("batch-crc-mismatch"),
               std::string("What was checked"), std::string("What was not checked")}) {
             at = page.find(part, at);

@@ -231,7 +231,7 @@ private Q_SLOTS:
 
         const core::Text told = core::lostMarkerText(lost, kOrders);
         QVERIFY(hasWords(told, "orders-0") && namesMarker(told, "ABORT marker", "offset 21"));
-        QVERIFY(hasWords(told, "aborted transaction") && hasWords(told, "5 records") && hasWords(told, "11 to 15"));
+        QVERIFY(hasWords(told, "was aborted") && hasWords(told, "5 records") && hasWords(told, "11 to 15"));
 
         const core::RepairOutcome outcome = salvaged(files);
         QCOMPARE(silentChange(alternating(), outcome, kOrders), -1);
