@@ -47,8 +47,6 @@ constexpr auto kFamilyTitles = std::to_array<FamilyTitle>({
     {Trait::Snapshot, Severity::Wrong,
      CORE_TEXT("core", "The broker can misjudge duplicates and open transactions in {dir}.")},
     {Trait::LeaderEpochs, Severity::Wrong, CORE_TEXT("core", "Replicas of {dir} can diverge after a leader change.")},
-    {Trait::CorruptHeader, Severity::Degraded,
-     CORE_TEXT("core", "The broker serves a batch of {dir} with a wrong offset or leader epoch.")},
 });
 
 bool stopsStartup(std::optional<BrokerEffect> effect)
@@ -146,6 +144,13 @@ std::optional<Text> familyTitle(const Finding& cause)
     if (cause.has(Trait::PartitionMetadata) && cause.effect == BrokerEffect::MakesWorse) {
         return boundText({CORE_TEXT("core", "The broker will stop serving the records of {dir}.")}, cause);
     }
+    if (cause.has(Trait::CorruptHeader) && cause.severity <= Severity::Degraded) {
+        const bool isBaseOffset = cause.evidence.find("expectedBaseOffset").has_value();
+        return boundText({isBaseOffset
+                              ? CORE_TEXT("core", "The broker serves a batch of {dir} with wrong offsets.")
+                              : CORE_TEXT("core", "The broker serves a batch of {dir} with a wrong leader epoch.")},
+                         cause);
+    }
     const auto* const row = std::ranges::find_if(kFamilyTitles, [&](const FamilyTitle& each) {
         return cause.has(each.family) && cause.severity <= each.severity;
     });
@@ -168,6 +173,39 @@ std::int64_t discardedByRecovery(const FindingAt& at, const Incident& incident)
     return static_cast<std::int64_t>(std::min<std::uint64_t>(discarded, INT64_MAX));
 }
 
+/// Whether the records that the cause misses are none of those that a start discards. The offsets of a corrupt batch
+/// can count as both.
+bool discardsOtherRecordsThanMissing(const FindingAt& at, const Incident& incident)
+{
+    const Finding& cause = at(incident.cause);
+    const auto isCorruption = [&](std::size_t i) { return at(i).has(Trait::CorruptLog); };
+    return cause.evidence.find("missingOffsets") && !isCorruption(incident.cause) &&
+           std::ranges::none_of(incident.related, isCorruption);
+}
+
+/// Follows a sentence about missing records, and names an offset index if that is the reason.
+Text furtherDiscardSentence(const FindingAt& at, const Incident& incident, std::int64_t discarded)
+{
+    // A broker that trusts a stale index derives too low a log end offset. That discards records without a truncation.
+    const auto misleadsBroker = [&](std::size_t i) {
+        return at(i).has(Trait::OffsetIndex) && at(i).effect == BrokerEffect::MakesWorse;
+    };
+    const auto truncates = [&](std::size_t i) { return at(i).cost.truncates; };
+    const bool isTruncated = truncates(incident.cause) || std::ranges::any_of(incident.related, truncates);
+    if (isTruncated || std::ranges::none_of(incident.related, misleadsBroker)) {
+        return {{CORE_TEXT_N("core", "The next startup also discards %n records that are still on disk."),
+                 "The next startup also discards %n record that is still on disk."},
+                {},
+                discarded};
+    }
+    return {{CORE_TEXT_N("core", "The next startup also discards %n records that are still on disk, because an offset "
+                                 "index does not match the log."),
+             "The next startup also discards %n record that is still on disk, because an offset index does not match "
+             "the log."},
+            {},
+            discarded};
+}
+
 std::optional<Text> consequenceOf(const FindingAt& at, const Incident& incident)
 {
     const Finding& cause = at(incident.cause);
@@ -176,6 +214,11 @@ std::optional<Text> consequenceOf(const FindingAt& at, const Incident& incident)
 
     // The worst outcome leads.
     if (const std::int64_t discarded = discardedByRecovery(at, incident); discarded > 0) {
+        // Missing records come first, because the discard would otherwise seem to be a part of them.
+        if (own && discardsOtherRecordsThanMissing(at, incident)) {
+            return sentence(CORE_TEXT("core", "%1 %2"),
+                            {arg::text(*own), arg::text(furtherDiscardSentence(at, incident, discarded))});
+        }
         const Text discard{{CORE_TEXT_N("core", "The next startup discards %n records of %1."),
                             "The next startup discards %n record of %1."},
                            {partition},

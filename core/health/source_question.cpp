@@ -96,9 +96,10 @@ Text questionTitle(const Text& ifCrashed, LikelierSource likelier, bool isOnlyPr
 {
     const Text copied = sentence(
         isOnlyProblem ? CORE_TEXT("core", "If these files were copied from a running broker, nothing is wrong.")
-                      : CORE_TEXT("core", "If these files were copied from a running broker, ignore this problem."));
+                      : CORE_TEXT("core", "If these files were copied from a running broker, this is not a problem."));
     const Text crashed = assumingCrash(ifCrashed);
-    const bool isCopyFirst = likelier == LikelierSource::Copy;
+    // Among several problems, this one must be stated before a sentence can dismiss it.
+    const bool isCopyFirst = isOnlyProblem && likelier == LikelierSource::Copy;
     const Text& first = isCopyFirst ? copied : crashed;
     const Text& second = isCopyFirst ? crashed : copied;
     return sentence(CORE_TEXT("core", "%1 %2"), {arg::text(first), arg::text(second)});

@@ -197,16 +197,37 @@ Text repairMethodsPhrase(const std::vector<RepairAction>& actions)
     return methods.size() <= kMostMethods ? listPhrase(methods) : Text();
 }
 
+/// Whether the command is for some partitions only, so that a step without their names would seem to cover the others.
+bool skipsSomePartition(const RepairEffect& effect)
+{
+    std::set<std::string> served;
+    for (const HelpedProblem& problem : effect.helped) {
+        served.insert(lastName(problem.fix->partition()));
+    }
+    for (const Finding* const fix : effect.ended) {
+        served.insert(lastName(fix->partition()));
+    }
+
+    // A repair of the root files can serve any partition.
+    if (served.contains("")) {
+        return false;
+    }
+    const auto isSkipped = [&served](const std::string& name) { return !name.empty() && !served.contains(name); };
+    return std::ranges::any_of(effect.partitionsWithProblems, isSkipped);
+}
+
 /// Returns what the command does, in the words for its problems if those agree, and otherwise as a summary.
 Text actionOfCommand(const RepairRequest& request, const RepairEffect& effect)
 {
     const std::vector<RepairAction> actions = actionsOfCommand(request, effect);
     const Text& first = actions.front().sentence;
+    const TextArg places = arg::text(repairedPlacesPhrase(effect));
     if (std::ranges::all_of(actions, [&first](const RepairAction& action) { return action.sentence == first; })) {
-        return first;
+        // The sentence on what a command loses names its partitions already.
+        const bool needsPlaces = !request.acceptLoss && skipsSomePartition(effect);
+        return needsPlaces ? sentence(CORE_TEXT("core", "%1: %2"), {places, arg::text(first)}) : first;
     }
 
-    const TextArg places = arg::text(repairedPlacesPhrase(effect));
     const Text methods = repairMethodsPhrase(actions);
     if (methods.empty()) {
         return sentence(CORE_TEXT("core", "Repair %1."), {places});
@@ -243,6 +264,11 @@ Text withAssurance(const Text& action, const Step& step, const RepairEffect& eff
     if (std::ranges::any_of(effect.helped, isTiered)) {
         return sentence(CORE_TEXT("core", "%1 Nothing is lost if the remote segments are intact, which Seglens "
                                           "cannot check. This can be undone."),
+                        {arg::text(action)});
+    }
+    // Beside other problems, the promise could be taken for one about the whole case.
+    if (effect.partitionsWithProblems.size() > 1) {
+        return sentence(CORE_TEXT("core", "%1 Nothing is lost by this step, and it can be undone."),
                         {arg::text(action)});
     }
     return sentence(CORE_TEXT("core", "%1 Nothing is lost, and it can be undone."), {arg::text(action)});

@@ -2,6 +2,8 @@
 // What the step of a `seglens repair` command says: what the command does, and how sure it is that nothing else is
 // lost.
 
+#include <set>
+
 #include "core/health/step.h"
 
 namespace core {
@@ -19,6 +21,9 @@ struct RepairEffect {
     std::vector<const Finding*> ended = {}; // the fixes of all that it has ended, even if it was not chosen for them
     bool onlyCorrectedLogs = false;         // the command corrected logs from their own files, and copied no batch
     Text whyNotRehearsed = {};              // empty if it was rehearsed, or only rebuilds indexes
+    /// The names of all partitions that have a problem, whether the command helps them or not. An empty name stands for
+    /// the root files of a log directory.
+    std::set<std::string> partitionsWithProblems = {};
 };
 
 /// Sets the text and the partition of a step whose other members are set, and completes what it loses.

@@ -169,6 +169,11 @@ void RepairTrials::offer(const RepairRequest& request, const CandidateGroup& gro
               .repair = std::make_shared<const RepairRequest>(request),
               .brokers = brokersOf(members),
               .incidents = {incidents.begin(), incidents.end()}};
+    for (const Incident& occurrence : assessment_.verdict.incidents) {
+        if (occurrence.kind == Incident::Kind::Problem) {
+            effect.partitionsWithProblems.insert(lastName(assessment_.findings[occurrence.cause].partition()));
+        }
+    }
     describeRepairStep(step, effect);
     steps_.push_back(std::move(step));
 }

@@ -12,6 +12,7 @@
 #include <set>
 
 #include "core/base/escape.h"
+#include "core/base/whole_name.h"
 #include "core/health/catalogue/named_facts.h"
 #include "core/health/replicas/replica_findings.h"
 #include "core/steps/joint_stop.h"
@@ -327,12 +328,20 @@ Step instead::runFullCheck(const OccurrenceFacts& /*occurrence*/)
 Step instead::holdAfterRefusal(const OccurrenceFacts& occurrence)
 {
     const TextArg refusal = arg::error(*occurrence.candidate().refusal);
-    const Text reason = sentence(isWholeSentence(refusal)
-                                     ? CORE_TEXT("core", "Seglens has no safe repair for this problem. %1.")
-                                     : CORE_TEXT("core", "Seglens has no safe repair for this problem, because %1."),
-                                 {refusal});
+
+    // A step without the name of its partition is labelled with it, and equal steps of several partitions become one.
+    // Neither happens if the refusal has the name, so the first mention of the problem must have it too.
+    const std::string partition = lastName(occurrence.fix().partition());
+    const bool namesPartition = !partition.empty() && hasWholeName(english(sentence("%1", {refusal})), partition);
+    const Text problem = namesPartition ? sentence(CORE_TEXT("core", "the problem in %1"), {arg::path(partition)})
+                                        : sentence(CORE_TEXT("core", "this problem"));
+
+    const Text reason =
+        sentence(isWholeSentence(refusal) ? CORE_TEXT("core", "Seglens has no safe repair for %1. %2.")
+                                          : CORE_TEXT("core", "Seglens has no safe repair for %1, because %2."),
+                 {arg::text(problem), refusal});
     const Text text = sentence(
-        CORE_TEXT("core", "%1 Back up the files, and do not start any broker until you have decided what to keep."),
+        CORE_TEXT("core", "Do not start any broker until you have backed up the files and decided what to keep. %1"),
         {arg::text(reason)});
     return {.text = text, .kind = StepSpec::Hold};
 }

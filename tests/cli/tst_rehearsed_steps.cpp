@@ -220,7 +220,8 @@ private Q_SLOTS:
     {
         const ClusterBench bench("lossless-step-loses", {"plain-0", "rf2-2"});
         const std::string screen = bench.screen();
-        VERIFY_SAYS(screen, "Nothing is lost, and it can be undone: seglens repair kafka-1 kafka-2 kafka-3 ");
+        VERIFY_SAYS(screen,
+                    "Nothing is lost by this step, and it can be undone: seglens repair kafka-1 kafka-2 kafka-3 ");
         VERIFY_SAYS(screen, "You lose the records at offsets 300 to 319 of rf2-2. seglens repair ");
     }
 

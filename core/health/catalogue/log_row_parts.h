@@ -24,7 +24,7 @@ inline constexpr FixSpec kServeFromTieredStorage{
     CORE_TEXT("core", "Remove the local segments up to offset {lastMissing}, so that the broker serves these offsets "
                       "from tiered storage.")};
 inline constexpr Sentence kSkipsUploaded{
-    CORE_TEXT_N("core", "Consumers of {dir} skip %n records, which are intact in tiered storage."),
-    "Consumers of {dir} skip %n record, which is intact in tiered storage."};
+    CORE_TEXT_N("core", "Consumers of {dir} skip %n records, which were uploaded to tiered storage."),
+    "Consumers of {dir} skip %n record, which was uploaded to tiered storage."};
 
 } // namespace core

@@ -91,8 +91,9 @@ constexpr FindingText kVoterVariant{
         "The repair is optional if you start this node last, because a majority of the controller quorum is intact."),
     .fix = kRestoreFix,
     .traits = Trait::Refetched,
-    .consequence = {
-        CORE_TEXT("core", "The metadata log of {broker} is incomplete. The node must fetch the rest at startup.")}};
+    .consequence = {CORE_TEXT(
+        "core",
+        "The metadata log of {broker} is incomplete. Without a repair, the node fetches the rest at startup.")}};
 /// In the metadata log, if no majority of the voters is intact.
 constexpr FindingText kQuorumVariant{
     .variant = "quorum",
@@ -337,13 +338,20 @@ const CheckRow kReplicaRows[] = {
           {.variant = "corrupt-bytes", .cause = CORE_TEXT("core", "A disk fault or a power failure.")},
           // Added to "follower" if some of the records are only in tiered storage.
           {.variant = "follower-tiered",
-           .consequence = {CORE_TEXT("core", "Records of {dir} are corrupt or missing on {broker}, but tiered storage "
-                                             "or another replica has them.")}},
-          // Added to "voter" if the log has corrupt bytes, and does not merely end early.
-          {.variant = "voter-corrupt",
+           .inService = CORE_TEXT(
+               "core",
+               "The repair is optional, because this replica starts as a follower and catches up with the leader."),
+           .consequence = {CORE_TEXT("core", "Records of {dir} are corrupt or missing on {broker}. Some were uploaded "
+                                             "to tiered storage, and other replicas have the rest.")}},
+          // Added to "follower-tiered" if no other replica has any of the records.
+          {.variant = "follower-only-tiered",
            .consequence = {CORE_TEXT(
                "core",
-               "The metadata log of {broker} is corrupt. The node must fetch the affected part again at startup.")}}}},
+               "Records of {dir} are corrupt or missing on {broker}, but they were uploaded to tiered storage.")}},
+          // Added to "voter" if the log has corrupt bytes, and does not merely end early.
+          {.variant = "voter-corrupt",
+           .consequence = {CORE_TEXT("core", "The metadata log of {broker} is corrupt. Without a repair, the node "
+                                             "fetches that part again at startup.")}}}},
     {.info = {"replica-absent", Depth::Walk, CORE_TEXT("core", "Replica is absent"),
               CORE_TEXT("core",
                         "The broker is assigned this partition but has no directory for it, so it creates an empty "
@@ -746,7 +754,7 @@ const CheckRow kReplicaRows[] = {
            .message = {CORE_TEXT(
                "core",
                "The replica on {broker} differs from {other} at offset {offset}, and was compacted beyond that offset. "
-               "If it is only truncated, it rejoins the ISR without the keys whose older values compaction removed.")}},
+               "As a follower it truncates there and can lose whole keys, as compaction removed their older values.")}},
           // Added to "compacted" if a restore must also replace the diverged end.
           {.variant = "replace-compacted",
            .fix = {RepairVerb::Restore, false, kReplaceWholeFix.how,

@@ -124,7 +124,18 @@ const CheckRow kTopicRows[] = {
           .consequence = {CORE_TEXT(
               "core",
               "Group {group} missed offsets {committedOffset} to {lastMissed} of {dir}, which have been deleted.")}},
-     .variants = {kTopicToEarliest}},
+     .variants = {kTopicToEarliest,
+                  // The topic's settings are unknown, but its files suggest that the log starts in tiered storage.
+                  {.variant = "maybe-tiered",
+                   .message = {CORE_TEXT(
+                       "core",
+                       "Group {group} committed offset {committedOffset}, but the local log of {dir} starts at "
+                       "{logStart}. The group can still read the earlier offsets only if tiered storage has them.")},
+                   .inService = CORE_TEXT(
+                       "core",
+                       "Otherwise, consumers fall back to auto.offset.reset: by default they skip to the log end."),
+                   .consequence = {CORE_TEXT("core", "Group {group} may have missed offsets {committedOffset} to "
+                                                     "{lastMissed} of {dir}, which are not in the local log.")}}}},
     {.info = {"group-blocked", Depth::Walk, CORE_TEXT("core", "Group is stuck on corrupt data"),
               CORE_TEXT("core", "A consumer fails on a corrupt batch and fetches the same offset again. This continues "
                                 "until the partition is repaired or the group is moved past the batch."),

@@ -43,7 +43,8 @@ constexpr FindingText kCorruptGraylogJournal{
         "core", "Graylog cannot read its journal (a Kafka-format log) past the corrupt bytes in segment {segment}.")},
     .steps = {{CORE_TEXT("core", "Stop Graylog. Do not delete the journal: it contains the unprocessed messages.")},
               kRepairStep,
-              kCheckStep}};
+              kCheckStep,
+              {CORE_TEXT("core", "If that check finds no problem, start Graylog again.")}}};
 
 constexpr FindingText kServeUploadedSegment{
     .fix = {RepairVerb::Clean, true,

@@ -275,6 +275,9 @@ private:
             draft_.variant("follower");
             if (!needs_.tiered.empty()) { // the other replicas lack these records too
                 draft_.variant("follower-tiered");
+                if (needs_.fills.empty()) {
+                    draft_.variant("follower-only-tiered");
+                }
             }
         } else if (firstForeign != state_.holes.end()) {
             draft_.variant("foreign").fact("offset", firstForeign->offsets.from);

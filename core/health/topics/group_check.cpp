@@ -8,6 +8,7 @@
 #include "core/base/kafka_commands.h"
 #include "core/base/kafka_names.h"
 #include "core/health/topics/group_findings.h"
+#include "core/offsets/log_beginning.h"
 
 namespace core {
 
@@ -52,11 +53,23 @@ FindingDraft beyondEnd(const TopicContext& topic, const Group& group, const Grou
     return finding;
 }
 
+/// Without the topic's settings, `topic.start` is that of the local log, although the log may begin in tiered storage.
+bool mayBeInTieredStorage(const TopicContext& topic, Offset offset)
+{
+    const Beginning beginning = beginningOf(topic.partition, topic.check.gapCauses());
+    return std::ranges::any_of(beginning.ranges, [offset](const AccountRange& range) {
+        return range.state == OffsetState::Tiered && range.offsets.contains(offset);
+    });
+}
+
 FindingDraft belowStart(const TopicContext& topic, const Group& group, const GroupOffset& at)
 {
     FindingDraft finding = topic.draft("group-offset-below-start", Severity::Degraded);
     finding.fact("committedOffset", at.offset).fact("committedAt", at.time).fact("logStart", topic.start);
     finding.fact("lastMissed", topic.start + -1).fact("command", topic.resetCommand(group, "--to-earliest"));
+    if (mayBeInTieredStorage(topic, at.offset)) {
+        finding.variant("maybe-tiered");
+    }
     return finding;
 }
 
