@@ -46,7 +46,17 @@ std::optional<LeaderEpochs> fromBatches(RepairWork& work, const PartitionDir& pa
     return epochs;
 }
 
+constexpr const char* kRebuildEpochs = CORE_TEXT("core", "Rebuild the leader epoch checkpoint");
+constexpr const char* kEpochsDifferFromBatches =
+    CORE_TEXT("core", "The checkpoint's entries do not match the leader epochs in the batches.");
+
 } // namespace
+
+bool rebuildsEpochsFromLog(const PlanStep& step)
+{
+    return step.what == sentence(kRebuildEpochs) &&
+           (!step.before.exists || step.why == sentence(kEpochsDifferFromBatches));
+}
 
 void leaderEpochsStep(RepairWork& work, EpochSource source)
 {
@@ -73,7 +83,7 @@ void leaderEpochsStep(RepairWork& work, EpochSource source)
         work, epochs.entries(),
         sentence(source == EpochSource::File
                      ? CORE_TEXT("core", "The checkpoint's entries are inconsistent with the log or with each other.")
-                     : CORE_TEXT("core", "The checkpoint's entries do not match the leader epochs in the batches.")));
+                     : kEpochsDifferFromBatches));
 }
 
 void writeEpochsStep(RepairWork& work, std::vector<EpochEntry> entries, const Text& why)
@@ -87,8 +97,7 @@ void writeEpochsStep(RepairWork& work, std::vector<EpochEntry> entries, const Te
         epochs.cutStart(*partition.logStartCheckpoint);
     }
     const bool exists = work.exists(work.in(kLeaderEpochFile));
-    work.write(work.in(kLeaderEpochFile), writeLeaderEpochCheckpoint(epochs.entries()),
-               sentence(CORE_TEXT("core", "Rebuild the leader epoch checkpoint")),
+    work.write(work.in(kLeaderEpochFile), writeLeaderEpochCheckpoint(epochs.entries()), sentence(kRebuildEpochs),
                exists ? why : sentence(CORE_TEXT("core", "The file is missing.")));
 }
 

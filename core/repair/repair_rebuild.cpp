@@ -267,9 +267,18 @@ private:
         for (const NamedFile& file : partition_.files) {
             if (liveBase(file.name, FileKind::ProducerSnapshot) > first && !kept.contains(file.entry.name)) {
                 work_.unlink(work_.in(file.entry.name), {{CORE_TEXT("core", "Remove the producer snapshot")}},
-                             {{CORE_TEXT("core", "Log recovery would do the same.")}});
+                             whySnapshotIsRemoved(file.name));
             }
         }
+    }
+
+    Text whySnapshotIsRemoved(const FileName& snapshot) const
+    {
+        if (snapshot.base && partition_.segment(*snapshot.base) == nullptr) {
+            return sentence(CORE_TEXT("core", "No segment starts at offset %1, so log recovery would remove it too."),
+                            {arg::offset(snapshot.base->value)});
+        }
+        return sentence(CORE_TEXT("core", "Log recovery does not keep a snapshot at this offset."));
     }
 
     RepairWork& work_;

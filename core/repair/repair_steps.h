@@ -70,6 +70,8 @@ enum class EpochSource : std::uint8_t {
 void leaderEpochsStep(RepairWork& work, EpochSource source);
 /// Writes these entries of the local log. Those of the offsets in tiered storage stay (tiered_epochs.h).
 void writeEpochsStep(RepairWork& work, std::vector<EpochEntry> entries, const Text& why);
+/// Whether the step writes leader-epoch-checkpoint only because the file is missing or does not match the batches.
+bool rebuildsEpochsFromLog(const PlanStep& step);
 
 // repair_checkpoints.cpp
 /// Sets the partition's line in a root checkpoint, or drops it; all other lines stay byte for byte.

@@ -326,7 +326,7 @@ private Q_SLOTS:
     void fewerRecordsWithoutALossAreExplained()
     {
         verifyInOrder(losslessPlanOf("clusters/tombstone-batch-corrupt"), {"484 readable", "is more compacted"});
-        verifyInOrder(losslessPlanOf("clusters/compacted-from-snapshot"), {"484 readable", "offsets have no record"});
+        verifyInOrder(losslessPlanOf("clusters/compacted-from-snapshot"), {"484 readable", "are removed here too"});
         verifyInOrder(losslessPlanOf("clusters/old-topic-dir-electable"),
                       {"300 readable", "an earlier topic", "3 producer snapshots"});
     }
@@ -393,16 +393,16 @@ private Q_SLOTS:
     {
         verifyInOrder(losslessPlanOf("account/base-offset"), {"338 readable", "355 readable", "1. Recover 17 records"});
         verifyInOrder(losslessPlanOf("clusters/tombstone-batch-corrupt"),
-                      {"the records at 20 offsets", "offsets 60 to 1219", "include the 20 offsets"});
+                      {"Recover the corrupt records", "offsets 60 to 1139", "the 20 corrupt offsets", "replaced too"});
         verifyInOrder(losslessPlanOf("drills/d-torn-tails"),
-                      {"1. Recover 300 records", "300 records", "100 records", "counted once"});
+                      {"1. Recover the corrupt records", "300 records", "100 records"});
     }
 
-    void aMarkerAtALostOffsetIsExplained()
+    void aMarkerAtALostOffsetCountsAsLost()
     {
         const std::string folder = test::fixture("account/emptied-segment");
         verifyInOrder(test::runCli({"repair", folder, "--accept-loss", "--dry-run"}).out,
-                      {"26 lost", "marker at offset 28", "at most 27 records"});
+                      {"27 missing", "After:  12 readable", "27 lost", "at most 27 records", "again at offset 28"});
     }
 
     void aLongListCountsWhatItLeavesOut()

@@ -62,7 +62,6 @@ void printActionDetails(Session& session, const core::PlanAction& action, const 
         printPlanLine(session, indent, line);
     }
     printUnlisted(session, indent, action.unlisted);
-    printPlanLine(session, indent, action.remark);
 }
 
 /// Explains why a replica that gets another's batches ends up with fewer records than the figures let one expect.
@@ -70,9 +69,10 @@ void printActionDetails(Session& session, const core::PlanAction& action, const 
 core::Text whyFewerRecords(const core::PlanSummary& summary, const core::PlanSummary::Replica& replica,
                            std::span<const core::Finding> problems)
 {
-    const bool getsBatches = std::ranges::any_of(summary.copies, [&replica](const core::CopiedBatches& copy) {
+    const auto goesToReplica = [&replica](const core::CopiedBatches& copy) {
         return copy.logDir == replica.before.logDir && copy.partition == replica.partition();
-    });
+    };
+    const bool getsBatches = std::ranges::any_of(summary.copies, goesToReplica);
     if (!getsBatches || !summary.lost.empty() || !summary.otherLosses.empty()) {
         return {};
     }
@@ -93,28 +93,47 @@ core::Text whyFewerRecords(const core::PlanSummary& summary, const core::PlanSum
     if (growthOf(core::OffsetState::Compacted) <= 0) {
         return {};
     }
+    if (hasFewerRecords) {
+        return core::sentence(
+            CORE_TEXT("core", "Fewer records remain because the source replica is more compacted. No data is lost."));
+    }
+
+    const bool replacesRecords = std::ranges::any_of(summary.copies, [&](const core::CopiedBatches& copy) {
+        return goesToReplica(copy) && replica.hadRecordsIn(copy.offsets);
+    });
+    if (replacesRecords) {
+        return core::sentence(CORE_TEXT("core", "The source's compacted log replaces this one, so records that "
+                                                "compaction has removed there are removed here too."));
+    }
     return core::sentence(
-        hasFewerRecords
-            ? CORE_TEXT("core", "Fewer records remain because the source replica is more compacted. No data is lost.")
-            : CORE_TEXT("core", "The source replica is compacted, so some of the restored offsets have no record."));
+        CORE_TEXT("core", "The source replica is compacted, so some of the restored offsets have no record."));
 }
 
-/// Explains why fewer offsets end up as lost than the plan lists. Empty if no marker takes one of them.
-core::Text whyFewerLostOffsets(const core::PlanSummary::Replica& replica)
+/// A transaction marker that the repair writes at a lost offset is readable, but brings no record back. Counting it as
+/// lost makes the sum agree with the loss that the plan announces.
+std::vector<core::SumPart> partsWithMarkersAsLost(const core::Account& account, std::int64_t markers)
 {
-    if (replica.markers.empty()) {
-        return {};
+    std::vector<core::SumPart> parts = core::sumParts(account);
+    const auto readable = std::ranges::find(parts, core::OffsetState::Readable, &core::SumPart::state);
+    if (markers == 0 || readable == parts.end()) {
+        return parts;
     }
-    return core::sentence(CORE_TEXT("core", "The repair writes a transaction marker at %1, which is among the lost "
-                                            "offsets below but counts as readable here."),
-                          {core::arg::text(core::offsetsPhrase(replica.markers))});
+    readable->offsets -= markers;
+
+    const auto lost = std::ranges::find(parts, core::OffsetState::GivenUp, &core::SumPart::state);
+    if (lost != parts.end()) {
+        lost->offsets += markers;
+    } else {
+        parts.push_back({.state = core::OffsetState::GivenUp, .offsets = markers});
+    }
+    return parts;
 }
 
 /// Returns "2,894 readable, 123 lost". The words of `check` for lost offsets would speak of a repair in the past.
-core::Text sumInPlanPhrase(const core::Account& account)
+core::Text sumInPlanPhrase(const core::Account& account, std::int64_t markersAtLostOffsets = 0)
 {
     core::Text sum;
-    for (const core::SumPart& part : core::sumParts(account)) {
+    for (const core::SumPart& part : partsWithMarkersAsLost(account, markersAtLostOffsets)) {
         const core::Text words = part.state == core::OffsetState::GivenUp
                                      ? core::sentence(CORE_TEXT("core", "%1 lost"), {core::arg::count(part.offsets)})
                                      : core::partPhrase(account, part);
@@ -127,7 +146,7 @@ core::Text sumInPlanPhrase(const core::Account& account)
 void printAccountChange(Session& session, const core::PlanSummary::Replica& replica)
 {
     const core::Text now = sumInPlanPhrase(replica.before.account);
-    core::Text after = sumInPlanPhrase(replica.after);
+    core::Text after = sumInPlanPhrase(replica.after, replica.markers.size());
     if (after == now) {
         after = core::sentence(CORE_TEXT("core", "the same"));
     }
@@ -170,7 +189,6 @@ void printAccounts(Session& session, const core::PlanSummary& summary, std::span
                       {core::arg::path(ambiguous ? replica->path : replica->before.name)}, core::Tone::Strong);
         printAccountChange(session, *replica);
         printPlanLine(session, "  ", whyFewerRecords(summary, *replica, problems));
-        printPlanLine(session, "  ", whyFewerLostOffsets(*replica));
     }
 
     if (listed < replicas.size()) {

@@ -115,11 +115,16 @@ bool startsAfterTarget(const RestoreTarget& target, std::size_t source)
     return target.state().end <= other.start && knowsItsEpochs && other.epochs.front().startOffset >= other.start;
 }
 
-/// Whether both know the leader epoch of the last offset before one of them ends or diverges, and it is the same.
-bool agreeOnLastCommonEpoch(const ReplicaState& own, const ReplicaState& other)
+/// Returns the last offset before one of the replicas ends or diverges.
+Offset lastCommonOffset(const ReplicaState& own, const ReplicaState& other)
 {
-    const Offset last = std::min({own.end, other.end, firstEpochConflict(own, other).value_or(other.end)}) + -1;
-    return own.epochAt(last) && own.epochAt(last) == other.epochAt(last);
+    return std::min({own.end, other.end, firstEpochConflict(own, other).value_or(other.end)}) + -1;
+}
+
+/// Whether both know the leader epoch of this offset, and it is the same.
+bool agreeOnEpochAt(const ReplicaState& own, const ReplicaState& other, Offset offset)
+{
+    return own.epochAt(offset) && own.epochAt(offset) == other.epochAt(offset);
 }
 
 /// Proofs 3 and 4, which are weaker. They are for replicas without a batch that can be compared.
@@ -142,16 +147,20 @@ std::optional<Text> proofByNameAndTopicId(const RestoreTarget& target, std::size
         //   - keepsNothing(): it may reach to 120, but has diverged at 80. See proofByCommonBatch().
         const bool hasNothingToCompare =
             targetIsEmpty || target.needs().outdated || startsAfterTarget(target, source) || target.keepsNothing();
-        if (hasNothingToCompare) {
+        // If a diverged end is replaced, the comparison of the replicas has found the divergence by the epochs, so they
+        // are not compared again.
+        if (hasNothingToCompare || target.needs().mustReplaceDivergedEnd) {
             return sentence(CORE_TEXT("core", "The source is the same partition, with the topic ID %1."),
                             {arg::name(topicId)});
         }
-        // For a target whose diverged end is replaced, "the same leader epochs" are those before the divergence. The
-        // comparison of the replicas has found that offset by the epochs, so they are not compared again.
-        if (target.needs().mustReplaceDivergedEnd || agreeOnLastCommonEpoch(target.state(), target.stateOf(source))) {
+
+        const Offset last = lastCommonOffset(target.state(), target.stateOf(source));
+        if (agreeOnEpochAt(target.state(), target.stateOf(source), last)) {
             return sentence(
-                CORE_TEXT("core", "The source is the same partition, with the topic ID %1 and the same leader epochs."),
-                {arg::name(topicId)});
+                CORE_TEXT(
+                    "core",
+                    "The source is the same partition, with the topic ID %1 and the same leader epoch at offset %2."),
+                {arg::name(topicId), arg::offset(last.value)});
         }
     }
 
@@ -170,7 +179,7 @@ Text proveSameLog(const RestoreTarget& target, std::size_t source, const PieceLo
     // When the target's log is written anew, its own intact batches are copied into it like any others. They need no
     // proof, but the plan shows a sentence for each source.
     if (source == target.index) {
-        return sentence(CORE_TEXT("core", "These batches come from this replica and are kept."));
+        return sentence(CORE_TEXT("core", "These are the replica's own batches, and they stay unchanged."));
     }
     // Proof 1 needs no test here. A target of another topic ID only gets fills if the cluster metadata names the
     // current ID, so the assignment is there. And findFills() takes no replica of another topic ID as a source.

@@ -131,8 +131,8 @@ Result<RepairOutcome> lowerLogStart(const RepairStage& logDir, const std::string
     return makeRepair(logDir, dir, settings, context, [&](RepairWork& work) {
         const PartitionDir partition = work.partition();
         const Text why = sentence(
-            CORE_TEXT("core", "This replica adopted the log start offset %1 from a leader whose older segments were "
-                              "missing. If that value were kept, retention would delete the restored records again."),
+            CORE_TEXT("core",
+                      "With the adopted log start offset %1, retention would delete the restored records again."),
             {arg::offset(spread.adopted.value)});
 
         // Without an entry in the checkpoint, a log starts at its first segment.

@@ -8,6 +8,7 @@
 
 #include <algorithm>
 
+#include "core/health/replicas/replica_phrases.h"
 #include "core/io/content_parts.h"
 #include "core/io/disk_file.h"
 #include "core/io/growing_content.h"
@@ -199,7 +200,13 @@ private:
         }
 
         const bool hasOneSource = sources.size() == 1 && next == pieces.size();
-        return {.what = sentence(CORE_TEXT("core", "Restore %1"), {arg::text(*ranges)}),
+        Text what = sentence(CORE_TEXT("core", "Restore %1"), {arg::text(*ranges)});
+        // The target's own batches are written again if their segment does not stay, which restores nothing.
+        if (hasOneSource && sources.contains(target_.index)) {
+            const OffsetSpan kept{pieces.front().run.offsets.from, pieces.back().run.offsets.to};
+            what = sentence(CORE_TEXT("core", "Keep %1 in this file"), {arg::text(offsetsPhrase(OffsetSet({kept})))});
+        }
+        return {.what = std::move(what),
                 .why = proofsOf(sources),
                 .copiedFrom = hasOneSource ? target_.surveyed.files[*sources.begin()].shown : std::string()};
     }

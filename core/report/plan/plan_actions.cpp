@@ -15,10 +15,11 @@ namespace core {
 
 namespace {
 
-/// Returns "17 records", as the argument of a sentence.
-TextArg recoveredRecordsIn(std::span<const DamagedRecords> ranges)
+/// Returns "17 records", or no figure if some of the offsets may have no record.
+Text correctedRecordsPhrase(std::span<const DamagedRecords> ranges)
 {
-    return arg::text(recordsOrOffsetsPhrase(countOf(ranges)));
+    const RecordCount count = countOf(ranges);
+    return count.onlyRecords ? recordsPhrase(count) : sentence(CORE_TEXT("core", "the unreadable records"));
 }
 
 /// Says what the copies do if their offsets were neither corrupt nor missing in the target, so none is "recovered".
@@ -35,9 +36,7 @@ Text copyActionWithoutRecovery(const PlanSummary& summary)
     // With overlapping segments, the replacement may only delete files, although all offsets count as copied.
     const auto replaces = [&summary](const CopiedBatches& copy) {
         const PlanSummary::Replica* const target = summary.targetOf(copy);
-        return target != nullptr &&
-               !commonOffsets(offsetsIn(target->before.account, OffsetState::Readable), OffsetSet({copy.offsets}))
-                    .empty();
+        return target != nullptr && target->hadRecordsIn(copy.offsets);
     };
     if (std::ranges::all_of(summary.copies, replaces)) {
         return sentence(CORE_TEXT("core", "Make the log match another replica by replacing the files that differ."));
@@ -45,19 +44,41 @@ Text copyActionWithoutRecovery(const PlanSummary& summary)
     return sentence(CORE_TEXT("core", "Copy batches from another replica, so that the replicas agree."));
 }
 
-/// Whether some offsets are copied to more than one replica, so that the copies add up to more than is recovered.
-bool copiesOffsetsTwice(const PlanSummary& summary)
+/// Whether the lines of the copies add up to this number of records. They do not if a log is compacted, if several
+/// replicas get the same records, or if a copy is longer than the damage.
+bool copiesAddUpTo(const PlanSummary& summary, RecordCount count)
 {
-    std::map<std::string, OffsetSet> copiedByPartition;
+    std::int64_t offsets = 0;
     for (const CopiedBatches& copy : summary.copies) {
-        OffsetSet& copied = copiedByPartition[copy.partition];
-        const OffsetSet offsets({copy.offsets});
-        if (!commonOffsets(copied, offsets).empty()) {
-            return true;
-        }
-        copied = copied | offsets;
+        offsets += std::min(copy.offsets.size(), INT64_MAX - offsets);
     }
-    return false;
+    return count.onlyRecords && offsets == count.offsets;
+}
+
+bool copiesRecoverOffsetsIn(const PlanSummary& summary, OffsetState state)
+{
+    return std::ranges::any_of(summary.copies, [&](const CopiedBatches& copy) {
+        const PlanSummary::Replica* const target = summary.targetOf(copy);
+        return target != nullptr && target->countRecovered(state, copy.offsets) > 0;
+    });
+}
+
+/// Returns "17 records", or "the missing records" if the lines below the action would not add up to the figure.
+Text copiedRecordsPhrase(const PlanSummary& summary)
+{
+    if (const RecordCount count = countOf(summary.copied); copiesAddUpTo(summary, count)) {
+        return recordsPhrase(count);
+    }
+
+    const bool hasCorrupt = copiesRecoverOffsetsIn(summary, OffsetState::Corrupt);
+    const bool hasMissing = copiesRecoverOffsetsIn(summary, OffsetState::Missing);
+    if (hasCorrupt && !hasMissing) {
+        return sentence(CORE_TEXT("core", "the corrupt records"));
+    }
+    if (hasMissing && !hasCorrupt) {
+        return sentence(CORE_TEXT("core", "the missing records"));
+    }
+    return sentence(CORE_TEXT("core", "the corrupt or missing records"));
 }
 
 /// Says which records the plan loses. Those that are missing already are counted apart from those that it discards.
@@ -117,7 +138,7 @@ private:
         std::ranges::transform(summary_.corrections, std::back_inserter(corrected), &PlanSummary::Correction::range);
 
         PlanAction action{.text = sentence(CORE_TEXT("core", "Recover %1 by correcting the files."),
-                                           {recoveredRecordsIn(corrected)})};
+                                           {arg::text(correctedRecordsPhrase(corrected))})};
         for (const PlanSummary::Correction& correction : listedRows(summary_.corrections, action)) {
             action.lines.push_back(lines_.correctionLine(correction));
         }
@@ -134,11 +155,8 @@ private:
         if (summary_.copied.empty()) {
             action.text = copyActionWithoutRecovery(summary_);
         } else {
-            action.text =
-                sentence(CORE_TEXT("core", "Recover %1 from another replica."), {recoveredRecordsIn(summary_.copied)});
-            if (copiesOffsetsTwice(summary_)) {
-                action.remark = sentence(CORE_TEXT("core", "Records that several replicas lack are counted once."));
-            }
+            action.text = sentence(CORE_TEXT("core", "Recover %1 from another replica."),
+                                   {arg::text(copiedRecordsPhrase(summary_))});
         }
 
         for (const CopiedBatches& batches : listedRows(summary_.copies, action)) {
@@ -190,9 +208,9 @@ private:
             action.text = sentence(CORE_TEXT("core", "Discard the bytes that hold no complete batch."));
         } else {
             const LostRange& lost = summary_.otherLosses.front();
-            action.text = {{CORE_TEXT_N("core", "Discard %n bytes at offset %2 of %1, which hold no complete batch."),
-                            "Discard %n byte at offset %2 of %1, which holds no complete batch."},
-                           {arg::path(lost.dir), arg::offset(lost.from.value)},
+            action.text = {{CORE_TEXT_N("core", "Discard %n bytes of %1 that hold no complete batch."),
+                            "Discard %n byte of %1 that holds no complete batch."},
+                           {arg::path(lost.dir)},
                            static_cast<std::int64_t>(lost.bytes)};
             action.lines = summary_.transactions;
         }

@@ -11,7 +11,6 @@ struct PlanAction {
     RangeTable lost = {};         // the offsets that the action loses
     std::vector<Text> lines = {}; // its other details
     Text unlisted = {};           // a sentence about the lines that StageOptions::mostRows has left out
-    Text remark = {};             // how to match the figures of `lines` with that of `text`; mostly empty
 };
 
 /// Returns nothing if the plan neither loses anything nor concerns the records of a replica.

@@ -61,20 +61,37 @@ Text amountOfCopy(const CopiedBatches& copy, const PlanSummary::Replica* target)
     return sentence(CORE_TEXT("core", "%1, %2"), {arg::text(recordsPhrase({.offsets = copy.offsets.size()})), size});
 }
 
+Sentence damagedShareFormat(std::int64_t corrupt, std::int64_t missing)
+{
+    if (corrupt == 0) {
+        return {CORE_TEXT_N("core", "This includes the %n missing offsets."), "This includes the %n missing offset."};
+    }
+    if (missing == 0) {
+        return {CORE_TEXT_N("core", "This includes the %n corrupt offsets."), "This includes the %n corrupt offset."};
+    }
+    return {CORE_TEXT_N("core", "This includes the %n corrupt or missing offsets."),
+            "This includes the %n corrupt or missing offset."};
+}
+
 /// A compacted log is restored as a whole, so a copy can be much longer than the damage that it repairs.
 Text damagedShareOfCopy(const CopiedBatches& copy, const PlanSummary::Replica* target)
 {
     if (target == nullptr) {
         return {};
     }
-    const std::int64_t damaged = commonOffsets(target->recovered, OffsetSet({copy.offsets})).size();
+    const std::int64_t corrupt = target->countRecovered(OffsetState::Corrupt, copy.offsets);
+    const std::int64_t missing = target->countRecovered(OffsetState::Missing, copy.offsets);
+    const std::int64_t damaged = corrupt + missing;
     if (damaged == 0 || damaged == copy.offsets.size()) {
         return {};
     }
-    return {{CORE_TEXT_N("core", "They include the %n offsets that are corrupt or missing there."),
-             "They include the %n offset that is corrupt or missing there."},
-            {},
-            damaged};
+
+    Text share{damagedShareFormat(corrupt, missing), {}, damaged};
+    if (!target->hadRecordsIn(copy.offsets)) {
+        return share;
+    }
+    return joinedParagraph(
+        {share, sentence(CORE_TEXT("core", "The readable records in this range are replaced too."))});
 }
 
 Text describeOtherLoss(const LostRange& lost)
@@ -86,8 +103,8 @@ Text describeOtherLoss(const LostRange& lost)
 
     const KindOfLoss kind = kindOfLoss(lost);
     if (kind == KindOfLoss::BytesWithoutBatch) {
-        return {{CORE_TEXT_N("core", "%n bytes at offset %2 of %1 are lost. They hold no complete batch."),
-                 "%n byte at offset %2 of %1 is lost. It holds no complete batch."},
+        return {{CORE_TEXT_N("core", "%n bytes of %1 are lost near offset %2. They hold no complete batch."),
+                 "%n byte of %1 is lost near offset %2. It holds no complete batch."},
                 {partition, from},
                 bytes};
     }

@@ -13,6 +13,7 @@
 #include "core/io/path.h"
 #include "core/repair/planner/replica_copies.h"
 #include "core/repair/restore/restore_pieces.h"
+#include "core/repair/restore/restore_target.h"
 
 namespace core {
 
@@ -24,6 +25,16 @@ Text brokerOrPathOf(const SurveyedPartition& surveyed, std::size_t replica)
         return sentence(CORE_TEXT("core", "Broker %1"), {arg::number(*node)});
     }
     return sentence("%1", {arg::path(surveyed.files[replica].shown)});
+}
+
+/// Returns the segment in which these runs of one replica have the offset, or nothing if they lack it.
+std::optional<Offset> segmentWithOffset(std::span<const BatchRun> runs, Offset offset)
+{
+    const auto run = std::ranges::upper_bound(runs, offset, {}, [](const BatchRun& each) { return each.offsets.to; });
+    if (run == runs.end() || !run->offsets.contains(offset)) {
+        return std::nullopt;
+    }
+    return run->segment;
 }
 
 /// Appends the batches that the restore of the replica `target` takes from the other replicas.
@@ -39,6 +50,7 @@ void appendCopiedBatches(std::vector<CopiedBatches>& copies, const SurveyedParti
         return;
     }
 
+    const RestoreTarget restored{surveyed, target};
     std::size_t previousSource = target;
     // The pieces are the whole log after the restore, in offset order. Each is a run of batches from one replica.
     for (const auto& [source, batches] : log.pieces) {
@@ -64,6 +76,10 @@ void appendCopiedBatches(std::vector<CopiedBatches>& copies, const SurveyedParti
                               .sourceNode = surveyed.partition.replicas[source].node,
                               .targetNode = surveyed.partition.replicas[target].node});
         }
+        copies.back().pieces.push_back(
+            {.offsets = batches.offsets,
+             .bytes = batches.bytes,
+             .formerSegment = segmentWithOffset(restored.runsOf(target), batches.offsets.from)});
     }
 }
 

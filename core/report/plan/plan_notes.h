@@ -8,6 +8,13 @@
 
 namespace core {
 
+/// A part of a copy that goes into one segment.
+struct CopiedPiece {
+    OffsetSpan offsets = {};
+    std::uint64_t bytes = 0;
+    std::optional<Offset> formerSegment = {}; // where the target has the first of these offsets before the plan
+};
+
 /// Consecutive batches that one replica gets from another.
 struct CopiedBatches {
     std::string partition = {};
@@ -19,6 +26,7 @@ struct CopiedBatches {
     Text proof = {};  // what shows that the batches belong to the target's log
     std::optional<std::int32_t> sourceNode = {};
     std::optional<std::int32_t> targetNode = {};
+    std::vector<CopiedPiece> pieces = {}; // in offset order
 };
 
 /// The problem with which `check` opens its answer.

@@ -62,6 +62,16 @@ OffsetSet PlanSummary::Replica::leftToTieredStorage() const
     return commonOffsets(newlyTiered, damagedOffsets(before.account)).empty() ? OffsetSet() : newlyTiered;
 }
 
+std::int64_t PlanSummary::Replica::countRecovered(OffsetState state, OffsetSpan offsets) const
+{
+    return commonOffsets(commonOffsets(recovered, OffsetSet({offsets})), offsetsIn(before.account, state)).size();
+}
+
+bool PlanSummary::Replica::hadRecordsIn(OffsetSpan offsets) const
+{
+    return !commonOffsets(offsetsIn(before.account, OffsetState::Readable), OffsetSet({offsets})).empty();
+}
+
 const PlanSummary::Replica* PlanSummary::targetOf(const CopiedBatches& copy) const
 {
     const auto target = std::ranges::find_if(replicas, [&copy](const Replica& replica) {

@@ -36,6 +36,10 @@ struct PlanSummary {
         const std::string& partition() const { return former.dir; }
         /// Returns the offsets that the plan leaves to tiered storage, as a way around corrupt or missing ones.
         OffsetSet leftToTieredStorage() const;
+        /// Counts the recovered offsets within `offsets` that are in this state before the plan.
+        std::int64_t countRecovered(OffsetState state, OffsetSpan offsets) const;
+        /// Whether some of these offsets are readable before the plan.
+        bool hadRecordsIn(OffsetSpan offsets) const;
     };
 
     /// Records that become readable through a correction from the partition's own files.

@@ -45,6 +45,7 @@
 #include "core/report/plan/plan_losses.h"
 #include "core/report/plan/startup_loss.h"
 #include "core/report/plan/write_times.h"
+#include "core/report/plan/written_copies.h"
 
 namespace core {
 
@@ -161,6 +162,7 @@ public:
         }
 
         addReplicas(losses);
+        narrowCopiesToWrittenParts();
         addRemainingDamage();
         addRepeatingBatches();
         addExplainedFiles();
@@ -176,6 +178,23 @@ private:
         summary_.copies = notes_.copies;
         std::ranges::stable_sort(summary_.copies, {},
                                  [](const CopiedBatches& copy) { return std::tie(copy.partition, copy.logDir); });
+    }
+
+    /// Copies that recover nothing stay whole. They stand for a replacement of the log, which may only delete files.
+    void narrowCopiesToWrittenParts()
+    {
+        if (summary_.copied.empty()) {
+            return;
+        }
+        std::vector<CopiedBatches> written;
+        for (const CopiedBatches& copy : summary_.copies) {
+            if (const auto plan = planByLogDir_.find(copy.logDir); plan != planByLogDir_.end()) {
+                std::ranges::move(writtenPartsOf(copy, *plan->second), std::back_inserter(written));
+            } else {
+                written.push_back(copy);
+            }
+        }
+        summary_.copies = std::move(written);
     }
 
     OffsetSet offsetsCopiedTo(const ReplicaAccount& replica) const

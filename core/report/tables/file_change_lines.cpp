@@ -14,8 +14,10 @@
 #include <map>
 #include <set>
 
+#include "core/change/plan_words.h"
 #include "core/format/file_name.h"
 #include "core/health/replicas/replica_phrases.h"
+#include "core/repair/repair_steps.h"
 #include "core/repair/segment_indexes.h"
 
 namespace core {
@@ -150,6 +152,11 @@ StepGroupKey groupKeyOf(const PlanStep& step, bool isInRestoredReplica)
     return {.action = GroupAction::AsEachStepSays, .sharedDetail = english(step.what) + '\n' + english(step.why)};
 }
 
+std::int64_t countRebuiltEpochCheckpoints(const PlanSteps& steps)
+{
+    return std::ranges::count_if(steps, [](const PlanStep* step) { return rebuildsEpochsFromLog(*step); });
+}
+
 /// Directories and logs matter most, so their groups come first. Otherwise the order is that of the plan.
 std::vector<StepGroup> groupSteps(PlanSteps steps)
 {
@@ -163,10 +170,16 @@ std::vector<StepGroup> groupSteps(PlanSteps steps)
         }
     }
 
+    // A single leader epoch checkpoint keeps its own line, which has the more exact reason.
+    const bool joinsEpochsWithIndexes = countRebuiltEpochCheckpoints(steps) > 1;
+
     std::vector<StepGroup> groups;
     std::map<StepGroupKey, std::size_t> indexByKey;
     for (const PlanStep* const step : steps) {
-        const StepGroupKey key = groupKeyOf(*step, restoredDirs.contains(step->dir));
+        StepGroupKey key = groupKeyOf(*step, restoredDirs.contains(step->dir));
+        if (joinsEpochsWithIndexes && rebuildsEpochsFromLog(*step)) {
+            key = {.action = GroupAction::Rebuild};
+        }
         const auto [known, isNew] = indexByKey.try_emplace(key, groups.size());
         if (isNew) {
             groups.push_back({.action = key.action});
@@ -352,6 +365,10 @@ private:
 
     FileChangeLine lineOfStep(const PlanStep& step) const
     {
+        // The default reason, that the directory does not exist, adds nothing.
+        if (step.kind == StepKind::MakeDir && step.why == defaultWhy(step)) {
+            return {.change = sentence(CORE_TEXT("core", "Create the directory %1."), {arg::text(nameOf(step))})};
+        }
         const bool showsSize = style_.showsAllSizes || removesLogData(step);
         return {.change = stepSentenceFor(nameOf(step), step), .size = showsSize ? sizeSentenceOf(step) : Text{}};
     }
@@ -435,6 +452,10 @@ private:
             if (files > 0) {
                 parts.push_back({kind.counted, {}, files});
             }
+        }
+        if (const std::int64_t checkpoints = countRebuiltEpochCheckpoints(steps); checkpoints > 0) {
+            parts.push_back(
+                {{CORE_TEXT_N("core", "%n leader epoch checkpoints"), "%n leader epoch checkpoint"}, {}, checkpoints});
         }
         return listPhrase(parts, parts.size());
     }
