@@ -42,7 +42,7 @@ Text placeOfClusterId(std::string_view line)
             "status.clusterId of Strimzi's Kafka and KafkaNodePool resources (pause their reconciliation first)"));
     }
     if (line.find("/bitnami/") != std::string_view::npos) {
-        return sentence(CORE_TEXT("core", "KAFKA_KRAFT_CLUSTER_ID or the secret of the Helm chart"));
+        return sentence(CORE_TEXT("core", "KAFKA_KRAFT_CLUSTER_ID or the Helm chart's Kubernetes Secret"));
     }
     return sentence(CORE_TEXT("core", "the container's CLUSTER_ID, or --cluster-id of kafka-storage.sh format"));
 }

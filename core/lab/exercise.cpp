@@ -65,7 +65,7 @@ constexpr std::array<ExerciseChoice, 6> kFaultEffects = {{
     {CORE_TEXT("core", "Consumers can miss records without any error"),
      CORE_TEXT("core", "That happens if a wrong index or a gap between segments makes a fetch skip records.")},
     {CORE_TEXT("core", "Only read_committed consumers wait there"),
-     CORE_TEXT("core", "read_committed consumers wait only at a transaction that stays open.")},
+     CORE_TEXT("core", "read_committed consumers are blocked only while a transaction stays open.")},
     {CORE_TEXT("core", "The broker does not start"),
      CORE_TEXT("core", "This fault does not prevent startup. The broker trusts closed segments, and truncates an "
                        "incomplete last batch.")},

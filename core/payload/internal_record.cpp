@@ -81,7 +81,7 @@ void readKeyed(InternalRecord& record, const std::optional<Bytes>& key, const st
     record.tombstone = !value;
     const std::optional<Numbered> typed = key ? readNumbered(*key) : std::nullopt;
     if (!typed) {
-        record.why = key ? Text{{CORE_TEXT("core", "The key is too short to hold a type.")}, {}}
+        record.why = key ? Text{{CORE_TEXT("core", "The key is too short to contain the type field.")}, {}}
                          : Text{{CORE_TEXT("core", "The record has no key.")}, {}};
         return;
     }

@@ -600,7 +600,7 @@ Text whyLeft(const Finding& finding)
 {
     if (finding.count > 1 && mayHaveFlippedBits(finding)) {
         return sentence(CORE_TEXT(
-            "core", "With --restore-bits, the repair recovers each of these batches that has only one flipped bit."));
+            "core", "With --restore-bits, the repair recovers any of these batches that has a single flipped bit."));
     }
     if (hasOneFlippedBit(finding)) {
         return sentence(CORE_TEXT(

@@ -275,8 +275,10 @@ private:
     Text whySnapshotIsRemoved(const FileName& snapshot) const
     {
         if (snapshot.base && partition_.segment(*snapshot.base) == nullptr) {
-            return sentence(CORE_TEXT("core", "No segment starts at offset %1, so log recovery would remove it too."),
-                            {arg::offset(snapshot.base->value)});
+            return sentence(
+                CORE_TEXT("core",
+                          "Log recovery keeps no snapshot at offset %1 either, because no segment starts there."),
+                {arg::offset(snapshot.base->value)});
         }
         return sentence(CORE_TEXT("core", "Log recovery does not keep a snapshot at this offset."));
     }

@@ -2621,7 +2621,7 @@
     </message>
     <message>
         <source>The next startup cannot be predicted: %1.</source>
-        <translation>无法预测下次启动：%1。</translation>
+        <translation>无法预测启动：%1。</translation>
     </message>
     <message>
         <source>The control record at offset %1 should be a transaction marker, but has type %2.</source>
@@ -9032,10 +9032,6 @@
         <translation>leader 切换后，{dir} 的副本可能出现分歧。</translation>
     </message>
     <message>
-        <source>The broker serves a batch of {dir} with a wrong offset or leader epoch.</source>
-        <translation>broker 提供的 {dir} 的一个批次带有错误的偏移量或 Leader Epoch。</translation>
-    </message>
-    <message>
         <source>The broker will not start because of %1.</source>
         <translation>broker 会因 %1 而无法启动。</translation>
     </message>
@@ -10554,10 +10550,6 @@
         <translation>%1 在偏移量 %2 处的消息不同，因此它不是同一个日志。</translation>
     </message>
     <message>
-        <source>Nothing proves that %1 is the same log. Add a segment that overlaps with an intact one here, or put the files into a directory named %2 with their partition.metadata and leader-epoch-checkpoint.</source>
-        <translation>无法证明 %1 是同一个日志。请添加一个与这里完好的日志段有重叠的日志段，或将这些文件连同其 partition.metadata 和 leader-epoch-checkpoint 放入名为 %2 的目录。</translation>
-    </message>
-    <message>
         <source>The records at {lost}. All replicas will have the same gap.</source>
         <translation>位于{lost} 的消息。它们会在所有副本上留下相同的空缺。</translation>
     </message>
@@ -10596,10 +10588,6 @@
     <message>
         <source>A keystore or JAAS configuration cannot be loaded</source>
         <translation>无法加载密钥库或 JAAS 配置</translation>
-    </message>
-    <message>
-        <source>A listener uses TLS or SASL, but its file, password or login entry is missing or wrong.</source>
-        <translation>某个监听器使用 TLS 或 SASL，但其文件、密码或登录条目缺失或有误。</translation>
     </message>
     <message>
         <source>Check the ssl.* and sasl.* settings of every listener, including the controller listener, and make sure that the broker can read those files.</source>
@@ -14710,10 +14698,6 @@
         <translation>%1如果备份中也没有该标记，请加上 --accept-loss。</translation>
     </message>
     <message>
-        <source>These batches come from this replica and are kept.</source>
-        <translation>这些批次保留自此副本本身。</translation>
-    </message>
-    <message>
         <source>Also in %1.</source>
         <translation>还涉及 %1。</translation>
     </message>
@@ -15432,10 +15416,6 @@
         <translation>这些文件可以解释这条日志，它并不表示损坏。</translation>
     </message>
     <message>
-        <source>The key is too short to hold a type.</source>
-        <translation>键太短，无法得知类型。</translation>
-    </message>
-    <message>
         <source>The value is too short to hold a version.</source>
         <translation>值太短，无法得知版本。</translation>
     </message>
@@ -15968,10 +15948,6 @@
     <message>
         <source>explain takes either WHAT or log files, plus at most one PATH; put quotes around a log line or a term</source>
         <translation>explain 接受 WHAT 或服务端日志文件，以及最多一个 PATH；日志行或术语请加引号</translation>
-    </message>
-    <message>
-        <source>PATH is checked only when explaining a log message, a finding id, a file name or a setting</source>
-        <translation>只有解释日志行、检查结果 ID、文件名或配置项时才会检查 PATH</translation>
     </message>
     <message>
         <source>%1 has no batch at that position</source>
@@ -21588,10 +21564,6 @@
         <translation>%1 及其中的归档文件都不含 Kafka 日志目录、分区或日志段。</translation>
     </message>
     <message>
-        <source>This replica adopted the log start offset %1 from a leader whose older segments were missing. If that value were kept, retention would delete the restored records again.</source>
-        <translation>此副本从一个缺少较早日志段的 leader 那里接受了日志起始偏移量 %1。如果保留该值，保留策略会再次删除恢复的消息。</translation>
-    </message>
-    <message>
         <source>Other replicas have adopted the log start offset %1, so retention would delete the restored records again. Before any broker starts, remove the line for %2 from this file on every broker, or repair all their log directories together.</source>
         <translation>其他副本已采用日志起始偏移量 %1，因此保留策略会再次删除恢复的消息。请在启动任何 broker 之前，在每个 broker 上从此文件中删除 %2 的那一行，或者一起修复它们的全部日志目录。</translation>
     </message>
@@ -21833,12 +21805,6 @@
         <source>They were written between %1 and %2.</source>
         <translation>它们写入于 %1 至 %2 之间。</translation>
     </message>
-    <message numerus="yes">
-        <source>Consumers of {dir} skip %n records, which are intact in tiered storage.</source>
-        <translation>
-            <numerusform>{dir} 的消费者会跳过 %n 条消息，这些消息在分层存储中完好。</numerusform>
-        </translation>
-    </message>
     <message>
         <source>A batch or segment was lost. Compaction did not cause the gap, because it would also have removed the record at offset {witness}, which has no key.</source>
         <translation>丢失了批次或日志段。空缺不是日志压实造成的，否则偏移量 {witness} 处没有键的消息也会被移除。</translation>
@@ -22002,10 +21968,6 @@
     <message>
         <source>no replica has an intact copy of the batch at offset %1, but the copy in %2 has only one flipped bit. Repair that replica with --restore-bits to recover the batch</source>
         <translation>没有任何副本完好地保存着偏移量 %1 处的批次，但在 %2 中它只有一个比特翻转。使用 --restore-bits 修复该副本即可恢复此批次</translation>
-    </message>
-    <message>
-        <source>With --restore-bits, the repair recovers each of these batches that has only one flipped bit.</source>
-        <translation>使用 --restore-bits 可恢复其中只有一个比特翻转的批次。</translation>
     </message>
     <message>
         <source>The cause is a single flipped bit. With --restore-bits, the repair corrects it without any loss.</source>
@@ -22316,10 +22278,6 @@
     <message>
         <source>That happens if a wrong index or a gap between segments makes a fetch skip records.</source>
         <translation>错误的索引或日志段之间的空缺使拉取跳过消息时，才会出现这种情况。</translation>
-    </message>
-    <message>
-        <source>read_committed consumers wait only at a transaction that stays open.</source>
-        <translation>read_committed 消费者只会在一直未结束的事务处等待。</translation>
     </message>
     <message>
         <source>This fault does not prevent startup. The broker trusts closed segments, and truncates an incomplete last batch.</source>
@@ -23864,10 +23822,6 @@
         <translation>Strimzi 的 Kafka 和 KafkaNodePool 资源的 status.clusterId（先暂停其调谐）</translation>
     </message>
     <message>
-        <source>KAFKA_KRAFT_CLUSTER_ID or the secret of the Helm chart</source>
-        <translation>KAFKA_KRAFT_CLUSTER_ID 或 Helm chart 的 Secret</translation>
-    </message>
-    <message>
         <source>the container&apos;s CLUSTER_ID, or --cluster-id of kafka-storage.sh format</source>
         <translation>容器的 CLUSTER_ID，或 kafka-storage.sh format 的 --cluster-id</translation>
     </message>
@@ -24610,10 +24564,6 @@
         <translation>来源是同一个分区，主题 ID 为 %1。</translation>
     </message>
     <message>
-        <source>The source is the same partition, with the topic ID %1 and the same leader epochs.</source>
-        <translation>来源是同一个分区，主题 ID 为 %1，Leader Epoch 也相同。</translation>
-    </message>
-    <message>
         <source>The source is the same partition, and this replica has no batches that could conflict with it.</source>
         <translation>来源是同一个分区，且此副本没有可能与之冲突的批次。</translation>
     </message>
@@ -24750,10 +24700,6 @@
         <translation>请在生产者的日志中查找发送失败的消息并重新发送。为避免再次发生，请在生产者启动前创建主题。</translation>
     </message>
     <message>
-        <source>The metadata log of {broker} is incomplete. The node must fetch the rest at startup.</source>
-        <translation>{broker} 的元数据日志不完整，该节点启动时必须拉取其余部分。</translation>
-    </message>
-    <message>
         <source>If you still need the exported records, produce them again. They get new offsets, and so replace any newer values of the same keys.</source>
         <translation>如果仍需要导出的消息，请重新生产。它们会获得新的偏移量，因此会覆盖相同键的较新值。</translation>
     </message>
@@ -24810,10 +24756,6 @@
     <message>
         <source>The other replica has a newer leader epoch, so {broker} will truncate to offset {offset} as its follower.</source>
         <translation>另一个副本的 Leader Epoch 更新，因此 {broker} 成为其 Follower 后会截断到偏移量 {offset}。</translation>
-    </message>
-    <message>
-        <source>The replica on {broker} differs from {other} at offset {offset}, and was compacted beyond that offset. If it is only truncated, it rejoins the ISR without the keys whose older values compaction removed.</source>
-        <translation>{broker} 上的副本与 {other} 在偏移量 {offset} 处不一致，且日志压实已越过该偏移量。如果只做截断，它重新加入 ISR 时会缺少旧值已被压实删除的键。</translation>
     </message>
     <message>
         <source>Mount each volume on the broker that it belongs to. Edit meta.properties only if the log directory was moved on purpose.</source>
@@ -25100,10 +25042,6 @@
         <translation>如果 {broker} 当选 Leader，其他副本会截断日志与它保持一致。根据 {metadataMinute} 的元数据，它有资格当选。</translation>
     </message>
     <message>
-        <source>Once you have started the brokers, produce the exported records again if you still need them. They get new offsets. It is normal that a check before that start still reports this problem.</source>
-        <translation>启动各 broker 之后，如果仍需要导出的消息，请重新生产，它们会获得新的偏移量。启动之前的检查仍会报告此问题，这是正常的。</translation>
-    </message>
-    <message>
         <source>Check again to get the command that restores the replicas of {broker}, and start that broker only when a check says so.</source>
         <translation>再次检查，以获得恢复 {broker} 各副本的命令。只有检查结果允许后，才启动该 broker。</translation>
     </message>
@@ -25114,14 +25052,6 @@
     <message>
         <source>The repair is optional, because this replica starts as a follower and fetches the missing records.</source>
         <translation>可以不修复，因为此副本会以 Follower 身份启动并拉取缺失的消息。</translation>
-    </message>
-    <message>
-        <source>Records of {dir} are corrupt or missing on {broker}, but tiered storage or another replica has them.</source>
-        <translation>{broker} 上 {dir} 的部分消息已损坏或缺失，但分层存储或其他副本中还有这些消息。</translation>
-    </message>
-    <message>
-        <source>The metadata log of {broker} is corrupt. The node must fetch the affected part again at startup.</source>
-        <translation>{broker} 的元数据日志已损坏。该节点启动时必须重新拉取受影响的部分。</translation>
     </message>
     <message>
         <source>The directory is missing on {broker}, and with it the records at {offsets}. {intact}</source>
@@ -25296,10 +25226,6 @@
         <translation>以下位置的消息缺失：%1。</translation>
     </message>
     <message>
-        <source>If these files were copied from a running broker, ignore this problem.</source>
-        <translation>如果这些文件是从运行中的 broker 复制的，可以忽略此问题。</translation>
-    </message>
-    <message>
         <source>If the broker crashed, %1</source>
         <translation>如果 broker 曾崩溃：%1</translation>
     </message>
@@ -25448,10 +25374,6 @@
         </translation>
     </message>
     <message>
-        <source>Log recovery would do the same.</source>
-        <translation>日志恢复也会这样做。</translation>
-    </message>
-    <message>
         <source>Rewrite the segment with the records that can be decoded</source>
         <translation>用能解码的消息重写日志段</translation>
     </message>
@@ -25530,22 +25452,12 @@
         <translation>通过更正文件恢复 %1。</translation>
     </message>
     <message>
-        <source>Records that several replicas lack are counted once.</source>
-        <translation>多个副本都缺少的消息只计一次。</translation>
-    </message>
-    <message>
         <source>The broker then reads %1 of %2 from tiered storage.</source>
         <translation>之后 broker 会从分层存储读取 %2 的%1。</translation>
     </message>
     <message>
         <source>Make the local log start after the corrupt or missing data.</source>
         <translation>让本地日志从损坏或缺失的数据之后开始。</translation>
-    </message>
-    <message numerus="yes">
-        <source>Discard %n bytes at offset %2 of %1, which hold no complete batch.</source>
-        <translation>
-            <numerusform>丢弃 %1 中偏移量 %2 处的 %n 字节，其中没有完整的批次。</numerusform>
-        </translation>
     </message>
     <message>
         <source>This plan does not restore %1 that another replica or tiered storage has. Run `seglens check` afterwards for the next steps.</source>
@@ -25638,18 +25550,6 @@
     <message>
         <source>%1 are missing: %2.</source>
         <translation>%1 缺失：%2。</translation>
-    </message>
-    <message numerus="yes">
-        <source>They include the %n offsets that are corrupt or missing there.</source>
-        <translation>
-            <numerusform>其中包括目标副本上损坏或缺失的 %n 个偏移量。</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n bytes at offset %2 of %1 are lost. They hold no complete batch.</source>
-        <translation>
-            <numerusform>%1 中偏移量 %2 处的 %n 字节将丢失，其中没有完整的批次。</numerusform>
-        </translation>
     </message>
     <message numerus="yes">
         <source>%n records of %1 are lost, because their batches (%3 bytes) repeat offsets before %2.</source>
@@ -26396,18 +26296,6 @@
         <translation>在接受丢失之前，请先查看其他 broker 上是否有该分区的副本。如果有，请将其复制到这里，再用 %1 从中恢复消息。</translation>
     </message>
     <message>
-        <source>Seglens has no safe repair for this problem. %1.</source>
-        <translation>Seglens 无法安全地修复此问题。%1。</translation>
-    </message>
-    <message>
-        <source>Seglens has no safe repair for this problem, because %1.</source>
-        <translation>Seglens 无法安全地修复此问题，因为%1。</translation>
-    </message>
-    <message>
-        <source>%1 Back up the files, and do not start any broker until you have decided what to keep.</source>
-        <translation>%1请备份这些文件，在决定保留哪些数据之前不要启动任何 broker。</translation>
-    </message>
-    <message>
         <source>The simulated repairs left the following problem, so you must fix it by hand. %1 %2</source>
         <translation>模拟修复之后仍存在以下问题，需要你手动修复。%1%2</translation>
     </message>
@@ -26446,10 +26334,6 @@
         <translation>加上 --verbose 可查看完整列表。</translation>
     </message>
     <message>
-        <source>The repair writes a transaction marker at %1, which is among the lost offsets below but counts as readable here.</source>
-        <translation>修复会在%1 处写入事务标记。它属于下面列出的丢失范围，但在这里计为可读。</translation>
-    </message>
-    <message>
         <source>no offsets</source>
         <translation>没有偏移量</translation>
     </message>
@@ -26468,10 +26352,6 @@
         <translation>
             <numerusform>上述丢失还涉及另外 %n 个分区目录，可用 --json 列出。</numerusform>
         </translation>
-    </message>
-    <message>
-        <source>The loss above concerns this partition, but loading this log does not cause it.</source>
-        <translation>上述丢失涉及此分区，但并非由加载此日志造成。</translation>
     </message>
     <message>
         <source>The topic ID for a partition.metadata that is missing or corrupt</source>
@@ -26534,6 +26414,224 @@
     <message>
         <source>Only when the steps above and the last check allow a startup: %1</source>
         <translation>只有前面的步骤和最后一次检查都允许启动时：%1</translation>
+    </message>
+    <message numerus="yes">
+        <source>Consumers of {dir} skip %n records, which were uploaded to tiered storage.</source>
+        <translation>
+            <numerusform>{dir} 的消费者会跳过 %n 条消息，这些消息已上传到分层存储。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The metadata log of {broker} is incomplete. Without a repair, the node fetches the rest at startup.</source>
+        <translation>{broker} 的元数据日志不完整。如果不修复，节点会在启动时拉取其余部分。</translation>
+    </message>
+    <message>
+        <source>The repair is optional, because this replica starts as a follower and catches up with the leader.</source>
+        <translation>修复是可选的，因为此副本会作为 follower 启动并追上 leader。</translation>
+    </message>
+    <message>
+        <source>Records of {dir} are corrupt or missing on {broker}. Some were uploaded to tiered storage, and other replicas have the rest.</source>
+        <translation>{broker} 上 {dir} 的消息损坏或缺失。其中一部分已上传到分层存储，其余的在其他副本上。</translation>
+    </message>
+    <message>
+        <source>Records of {dir} are corrupt or missing on {broker}, but they were uploaded to tiered storage.</source>
+        <translation>{broker} 上 {dir} 的消息损坏或缺失，但它们已上传到分层存储。</translation>
+    </message>
+    <message>
+        <source>The metadata log of {broker} is corrupt. Without a repair, the node fetches that part again at startup.</source>
+        <translation>{broker} 的元数据日志已损坏。如果不修复，节点会在启动时重新拉取该部分。</translation>
+    </message>
+    <message>
+        <source>The replica on {broker} differs from {other} at offset {offset}, and was compacted beyond that offset. As a follower it truncates there and can lose whole keys, as compaction removed their older values.</source>
+        <translation>{broker} 上的副本与 {other} 在偏移量 {offset} 处不一致，且日志压实已越过该偏移量。它作为 follower 会在此处截断，可能彻底丢失某些 key，因为日志压实已删除这些 key 的旧值。</translation>
+    </message>
+    <message>
+        <source>Group {group} committed offset {committedOffset}, but the local log of {dir} starts at {logStart}. The group can still read the earlier offsets only if tiered storage has them.</source>
+        <translation>消费者组 {group} 提交了偏移量 {committedOffset}，但 {dir} 的本地日志从 {logStart} 开始。只有分层存储中还有更早的偏移量，该组才能读到它们。</translation>
+    </message>
+    <message>
+        <source>Otherwise, consumers fall back to auto.offset.reset: by default they skip to the log end.</source>
+        <translation>否则，消费者会按 auto.offset.reset 处理：默认跳到日志末尾。</translation>
+    </message>
+    <message>
+        <source>Group {group} may have missed offsets {committedOffset} to {lastMissed} of {dir}, which are not in the local log.</source>
+        <translation>消费者组 {group} 可能错过了 {dir} 的偏移量 {committedOffset} 到 {lastMissed}，它们不在本地日志中。</translation>
+    </message>
+    <message>
+        <source>If that check finds no problem, start Graylog again.</source>
+        <translation>如果这次检查没有发现问题，再启动 Graylog。</translation>
+    </message>
+    <message>
+        <source>The broker serves a batch of {dir} with wrong offsets.</source>
+        <translation>broker 返回的 {dir} 的一个批次带有错误的偏移量。</translation>
+    </message>
+    <message>
+        <source>The broker serves a batch of {dir} with a wrong leader epoch.</source>
+        <translation>broker 返回的 {dir} 的一个批次带有错误的 leader epoch。</translation>
+    </message>
+    <message numerus="yes">
+        <source>The next startup also discards %n records that are still on disk.</source>
+        <translation>
+            <numerusform>下次启动还会丢弃仍在磁盘上的 %n 条消息。</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>The next startup also discards %n records that are still on disk, because an offset index does not match the log.</source>
+        <translation>
+            <numerusform>由于偏移量索引与日志不符，下次启动还会丢弃仍在磁盘上的 %n 条消息。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>If these files were copied from a running broker, this is not a problem.</source>
+        <translation>如果这些文件是从运行中的 broker 复制的，这就不是问题。</translation>
+    </message>
+    <message>
+        <source>Log recovery does not keep a snapshot at this offset.</source>
+        <translation>日志恢复不会保留此偏移量处的快照。</translation>
+    </message>
+    <message>
+        <source>The source is the same partition, with the topic ID %1 and the same leader epoch at offset %2.</source>
+        <translation>来源是同一个分区，主题 ID 为 %1，偏移量 %2 处的 Leader Epoch 也相同。</translation>
+    </message>
+    <message>
+        <source>These are the replica&apos;s own batches, and they stay unchanged.</source>
+        <translation>这些是此副本自己的批次，内容保持不变。</translation>
+    </message>
+    <message>
+        <source>With the adopted log start offset %1, retention would delete the restored records again.</source>
+        <translation>如果沿用从 leader 接受的日志起始偏移量 %1，保留策略会再次删除恢复的消息。</translation>
+    </message>
+    <message>
+        <source>Keep %1 in this file</source>
+        <translation>在此文件中保留%1</translation>
+    </message>
+    <message>
+        <source>the unreadable records</source>
+        <translation>无法读取的消息</translation>
+    </message>
+    <message>
+        <source>the corrupt records</source>
+        <translation>损坏的消息</translation>
+    </message>
+    <message>
+        <source>the missing records</source>
+        <translation>缺失的消息</translation>
+    </message>
+    <message>
+        <source>the corrupt or missing records</source>
+        <translation>损坏或缺失的消息</translation>
+    </message>
+    <message numerus="yes">
+        <source>Discard %n bytes of %1 that hold no complete batch.</source>
+        <translation>
+            <numerusform>丢弃 %1 中不含完整批次的 %n 字节。</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>This includes the %n missing offsets.</source>
+        <translation>
+            <numerusform>其中包括缺失的 %n 个偏移量。</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>This includes the %n corrupt offsets.</source>
+        <translation>
+            <numerusform>其中包括损坏的 %n 个偏移量。</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>This includes the %n corrupt or missing offsets.</source>
+        <translation>
+            <numerusform>其中包括损坏或缺失的 %n 个偏移量。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The readable records in this range are replaced too.</source>
+        <translation>此范围内可读的消息也会被替换。</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n bytes of %1 are lost near offset %2. They hold no complete batch.</source>
+        <translation>
+            <numerusform>%1 中偏移量 %2 附近的 %n 字节将丢失，其中没有完整的批次。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Create the directory %1.</source>
+        <translation>创建目录 %1。</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n leader epoch checkpoints</source>
+        <translation>
+            <numerusform>%n 个 Leader Epoch 检查点</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1 Nothing is lost by this step, and it can be undone.</source>
+        <translation>%1此步骤不会丢失数据，并且可以撤销。</translation>
+    </message>
+    <message>
+        <source>the problem in %1</source>
+        <translation>%1 中的问题</translation>
+    </message>
+    <message>
+        <source>this problem</source>
+        <translation>此问题</translation>
+    </message>
+    <message>
+        <source>Seglens has no safe repair for %1. %2.</source>
+        <translation>Seglens 无法安全地修复%1。%2。</translation>
+    </message>
+    <message>
+        <source>Seglens has no safe repair for %1, because %2.</source>
+        <translation>Seglens 无法安全地修复%1，因为%2。</translation>
+    </message>
+    <message>
+        <source>Do not start any broker until you have backed up the files and decided what to keep. %1</source>
+        <translation>在备份文件并决定保留哪些数据之前，不要启动任何 broker。%1</translation>
+    </message>
+    <message>
+        <source>The source&apos;s compacted log replaces this one, so records that compaction has removed there are removed here too.</source>
+        <translation>此日志会被来源副本经过压实的日志替换，因此来源中已被压实清除的消息在这里也会被清除。</translation>
+    </message>
+    <message>
+        <source>Once you have started the brokers, produce the exported records again if you still need them. They get new offsets. Until the brokers have run, a check still reports this problem.</source>
+        <translation>启动各 broker 之后，如果仍需要导出的消息，请重新生产，它们会获得新的偏移量。启动之前的检查仍会报告此问题，这是正常的。</translation>
+    </message>
+    <message>
+        <source>KAFKA_KRAFT_CLUSTER_ID or the Helm chart&apos;s Kubernetes Secret</source>
+        <translation>KAFKA_KRAFT_CLUSTER_ID 或 Helm chart 的 Secret</translation>
+    </message>
+    <message>
+        <source>read_committed consumers are blocked only while a transaction stays open.</source>
+        <translation>read_committed 消费者只会在一直未结束的事务处等待。</translation>
+    </message>
+    <message>
+        <source>The key is too short to contain the type field.</source>
+        <translation>键太短，无法得知类型。</translation>
+    </message>
+    <message>
+        <source>With --restore-bits, the repair recovers any of these batches that has a single flipped bit.</source>
+        <translation>使用 --restore-bits 可恢复其中只有一个比特翻转的批次。</translation>
+    </message>
+    <message>
+        <source>Nothing proves that %1 is a copy of this log. Add a segment that overlaps an intact segment of this log, or put the files into a directory named %2 with their partition.metadata and leader-epoch-checkpoint.</source>
+        <translation>无法证明 %1 是同一个日志。请添加一个与这里完好的日志段有重叠的日志段，或将这些文件连同其 partition.metadata 和 leader-epoch-checkpoint 放入名为 %2 的目录。</translation>
+    </message>
+    <message>
+        <source>A listener uses TLS or SASL, but its keystore, truststore, password or JAAS entry is missing or wrong.</source>
+        <translation>某个监听器使用 TLS 或 SASL，但其密钥库、信任库、密码或 JAAS 条目缺失或有误。</translation>
+    </message>
+    <message>
+        <source>PATH is used only to explain a log message, a finding id, a file name or a setting</source>
+        <translation>只有解释日志行、检查结果 ID、文件名或配置项时才会检查 PATH</translation>
+    </message>
+    <message>
+        <source>The loss above affects this partition, but is not caused by loading this log.</source>
+        <translation>上述丢失涉及此分区，但并非由加载此日志造成。</translation>
+    </message>
+    <message>
+        <source>Log recovery keeps no snapshot at offset %1 either, because no segment starts there.</source>
+        <translation>没有日志段从偏移量 %1 开始，因此日志恢复同样不会保留该处的快照。</translation>
     </message>
 </context>
 <context>
@@ -32833,16 +32931,16 @@ Uses Qt %1.</source>
         <translation>预测已取消。</translation>
     </message>
     <message>
-        <source>Can&apos;t predict the startup: %1.</source>
-        <translation>无法预测启动：%1。</translation>
-    </message>
-    <message>
         <source>Predicting startup for all Kafka versions</source>
         <translation>正在预测所有 Kafka 版本的启动</translation>
     </message>
     <message>
         <source>Simulating the directory after startup</source>
         <translation>正在模拟启动后的目录</translation>
+    </message>
+    <message>
+        <source>The next startup cannot be predicted: %1.</source>
+        <translation>无法预测启动：%1。</translation>
     </message>
 </context>
 <context>

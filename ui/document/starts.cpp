@@ -193,7 +193,7 @@ void Starts::predictCurrent()
             } else if (result.error().code == core::Errc::Cancelled) {
                 failure_ = tr("The prediction was cancelled.");
             } else {
-                failure_ = tr("Can't predict the startup: %1.").arg(localized(result.error().message()));
+                failure_ = tr("The next startup cannot be predicted: %1.").arg(localized(result.error().message()));
             }
             emit predicted();
         });

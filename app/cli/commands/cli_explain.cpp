@@ -155,7 +155,7 @@ private:
             diagnoses_.push_back({.place = place});
         } else if (matches_.empty()) {
             session_.note(CORE_TEXT(
-                "core", "PATH is checked only when explaining a log message, a finding id, a file name or a setting"));
+                "core", "PATH is used only to explain a log message, a finding id, a file name or a setting"));
             return;
         }
 

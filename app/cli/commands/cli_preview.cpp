@@ -630,7 +630,7 @@ private:
             sheet.explanation.clear();
         } else if (loss_.concerns(preview.replicaOf(partition)) && !core::isEventful(partition) && next == nullptr) {
             sheet.answer = {core::sentence(
-                CORE_TEXT("core", "The loss above concerns this partition, but loading this log does not cause it."))};
+                CORE_TEXT("core", "The loss above affects this partition, but is not caused by loading this log."))};
         }
         document_.line();
         session_.print(sheet);

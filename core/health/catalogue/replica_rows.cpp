@@ -120,7 +120,7 @@ constexpr StepSpec kExportTail{
 constexpr StepSpec kProduceAgain{
     .text = CORE_TEXT("core",
                       "Once you have started the brokers, produce the exported records again if you still need them. "
-                      "They get new offsets. It is normal that a check before that start still reports this problem."),
+                      "They get new offsets. Until the brokers have run, a check still reports this problem."),
     .kind = StepSpec::OnCluster};
 
 constexpr StepSpec kExportOverlap{

@@ -193,10 +193,11 @@ Text proveSameLog(const RestoreTarget& target, std::size_t source, const PieceLo
     if (const std::optional<Text> proof = proofByNameAndTopicId(target, source)) {
         return *proof;
     }
-    refuse(sentence(CORE_TEXT("core", "Nothing proves that %1 is the same log. Add a segment that overlaps with an "
-                                      "intact one here, or put the files into a directory named %2 with their "
-                                      "partition.metadata and leader-epoch-checkpoint."),
-                    {target.nameOf(source), arg::path(target.dirOf(target.index).dir)}));
+    refuse(
+        sentence(CORE_TEXT("core", "Nothing proves that %1 is a copy of this log. Add a segment that overlaps an "
+                                   "intact segment of this log, or put the files into a directory named %2 with their "
+                                   "partition.metadata and leader-epoch-checkpoint."),
+                 {target.nameOf(source), arg::path(target.dirOf(target.index).dir)}));
 }
 
 } // namespace core

@@ -276,8 +276,9 @@ const LogMessage kBrokerMessages[] = {
                   "while loading Zookeeper JAAS", "Unable to locate a login configuration"},
      .versions = "0.9+",
      .title = CORE_TEXT("core", "A keystore or JAAS configuration cannot be loaded"),
-     .meaning =
-         CORE_TEXT("core", "A listener uses TLS or SASL, but its file, password or login entry is missing or wrong."),
+     .meaning = CORE_TEXT(
+         "core",
+         "A listener uses TLS or SASL, but its keystore, truststore, password or JAAS entry is missing or wrong."),
      .fix = CORE_TEXT("core", "Check the ssl.* and sasl.* settings of every listener, including the controller "
                               "listener, and make sure that the broker can read those files."),
      .impact = Impact::Problem},

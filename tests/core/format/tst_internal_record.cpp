@@ -208,8 +208,8 @@ const Vector kVectors[] = {
      R"({"type":null,"version":null,"key":null,"value":null,"reason":"The record has no key."})",
      "The record has no key."},
     {"half a type", InternalTopic::Groups, "00", "-",
-     R"({"type":null,"version":null,"key":null,"value":null,"reason":"The key is too short to hold a type."})",
-     "The key is too short to hold a type."},
+     R"({"type":null,"version":null,"key":null,"value":null,"reason":"The key is too short to contain the type field."})",
+     "The key is too short to contain the type field."},
     {"half a version", InternalTopic::Groups, kCommitKey, "00",
      R"({"type":"OffsetCommit","version":null,"key":{"group":"c","topic":"t","partition":0},"value":null,)"
      R"("reason":"The value is too short to hold a version."})",
