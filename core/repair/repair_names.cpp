@@ -14,7 +14,7 @@ namespace core {
 
 namespace {
 
-constexpr Sentence kMoveOut{CORE_TEXT("core", "Move it into the backup")};
+constexpr Sentence kMoveOut{CORE_TEXT("core", "Move the file into the backup")};
 
 /// A log that does not get its data's place: an empty one that a start made may go, with its indexes.
 void makeRoom(RepairWork& work, Offset base)
@@ -210,7 +210,7 @@ void moveOutStep(RepairWork& work, const std::string& dir, const Text& why)
     if (work.dir().empty()) {
         loseRecordsIn(work, dir);
     }
-    work.removeDirectory(dir, {kMoveOut}, why);
+    work.removeDirectory(dir, {{CORE_TEXT("core", "Move the directory into the backup")}}, why);
 }
 
 } // namespace core

@@ -224,7 +224,7 @@ void dropUploadedStep(RepairWork& work, Offset last)
     const Text why = whyLocalLogBeginsAt(firstKept->base);
     for (const NamedFile& file : partition.files) {
         if (file.name.base && *file.name.base < firstKept->base && file.name.state == FileState::Live) {
-            work.unlink(work.in(file.entry.name), sentence(CORE_TEXT("core", "Move it into the backup")), why);
+            work.unlink(work.in(file.entry.name), sentence(CORE_TEXT("core", "Move the file into the backup")), why);
         }
     }
 }

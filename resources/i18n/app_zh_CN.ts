@@ -3478,10 +3478,6 @@
         <translation>部分字段没有确定的值，或数量超出一次修复的上限。请在修复后重新检查。</translation>
     </message>
     <message>
-        <source>Move it into the backup</source>
-        <translation>将其移出，放入备份</translation>
-    </message>
-    <message>
         <source>%1 already contains data, so no other file can be renamed to it.</source>
         <translation>%1 已含有数据，因此其他文件不能使用该名称。</translation>
     </message>
@@ -8994,10 +8990,6 @@
     <message>
         <source>Graylog cannot read its journal (a Kafka-format log) past the corrupt bytes in segment {segment}.</source>
         <translation>Graylog 的 journal 是 Kafka 格式的日志，它无法读取日志段 {segment} 中损坏字节之后的内容。</translation>
-    </message>
-    <message>
-        <source>Stop Graylog. Do not delete the journal: it contains the unprocessed messages.</source>
-        <translation>停止 Graylog。不要删除 journal：其中有尚未处理的消息。</translation>
     </message>
     <message>
         <source>The broker can lose records of {dir} and reuse their offsets.</source>
@@ -26458,10 +26450,6 @@
         <translation>消费者组 {group} 可能错过了 {dir} 的偏移量 {committedOffset} 到 {lastMissed}，它们不在本地日志中。</translation>
     </message>
     <message>
-        <source>If that check finds no problem, start Graylog again.</source>
-        <translation>如果这次检查没有发现问题，再启动 Graylog。</translation>
-    </message>
-    <message>
         <source>The broker serves a batch of {dir} with wrong offsets.</source>
         <translation>broker 返回的 {dir} 的一个批次带有错误的偏移量。</translation>
     </message>
@@ -26504,22 +26492,6 @@
     <message>
         <source>Keep %1 in this file</source>
         <translation>在此文件中保留%1</translation>
-    </message>
-    <message>
-        <source>the unreadable records</source>
-        <translation>无法读取的消息</translation>
-    </message>
-    <message>
-        <source>the corrupt records</source>
-        <translation>损坏的消息</translation>
-    </message>
-    <message>
-        <source>the missing records</source>
-        <translation>缺失的消息</translation>
-    </message>
-    <message>
-        <source>the corrupt or missing records</source>
-        <translation>损坏或缺失的消息</translation>
     </message>
     <message numerus="yes">
         <source>Discard %n bytes of %1 that hold no complete batch.</source>
@@ -26632,6 +26604,30 @@
     <message>
         <source>Log recovery keeps no snapshot at offset %1 either, because no segment starts there.</source>
         <translation>没有日志段从偏移量 %1 开始，因此日志恢复同样不会保留该处的快照。</translation>
+    </message>
+    <message>
+        <source>Stop Graylog until the check below finds no problem. Do not delete the journal: it contains the unprocessed messages.</source>
+        <translation>停止 Graylog，直到下面的检查不再发现问题。不要删除 journal：其中有尚未处理的消息。</translation>
+    </message>
+    <message>
+        <source>Move the file into the backup</source>
+        <translation>将该文件移入备份</translation>
+    </message>
+    <message>
+        <source>unreadable records</source>
+        <translation>无法读取的消息</translation>
+    </message>
+    <message>
+        <source>corrupt records</source>
+        <translation>损坏的消息</translation>
+    </message>
+    <message>
+        <source>missing records</source>
+        <translation>缺失的消息</translation>
+    </message>
+    <message>
+        <source>corrupt or missing records</source>
+        <translation>损坏或缺失的消息</translation>
     </message>
 </context>
 <context>

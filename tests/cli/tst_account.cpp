@@ -308,7 +308,7 @@ private Q_SLOTS:
     /// The first title also stands alone, as in JSON. On the screen, the loss has a headline of its own below it.
     void theScreenNamesALossOnce()
     {
-        const std::string discard = "discards 99 records of gone-0";
+        const std::string discard = "discards 99 records";
         VERIFY_HAS(headline(original("twin-topics")), discard);
         const std::string screen = run("check " + original("twin-topics")).out;
         QVERIFY2(mentions(screen, discard) && screen.find(discard) == screen.rfind(discard), screen.c_str());

@@ -135,7 +135,7 @@ private Q_SLOTS:
             std::filesystem::copy_file(log, log.parent_path() / log.stem().concat(" - Copy.log"));
         }
         const std::string out = partition.planOf({"repair"});
-        QVERIFY2(timesPrinted(out, " - Copy.log: Move it") == 8 && timesPrinted(out, "\n    The file has ") == 8,
+        QVERIFY2(timesPrinted(out, " - Copy.log: Move ") == 8 && timesPrinted(out, "\n    The file has ") == 8,
                  out.c_str());
     }
 

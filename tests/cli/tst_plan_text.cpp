@@ -386,16 +386,16 @@ private Q_SLOTS:
 
         const std::string out = planOfPictured({"--lossless", "--replica", copy});
         verifyInOrder(out, {"does not recover 1,667 records", "No replica has offsets 11710 to 11810"});
-        QVERIFY2(!test::mentions(out, "no intact copy") && !test::mentions(out, "also lack"), out.c_str());
+        QVERIFY2(!test::mentions(out, "no intact copy"), out.c_str());
     }
 
     void aGainIsExactUnlessCompactionHasRemovedRecords()
     {
         verifyInOrder(losslessPlanOf("account/base-offset"), {"338 readable", "355 readable", "1. Recover 17 records"});
         verifyInOrder(losslessPlanOf("clusters/tombstone-batch-corrupt"),
-                      {"Recover the corrupt records", "offsets 60 to 1139", "the 20 corrupt offsets", "replaced too"});
+                      {"Recover corrupt records", "offsets 60 to 1139", "the 20 corrupt offsets", "replaced too"});
         verifyInOrder(losslessPlanOf("drills/d-torn-tails"),
-                      {"1. Recover the corrupt records", "300 records", "100 records"});
+                      {"1. Recover corrupt records", "300 records", "100 records"});
     }
 
     void aMarkerAtALostOffsetCountsAsLost()

@@ -46,7 +46,7 @@ private Q_SLOTS:
         add("account", "old-segments-deleted-spread", "advice", "repair case --partition users-0 --accept-loss");
         add("incidents", "tiered-without-metadata", "hold", "no safe repair for the problem in t-0. Offsets");
         add("clusters", "elected-idle", "repair", "idle-0, lower-0 and upper-0: Restore the records");
-        add("incidents", "graylog-journal-after-full-disk", "advice", "start Graylog again");
+        add("incidents", "graylog-journal-after-full-disk", "advice", "Stop Graylog until");
     }
 
     void aStepSaysWhatItDoes()

@@ -41,10 +41,10 @@ constexpr FindingText kCorruptGraylogJournal{
     .inService = CORE_TEXT("core", "Graylog's JournalReader fails there, and new messages pile up unprocessed."),
     .consequence = {CORE_TEXT(
         "core", "Graylog cannot read its journal (a Kafka-format log) past the corrupt bytes in segment {segment}.")},
-    .steps = {{CORE_TEXT("core", "Stop Graylog. Do not delete the journal: it contains the unprocessed messages.")},
+    .steps = {{CORE_TEXT("core", "Stop Graylog until the check below finds no problem. Do not delete the journal: it "
+                                 "contains the unprocessed messages.")},
               kRepairStep,
-              kCheckStep,
-              {CORE_TEXT("core", "If that check finds no problem, start Graylog again.")}}};
+              kCheckStep}};
 
 constexpr FindingText kServeUploadedSegment{
     .fix = {RepairVerb::Clean, true,

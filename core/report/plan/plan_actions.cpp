@@ -8,6 +8,7 @@
 
 #include <algorithm>
 
+#include "core/base/equal_span.h"
 #include "core/health/replicas/replica_phrases.h"
 #include "core/report/plan/damage_phrases.h"
 
@@ -19,7 +20,7 @@ namespace {
 Text correctedRecordsPhrase(std::span<const DamagedRecords> ranges)
 {
     const RecordCount count = countOf(ranges);
-    return count.onlyRecords ? recordsPhrase(count) : sentence(CORE_TEXT("core", "the unreadable records"));
+    return count.onlyRecords ? recordsPhrase(count) : sentence(CORE_TEXT("core", "unreadable records"));
 }
 
 /// Says what the copies do if their offsets were neither corrupt nor missing in the target, so none is "recovered".
@@ -57,13 +58,17 @@ bool copiesAddUpTo(const PlanSummary& summary, RecordCount count)
 
 bool copiesRecoverOffsetsIn(const PlanSummary& summary, OffsetState state)
 {
-    return std::ranges::any_of(summary.copies, [&](const CopiedBatches& copy) {
-        const PlanSummary::Replica* const target = summary.targetOf(copy);
-        return target != nullptr && target->countRecovered(state, copy.offsets) > 0;
-    });
+    for (const PlanSummary::Replica& target : summary.replicas) {
+        for (const CopiedBatches& copy : equalSpan(summary.copies, target.partition(), &CopiedBatches::partition)) {
+            if (copy.logDir == target.before.logDir && target.countRecovered(state, copy.offsets) > 0) {
+                return true;
+            }
+        }
+    }
+    return false;
 }
 
-/// Returns "17 records", or "the missing records" if the lines below the action would not add up to the figure.
+/// Returns "17 records", or "missing records" if the lines below the action would not add up to the figure.
 Text copiedRecordsPhrase(const PlanSummary& summary)
 {
     if (const RecordCount count = countOf(summary.copied); copiesAddUpTo(summary, count)) {
@@ -73,12 +78,12 @@ Text copiedRecordsPhrase(const PlanSummary& summary)
     const bool hasCorrupt = copiesRecoverOffsetsIn(summary, OffsetState::Corrupt);
     const bool hasMissing = copiesRecoverOffsetsIn(summary, OffsetState::Missing);
     if (hasCorrupt && !hasMissing) {
-        return sentence(CORE_TEXT("core", "the corrupt records"));
+        return sentence(CORE_TEXT("core", "corrupt records"));
     }
     if (hasMissing && !hasCorrupt) {
-        return sentence(CORE_TEXT("core", "the missing records"));
+        return sentence(CORE_TEXT("core", "missing records"));
     }
-    return sentence(CORE_TEXT("core", "the corrupt or missing records"));
+    return sentence(CORE_TEXT("core", "corrupt or missing records"));
 }
 
 /// Says which records the plan loses. Those that are missing already are counted apart from those that it discards.

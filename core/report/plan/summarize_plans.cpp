@@ -186,13 +186,14 @@ private:
         if (summary_.copied.empty()) {
             return;
         }
+        std::map<std::size_t, ChangedSegments> changedByLogDir;
+        for (const auto& [logDir, plan] : planByLogDir_) {
+            changedByLogDir[logDir] = segmentsChangedBy(*plan);
+        }
+
         std::vector<CopiedBatches> written;
         for (const CopiedBatches& copy : summary_.copies) {
-            if (const auto plan = planByLogDir_.find(copy.logDir); plan != planByLogDir_.end()) {
-                std::ranges::move(writtenPartsOf(copy, *plan->second), std::back_inserter(written));
-            } else {
-                written.push_back(copy);
-            }
+            std::ranges::move(writtenPartsOf(copy, changedByLogDir[copy.logDir]), std::back_inserter(written));
         }
         summary_.copies = std::move(written);
     }

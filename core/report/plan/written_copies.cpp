@@ -1,36 +1,30 @@
 #include "core/report/plan/written_copies.h"
 
-#include <set>
-
 #include "core/format/file_name.h"
 
 namespace core {
 
-namespace {
-
-/// Returns the base offsets of the .log files that the plan writes, renames or deletes in this partition dir.
-std::set<Offset> segmentsChangedBy(const RepairPlan& plan, const std::string& partition)
+ChangedSegments segmentsChangedBy(const RepairPlan& plan)
 {
-    std::set<Offset> segments;
+    ChangedSegments segments;
     for (const PlanStep& step : plan.steps) {
-        if (step.dir != partition || !step.file.ends_with(".log")) {
+        if (!step.file.ends_with(".log")) {
             continue;
         }
         if (const std::optional<Offset> base = parseFileName(step.file).base) {
-            segments.insert(*base);
+            segments[step.dir].insert(*base);
         }
     }
     return segments;
 }
 
-} // namespace
-
-std::vector<CopiedBatches> writtenPartsOf(const CopiedBatches& copy, const RepairPlan& plan)
+std::vector<CopiedBatches> writtenPartsOf(const CopiedBatches& copy, const ChangedSegments& ofLogDir)
 {
-    const std::set<Offset> changed = segmentsChangedBy(plan, copy.partition);
-    if (changed.empty()) {
+    const auto ofPartition = ofLogDir.find(copy.partition);
+    if (ofPartition == ofLogDir.end()) {
         return {copy};
     }
+    const std::set<Offset>& changed = ofPartition->second;
 
     CopiedBatches emptyPart = copy;
     emptyPart.bytes = 0;

@@ -75,10 +75,10 @@ bool removesLogData(const PlanStep& step)
     return deletesLog(step) || shrinksLog(&step);
 }
 
-/// An action such as "Move it into the backup" cannot follow the names of several files.
-bool callsItsFileIt(const PlanStep& step)
+/// The action of such a step names a second file, so it cannot follow the names of several files.
+bool hasTargetName(const PlanStep& step)
 {
-    return std::string_view(step.what.sentence.many).find(" it ") != std::string_view::npos;
+    return step.kind == StepKind::Rename || step.kind == StepKind::RenameDir || step.kind == StepKind::MoveIn;
 }
 
 bool deletesDerivedFile(const PlanStep& step)
@@ -332,8 +332,7 @@ private:
 
     bool sharesOneLine(const StepGroup& group) const
     {
-        const bool needsSingleFile =
-            group.action == GroupAction::AsEachStepSays && callsItsFileIt(*group.steps.front());
+        const bool needsSingleFile = group.action == GroupAction::AsEachStepSays && hasTargetName(*group.steps.front());
         return group.steps.size() > style_.mostUngroupedFiles && group.action != GroupAction::RemoveLogData &&
                !needsSingleFile;
     }
