@@ -75,6 +75,40 @@ std::string withLowerCaseStart(std::string text)
     return text;
 }
 
+constexpr std::size_t kChineseCharacterBytes = 3; // in UTF-8
+
+/// Chinese characters and their punctuation are U+3000 to U+9FFF, and the full-width forms U+FF00 to U+FF3F.
+bool startsWithChinese(std::string_view text)
+{
+    if (text.size() < kChineseCharacterBytes) {
+        return false;
+    }
+    const auto first = static_cast<unsigned char>(text.front());
+    return (first >= 0xE3 && first <= 0xE9) || text.starts_with("\xEF\xBC");
+}
+
+bool endsWithChinese(std::string_view text)
+{
+    return text.size() >= kChineseCharacterBytes &&
+           startsWithChinese(text.substr(text.size() - kChineseCharacterBytes));
+}
+
+/// Appends a translated phrase to `out`; `rest` is the pattern after its placeholder. Translations put spaces around a
+/// placeholder in case it holds a name or a number, but Chinese has none between two of its own words.
+void appendTranslatedPhrase(std::string& out, std::string_view phrase, std::string_view& rest)
+{
+    const bool followsChinese = out.ends_with(' ') && endsWithChinese(std::string_view(out).substr(0, out.size() - 1));
+    if (followsChinese && startsWithChinese(phrase)) {
+        out.pop_back();
+    }
+    out += phrase;
+
+    const bool precedesChinese = rest.starts_with(' ') && startsWithChinese(rest.substr(1));
+    if (precedesChinese && endsWithChinese(phrase)) {
+        rest.remove_prefix(1);
+    }
+}
+
 } // namespace
 
 bool operator==(const Text& a, const Text& b)
@@ -235,27 +269,34 @@ std::string fillIn(std::string_view pattern, const Text& text, const std::functi
         }
         return arg.clause ? withoutPeriod(format(arg)) : format(arg);
     };
-    const std::optional<std::int64_t> count = text.count.value();
+
     std::string out;
+    const auto fill = [&](const TextArg& arg, std::size_t placeholderLength) {
+        pattern.remove_prefix(placeholderLength);
+        if (arg.nested != nullptr && !isEnglish) {
+            appendTranslatedPhrase(out, shown(arg), pattern);
+        } else {
+            out += shown(arg);
+        }
+    };
+
+    const std::optional<std::int64_t> count = text.count.value();
     while (!pattern.empty()) {
         const char next = pattern[0] == '%' && pattern.size() > 1 ? pattern[1] : '\0';
         const std::size_t close = pattern[0] == '{' ? pattern.find('}', 2) : std::string_view::npos;
         const auto named = close == std::string_view::npos
                                ? args.end()
                                : std::ranges::find(args, pattern.substr(1, close - 1), &TextArg::key);
-        std::size_t used = 2;
         if (named != args.end()) {
-            out += shown(*named);
-            used = close + 1;
+            fill(*named, close + 1);
         } else if (next == 'n' && count) {
-            out += format(arg::count(*count));
+            fill(arg::count(*count), 2);
         } else if (next >= '1' && next <= '9' && static_cast<std::size_t>(next - '1') < args.size()) {
-            out += shown(args[static_cast<std::size_t>(next - '1')]);
+            fill(args[static_cast<std::size_t>(next - '1')], 2);
         } else {
             out += pattern[0];
-            used = 1;
+            pattern.remove_prefix(1);
         }
-        pattern.remove_prefix(used);
     }
     return out;
 }

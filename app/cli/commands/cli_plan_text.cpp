@@ -6,6 +6,7 @@
 #include "app/cli/commands/cli_plan_text.h"
 
 #include <algorithm>
+#include <fmt/format.h>
 
 #include "core/health/replicas/replica_phrases.h"
 #include "core/io/path.h"
@@ -229,8 +230,7 @@ void printActions(Session& session, const std::vector<core::PlanAction>& actions
 {
     int number = 0;
     for (const core::PlanAction& action : actions) {
-        const core::Text line = core::sentence("%1. %2", {core::arg::number(++number), core::arg::text(action.text)});
-        printPlanLine(session, "", line, core::Tone::Strong);
+        printPlanLine(session, fmt::format("{}. ", ++number), action.text, core::Tone::Strong);
         printActionDetails(session, action, kDetailIndent);
     }
     if (!actions.empty()) {

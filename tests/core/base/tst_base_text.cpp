@@ -26,6 +26,7 @@ private Q_SLOTS:
     void countsChooseTheForm();
     void argumentsOfEachKind();
     void onlyEnglishWordsAreLowercased();
+    void chinesePhrasesJoinWithoutSpaces();
     void namesMatchAsAWhole();
     void times();
     void durations();
@@ -67,6 +68,19 @@ void TestBaseText::onlyEnglishWordsAreLowercased()
     const auto translated = [](const TextArg&) { return std::string("TcpMessage-1 的末尾缺失。"); };
     COMPARE(fillIn("如果是这样：%1", text, translated), "如果是这样：TcpMessage-1 的末尾缺失。");
     COMPARE(fillIn("If so, %1", text, translated), "If so, TcpMessage-1 的末尾缺失。");
+}
+
+void TestBaseText::chinesePhrasesJoinWithoutSpaces()
+{
+    const auto filled = [](const TextArg& value, const char* shown) {
+        return fillIn("接受 %1 的丢失", sentence("Accept %1", {value}),
+                      [shown](const TextArg&) { return std::string(shown); });
+    };
+    const TextArg phrase = arg::text(sentence("the records"));
+    COMPARE(filled(phrase, "这些消息"), "接受这些消息的丢失");
+    COMPARE(filled(phrase, "20 条消息"), "接受 20 条消息的丢失");
+    COMPARE(filled(phrase, "偏移量 20"), "接受偏移量 20 的丢失");
+    COMPARE(filled(arg::name("订单"), "订单"), "接受 订单 的丢失");
 }
 
 void TestBaseText::namesMatchAsAWhole()
