@@ -4,6 +4,7 @@
 // finds the problems that a prediction does not show, which `preview` must not seem to deny.
 
 #include <set>
+#include <tuple>
 
 #include "core/health/assessment.h"
 
@@ -13,7 +14,10 @@ namespace app {
 struct PreviewedReplica {
     std::size_t logDir = 0; // an index of Case::logDirs()
     std::string partition;  // "orders-0"
-    friend auto operator<=>(const PreviewedReplica&, const PreviewedReplica&) = default;
+    friend bool operator<(const PreviewedReplica& a, const PreviewedReplica& b)
+    {
+        return std::tie(a.logDir, a.partition) < std::tie(b.logDir, b.partition);
+    }
 };
 
 class PreviewLoss {
