@@ -35,6 +35,13 @@ struct CollectorManifest {
     std::vector<CollectedDisk> disks = {}; // each file system once
     std::vector<std::string> warnings = {};
 
+    // Where the files came from. Each is empty if the collector was too old to record it, or did not know it.
+    std::string user = {};                  // who owns the log dirs: a name, or else a numeric ID
+    std::string settingsPath = {};          // absolute, on the broker's host
+    std::string logsPath = {};              // the folder of the server logs there
+    std::vector<std::string> logDirs = {};  // the log dirs there
+    std::vector<std::string> journals = {}; // the paths there of the packed journals of repairs
+
     /// The folder that has the manifest, as Directory::displayPath() names it, and with links resolved if it is on
     /// disk. Below it, each file has the path that it has on the broker's host.
     std::string folder = {};

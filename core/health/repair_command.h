@@ -10,6 +10,13 @@
 
 namespace core {
 
+/// One value of --only-offsets.
+struct LossBound {
+    std::string partition = {}; // "orders-0"; empty: the only partition that loses records
+    Offset first = {};
+    Offset last = {}; // inclusive
+};
+
 struct RepairRequest {
     enum class Verb : std::uint8_t {
         Rebuild,  // index files: `rebuild`
@@ -40,6 +47,8 @@ struct RepairRequest {
     std::string topicIdsFile = {}; // where `start.topicIds` was read from
     /// Paths of other replicas to restore batches from.
     std::vector<std::string> replicas = {};
+    /// The only offsets that the repair may lose; empty: no bound.
+    std::vector<LossBound> onlyOffsets = {};
 
     bool isCopy() const { return verb == Verb::Salvage; }
 };

@@ -30,6 +30,11 @@ struct Step {
     std::vector<std::size_t> brokers = {};            // the indexes of the brokers that must be stopped for it
     std::vector<std::size_t> incidents = {};          // the indexes of the incidents that it serves, in ascending order
 
+    /// The host on which the step is done, if the steps are written for the brokers' origin. Empty for a step that
+    /// concerns all hosts or none. It comes from the user's files, and is not escaped.
+    std::string host = {};
+    bool endsOutage = false; // the simulated startup fails before this step, and succeeds after it
+
     /// Whether the step belongs to the procedure as a whole, rather than to the advice of one incident.
     bool isShared() const
     {
