@@ -5,7 +5,7 @@
 // only informs the answer. Evidence is server logs, settings and the like. Coverage records what was and was not read,
 // the outlook is the predicted startup, and an account says what became of every offset of a replica. An incident
 // groups the findings of one cause, and a trait is a property of a kind of finding. A live copy was made while the
-// broker ran, and `copyExplains` marks what such a copy can cause. Severity and BrokerEffect are ordered worst first.
+// broker ran, and `copyExplains` marks what such a copy can cause. BrokerEffect is ordered worst first.
 
 #include "core/health/assessment.h"
 
@@ -681,7 +681,8 @@ Assessment::~Assessment() = default;
 
 bool Assessment::reaches(std::optional<Severity> severity) const
 {
-    return severity && std::ranges::any_of(findings, [&](const Finding& each) { return each.severity <= *severity; });
+    return severity &&
+           std::ranges::any_of(findings, [&](const Finding& each) { return isAtLeast(each.severity, *severity); });
 }
 
 Assessment assess(const Case& subject, const AssessOptions& options, const RunContext& context,

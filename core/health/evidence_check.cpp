@@ -410,7 +410,7 @@ private:
         const Finding* worst = nullptr;
         for (const std::span<const Finding> list : {ofFiles_, std::span<const Finding>(found_)}) {
             for (const Finding& finding : list) {
-                const bool isWorse = worst == nullptr || finding.severity < worst->severity;
+                const bool isWorse = worst == nullptr || isWorseThan(finding.severity, worst->severity);
                 if (isWorse && message.findings.contains(finding.id) && concernsAuthor(finding) &&
                     namesPlaceOf(match, finding) && !isOfOtherDisk(finding)) {
                     worst = &finding;
@@ -577,7 +577,7 @@ private:
             return true;
         }
         return (!counterpart.inferred || counterpart.evidence.find("command")) &&
-               counterpart.severity <= std::max(ofLine, Severity::Loss);
+               isAtLeast(counterpart.severity, milderOf(ofLine, Severity::Loss));
     }
 
     Text proofOfError(const LogMatch& match, const Broker* broker, const Finding* counterpart, bool failure) const

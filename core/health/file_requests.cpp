@@ -242,7 +242,7 @@ private:
     {
         addIfNotSent(finding.logDir, dir);
 
-        const bool areRecordsAtStake = finding.severity <= Severity::Loss;
+        const bool areRecordsAtStake = isAtLeast(finding.severity, Severity::Loss);
         if (areRecordsAtStake) {
             for (const std::size_t peer : case_.brokerOf(finding.logDir).peerLogDirs) {
                 addIfNotSent(peer, dir);

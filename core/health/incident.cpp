@@ -155,8 +155,9 @@ private:
     std::optional<Offset> placeInLog(const Incident& incident) const
     {
         const Finding& cause = findings_[incident.cause];
-        if (incident.kind != Incident::Kind::Problem || incident.severity < Severity::Loss || cause.inferred ||
-            cause.cost.records > 0 || !cause.has(Trait::CorruptLog | Trait::CorruptHeader | Trait::OffsetGap)) {
+        if (incident.kind != Incident::Kind::Problem || isWorseThan(incident.severity, Severity::Loss) ||
+            cause.inferred || cause.cost.records > 0 ||
+            !cause.has(Trait::CorruptLog | Trait::CorruptHeader | Trait::OffsetGap)) {
             return std::nullopt;
         }
         if (const std::optional<TextArg> first = cause.evidence.find("firstMissing")) {
@@ -200,7 +201,7 @@ private:
             const Finding& fix = findings_[each.fix];
             const bool listsHold = fix.stepsFrom != nullptr &&
                                    std::ranges::count(fix.stepsFrom->steps, StepSpec::Hold, &StepSpec::kind) > 0;
-            const bool losesByElection = fix.has(Trait::Replicas) && fix.severity <= Severity::Loss;
+            const bool losesByElection = fix.has(Trait::Replicas) && isAtLeast(fix.severity, Severity::Loss);
             return each.kind == Incident::Kind::Problem && (listsHold || losesByElection);
         };
         const auto isNoOutage = [this](const Incident& each) {
@@ -244,7 +245,7 @@ private:
 
         const bool restoresIt = scope == Explains::AllReplicas && root.has(Trait::Replicas) &&
                                 root.repair.verb != RepairVerb::None && !effect.has(Trait::Replicas);
-        return root.severity <= effect.severity || root.has(Trait::Misdirected) || restoresIt;
+        return isAtLeast(root.severity, effect.severity) || root.has(Trait::Misdirected) || restoresIt;
     }
 
     /// Links each unexplained effect of the rule to the worst of `causes` at its location.

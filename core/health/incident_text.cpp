@@ -5,7 +5,7 @@
 // Repeats are the same incident in several places. Of a finding, `sentence` says what was found, `broker` what the
 // broker does about it, `cause` its likely reason (hence `cause.cause`), and `cost.records` what a startup discards.
 // Its texts come from a row of the catalogue, with facts for the {placeholders}. A trait is a property of its kind, and
-// Trait::Logged means that it quotes a server log. Severity and BrokerEffect are ordered worst first.
+// Trait::Logged means that it quotes a server log. BrokerEffect is ordered worst first.
 
 #include "core/health/incident_text.h"
 
@@ -144,7 +144,7 @@ std::optional<Text> familyTitle(const Finding& cause)
     if (cause.has(Trait::PartitionMetadata) && cause.effect == BrokerEffect::MakesWorse) {
         return boundText({CORE_TEXT("core", "The broker will stop serving the records of {dir}.")}, cause);
     }
-    if (cause.has(Trait::CorruptHeader) && cause.severity <= Severity::Degraded) {
+    if (cause.has(Trait::CorruptHeader) && isAtLeast(cause.severity, Severity::Degraded)) {
         const bool isBaseOffset = cause.evidence.find("expectedBaseOffset").has_value();
         return boundText({isBaseOffset
                               ? CORE_TEXT("core", "The broker serves a batch of {dir} with wrong offsets.")
@@ -152,7 +152,7 @@ std::optional<Text> familyTitle(const Finding& cause)
                          cause);
     }
     const auto* const row = std::ranges::find_if(kFamilyTitles, [&](const FamilyTitle& each) {
-        return cause.has(each.family) && cause.severity <= each.severity;
+        return cause.has(each.family) && isAtLeast(cause.severity, each.severity);
     });
     return row == kFamilyTitles.end() ? std::nullopt : boundText({row->title}, cause);
 }
@@ -411,7 +411,7 @@ std::vector<Text> incidentReasons(const FindingAt& at, const Incident& incident,
         // The proof that a replica lacks its oldest records is long, but steps such as "correct the clock" make no
         // sense without the cause.
         add(sentence(CORE_TEXT("core", "Likely cause: %1"), {arg::text(cause.cause)}),
-            /*essential=*/cause.has(Trait::Replicas) && cause.severity <= Severity::Loss);
+            /*essential=*/cause.has(Trait::Replicas) && isAtLeast(cause.severity, Severity::Loss));
     }
     return reasons;
 }

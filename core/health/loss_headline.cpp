@@ -81,11 +81,11 @@ std::optional<std::size_t> incidentToNameDiscard(const Assessment& assessment)
 
     const bool isEquallyCertain =
         assessment.findings[first.cause].copyExplains == assessment.findings[carrier->first.cause].copyExplains;
-    // Severity is ordered worst first, so this excludes a broker that fails and a log dir that goes offline.
-    if (first.severity >= Severity::Loss && isEquallyCertain) {
+    // This excludes a broker that fails and a log dir that goes offline.
+    if (!isWorseThan(first.severity, Severity::Loss) && isEquallyCertain) {
         return 0;
     }
-    return carrier->first.severity >= Severity::Loss ? std::optional(carrier->index) : std::nullopt;
+    return !isWorseThan(carrier->first.severity, Severity::Loss) ? std::optional(carrier->index) : std::nullopt;
 }
 
 /// The partitions of the incident's cause and its repeats.

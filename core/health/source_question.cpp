@@ -4,7 +4,7 @@
 //
 // The case (`subject`) is everything that the user gave, and a broker is in view if the user asked about it. An
 // incident is the findings of one cause, and `copyExplains` marks a finding that copying can cause. A step is one thing
-// for the user to do. Severity is ordered worst first.
+// for the user to do.
 
 #include "core/health/source_question.h"
 
@@ -72,8 +72,7 @@ void absorbIncident(CaseIncident& question, const CaseIncident& other)
     question.repeats.push_back(other.first.cause);
     std::ranges::copy(other.repeats, std::back_inserter(question.repeats));
     std::ranges::copy(other.findings, std::back_inserter(question.findings));
-    // Severity is ordered worst first.
-    question.first.severity = std::min(question.first.severity, other.first.severity);
+    question.first.severity = worseOf(question.first.severity, other.first.severity);
 }
 
 /// Makes the steps refer to the incidents by their new indexes, and gives each problem those that serve it.
@@ -134,7 +133,7 @@ bool answerChangesWhatToDo(const CaseIncident& incident)
     const auto isWorkForItAlone = [](const Step& step) {
         return step.incidents.size() == 1 && step.kind != StepSpec::Check && step.kind != StepSpec::Start;
     };
-    return incident.first.severity <= Severity::Loss || std::ranges::any_of(incident.steps, isWorkForItAlone);
+    return isAtLeast(incident.first.severity, Severity::Loss) || std::ranges::any_of(incident.steps, isWorkForItAlone);
 }
 
 Text twoSentences(const Text& first, const Text& second)
@@ -191,8 +190,8 @@ private:
                                                Trait::MissingRecords | Trait::OffsetGap);
         };
         return std::ranges::any_of(assessment_.incidents, [&](const CaseIncident& other) {
-            return holdsEitherWay(other) &&
-                   (other.first.severity <= Severity::Loss || std::ranges::any_of(other.findings, costsRecords));
+            return holdsEitherWay(other) && (isAtLeast(other.first.severity, Severity::Loss) ||
+                                             std::ranges::any_of(other.findings, costsRecords));
         });
     }
 
@@ -235,7 +234,7 @@ private:
     Text ifYes() const
     {
         const bool hasReadAll = assessment_.verdict.complete;
-        if (hasReadAll && incident_.first.severity <= Severity::Loss && !hasOtherLoss()) {
+        if (hasReadAll && isAtLeast(incident_.first.severity, Severity::Loss) && !hasOtherLoss()) {
             return sentence(CORE_TEXT("core", "Nothing is lost."));
         }
         const auto isOtherProblem = [this](const CaseIncident& other) { return holdsEitherWay(other); };

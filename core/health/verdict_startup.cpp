@@ -257,7 +257,7 @@ private:
             return sentence(CORE_TEXT("core", "Without the log directory's top-level files, Seglens cannot tell "
                                               "whether the next startup runs log recovery."));
         }
-        if (found_.worstRemaining != nullptr && found_.worstRemaining->severity <= Severity::Offline) {
+        if (found_.worstRemaining != nullptr && isAtLeast(found_.worstRemaining->severity, Severity::Offline)) {
             return sentence(CORE_TEXT("core", "The logs can be loaded, but the broker may still not become ready."));
         }
 

@@ -122,7 +122,7 @@ HostProcedure adviceFor(const Finding& finding, const HostedLogDir& logDir)
     // A row without steps has only its sentence on the fix, which becomes the one step. If there is something to fix,
     // and the severity is Fatal, Offline or Loss, that step is a Hold: no broker may start before it is done. Otherwise
     // it is plain advice (Own).
-    const bool holdsBrokers = finding.repair.verb != RepairVerb::None && finding.severity <= Severity::Loss;
+    const bool holdsBrokers = finding.repair.verb != RepairVerb::None && isAtLeast(finding.severity, Severity::Loss);
     Step advice = adviceOfFix(finding);
     advice.kind = holdsBrokers ? StepSpec::Hold : StepSpec::Own;
     advice.partition = finding.dir;

@@ -149,9 +149,9 @@ void addVerdict(ClusterReport& report)
     verdict.problem.title = sentence(allClearTitle(report.hosts, verdict.complete));
     verdict.notChecked = limitsOf(report.hosts);
 
-    // The verdict has a severity only if some incident is worse than information. The worse severity is the lesser.
+    // The verdict has a severity only if some incident is worse than information.
     for (const CaseIncident& incident : assessment.incidents) {
-        if (incident.first.severity < verdict.problem.severity.value_or(Severity::Info)) {
+        if (isWorseThan(incident.first.severity, verdict.problem.severity.value_or(Severity::Info))) {
             verdict.problem.severity = incident.first.severity;
         }
     }

@@ -26,13 +26,13 @@ constexpr std::size_t kMostProcedures = 500; // of all causes
 /// The step that says to merge again is a procedure too, so it needs room above that limit.
 constexpr std::size_t kMostProceduresWithReminders = 2 * kMostProcedures;
 
-/// Stands for the steps that a limit has left out. If those are for a loss or worse (the lesser Severity is the worse),
+/// Stands for the steps that a limit has left out. If those are for a loss or worse,
 /// the reminder is a hold, so that no broker starts before them. Otherwise it is an ordinary step.
 HostProcedure mergeAgainProcedure(Severity severity)
 {
     const Step reminder{
         .text = sentence(CORE_TEXT("core", "Merge the results again afterwards to get the remaining steps.")),
-        .kind = severity <= Severity::Loss ? StepSpec::Hold : StepSpec::Own};
+        .kind = isAtLeast(severity, Severity::Loss) ? StepSpec::Hold : StepSpec::Own};
     return {reminder, Step{.kind = StepSpec::Check}};
 }
 

@@ -231,7 +231,7 @@ private:
                 if (outcome != nullptr && outcome->explains(finding)) {
                     outcome->cap(finding);
                 }
-                worst = std::min(worst, finding.severity); // the worse severity is the lesser
+                worst = worseOf(worst, finding.severity);
                 findings_.push_back(std::move(finding));
             }
             incident->severity = worst;

@@ -226,9 +226,9 @@ std::vector<HostIncident> ResultFindings::intoIncidents(const HostSummary& summa
     }
 
     // With `check --limit`, the finding behind the host's verdict may not be listed. The merged report must not look
-    // better than that verdict, so it gets a stand-in. A lower Severity is a worse one.
+    // better than that verdict, so it gets a stand-in.
     const Severity worst = summary.severity.value_or(Severity::Info);
-    const auto isAsSevere = [worst](const Finding& finding) { return finding.severity <= worst; };
+    const auto isAsSevere = [worst](const Finding& finding) { return isAtLeast(finding.severity, worst); };
     if (worst != Severity::Info && std::ranges::none_of(findings_, isAsSevere)) {
         incidents.push_back(unlistedIncident(summary, worstFindingId, worst));
     }

@@ -45,7 +45,7 @@ bool repairConcernsBatches(const Finding& finding)
 bool costsRecordsAtStartup(const Finding& finding)
 {
     // A finding about how the replicas differ is a loss if one that lacks records can become the leader.
-    const bool isLossOrWorse = finding.severity <= Severity::Loss;
+    const bool isLossOrWorse = isAtLeast(finding.severity, Severity::Loss);
     const bool byElection = finding.has(Trait::Replicas) && isLossOrWorse;
 
     // `cost` is what log recovery does at the next start. `records` counts the records that it discards. The flag

@@ -330,10 +330,9 @@ bool IncidentFacts::lacksRecordsWithoutRepair() const
         return false;
     }
 
-    // Severities are ordered with the worst first, so this means a loss or worse. A milder finding keeps the
-    // catalogue's advice. If it counted, the user could be told to accept a loss, or to stop the broker and fetch a
-    // copy.
-    return missing.severity <= Severity::Loss && missing.has(Trait::MissingRecords) && !hasRepair(missing);
+    // A milder finding keeps the catalogue's advice. If it counted, the user could be told to accept a loss, or to stop
+    // the broker and fetch a copy.
+    return isAtLeast(missing.severity, Severity::Loss) && missing.has(Trait::MissingRecords) && !hasRepair(missing);
 }
 
 bool IncidentFacts::lacksRecordsForGood() const

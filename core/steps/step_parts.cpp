@@ -384,7 +384,7 @@ Step instead::fixByHand(const OccurrenceFacts& occurrence)
     const Text text = sentence(
         CORE_TEXT("core", "The simulated repairs left the following problem, so you must fix it by hand. %1 %2"),
         {arg::text(fix.sentence), arg::text(fix.repair.how)});
-    const bool isLossOrWorse = fix.severity <= Severity::Loss;
+    const bool isLossOrWorse = isAtLeast(fix.severity, Severity::Loss);
     return {.text = text, .kind = isLossOrWorse ? StepSpec::Hold : StepSpec::Own};
 }
 

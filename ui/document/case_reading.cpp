@@ -103,7 +103,7 @@ private:
             return;
         }
 
-        // A replica shows its worst problem. Looks and severities are both ordered with the worst first.
+        // A replica shows its worst problem. Looks are ordered with the worst first.
         if (const CaseReplica* const replica = map_.replicaOf(finding)) {
             const auto i = static_cast<std::size_t>(replica - map_.replicas.data());
             if (lookOf(finding.severity) < status_[i].look.value_or(Look::Ok) || !status_[i].hasProblem()) {
@@ -114,7 +114,7 @@ private:
         }
 
         // While the check runs, the window gets only the worst finding so far.
-        if (finding.severity < worst_) {
+        if (core::isWorseThan(finding.severity, worst_)) {
             worst_ = finding.severity;
             const std::scoped_lock lock(work_.inbox->mutex);
             work_.inbox->findings = {std::move(finding)};

@@ -92,7 +92,7 @@ public:
         setFocusPolicy(Qt::TabFocus);
         setAccessibleName(caption->text() + u' ' + title->text());
         // The glyph is enough for a mild incident that the files prove.
-        caption->setVisible(incident.first.severity < core::Severity::Degraded || incident.inferred);
+        caption->setVisible(core::isWorseThan(incident.first.severity, core::Severity::Degraded) || incident.inferred);
     }
 
 protected:
@@ -316,7 +316,7 @@ void IncidentCard::addEvents(QBoxLayout& column)
 {
     const auto isLogged = [this](std::size_t i) { return finding(i).has(core::Trait::Logged); };
     const bool answersLine = std::ranges::count(assessment_->answers, incident_.index, &core::LogAnswer::incident) > 0;
-    const bool isOutageOrLoss = incident_.first.severity <= core::Severity::Loss;
+    const bool isOutageOrLoss = core::isAtLeast(incident_.first.severity, core::Severity::Loss);
     const bool hasEvents = isOutageOrLoss || answersLine || std::ranges::any_of(incident_.findings, isLogged);
     if (incident_.first.kind != core::Incident::Kind::Problem || !hasEvents) {
         return;

@@ -35,7 +35,9 @@ constexpr std::size_t kCardsAtOnce = 30;
 /// Only where everything was read, and the worst problem is milder than a loss.
 bool showsThatNothingIsLost(const core::Assessment& assessment)
 {
-    const auto isMild = [](const core::CaseIncident& each) { return each.first.severity >= core::Severity::Degraded; };
+    const auto isMild = [](const core::CaseIncident& each) {
+        return !core::isWorseThan(each.first.severity, core::Severity::Degraded);
+    };
     const auto missesRecords = [](const core::Finding& each) {
         return core::provesMissingRecords(each) || (core::isProblem(each) && each.has(core::Trait::DependsOnSettings));
     };

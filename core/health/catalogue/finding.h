@@ -20,6 +20,26 @@ enum class Severity : std::uint8_t { Fatal, Offline, Loss, Wrong, Degraded, Info
 std::string_view severityName(Severity severity); // "fatal" ... "info"
 std::optional<Severity> parseSeverity(std::string_view name);
 
+constexpr bool isWorseThan(Severity severity, Severity other)
+{
+    return severity < other;
+}
+
+constexpr bool isAtLeast(Severity severity, Severity mildest)
+{
+    return severity <= mildest;
+}
+
+constexpr Severity worseOf(Severity one, Severity other)
+{
+    return isWorseThan(one, other) ? one : other;
+}
+
+constexpr Severity milderOf(Severity one, Severity other)
+{
+    return isWorseThan(one, other) ? other : one;
+}
+
 /// What the broker makes of it, in a word (the chip in the window).
 enum class BrokerEffect : std::uint8_t {
     WillNotStart,

@@ -54,7 +54,7 @@ bool requiresChangeByHand(const Finding& finding)
     if (kMayFindCompressedLogs.contains(finding.id) && areRecordsInCompressedFiles(finding)) {
         return true;
     }
-    const bool stopsBroker = finding.severity <= Severity::Offline;
+    const bool stopsBroker = isAtLeast(finding.severity, Severity::Offline);
     return stopsBroker && !finding.inferred && kMustBeFixedByHand.contains(finding.id);
 }
 

@@ -122,9 +122,8 @@ bool saysDiskIsFull(const Finding& finding)
 bool isFullDiskProblem(const Finding& finding)
 {
     // A milder line of the server log is about a broker that runs again.
-    // Severity is ordered worst first.
     const Severity mildest = finding.has(Trait::Logged) ? Severity::Offline : Severity::Degraded;
-    return finding.severity <= mildest && !finding.harmless && saysDiskIsFull(finding);
+    return isAtLeast(finding.severity, mildest) && !finding.harmless && saysDiskIsFull(finding);
 }
 
 bool lacksRoomToStart(const Finding& finding)

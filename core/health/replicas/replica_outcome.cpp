@@ -1,5 +1,3 @@
-// Severity is declared worst first, so `a < b` means that a is worse, and std::max() gives the milder one.
-
 #include "core/health/replicas/replica_outcome.h"
 
 #include <algorithm>
@@ -18,7 +16,7 @@ bool ReplicaOutcome::isStatedBy(const Finding& compared)
 
 void ReplicaOutcome::add(const Finding& compared)
 {
-    if (worstId_.empty() || compared.severity < worstSeverity_) {
+    if (worstId_.empty() || isWorseThan(compared.severity, worstSeverity_)) {
         worstSeverity_ = compared.severity;
         worstId_ = compared.id;
     }
@@ -34,7 +32,7 @@ bool ReplicaOutcome::explains(const Finding& local) const
 void ReplicaOutcome::cap(Finding& local) const
 {
     // Other replicas do not help a broker that cannot start, or whose log dir goes offline.
-    const bool isWorseThanLoss = local.severity < Severity::Loss;
+    const bool isWorseThanLoss = isWorseThan(local.severity, Severity::Loss);
     // The callers pass every finding about the replica, including those of the comparison (Trait::Replicas), which have
     // taken the other replicas into account already. And fetching does not bring back everything, for example not a
     // missing entry of a transaction index (Trait::OutlivesFetching). has() asks for either trait.
@@ -49,7 +47,7 @@ void ReplicaOutcome::cap(Finding& local) const
     //     Only such a prediction has a count in `cost.records`.
     const bool isLossWithoutDiscard = local.severity == Severity::Loss && local.cost.records == 0;
     if (refetched_ || isLossWithoutDiscard) {
-        local.severity = std::max(local.severity, worstSeverity_);
+        local.severity = milderOf(local.severity, worstSeverity_);
         local.cost = {};
     }
 }

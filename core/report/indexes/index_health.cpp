@@ -264,7 +264,7 @@ IndexHealth indexHealth(const PartitionDir& partition, std::span<const SegmentGl
             SegmentIndexHealth& row = rows.try_emplace(base, rowWithoutLog(base)).first->second;
             addFault(row.files.at(static_cast<std::size_t>(*file)), finding, entryBytesOf(*file));
         } else if (rows.contains(base) && isProblem(finding) && finding.has(Trait::CorruptLog | Trait::WrongCrc)) {
-            rows[base].logFault = std::min(rows[base].logFault.value_or(Severity::Info), finding.severity);
+            rows[base].logFault = worseOf(rows[base].logFault.value_or(Severity::Info), finding.severity);
         }
     }
 

@@ -834,7 +834,7 @@ private:
     bool showsDiscardBelowHeadline() const
     {
         return layout_.limit != std::uint64_t{0} && !problems_.empty() &&
-               problems_.front()->first.severity <= Severity::Loss;
+               isAtLeast(problems_.front()->first.severity, Severity::Loss);
     }
 
     void addIncident(Paragraphs& out, const CaseIncident& incident) const

@@ -146,9 +146,8 @@ std::vector<HarmedRange> harmOf(const Finding& finding, const ReportPartition& r
 
     // Records can be missing inside the log, and between its end and the high watermark.
     add(Harm::Missing, offsetFact(finding, "firstMissing"), offsetFact(finding, "lastMissing", 1));
-    // Severities are ordered worst first, so this means a loss or worse. Without a known log end, `row.to` is only a
-    // lower bound.
-    if (finding.severity <= Severity::Loss && replica.logEnd) {
+    // Without a known log end, `row.to` is only a lower bound.
+    if (isAtLeast(finding.severity, Severity::Loss) && replica.logEnd) {
         add(Harm::Missing, row.to, offsetFact(finding, "highWatermark"));
     }
 
@@ -171,7 +170,7 @@ std::vector<HarmedRange> harmOf(const Finding& finding, const ReportPartition& r
 
     // What the next startup would discard is at risk.
     // `avoidable` means that the startup discards intact records or can fail, and that a repair prevents it.
-    if (replica.start != nullptr && (finding.severity <= Severity::Loss || finding.cost.avoidable)) {
+    if (replica.start != nullptr && (isAtLeast(finding.severity, Severity::Loss) || finding.cost.avoidable)) {
         for (const LostRange& lost : replica.start->lost) {
             add(Harm::AtRisk, lost.from.value, lost.to.value);
         }

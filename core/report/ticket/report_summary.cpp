@@ -5,7 +5,7 @@
 // occurrence, and `repeats` are those in other places. A risk is a set of records that it endangers. Coverage is how
 // much was checked: Depth::Glance reads only names, sizes and small files, Walk checks every CRC, and Decode reads the
 // records too. `Assessment::outlook` is the predicted next startup, and a discard is what that startup removes. The
-// story tells of a repair that has been made. Severity is ordered worst first, so a greater value is milder.
+// story tells of a repair that has been made.
 
 #include <algorithm>
 
@@ -136,7 +136,7 @@ void addOutlook(FrontPage& page, const NextStartup& startup, const Assessment& a
     }
 
     // That a broker starts is no comfort if it then loses records.
-    const bool isMilderThanLoss = worst > Severity::Loss;
+    const bool isMilderThanLoss = !isAtLeast(worst, Severity::Loss);
     if (startup.outcome != NextStartup::Outcome::Unknown && isMilderThanLoss) {
         page.outlook.push_back(startup.sentence);
     }
