@@ -19,6 +19,14 @@ struct RecentDeletions;
 struct SourceQuestion;
 struct SurveyedPartition;
 
+/// The place for which core/steps writes the commands. A broker's origin is the host that its files came from.
+enum class StepsFor : std::uint8_t {
+    FilesAtHand,
+    OriginOfArchives,  // the origin if a log dir is not on disk, so that nothing can be repaired here
+    OriginOfSentFiles, // also for a copy of a running broker, and for an unpacked archive of the collector
+    Origin             // whenever it is known
+};
+
 struct AssessOptions {
     static constexpr std::uint64_t kDecodeLimitBytes = std::uint64_t{256} << 20;
 
@@ -34,6 +42,7 @@ struct AssessOptions {
     std::set<std::string> followed = {};
     const EarlierReading* earlier = nullptr; // of the same case before a repair
     bool showsKeys = true;                   // findings may quote a record's key
+    StepsFor stepsFor = StepsFor::FilesAtHand;
 
     /// A depth that the user asked for has no limit. Nothing: the default of all commands.
     static AssessOptions atDepth(std::optional<Depth> depth)
@@ -111,6 +120,10 @@ struct Assessment {
     std::optional<Error> error = {};  // Cancelled, or the first that could not be read; the rest was checked
     std::optional<Step> further = {}; // without a problem or without data files: what else could be checked
     std::vector<Step> requests = {};  // for the files that were not sent and that the answer needs, one for each broker
+
+    /// The commands of the steps are in the paths of the brokers' hosts, and name nothing on this machine.
+    bool stepsAreForOrigin = false;
+    Text onlyCopyNote = {}; // set if the commands change a copy, and not the files of the broker
 
     std::vector<LogAnswer> answers;                        // to the lines of the server logs (log_answer.h)
     std::shared_ptr<const SourceQuestion> question = {};   // null if nothing is asked (source_question.h)

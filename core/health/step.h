@@ -33,7 +33,8 @@ struct Step {
     /// The host on which the step is done, if the steps are written for the brokers' origin. Empty for a step that
     /// concerns all hosts or none. It comes from the user's files, and is not escaped.
     std::string host = {};
-    bool endsOutage = false; // the simulated startup fails before this step, and succeeds after it
+    std::optional<std::size_t> hostOfBroker = {}; // the index of the broker whose files a step for the origin is about
+    bool endsOutage = false;                      // the simulated startup fails before this step, and succeeds after it
 
     /// Whether the step belongs to the procedure as a whole, rather than to the advice of one incident.
     bool isShared() const

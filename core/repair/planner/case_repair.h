@@ -67,6 +67,8 @@ public:
 
     /// The findings after the requests so far, with the names that they have in their log dirs.
     const std::vector<Finding>& findings() const { return findings_; }
+    /// The case with the changes so far.
+    const Case& current() const { return current_; }
     /// The changes so far, by log dir.
     const std::map<std::size_t, LogDirWork>& work() const { return work_; }
 
