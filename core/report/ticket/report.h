@@ -58,7 +58,9 @@ struct ReportExcerpt {
     std::uint64_t markedTo = 0;
 };
 
+struct ReportEvidence;
 struct ReportIndexes;
+struct ReportSummary;
 
 struct ReportFinding {
     const Finding& finding;                    // in Report::assessment
@@ -165,6 +167,8 @@ struct Report {
     std::optional<Problem> beforeRepair = {};
     std::vector<ReportChecksum> checksums = {};
     std::vector<Text> omitted = {};
+    std::shared_ptr<const ReportSummary> summary = {};   // what was read for page 1; only for pages
+    std::shared_ptr<const ReportEvidence> evidence = {}; // what was read for the later pages; may be null
 };
 
 /// Assesses a case of one input; see openInputs() for several paths. What cannot be read is told in the verdict. Error:

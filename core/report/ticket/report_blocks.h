@@ -28,7 +28,7 @@ struct ReportBlock {
         List,   // an item per row, with an aside as an optional second cell
         Pairs,  // rows of label and value
         Table,  // `text` is the caption, and the first row the header
-        Picture // `text` is SVG. Markdown omits it, so a table must give its numbers
+        Picture // `text` is SVG. Markdown shows `rows` instead, as a table with a header, or else nothing
     };
     Kind kind = Kind::Paragraph;
     std::string text = {};
@@ -40,6 +40,8 @@ struct ReportBlock {
     bool folded = false;
     std::string loss = {};                              // a second headline
     std::vector<std::vector<std::string>> records = {}; // a table with a header; its first column has numbers
+    std::string aside = {}; // in small print: at the right of a Heading, or at the end of a Paragraph
+    std::string mark = {};  // the SVG of a square mark, which a Heading shows instead of its badge
 };
 
 /// The first sentence of a step, which is set in bold, and the rest.
