@@ -58,6 +58,8 @@ struct CaseLogDir {
     bool isCutOff = false;
 
     bool isInView() const { return !views.empty(); }
+    /// Whether Seglens has changed these very files, and not only those that they were copied from.
+    bool wasChangedHere() const;
     /// Returns the partition dirs in view, or nothing if all are. The list is empty if the log dir is only context.
     std::optional<std::vector<std::string>> onlyDirs() const;
     /// Returns the first view that has this partition dir, or null if there is none.

@@ -65,6 +65,11 @@ bool lacksCleanShutdownFileByRepair(const CaseLogDir& logDir, std::optional<Time
 
 } // namespace
 
+bool CaseLogDir::wasChangedHere() const
+{
+    return !std::ranges::all_of(changes, &KnownChange::isPacked);
+}
+
 void Case::readChanges(const std::string& backupRoot, const RunContext& context)
 {
     backupRoot_ = backupRoot;

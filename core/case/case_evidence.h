@@ -6,6 +6,7 @@
 #include "core/case/collector_manifest.h"
 #include "core/case/file_list.h"
 #include "core/case/hosts.h"
+#include "core/change/known_change.h"
 #include "core/io/directory.h"
 #include "core/io/read_failures.h"
 #include "core/segment/settings.h"
@@ -30,6 +31,7 @@ struct CollectedLogDir {
     FileContent fileList = {}; // of the whole archive
     /// What the collector could not read of this log dir. ReadFailures reports it for as long as this exists.
     std::shared_ptr<const std::vector<ReadFailure>> unread = {};
+    std::vector<KnownChange> packedChanges = {}; // that Seglens made to it on its host, oldest first
 };
 
 /// All evidence of a case. The settings files, and the partitions that they describe, are in the base.

@@ -3,8 +3,16 @@
 //   host: kafka-1
 //   started: 2026-03-05T22:10:04Z
 //   broker: running
+//   user: kafka
+//   settings: /etc/kafka/server.properties
+//   logs: /var/log/kafka
+//   log dir: /var/lib/kafka
+//   resolved: /mnt/disk-1/kafka
+//   journal: /var/tmp/seglens-backup/20260305T220511.204Z-1c0ffee5/journal.json
 //   added: orders-0
 //   disk: /dev/sdb 103081248 61848748 35973236 64% /var/lib/kafka
+//
+// "resolved" belongs to the log dir on the line before it.
 
 #include "core/case/collector_manifest.h"
 
@@ -76,6 +84,21 @@ CollectorManifest::BrokerState brokerStateNamed(std::string_view word)
     return word == "stopped" ? State::Stopped : State::Unknown;
 }
 
+void takeOriginPath(CollectorManifest& manifest, std::string_view name, std::string_view path)
+{
+    if (name == "settings") {
+        manifest.settingsPath = path;
+    } else if (name == "logs") {
+        manifest.logsPath = path;
+    } else if (name == "log dir") {
+        manifest.logDirs.emplace_back(path);
+    } else if (name == "resolved" && !manifest.logDirs.empty()) {
+        manifest.resolvedLogDirs[manifest.logDirs.back()] = path;
+    } else if (name == "journal") {
+        manifest.journals.emplace_back(path);
+    }
+}
+
 void takeManifestLine(CollectorManifest& manifest, std::string_view name, std::string_view value)
 {
     if (name == "host") {
@@ -92,6 +115,10 @@ void takeManifestLine(CollectorManifest& manifest, std::string_view name, std::s
         addDisk(manifest, value);
     } else if (name == "warning") {
         manifest.warnings.emplace_back(value);
+    } else if (name == "user") {
+        manifest.user = value;
+    } else if (value.starts_with('/')) { // these go into commands, where anything else could pass for an option
+        takeOriginPath(manifest, name, value);
     }
 }
 

@@ -3,6 +3,7 @@
 // copied, and whether the broker ran meanwhile. Broker::manifest has the one of each broker.
 
 #include <cstdint>
+#include <map>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -41,6 +42,9 @@ struct CollectorManifest {
     std::string logsPath = {};              // the folder of the server logs there
     std::vector<std::string> logDirs = {};  // the log dirs there
     std::vector<std::string> journals = {}; // the paths there of the packed journals of repairs
+
+    /// For each log dir whose path leads through a link, its path without links. Journals name it by that.
+    std::map<std::string, std::string> resolvedLogDirs = {};
 
     /// The folder that has the manifest, as Directory::displayPath() names it, and with links resolved if it is on
     /// disk. Below it, each file has the path that it has on the broker's host.

@@ -25,6 +25,9 @@ struct KnownChange {
     std::int64_t endedMs = 0;
     bool canResume = false; // of one that is not finished, as far as the files go
     bool canUndo = false;
+    /// It was made on the broker's host, before the collector copied the files (core/case/packed_journals.h).
+    /// `journal` and `logDir` are paths on that host.
+    bool isPacked = false;
 };
 
 /// The changes to these log dirs that are not undone, oldest first. A journal that cannot be read is left out.
