@@ -85,7 +85,7 @@ seglens \- inspect, check and repair Apache Kafka partition files
 .B seglens \-\-version
 .SH DESCRIPTION
 .B seglens
-reads what a Kafka broker of any version from 0.8 to 4.4 keeps on disk: log segments, indexes, producer snapshots and
+reads what a Kafka broker of any version since 0.8 keeps on disk: log segments, indexes, producer snapshots and
 checkpoints. It needs no broker and no Java, and runs while a broker has the files open. Inspecting and checking never
 modify files. Commands that write print their plan first and ask for confirmation.
 .PP

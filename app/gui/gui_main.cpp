@@ -40,7 +40,7 @@ struct Options {
     std::optional<ui::LessonRequest> lesson = {};
     core::Settings settings = {};
     std::shared_ptr<const core::SchemaFiles> schemas;
-    std::optional<std::size_t> line = {}; // in ui::kReleaseLines
+    std::optional<std::size_t> line = {}; // in core::releaseLines()
     bool downgrade = false;
     core::StartOptions::Source source = core::StartOptions::Source::Auto;
     QString failure; // wrong usage
@@ -50,7 +50,7 @@ void readBrokerOptions(const QCommandLineParser& parser, Options& options)
 {
     if (parser.isSet(QStringLiteral("release"))) {
         const auto typed = core::parseTypedRelease(parser.value(QStringLiteral("release")).toStdString());
-        for (std::size_t line = 0; typed && line < ui::kReleaseLines.size(); ++line) {
+        for (std::size_t line = 0; typed && line < core::releaseLines().size(); ++line) {
             const core::Release release = ui::releaseOfLine(line);
             if (release.major == typed->release.major && release.minor == typed->release.minor) {
                 options.line = line;

@@ -65,4 +65,19 @@ std::string releaseText(const Release& release)
     return fmt::format("{}.{}.{}", release.major, release.minor, release.patch);
 }
 
+const std::vector<std::string>& releaseLines()
+{
+    static const std::vector<std::string> lines = [] {
+        std::vector<std::string> names;
+        for (const auto& line : kLines) {
+            for (int minor = line.oldest; minor <= line.newest; ++minor) {
+                names.push_back(fmt::format("{}.{}", line.major, minor));
+            }
+        }
+        std::ranges::reverse(names);
+        return names;
+    }();
+    return lines;
+}
+
 } // namespace core

@@ -32,7 +32,7 @@ struct TypedTime {
 TypedTime parseTypedTime(std::string_view text);
 
 struct TypedRelease {
-    Release release = {};
+    Release release = kNewestRelease;
     bool confluent = false; // mapped from a Confluent Platform version
 };
 /// Finds a known Kafka version in "v3.9", "kafka_2.13-3.9.0.tgz", "3.7.x", "7.6.1-ccs" or an image tag.

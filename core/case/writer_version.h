@@ -14,7 +14,7 @@ struct ClusterState;
 
 /// The Kafka version that the files of a broker show.
 struct WriterVersion {
-    Release release = {};
+    Release release = kNewestRelease;
     bool exact = false; // otherwise it is the newest version that fits the files
 };
 

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <limits>
 
+#include "core/base/release.h"
 #include "core/payload/embedded_protocol.h"
 
 namespace core {
@@ -122,20 +123,22 @@ bool fits(InternalTopic topic, const std::optional<Bytes>& key, const std::optio
 
 Text unknownRecordType(InternalTopic topic, std::int16_t type)
 {
-    const auto of = [&](const char* sentence) { return Text{{sentence}, {arg::number(type)}}; };
+    const auto of = [&](const char* sentence) {
+        return Text{{sentence}, {arg::number(type), arg::name(releaseLines().front())}};
+    };
     switch (topic) {
     case InternalTopic::Groups:
-        return of(CORE_TEXT("core", "This group record has type %1, which is unknown in Kafka 4.4."));
+        return of(CORE_TEXT("core", "This group record has type %1, which is unknown in Kafka %2."));
     case InternalTopic::Transactions:
-        return of(CORE_TEXT("core", "This transaction record has type %1, which is unknown in Kafka 4.4."));
+        return of(CORE_TEXT("core", "This transaction record has type %1, which is unknown in Kafka %2."));
     case InternalTopic::ShareStates:
-        return of(CORE_TEXT("core", "This share state record has type %1, which is unknown in Kafka 4.4."));
+        return of(CORE_TEXT("core", "This share state record has type %1, which is unknown in Kafka %2."));
     case InternalTopic::ClusterMetadata:
-        return of(CORE_TEXT("core", "This metadata record has type %1, which is unknown in Kafka 4.4."));
+        return of(CORE_TEXT("core", "This metadata record has type %1, which is unknown in Kafka %2."));
     case InternalTopic::RemoteLogMetadata:
         break;
     }
-    return of(CORE_TEXT("core", "This remote log record has type %1, which is unknown in Kafka 4.4."));
+    return of(CORE_TEXT("core", "This remote log record has type %1, which is unknown in Kafka %2."));
 }
 
 std::optional<Numbered> readNumbered(Bytes bytes)

@@ -173,7 +173,7 @@ struct PartitionStart {
 
 struct StartPrediction {
     enum class Outcome : std::uint8_t { Started, StartAborted, DirOffline };
-    Release release = {};
+    Release release = kNewestRelease;
     bool clean = false;
     Outcome outcome = Outcome::Started;
     std::optional<StartFailure> failure = {}; // why, when it did not start

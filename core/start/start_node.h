@@ -72,7 +72,7 @@ Text unreadableFormat(const Directory& logDir, const std::string& dir, const Rel
 struct RequiredRelease {
     std::string feature;
     int level = 0;
-    Release release = {};
+    Release release = kNewestRelease;
 };
 std::optional<RequiredRelease> requiredRelease(const ClusterState* cluster);
 /// How far the cluster can be downgraded; empty if that is not known.

@@ -293,14 +293,14 @@ void TestStartupView::matrixIsChosenFrom()
     StartMatrix& matrix = bench.view->side().matrix();
     StartMatrixModel& model = matrix.matrix();
     QVERIFY(bench.starts().hasAll());
-    QVERIFY(model.rowCount() >= 2 && model.rowCount() < static_cast<int>(kReleaseLines.size()));
+    QVERIFY(model.rowCount() >= 2 && model.rowCount() < static_cast<int>(core::releaseLines().size()));
     QCOMPARE(model.chosen(), model.index(0, StartMatrixModel::kUnclean));
     QVERIFY(
         model.headerData(StartMatrixModel::kUnclean, Qt::Horizontal, Qt::DisplayRole).toString().contains(u"now"_s));
     QCOMPARE(model.chosen().data().toString(), u"loses 4"_s);
     // Every line is in exactly one row, in order.
     int before = 0;
-    for (std::size_t line = 0; line < kReleaseLines.size(); ++line) {
+    for (std::size_t line = 0; line < core::releaseLines().size(); ++line) {
         const std::optional<int> row = model.rowOfLine(line);
         QVERIFY(row && (*row == before || *row == before + 1));
         before = *row;

@@ -20,9 +20,9 @@ std::vector<ActionSpec> withActionsOfViews()
 {
     static std::deque<std::string> ids; // ActionSpec only points to its id
     std::vector<ActionSpec> all(ActionRegistry::ofWindow().begin(), ActionRegistry::ofWindow().end());
-    for (const char* line : kReleaseLines) {
-        all.push_back({.id = ids.emplace_back(std::string("analyse.release.") + line).c_str(),
-                       .text = line,
+    for (const std::string& line : core::releaseLines()) {
+        all.push_back({.id = ids.emplace_back("analyse.release." + line).c_str(),
+                       .text = line.c_str(),
                        .needs = kDocument,
                        .group = "release"});
     }

@@ -29,7 +29,7 @@ bool startAlike(const core::Release& a, const core::Release& b)
 
 core::Release releaseOfLine(std::size_t line)
 {
-    return line == 0 ? core::kNewestRelease : *core::parseRelease(kReleaseLines[line]);
+    return line == 0 ? core::kNewestRelease : *core::parseRelease(core::releaseLines()[line]);
 }
 
 Starts::Starts(Document& document)
@@ -58,7 +58,7 @@ void Starts::adopt(const core::Case& subject)
 {
     const std::size_t before = line();
     found_ = subject.contextOf(subject.indexOf()).settings.release;
-    for (std::size_t each = 0; each < kReleaseLines.size(); ++each) {
+    for (std::size_t each = 0; each < core::releaseLines().size(); ++each) {
         if (releaseOfLine(each).major == found_.major && releaseOfLine(each).minor == found_.minor) {
             foundLine_ = each;
         }
@@ -103,7 +103,7 @@ void Starts::settingsChanged()
 
 void Starts::setLine(std::size_t line)
 {
-    if (line < kReleaseLines.size()) {
+    if (line < core::releaseLines().size()) {
         change(line, kind_);
     }
 }
@@ -137,7 +137,7 @@ void Starts::change(std::optional<std::size_t> chosen, Kind kind)
 void Starts::keep(const Key& key, const StartHandle& start)
 {
     // Lines that start alike share what was predicted.
-    for (std::size_t line = 0; line < kReleaseLines.size(); ++line) {
+    for (std::size_t line = 0; line < core::releaseLines().size(); ++line) {
         if (startAlike(releaseAt(line), releaseAt(key.first))) {
             known_.insert_or_assign({line, key.second}, start);
         }
@@ -152,7 +152,7 @@ StartHandle Starts::at(std::size_t line, bool clean) const
 
 bool Starts::hasAll() const
 {
-    return known_.size() == kReleaseLines.size() * 2;
+    return known_.size() == core::releaseLines().size() * 2;
 }
 
 bool Starts::isLarge() const
@@ -216,9 +216,9 @@ void Starts::predictAll()
     };
     std::vector<Wanted> wanted;
     for (const bool clean : {true, false}) { // clean ones cost next to nothing
-        std::size_t before = kReleaseLines.size();
-        for (std::size_t line = 0; line < kReleaseLines.size(); ++line) {
-            const bool alike = before < kReleaseLines.size() && startAlike(releaseAt(before), releaseAt(line));
+        std::size_t before = core::releaseLines().size();
+        for (std::size_t line = 0; line < core::releaseLines().size(); ++line) {
+            const bool alike = before < core::releaseLines().size() && startAlike(releaseAt(before), releaseAt(line));
             if (!alike && at(line, clean) == nullptr) {
                 wanted.push_back({{line, clean}, predictorFor({line, clean})});
             }
@@ -323,9 +323,9 @@ void Starts::recall()
         }
         const QStringList chosen = entry.mid(start.size()).split(QLatin1Char('\n'));
         const auto line = std::ranges::find_if(
-            kReleaseLines, [&](const char* name) { return chosen.value(0) == QLatin1String(name); });
-        if (line != kReleaseLines.end()) {
-            chosenLine_ = static_cast<std::size_t>(line - kReleaseLines.begin());
+            core::releaseLines(), [&](const std::string& name) { return chosen.value(0).toStdString() == name; });
+        if (line != core::releaseLines().end()) {
+            chosenLine_ = static_cast<std::size_t>(line - core::releaseLines().begin());
         }
         kind_ = chosen.value(1) == QLatin1String("clean")     ? Kind::Clean
                 : chosen.value(1) == QLatin1String("unclean") ? Kind::Unclean

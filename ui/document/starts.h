@@ -21,10 +21,7 @@ namespace ui {
 class Document;
 struct Glance;
 
-/// Release lines, newest first.
-inline constexpr auto kReleaseLines = std::to_array<const char*>(
-    {"4.4", "4.3", "4.2", "4.1", "4.0", "3.9", "3.8", "3.7", "3.6", "3.5", "3.4", "3.3",  "3.2",  "3.1", "3.0",
-     "2.8", "2.7", "2.6", "2.5", "2.4", "2.3", "2.2", "2.1", "2.0", "1.1", "1.0", "0.11", "0.10", "0.9", "0.8"});
+/// `line` is an index into core::releaseLines().
 core::Release releaseOfLine(std::size_t line);
 
 using core::PredictedStart;
@@ -45,8 +42,8 @@ public:
 
     /// What the user chose, or else what the files show.
     core::Release release() const { return releaseAt(line()); }
-    QString releaseName() const { return QString::fromLatin1(kReleaseLines[line()]); }
-    std::size_t line() const { return chosenLine_.value_or(foundLine_); } // in kReleaseLines
+    QString releaseName() const { return QString::fromStdString(core::releaseLines()[line()]); }
+    std::size_t line() const { return chosenLine_.value_or(foundLine_); } // in core::releaseLines()
     std::optional<core::Release> chosenRelease() const;
     Kind kind() const { return kind_; }
     bool foundClean() const { return foundClean_; } // the marker of a clean shutdown is there

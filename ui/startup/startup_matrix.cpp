@@ -74,7 +74,7 @@ void StartMatrixModel::refresh(const Document& document)
     const Starts& starts = document.starts();
     const core::Coverage coverage = document.coverage();
     std::vector<Row> rows;
-    for (std::size_t line = 0; line < kReleaseLines.size(); ++line) {
+    for (std::size_t line = 0; line < core::releaseLines().size(); ++line) {
         const bool same = line > 0 && sameResult(starts.at(line, false), starts.at(line - 1, false)) &&
                           sameResult(starts.at(line, true), starts.at(line - 1, true));
         if (same) {
@@ -124,9 +124,10 @@ QModelIndex StartMatrixModel::chosen() const
 
 QString StartMatrixModel::releasesOf(const Row& row) const
 {
-    const QString newest = QString::fromLatin1(kReleaseLines[row.first]);
+    const QString newest = QString::fromStdString(core::releaseLines()[row.first]);
     //: a range of releases, the older one first
-    return row.first == row.last ? newest : tr("%1 – %2").arg(QLatin1String(kReleaseLines[row.last]), newest);
+    const QString oldest = QString::fromStdString(core::releaseLines()[row.last]);
+    return row.first == row.last ? newest : tr("%1 – %2").arg(oldest, newest);
 }
 
 QVariant StartMatrixModel::data(const QModelIndex& index, int role) const

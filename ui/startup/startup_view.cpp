@@ -154,7 +154,7 @@ void StartupView::stepRelease(int step)
 {
     Starts& starts = context_.document.starts();
     const auto line = static_cast<std::ptrdiff_t>(starts.line()) + step;
-    if (line >= 0 && line < static_cast<std::ptrdiff_t>(kReleaseLines.size())) {
+    if (line >= 0 && line < static_cast<std::ptrdiff_t>(core::releaseLines().size())) {
         starts.setLine(static_cast<std::size_t>(line));
     }
 }

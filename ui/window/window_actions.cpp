@@ -129,8 +129,8 @@ void WindowActions::connectAnalyseActions()
     onOpen(
         u"analyse.stop"_s, [](Workspace& open) { open.document().stopAll(); },
         [](Workspace& open) { return !open.document().jobs().empty(); });
-    for (std::size_t line = 0; line < kReleaseLines.size(); ++line) {
-        const QString id = u"analyse.release."_s + QLatin1String(kReleaseLines[line]);
+    for (std::size_t line = 0; line < core::releaseLines().size(); ++line) {
+        const QString id = u"analyse.release."_s + QString::fromStdString(core::releaseLines()[line]);
         onOpen(id, [line](Workspace& open) { open.document().starts().setLine(line); });
         checks_.emplace_back(id,
                              [this, line] { return workspace() && workspace()->document().starts().line() == line; });

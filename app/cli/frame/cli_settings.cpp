@@ -14,11 +14,6 @@ namespace app {
 
 namespace {
 
-std::string newestLine()
-{
-    return std::to_string(core::kNewestRelease.major) + "." + std::to_string(core::kNewestRelease.minor);
-}
-
 bool readRelease(Session& session, core::Settings& settings)
 {
     const std::string& text = session.arguments().release;
@@ -26,7 +21,7 @@ bool readRelease(Session& session, core::Settings& settings)
     if (!typed) {
         session.failUsage(
             CORE_TEXT("core", "--release takes a Kafka version from 0.8 to %1, such as 3.9 or 3.9.1, not %2"),
-            {core::arg::name(newestLine()), core::arg::path(text)});
+            {core::arg::name(core::releaseLines().front()), core::arg::path(text)});
         return false;
     }
     if (typed->confluent) {

@@ -93,7 +93,7 @@ struct ReportChecksum {
 };
 
 struct ReportVersion {
-    Release release = {};
+    Release release = kNewestRelease;
     const char* outcome = ""; // in JSON
     Text sentence = {};
     std::uint64_t lostRecords = 0;

@@ -635,7 +635,8 @@ private:
     {
         settle();
         std::vector<double> times;
-        for (std::size_t line = 4; line < ui::kReleaseLines.size() && std::ssize(times) < options_.repeats; line += 3) {
+        for (std::size_t line = 4; line < core::releaseLines().size() && std::ssize(times) < options_.repeats;
+             line += 3) {
             times.push_back(secondsOf([&] {
                 document().starts().setLine(line);
                 waitUntil([this] { return document().stage() == ui::Document::Stage::Ready; });

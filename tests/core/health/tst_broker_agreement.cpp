@@ -45,7 +45,7 @@ bool isAfterStart(const core::Finding& finding)
 struct RealStart {
     std::string outcome;
     Json actions;
-    core::Release release;
+    core::Release release = core::kNewestRelease;
 
     bool did(const char* op, const char* field, const Json& value) const
     {

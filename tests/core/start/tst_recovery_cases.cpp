@@ -335,7 +335,7 @@ private:
 
     fs::path dir_;
     Json json_;
-    core::Release release_;
+    core::Release release_ = core::kNewestRelease;
 };
 
 } // namespace
