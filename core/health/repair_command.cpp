@@ -59,6 +59,7 @@ std::string findingWords(const RepairRequest& request)
         words += " --replica " + shellPath(path);
     }
     words += request.acceptLoss ? " --accept-loss" : "";
+    words += optionWords("only-offsets", lossBoundsText(request.onlyOffsets));
     words += request.lossless ? " --lossless" : "";
     words += request.restoreBits ? " --restore-bits" : "";
     words += request.downgrade ? " --downgrade" : "";
@@ -76,6 +77,17 @@ std::string recoverWords(const RepairRequest& request)
 }
 
 } // namespace
+
+std::string lossBoundsText(const std::vector<LossBound>& bounds)
+{
+    std::string text;
+    for (const LossBound& bound : bounds) {
+        text += text.empty() ? "" : ",";
+        text += bound.partition.empty() ? "" : bound.partition + ':';
+        text += std::to_string(bound.first.value) + '-' + std::to_string(bound.last.value);
+    }
+    return text;
+}
 
 std::string checkingWords(std::optional<Depth> depth, StartOptions::Kind kind)
 {

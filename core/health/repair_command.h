@@ -53,6 +53,9 @@ struct RepairRequest {
     bool isCopy() const { return verb == Verb::Salvage; }
 };
 
+/// Returns the value of --only-offsets for these bounds, not yet quoted.
+std::string lossBoundsText(const std::vector<LossBound>& bounds);
+
 /// The options --depth and --start, each after a space.
 std::string checkingWords(std::optional<Depth> depth, StartOptions::Kind kind);
 

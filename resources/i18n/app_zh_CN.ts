@@ -960,22 +960,6 @@
         <translation>该消息没有键。</translation>
     </message>
     <message>
-        <source>This group record has type %1, which is unknown in Kafka 4.4.</source>
-        <translation>此消费者组消息的类型为 %1，Kafka 4.4 中没有该类型。</translation>
-    </message>
-    <message>
-        <source>This transaction record has type %1, which is unknown in Kafka 4.4.</source>
-        <translation>此事务消息的类型为 %1，Kafka 4.4 中没有该类型。</translation>
-    </message>
-    <message>
-        <source>This share state record has type %1, which is unknown in Kafka 4.4.</source>
-        <translation>此共享状态消息的类型为 %1，Kafka 4.4 中没有该类型。</translation>
-    </message>
-    <message>
-        <source>This remote log record has type %1, which is unknown in Kafka 4.4.</source>
-        <translation>此远程日志元数据消息的类型为 %1，Kafka 4.4 中没有该类型。</translation>
-    </message>
-    <message>
         <source>group %1, %2: committed offset removed</source>
         <translation>消费者组 %1，%2：已提交的偏移量已移除</translation>
     </message>
@@ -16596,10 +16580,6 @@
         <translation>解码 __remote_log_metadata 的消息</translation>
     </message>
     <message>
-        <source>Dump files like kafka-dump-log 4.4, continuing past corrupt data</source>
-        <translation>像 kafka-dump-log 4.4 那样转储文件，遇到损坏数据仍会继续</translation>
-    </message>
-    <message>
         <source>Files to dump</source>
         <translation>要转储的文件</translation>
     </message>
@@ -24666,10 +24646,6 @@
         <translation>%1 %2 上的副本还漏掉了 %3 的墓碑消息，因此仍会返回已删除的值。</translation>
     </message>
     <message>
-        <source>This metadata record has type %1, which is unknown in Kafka 4.4.</source>
-        <translation>此元数据消息的类型为 %1，Kafka 4.4 中没有该类型。</translation>
-    </message>
-    <message>
         <source>The next startup must run log recovery on %2, beginning with segment %1.</source>
         <translation>下次启动时必须从日志段 %1 开始对 %2 执行日志恢复。</translation>
     </message>
@@ -28130,6 +28106,46 @@
     <message>
         <source>If the broker has run before, make sure that log.dirs is on a persistent volume.</source>
         <translation>如果 broker 以前运行过，请确保 log.dirs 位于持久卷上。</translation>
+    </message>
+    <message>
+        <source>This group record has type %1, which is unknown in Kafka %2.</source>
+        <translation>此消费者组消息的类型为 %1，Kafka %2 中没有该类型。</translation>
+    </message>
+    <message>
+        <source>This transaction record has type %1, which is unknown in Kafka %2.</source>
+        <translation>此事务消息的类型为 %1，Kafka %2 中没有该类型。</translation>
+    </message>
+    <message>
+        <source>This share state record has type %1, which is unknown in Kafka %2.</source>
+        <translation>此共享状态消息的类型为 %1，Kafka %2 中没有该类型。</translation>
+    </message>
+    <message>
+        <source>This metadata record has type %1, which is unknown in Kafka %2.</source>
+        <translation>此元数据消息的类型为 %1，Kafka %2 中没有该类型。</translation>
+    </message>
+    <message>
+        <source>This remote log record has type %1, which is unknown in Kafka %2.</source>
+        <translation>此远程日志元数据消息的类型为 %1，Kafka %2 中没有该类型。</translation>
+    </message>
+    <message>
+        <source>nothing was changed, because the repair would also lose data at offsets that --only-offsets does not allow: %1</source>
+        <translation>未做任何更改，因为修复还会丢失 --only-offsets 范围之外的数据：%1</translation>
+    </message>
+    <message>
+        <source>--only-offsets requires --accept-loss</source>
+        <translation>--only-offsets 必须与 --accept-loss 一起使用</translation>
+    </message>
+    <message>
+        <source>--only-offsets: expected FROM-TO or PARTITION:FROM-TO, such as orders-0:100-199, but got &apos;%1&apos;</source>
+        <translation>--only-offsets：应为 FROM-TO 或 PARTITION:FROM-TO（例如 orders-0:100-199），实际为“%1”</translation>
+    </message>
+    <message>
+        <source>Dump files like kafka-dump-log, continuing past corrupt data</source>
+        <translation>像 kafka-dump-log 那样转储文件，遇到损坏数据仍会继续</translation>
+    </message>
+    <message>
+        <source>With --accept-loss, refuse to lose anything but these offsets; for several partitions, use PARTITION:FROM-TO; repeatable</source>
+        <translation>与 --accept-loss 一起使用：如果还会丢失这些偏移量之外的数据，则拒绝修复；涉及多个分区时写作 PARTITION:FROM-TO；可重复指定</translation>
     </message>
 </context>
 <context>

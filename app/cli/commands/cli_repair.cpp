@@ -9,6 +9,7 @@
 #include "core/base/release_rules.h"
 #include "core/health/catalogue/check_row.h"
 #include "core/input/log_dir_set.h"
+#include "core/repair/planner/loss_bound.h"
 #include "core/repair/planner/plan_case_repair.h"
 #include "core/repair/planner/plan_repair.h"
 #include "core/report/plan/plan_notes.h"
@@ -35,6 +36,39 @@ std::optional<OpenedPath> openDirectory(Session& session)
     return path && refuseArchive(session, *path) ? std::nullopt : path;
 }
 
+/// Returns false after a usage failure, which has been told.
+bool hasValidLossBounds(Session& session)
+{
+    const Arguments& arguments = session.arguments();
+    if (!arguments.onlyOffsets.empty() && !arguments.acceptLoss) {
+        session.failUsage(CORE_TEXT("core", "--only-offsets requires --accept-loss"));
+        return false;
+    }
+    for (const std::string& value : arguments.onlyOffsets) {
+        if (!core::parseLossBounds(value)) {
+            session.failUsage(CORE_TEXT("core", "--only-offsets: expected FROM-TO or PARTITION:FROM-TO, such as "
+                                                "orders-0:100-199, but got '%1'"),
+                              {core::arg::path(value)});
+            return false;
+        }
+    }
+    return true;
+}
+
+/// Returns false after a refusal, which has been told.
+bool staysWithinLossBounds(Session& session, const core::RepairRequest& request,
+                           std::span<const core::RepairPlan> plans)
+{
+    if (request.onlyOffsets.empty()) {
+        return true;
+    }
+    const core::Status within = core::checkLossBounds(core::offsetsLostBy(plans), request.onlyOffsets);
+    if (!within) {
+        session.fail(within.error());
+    }
+    return static_cast<bool>(within);
+}
+
 core::RepairRequest repairRequestOf(Session& session, RequestVerb verb, const core::StartOptions& start)
 {
     const Arguments& arguments = session.arguments();
@@ -46,6 +80,11 @@ core::RepairRequest repairRequestOf(Session& session, RequestVerb verb, const co
     request.replicas = arguments.replicas;
     request.lossless = arguments.lossless;
     request.acceptLoss = arguments.acceptLoss;
+    for (const std::string& value : arguments.onlyOffsets) {
+        if (const auto bounds = core::parseLossBounds(value)) {
+            request.onlyOffsets.insert(request.onlyOffsets.end(), bounds->begin(), bounds->end());
+        }
+    }
     for (const std::string& name : arguments.partitionNames) {
         request.partitions.insert(partitionNameIn(name));
     }
@@ -100,7 +139,9 @@ void addRequestedPlan(Session& session, const core::Case& subject, const core::R
     if (!request.ids.empty() && plan.steps.empty() && !plan.omissions.empty() && !session.failed()) {
         session.fail(core::makeError(core::Errc::Refused, "%1", {core::arg::text(plan.omissions.front().why)}));
     }
-    plans.add({std::move(plan)}, subject, notes);
+    if (staysWithinLossBounds(session, request, {&plan, 1})) {
+        plans.add({std::move(plan)}, subject, notes);
+    }
 }
 
 bool mayDowngrade(Session& session, const core::StartOptions& start)
@@ -216,7 +257,7 @@ void repairCase(Session& session)
         core::planCaseRepair(*subject, request, session.context(), events);
     if (!planned) {
         session.fail(planned.error());
-    } else if (plans.begin()) {
+    } else if (staysWithinLossBounds(session, request, planned.value()) && plans.begin()) {
         plans.add(std::move(planned).value(), *subject, notes);
         plans.end();
     }
@@ -245,6 +286,9 @@ void runRepair(Session& session)
     if ((!arguments.replicas.empty() || arguments.acceptLoss) && (!arguments.findings.empty() || arguments.downgrade)) {
         session.failUsage(
             CORE_TEXT("core", "--replica and --accept-loss cannot be combined with --finding or --downgrade"));
+        return;
+    }
+    if (!hasValidLossBounds(session)) {
         return;
     }
     isCase(session) ? repairCase(session) : runRequest(session, RequestVerb::Findings);

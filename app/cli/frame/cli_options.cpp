@@ -304,7 +304,7 @@ CommandSpec dumpSpec()
          .help = CORE_TEXT("core", "Decode records of __remote_log_metadata")},
     };
     return {.name = "dump",
-            .help = CORE_TEXT("core", "Dump files like kafka-dump-log 4.4, continuing past corrupt data"),
+            .help = CORE_TEXT("core", "Dump files like kafka-dump-log, continuing past corrupt data"),
             .positional = "FILE",
             .positionalHelp = CORE_TEXT("core", "Files to dump"),
             .positionalNeeded = false,
@@ -453,6 +453,11 @@ CommandSpec repairSpec()
          .target = &Arguments::acceptLoss,
          .help = CORE_TEXT("core", "Also accept the loss of records that are not intact in any given replica; use this "
                                    "if no other replica has them either")},
+        {.name = "only-offsets",
+         .value = "FROM-TO",
+         .target = &Arguments::onlyOffsets,
+         .help = CORE_TEXT("core", "With --accept-loss, refuse to lose anything but these offsets; for several "
+                                   "partitions, use PARTITION:FROM-TO; repeatable")},
         {.name = "lossless",
          .target = &Arguments::lossless,
          .help = CORE_TEXT("core", "Only automatic repairs that lose no data")},
