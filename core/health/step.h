@@ -5,6 +5,7 @@
 #include <memory>
 
 #include "core/health/catalogue/check_row.h"
+#include "core/start/lost_range.h"
 
 namespace core {
 
@@ -35,6 +36,7 @@ struct Step {
     std::string host = {};
     std::optional<std::size_t> hostOfBroker = {}; // the index of the broker whose files a step for the origin is about
     bool endsOutage = false;                      // the simulated startup fails before this step, and succeeds after it
+    std::vector<LostRange> lost = {};             // of a rehearsed repair: the offsets that `loses` names
 
     /// Whether the step belongs to the procedure as a whole, rather than to the advice of one incident.
     bool isShared() const

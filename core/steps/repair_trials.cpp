@@ -30,11 +30,11 @@ namespace core {
 namespace {
 
 /// Returns what one request loses. A CaseRepair adds up the losses of all its requests, so this is the difference
-/// between the states before and after it.
-Text lossOfRequest(const RepairRequest& request, const CaseRepair& before, const CaseRepair& after)
+/// between the states before and after it. `lost` gets the offsets.
+Text lossOfRequest(const RepairRequest& request, const CaseRepair& before, const CaseRepair& after,
+                   std::vector<LostRange>& lost)
 {
     const RepairOutcome unchanged;
-    std::vector<LostRange> lost;
     std::vector<ChangedTransaction> transactions;
     for (const auto& [logDir, work] : after.work()) {
         const auto earlierWork = before.work().find(logDir);
@@ -180,9 +180,10 @@ void RepairTrials::offer(const RepairRequest& request, const CandidateGroup& gro
     // this block, `after` is set exactly if the command was rehearsed.
     std::optional<CaseRepair> after = isRehearsed() ? rehearse(request, group) : std::nullopt;
     Text loss;
+    std::vector<LostRange> lost;
     if (after) {
         problems_.takeFindings(after->findings());
-        loss = lossOfRequest(request, *repaired_, *after);
+        loss = lossOfRequest(request, *repaired_, *after, lost);
     } else if (isRehearsed()) { // the planner has refused the whole request
         return;
     } else {
@@ -220,7 +221,8 @@ void RepairTrials::offer(const RepairRequest& request, const CandidateGroup& gro
               .rehearsed = isRehearsed(),
               .repair = std::make_shared<const RepairRequest>(request),
               .brokers = brokersOf(members),
-              .incidents = {incidents.begin(), incidents.end()}};
+              .incidents = {incidents.begin(), incidents.end()},
+              .lost = std::move(lost)};
     for (const Incident& occurrence : assessment_.verdict.incidents) {
         if (occurrence.kind == Incident::Kind::Problem) {
             effect.partitionsWithProblems.insert(lastName(assessment_.findings[occurrence.cause].partition()));
