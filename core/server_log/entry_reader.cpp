@@ -308,9 +308,12 @@ void LogEntryReader::endEntry()
 /// Whether the entry is worth reporting although it is no known message.
 bool LogEntryReader::isErrorEntry(RunEvent event) const
 {
-    // The line with which a broker halts is its last word, whatever its level. Any other event that fails a run, such
-    // as a failed start, must pass the tests below.
+    // The line with which a broker halts is its last word, whatever its level.
     if (event == RunEvent::Halted) {
+        return true;
+    }
+    // People paste only the words of such a line, without its time and level.
+    if (event == RunEvent::StartFailed && !digest_.hasLevels) {
         return true;
     }
     // The further lines of an ERROR of several lines have its level, but are no errors of their own, unless they have
@@ -336,12 +339,19 @@ void LogEntryReader::takeEvent(RunEvent event)
     case RunEvent::PrintsVersion:
         takeRelease(releaseInEntry(entry_.text));
         return;
+    case RunEvent::PrintsIdentity:
+        digest_.identity.takeEntry(entry_.text);
+        return;
+    case RunEvent::PrintsClusterId: // the run needs it too, to notice another cluster
+        digest_.identity.takeEntry(entry_.text);
+        break;
     case RunEvent::PrintsTopic:
         takeTopicSettings();
         return;
     case RunEvent::PrintsHistory:
         if (entry_.level == LogLevel::Info) {
             history_.takeEntry(entry_);
+            digest_.identity.takeEntry(entry_.text); // a controller names its cluster when it starts
         }
         return;
     case RunEvent::HasLogs: // "Created log for partition" lists the settings of the topic too
@@ -349,6 +359,7 @@ void LogEntryReader::takeEvent(RunEvent event)
         break;
     case RunEvent::Ready:
         takeReadiness();
+        digest_.identity.takeReadiness();
         break;
     default:
         break;

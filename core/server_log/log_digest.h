@@ -9,6 +9,7 @@
 #include "core/base/release.h"
 #include "core/payload/topic_history.h"
 #include "core/server_log/lines/log_lines.h"
+#include "core/server_log/logged_identity.h"
 #include "core/server_log/messages/log_messages.h"
 #include "core/server_log/messages/run_event.h"
 
@@ -156,6 +157,7 @@ struct LogDigest {
     LogMoment releaseAt = {};
     std::map<std::string, std::string> printed = {}; // the settings that Seglens uses, as last printed
     LogMoment printedAt = {};
+    LoggedIdentity identity = {};
     std::map<std::string, std::map<std::string, std::string>> topics = {}; // their own settings, as last logged
 };
 

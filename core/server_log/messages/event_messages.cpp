@@ -84,6 +84,7 @@ const EventRow kEventRows[] = {
 
     // Facts that the broker prints.
     {.event = RunEvent::PrintsClusterId, .patterns = {"Cluster ID = "}},
+    {.event = RunEvent::PrintsIdentity, .patterns = {"] Incarnation *in cluster ", "RegisterBrokerRecord(brokerId="}},
     {.event = RunEvent::PrintsSettings, .patterns = {"KafkaConfig values:"}},
     {.event = RunEvent::PrintsTopic,
      .patterns = {"Updating topic *with new configuration", "Creating topic *with configuration",

@@ -42,6 +42,7 @@ enum class RunEvent : std::uint8_t {
 
     // Facts that the broker prints.
     PrintsClusterId,
+    PrintsIdentity, // the cluster ID of a KRaft broker, or the IDs of its log dirs
     PrintsSettings,
     PrintsTopic,
     PrintsVersion,

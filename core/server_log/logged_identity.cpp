@@ -1,0 +1,55 @@
+#include "core/server_log/logged_identity.h"
+
+#include <charconv>
+
+#include "core/base/pieces.h"
+
+namespace core {
+
+namespace {
+
+constexpr std::size_t kMostRegisteredBrokers = 1000;
+constexpr std::size_t kLongestIdList = 2048;
+
+/// Returns what stands between `lead` and the next of the characters `ends`. Empty if the text lacks `lead`.
+std::string_view identityValueAfter(std::string_view text, std::string_view lead, std::string_view ends)
+{
+    const std::size_t start = text.find(lead);
+    if (start == std::string_view::npos) {
+        return {};
+    }
+    text = text.substr(start + lead.size(), kLongestIdList);
+    return text.substr(0, text.find_first_of(ends));
+}
+
+} // namespace
+
+void LoggedIdentity::takeEntry(std::string_view text)
+{
+    for (const std::string_view lead : {"Cluster ID = ", " in cluster ", "QuorumController with clusterId "}) {
+        if (const std::string_view id = identityValueAfter(text, lead, " ,.\n"); !id.empty()) {
+            if (!announcedClusterId.empty() && announcedClusterId != id) {
+                directoryIds.clear(); // they were those of another cluster
+            }
+            announcedClusterId = id;
+        }
+    }
+
+    const std::string_view digits = identityValueAfter(text, "RegisterBrokerRecord(brokerId=", ",");
+    std::int32_t node = 0;
+    const bool namesBroker = std::from_chars(digits.data(), digits.data() + digits.size(), node).ec == std::errc{};
+    if (namesBroker && directoryIds.size() < kMostRegisteredBrokers) {
+        std::vector<std::string>& ids = directoryIds[node];
+        ids.clear();
+        for (const std::string_view id : piecesOf(identityValueAfter(text, " logDirs=[", "]"), ",")) {
+            ids.emplace_back(withoutBlanks(id));
+        }
+    }
+}
+
+void LoggedIdentity::takeReadiness()
+{
+    clusterId = announcedClusterId;
+}
+
+} // namespace core
