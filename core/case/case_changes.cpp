@@ -17,17 +17,16 @@ namespace core {
 namespace {
 
 /// Returns the path by which a journal would name this log dir. An overlay has the path of what it lies on. The result
-/// is empty for a log dir in memory or in an archive, or one whose path cannot be resolved. No journal names such a log
-/// dir, because changes are only made on disk.
+/// is empty for a log dir in memory. One in an archive keeps its shown path, by which a simulated change names it.
 std::string pathInJournals(const CaseLogDir& logDir)
 {
     const std::string path = logDir.directory->displayPath("");
-    return path.empty() ? path : realPath(path).value_or("");
+    return path.empty() ? path : realPath(path).value_or(path);
 }
 
 bool concernsLogDir(const KnownChange& change, const CaseLogDir& logDir, const std::string& path)
 {
-    if (change.logDir != path) {
+    if (change.isPacked || change.logDir != path) {
         return false;
     }
     // If the user gave the copy /tmp/orders-0, the "log dir" is /tmp, which has no root files. A change to /tmp/other-0
@@ -36,11 +35,12 @@ bool concernsLogDir(const KnownChange& change, const CaseLogDir& logDir, const s
     return logDir.directory->hasRootFiles() || std::ranges::any_of(change.dirs, isInView);
 }
 
-/// Replaces the changes of each log dir by those of `changes` that concern it.
+/// Replaces the changes of each log dir by those of `changes` that concern it. Those that came in its archive stay
+/// in front, since they were made before any change to this copy.
 void distributeChanges(const std::vector<KnownChange>& changes, std::vector<CaseLogDir>& logDirs)
 {
     for (CaseLogDir& logDir : logDirs) {
-        logDir.changes.clear();
+        std::erase_if(logDir.changes, [](const KnownChange& change) { return !change.isPacked; });
         if (changes.empty()) {
             continue; // the usual case, which need not resolve any path
         }
@@ -58,6 +58,9 @@ bool lacksCleanShutdownFileByRepair(const CaseLogDir& logDir, std::optional<Time
         return false;
     }
     return std::ranges::any_of(logDir.changes, [](const KnownChange& change) {
+        if (change.isPacked) {
+            return false; // its journal's path means nothing on this host
+        }
         const Result<ChangeRecord> record = changeAt(change.journal);
         return record && std::ranges::count(record.value().files, kCleanShutdownFile) > 0;
     });

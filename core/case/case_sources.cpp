@@ -110,6 +110,7 @@ void Case::attachManifests()
         }
 
         logDir.collectedPath = collected->pathOnHost;
+        logDir.changes = collected->packedChanges;
         if (Broker& broker = brokers_[logDir.broker]; broker.manifest == nullptr) {
             broker.manifest = collected->manifest;
         }
@@ -129,7 +130,7 @@ void Case::readSources()
 void Case::settleSources()
 {
     for (std::size_t i = 0; i < brokers_.size(); ++i) {
-        const auto wasChanged = [this](std::size_t logDir) { return !logDirs_[logDir].changes.empty(); };
+        const auto wasChanged = [this](std::size_t logDir) { return logDirs_[logDir].wasChangedHere(); };
         const bool wasRepaired = std::ranges::any_of(brokers_[i].logDirs, wasChanged);
         brokers_[i].source = sourceAsStated(ownSources_[i], given_, wasRepaired);
     }

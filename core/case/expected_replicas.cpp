@@ -182,7 +182,7 @@ private:
         // cautious if the directory has no segments: formatting leaves it so, but so does a loss of its files.
         if (cluster_ == nullptr) {
             const bool hasFlushedLogs =
-                !listed.root->recoveryPoints.entries.empty() && case_.logDirs()[logDir].changes.empty();
+                !listed.root->recoveryPoints.entries.empty() && !case_.logDirs()[logDir].wasChangedHere();
             return !hasFlushedLogs && !listed.has(kClusterMetadataDir);
         }
 
@@ -330,7 +330,7 @@ private:
         // has put them on a new disk.
         const auto canBeCompared = [&](std::size_t logDir) {
             const ListedLogDir& listed = listings_.at(logDir);
-            const bool wasRepaired = !case_.logDirs()[logDir].changes.empty();
+            const bool wasRepaired = case_.logDirs()[logDir].wasChangedHere();
             const bool isWhole = listed.dirs.empty() || hasHighWatermarks(listed) || wasRepaired;
             return isWhole && std::ranges::none_of(listed.root->files, isOfLaterRun);
         };

@@ -15,6 +15,7 @@
 
 #include "core/base/byte_cursor.h"
 #include "core/case/collector_warnings.h"
+#include "core/case/packed_journals.h"
 #include "core/input/log_dir_set.h"
 
 namespace core {
@@ -96,6 +97,13 @@ std::optional<CollectedLogDir> findManifestAbove(const PlaceBelow& place)
     return std::nullopt;
 }
 
+PackedJournals readJournalsBeside(const CollectedLogDir& collected, const PlaceBelow& place)
+{
+    // The log dir's place is the manifest's folder, which may be the top itself, followed by its path on the host.
+    const std::size_t folderLength = place.path.size() - std::min(place.path.size(), collected.pathOnHost.size());
+    return readPackedJournals(*collected.manifest, *place.top, place.path.substr(0, folderLength));
+}
+
 /// A wrong user can be denied thousands of files, so all but the first few share one error, which is listed once.
 /// The code is not Errc::Io, which would blame the disk at hand.
 Error errorOfUncollected(const UncollectedPath& path, std::size_t errorsBefore)
@@ -148,6 +156,7 @@ void addManifestsOf(CaseEvidence& evidence, const Opened& input)
 {
     const std::shared_ptr<const Directory> all = input.logDirs != nullptr ? input.logDirs : input.directory;
     std::map<std::string, std::shared_ptr<const CollectorManifest>> newManifests; // by folder
+    std::map<std::string, PackedJournals> journals;                               // likewise
     for (const LogDirSet::Member& member : logDirsIn(all)) {
         const auto isOfMember = [&member](const CollectedLogDir& known) {
             return known.directory.lock() == member.directory;
@@ -160,13 +169,20 @@ void addManifestsOf(CaseEvidence& evidence, const Opened& input)
         if (std::optional<CollectedLogDir> found = place ? findManifestAbove(*place) : std::nullopt) {
             found->directory = member.directory;
             recordUncollectedFiles(*found, *member.directory);
-            newManifests.emplace(found->manifest->folder, found->manifest);
+
+            const std::string& folder = found->manifest->folder;
+            if (!newManifests.contains(folder)) {
+                newManifests.emplace(folder, found->manifest);
+                journals.emplace(folder, readJournalsBeside(*found, *place));
+            }
+            found->packedChanges = packedChangesOf(journals.at(folder), *found->manifest, found->pathOnHost);
             evidence.collected.push_back(std::move(*found));
         }
     }
 
     for (const auto& [folder, manifest] : newManifests) {
         listOtherUncollectedFiles(evidence, *manifest);
+        std::ranges::move(journals.at(folder).unread, std::back_inserter(evidence.unread));
     }
 }
 

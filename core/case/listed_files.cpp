@@ -122,10 +122,12 @@ std::optional<BestListing> bestListingOf(const Case& subject, std::size_t logDir
 }
 
 /// A list does not say when it was made, so any change by Seglens counts, even an earlier one. That errs on the safe
-/// side.
+/// side. Only a change whose journal the collector has packed is known to be earlier.
 bool hasChangedSinceListing(const Case& subject, std::size_t logDir, const std::string& dir)
 {
-    const auto touchesDir = [&dir](const KnownChange& change) { return std::ranges::count(change.dirs, dir) > 0; };
+    const auto touchesDir = [&dir](const KnownChange& change) {
+        return !change.isPacked && std::ranges::count(change.dirs, dir) > 0;
+    };
     return subject.brokerOf(logDir).running || std::ranges::any_of(subject.logDirs()[logDir].changes, touchesDir);
 }
 

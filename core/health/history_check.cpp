@@ -101,8 +101,10 @@ std::vector<Finding> checkChanges(const Case& subject)
             finding.logDir = static_cast<std::uint32_t>(i);
             finding.fact("journal", escapeName(change.journal)).fact("verb", escapeName(change.verb));
             finding.fact("started", change.startedMs);
-            // The files have changed since the interruption, so there is nothing left to do about it.
-            if (!change.canResume && !change.canUndo) {
+            if (change.isPacked) {
+                finding.variant("packed");
+            } else if (!change.canResume && !change.canUndo) {
+                // The files have changed since the interruption, so there is nothing left to do about it.
                 finding.variant("overtaken").severity = Severity::Info;
             } else if (change.state == KnownChange::State::UndoInterrupted) {
                 finding.variant("undoing");
@@ -134,7 +136,8 @@ bool precedesRepair(const LogMatch& match, const Broker* broker, const Case& sub
             const auto wasChanged = [&change](const LogPlace& place) {
                 return std::ranges::binary_search(change.dirs, place.dir);
             };
-            const bool concerned = &subject.brokerOf(i) == broker ||
+            // A packed journal speaks only for the partitions in which it lists a gap.
+            const bool concerned = (&subject.brokerOf(i) == broker && !change.isPacked) ||
                                    (!match.places.empty() && std::ranges::all_of(match.places, wasChanged));
             if (isFinished(change) && concerned && wasLoggedBefore(match, subject, i, change)) {
                 return true;

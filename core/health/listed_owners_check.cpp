@@ -213,7 +213,7 @@ std::vector<Finding> checkListedOwners(const Case& subject, std::span<const Find
         // Whoever repairs an unpacked archive means to start a broker on that, and the host's owners no longer count.
         const CaseLogDir& inCase = subject.logDirs()[logDir];
         const CollectedLogDir* const collected = collectedLogDirOf(subject, logDir);
-        if (collected == nullptr || !inCase.isInView() || !inCase.changes.empty()) {
+        if (collected == nullptr || !inCase.isInView() || inCase.wasChangedHere()) {
             continue;
         }
 

@@ -11,6 +11,8 @@
 #include <set>
 #include <unistd.h>
 
+#include "core/case/collector_manifest.h"
+#include "core/change/journal.h"
 #include "core/io/syscalls.h"
 #include "core/segment/settings.h"
 #include "core/settings/broker_settings.h"
@@ -66,6 +68,27 @@ class TestCollector : public QObject {
         return shell(fmt::format("PATH='{}:{}'; sh '{}' -o sent.tgz {} server.properties logs {}", at("mocks"),
                                  toolPath_, script(), options, partitions));
     }
+
+    /// Runs the script with exactly these arguments and redirections.
+    ShellRun call(const std::string& arguments) const
+    {
+        return shell(
+            fmt::format("PATH='{}:{}'; TMPDIR='{}' sh '{}' {}", at("mocks"), toolPath_, at(""), script(), arguments));
+    }
+
+    core::CollectorManifest extractedManifest() const
+    {
+        return core::parseCollectorManifest(textOf(at("got/manifest.txt"))).value();
+    }
+
+    /// Loses the offsets 554 to 1177 of orders-0, and has a repair accept that. Returns its exit code.
+    int acceptLostSegment() const
+    {
+        shell("rm data/orders-0/*0554.log");
+        return test::runCli({"repair", at("data"), "--accept-loss", "--yes", "--backup", at("backup")}).exitCode;
+    }
+
+    std::string journalOnHost() const { return core::changesOf(at("data"), at("backup")).at(0).journal; }
 
     bool extract() const { return shell("rm -rf got && mkdir got && tar -xzf sent.tgz -C got").exitCode == 0; }
 
@@ -155,6 +178,120 @@ private Q_SLOTS:
         const std::string output = collect().output;
         QVERIFY(!test::mentions(output, warning));
         QVERIFY(test::mentions(output, "not filtered"));
+    }
+
+    void theManifestHasTheOrigin()
+    {
+        QCOMPARE(collect().exitCode, 0);
+        QVERIFY(extract());
+        const core::CollectorManifest manifest = extractedManifest();
+        QCOMPARE(manifest.user + '\n', shell("id -un 2>/dev/null || id -u").output);
+        QCOMPARE(manifest.settingsPath, at("server.properties"));
+        QCOMPARE(manifest.logsPath, at("logs"));
+        QCOMPARE(manifest.logDirs, std::vector{at("data")});
+
+        const auto odd = core::parseCollectorManifest("seglens-collect: 1\nresolved: /a\nsettings: -m\nlog dir: b\n");
+        QVERIFY(odd && odd->settingsPath.empty() && odd->logDirs.empty() && odd->resolvedLogDirs.empty());
+    }
+
+    void rootRecordsTheOwnerOfTheFiles()
+    {
+        if (shell("chown -R 54321 data/* && chown 0 data/meta.properties").exitCode != 0) {
+            QSKIP("only root can give files away");
+        }
+        QVERIFY(test::mentions(collect().output, "\nuser: 54321\n"));
+    }
+
+    void standardOutputHasOnlyTheArchive()
+    {
+        const ShellRun run = call("-o - server.properties logs orders-0 >sent.tgz");
+        QVERIFY2(run.exitCode == 0 && test::mentions(run.output, "added: orders-0"), run.output.c_str());
+        QCOMPARE(shell("gzip -t sent.tgz; find . -name 'seglens-collect.*'").output, "");
+        QCOMPARE(problems(), "1 idx-positions-not-increasing");
+
+        QCOMPARE(call("-o - server.properties >/dev/full").exitCode, 1);
+        mock("tar", R"(case $* in *00554.index*) "$real" "$@" | head -c 5000; exit ;; esac; exec "$real" "$@")");
+        QCOMPARE(call("-o - server.properties >sent.tgz").exitCode, 1);
+    }
+
+    void theFolderOfLogsIsOptional()
+    {
+        for (const std::string rest : {"", "-", "orders-0", "- orders-0"}) {
+            QCOMPARE(call("-o - server.properties " + rest + " >sent.tgz").exitCode, 0);
+            QVERIFY(extract());
+            const core::CollectorManifest manifest = extractedManifest();
+            QVERIFY(manifest.logsPath.empty() && manifest.warnings.empty());
+            QCOMPARE(!manifest.added.empty(), rest.ends_with("orders-0"));
+        }
+        QCOMPARE(call("server.properties no-such-folder").exitCode, 1);
+    }
+
+    void aPackedJournalExplainsOnlyItsGaps()
+    {
+        fs::create_symlink("data", at("link"));
+        save("server.properties", "log.dirs=" + at("link") + "\n");
+        QCOMPARE(acceptLostSegment(), 0);
+        QCOMPARE(collect("-m", "orders-0").exitCode, 0);
+        QCOMPARE(answer().loss().at("givenUp"), 0);
+        QVERIFY(problems() != "0");
+
+        QCOMPARE(collect("-m -j backup", "orders-0").exitCode, 0);
+        QCOMPARE(problems(), "0");
+        QCOMPARE(answer().loss().at("givenUp"), 1178 - 554);
+        QCOMPARE(shell("tar -tzf sent.tgz | grep backup").output, "");
+        QVERIFY(extract());
+        QCOMPARE(test::runCli({"check", at("got")}).exitCode, 0);
+
+        shell("rm data/orders-0/*2295.log");
+        QCOMPARE(collect("-m -j backup", "orders-0").exitCode, 0);
+        QCOMPARE(answer().loss().at("missing"), 2793 - 2295);
+    }
+
+    void aJournalOfAnotherLogDirExplainsNothing()
+    {
+        QCOMPARE(acceptLostSegment(), 0);
+        fs::rename(at("data"), at("other"));
+        save("server.properties", "log.dirs=" + at("other") + "\n");
+        QCOMPARE(collect("-m -j backup", "orders-0").exitCode, 0);
+        QCOMPARE(answer().loss().at("givenUp"), 0);
+    }
+
+    void onlyAFinishedRepairExplainsAGap()
+    {
+        using State = core::ChangeRecord::State;
+        QCOMPARE(acceptLostSegment(), 0);
+        const std::string path = journalOnHost();
+        core::Journal journal = core::loadJournal(path).value();
+        for (const State state : {State::Started, State::Undone}) {
+            journal.state = state;
+            QVERIFY(core::saveJournal(path, journal));
+            QCOMPARE(collect("-m -j backup", "orders-0").exitCode, 0);
+            QCOMPARE(answer().loss().at("givenUp"), 0);
+            QCOMPARE(answer().has("change-interrupted"), state == State::Started);
+        }
+
+        fs::resize_file(path, 100);
+        QCOMPARE(collect("-m -j backup", "orders-0").exitCode, 0);
+        QVERIFY(test::mentions(answer().json().dump(), "is not a valid journal"));
+    }
+
+    void aPackedJournalIsNeverUndoneOrResumed()
+    {
+        QCOMPARE(acceptLostSegment(), 0);
+        QCOMPARE(collect("-j backup", "orders-0").exitCode, 0);
+        QVERIFY(extract() && fs::exists(at("got/repair-1.journal")));
+
+        // Even the backups are at hand here, and the log dir that the journal names.
+        const std::string besideBackups = journalOnHost();
+        fs::copy_file(at("got/repair-1.journal"), besideBackups, fs::copy_options::overwrite_existing);
+        const char* const listing = "ls -lRA --full-time data got";
+        const std::string before = shell(listing).output;
+        for (const std::string& path : {at("sent.tgz"), at("got/repair-1.journal"), received("data"), besideBackups}) {
+            for (const char* const command : {"undo", "resume"}) {
+                QVERIFY(test::runCli({command, path, "--yes", "--backup", at("backup")}).exitCode != 0);
+            }
+        }
+        QCOMPARE(shell(listing).output, before);
     }
 
     void twoFilesWithOneInodeAreBothStored()

@@ -42,6 +42,10 @@ const CheckRow kHistoryRows[] = {
            .message = {CORE_TEXT("core",
                                  "seglens {verb} began at {started}, and the attempt to undo it did not finish.")},
            .steps = {kStopStep, {CORE_TEXT("core", "Continue the undo."), "seglens undo {journal}"}, kCheckStep}},
+          // The journal came in a collector's archive. Only its host has the backups, and can tell what is possible.
+          {.variant = "packed",
+           .steps = {{CORE_TEXT("core", "Before the broker starts, run seglens resume with {journal} on its host. If "
+                                        "that refuses, run seglens undo with it. Then run the collector again.")}}},
           {.variant = "overtaken",
            .message = {CORE_TEXT("core", "seglens {verb} began at {started} and did not finish. The files have "
                                          "changed since, so it can be neither resumed nor undone.")},
