@@ -104,5 +104,5 @@ private Q_SLOTS:
     }
 };
 
-QTEST_GUILESS_MAIN(TestLossBound)
+QTEST_APPLESS_MAIN(TestLossBound)
 #include "tst_loss_bound.moc"
