@@ -14,8 +14,8 @@
 
 #include "core/base/escape.h"
 #include "core/base/kafka_names.h"
-#include "core/base/shell_word.h"
 #include "core/case/case_evidence.h"
+#include "core/case/origin_commands.h"
 #include "core/case/unsent_files.h"
 #include "core/health/catalogue/finding_sets.h"
 #include "core/health/replicas/replica_phrases.h"
@@ -103,16 +103,6 @@ Text requestSentence(const std::vector<Text>& hosts, const WantedFiles& wanted)
         {host, arg::text(files)});
 }
 
-/// The archive does not say where the settings were, so those arguments keep the names of the collector's usage.
-std::string collectorCall(const WantedFiles& wanted)
-{
-    std::string call = wanted.metadataLog ? "sh seglens-collect -m SETTINGS LOGS" : "sh seglens-collect SETTINGS LOGS";
-    for (const std::string& name : wanted.names()) {
-        call += ' ' + shellWord(name);
-    }
-    return call;
-}
-
 class FileRequests {
 public:
     explicit FileRequests(const Case& subject)
@@ -159,16 +149,13 @@ public:
     std::vector<Step> steps() const
     {
         std::vector<Step> all;
+        PlaceholderLegend legend;
         for (const SharedRequest& request : sharedRequests()) {
-            all.push_back({.text = requestSentence(request.hosts, *request.wanted),
+            all.push_back({.text = legend.explained(requestSentence(request.hosts, *request.wanted), request.command),
                            .command = request.command,
-                           .kind = StepSpec::Fetch});
-        }
-        if (!all.empty()) {
-            all.front().text =
-                sentence(CORE_TEXT("core", "%1 In the command, SETTINGS is the broker's server.properties and LOGS is "
-                                           "the folder with its server.log."),
-                         {arg::text(all.front().text)});
+                           .kind = StepSpec::Fetch,
+                           .host = request.hostLabels,
+                           .hostOfBroker = request.firstBroker});
         }
         return all;
     }
@@ -179,20 +166,33 @@ private:
         std::string command;
         const WantedFiles* wanted = nullptr;
         std::vector<Text> hosts = {};
+        std::string hostLabels = {};
+        std::size_t firstBroker = 0;
     };
 
     std::vector<SharedRequest> sharedRequests() const
     {
+        if (byBroker_.empty()) {
+            return {};
+        }
+
+        const std::vector<Origin> origins = originsOf(case_);
         std::vector<SharedRequest> requests;
         for (const auto& [index, wanted] : byBroker_) {
             const Broker& broker = case_.brokers()[index];
-            std::string command = collectorCall(wanted);
+            std::string command = collectorCommand(origins[index], broker.manifest.get(),
+                                                   {.names = wanted.names(), .metadataLog = wanted.metadataLog});
             // Brokers without an ID have no names that one sentence could list.
             const auto same = std::ranges::find(requests, command, &SharedRequest::command);
             if (same != requests.end() && broker.nodeId) {
                 same->hosts.push_back(hostPhrase(broker));
+                same->hostLabels += ", " + hostLabelOf(origins, index);
             } else {
-                requests.push_back({.command = std::move(command), .wanted = &wanted, .hosts = {hostPhrase(broker)}});
+                requests.push_back({.command = std::move(command),
+                                    .wanted = &wanted,
+                                    .hosts = {hostPhrase(broker)},
+                                    .hostLabels = hostLabelOf(origins, index),
+                                    .firstBroker = index});
             }
         }
         return requests;
@@ -259,7 +259,7 @@ private:
         }
     }
 
-    /// The partition `dir` is asked for too, so that the next archive has both from the same moment.
+    /// Two archives of the collector are read as one, so `dir` is only asked for again if it may have grown since.
     void addMetadataOfCluster(std::size_t logDir, const std::string& dir)
     {
         const Broker& broker = case_.brokerOf(logDir);
@@ -269,7 +269,11 @@ private:
         const std::size_t asked = askedForMetadata_.try_emplace(broker.clusterId, logDir).first->second;
         if (&case_.brokerOf(asked) == &broker) {
             add(UnsentPlace{.logDir = logDir, .dir = kClusterMetadataDir});
-            add(UnsentPlace{.logDir = logDir, .dir = dir});
+            const bool isAtRest =
+                broker.manifest != nullptr && broker.manifest->broker == CollectorManifest::BrokerState::Stopped;
+            if (!isAtRest || lacksSegments(case_, logDir, dir)) {
+                add(UnsentPlace{.logDir = logDir, .dir = dir});
+            }
         }
     }
 

@@ -1,5 +1,5 @@
 #pragma once
-// Chooses the steps for an answer or a report that has no room for all incidents.
+// Chooses the steps for an answer or a report that has no room for all incidents, and words their headings.
 
 #include <algorithm>
 #include <span>
@@ -43,6 +43,30 @@ inline std::vector<Step> listedSteps(std::span<const Step> steps, std::size_t li
                      Step{.text = text, .kind = StepSpec::Hold});
     }
     return shown;
+}
+
+inline bool areOnOneHost(std::span<const Step> steps)
+{
+    return std::ranges::all_of(steps, [steps](const Step& step) { return step.host == steps.front().host; });
+}
+
+inline Text titleOfSteps(std::span<const Step> steps)
+{
+    if (steps.empty() || steps.front().host.empty() || !areOnOneHost(steps)) {
+        return sentence(CORE_TEXT("core", "What to do"));
+    }
+    return sentence(CORE_TEXT("core", "What to do on %1"), {arg::path(steps.front().host)});
+}
+
+/// Returns the heading above the step with this index. Empty unless the host changes there.
+inline Text hostHeadingAt(std::span<const Step> steps, std::size_t index)
+{
+    const std::string& host = steps[index].host;
+    if (index == 0 ? areOnOneHost(steps) : host == steps[index - 1].host) {
+        return {};
+    }
+    return host.empty() ? sentence(CORE_TEXT("core", "For the cluster"))
+                        : sentence(CORE_TEXT("core", "On %1"), {arg::path(host)});
 }
 
 } // namespace core

@@ -372,6 +372,11 @@ private:
     {
         const std::string onDisk = joinPath(plan_.rootPath, path);
         step.basePath = path;
+        if (!base_.diskPath()) { // a simulation on an archive, whose files cannot change meanwhile
+            const DirEntry* const packed = before(path);
+            step.before = {.exists = packed != nullptr, .size = packed != nullptr ? packed->size : 0};
+            return;
+        }
         step.before = stampOf(onDisk);
         const bool kept =
             step.kind == StepKind::Rename || step.kind == StepKind::Extend || step.kind == StepKind::Attributes;
@@ -559,12 +564,13 @@ Result<RepairPlan> planChanges(const RepairOutcome& outcome, const std::string& 
                                const RunContext& context)
 {
     const std::optional<std::string> disk = outcome.after->base().diskPath();
-    if (!disk) {
+    const bool isOnlySimulated = command.empty(); // a plan that is carried out has the command for its journal
+    if (!disk && !isOnlySimulated) {
         return makeError(Errc::Unsupported, CORE_TEXT("core", "these files are not on disk and cannot be modified"));
     }
     const auto makePlan = [&]() -> Result<RepairPlan> {
         try {
-            RepairPlan plan = Difference(outcome, context).run(*disk);
+            RepairPlan plan = Difference(outcome, context).run(disk.value_or(outcome.after->base().displayPath("")));
             plan.verb = verb;
             plan.command = command;
             return plan;

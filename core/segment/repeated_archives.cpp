@@ -101,7 +101,13 @@ private:
             const auto isUnchanged = [&](std::string_view suffix) {
                 return isSameInBoth(*earlier_, *later_, joinPath(dir, segmentFileName(*name.base, suffix)));
             };
-            if (isUnchanged(".index") && isUnchanged(".timeindex")) {
+            // A missing index may be the very fault for which the segment was sent.
+            const auto isInNeither = [&](std::string_view suffix) {
+                const std::string path = joinPath(dir, segmentFileName(*name.base, suffix));
+                return !earlier_->open(path) && !later_->open(path);
+            };
+            const bool hasSameIndex = isUnchanged(".index") || isInNeither(".index");
+            if (hasSameIndex && isUnchanged(".timeindex")) {
                 add(dir, file);
             }
         }

@@ -5,6 +5,7 @@
 //   3. The rules give each incident its own list of steps.
 //   4. The lists of all problems and the commands become one procedure (step_order.h). A note needs no action, so its
 //      list stays apart. The procedure for a single problem is cut to five steps (step_limit.h).
+//      A procedure for the brokers' hosts is completed for that place instead (host_procedure.h).
 //   5. The problems that a copy of a running broker would explain become one question (source_question.h).
 //
 // Two lists are called incidents. `verdict.incidents` has each occurrence, such as a corrupt batch in orders-0 and one
@@ -18,11 +19,14 @@
 
 #include "core/base/shell_word.h"
 #include "core/case/case_evidence.h"
+#include "core/case/configured_path.h"
 #include "core/health/adoption/adoption_paths.h"
 #include "core/health/catalogue/named_facts.h"
 #include "core/health/evidence_check.h"
 #include "core/health/replicas/replica_survey.h"
 #include "core/health/source_question.h"
+#include "core/steps/file_moves.h"
+#include "core/steps/host_procedure.h"
 #include "core/steps/rehearsal.h"
 #include "core/steps/start_gate.h"
 #include "core/steps/step_limit.h"
@@ -243,8 +247,9 @@ void showStepsOfNotesWithFirstProblem(std::vector<Step>& procedure, std::size_t 
     }
 }
 
-/// Fills in the procedure of the assessment, and the steps of each of its incidents.
-void fillInSteps(Assessment& assessment, const CaseFacts& facts, ChosenRepairs repairs, const std::string& workingDir)
+/// Fills in the procedure of the assessment, and the steps of each of its incidents. Returns false if they are
+/// meant for the origin, and cannot be done there.
+bool fillInSteps(Assessment& assessment, const CaseFacts& facts, ChosenRepairs repairs, const std::string& workingDir)
 {
     // The problems come before the notes, so an index of ofProblems is also one of Assessment::incidents.
     std::vector<std::vector<Step>> ofProblems;
@@ -274,7 +279,15 @@ void fillInSteps(Assessment& assessment, const CaseFacts& facts, ChosenRepairs r
     if (mayChangeFilesByHand) {
         insertCheckBeforeRepairs(assessment.steps);
     }
-    if (ofProblems.size() == 1) {
+    if (facts.commands().isForOrigin()) {
+        std::optional<std::vector<Step>> onHosts =
+            assessment.steps.empty() ? std::nullopt : procedureOnHosts(facts, assessment.steps);
+        if (!onHosts) {
+            return false;
+        }
+        assessment.steps = std::move(*onHosts);
+        assessment.stepsAreForOrigin = true;
+    } else if (ofProblems.size() == 1) {
         joinAdviceToFit(assessment.steps);
     }
     for (const Step& step : assessment.steps) {
@@ -285,9 +298,45 @@ void fillInSteps(Assessment& assessment, const CaseFacts& facts, ChosenRepairs r
 
     // Each note is a procedure of its own.
     for (std::size_t i = 0; i < ofNotes.size(); ++i) {
-        assessment.incidents[problemCount + i].steps =
-            orderSteps(std::span(&ofNotes[i], 1), /*repairs=*/{}, brokers, facts.commands().check());
+        CaseIncident& note = assessment.incidents[problemCount + i];
+        note.steps = orderSteps(std::span(&ofNotes[i], 1), /*repairs=*/{}, brokers, facts.commands().check());
+        if (assessment.stepsAreForOrigin) {
+            note.steps = noteOnHosts(facts, note);
+        }
     }
+    return true;
+}
+
+/// Chooses the repairs and makes the steps. Returns what fillInSteps() does.
+bool makeSteps(Assessment& assessment, const CaseFacts& facts, const AssessOptions& options,
+               const std::set<const Incident*>& unrecoverable)
+{
+    std::vector<RepairCandidate> candidates = repairCandidatesOf(facts, unrecoverable);
+    std::optional<ChosenRepairs> repairs = repairByMovingFiles(facts, candidates);
+    if (!repairs) {
+        repairs = rehearseRepairs(facts.subject(), assessment, options, std::move(candidates), facts.context());
+    }
+    return fillInSteps(assessment, facts, std::move(*repairs), options.workingDir);
+}
+
+/// Returns a warning if the steps change files at hand, although the broker has its own elsewhere.
+Text noteOnChangedCopy(const Case& subject, const Assessment& assessment)
+{
+    for (const Step& step : assessment.steps) {
+        if (step.command.empty() || (step.repair == nullptr && !step.changesLogDir)) {
+            continue;
+        }
+        const std::size_t logDir = assessment.findings[assessment.incidents[step.incidents.front()].first.fix].logDir;
+        const Broker& broker = subject.brokerOf(logDir);
+        const Origin origin = originOf(subject, broker);
+        const bool isOnDisk = subject.logDirs()[logDir].directory->diskPath().has_value();
+        if (isOnDisk && !broker.running && origin.pathOfLogDir.contains(logDir) &&
+            !isAtConfiguredPath(subject, logDir)) {
+            return sentence(CORE_TEXT("core", "These commands change only this copy, not the broker's %1."),
+                            {arg::path(origin.pathOfLogDir.at(logDir))});
+        }
+    }
+    return {};
 }
 
 /// Says what else could be checked, if the case has no data files, or neither a problem nor a server log.
@@ -308,14 +357,25 @@ void advise(const Case& subject, const AssessOptions& options, Assessment& asses
 {
     // Grouping depends on the fixes. So it is done before any fix changes, to get the same groups as
     // Assessment::incidents.
-    std::vector<Repeats> incidents = repeatsOf(assessment.verdict.incidents, assessment.findings);
+    const std::vector<Repeats> incidents = repeatsOf(assessment.verdict.incidents, assessment.findings);
     const std::set<const Incident*> unrecoverable = settleForRemovingCorruption(subject, assessment);
-    const CaseFacts facts(subject, options, assessment, std::move(incidents), context);
 
-    ChosenRepairs repairs =
-        rehearseRepairs(subject, assessment, options, repairCandidatesOf(facts, unrecoverable), context);
-    fillInSteps(assessment, facts, std::move(repairs), options.workingDir);
-    suggestFurtherCheck(assessment, subject, facts.commands());
+    if (std::ranges::any_of(assessment.findings, isProblem) && areStepsForOrigin(subject, options)) {
+        std::vector<CaseIncident> withoutSteps = assessment.incidents;
+        if (!makeSteps(assessment, CaseFacts(subject, options, assessment, incidents, context), options,
+                       unrecoverable)) {
+            assessment.incidents = std::move(withoutSteps);
+        }
+    }
+    if (!assessment.stepsAreForOrigin) {
+        AssessOptions atHand = options;
+        atHand.stepsFor = StepsFor::FilesAtHand;
+        const CaseFacts facts(subject, atHand, assessment, incidents, context);
+        makeSteps(assessment, facts, atHand, unrecoverable);
+        suggestFurtherCheck(assessment, subject, facts.commands());
+        assessment.onlyCopyNote = noteOnChangedCopy(subject, assessment);
+    }
+
     if (std::ranges::any_of(assessment.findings, &Finding::copyExplains)) {
         askForSource(assessment, brokerNamerOf(subject));
     }
@@ -324,7 +384,12 @@ void advise(const Case& subject, const AssessOptions& options, Assessment& asses
 Assessment assessAndAdvise(const Case& subject, const AssessOptions& options, const RunContext& context,
                            const AssessEvents& events)
 {
-    Assessment assessment = assess(subject, options, context, events);
+    // A relative path in the command of a finding could not be told from its other words (host_paths.h).
+    AssessOptions ofFindings = options;
+    if (areStepsForOrigin(subject, options)) {
+        ofFindings.workingDir.clear();
+    }
+    Assessment assessment = assess(subject, ofFindings, context, events);
     advise(subject, options, assessment, context);
     return assessment;
 }

@@ -15,6 +15,7 @@
 #include "core/case/case_evidence.h"
 #include "core/case/option_words.h"
 #include "core/change/executor.h"
+#include "core/health/adoption/log_dir_names.h"
 #include "core/health/incident_text.h"
 #include "core/steps/fix_advice.h"
 
@@ -179,6 +180,30 @@ std::optional<Step> stepOfRow(const StepSpec& spec, const Finding& finding, cons
     return step;
 }
 
+bool areStepsForOrigin(const Case& subject, const AssessOptions& options)
+{
+    if (options.stepsFor == StepsFor::FilesAtHand || !options.adopt.empty()) {
+        return false;
+    }
+
+    return std::ranges::any_of(subject.logDirs(), [&](const CaseLogDir& logDir) {
+        const Broker& broker = subject.brokers()[logDir.broker];
+        const bool wasSent = broker.manifest != nullptr || broker.source == BrokerSource::LiveCopy;
+        const bool isAskedFor = options.stepsFor == StepsFor::Origin || !logDir.directory->diskPath() ||
+                                (options.stepsFor == StepsFor::OriginOfSentFiles && wasSent);
+        return logDir.isInView() && isAskedFor && originOf(subject, broker).isKnown();
+    });
+}
+
+CaseCommands::CaseCommands(const Case& subject, const AssessOptions& options)
+    : case_(subject)
+    , options_(options)
+{
+    if (areStepsForOrigin(subject, options)) {
+        origins_ = originsOf(subject);
+    }
+}
+
 /// A path outside the working directory is returned as it is.
 std::string CaseCommands::relativeToWorkingDir(const std::string& path) const
 {
@@ -247,11 +272,20 @@ std::string CaseCommands::repair(const RepairRequest& request) const
         const std::string asListed = input.paths.empty() ? relativeToWorkingDir(file) : input.paths.front();
         std::ranges::replace(all, asListed, relativeToWorkingDir(opened.directory->displayPath(opened.partitionDir)));
     }
+
+    std::set<std::string> named;
+    std::erase_if(all, [&named](const std::string& path) { return !named.insert(path).second; });
     return commandLineOf(request, all) + backupWords();
 }
 
 std::string CaseCommands::restoreFromCopy(const Finding& finding, const std::string& path) const
 {
+    // No simulation has bounded a loss, and the evidence of the case is not on the host.
+    if (isForOrigin()) {
+        return "seglens repair " + shellPath(joinPath(pathOfLogDir(finding.logDir), lastName(finding.partition()))) +
+               " --lossless --replica " + (path.empty() ? "COPY" : shellPath(path));
+    }
+
     const std::string logDir = case_.logDirs()[finding.logDir].directory->diskPath().value_or("");
     const std::string target = finding.partition().empty() ? logDir : joinPath(logDir, lastName(finding.partition()));
 
@@ -265,6 +299,10 @@ std::string CaseCommands::restoreFromCopy(const Finding& finding, const std::str
 
 std::string CaseCommands::pathOfLogDir(std::size_t logDir) const
 {
+    if (isForOrigin()) { // HostPaths must be able to tell the log dirs apart
+        return distinctPathInCommand(case_, *case_.logDirs().at(logDir).directory, /*workingDir=*/{});
+    }
+
     std::optional<std::string> onDisk;
     if (logDir < case_.logDirs().size()) {
         onDisk = case_.logDirs()[logDir].directory->diskPath();
@@ -276,6 +314,12 @@ std::string CaseCommands::pathOfLogDir(std::size_t logDir) const
 
 std::optional<Step> CaseCommands::fromRow(const StepSpec& spec, const Finding& finding) const
 {
+    const bool explainsPlaceholders =
+        spec.text != nullptr && std::string_view(spec.text).find("{placeholders}") != std::string_view::npos;
+    if (explainsPlaceholders && isForOrigin()) { // the host's paths take their place
+        return std::nullopt;
+    }
+
     const std::string logDir = pathOfLogDir(finding.logDir);
     return stepOfRow(spec, finding, {.logDir = logDir, .inputs = wordsOfPaths(paths()), .check = check()});
 }

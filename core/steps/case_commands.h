@@ -2,6 +2,7 @@
 // The command lines in the steps of a case. Each repeats the paths and options that the case was opened with, so that
 // it runs as printed and sees what the check saw.
 
+#include "core/case/origin.h"
 #include "core/health/assessment.h"
 #include "core/health/repair_command.h"
 
@@ -25,15 +26,20 @@ std::string withLanguageOption(std::string command, std::string_view language);
 /// Reverses escapeName(). A finding has names as they are shown, and a command needs them as they are on disk.
 std::string rawName(std::string_view escaped);
 
+/// Whether the options ask for steps for the origin of these files, and that origin is known.
+bool areStepsForOrigin(const Case& subject, const AssessOptions& options);
+
 /// Writes the commands for one case.
 class CaseCommands {
 public:
     /// Both must outlive this object.
-    CaseCommands(const Case& subject, const AssessOptions& options)
-        : case_(subject)
-        , options_(options)
-    {
-    }
+    CaseCommands(const Case& subject, const AssessOptions& options);
+
+    const Case& subject() const { return case_; }
+    /// Whether the steps are for the brokers' hosts. host_procedure.h then puts their paths into these commands.
+    bool isForOrigin() const { return !origins_.empty(); }
+    /// By broker. Empty unless isForOrigin().
+    const std::vector<Origin>& origins() const { return origins_; }
 
     /// Returns the `seglens check` that repeats this one.
     std::string check() const;
@@ -56,6 +62,7 @@ private:
 
     const Case& case_;
     const AssessOptions& options_;
+    std::vector<Origin> origins_;
 };
 
 } // namespace core

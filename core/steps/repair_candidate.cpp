@@ -54,4 +54,11 @@ bool costsRecordsAtStartup(const Finding& finding)
     return isProblem(finding) && (byElection || byRecovery);
 }
 
+bool causesOutage(const Finding& finding)
+{
+    const bool failsStartup =
+        finding.effect == BrokerEffect::WillNotStart || finding.effect == BrokerEffect::DirOffline;
+    return failsStartup && isAtLeast(finding.severity, Severity::Offline) && !finding.has(Trait::Logged);
+}
+
 } // namespace core

@@ -42,6 +42,9 @@ bool hasAutomaticRepair(const Finding& finding);
 /// Whether the finding's repair takes batches from other replicas or from tiered storage, or gives them up.
 bool repairConcernsBatches(const Finding& finding);
 
+/// Whether the simulated startup fails because of this finding, or takes a log directory offline.
+bool causesOutage(const Finding& finding);
+
 /// Whether starting the broker gives up records: by log recovery, or by electing a replica that lacks them.
 bool costsRecordsAtStartup(const Finding& finding);
 

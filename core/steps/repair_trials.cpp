@@ -22,6 +22,7 @@
 
 #include "core/health/replicas/outdated_log.h"
 #include "core/repair/planner/case_dir.h"
+#include "core/steps/host_repairs.h"
 #include "core/steps/loss_text.h"
 #include "core/steps/repair_step_text.h"
 
@@ -159,6 +160,7 @@ RepairTrials::RepairTrials(const Case& subject, const Assessment& assessment, co
 
 void RepairTrials::beginRehearsal(const RunContext& context, const RepairEvents& events)
 {
+    context_ = context;
     repaired_.emplace(case_, assessment_, CaseRepair::Scope::Rehearsal, context, events);
 }
 
@@ -212,7 +214,6 @@ void RepairTrials::offer(const RepairRequest& request, const CandidateGroup& gro
 
     effect.removals = removalsOfOutdatedLogs(assessment_, effect, repaired_, after);
     if (after) {
-        repaired_.emplace(std::move(*after));
         effect.ended = creditEndedCandidates(before, incidents);
     }
     Step step{.command = commands_.repair(request),
@@ -229,7 +230,33 @@ void RepairTrials::offer(const RepairRequest& request, const CandidateGroup& gro
         }
     }
     describeRepairStep(step, effect);
-    steps_.push_back(std::move(step));
+    addStep(std::move(step), before, after);
+    if (after) {
+        repaired_.emplace(std::move(*after));
+    }
+}
+
+/// `before` are the problems before the step's command, and `after` is the state after its rehearsal, if it had one.
+void RepairTrials::addStep(Step step, const std::set<ProblemKey>& before, const std::optional<CaseRepair>& after)
+{
+    step.endsOutage = after && std::ranges::any_of(repaired_->findings(), causesOutage) &&
+                      std::ranges::none_of(after->findings(), causesOutage);
+    if (!commands_.isForOrigin()) {
+        steps_.push_back(std::move(step));
+        return;
+    }
+
+    TriedRepair tried{.step = step};
+    for (const Finding& finding : assessment_.findings) {
+        if (hasRepair(finding) && before.contains(ProblemKey::of(finding)) && !problems_.remains(finding)) {
+            tried.problems.push_back(&finding);
+        }
+    }
+    if (after) {
+        tried.before = &*repaired_;
+        tried.after = &*after;
+    }
+    std::ranges::move(repairOnHosts(tried, commands_, assessment_, context_), std::back_inserter(steps_));
 }
 
 /// Returns the state after the request, or nothing if the planner refuses all of it. It also sets each candidate's

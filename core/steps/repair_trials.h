@@ -59,6 +59,7 @@ private:
     std::vector<std::size_t> brokersOf(std::span<const Member> members) const;
     std::vector<const Finding*> creditEndedCandidates(const std::set<ProblemKey>& before,
                                                       std::set<std::size_t>& incidents);
+    void addStep(Step step, const std::set<ProblemKey>& before, const std::optional<CaseRepair>& after);
     void noteLossesAtStart();
 
     const Case& case_;
@@ -69,6 +70,7 @@ private:
     CandidateGroup repairable_; // points into candidates_
     OpenProblems problems_;
     std::optional<CaseRepair> repaired_; // the case after the steps so far; nothing if they are not rehearsed
+    RunContext context_;                 // of the rehearsal
     Text whyNotRehearsed_;
     std::vector<Step> steps_;
 };

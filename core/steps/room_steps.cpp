@@ -52,8 +52,8 @@ public:
         , case_(ofCase.subject())
         , finding_(finding)
         , broker_(case_.brokerOf(finding.logDir))
-        , path_(isCollected() ? case_.logDirs()[finding.logDir].collectedPath
-                              : ofCase.commands().pathOfLogDir(finding.logDir))
+        , path_(isCollected() && !ofCase.commands().isForOrigin() ? case_.logDirs()[finding.logDir].collectedPath
+                                                                  : ofCase.commands().pathOfLogDir(finding.logDir))
     {
     }
 
@@ -305,7 +305,10 @@ std::vector<Step> stepsForMeasuredDisks(const IncidentFacts& incident)
     if (lacksRoomOnlyToFetch(incident.cause())) {
         return work;
     }
-    if (!isAnyHere) {
+    if (ofCase.commands().isForOrigin()) {
+        // Whether the startup fits on the disk is only known from the next archive.
+        work.front().kind = StepSpec::Hold;
+    } else if (!isAnyHere) {
         work.push_back({.text = sentence(CORE_TEXT("core", "Check again on the broker's host, or run seglens-collect "
                                                            "again. These files only show the disk as it was."))});
         return work;
@@ -350,7 +353,8 @@ std::vector<Step> stepsForLoggedFullDisk(const IncidentFacts& incident)
     std::vector<Step> work;
     if (std::ranges::all_of(incident.occurrences(), isDiskKnown)) {
         const std::string path = ofCase.subject().logDirs()[incident.cause().logDir].collectedPath;
-        const std::string logDir = path.empty() ? ofCase.commands().pathOfLogDir(incident.cause().logDir) : path;
+        const bool namesFilesAtHand = path.empty() || ofCase.commands().isForOrigin();
+        const std::string logDir = namesFilesAtHand ? ofCase.commands().pathOfLogDir(incident.cause().logDir) : path;
         work.push_back({.text = sentence(CORE_TEXT(
                             "core", "The disk has free space again. If nobody has freed space since the failure, the "
                                     "broker ran out of inodes or quota. This command shows the free inodes.")),
@@ -361,7 +365,10 @@ std::vector<Step> stepsForLoggedFullDisk(const IncidentFacts& incident)
                  sentence(CORE_TEXT("core", "Enlarge the volume on %1, unless space has been freed since the error was "
                                             "logged. On a full disk, log recovery in Kafka 4.x can empty a segment."),
                           {arg::text(whereDiskWasFull(incident))})});
-        work.push_back(listLargestFilesStep("LOG_DIR"));
+        const std::size_t logDir = incident.cause().logDir;
+        const bool isPathKnown = ofCase.commands().isForOrigin() &&
+                                 loggedFullDisk(ofCase.subject(), ofCase.subject().brokerOf(logDir)) != nullptr;
+        work.push_back(listLargestFilesStep(isPathKnown ? ofCase.commands().pathOfLogDir(logDir) : "LOG_DIR"));
     }
 
     // The closing check of the repairs starts the broker, and a check with its new log would repeat that command.

@@ -23,6 +23,7 @@
 #include "core/health/replicas/replica_check.h"
 #include "core/health/replicas/replica_peers.h"
 #include "core/repair/planner/case_repair.h"
+#include "core/steps/identity_steps.h"
 
 namespace core {
 
@@ -216,7 +217,7 @@ CaseFacts::CaseFacts(const Case& subject, const AssessOptions& options, const As
     , context_(context)
     , commands_(subject, options)
     , incidents_(std::move(incidents))
-    , readOnlyLogDir_(firstLogDirThatIsNotOnDisk(subject))
+    , readOnlyLogDir_(commands_.isForOrigin() ? nullptr : firstLogDirThatIsNotOnDisk(subject))
     , hasUnreadFiles_(unreadReplicas(subject, assessment).has_value())
 {
     // Behind a problem that comes first, the others already wait for the next check.
@@ -382,6 +383,9 @@ bool IncidentFacts::overlapsBesideUnseenReplica() const
 
 bool IncidentFacts::isOnlyInLiveCopy() const
 {
+    if (ofCase_.commands().isForOrigin()) {
+        return false;
+    }
     return std::ranges::all_of(occurrences(), [this](const Incident* occurrence) {
         const Finding& cause = ofCase_.finding(occurrence->cause);
         return ofCase_.subject().brokerOf(cause.logDir).source == BrokerSource::LiveCopy;
@@ -430,6 +434,18 @@ bool IncidentFacts::hasLostZooKeeperData() const
     const std::string message = fix().has(Trait::Logged) ? factOf(fix(), "message").value_or(TextArg()).text : "";
     const bool isLogged = message == "zookeeper-cluster-changed" || message == "metadata-lost";
     return isLogged && !isNote() && isStoppedZooKeeperCluster(ofCase_.subject());
+}
+
+bool IncidentFacts::hasLostKnownIdentity() const
+{
+    return std::ranges::none_of(occurrences(), [this](const Incident* occurrence) {
+        return linesOfLostMetaProperties(ofCase_.subject(), ofCase_.finding(occurrence->fix)).empty();
+    });
+}
+
+bool IncidentFacts::mayBeNewNode() const
+{
+    return !commandToFormatNewNode(ofCase_.subject(), fix()).empty();
 }
 
 bool IncidentFacts::isFullDisk() const
@@ -489,7 +505,7 @@ bool IncidentFacts::isLoggedBesideRepairs() const
 bool IncidentFacts::losesWithoutKnowingReplicas() const
 {
     const FindingFacts ofFix = ofCase_.factsOf(fix());
-    const auto mayLose = [](const Step* step) { return !step->repair->lossless; };
+    const auto mayLose = [](const Step* step) { return step->repair != nullptr && !step->repair->lossless; };
     return ofFix.givesUpRecords() && std::ranges::any_of(repairs_, mayLose) && !ofFix.isAssignmentKnown();
 }
 

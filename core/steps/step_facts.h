@@ -69,7 +69,8 @@ public:
     FindingFacts factsOf(const Finding& finding) const { return {case_, assessment_, finding}; }
 
     bool isReadOnly() const { return readOnlyLogDir_ != nullptr; }
-    /// Returns the first log directory that was asked about and is not on disk, or null.
+    /// Returns the first log directory that was asked about and is not on disk, or null. Steps for the
+    /// origin change no file at hand, so for them it is always null.
     const CaseLogDir* readOnlyLogDir() const { return readOnlyLogDir_; }
     bool hasUnreadFiles() const { return hasUnreadFiles_; }
     /// Whether all other problems must wait for one, such as an interrupted repair or lost cluster metadata.
@@ -149,7 +150,7 @@ public:
 
     // What the rest of the case means for the incident.
 
-    /// It occurs only on brokers that were copied while running.
+    /// It occurs only on brokers that were copied while running, and the commands would change that copy.
     bool isOnlyInLiveCopy() const;
     /// A log directory that was asked about is not on disk, as in an archive, so no command can change it.
     bool isCaseReadOnly() const { return ofCase_.isReadOnly(); }
@@ -168,6 +169,11 @@ public:
 
     /// A server log says that ZooKeeper does not know these files, and the case has the stopped brokers.
     bool hasLostZooKeeperData() const;
+
+    /// Each occurrence is a lost meta.properties, and the case shows what was in it.
+    bool hasLostKnownIdentity() const;
+    /// A log directory is empty, and nothing shows that its node has ever run.
+    bool mayBeNewNode() const;
 
     // A full disk.
 

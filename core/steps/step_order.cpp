@@ -215,7 +215,7 @@ public:
             } else if (step.kind != StepSpec::Repair) { // finish() gets the commands that this mark stands for
                 // A step after the stop is done in the turn of the brokers that its incident stops.
                 const bool precedesTurns = stage == Stage::Lead || stage == Stage::Confirm;
-                if (stop && !precedesTurns) {
+                if (stop && !precedesTurns && !step.hostOfBroker) {
                     step.brokers = steps[*stop].brokers;
                 }
                 addOnce(stages_[stage], step, incident);

@@ -17,6 +17,7 @@
 #include "core/health/replicas/replica_findings.h"
 #include "core/health/replicas/replica_survey.h"
 #include "core/steps/fix_advice.h"
+#include "core/steps/host_repairs.h"
 #include "core/steps/joint_stop.h"
 #include "core/steps/step_limit.h"
 #include "core/steps/step_rules.h"
@@ -148,6 +149,29 @@ std::optional<std::string> commandToAcceptLoss(const IncidentFacts& incident, co
     return ofCase.commands().repair(request);
 }
 
+std::vector<Step> stepsToAcceptLossOnHosts(const IncidentFacts& incident, const std::set<std::string>& partitions,
+                                           const Text& reason)
+{
+    const CaseFacts& ofCase = incident.ofCase();
+    std::vector<Step> steps{
+        {.text = sentence(CORE_TEXT("core", "Look for a backup of %1, and tell us if there is one. %2"),
+                          {arg::text(partitionDirsPhrase(partitions)), arg::text(reason)})}};
+    const std::vector<Step> commands =
+        acceptLossOnHosts(partitions, ofCase.commands(), ofCase.assessment(), ofCase.context());
+    if (commands.empty()) {
+        return steps;
+    }
+
+    std::set<std::size_t> brokers;
+    for (const Step& command : commands) {
+        brokers.insert(command.brokers.begin(), command.brokers.end());
+    }
+    steps.push_back(stopMark(brokers));
+    steps.insert(steps.end(), commands.begin(), commands.end());
+    steps.push_back(give::check(incident).front());
+    return steps;
+}
+
 /// Returns the name by which the user knows the files that cannot be changed. Standard input and pasted bytes have
 /// none, and the dot of the working directory is unreadable in a sentence.
 std::string nameOfReadOnlyLogDir(const CaseFacts& ofCase)
@@ -195,7 +219,10 @@ std::vector<Step> give::stopOwnBrokers(const IncidentFacts& incident)
 std::vector<Step> give::stopIfRunning(const IncidentFacts& incident)
 {
     const std::set<std::size_t> brokers = brokersOfIncident(incident);
-    const auto runs = [&incident](std::size_t i) { return incident.ofCase().subject().brokers()[i].running; };
+    const auto runs = [&incident](std::size_t i) {
+        const Broker& broker = incident.ofCase().subject().brokers()[i];
+        return incident.ofCase().commands().isForOrigin() ? broker.wasRunning() : broker.running;
+    };
     if (std::ranges::none_of(brokers, runs)) {
         return {};
     }
@@ -255,6 +282,10 @@ std::vector<Step> give::acceptLoss(const IncidentFacts& incident)
         reason = sentence(CORE_TEXT("core", "%1: %2"), {names, arg::text(reason)});
     }
 
+    if (incident.ofCase().commands().isForOrigin()) {
+        return stepsToAcceptLossOnHosts(incident, partitions, reason);
+    }
+
     // The command is only mentioned, and is not one to run, because the user must look for a backup first.
     const std::optional<std::string> command = commandToAcceptLoss(incident, partitions);
     if (!command) {
@@ -280,6 +311,11 @@ std::vector<Step> give::hintAtOtherReplica(const IncidentFacts& incident)
 {
     if (!incident.losesWithoutKnowingReplicas()) {
         return {};
+    }
+
+    if (incident.ofCase().commands().isForOrigin()) {
+        return {Step{.text = sentence(CORE_TEXT("core", "Look for a replica on another broker. If there is one, accept "
+                                                        "no loss, and send us that copy of the partition first."))}};
     }
 
     // Unlike in fetchCopyStep(), there may be no other replica. So the command is only mentioned, and is not one to

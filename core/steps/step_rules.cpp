@@ -21,6 +21,7 @@
 
 #include <algorithm>
 
+#include "core/steps/identity_steps.h"
 #include "core/steps/room_steps.h"
 #include "core/steps/step_adjustments.h"
 #include "core/steps/step_parts.h"
@@ -84,6 +85,8 @@ const StepRule kCaseRules[] = {
     {"ends by itself", &If::endsByItself, {}, kFinal},
     // The log's advice has no commands, which take the files of all brokers. The list has its own ending.
     {"ZooKeeper lost its data", &If::hasLostZooKeeperData, {give::rebuildZooKeeperData}, kFinal},
+    // The catalogue cannot know the values, which come from the settings, the logs and the other nodes.
+    {"lost meta.properties", &If::hasLostKnownIdentity, {give::stopOwnBrokers, give::writeMetaProperties, give::check}},
     // Records are missing, and no repair restores them. The catalogue says to look for another replica, but the case
     // shows which one to fetch, or that there is none. If that differs between the partitions, the restore comes first.
     {"on an unseen replica", &If::lacksRecordsOfUnseenReplica, {give::stopOwnBrokers, give::fetchCopy, give::check}},
@@ -148,6 +151,8 @@ const UnrepairedRule kUnrepairedRules[] = {
 
 /// All that apply are made, in this order.
 const StepAdjustment kAdditions[] = {
+    // The catalogue takes an empty log directory for a lost disk.
+    {"format a new node", &If::mayBeNewNode, adjust::appendFormatOfNewNode},
     // A list that does not end with the closing check gets the catalogue's way to see that the fix has worked. Only the
     // steps for affected clients come after that.
     {"verification last", &If::fixesProblem, adjust::appendVerification},

@@ -9118,14 +9118,6 @@
         <translation>已检查的内容</translation>
     </message>
     <message>
-        <source>Made with Seglens. This report can contain record keys and values.</source>
-        <translation>由 Seglens 生成。本报告可能含有消息的键和值。</translation>
-    </message>
-    <message>
-        <source>Made with Seglens. This report contains no record keys or values.</source>
-        <translation>由 Seglens 生成。本报告不含消息的键和值。</translation>
-    </message>
-    <message>
         <source>Kafka health report</source>
         <translation>Kafka 健康报告</translation>
     </message>
@@ -9138,20 +9130,8 @@
         <translation>目录</translation>
     </message>
     <message>
-        <source>What happened</source>
-        <translation>发生了什么</translation>
-    </message>
-    <message>
         <source>This is inferred; the files do not prove it.</source>
         <translation>这是推断的结果，文件本身不能证明。</translation>
-    </message>
-    <message>
-        <source>What is at risk, and what can be saved</source>
-        <translation>哪些数据有风险，哪些可以挽救</translation>
-    </message>
-    <message>
-        <source>If nothing is done</source>
-        <translation>如果不处理</translation>
     </message>
     <message>
         <source>After the steps below</source>
@@ -9172,46 +9152,6 @@
     <message>
         <source>For information</source>
         <translation>仅供参考</translation>
-    </message>
-    <message>
-        <source>Every record in the partitions (%1)</source>
-        <translation>分区中的每一条消息（%1）</translation>
-    </message>
-    <message>
-        <source>The checksum of every batch (%1)</source>
-        <translation>每个批次的校验和（%1）</translation>
-    </message>
-    <message>
-        <source>File names, sizes and small files</source>
-        <translation>文件名、文件大小和小文件</translation>
-    </message>
-    <message>
-        <source>Indexes, leader epochs and producer state</source>
-        <translation>索引、Leader Epoch 和生产者状态</translation>
-    </message>
-    <message>
-        <source>The cluster metadata</source>
-        <translation>集群元数据</translation>
-    </message>
-    <message>
-        <source>The next startup (simulated)</source>
-        <translation>下次启动（模拟）</translation>
-    </message>
-    <message>
-        <source>Whether the replicas of the given brokers agree</source>
-        <translation>所给 broker 的副本是否一致</translation>
-    </message>
-    <message>
-        <source>Replicas on other brokers</source>
-        <translation>其他 broker 上的副本</translation>
-    </message>
-    <message>
-        <source>The disks, the network and the clients</source>
-        <translation>磁盘、网络和客户端</translation>
-    </message>
-    <message>
-        <source>Changes since these files were copied or read</source>
-        <translation>复制或读取这些文件之后的变化</translation>
     </message>
     <message>
         <source>Paths in the commands are relative to the folder that contains %1.</source>
@@ -9282,14 +9222,6 @@
         <translation>第 %1 页，共 %2 页</translation>
     </message>
     <message>
-        <source>The topic IDs, leader epochs and log end offsets of the replicas</source>
-        <translation>各副本的主题 ID、Leader Epoch 和日志末端偏移量</translation>
-    </message>
-    <message>
-        <source>Whether the replicas have the same content</source>
-        <translation>各副本的内容是否相同</translation>
-    </message>
-    <message>
         <source>Hosts</source>
         <translation>主机</translation>
     </message>
@@ -9304,10 +9236,6 @@
     <message>
         <source>merged results</source>
         <translation>合并结果</translation>
-    </message>
-    <message>
-        <source>Hosts: %1, partitions: %2.</source>
-        <translation>%1 台主机，%2 个分区。</translation>
     </message>
     <message>
         <source>These files were written by another cluster.</source>
@@ -10524,14 +10452,6 @@
     <message>
         <source>Read %1 (%2).</source>
         <translation>已读取 %1（%2）。</translation>
-    </message>
-    <message>
-        <source>The broker&apos;s application log (server.log)</source>
-        <translation>服务端日志（server.log）</translation>
-    </message>
-    <message>
-        <source>The steps below save all of these records.</source>
-        <translation>下列步骤可以挽救所有这些消息。</translation>
     </message>
     <message>
         <source>A keystore or JAAS configuration cannot be loaded</source>
@@ -12026,10 +11946,6 @@
         <translation>如果客户端报告超时，请检查此 broker 的负载以及客户端的 request.timeout.ms。</translation>
     </message>
     <message>
-        <source>The controller or ZooKeeper stalls for seconds</source>
-        <translation>控制器或 ZooKeeper 停顿数秒</translation>
-    </message>
-    <message>
         <source>The node&apos;s disk is slow, or the process is paused by garbage collection or a CPU limit. Brokers can then lose their sessions.</source>
         <translation>其磁盘缓慢，或因垃圾回收或 CPU 限制而暂停。broker 可能因此丢失会话。</translation>
     </message>
@@ -12463,11 +12379,11 @@
     </message>
     <message>
         <source>The leadership of a partition cannot move to another replica</source>
-        <translation>分区的 Leader 无法转移到其他副本</translation>
+        <translation>分区的 leader 无法转移到其他副本</translation>
     </message>
     <message>
         <source>The replica that should take over is down or not in the ISR. The partition keeps its leader for as long as that broker runs.</source>
-        <translation>应当接任的副本已停机或不在 ISR 中。只要当前 broker 还在运行，该分区就保持现有 Leader。</translation>
+        <translation>应当接任的副本已停机或不在 ISR 中。只要当前 broker 还在运行，该分区就保持现有 leader。</translation>
     </message>
     <message>
         <source>Compare Replicas and Isr in kafka-topics --describe, and read the log of the broker that is missing.</source>
@@ -12651,19 +12567,19 @@
     </message>
     <message>
         <source>A follower discarded records that its leader does not have</source>
-        <translation>Follower 丢弃了其 Leader 没有的消息</translation>
+        <translation>follower 丢弃了其 leader 没有的消息</translation>
     </message>
     <message>
         <source>The leader&apos;s log is shorter. The leader lost its files or was elected uncleanly, or the topic was recreated.</source>
-        <translation>Leader 的日志更短。Leader 丢失了文件，或是通过 unclean 选举产生的，或者主题被重新创建过。</translation>
+        <translation>leader 的日志更短。leader 丢失了文件，或是通过 unclean 选举产生的，或者主题被重新创建过。</translation>
     </message>
     <message>
         <source>Back up the partition from any replica that has not started following this leader yet. To prevent this kind of loss, leave unclean.leader.election.enable off and keep log.dirs on a persistent volume.</source>
-        <translation>请在尚未跟随此 Leader 的副本上备份该分区。为避免再次发生，请保持 unclean.leader.election.enable 关闭，并把 log.dirs 放在持久卷上。</translation>
+        <translation>请在尚未跟随此 leader 的副本上备份该分区。为避免再次发生，请保持 unclean.leader.election.enable 关闭，并把 log.dirs 放在持久卷上。</translation>
     </message>
     <message>
         <source>Confirm that a partition of __consumer_offsets has no leader.</source>
-        <translation>请确认 __consumer_offsets 的某个分区没有 Leader。</translation>
+        <translation>请确认 __consumer_offsets 的某个分区没有 leader。</translation>
     </message>
     <message>
         <source>Back up the follower&apos;s partition directory. To keep the records, stop the leader and run seglens check on both brokers&apos; log directories, which prints the repair command. Deleting the partition directory or enabling unclean.leader.election.enable lets the follower start, but discards the records.</source>
@@ -13263,7 +13179,7 @@
     </message>
     <message>
         <source>A follower fell behind the leader&apos;s retention and copies the partition again</source>
-        <translation>Follower 落后于 leader 的保留范围，正在重新复制该分区</translation>
+        <translation>follower 落后于 leader 的保留范围，正在重新复制该分区</translation>
     </message>
     <message>
         <source>If it repeats, the follower is too slow: raise the replication throttle, num.replica.fetchers or the topic&apos;s retention.</source>
@@ -13271,11 +13187,11 @@
     </message>
     <message>
         <source>A follower fails because the leader&apos;s log starts above its high watermark</source>
-        <translation>Follower 失败，因为 leader 的日志起始偏移量高于它的高水位</translation>
+        <translation>follower 失败，因为 leader 的日志起始偏移量高于它的高水位</translation>
     </message>
     <message>
         <source>The leader deleted records during a fetch. In old Kafka versions, this race condition stops the follower from replicating.</source>
-        <translation>Leader 在一次拉取期间删除了消息。这是旧版 Kafka 的竞态问题，follower 会停止复制。</translation>
+        <translation>leader 在一次拉取期间删除了消息。这是旧版 Kafka 的竞态问题，follower 会停止复制。</translation>
     </message>
     <message>
         <source>A consumer stops, because its offset is not in the log</source>
@@ -13307,7 +13223,7 @@
     </message>
     <message>
         <source>The leader was elected uncleanly or lost the end of its log, or the topic was recreated.</source>
-        <translation>Leader 是通过 unclean 选举产生的，或丢失了日志末尾，或者主题被重建。</translation>
+        <translation>leader 是通过 unclean 选举产生的，或丢失了日志末尾，或者主题被重建。</translation>
     </message>
     <message>
         <source>Compare Replicas and Isr in kafka-topics --describe, and start or check the brokers that are missing from Isr. If the topic has too few replicas, add some or lower its min.insync.replicas. A lower value makes acknowledged writes less durable.</source>
@@ -14091,7 +14007,7 @@
     </message>
     <message>
         <source>The broker truncated the log to follow its leader, as %1 shows.</source>
-        <translation>%1 显示，broker 为与 Leader 保持一致而截断了日志。</translation>
+        <translation>%1 显示，broker 为与 leader 保持一致而截断了日志。</translation>
     </message>
     <message>
         <source>A copy of the marker is intact.</source>
@@ -14119,7 +14035,7 @@
     </message>
     <message>
         <source>%1 A follower fetches the marker again if its leader has it.</source>
-        <translation>%1如果 Leader 拥有该标记，Follower 会重新拉取它。</translation>
+        <translation>%1如果 leader 拥有该标记，follower 会重新拉取它。</translation>
     </message>
     <message>
         <source>The ABORT marker of producer %1 is written again at offset %2. %3</source>
@@ -14450,10 +14366,6 @@
     <message>
         <source>Detail</source>
         <translation>详情</translation>
-    </message>
-    <message>
-        <source>Only the batch header is shown, not the records.</source>
-        <translation>仅显示批次头，不显示其中的消息。</translation>
     </message>
     <message>
         <source>The records at %2 of %1 are already missing. This plan replaces the only files that show this loss.</source>
@@ -14843,7 +14755,7 @@
     </message>
     <message>
         <source>The leader has deleted the offsets that the follower needs. For a new replica or after a long outage, it is normal for this to happen once.</source>
-        <translation>Leader 已删除 follower 所需的偏移量。对于新副本或长时间停机之后，出现一次是正常的。</translation>
+        <translation>leader 已删除 follower 所需的偏移量。对于新副本或长时间停机之后，出现一次是正常的。</translation>
     </message>
     <message>
         <source>Run seglens check, which reads past corrupt bytes and finds any valid batches after them.</source>
@@ -15277,7 +15189,7 @@
     </message>
     <message>
         <source>The removed records are no longer in this replica. If it is a follower, it fetches them from the leader again. Otherwise only another replica or a backup has them.</source>
-        <translation>被删除的内容已不在此副本中。Follower 会从 Leader 重新拉取；否则只有其他副本或备份中才有。</translation>
+        <translation>被删除的内容已不在此副本中。follower 会从 leader 重新拉取；否则只有其他副本或备份中才有。</translation>
     </message>
     <message>
         <source>To check the data files too, run this on each broker and merge the results with seglens report --from:</source>
@@ -15698,22 +15610,6 @@
     <message>
         <source>no batch</source>
         <translation>非批次数据</translation>
-    </message>
-    <message>
-        <source>The records cannot be restored from these files.</source>
-        <translation>无法从这些文件恢复这些消息。</translation>
-    </message>
-    <message>
-        <source>The repair fixes this, and no record is lost.</source>
-        <translation>修复可解决此问题，且不会丢失消息。</translation>
-    </message>
-    <message>
-        <source>The outcome depends on the manual steps.</source>
-        <translation>结果取决于手动步骤。</translation>
-    </message>
-    <message>
-        <source>Part of the partition data: %1 (batches: %2)</source>
-        <translation>部分分区数据：%1，%2 个批次</translation>
     </message>
     <message>
         <source>%1 (batches: %2, records: %3)</source>
@@ -21131,10 +21027,6 @@
         <source>Next: %1</source>
         <translation>接下来：%1</translation>
     </message>
-    <message>
-        <source>A script or lesson file, the number of a built-in lesson (1 to 13), or &apos;list&apos; (default: standard input)</source>
-        <translation>脚本或课程文件、内置课程的编号（1 到 13），或 list（默认：标准输入）</translation>
-    </message>
     <message numerus="yes">
         <source>Producer {producerId} (epoch {producerEpoch}) left a transaction open for {age}, so read_committed consumers stop at offset {lastStableOffset}. %n producers are affected.</source>
         <translation>
@@ -22108,10 +22000,6 @@
         <translation>修复需要整个分区。请在 broker 上运行 Seglens，或索取该分区的全部文件。</translation>
     </message>
     <message>
-        <source>A flipped bit would leave every batch whole, and change one byte inside it.</source>
-        <translation>位翻转不会破坏批次的完整性，只会改变其中的一个字节。</translation>
-    </message>
-    <message>
         <source>In that case, a .log file would have zeros where a batch header should be.</source>
         <translation>那样的话，.log 文件中本该是批次头的位置会全是零。</translation>
     </message>
@@ -22145,7 +22033,7 @@
     </message>
     <message>
         <source>That happens only if the leader serves bytes that are not a valid batch, which it does not do here.</source>
-        <translation>只有当 Leader 返回的字节不是有效的批次时才会这样，这里并非如此。</translation>
+        <translation>只有当 leader 返回的字节不是有效的批次时才会这样，这里并非如此。</translation>
     </message>
     <message>
         <source>That happens if a wrong index or a gap between segments makes a fetch skip records.</source>
@@ -22157,7 +22045,7 @@
     </message>
     <message>
         <source>That applies only to a fault on a follower, and this partition has no follower.</source>
-        <translation>这只适用于 Follower 上的故障，而这个分区没有 Follower。</translation>
+        <translation>这只适用于 follower 上的故障，而这个分区没有 follower。</translation>
     </message>
     <message>
         <source>That applies only to the last write of a broker that was killed. This fault affects records that were acknowledged.</source>
@@ -22194,10 +22082,6 @@
     <message>
         <source>The transaction that starts at offset %2 ends with a marker.</source>
         <translation>从偏移量 %2 开始的事务以事务标记结束。</translation>
-    </message>
-    <message>
-        <source>Offset %2 is not where broker %3 starts to differ from the leader.</source>
-        <translation>broker %3 并不是从偏移量 %2 开始与 Leader 不同的。</translation>
     </message>
     <message>
         <source>The batch at offset %2 is complete, and its key contains that offset.</source>
@@ -22257,7 +22141,7 @@
     </message>
     <message>
         <source>These partitions have no directory on {broker}: {partitions}. If such a replica is elected, the others delete their records.</source>
-        <translation>以下分区在 {broker} 上没有目录：{partitions}。如果这样的副本当选 Leader，其他副本会删除各自的消息。</translation>
+        <translation>以下分区在 {broker} 上没有目录：{partitions}。如果这样的副本当选 leader，其他副本会删除各自的消息。</translation>
     </message>
     <message>
         <source>Do not start the brokers yet. Get the other brokers&apos; copies of these partitions, and check them together.</source>
@@ -22303,30 +22187,6 @@
         <source>Written</source>
         <translation>写入时间</translation>
     </message>
-    <message>
-        <source>Records that cannot be read</source>
-        <translation>无法读取的消息</translation>
-    </message>
-    <message>
-        <source>is %1, and should be %2</source>
-        <translation>现为 %1，应为 %2</translation>
-    </message>
-    <message>
-        <source>Effect</source>
-        <translation>影响</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n records cannot be restored from these files.</source>
-        <translation>
-            <numerusform>有 %n 条消息无法从这些文件恢复。</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>Up to %n records cannot be restored from these files.</source>
-        <translation>
-            <numerusform>最多有 %n 条消息无法从这些文件恢复。</numerusform>
-        </translation>
-    </message>
     <message numerus="yes">
         <source>%n records are permanently lost.</source>
         <translation>
@@ -22338,10 +22198,6 @@
         <translation>
             <numerusform>最多 %n 条消息已永久丢失。</numerusform>
         </translation>
-    </message>
-    <message>
-        <source>Further damage to %1 can be repaired without loss.</source>
-        <translation>另有 %1受损，可以无损修复。</translation>
     </message>
     <message>
         <source>The files are repaired.</source>
@@ -22832,10 +22688,6 @@
         <translation>请索取 %1 的 %2。</translation>
     </message>
     <message>
-        <source>%1 In the command, SETTINGS is the broker&apos;s server.properties and LOGS is the folder with its server.log.</source>
-        <translation>%1命令中的 SETTINGS 是 broker 的 server.properties，LOGS 是其 server.log 所在的文件夹。</translation>
-    </message>
-    <message>
         <source>No other replica had more records, so the election discarded none.</source>
         <translation>其他副本都没有更多的消息，因此这次选举没有丢弃消息。</translation>
     </message>
@@ -23083,7 +22935,7 @@
     </message>
     <message>
         <source>Kafka logs every change to a recovering partition as unclean. Only a line that names a new leader, as in leader: -1 -&gt; 2, is an election and can lose records.</source>
-        <translation>Kafka 把恢复中的分区的每次变更都标为 UNCLEAN。只有指明了新 Leader 的行（如 leader: -1 -&gt; 2）才是选举，才可能丢失消息。</translation>
+        <translation>Kafka 把恢复中的分区的每次变更都标为 UNCLEAN。只有指明了新 leader 的行（如 leader: -1 -&gt; 2）才是选举，才可能丢失消息。</translation>
     </message>
     <message>
         <source>A request reached a controller that is not the active one</source>
@@ -23996,42 +23848,6 @@
         <translation>再次启动（%2）可以成功。</translation>
     </message>
     <message>
-        <source>The broker fetches these records again after startup.</source>
-        <translation>broker 启动后会重新拉取这些消息。</translation>
-    </message>
-    <message>
-        <source>An unfinished transaction holds up the applications that read topic {topic}.</source>
-        <translation>一个未结束的事务阻塞了读取主题 {topic} 的应用。</translation>
-    </message>
-    <message>
-        <source>Some of the stored data of topic {topic} is corrupt.</source>
-        <translation>主题 {topic} 的部分数据已损坏。</translation>
-    </message>
-    <message>
-        <source>Some of the stored records of topic {topic} are missing.</source>
-        <translation>主题 {topic} 的部分消息已缺失。</translation>
-    </message>
-    <message>
-        <source>An index that Kafka uses to find the records of topic {topic} is missing or wrong.</source>
-        <translation>Kafka 用于查找主题 {topic} 消息的索引缺失或有误。</translation>
-    </message>
-    <message>
-        <source>A Kafka broker cannot run until this problem is fixed.</source>
-        <translation>在解决此问题之前，有一个 Kafka broker 无法运行。</translation>
-    </message>
-    <message>
-        <source>Applications cannot use some of the data in Kafka until this problem is fixed.</source>
-        <translation>在解决此问题之前，应用无法使用 Kafka 中的部分数据。</translation>
-    </message>
-    <message>
-        <source>Some of the data in Kafka is lost or at risk.</source>
-        <translation>Kafka 中的部分数据已丢失或有丢失风险。</translation>
-    </message>
-    <message>
-        <source>Applications can get errors or wrong results from Kafka.</source>
-        <translation>应用可能从 Kafka 得到报错或错误的结果。</translation>
-    </message>
-    <message>
         <source>In addition, an earlier repair recorded the loss of %1.</source>
         <translation>此外，此前的修复已确认丢失了 %1。</translation>
     </message>
@@ -24109,11 +23925,11 @@
     </message>
     <message>
         <source>Start broker %1.</source>
-        <translation>启动 Broker %1。</translation>
+        <translation>启动 broker %1。</translation>
     </message>
     <message>
         <source>Check again on the broker&apos;s host, or run seglens-collect again. These files only show the disk as it was.</source>
-        <translation>在 Broker 所在主机上重新检查，或重新运行 seglens-collect。这些文件只反映收集时的磁盘状况。</translation>
+        <translation>在 broker 所在主机上重新检查，或重新运行 seglens-collect。这些文件只反映收集时的磁盘状况。</translation>
     </message>
     <message>
         <source>The disk has free space again. If nobody has freed space since the failure, the broker ran out of inodes or quota. This command shows the free inodes.</source>
@@ -24185,7 +24001,7 @@
     </message>
     <message>
         <source>Broker %3 now has the same records as an intact replica and can safely be elected leader. On real files, run seglens repair with --lossless on the log directories of all brokers.</source>
-        <translation>broker %3 重新拥有了完好副本中的消息，当选 Leader 也不会造成损害。对真实文件，请对所有 broker 的日志目录运行 seglens repair 并加上 --lossless。</translation>
+        <translation>broker %3 重新拥有了完好副本中的消息，当选 leader 也不会造成损害。对真实文件，请对所有 broker 的日志目录运行 seglens repair 并加上 --lossless。</translation>
     </message>
     <message>
         <source>One bit has flipped in the key at offset %2. The CRC of its batch no longer matches, so consumers stop there. The CRC also shows which bit it was, so keep the broker stopped and restore that bit.</source>
@@ -24221,7 +24037,7 @@
     </message>
     <message>
         <source>Broker %3 has lost the committed records starting at offset %2. If it is elected leader, the other replicas truncate these records too. Starting the brokers in a particular order does not reliably prevent that. Keep all brokers stopped, and copy the missing batches from another replica.</source>
-        <translation>broker %3 丢失了从偏移量 %2 起已提交的消息。如果它当选 Leader，其他副本也会截断这些消息，而调整 broker 的启动顺序并不能可靠地避免这一点。请保持所有 broker 停止，并从其他副本复制缺失的批次。</translation>
+        <translation>broker %3 丢失了从偏移量 %2 起已提交的消息。如果它当选 leader，其他副本也会截断这些消息，而调整 broker 的启动顺序并不能可靠地避免这一点。请保持所有 broker 停止，并从其他副本复制缺失的批次。</translation>
     </message>
     <message>
         <source>its batches are now in %1</source>
@@ -24262,7 +24078,7 @@
     <message numerus="yes">
         <source>{source} shows no leader for {partition}, which has the replicas [{replicas}] and the ISR [{isr}]. In total, %n partitions have no leader.</source>
         <translation>
-            <numerusform>{source} 显示 {partition} 没有 Leader，其副本为 [{replicas}]，ISR 为 [{isr}]。共有 %n 个分区没有 Leader。</numerusform>
+            <numerusform>{source} 显示 {partition} 没有 leader，其副本为 [{replicas}]，ISR 为 [{isr}]。共有 %n 个分区没有 leader。</numerusform>
         </translation>
     </message>
     <message numerus="yes">
@@ -24305,7 +24121,7 @@
     </message>
     <message>
         <source>The affected nodes are a majority of the controller quorum, so they can elect a leader that lacks metadata records.</source>
-        <translation>受影响的节点占控制器仲裁的多数，因此可能选出缺少元数据消息的 Leader。</translation>
+        <translation>受影响的节点占控制器仲裁的多数，因此可能选出缺少元数据消息的 leader。</translation>
     </message>
     <message>
         <source>{damage} {intact}</source>
@@ -24313,39 +24129,39 @@
     </message>
     <message>
         <source>Consumers of {dir} cannot get past offset {offset} whenever {broker} is the leader.</source>
-        <translation>只要 {broker} 担任 Leader，{dir} 的消费者就无法越过偏移量 {offset}。</translation>
+        <translation>只要 {broker} 担任 leader，{dir} 的消费者就无法越过偏移量 {offset}。</translation>
     </message>
     <message>
         <source>Whenever {broker} is the leader, consumers of {dir} get errors or another log&apos;s records, starting at offset {offset}.</source>
-        <translation>只要 {broker} 担任 Leader，{dir} 的消费者从偏移量 {offset} 起就会遇到错误，或读到其他日志的消息。</translation>
+        <translation>只要 {broker} 担任 leader，{dir} 的消费者从偏移量 {offset} 起就会遇到错误，或读到其他日志的消息。</translation>
     </message>
     <message>
         <source>Consumers of {dir} can get different records for the same offsets whenever {broker} is the leader.</source>
-        <translation>只要 {broker} 担任 Leader，{dir} 的消费者就可能在相同的偏移量上读到不同的消息。</translation>
+        <translation>只要 {broker} 担任 leader，{dir} 的消费者就可能在相同的偏移量上读到不同的消息。</translation>
     </message>
     <message numerus="yes">
         <source>Consumers miss %n records of {dir} whenever {broker} is the leader.</source>
         <translation>
-            <numerusform>只要 {broker} 担任 Leader，消费者就会漏读 {dir} 的 %n 条消息。</numerusform>
+            <numerusform>只要 {broker} 担任 leader，消费者就会漏读 {dir} 的 %n 条消息。</numerusform>
         </translation>
     </message>
     <message numerus="yes">
         <source>Consumers miss up to %n records of {dir} whenever {broker} is the leader.</source>
         <translation>
-            <numerusform>只要 {broker} 担任 Leader，消费者就会漏读 {dir} 的最多 %n 条消息。</numerusform>
+            <numerusform>只要 {broker} 担任 leader，消费者就会漏读 {dir} 的最多 %n 条消息。</numerusform>
         </translation>
     </message>
     <message>
         <source>The groups in {dir} can lose their coordinator or their committed offsets whenever {broker} is the leader.</source>
-        <translation>只要 {broker} 担任 Leader，{dir} 中的消费者组就可能失去协调器或已提交的偏移量。</translation>
+        <translation>只要 {broker} 担任 leader，{dir} 中的消费者组就可能失去协调器或已提交的偏移量。</translation>
     </message>
     <message>
         <source>The groups in {dir} ({groups}) can lose their coordinator or their committed offsets whenever {broker} is the leader.</source>
-        <translation>只要 {broker} 担任 Leader，{dir} 中的消费者组（{groups}）就可能失去协调器或已提交的偏移量。</translation>
+        <translation>只要 {broker} 担任 leader，{dir} 中的消费者组（{groups}）就可能失去协调器或已提交的偏移量。</translation>
     </message>
     <message>
         <source>Transactions in {dir} can hang or be forgotten whenever {broker} is the leader.</source>
-        <translation>只要 {broker} 担任 Leader，{dir} 中的事务就可能挂起或被遗忘。</translation>
+        <translation>只要 {broker} 担任 leader，{dir} 中的事务就可能挂起或被遗忘。</translation>
     </message>
     <message>
         <source>If the directory still exists somewhere, put it back and check again. Otherwise copy the records that the other replicas have.</source>
@@ -24357,7 +24173,7 @@
     </message>
     <message>
         <source>Deleted keys of {dir} reappear whenever {broker} is the leader.</source>
-        <translation>只要 {broker} 担任 Leader，{dir} 中已删除的键就会重新出现。</translation>
+        <translation>只要 {broker} 担任 leader，{dir} 中已删除的键就会重新出现。</translation>
     </message>
     <message>
         <source>Only the recovery points. All records are kept, but the next startup can be slower.</source>
@@ -24445,7 +24261,7 @@
     </message>
     <message>
         <source>The replication factor is 1, so only a backup can bring these records back. The broker can run without them.</source>
-        <translation>副本因子为 1，因此只有备份才能找回这些消息。缺少它们，Broker 仍可运行。</translation>
+        <translation>副本因子为 1，因此只有备份才能找回这些消息。缺少它们，broker 仍可运行。</translation>
     </message>
     <message>
         <source>This plan changes no file, so this problem remains:</source>
@@ -24553,7 +24369,7 @@
     </message>
     <message>
         <source>The directory is missing on {broker}. That broker&apos;s checkpoint shows acknowledged records at {lost}, which no other replica has.</source>
-        <translation>{broker} 上缺少该目录。该 Broker 的检查点表明 {lost} 处有已确认的消息，而其他副本都没有这些消息。</translation>
+        <translation>{broker} 上缺少该目录。该 broker 的检查点表明 {lost} 处有已确认的消息，而其他副本都没有这些消息。</translation>
     </message>
     <message numerus="yes">
         <source>%n partitions of {broker} were not found: {partitions}. Confirm that they exist in the cluster. Otherwise their records are lost.</source>
@@ -24591,7 +24407,7 @@
     </message>
     <message>
         <source>The other replica has a newer leader epoch, so {broker} will truncate to offset {offset} as its follower.</source>
-        <translation>另一个副本的 Leader Epoch 更新，因此 {broker} 成为其 Follower 后会截断到偏移量 {offset}。</translation>
+        <translation>另一个副本的 Leader Epoch 更新，因此 {broker} 成为其 follower 后会截断到偏移量 {offset}。</translation>
     </message>
     <message>
         <source>Mount each volume on the broker that it belongs to. Edit meta.properties only if the log directory was moved on purpose.</source>
@@ -24667,7 +24483,7 @@
     </message>
     <message>
         <source>This Kafka version cannot read one of the stored ACLs, usually because a newer broker or tool wrote it.</source>
-        <translation>此 Kafka 版本无法读取某条已存储的 ACL，通常是因为它由较新的 Broker 或工具写入。</translation>
+        <translation>此 Kafka 版本无法读取某条已存储的 ACL，通常是因为它由较新的 broker 或工具写入。</translation>
     </message>
     <message>
         <source>A flush or read raced with the deletion or move of its partition, or followed an earlier I/O error. This error alone does not mean that the disk is broken.</source>
@@ -24679,7 +24495,7 @@
     </message>
     <message>
         <source>Look for the old directory or volume, and back it up. Make sure that log.dirs is on a persistent volume. Kafka restores a partition only if another broker has an in-sync replica.</source>
-        <translation>请查找旧目录或旧卷并备份。确保 log.dirs 位于持久卷上。只有其他 Broker 上有同步副本时，Kafka 才会恢复分区。</translation>
+        <translation>请查找旧目录或旧卷并备份。确保 log.dirs 位于持久卷上。只有其他 broker 上有同步副本时，Kafka 才会恢复分区。</translation>
     </message>
     <message>
         <source>A liveness probe, a service timeout or a memory limit ends the process too early, so the next startup has to run log recovery again.</source>
@@ -24687,19 +24503,19 @@
     </message>
     <message>
         <source>If the broker was OOMKilled, raise its memory limit. Otherwise give it more time: add a startupProbe or raise failureThreshold in Kubernetes, or raise TimeoutStartSec with systemd. To shorten recovery, raise num.recovery.threads.per.data.dir. Do not delete files.</source>
-        <translation>如果 Broker 因 OOMKilled 被终止，请调高其内存限制。否则请给它更多时间：在 Kubernetes 中添加 startupProbe 或调高 failureThreshold，在 systemd 中调高 TimeoutStartSec。要缩短恢复时间，请调高 num.recovery.threads.per.data.dir。不要删除文件。</translation>
+        <translation>如果 broker 因 OOMKilled 被终止，请调高其内存限制。否则请给它更多时间：在 Kubernetes 中添加 startupProbe 或调高 failureThreshold，在 systemd 中调高 TimeoutStartSec。要缩短恢复时间，请调高 num.recovery.threads.per.data.dir。不要删除文件。</translation>
     </message>
     <message>
         <source>The broker had partitions before. Either log.dirs is not on a persistent volume, is under /tmp or has changed, or the disk was replaced.</source>
-        <translation>该 Broker 此前有分区。要么 log.dirs 不在持久卷上、位于 /tmp 下或已被更改，要么磁盘已更换。</translation>
+        <translation>该 broker 此前有分区。要么 log.dirs 不在持久卷上、位于 /tmp 下或已被更改，要么磁盘已更换。</translation>
     </message>
     <message>
         <source>If the broker had topics before, look for the old volume. Keep log.dirs and ZooKeeper&apos;s data on persistent volumes.</source>
-        <translation>如果该 Broker 此前有主题，请查找旧卷。请将 log.dirs 和 ZooKeeper 的数据放在持久卷上。</translation>
+        <translation>如果该 broker 此前有主题，请查找旧卷。请将 log.dirs 和 ZooKeeper 的数据放在持久卷上。</translation>
     </message>
     <message>
         <source>If the old log directory still exists, point log.dirs at it, and keep it on a persistent volume. If it is gone, back up the other replicas first, because partitions without a leader come back empty on all replicas. After that backup, restore the old ID: remove the new meta.properties, set broker.id to the ID that kafka-topics --describe lists under Replicas, and set broker.id.generation.enable=false.</source>
-        <translation>如果旧日志目录还在，请将 log.dirs 指向它，并将其保留在持久卷上。如果已不存在，请先备份其他副本，因为没有 Leader 的分区恢复后在所有副本上都会变空。备份之后再恢复旧 ID：删除新的 meta.properties，将 broker.id 设为 kafka-topics --describe 在 Replicas 下列出的 ID，并设置 broker.id.generation.enable=false。</translation>
+        <translation>如果旧日志目录还在，请将 log.dirs 指向它，并将其保留在持久卷上。如果已不存在，请先备份其他副本，因为没有 leader 的分区恢复后在所有副本上都会变空。备份之后再恢复旧 ID：删除新的 meta.properties，将 broker.id 设为 kafka-topics --describe 在 Replicas 下列出的 ID，并设置 broker.id.generation.enable=false。</translation>
     </message>
     <message>
         <source>If the partition still has .deleted files, copy them at once, because they hold the records. To prevent another loss, move log.dirs to a local file system. Until then, run seglens check before each startup, and seglens repair if it finds zeros in a time index.</source>
@@ -24707,7 +24523,7 @@
     </message>
     <message>
         <source>These files need no repair. Let the consumer or follower read the offset again. If the read fails again, check any other replica that it reads from, and then the memory, network cards and proxies in between.</source>
-        <translation>这些文件无需修复。请让消费者或 Follower 重新读取该偏移量。如果再次失败，请先检查它所读取的其他副本（如有），再检查沿途的内存、网卡和代理。</translation>
+        <translation>这些文件无需修复。请让消费者或 follower 重新读取该偏移量。如果再次失败，请先检查它所读取的其他副本（如有），再检查沿途的内存、网卡和代理。</translation>
     </message>
     <message>
         <source>A topic cannot be deleted, because its name is too long</source>
@@ -24715,7 +24531,7 @@
     </message>
     <message>
         <source>With the broker stopped, move the directories of that topic out of the log directory. Kafka 2.3 and later do not have this problem.</source>
-        <translation>请在 Broker 停止时，将该主题的目录移出日志目录。Kafka 2.3 及更高版本没有此问题。</translation>
+        <translation>请在 broker 停止时，将该主题的目录移出日志目录。Kafka 2.3 及更高版本没有此问题。</translation>
     </message>
     <message>
         <source>A log directory belongs to another cluster or node</source>
@@ -24731,15 +24547,15 @@
     </message>
     <message>
         <source>If the controllers already have a leader, correct this node&apos;s password. Otherwise use PLAIN or TLS client certificates on the controller listener (sasl.mechanism.controller.protocol).</source>
-        <translation>如果控制器已选出 Leader，请更正此节点的密码。否则，请在控制器监听器上使用 PLAIN 或 TLS 客户端证书（sasl.mechanism.controller.protocol）。</translation>
+        <translation>如果控制器已选出 leader，请更正此节点的密码。否则，请在控制器监听器上使用 PLAIN 或 TLS 客户端证书（sasl.mechanism.controller.protocol）。</translation>
     </message>
     <message>
         <source>A broker has no protocol version in common with a client or another broker</source>
-        <translation>Broker 与客户端或另一个 Broker 没有共同支持的协议版本</translation>
+        <translation>broker 与客户端或另一个 broker 没有共同支持的协议版本</translation>
     </message>
     <message>
         <source>Upgrade the older client or broker. Until then, set the client&apos;s protocol version or inter.broker.protocol.version to a version that both support. Make sure that no client connects to a controller&apos;s port.</source>
-        <translation>请升级较旧的客户端或 Broker。在此之前，请将客户端的协议版本或 inter.broker.protocol.version 设为双方都支持的版本。确保没有客户端连接到控制器的端口。</translation>
+        <translation>请升级较旧的客户端或 broker。在此之前，请将客户端的协议版本或 inter.broker.protocol.version 设为双方都支持的版本。确保没有客户端连接到控制器的端口。</translation>
     </message>
     <message>
         <source>If the deletion was not intended, copy the directory that ends in -delete at once. Kafka removes it after file.delete.delay.ms, 60 seconds by default.</source>
@@ -24747,11 +24563,11 @@
     </message>
     <message>
         <source>If only one producer is affected, update its client library. If all are, update the broker&apos;s library for that codec. Until then, try another compression.type.</source>
-        <translation>如果只有一个生产者受影响，请更新其客户端库。如果全部受影响，请更新 Broker 中该压缩算法的库。在此之前，可尝试其他 compression.type。</translation>
+        <translation>如果只有一个生产者受影响，请更新其客户端库。如果全部受影响，请更新 broker 中该压缩算法的库。在此之前，可尝试其他 compression.type。</translation>
     </message>
     <message>
         <source>Make advertised.listeners reachable from the broker itself, including from inside its container. If a tool with --zookeeper prints this error, give it the same chroot path as zookeeper.connect.</source>
-        <translation>请确保 Broker 自身（包括在其容器内）能访问 advertised.listeners。如果是带 --zookeeper 的工具输出此错误，请为它指定与 zookeeper.connect 相同的 chroot 路径。</translation>
+        <translation>请确保 broker 自身（包括在其容器内）能访问 advertised.listeners。如果是带 --zookeeper 的工具输出此错误，请为它指定与 zookeeper.connect 相同的 chroot 路径。</translation>
     </message>
     <message>
         <source>The cluster does not assign a replica of partition %1 to this broker.</source>
@@ -24867,7 +24683,7 @@
     </message>
     <message>
         <source>If {broker} is elected, the others truncate their logs to match. The metadata of {metadataMinute} allows that election.</source>
-        <translation>如果 {broker} 当选 Leader，其他副本会截断日志与它保持一致。根据 {metadataMinute} 的元数据，它有资格当选。</translation>
+        <translation>如果 {broker} 当选 leader，其他副本会截断日志与它保持一致。根据 {metadataMinute} 的元数据，它有资格当选。</translation>
     </message>
     <message>
         <source>Check again to get the command that restores the replicas of {broker}, and start that broker only when a check says so.</source>
@@ -24875,11 +24691,11 @@
     </message>
     <message>
         <source>Once {broker} becomes the leader, the other replicas adopt its log start offset and delete their copies, which makes the loss permanent. On {adopters}, the log start offset has already moved, but the records are still on disk.</source>
-        <translation>一旦 {broker} 成为 Leader，其他副本就会采用它的日志起始偏移量并删除各自的数据，消息将永久丢失。{adopters} 上的日志起始偏移量已经前移，但消息仍在磁盘上。</translation>
+        <translation>一旦 {broker} 成为 leader，其他副本就会采用它的日志起始偏移量并删除各自的数据，消息将永久丢失。{adopters} 上的日志起始偏移量已经前移，但消息仍在磁盘上。</translation>
     </message>
     <message>
         <source>The repair is optional, because this replica starts as a follower and fetches the missing records.</source>
-        <translation>可以不修复，因为此副本会以 Follower 身份启动并拉取缺失的消息。</translation>
+        <translation>可以不修复，因为此副本会以 follower 身份启动并拉取缺失的消息。</translation>
     </message>
     <message>
         <source>The directory is missing on {broker}, and with it the records at {offsets}. {intact}</source>
@@ -25636,46 +25452,6 @@
         <translation>提示：%1</translation>
     </message>
     <message>
-        <source>The next startup can discard these records on %1.</source>
-        <translation>下次启动可能丢弃 %1 上的这些消息。</translation>
-    </message>
-    <message>
-        <source>These records stay missing on %1.</source>
-        <translation>%1 上的这些消息仍然缺失。</translation>
-    </message>
-    <message>
-        <source>These records stay unreadable on %1.</source>
-        <translation>%1 上的这些消息仍然无法读取。</translation>
-    </message>
-    <message>
-        <source>On %1, these records differ from those of another replica.</source>
-        <translation>%1 上的这些消息与另一个副本不一致。</translation>
-    </message>
-    <message>
-        <source>read_committed consumers do not get these records from %1.</source>
-        <translation>read_committed 消费者无法从 %1 读到这些消息。</translation>
-    </message>
-    <message>
-        <source>The records are intact, but consumers that read from %1 may skip them or get errors.</source>
-        <translation>消息完好，但从 %1 读取的消费者可能跳过它们或遇到错误。</translation>
-    </message>
-    <message>
-        <source>a replica</source>
-        <translation>某个副本</translation>
-    </message>
-    <message>
-        <source>%1, offsets %2 to %3</source>
-        <translation>%1，偏移量 %2 至 %3</translation>
-    </message>
-    <message>
-        <source>%1, in several places starting at offset %2</source>
-        <translation>%1，从偏移量 %2 起的多处</translation>
-    </message>
-    <message>
-        <source>%1, starting at offset %2</source>
-        <translation>%1，从偏移量 %2 起</translation>
-    </message>
-    <message>
         <source>%1, offset %2</source>
         <translation>%1，偏移量 %2</translation>
     </message>
@@ -25685,47 +25461,11 @@
             <numerusform>另有 %n 个问题未列在本页。</numerusform>
         </translation>
     </message>
-    <message>
-        <source>%1 more ranges</source>
-        <translation>另外 %1 个范围</translation>
-    </message>
-    <message>
-        <source>other ranges</source>
-        <translation>其他范围</translation>
-    </message>
-    <message>
-        <source>At least one broker&apos;s copy of topic {topic} is incomplete or wrong.</source>
-        <translation>至少有一个 broker 上主题 {topic} 的副本不完整或不正确。</translation>
-    </message>
-    <message>
-        <source>Kafka does not work as it should.</source>
-        <translation>Kafka 未能正常工作。</translation>
-    </message>
     <message numerus="yes">
         <source>%n empty partitions without problems are not listed.</source>
         <translation>
             <numerusform>另有 %n 个没有问题的空分区未列出。</numerusform>
         </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n records of %1 cannot be restored from these files.</source>
-        <translation>
-            <numerusform>%1 的 %n 条消息无法从这些文件中恢复。</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>Up to %n records of %1 cannot be restored from these files.</source>
-        <translation>
-            <numerusform>%1 中最多 %n 条消息无法从这些文件中恢复。</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>The records listed here are corrupt or missing on a replica.</source>
-        <translation>这里列出的消息在某个副本上已损坏或缺失。</translation>
-    </message>
-    <message>
-        <source>The records listed here are corrupt or missing on a replica, and can be restored.</source>
-        <translation>这里列出的消息在某个副本上已损坏或缺失，但可以恢复。</translation>
     </message>
     <message>
         <source>Takes the log directory offline. %1</source>
@@ -26117,7 +25857,7 @@
     </message>
     <message>
         <source>While this node is stopped, the controller quorum has no majority, so no leader can be elected and the cluster can go offline.</source>
-        <translation>该节点停止期间，控制器仲裁达不到多数，因此无法选举 Leader，集群可能离线。</translation>
+        <translation>该节点停止期间，控制器仲裁达不到多数，因此无法选举 leader，集群可能离线。</translation>
     </message>
     <message>
         <source>No data is overwritten, and the repair can be undone.</source>
@@ -26263,7 +26003,7 @@
     </message>
     <message>
         <source>The broker serves a batch of {dir} with a wrong leader epoch.</source>
-        <translation>broker 返回的 {dir} 的一个批次带有错误的 leader epoch。</translation>
+        <translation>broker 返回的 {dir} 的一个批次带有错误的 Leader Epoch。</translation>
     </message>
     <message numerus="yes">
         <source>The next startup also discards %n records that are still on disk.</source>
@@ -26977,7 +26717,7 @@
     </message>
     <message>
         <source>This is normal during a rolling restart: a running replica has continued in a later leader epoch, so this one has most likely left the ISR. To be sure, add the output of kafka-topics.sh --describe to the check.</source>
-        <translation>这在滚动重启期间是正常的：一个运行中的副本已在更新的 leader epoch 中继续写入，因此该副本很可能已离开 ISR。如需确认，请将 kafka-topics.sh --describe 的输出加入检查。</translation>
+        <translation>这在滚动重启期间是正常的：一个运行中的副本已在更新的 Leader Epoch 中继续写入，因此该副本很可能已离开 ISR。如需确认，请将 kafka-topics.sh --describe 的输出加入检查。</translation>
     </message>
     <message>
         <source>Copy that file to every host and add it to the paths of each check. Then merge the new results, and follow the steps of that merge.</source>
@@ -27948,10 +27688,6 @@
         <translation>标为“未经校验”的消息位于损坏的数据中，其内容可能有误。运行 seglens check 查看详情。</translation>
     </message>
     <message>
-        <source>Question</source>
-        <translation>提问</translation>
-    </message>
-    <message>
         <source>If no</source>
         <translation>如果不是</translation>
     </message>
@@ -28080,10 +27816,6 @@
         <translation>问题可能仍然存在。</translation>
     </message>
     <message>
-        <source>This line needs no action unless it is logged again.</source>
-        <translation>除非再次出现，否则这行日志无需处理。</translation>
-    </message>
-    <message>
         <source>This is not a problem by itself.</source>
         <translation>这本身不是问题。</translation>
     </message>
@@ -28097,7 +27829,7 @@
     </message>
     <message>
         <source>The broker started with a new log directory</source>
-        <translation>Broker 使用新的日志目录启动</translation>
+        <translation>broker 使用新的日志目录启动</translation>
     </message>
     <message>
         <source>This is normal at the first startup. If the broker has run before, the directory has been emptied, or its volume is not mounted.</source>
@@ -28146,6 +27878,666 @@
     <message>
         <source>With --accept-loss, refuse to lose anything but these offsets; for several partitions, use PARTITION:FROM-TO; repeatable</source>
         <translation>与 --accept-loss 一起使用：如果还会丢失这些偏移量之外的数据，则拒绝修复；涉及多个分区时写作 PARTITION:FROM-TO；可重复指定</translation>
+    </message>
+    <message>
+        <source>Before the broker starts, run seglens resume with {journal} on its host. If that refuses, run seglens undo with it. Then run the collector again.</source>
+        <translation>启动 broker 之前，请在其所在主机上对 {journal} 运行 seglens resume。如果被拒绝，请改为对它运行 seglens undo。然后重新运行收集脚本。</translation>
+    </message>
+    <message>
+        <source>plain text</source>
+        <translation>纯文本</translation>
+    </message>
+    <message>
+        <source>controller %1</source>
+        <translation>控制器 %1</translation>
+    </message>
+    <message>
+        <source>If it keeps being logged, check again with a newer server log.</source>
+        <translation>如果这条日志持续出现，请用更新的服务端日志再次检查。</translation>
+    </message>
+    <message>
+        <source>It tried to elect leaders before it had registered in ZooKeeper, and logged no failed election after that. If clients still get errors, run kafka-topics --describe --unavailable-partitions.</source>
+        <translation>它在注册到 ZooKeeper 之前就尝试选举 leader，注册之后没有再记录选举失败。如果客户端仍然报错，请运行 kafka-topics --describe --unavailable-partitions。</translation>
+    </message>
+    <message>
+        <source>To find out whether it has ended, check again with a newer server log.</source>
+        <translation>要确认问题是否已经结束，请用更新的服务端日志再次检查。</translation>
+    </message>
+    <message>
+        <source>This line needs no action. Healthy clusters also log it briefly.</source>
+        <translation>这行日志无需处理。健康的集群也会短暂地输出它。</translation>
+    </message>
+    <message>
+        <source>Processed records of repartition topics take %1.</source>
+        <translation>重分区主题中已处理的消息占用 %1。</translation>
+    </message>
+    <message>
+        <source>Processed records of repartition topics take %1 of the %2 in these logs.</source>
+        <translation>这些日志共 %2，其中重分区主题已处理的消息占用 %1。</translation>
+    </message>
+    <message>
+        <source>%1 partitions keep the state of %2 short-lived producers.</source>
+        <translation>%1 个分区共保存着 %2 个短生命周期生产者的状态。</translation>
+    </message>
+    <message>
+        <source>%1 partitions have long runs of aborted records, at least %2 records in all.</source>
+        <translation>%1 个分区有大段连续的已中止消息，合计至少 %2 条。</translation>
+    </message>
+    <message>
+        <source>Do not start any broker yet.</source>
+        <translation>暂时不要启动任何 broker。</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n controllers</source>
+        <translation>
+            <numerusform>%n 个控制器</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Reading %1 log directories as %3 nodes of one cluster (node IDs %2).</source>
+        <translation>将 %1 个日志目录作为同一集群的 %3 个节点读取（节点 ID：%2）。</translation>
+    </message>
+    <message>
+        <source>--override needs a single broker</source>
+        <translation>--override 只能用于单个 broker</translation>
+    </message>
+    <message>
+        <source>The broker has no setting %1, and ignores it.</source>
+        <translation>broker 没有配置项 %1，因此忽略它。</translation>
+    </message>
+    <message>
+        <source>In that case, every batch would have its full length, and one would differ in a single byte.</source>
+        <translation>那样的话，每个批次的长度都不会变，只是某个批次中有一个字节不同。</translation>
+    </message>
+    <message>
+        <source>The log of broker %3 is identical to the leader&apos;s.</source>
+        <translation>broker %3 的日志与 leader 的完全相同。</translation>
+    </message>
+    <message>
+        <source>Broker %3 lacks offset %2, but that is not the first offset it lacks.</source>
+        <translation>broker %3 确实缺少偏移量 %2，但缺失从更早的偏移量就开始了。</translation>
+    </message>
+    <message>
+        <source>At offset %2, broker %3 has the same batch as the leader.</source>
+        <translation>在偏移量 %2 处，broker %3 的批次与 leader 的相同。</translation>
+    </message>
+    <message>
+        <source>More in the manual:</source>
+        <translation>手册中的更多内容：</translation>
+    </message>
+    <message>
+        <source>A node that manages the cluster metadata stalls for seconds</source>
+        <translation>管理集群元数据的节点停顿数秒</translation>
+    </message>
+    <message>
+        <source>To give the talk: %1</source>
+        <translation>开始讲座：%1</translation>
+    </message>
+    <message>
+        <source>A script or lesson file, the number of a built-in lesson (1 to 14), or &apos;list&apos; (default: standard input)</source>
+        <translation>脚本或课程文件、内置课程的编号（1 到 14），或 list（默认：标准输入）</translation>
+    </message>
+    <message>
+        <source>the pasted text</source>
+        <translation>粘贴的文本</translation>
+    </message>
+    <message>
+        <source>key</source>
+        <translation>键</translation>
+    </message>
+    <message>
+        <source>value</source>
+        <translation>值</translation>
+    </message>
+    <message>
+        <source>The field at position %1</source>
+        <translation>物理位置 %1 处的字段</translation>
+    </message>
+    <message>
+        <source>is</source>
+        <translation>实际</translation>
+    </message>
+    <message>
+        <source>should be</source>
+        <translation>应为</translation>
+    </message>
+    <message>
+        <source>affected</source>
+        <translation>有问题</translation>
+    </message>
+    <message>
+        <source>%1 The segment&apos;s log is intact.</source>
+        <translation>%1该日志段的日志本身完好。</translation>
+    </message>
+    <message>
+        <source>Segment %1 has no time index</source>
+        <translation>日志段 %1 缺少时间索引</translation>
+    </message>
+    <message>
+        <source>Segment %1 has no offset index</source>
+        <translation>日志段 %1 缺少偏移量索引</translation>
+    </message>
+    <message>
+        <source>Index</source>
+        <translation>索引</translation>
+    </message>
+    <message>
+        <source>Log</source>
+        <translation>日志</translation>
+    </message>
+    <message>
+        <source>should point here</source>
+        <translation>应指向这里</translation>
+    </message>
+    <message>
+        <source>offset %1 is at position %2</source>
+        <translation>偏移量 %1 位于物理位置 %2</translation>
+    </message>
+    <message>
+        <source>producer %1 aborted offsets %2 to %3</source>
+        <translation>生产者 %1 中止了偏移量 %2 至 %3</translation>
+    </message>
+    <message>
+        <source>Entry %1, at position %2 of the index</source>
+        <translation>索引项 %1，位于索引的物理位置 %2</translation>
+    </message>
+    <message>
+        <source>One bit of an index entry is flipped</source>
+        <translation>索引项中有一个比特位翻转</translation>
+    </message>
+    <message>
+        <source>incomplete</source>
+        <translation>不完整</translation>
+    </message>
+    <message>
+        <source>%1 bytes of zeros</source>
+        <translation>%1 字节的零</translation>
+    </message>
+    <message>
+        <source>%1 gone</source>
+        <translation>%1 条已丢失</translation>
+    </message>
+    <message>
+        <source>Records %1–%2</source>
+        <translation>消息 %1–%2</translation>
+    </message>
+    <message>
+        <source>Further records</source>
+        <translation>其余消息</translation>
+    </message>
+    <message>
+        <source>end of the file</source>
+        <translation>文件末尾</translation>
+    </message>
+    <message>
+        <source>Further corrupt data</source>
+        <translation>其余损坏数据</translation>
+    </message>
+    <message numerus="yes">
+        <source>Segment %1 has %n pages of zeros</source>
+        <translation>
+            <numerusform>日志段 %1 中有 %n 页全为零</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>empty</source>
+        <translation>为空</translation>
+    </message>
+    <message>
+        <source>offset gap</source>
+        <translation>偏移量空缺</translation>
+    </message>
+    <message>
+        <source>Recovering segment %1 deletes the later producer snapshots. To rebuild them, the broker reads segment %2, which a normal startup skips.</source>
+        <translation>恢复日志段 %1 会删除其后的生产者快照。为了重建快照，broker 要读取日志段 %2，而正常启动不会读取它。</translation>
+    </message>
+    <message>
+        <source>This is the first of %1 places.</source>
+        <translation>共有 %1 处，这是第一处。</translation>
+    </message>
+    <message>
+        <source>KAFKA_USER is the user that runs the broker.</source>
+        <translation>KAFKA_USER 是运行 broker 的用户。</translation>
+    </message>
+    <message>
+        <source>LOG_DIR is the path of the log directory.</source>
+        <translation>LOG_DIR 是日志目录的路径。</translation>
+    </message>
+    <message>
+        <source>SETTINGS is the broker&apos;s server.properties.</source>
+        <translation>SETTINGS 是 broker 的 server.properties。</translation>
+    </message>
+    <message>
+        <source>SERVER_PROPERTIES is the node&apos;s own server.properties.</source>
+        <translation>SERVER_PROPERTIES 是该节点自己的 server.properties。</translation>
+    </message>
+    <message>
+        <source>LOGS is the folder with server.log.</source>
+        <translation>LOGS 是 server.log 所在的目录。</translation>
+    </message>
+    <message>
+        <source>HOST:PORT is the address of a running broker.</source>
+        <translation>HOST:PORT 是一个运行中的 broker 的地址。</translation>
+    </message>
+    <message>
+        <source>What to do on %1</source>
+        <translation>在 %1 上的处理步骤</translation>
+    </message>
+    <message>
+        <source>For the cluster</source>
+        <translation>针对整个集群</translation>
+    </message>
+    <message>
+        <source>On %1</source>
+        <translation>在 %1 上</translation>
+    </message>
+    <message>
+        <source>This ends the outage.</source>
+        <translation>此步骤之后即可恢复服务。</translation>
+    </message>
+    <message>
+        <source>These commands change only this copy, not the broker&apos;s %1.</source>
+        <translation>这些命令只更改这份拷贝，不会更改 broker 上的 %1。</translation>
+    </message>
+    <message>
+        <source>Move the malformed checkpoint away. The broker must be stopped, and writes a new one. No record is lost. Move no other file.</source>
+        <translation>移走格式错误的检查点文件。broker 必须已停止，启动后会写入新文件。不会丢失消息。请勿移动其他文件。</translation>
+    </message>
+    <message>
+        <source>Move these indexes of %1 away. The broker must be stopped, and rebuilds them at startup. No record is lost. Move no other file.</source>
+        <translation>移走 %1 的这些索引。broker 必须已停止，启动时会重建索引。不会丢失消息。请勿移动其他文件。</translation>
+    </message>
+    <message>
+        <source>Pack the intact records. Use the seglens-collect of this Seglens version.</source>
+        <translation>打包完好的消息。请使用此版本 Seglens 附带的 seglens-collect。</translation>
+    </message>
+    <message>
+        <source>Copy %1 from %2 to %3, where user %4 must be able to read it.</source>
+        <translation>将 %1 从 %2 复制到 %3，并确保用户 %4 可以读取。</translation>
+    </message>
+    <message numerus="yes">
+        <source>Export the %n records that are readable, but unverified.</source>
+        <translation>
+            <numerusform>导出 %n 条可读但未经校验的消息。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Send us the plan that this command prints. It changes nothing. The repair can lose records, and could not be simulated.</source>
+        <translation>把此命令输出的计划发给我们。此命令不做任何更改。该修复可能丢失消息，且未能模拟。</translation>
+    </message>
+    <message>
+        <source>If there is no backup, accept the loss. Later checks then do not report it as a problem.</source>
+        <translation>如果没有备份，请接受丢失。之后的检查不再将其报告为问题。</translation>
+    </message>
+    <message>
+        <source>With -m, it can contain credentials.</source>
+        <translation>使用 -m 时，归档可能包含凭据。</translation>
+    </message>
+    <message>
+        <source>Run the collector, and send us its archive. These replicas may have the missing records. Adapt the paths if they differ there, and leave out a partition that the broker does not have.</source>
+        <translation>运行收集脚本，并把归档发给我们。这些副本可能保存着缺失的消息。如果那里的路径不同，请相应修改，并去掉该 broker 上没有的分区。</translation>
+    </message>
+    <message>
+        <source>Run the collector again, and send us its archive.</source>
+        <translation>再次运行收集脚本，并把归档发给我们。</translation>
+    </message>
+    <message>
+        <source>Run the collector, and send us its archive.</source>
+        <translation>运行收集脚本，并把归档发给我们。</translation>
+    </message>
+    <message>
+        <source>Use the seglens-collect of this Seglens version.</source>
+        <translation>请使用此版本 Seglens 附带的 seglens-collect。</translation>
+    </message>
+    <message>
+        <source>Start no broker until we have checked it.</source>
+        <translation>在我们检查完之前，请勿启动任何 broker。</translation>
+    </message>
+    <message>
+        <source>We need these files to simulate a repair. Until then, change no file, and start or restart no broker.</source>
+        <translation>我们需要这些文件来模拟修复。在此之前，请勿更改任何文件，也不要启动或重启 broker。</translation>
+    </message>
+    <message>
+        <source>Write meta.properties again. First confirm that the node&apos;s own volume is mounted. Never reformat a log directory that contains data.</source>
+        <translation>重新写入 meta.properties。请先确认挂载的是该节点自己的卷。切勿重新格式化含有数据的日志目录。</translation>
+    </message>
+    <message>
+        <source>%1 The old directory.id is unknown, so the partitions may have no leader until the broker&apos;s second startup.</source>
+        <translation>%1原来的 directory.id 未知，因此在 broker 第二次启动之前，分区可能没有 leader。</translation>
+    </message>
+    <message>
+        <source>Only if this is a new cluster that has never held data, format the node as its user. It can then start. SERVER_PROPERTIES is its server.properties.</source>
+        <translation>仅当这是从未保存过数据的新集群时，才以运行该节点的用户格式化它，之后即可启动。SERVER_PROPERTIES 是它的 server.properties。</translation>
+    </message>
+    <message>
+        <source>Only if this is a new node that has never held data, format it as its user. It can then start. CLUSTER_ID is the cluster.id in the meta.properties of the other nodes, and SERVER_PROPERTIES is this node&apos;s server.properties.</source>
+        <translation>仅当这是从未保存过数据的新节点时，才以运行它的用户格式化它，之后即可启动。CLUSTER_ID 是其他节点 meta.properties 中的 cluster.id，SERVER_PROPERTIES 是此节点的 server.properties。</translation>
+    </message>
+    <message>
+        <source>Look for a backup of %1, and tell us if there is one. %2</source>
+        <translation>查找 %1 的备份，如有请告诉我们。%2</translation>
+    </message>
+    <message>
+        <source>Look for a replica on another broker. If there is one, accept no loss, and send us that copy of the partition first.</source>
+        <translation>在其他 broker 上查找副本。如果有，请勿接受丢失，先把该分区副本发给我们。</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n records of %1 are corrupt.</source>
+        <translation>
+            <numerusform>%1 的 %n 条消息已损坏。</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Up to %n records of %1 are corrupt.</source>
+        <translation>
+            <numerusform>%1 最多有 %n 条消息已损坏。</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n records of %1 are missing.</source>
+        <translation>
+            <numerusform>%1 的 %n 条消息缺失。</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Up to %n records of %1 are missing.</source>
+        <translation>
+            <numerusform>%1 最多有 %n 条消息缺失。</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n records of %1 are missing or corrupt.</source>
+        <translation>
+            <numerusform>%1 的 %n 条消息缺失或损坏。</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Up to %n records of %1 are missing or corrupt.</source>
+        <translation>
+            <numerusform>%1 最多有 %n 条消息缺失或损坏。</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n records of %1 are missing or corrupt on a replica.</source>
+        <translation>
+            <numerusform>%1 的 %n 条消息在某个副本上缺失或损坏。</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Up to %n records of %1 are missing or corrupt on a replica.</source>
+        <translation>
+            <numerusform>%1 最多有 %n 条消息在某个副本上缺失或损坏。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>whether the replicas have the same content</source>
+        <translation>各副本的内容是否相同</translation>
+    </message>
+    <message>
+        <source>disks, network, clients</source>
+        <translation>磁盘、网络、客户端</translation>
+    </message>
+    <message>
+        <source>later changes to the files</source>
+        <translation>文件此后的变化</translation>
+    </message>
+    <message>
+        <source>Hosts: %1, partitions: %2</source>
+        <translation>主机：%1，分区：%2</translation>
+    </message>
+    <message>
+        <source>It fails at %1 bytes of zeros in segment %2.</source>
+        <translation>读到日志段 %2 中的 %1 个零字节时失败。</translation>
+    </message>
+    <message>
+        <source>It fails at the corrupt bytes in segment %1.</source>
+        <translation>读到日志段 %1 中的损坏字节时失败。</translation>
+    </message>
+    <message>
+        <source>Segment %1 has no offset index.</source>
+        <translation>日志段 %1 没有偏移量索引。</translation>
+    </message>
+    <message>
+        <source>Segment %1 has a corrupt index.</source>
+        <translation>日志段 %1 的索引已损坏。</translation>
+    </message>
+    <message>
+        <source>So startup recovers that segment.</source>
+        <translation>因此启动时会恢复该日志段。</translation>
+    </message>
+    <message>
+        <source>So startup recovers the log, and rereads the later segments.</source>
+        <translation>因此启动时会恢复日志，并重读后面的日志段。</translation>
+    </message>
+    <message>
+        <source>%1 unverified</source>
+        <translation>%1 条未校验</translation>
+    </message>
+    <message>
+        <source>%1 correctable</source>
+        <translation>%1 条可纠正</translation>
+    </message>
+    <message>
+        <source>end %1</source>
+        <translation>末端 %1</translation>
+    </message>
+    <message>
+        <source>in tiered storage</source>
+        <translation>在分层存储中</translation>
+    </message>
+    <message>
+        <source>not sent</source>
+        <translation>未提供</translation>
+    </message>
+    <message>
+        <source>no index</source>
+        <translation>无索引</translation>
+    </message>
+    <message>
+        <source>Gone</source>
+        <translation>已丢失</translation>
+    </message>
+    <message>
+        <source>Corrupt</source>
+        <translation>已损坏</translation>
+    </message>
+    <message>
+        <source>Readable, but unverified</source>
+        <translation>可读，但未经校验</translation>
+    </message>
+    <message>
+        <source>Probably missing</source>
+        <translation>可能缺失</translation>
+    </message>
+    <message>
+        <source>Accepted as lost</source>
+        <translation>已接受丢失</translation>
+    </message>
+    <message>
+        <source>At risk at the next startup</source>
+        <translation>下次启动时有风险</translation>
+    </message>
+    <message>
+        <source>Missing or corrupt on a replica</source>
+        <translation>在某个副本上缺失或损坏</translation>
+    </message>
+    <message>
+        <source>Different between replicas</source>
+        <translation>副本之间不一致</translation>
+    </message>
+    <message>
+        <source>Blocked by an open transaction</source>
+        <translation>被未结束的事务阻塞</translation>
+    </message>
+    <message>
+        <source>At risk from a wrong index</source>
+        <translation>因索引错误而有风险</translation>
+    </message>
+    <message>
+        <source>Not simulated</source>
+        <translation>未模拟</translation>
+    </message>
+    <message>
+        <source>Saved by the repair</source>
+        <translation>修复后保全</translation>
+    </message>
+    <message>
+        <source>Fetched again after startup</source>
+        <translation>启动后重新拉取</translation>
+    </message>
+    <message>
+        <source>Partly lost</source>
+        <translation>部分丢失</translation>
+    </message>
+    <message>
+        <source>Removed by the repair</source>
+        <translation>被修复移除</translation>
+    </message>
+    <message>
+        <source>Can only be exported</source>
+        <translation>只能导出</translation>
+    </message>
+    <message>
+        <source>Removed, but can be exported</source>
+        <translation>被移除，但可以导出</translation>
+    </message>
+    <message>
+        <source>Lost, unless you have a backup</source>
+        <translation>丢失，除非有备份</translation>
+    </message>
+    <message>
+        <source>Lost, unless another replica or a backup has them</source>
+        <translation>丢失，除非其他副本或备份中还有</translation>
+    </message>
+    <message>
+        <source>%1 and other ranges</source>
+        <translation>%1 及其他范围</translation>
+    </message>
+    <message numerus="yes">
+        <source>and %n more partitions</source>
+        <translation>
+            <numerusform>以及另外 %n 个分区</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The affected records were %1.</source>
+        <translation>受影响的消息%1。</translation>
+    </message>
+    <message>
+        <source>The lost records were %1.</source>
+        <translation>丢失的消息%1。</translation>
+    </message>
+    <message>
+        <source>The records at offsets %2 were %1.</source>
+        <translation>偏移量 %2 的消息%1。</translation>
+    </message>
+    <message>
+        <source>Group %1 has not read past them.</source>
+        <translation>消费者组 %1 尚未读完这些消息。</translation>
+    </message>
+    <message>
+        <source>Groups %1 have not read past them.</source>
+        <translation>消费者组 %1 尚未读完这些消息。</translation>
+    </message>
+    <message numerus="yes">
+        <source>The other %n records are intact.</source>
+        <translation>
+            <numerusform>其余 %n 条消息完好。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Made with Seglens from %1. This report can contain record keys and values.</source>
+        <translation>由 Seglens 根据 %1 生成。本报告可能包含消息的键和值。</translation>
+    </message>
+    <message>
+        <source>Made with Seglens from %1. This report contains no record keys or values.</source>
+        <translation>由 Seglens 根据 %1 生成。本报告不含消息的键或值。</translation>
+    </message>
+    <message>
+        <source>Your error</source>
+        <translation>你遇到的错误</translation>
+    </message>
+    <message>
+        <source>In your server log</source>
+        <translation>服务端日志中的内容</translation>
+    </message>
+    <message>
+        <source>is still a problem</source>
+        <translation>仍未解决</translation>
+    </message>
+    <message>
+        <source>What the files show</source>
+        <translation>文件显示的情况</translation>
+    </message>
+    <message>
+        <source>The cause</source>
+        <translation>原因</translation>
+    </message>
+    <message>
+        <source>The records, if the answer is no</source>
+        <translation>消息（如果回答为“否”）</translation>
+    </message>
+    <message>
+        <source>The records</source>
+        <translation>消息</translation>
+    </message>
+    <message>
+        <source>Other problems</source>
+        <translation>其他问题</translation>
+    </message>
+    <message>
+        <source>What was wrong</source>
+        <translation>原有的问题</translation>
+    </message>
+    <message numerus="yes">
+        <source>The full report lists %n more limits.</source>
+        <translation>
+            <numerusform>完整报告还列出了另外 %n 项限制。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The broker on %1 will not start.</source>
+        <translation>%1 上的 broker 将无法启动。</translation>
+    </message>
+    <message>
+        <source>All affected offsets</source>
+        <translation>所有受影响的偏移量</translation>
+    </message>
+    <message>
+        <source>the server log</source>
+        <translation>服务端日志</translation>
+    </message>
+    <message>
+        <source>other brokers</source>
+        <translation>其他 broker</translation>
+    </message>
+    <message>
+        <source>Ends the outage</source>
+        <translation>可恢复服务</translation>
+    </message>
+    <message>
+        <source>Copy the static program seglens to %1, a new folder that user %2 owns, and make it executable. If that place is noexec, use another outside the log directories. If a command refuses, start nothing, and send us its output with the archive of the last step.</source>
+        <translation>将静态链接的 seglens 程序复制到新建的目录 %1（属主为用户 %2），并赋予执行权限。如果该位置以 noexec 挂载，请改用日志目录之外的其他位置。如果有命令拒绝执行，请勿启动任何节点，并把其输出和最后一步的归档发给我们。</translation>
+    </message>
+    <message>
+        <source>Unreadable, but correctable</source>
+        <translation>无法读取，但可纠正</translation>
+    </message>
+    <message>
+        <source>Consumers skip records without an error.</source>
+        <translation>消费者会跳过消息，且不会报错。</translation>
+    </message>
+    <message>
+        <source>after a gap</source>
+        <translation>之前有空缺</translation>
+    </message>
+    <message>
+        <source>Indexes and other files are brought in line with the repaired log.</source>
+        <translation>索引和其他文件将与修复后的日志保持一致。</translation>
+    </message>
+    <message>
+        <source>The problem above remains.</source>
+        <translation>上述问题仍然存在。</translation>
     </message>
 </context>
 <context>
@@ -28272,10 +28664,6 @@
         <translation>日志段 %1 原本更长。</translation>
     </message>
     <message>
-        <source>Its time index points past the end of its .log file.</source>
-        <translation>它的时间索引超出了 .log 文件的末尾。</translation>
-    </message>
-    <message>
         <source>The high watermark is %1.</source>
         <translation>高水位是 %1。</translation>
     </message>
@@ -28398,6 +28786,10 @@
     <message>
         <source>Add a backup…</source>
         <translation>添加备份…</translation>
+    </message>
+    <message>
+        <source>One of its indexes points past the end of its .log file.</source>
+        <translation>它的某个索引指向了 .log 文件末尾之后。</translation>
     </message>
 </context>
 <context>
@@ -29968,6 +30360,10 @@
         <source>partition %1</source>
         <translation>分区 %1</translation>
     </message>
+    <message>
+        <source>Show bytes</source>
+        <translation>显示字节</translation>
+    </message>
 </context>
 <context>
     <name>ui::FileDiagram</name>
@@ -30330,6 +30726,14 @@ should be %3.</source>
     <message>
         <source>Show newest</source>
         <translation>显示最新</translation>
+    </message>
+    <message>
+        <source>Following is paused. The list has only the records that were newest then.</source>
+        <translation>跟踪已暂停。列表中只有暂停时最新的消息。</translation>
+    </message>
+    <message>
+        <source>Following the newest records of all partitions. The findings cover only the data present at the last check.</source>
+        <translation>正在跟踪所有分区的最新消息。检查结果仅涵盖上次检查时已有的数据。</translation>
     </message>
 </context>
 <context>
@@ -31413,16 +31817,16 @@ should be %3.</source>
         <translation>你自己编写的 Markdown 文件。按 F1 查看格式。</translation>
     </message>
     <message>
-        <source>Each lesson takes about five minutes and runs on a small broker in memory. Lessons 1 to 4 need no knowledge of Kafka. File &gt; Close returns to the start page.</source>
-        <translation>每节课约五分钟，在内存中的小型 broker 上运行。第 1 至 4 课不需要 Kafka 基础。选择“文件 &gt; 关闭”可返回起始页。</translation>
-    </message>
-    <message>
         <source>Exercise</source>
         <translation>练习</translation>
     </message>
     <message>
         <source>Find the fault in a broken partition: where it is and what it causes.</source>
         <translation>找出损坏分区中的故障、它的位置和影响。</translation>
+    </message>
+    <message>
+        <source>Each numbered lesson takes about five minutes and runs on a small broker in memory. Lessons 1 to 4 need no knowledge of Kafka. File &gt; Close returns to the start page.</source>
+        <translation>带编号的课每节约五分钟，在内存中的小型 broker 上运行。第 1 至 4 课不需要 Kafka 基础。选择“文件 &gt; 关闭”可返回起始页。</translation>
     </message>
 </context>
 <context>
@@ -31808,6 +32212,10 @@ should be %3.</source>
     <message>
         <source>Export All Unverified Records…</source>
         <translation>导出所有未经校验的消息…</translation>
+    </message>
+    <message>
+        <source>None of the newest records matches the filter.</source>
+        <translation>最新的消息中没有符合筛选条件的。</translation>
     </message>
 </context>
 <context>
@@ -34379,7 +34787,6 @@ Uses Qt %1.</source>
     <name>ui::StartMatrixModel</name>
     <message>
         <source>%1 – %2</source>
-        <extracomment>a range of releases, the older one first</extracomment>
         <translation>%1 – %2</translation>
     </message>
     <message>

@@ -45,6 +45,19 @@ core::Assessment withEntriesPlaced(core::Assessment found, const core::Case& sub
     return found;
 }
 
+/// The window makes a button of each request, but cannot plan a repair for another host.
+void dropRequestsOfRepairs(core::Assessment& assessment)
+{
+    for (core::Step& step : assessment.steps) {
+        step.repair.reset();
+    }
+    for (core::CaseIncident& incident : assessment.incidents) {
+        for (core::Step& step : incident.steps) {
+            step.repair.reset();
+        }
+    }
+}
+
 } // namespace
 
 void Document::check(core::Depth depth)
@@ -145,7 +158,12 @@ void Document::advise(Check& check, const JobSlot& slot)
         this, slot, check.assessment->verdict.problem.severity ? tr("Simulating the repairs") : QString(),
         [check](const core::RunContext& context) {
             core::Assessment advised = *check.assessment;
-            core::advise(*check.subject, check.options, advised, context);
+            core::AssessOptions options = check.options;
+            options.stepsFor = core::StepsFor::OriginOfArchives;
+            core::advise(*check.subject, options, advised, context);
+            if (advised.stepsAreForOrigin) {
+                dropRequestsOfRepairs(advised);
+            }
             return sharedUnlessStopped(std::move(advised), context);
         },
         [this, &check, inbox = check.inbox](const core::Result<SharedAssessment>& result) {

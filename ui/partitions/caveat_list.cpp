@@ -58,7 +58,8 @@ QString startupWarning(const Document& document)
         return {};
     }
     const core::Verdict& verdict = assessment->verdict;
-    const bool goesWrong = verdict.problem.severity && lookOf(verdict.startup.rating) < Look::Ok;
+    const Look look = lookOf(verdict.startup.rating);
+    const bool goesWrong = verdict.problem.severity && look != Look::Ok && look != Look::Info;
     return goesWrong ? predictedStartup(*assessment) : QString();
 }
 
@@ -100,7 +101,8 @@ void CaveatList::addRequests(const core::Assessment& assessment, QBoxLayout& col
         const auto asksTheSame = [&request](const core::LogAnswer& answer) {
             return answer.request && answer.request->command == request.command;
         };
-        if (std::ranges::none_of(core::shownAnswers(assessment.answers), asksTheSame)) {
+        const bool isStep = std::ranges::count(assessment.steps, request.command, &core::Step::command) > 0;
+        if (!isStep && std::ranges::none_of(core::shownAnswers(assessment.answers), asksTheSame)) {
             column.addWidget(plainLabel(localized(request.text), content_));
             column.addWidget(commandLine(request.command, content_));
         }

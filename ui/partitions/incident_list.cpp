@@ -9,6 +9,7 @@
 #include <QBoxLayout>
 #include <QLabel>
 
+#include "core/health/listed_steps.h"
 #include "core/health/note_interest.h"
 #include "ui/document/document.h"
 #include "ui/document/offered_steps.h"
@@ -190,6 +191,7 @@ void IncidentList::addProblems(const Incidents& problems, const Incidents& notes
     oneList_ = problems.size() > 1 && std::ranges::any_of(steps_, [](const core::Step& step) {
                    return step.kind == core::StepSpec::Stop || step.kind == core::StepSpec::Repair;
                });
+    oneList_ = oneList_ || (!steps_.empty() && assessment_->stepsAreForOrigin);
     const std::span<const core::CaseIncident* const> shown = addFirstCards(problems);
     if (oneList_) {
         addProcedure(shown);
@@ -335,12 +337,12 @@ void IncidentList::addProcedure(std::span<const core::CaseIncident* const> incid
     // whenever the scope is the whole case.
     std::vector<core::Step> steps;
     std::ranges::copy_if(steps_, std::back_inserter(steps), [&](const core::Step& step) {
-        return (step.isShared() && context_.document.scope() == Scope{}) ||
+        return assessment_->stepsAreForOrigin || (step.isShared() && context_.document.scope() == Scope{}) ||
                std::ranges::find_first_of(step.incidents, incidents, {}, {}, &core::CaseIncident::index) !=
                    step.incidents.end();
     });
     QBoxLayout* const section = addSection();
-    QLabel* const title = plainLabel(localized(core::sentence(CORE_TEXT("core", "What to do"))), content_);
+    QLabel* const title = plainLabel(localized(core::titleOfSteps(steps)), content_);
     title->setFont(headlineFont());
     section->addWidget(title);
     section->addWidget(new StepList(context_, assessment_, steps, nullptr, content_));

@@ -15,6 +15,7 @@
 #include <QToolButton>
 
 #include "core/health/incident_text.h"
+#include "core/health/listed_steps.h"
 #include "core/io/path.h"
 #include "ui/document/document.h"
 #include "ui/document/names.h"
@@ -113,8 +114,15 @@ StepList::StepList(const ViewContext& context, SharedAssessment assessment, std:
     for (auto step = steps.begin(); step != steps.end();) {
         // The same step in several places is worded once.
         const auto next = std::find_if(step + 1, steps.end(), [step](const core::Step& each) {
-            return each.text != step->text || each.loses != step->loses || each.repair != step->repair;
+            return each.text != step->text || each.loses != step->loses || each.repair != step->repair ||
+                   each.host != step->host;
         });
+        if (const core::Text host = core::hostHeadingAt(steps, static_cast<std::size_t>(step - steps.begin()));
+            !host.empty()) {
+            QLabel* const heading = plainLabel(localized(host), this);
+            heading->setFont(bold(bodyFont()));
+            column->addWidget(heading);
+        }
         if (!step->text.empty()) {
             QBoxLayout* const parts = layColumn(nullptr, {}, {}, scaled(4));
             column->addLayout(
@@ -257,6 +265,10 @@ QPushButton* StepList::planButton(const core::Step& step, const QString& text)
 /// The button for a step that is no repair. Null unless the window can help with the step.
 QPushButton* StepList::helperButton(const core::Step& step)
 {
+    if (assessment_->stepsAreForOrigin) {
+        return nullptr;
+    }
+
     const auto made = [this](const char* name, const QString& text, const std::function<void()>& pressed) {
         QPushButton* const button = newButton(this, name, pressed);
         button->setText(text);

@@ -35,6 +35,10 @@ std::optional<core::AssessOptions> assessOptionsOf(Session& session)
     core::AssessOptions options = core::AssessOptions::atDepth(depthOf(session.arguments().depth));
     options.sorted = session.format() != core::OutputFormat::Jsonl;
     options.workingDir = core::workingDir().value_or("");
+    // `report --from` merges the streamed results of several hosts, and makes one procedure of their steps itself.
+    if (session.format() != core::OutputFormat::Jsonl) {
+        options.stepsFor = core::StepsFor::OriginOfSentFiles;
+    }
     for (const std::string& id : session.arguments().only) {
         if (core::findCheck(id) == nullptr) {
             session.failUsage(CORE_TEXT("core", "--only: there is no finding %1"), {core::arg::path(id)});
@@ -128,6 +132,7 @@ private:
         const core::AnswerLayout layout{
             .originOf = [this](const core::Finding& finding) { return originOf(finding.input, finding.dir); },
             .read = std::move(read),
+            .linesOfHosts = linesOfHosts(),
             .columns = session_.streams().columns,
             .limit = showsIncidents() ? session_.arguments().limit : std::nullopt,
             .loader = loader(),
@@ -312,16 +317,32 @@ private:
         }
     }
 
+    std::string takenAs(const core::CaseInput& input) const
+    {
+        // Such a line names the log dir within its folder, and that name is usually the same on every host.
+        const core::Text& line = input.opened.takenAs;
+        const bool needsFolder =
+            document_.isText() && !line.empty() && hasSeveralInputs() && isFolderAboveOneLogDir(input);
+        const std::string folder = needsFolder ? core::escapeName(input.paths.front()) + ": " : "";
+        return folder + session_.say(line);
+    }
+
+    std::vector<std::string> linesOfHosts() const
+    {
+        std::vector<std::string> lines;
+        for (const core::CaseInput& input : case_.inputs()) {
+            if (input.opened.match == core::Opened::Match::Below) {
+                lines.push_back(takenAs(input));
+            }
+        }
+        return lines;
+    }
+
     std::vector<std::string> takenAs() const
     {
         std::vector<std::string> lines;
         for (const core::CaseInput& input : case_.inputs()) {
-            // Such a line names the log dir within its folder, and that name is usually the same on every host.
-            const core::Text& line = input.opened.takenAs;
-            const bool needsFolder =
-                document_.isText() && !line.empty() && hasSeveralInputs() && isFolderAboveOneLogDir(input);
-            const std::string folder = needsFolder ? core::escapeName(input.paths.front()) + ": " : "";
-            lines.push_back(folder + session_.say(line));
+            lines.push_back(takenAs(input));
         }
         lines.push_back(session_.say(case_.takenAs()));
         std::erase(lines, "");

@@ -331,7 +331,10 @@ std::optional<Error> CaseRepair::obstacleAmongReplicas(const RestoreRequest& req
     std::vector<std::size_t> toChange = spread.adopters;
     toChange.insert(toChange.begin(), request.replica);
     for (const std::size_t replica : toChange) {
-        if (surveyed.partition.replicas[replica].running) {
+        // The steps stop a broker before its repair, so the rehearsal may change a copy that was taken while it ran.
+        const ReplicaState& state = surveyed.partition.replicas[replica];
+        const bool isRehearsedOnCopy = scope_ == Scope::Rehearsal && !original_.brokerOf(state.logDir).running;
+        if (state.running && !isRehearsedOnCopy) {
             return makeError(Errc::Refused, CORE_TEXT("core", "the broker of %1 is running"),
                              {arg::path(surveyed.files[replica].shown)});
         }

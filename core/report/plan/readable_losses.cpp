@@ -1,8 +1,6 @@
 #include "core/report/plan/readable_losses.h"
 
-#include <algorithm>
-
-#include "core/query/search.h"
+#include "core/repair/planner/readable_records.h"
 
 namespace core {
 
@@ -22,36 +20,6 @@ OffsetSet discardedOffsetsOf(const PlanSummary& summary, const PlanSummary::Repl
     return offsets;
 }
 
-PlanSummary::ReadableLoss readableAmong(const OffsetSet& discarded, const PartitionDir& partition,
-                                        const RunContext& context)
-{
-    const auto isDiscarded = [&discarded](Offset offset) {
-        return std::ranges::any_of(discarded.spans(),
-                                   [offset](OffsetSpan span) { return span.from <= offset && offset < span.to; });
-    };
-
-    PlanSummary::ReadableLoss readable;
-    const auto count = [&](const SearchHit& hit) {
-        const Offset offset = hit.place.offset;
-        if (hit.record != nullptr && !hit.place.control && isDiscarded(offset)) {
-            readable.offsets = {readable.records == 0 ? offset : std::min(readable.offsets.from, offset),
-                                std::max(readable.offsets.to, offset + 1)};
-            ++readable.records;
-        }
-        return true;
-    };
-
-    const SearchTarget corrupt = parseBatchFilter("corrupt").filter;
-    for (const Segment& segment : partition.segments) {
-        const OffsetSet ofSegment({{segment.base, segment.nextBase.value_or(Offset{INT64_MAX})}});
-        if (!commonOffsets(discarded, ofSegment).empty()) {
-            // What cannot be read is not offered for an export.
-            std::ignore = searchRecords(partition, corrupt, context, count, {.segment = segment.base});
-        }
-    }
-    return readable;
-}
-
 } // namespace
 
 void addReadableLosses(PlanSummary& summary, const Case& subject, const RunContext& context)
@@ -64,16 +32,13 @@ void addReadableLosses(PlanSummary& summary, const Case& subject, const RunConte
         }
 
         const std::shared_ptr<const Directory>& logDir = subject.logDirs().at(replica.before.logDir).directory;
-        const auto root = readRoot(*logDir);
-        const auto partition = root ? glancePartition(logDir, replica.partition(), root.value()) : root.error();
-        if (!partition) {
-            continue;
-        }
-
-        PlanSummary::ReadableLoss readable = readableAmong(discarded, partition.value(), context.withoutProgress());
+        const ReadableRecords readable =
+            readableRecordsAmong(discarded, logDir, replica.partition(), context.withoutProgress());
         if (readable.records > 0) {
-            readable.path = replica.path;
-            summary.readableLosses.push_back(std::move(readable));
+            PlanSummary::ReadableLoss& loss = summary.readableLosses.emplace_back();
+            loss.path = replica.path;
+            loss.offsets = readable.offsets;
+            loss.records = readable.records;
         }
     }
 }

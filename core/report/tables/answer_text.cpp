@@ -25,6 +25,7 @@
 #include "core/health/loss_headline.h"
 #include "core/health/loss_words.h"
 #include "core/health/note_interest.h"
+#include "core/health/note_total.h"
 #include "core/health/recent_deletions.h"
 #include "core/health/replicas/replica_findings.h"
 #include "core/health/replicas/replica_phrases.h"
@@ -43,7 +44,6 @@ constexpr std::size_t kIncidentLines = 20;
 constexpr std::size_t kScreenLines = 40;
 constexpr std::size_t kMostBareTitles = kTitlesAlwaysListed;
 constexpr std::size_t kMostNotes = 3;
-constexpr std::ptrdiff_t kMostHowReadLines = 2;
 constexpr std::size_t kMostPlaceRows = 8;
 constexpr std::size_t kMostPlaceNames = 40;
 /// What fits is measured at this width if the output is not wrapped.
@@ -206,6 +206,10 @@ private:
     Paragraph stepParagraph(const Step& step, std::size_t number, bool namesPartition) const
     {
         std::string text = step.loses.empty() ? say(step.text) : joinedSentences({step.text, lossSentence(step.loses)});
+        if (step.endsOutage && assessment_.stepsAreForOrigin) {
+            text = joinedSentences(
+                {sentence("%1", {arg::words(text)}), sentence(CORE_TEXT("core", "This ends the outage."))});
+        }
         if (!step.command.empty() && step.loses.empty()) {
             endWithColon(text);
         }
@@ -273,11 +277,11 @@ private:
             out.push_back({.text = line, .spare = spare});
         }
 
-        // A line for each host would push the steps off the screen. The last line is about the whole case.
-        const bool hasLineForEachHost = std::ranges::count(out, Spare::HowRead, &Paragraph::spare) > kMostHowReadLines;
-        if (hasLineForEachHost) {
-            const auto isRoutine = [](const Paragraph& each) { return each.spare == Spare::HowRead; };
-            out.erase(std::remove_if(out.begin(), out.end() - 1, isRoutine), out.end() - 1);
+        // A line for each host would push the steps off the screen, and another line sums them up.
+        if (layout_.linesOfHosts.size() > 1) {
+            std::erase_if(out, [this](const Paragraph& each) {
+                return each.spare == Spare::HowRead && std::ranges::count(layout_.linesOfHosts, each.text) > 0;
+            });
         }
         return out;
     }
@@ -347,7 +351,9 @@ private:
         const std::string dir = layout_.originOf(cause).dir;
         const std::string words = say(cause.sentence);
         const bool named = cause.dir.empty() || words.find(dir.substr(dir.rfind('/') + 1)) != std::string::npos;
-        return {named ? words : dir + ": " + words, Tone::Plain, say(CORE_TEXT("core", "NOTE")) + "  ", 2};
+        const std::string total = say(totalOfNote(note, assessment_));
+        return {spacedAfter(total, named ? words : dir + ": " + words), Tone::Plain,
+                say(CORE_TEXT("core", "NOTE")) + "  ", 2};
     }
 
     /// They take no room from the problems and their steps, so they are added after the screen has been fitted.
@@ -375,7 +381,9 @@ private:
             block.push_back({});
             block.push_back({.text = say(headingOf(answer)), .indent = 2});
             block.push_back(indentedParagraph(say(textBelowHeadline(answer)), Tone::Strong));
-            if (answer.request && calls.insert(answer.request->command).second) {
+            const bool isInSteps =
+                answer.request && std::ranges::count(steps_, answer.request->command, &Step::command) > 0;
+            if (answer.request && !isInSteps && calls.insert(answer.request->command).second) {
                 block.push_back(indentedParagraph(say(answer.request->text), Tone::Plain));
                 block.push_back(commandParagraph(commandOf(*answer.request), "    "));
             }
@@ -415,7 +423,8 @@ private:
             const auto hasIt = [&request](const LogAnswer& each) {
                 return each.request && each.request->command == request.command;
             };
-            if (std::ranges::any_of(answers_, hasIt)) {
+            if (std::ranges::any_of(answers_, hasIt) ||
+                std::ranges::count(steps_, request.command, &Step::command) > 0) {
                 continue;
             }
             out.push_back({say(request.text)});
@@ -779,6 +788,9 @@ private:
         const auto joinsIncidents = [](const Step& step) {
             return step.kind == StepSpec::Stop || step.kind == StepSpec::Repair || step.kind == StepSpec::Hold;
         };
+        if (assessment_.stepsAreForOrigin) {
+            return !steps_.empty();
+        }
         return problems_.size() > 1 && (std::ranges::any_of(steps_, joinsIncidents) || wouldStartTooEarly());
     }
 
@@ -819,6 +831,20 @@ private:
             out.push_back(stepParagraph(step, ++number, hasOneStepList()));
             if (!step.command.empty()) {
                 out.push_back(commandParagraph(commandOf(step), "       "));
+            }
+        }
+    }
+
+    /// A customer gets no other list, so none is left out.
+    void addStepsByHost(Paragraphs& out) const
+    {
+        for (std::size_t i = 0; i < steps_.size(); ++i) {
+            if (const Text heading = hostHeadingAt(steps_, i); !heading.empty()) {
+                out.push_back({.text = say(heading), .lead = " "});
+            }
+            out.push_back(stepParagraph(steps_[i], i + 1, problems_.size() > 1));
+            if (!steps_[i].command.empty()) {
+                out.push_back(commandParagraph(commandOf(steps_[i]), "       "));
             }
         }
     }
@@ -912,6 +938,9 @@ private:
     {
         Paragraphs out{{}}; // starts with a blank line
         addFinalCheck(out);
+        if (!assessment_.onlyCopyNote.empty() && !steps_.empty()) {
+            out.push_back({say(assessment_.onlyCopyNote), Tone::Warning});
+        }
         if (question_ == nullptr) { // it would call offsets missing that a copy has only missed
             addOffsetSummary(out);
         }
@@ -957,7 +986,10 @@ private:
         // The whole screen, if only the first `listed` incidents are shown in full.
         const auto completed = [&](Paragraphs screen, std::size_t listed) {
             std::ranges::copy(remainingTitles(listed), std::back_inserter(screen));
-            if (hasOneStepList()) {
+            if (hasOneStepList() && assessment_.stepsAreForOrigin) {
+                screen.insert(screen.end(), {{}, {say(titleOfSteps(steps_)), Tone::Strong}});
+                addStepsByHost(screen);
+            } else if (hasOneStepList()) {
                 screen.insert(screen.end(), {{}, {say(CORE_TEXT("core", "What to do")), Tone::Strong}});
                 const std::size_t firstUnlisted = listed < problems_.size() ? problems_[listed]->index : SIZE_MAX;
                 addSteps(screen, listedSteps(steps_, firstUnlisted));

@@ -216,6 +216,8 @@ static void writeStep(JsonWriter& json, const Step& step)
     json.member("needsCluster", step.needsCluster);
     json.member("startsBroker", step.startsBroker);
     json.member("rehearsed", step.rehearsed);
+    json.member("host", step.host.empty() ? std::nullopt : std::optional(escapeName(step.host)));
+    json.member("endsOutage", step.endsOutage);
     json.key("incidents").beginArray();
     for (const std::uint64_t incident : step.incidents) {
         json.value(incident);
@@ -236,7 +238,8 @@ void writeIncidentSteps(JsonWriter& json, const CaseIncident& incident)
     for (const Step& step : incident.steps) {
         // Whoever runs the steps of one incident after another must not run a repair twice.
         const bool done = step.kind == StepSpec::Repair && incident.index > step.incidents.front();
-        writeStep(json, done ? Step{sentence(CORE_TEXT("core", "The repair of an earlier incident resolves this too."))} : step);
+        writeStep(json, done ? Step{sentence(CORE_TEXT("core", "The repair of an earlier incident resolves this too."))}
+                             : step);
     }
     json.endArray();
 }

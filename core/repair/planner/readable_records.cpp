@@ -1,0 +1,45 @@
+#include "core/repair/planner/readable_records.h"
+
+#include <algorithm>
+
+#include "core/query/search.h"
+
+namespace core {
+
+ReadableRecords readableRecordsAmong(const OffsetSet& discarded, const std::shared_ptr<const Directory>& logDir,
+                                     const std::string& dir, const RunContext& context)
+{
+    const auto root = readRoot(*logDir);
+    const auto partition = root ? glancePartition(logDir, dir, root.value()) : root.error();
+    if (!partition) {
+        return {};
+    }
+
+    const auto isDiscarded = [&discarded](Offset offset) {
+        return std::ranges::any_of(discarded.spans(),
+                                   [offset](OffsetSpan span) { return span.from <= offset && offset < span.to; });
+    };
+
+    ReadableRecords readable;
+    const auto count = [&](const SearchHit& hit) {
+        const Offset offset = hit.place.offset;
+        if (hit.record != nullptr && !hit.place.control && isDiscarded(offset)) {
+            readable.offsets = {readable.records == 0 ? offset : std::min(readable.offsets.from, offset),
+                                std::max(readable.offsets.to, offset + 1)};
+            ++readable.records;
+        }
+        return true;
+    };
+
+    const SearchTarget corrupt = parseBatchFilter("corrupt").filter;
+    for (const Segment& segment : partition.value().segments) {
+        const OffsetSet ofSegment({{segment.base, segment.nextBase.value_or(Offset{INT64_MAX})}});
+        if (!commonOffsets(discarded, ofSegment).empty()) {
+            // What cannot be read is not offered for an export.
+            std::ignore = searchRecords(partition.value(), corrupt, context, count, {.segment = segment.base});
+        }
+    }
+    return readable;
+}
+
+} // namespace core

@@ -1,0 +1,334 @@
+// The rules and the order are those for any place, and the repairs already have their final commands (host_repairs.h,
+// file_moves.h). What remains is this:
+//   1. If the files are too few to simulate the steps, the procedure only asks for the rest (host_requests.h).
+//   2. The other commands get the host's paths (host_paths.h), settings and user.
+//   3. A check becomes a call of the collector. That takes a mail and an answer, so the start does not wait for it if
+//      every change was simulated. Otherwise the list ends there, and the next one goes on.
+//   4. Each host gets the program before its first use, and each placeholder is explained once.
+
+#include "core/steps/host_procedure.h"
+
+#include <algorithm>
+
+#include "core/base/kafka_names.h"
+#include "core/case/origin_commands.h"
+#include "core/steps/host_paths.h"
+#include "core/steps/host_requests.h"
+#include "core/steps/start_gate.h"
+
+namespace core {
+
+namespace {
+
+bool checksFilesAtHand(const Step& step)
+{
+    return step.kind == StepSpec::Check || step.kind == StepSpec::Recheck || step.command.starts_with("seglens check ");
+}
+
+/// These use a journal on this machine, or the files of two clusters.
+bool runsOnlyHere(const std::string& command)
+{
+    return command.starts_with("seglens resume ") || command.starts_with("seglens undo ") ||
+           command.find(" --adopt ") != std::string::npos;
+}
+
+void fillInPlaceholder(std::string& command, const std::string& placeholder, const std::string& value)
+{
+    for (std::size_t at = command.find(placeholder); at != std::string::npos && !value.empty();
+         at = command.find(placeholder, at + value.size())) {
+        command.replace(at, placeholder.size(), value);
+    }
+}
+
+class HostProcedure {
+public:
+    explicit HostProcedure(const CaseFacts& ofCase)
+        : ofCase_(ofCase)
+        , case_(ofCase.subject())
+        , origins_(ofCase.commands().origins())
+        , paths_(ofCase.commands())
+    {
+    }
+
+    /// Adds a step that is no check. Returns false if it cannot be done on the hosts.
+    bool add(Step step)
+    {
+        step.text = paths_.textOnHost(step.text);
+        if (step.hostOfBroker || step.command.empty() || step.command.starts_with("seglens explain ")) {
+            steps_.push_back(std::move(step));
+            return true;
+        }
+        if (step.command.starts_with("kafka-storage.sh ")) {
+            addFormat(step);
+            return true;
+        }
+
+        fillInPlaceholder(step.command, "--bootstrap-server HOST:PORT", bootstrapOption());
+        const std::optional<std::vector<HostCommand>> parts = paths_.commandsOnHosts(step.command);
+        if (!parts || runsOnlyHere(step.command)) {
+            return false;
+        }
+        for (const HostCommand& part : *parts) {
+            addCommand(step, part);
+        }
+        return true;
+    }
+
+    /// Adds what a check says besides checking.
+    void addWordsOfCheck(Step check)
+    {
+        check.command.clear();
+        if (check.kind == StepSpec::Check) {
+            if (check.startsBroker) {
+                addStart(check);
+            }
+            return;
+        }
+        check.kind = StepSpec::Own;
+        steps_.push_back(std::move(check));
+    }
+
+    void addCollectorCalls(NextArchive purpose)
+    {
+        std::ranges::move(collectAgain(ofCase_, steps_, purpose), std::back_inserter(steps_));
+    }
+
+    std::vector<Step> finish() &&
+    {
+        for (Step& step : steps_) {
+            nameHost(step);
+        }
+        for (std::size_t broker = 0; broker < origins_.size(); ++broker) {
+            bringProgramTo(broker);
+        }
+
+        PlaceholderLegend legend;
+        for (Step& step : steps_) {
+            step.text = legend.explained(step.text, step.command);
+        }
+        return std::move(steps_);
+    }
+
+private:
+    /// Any one broker may be stopped when the command runs.
+    std::string bootstrapOption() const
+    {
+        constexpr std::size_t kMostAddresses = 3;
+        std::string addresses;
+        std::size_t count = 0;
+        for (const Origin& origin : origins_) {
+            if (!origin.address.empty() && ++count <= kMostAddresses) {
+                addresses += (addresses.empty() ? "" : ",") + origin.address;
+            }
+        }
+        return addresses.empty() ? addresses : "--bootstrap-server " + addresses;
+    }
+
+    std::vector<const Finding*> causesOf(const Step& step) const
+    {
+        std::vector<const Finding*> causes;
+        for (const std::size_t incident : step.incidents) {
+            for (const Incident* const occurrence : ofCase_.incidents().at(incident)) {
+                causes.push_back(&ofCase_.finding(occurrence->cause));
+            }
+        }
+        return causes;
+    }
+
+    /// A node with an empty disk is no broker of the case, and its finding is filed under another node. Only a finding
+    /// about meta.properties therefore tells whose settings to format with.
+    void addFormat(const Step& step)
+    {
+        std::set<std::size_t> brokers;
+        for (const Finding* const cause : causesOf(step)) {
+            if (lastName(cause->file) == kMetaPropertiesFile && !cause->has(Trait::Logged)) {
+                brokers.insert(case_.logDirs()[cause->logDir].broker);
+            }
+        }
+
+        // sudo has a search path of its own, without Kafka's scripts.
+        const std::string command = "env PATH=\"$PATH\" " + step.command;
+        if (brokers.empty()) {
+            steps_.push_back(step);
+            steps_.back().command = asBrokerUser(Origin(), command);
+        }
+        for (const std::size_t broker : brokers) {
+            Step& own = steps_.emplace_back(step);
+            own.command = command;
+            fillInPlaceholder(own.command, "SERVER_PROPERTIES", settingsOnHost(origins_[broker]));
+            own.command = asBrokerUser(origins_[broker], own.command);
+            own.hostOfBroker = broker;
+        }
+    }
+
+    void addCommand(Step step, const HostCommand& part)
+    {
+        const bool namesFiles = part.broker || part.command != step.command;
+        const Origin origin = part.broker ? origins_[*part.broker] : Origin();
+        step.hostOfBroker = part.broker;
+
+        // Only root can give files away, and read a whole disk. Kafka's tools run anywhere, as anyone.
+        if (part.command.starts_with("chown ") || part.command.starts_with("du ")) {
+            step.command = "sudo " + inOwnShell(part.command);
+            if (const std::vector<const Finding*> causes = causesOf(step); !part.broker && !causes.empty()) {
+                step.hostOfBroker = case_.logDirs()[causes.front()->logDir].broker;
+            }
+        } else if (part.command.starts_with("seglens ")) {
+            step.command = seglensOnHost(origin, part.command);
+        } else if (namesFiles) {
+            const bool isScript = part.command.find_first_of("&|;<>(*") != std::string::npos;
+            step.command = asBrokerUser(origin, isScript ? inOwnShell(part.command) : part.command);
+        }
+        steps_.push_back(std::move(step));
+    }
+
+    void addStart(const Step& check)
+    {
+        Step start{.kind = StepSpec::Start, .startsBroker = true, .incidents = check.incidents};
+        const auto stop =
+            std::find_if(steps_.rbegin(), steps_.rend(), [](const Step& step) { return step.kind == StepSpec::Stop; });
+        if (stop != steps_.rend()) {
+            start.brokers = stop->brokers;
+        }
+        const bool isOne = origins_.size() == 1 || (start.brokers.size() == 1 && !isClusterDown());
+        start.text = sentence(isOne ? CORE_TEXT("core", "Start the broker.") : CORE_TEXT("core", "Start the brokers."));
+        steps_.push_back(std::move(start));
+    }
+
+    bool isClusterDown() const { return std::ranges::none_of(case_.brokers(), &Broker::wasRunning); }
+
+    void nameHost(Step& step)
+    {
+        // The start between two turns does not list its brokers, which are those of the stop before it.
+        if (step.kind == StepSpec::Stop) {
+            lastStopped_ = step.brokers;
+        }
+        const std::vector<std::size_t>& brokers = step.kind == StepSpec::Start ? lastStopped_ : step.brokers;
+        const bool concernsCluster = step.isShared() && isClusterDown();
+        if (!step.hostOfBroker && origins_.size() == 1) {
+            step.hostOfBroker = 0;
+        } else if (!step.hostOfBroker && brokers.size() == 1 && !concernsCluster) {
+            step.hostOfBroker = brokers.front();
+        }
+
+        if (step.host.empty() && step.hostOfBroker) {
+            step.host = hostLabelOf(origins_, *step.hostOfBroker);
+        }
+    }
+
+    void bringProgramTo(std::size_t broker)
+    {
+        const Origin& origin = origins_[broker];
+        const std::string program = seglensOnHost(origin, "seglens ");
+        auto place = std::ranges::find_if(
+            steps_, [&](const Step& step) { return step.hostOfBroker == broker && step.command.starts_with(program); });
+        if (place == steps_.end()) {
+            return;
+        }
+
+        // The archives of other replicas go into the same folder, so it is made before all of this broker's turn.
+        const std::vector<std::size_t> incidents = place->incidents;
+        const auto preparesRepair = [broker](const Step& step) {
+            return step.kind == StepSpec::Own && step.brokers == std::vector{broker};
+        };
+        while (place != steps_.begin() && preparesRepair(*std::prev(place))) {
+            --place;
+        }
+
+        const Text text = sentence(
+            CORE_TEXT("core",
+                      "Copy the static program seglens to %1, a new folder that user %2 owns, and make it executable. "
+                      "If that place is noexec, use another outside the log directories. If a command refuses, start "
+                      "nothing, and send us its output with the archive of the last step."),
+            {arg::path(workFolderOnHost(origin)), arg::path(userOnHost(origin))});
+        Step* const previous = place == steps_.begin() ? nullptr : &*std::prev(place);
+        if (previous != nullptr && previous->kind == StepSpec::Stop && previous->hostOfBroker == broker) {
+            previous->text = sentence(CORE_TEXT("core", "%1 %2"), {arg::text(previous->text), arg::text(text)});
+            return;
+        }
+        steps_.insert(
+            place,
+            Step{.text = text, .incidents = incidents, .host = hostLabelOf(origins_, broker), .hostOfBroker = broker});
+    }
+
+    const CaseFacts& ofCase_;
+    const Case& case_;
+    const std::vector<Origin>& origins_;
+    HostPaths paths_;
+    std::vector<Step> steps_;
+    std::vector<std::size_t> lastStopped_;
+};
+
+/// Whether the files must be checked again before a broker starts on them.
+bool needsCheckBeforeStart(const CaseFacts& ofCase, const Step& step)
+{
+    // No single host can see whether the repairs on several hosts have left the replicas in agreement.
+    const auto stopsAllReplicas = [](const Finding& finding) { return finding.has(Trait::StopsAllReplicas); };
+    const bool isJointRepair =
+        step.repair != nullptr && std::ranges::any_of(ofCase.assessment().findings, stopsAllReplicas);
+    const bool isUnsimulatedRepair = !step.rehearsed && (step.repair != nullptr || step.kind == StepSpec::Fetch) &&
+                                     ofCase.assessment().outlook.lostRecords > 0;
+    return forbidsStart(step) || isJointRepair || isUnsimulatedRepair;
+}
+
+} // namespace
+
+std::optional<std::vector<Step>> procedureOnHosts(const CaseFacts& ofCase, const std::vector<Step>& procedure)
+{
+    HostProcedure onHosts(ofCase);
+    if (const std::vector<Step> requests = requestsInsteadOf(ofCase, procedure); !requests.empty()) {
+        for (const Step& request : requests) {
+            onHosts.add(request);
+        }
+        return std::move(onHosts).finish();
+    }
+
+    // A loss that no check can lift ends with a start on the user's own decision (step_order.cpp).
+    const bool endsWithOwnStart =
+        std::ranges::any_of(procedure,
+                            [](const Step& step) { return step.startsBroker && step.kind == StepSpec::Own; }) &&
+        std::ranges::none_of(procedure, &Step::changesLogDir);
+    if (std::ranges::any_of(procedure, runsOnlyHere, &Step::command)) {
+        return std::nullopt;
+    }
+
+    bool isHeld = false;
+    for (const Step& step : procedure) {
+        isHeld = isHeld || needsCheckBeforeStart(ofCase, step);
+        const bool startsTurn = step.kind == StepSpec::Start;
+        if (isHeld && !endsWithOwnStart && (checksFilesAtHand(step) || startsTurn)) {
+            // Such advice names further files for the check.
+            if (step.kind == StepSpec::Own) {
+                onHosts.addWordsOfCheck(step);
+            }
+            break;
+        }
+
+        if (!checksFilesAtHand(step)) {
+            if (!onHosts.add(step)) {
+                return std::nullopt;
+            }
+        } else if (!isHeld || step.kind != StepSpec::Check) {
+            onHosts.addWordsOfCheck(step);
+        } else {
+            onHosts.addCollectorCalls(NextArchive::BeforeStart);
+        }
+    }
+    onHosts.addCollectorCalls(isHeld && !endsWithOwnStart ? NextArchive::BeforeStart : NextArchive::AfterSteps);
+    return std::move(onHosts).finish();
+}
+
+std::vector<Step> noteOnHosts(const CaseFacts& ofCase, const CaseIncident& note)
+{
+    HostProcedure onHosts(ofCase);
+    for (Step step : note.steps) {
+        step.incidents = {note.index};
+        if (checksFilesAtHand(step) || !onHosts.add(step)) {
+            step.command.clear();
+            onHosts.add(step);
+        }
+    }
+    return std::move(onHosts).finish();
+}
+
+} // namespace core

@@ -1,0 +1,422 @@
+// One command on the files at hand can repair all brokers from each other. A host has only its own files, so the
+// command is divided:
+//   1. The difference between the states around the rehearsal shows what changes on each broker (HostChanges).
+//   2. The partitions of a broker are grouped by what their command needs: the archives of other replicas, and topic
+//      settings that the host's files do not have. `repair --replica` leaves all other problems alone.
+//   3. Each group gets a command with --partition. A fault of a root file needs one without.
+
+#include "core/steps/host_repairs.h"
+
+#include <algorithm>
+#include <fmt/format.h>
+
+#include "core/base/shell_word.h"
+#include "core/case/option_words.h"
+#include "core/case/origin_commands.h"
+#include "core/health/replicas/surveyed_partition.h"
+#include "core/repair/planner/loss_bound.h"
+#include "core/repair/planner/readable_records.h"
+#include "core/steps/loss_text.h"
+#include "core/steps/repair_candidate.h"
+
+namespace core {
+
+namespace {
+
+/// What a repair does on one broker.
+struct HostChanges {
+    std::map<std::string, std::size_t> partitions = {}; // with the index of their log dir
+    std::set<std::string> withChangedLog = {};
+    bool repairsRootFile = false;
+    RepairPlan losses = {}; // only `lost` and `transactions` are set
+};
+
+/// What the partitions of one command have in common.
+struct CommandNeeds {
+    std::set<std::size_t> sources = {}; // the brokers whose replicas it restores from
+    std::string topicSettings = {};     // options
+    // NOLINTNEXTLINE(modernize-use-nullptr): it mistakes the 0 of the generated comparison for a pointer
+    friend auto operator<=>(const CommandNeeds&, const CommandNeeds&) = default;
+};
+
+void addChangesOfLogDir(HostChanges& changes, std::size_t logDir, const RepairOutcome& earlier,
+                        const RepairOutcome& now)
+{
+    for (std::size_t i = earlier.notes.size(); i < now.notes.size(); ++i) {
+        const std::string& path = now.notes[i].path;
+        const std::string dir = path.substr(0, path.find('/'));
+        if (parsePartitionDirName(dir)) {
+            changes.partitions[dir] = logDir;
+        }
+        if (path.ends_with(".log")) {
+            changes.withChangedLog.insert(dir);
+        }
+    }
+    for (const LostRange& range : now.lost) {
+        if (std::ranges::count(earlier.lost, range) == 0) {
+            changes.losses.lost.push_back(range);
+            changes.partitions[range.dir] = logDir;
+        }
+    }
+    for (std::size_t i = earlier.transactions.size(); i < now.transactions.size(); ++i) {
+        changes.losses.transactions.push_back(now.transactions[i]);
+    }
+}
+
+std::map<std::size_t, HostChanges> rehearsedChanges(const TriedRepair& tried, const Case& subject)
+{
+    const RepairOutcome unchanged;
+    std::map<std::size_t, HostChanges> byBroker;
+    for (const auto& [logDir, work] : tried.after->work()) {
+        const auto& workBefore = tried.before->work();
+        const RepairOutcome& earlier = workBefore.contains(logDir) ? workBefore.at(logDir).made() : unchanged;
+        if (work.made().notes.size() > earlier.notes.size() || work.made().lost != earlier.lost) {
+            addChangesOfLogDir(byBroker[subject.logDirs()[logDir].broker], logDir, earlier, work.made());
+        }
+    }
+    return byBroker;
+}
+
+std::map<std::size_t, HostChanges> assumedChanges(const TriedRepair& tried, const Case& subject)
+{
+    std::map<std::size_t, HostChanges> byBroker;
+    for (const Finding* const problem : tried.problems) {
+        HostChanges& changes = byBroker[subject.logDirs()[problem->logDir].broker];
+        const std::string dir = rawName(lastName(problem->dir));
+        if (parsePartitionDirName(dir)) {
+            changes.partitions[dir] = problem->logDir;
+        }
+        if (repairConcernsBatches(*problem)) {
+            changes.withChangedLog.insert(dir);
+        }
+    }
+    return byBroker;
+}
+
+std::map<std::size_t, HostChanges> changesByBroker(const TriedRepair& tried, const Case& subject)
+{
+    auto byBroker = tried.after != nullptr ? rehearsedChanges(tried, subject) : assumedChanges(tried, subject);
+    for (auto& [broker, changes] : byBroker) {
+        changes.repairsRootFile = changes.partitions.empty();
+        for (const Finding* const problem : tried.problems) {
+            // The repair of a log corrects its lines in the checkpoints too.
+            const bool isOutsidePartitions = !parsePartitionDirName(lastName(problem->dir)) &&
+                                             !changes.withChangedLog.contains(lastName(problem->lineOf));
+            if (isOutsidePartitions && subject.logDirs()[problem->logDir].broker == broker) {
+                changes.repairsRootFile = true;
+            }
+        }
+    }
+    return byBroker;
+}
+
+/// Returns the options for the values in `settings` that differ from those in `base`.
+std::string differingSettingWords(const Settings& settings, const Settings& base)
+{
+    const std::vector<SettingValue> values = settingValues(settings);
+    const std::vector<SettingValue> ofBase = settingValues(base);
+    std::string words;
+    for (std::size_t i = 0; i < values.size(); ++i) {
+        if (values[i].value != ofBase[i].value) {
+            words += optionWords("config", fmt::format("{}={}", values[i].name, values[i].value));
+        }
+    }
+    return words;
+}
+
+/// Writes the steps of one repair for one broker.
+class HostRepair {
+public:
+    HostRepair(const TriedRepair& tried, const CaseCommands& commands, std::size_t broker, const HostChanges& changes)
+        : tried_(tried)
+        , case_(commands.subject())
+        , origins_(commands.origins())
+        , index_(broker)
+        , broker_(case_.brokers()[broker])
+        , origin_(origins_[broker])
+        , changes_(changes)
+    {
+    }
+
+    void appendTo(std::vector<Step>& steps, const Assessment& assessment, const RunContext& context) const
+    {
+        std::map<CommandNeeds, std::set<std::string>> groups;
+        for (const auto& [dir, logDir] : changes_.partitions) {
+            groups[{sourcesOf(dir, assessment), topicSettingWords(dir)}].insert(dir);
+        }
+
+        // A restore updates the checkpoints, so they must be sound by then.
+        if (changes_.repairsRootFile) {
+            const std::set<std::string> alongWithRoot = groups[CommandNeeds{}];
+            groups.erase(CommandNeeds{});
+            appendExports(steps, alongWithRoot, context);
+            steps.push_back(repairStep({}, alongWithRoot, /*namesPartitions=*/false));
+        }
+        for (const auto& [needs, partitions] : groups) {
+            for (const std::size_t source : needs.sources) {
+                appendTransfer(steps, source, partitions);
+            }
+            appendExports(steps, partitions, context);
+            steps.push_back(repairStep(needs, partitions, /*namesPartitions=*/true));
+        }
+    }
+
+private:
+    /// The step is done on the host of the broker `where`, in the turn in which this broker is stopped.
+    Step stepOn(std::size_t where, StepSpec::Kind kind, Text text, std::string command = {}) const
+    {
+        return {.text = std::move(text),
+                .command = std::move(command),
+                .kind = kind,
+                .brokers = {index_},
+                .incidents = tried_.step.incidents,
+                .hostOfBroker = where};
+    }
+
+    std::set<std::size_t> sourcesOf(const std::string& dir, const Assessment& assessment) const
+    {
+        const bool usesOwnFiles = tried_.after != nullptr && tried_.after->onlyCorrectedLogs();
+        if (usesOwnFiles || !changes_.withChangedLog.contains(dir)) {
+            return {};
+        }
+
+        std::set<std::size_t> sources;
+        for (const SurveyedPartition& surveyed : assessment.replicas) {
+            const auto brokerOf = [&](std::size_t replica) {
+                return case_.logDirs()[surveyed.partition.replicas[replica].logDir].broker;
+            };
+            const std::vector<ReplicaNeeds>& needs = surveyed.comparison.needs;
+            for (std::size_t i = 0; i < needs.size(); ++i) {
+                if (surveyed.partition.name != dir || brokerOf(i) != index_) {
+                    continue;
+                }
+                for (const ReplicaFill& fill : needs[i].fills) {
+                    sources.insert(brokerOf(fill.source));
+                }
+            }
+        }
+        sources.erase(index_);
+        return sources;
+    }
+
+    /// A KRaft broker has its topics' settings on disk. Those of a ZooKeeper broker came from logs or tool output.
+    std::string topicSettingWords(const std::string& dir) const
+    {
+        const std::optional<PartitionDirName> name = parsePartitionDirName(dir);
+        if (broker_.kraft || !name) {
+            return {};
+        }
+        return differingSettingWords(broker_.settingsOf(name->topic), broker_.settings);
+    }
+
+    std::string archiveFrom(std::size_t source) const
+    {
+        const auto numberOf = [this](std::size_t broker) {
+            return origins_[broker].nodeId.value_or(static_cast<std::int32_t>(broker));
+        };
+        return fmt::format("broker-{}-for-{}.tgz", numberOf(source), numberOf(index_));
+    }
+
+    void appendTransfer(std::vector<Step>& steps, std::size_t source, const std::set<std::string>& partitions) const
+    {
+        const std::string archive = archiveFrom(source);
+        const CollectorCall call{
+            .names = {partitions.begin(), partitions.end()}, .serverLogs = false, .archive = archive};
+        steps.push_back(stepOn(source, StepSpec::Own,
+                               sentence(CORE_TEXT("core", "Pack the intact records. Use the seglens-collect of this "
+                                                          "Seglens version.")),
+                               collectorCommand(origins_[source], /*manifest=*/nullptr, call)));
+        steps.push_back(
+            stepOn(index_, StepSpec::Own,
+                   sentence(CORE_TEXT("core", "Copy %1 from %2 to %3, where user %4 must be able to read it."),
+                            {arg::path(archive), arg::path(hostLabelOf(origins_, source)),
+                             arg::path(workFolderOnHost(origin_)), arg::path(userOnHost(origin_))})));
+    }
+
+    RepairPlan lossesIn(const std::set<std::string>& partitions) const
+    {
+        RepairPlan losses = changes_.losses;
+        const auto isElsewhere = [&partitions](const auto& loss) { return !partitions.contains(loss.dir); };
+        std::erase_if(losses.lost, isElsewhere);
+        std::erase_if(losses.transactions, isElsewhere);
+        return losses;
+    }
+
+    void appendExports(std::vector<Step>& steps, const std::set<std::string>& partitions,
+                       const RunContext& context) const
+    {
+        if (!tried_.step.repair->acceptLoss || tried_.before == nullptr) {
+            return;
+        }
+        const RepairPlan losses = lossesIn(partitions);
+        for (const auto& [dir, offsets] : offsetsLostBy({&losses, 1})) {
+            const std::size_t logDir = changes_.partitions.at(dir);
+            const ReadableRecords readable =
+                readableRecordsAmong(offsets, tried_.before->current().logDirs()[logDir].directory, dir, context);
+            if (readable.records == 0) {
+                continue;
+            }
+
+            const std::int64_t first = readable.offsets.from.value;
+            const std::string command =
+                fmt::format("seglens records {} --filter corrupt --from {} --to {} --payload base64 --jsonl > {}",
+                            shellWord(joinPath(logDirOnHost(origin_, logDir), dir)), first,
+                            readable.offsets.to.value - 1, shellPath(fmt::format("{}-{}.jsonl", dir, first)));
+            const Text text{{CORE_TEXT_N("core", "Export the %n records that are readable, but unverified."),
+                             "Export the %n record that is readable, but unverified."},
+                            {},
+                            readable.records};
+            steps.push_back(stepOn(index_, StepSpec::Export, text, seglensOnHost(origin_, command)));
+        }
+    }
+
+    /// Returns the paths that the command reads. Kafka's defaults need no file, which spares a placeholder.
+    std::vector<std::string> paths() const
+    {
+        std::vector<std::string> all = origin_.logDirs;
+        if (all.empty()) {
+            all.emplace_back(kLogDirPlaceholder);
+        }
+
+        Settings defaults;
+        defaults.cleanupPolicy = broker_.settings.cleanupPolicy.empty() ? "" : "delete";
+        if (!origin_.settingsPath.empty()) {
+            all.push_back(origin_.settingsPath);
+        } else if (!differingSettingWords(broker_.settings, defaults).empty()) {
+            all.push_back(settingsOnHost(origin_));
+        }
+        return all;
+    }
+
+    RepairRequest requestFor(const CommandNeeds& needs) const
+    {
+        RepairRequest request = *tried_.step.repair;
+        for (const std::size_t source : needs.sources) {
+            request.replicas.push_back(joinPath(workFolderOnHost(origin_), archiveFrom(source)));
+        }
+
+        // A version that was only assumed must not overrule the metadata log on the host.
+        Settings& settings = request.start.settings;
+        settings.files.clear();
+        if (broker_.settings.releaseSource != SettingSource::Default) {
+            settings.release = broker_.settings.release;
+            settings.releaseSource = SettingSource::Given;
+        }
+        return request;
+    }
+
+    /// --replica excludes --finding, and automatic repairs need no ids where --partition limits them.
+    std::set<std::string> findingIdsFor(const RepairRequest& request) const
+    {
+        std::set<std::string> ids;
+        bool areAllAutomatic = request.lossless;
+        for (const Finding* const problem : tried_.problems) {
+            if (request.ids.contains(problem->id) && case_.logDirs()[problem->logDir].broker == index_) {
+                ids.insert(problem->id);
+                areAllAutomatic = areAllAutomatic && hasAutomaticRepair(*problem);
+            }
+        }
+        if (!request.replicas.empty() || (areAllAutomatic && !request.partitions.empty())) {
+            return {};
+        }
+        return ids.empty() ? request.ids : ids;
+    }
+
+    Step repairStep(const CommandNeeds& needs, const std::set<std::string>& partitions, bool namesPartitions) const
+    {
+        Step step = tried_.step;
+        step.brokers = {index_};
+        step.hostOfBroker = index_;
+        step.endsOutage = false;
+
+        RepairRequest request = requestFor(needs);
+        request.partitions = namesPartitions ? partitions : std::set<std::string>();
+        request.ids = findingIdsFor(request);
+        if (request.acceptLoss && step.rehearsed) {
+            boundLoss(request, step, partitions);
+        }
+
+        std::string command = commandLineOf(request, paths()) + needs.topicSettings;
+        if (request.acceptLoss && request.onlyOffsets.empty()) {
+            // Nobody has seen what this would lose, so nobody can have agreed to it.
+            return stepOn(index_, StepSpec::Hold,
+                          sentence(CORE_TEXT("core", "Send us the plan that this command prints. It changes nothing. "
+                                                     "The repair can lose records, and could not be simulated.")),
+                          seglensOnHost(origin_, command + " --dry-run"));
+        }
+        step.command = seglensOnHost(origin_, command);
+        step.repair = std::make_shared<const RepairRequest>(std::move(request));
+        return step;
+    }
+
+    void boundLoss(RepairRequest& request, Step& step, const std::set<std::string>& partitions) const
+    {
+        const RepairPlan losses = lossesIn(partitions);
+        const OffsetsByPartition lost = offsetsLostBy({&losses, 1});
+        step.lost = losses.lost;
+        if (lost.empty()) { // the loss is on another broker, or in another group
+            request.acceptLoss = false;
+            request.lossless = true;
+            step.loses = {};
+            return;
+        }
+
+        // A range without a name would cover any partition that the command reaches.
+        request.onlyOffsets = boundsAllowing(lost);
+        for (LossBound& bound : request.onlyOffsets) {
+            if (bound.partition.empty() && request.partitions.size() != 1) {
+                bound.partition = lost.begin()->first;
+            }
+        }
+        if (!lossText(losses.lost, {}).empty()) {
+            step.loses = lossText(losses.lost, losses.transactions);
+        }
+    }
+
+    const TriedRepair& tried_;
+    const Case& case_;
+    const std::vector<Origin>& origins_;
+    std::size_t index_;
+    const Broker& broker_;
+    const Origin& origin_;
+    const HostChanges& changes_;
+};
+
+} // namespace
+
+std::vector<Step> repairOnHosts(const TriedRepair& tried, const CaseCommands& commands, const Assessment& assessment,
+                                const RunContext& context)
+{
+    std::vector<Step> steps;
+    for (const auto& [broker, changes] : changesByBroker(tried, commands.subject())) {
+        HostRepair(tried, commands, broker, changes).appendTo(steps, assessment, context);
+    }
+    if (!steps.empty()) {
+        steps.back().endsOutage = tried.step.endsOutage;
+    }
+    return steps;
+}
+
+std::vector<Step> acceptLossOnHosts(const std::set<std::string>& partitions, const CaseCommands& commands,
+                                    const Assessment& assessment, const RunContext& context)
+{
+    RepairRequest request = commands.request();
+    request.acceptLoss = true;
+    request.partitions = partitions;
+
+    const RunContext quiet = context.withoutProgress();
+    const RepairEvents noEvents;
+    const CaseRepair before(commands.subject(), assessment, CaseRepair::Scope::Rehearsal, quiet, noEvents);
+    CaseRepair after = before;
+    if (!after.apply(request)) {
+        return {};
+    }
+
+    const Step step{.text = sentence(CORE_TEXT("core", "If there is no backup, accept the loss. Later checks then do "
+                                                       "not report it as a problem.")),
+                    .rehearsed = true,
+                    .repair = std::make_shared<const RepairRequest>(request)};
+    return repairOnHosts({.step = step, .before = &before, .after = &after}, commands, assessment, quiet);
+}
+
+} // namespace core

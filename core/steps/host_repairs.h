@@ -1,0 +1,29 @@
+#pragma once
+// Writes a repair of the whole case as commands for the brokers' hosts. Repaired files are never sent back, because the
+// broker may have run since they were copied. The program plans again on each host, within the simulated loss.
+
+#include "core/repair/planner/case_repair.h"
+#include "core/steps/case_commands.h"
+
+namespace core {
+
+/// A repair command that was tried on the files at hand.
+struct TriedRepair {
+    const Step& step;
+    std::vector<const Finding*> problems = {}; // that it ends
+    // The states around its rehearsal. Both are null if it was not rehearsed.
+    const CaseRepair* before = nullptr;
+    const CaseRepair* after = nullptr;
+};
+
+/// Returns, for each broker that the repair changes, the steps that bring records from other hosts, those that export
+/// what can still be read, and the repair. Their commands are final, which Step::hostOfBroker marks.
+std::vector<Step> repairOnHosts(const TriedRepair& tried, const CaseCommands& commands, const Assessment& assessment,
+                                const RunContext& context);
+
+/// Rehearses the command that only records the loss of missing records in these partitions, and returns its steps for
+/// the hosts. Empty if it cannot be rehearsed.
+std::vector<Step> acceptLossOnHosts(const std::set<std::string>& partitions, const CaseCommands& commands,
+                                    const Assessment& assessment, const RunContext& context);
+
+} // namespace core

@@ -1,0 +1,314 @@
+// The steps for the brokers' hosts. A folder stands for each host. The collector packs it, and a shell runs the
+// commands of the answer on it as they are printed, with a stand-in for sudo.
+
+#include <QProcess>
+#include <QTest>
+
+#include <fmt/format.h>
+
+#include "core/base/shell_word.h"
+#include "tests/cli/case_steps.h"
+#include "tests/cli/check_answer.h"
+#include "tests/support/damage.h"
+#include "tests/support/paths.h"
+
+namespace fs = std::filesystem;
+
+class TestOriginSteps : public QObject {
+    Q_OBJECT
+
+    using Json = test::Json;
+
+    static constexpr const char* kHostileName = "it's $(touch injected) `touch injected`; \"a\" && b";
+
+    std::unique_ptr<test::StepBench> bench_;
+
+    static bool contains(const std::string& text, const std::string& part)
+    {
+        return text.find(part) != std::string::npos;
+    }
+
+    static std::string fileText(const std::string& path) { return std::string(test::asText(test::readFile(path))); }
+
+    static int shell(const std::string& command)
+    {
+        QProcess process;
+        const std::string script = R"(export TMPDIR="$PWD/tmp"; sudo() { shift 2; "$@"; }; )" + command;
+        process.start(QStringLiteral("sh"), {QStringLiteral("-c"), QString::fromStdString(script)});
+        process.waitForFinished(-1);
+        return process.exitCode();
+    }
+
+    /// Makes HOST/data and HOST/server.properties, and puts the program where the steps want it.
+    static void setUpHost(const std::string& host, const std::string& logDir, int node = 1)
+    {
+        fs::create_directories(host + "/seglens");
+        fs::create_symlink(test::buildDir() + "/bin/seglens", host + "/seglens/seglens");
+        test::copyTree(logDir, host + "/data");
+        test::writeFile(host + "/server.properties",
+                        test::ofText(fmt::format("process.roles=broker,controller\nnode.id={}\nlog.dirs={}/data\n",
+                                                 node, fs::absolute(host).string())));
+    }
+
+    static void setUpZeroPage(const std::string& host)
+    {
+        setUpHost(host, test::fixture("ticket/zero-page") + "/zero-page/dmg");
+    }
+
+    static void setUpHealthyHost()
+    {
+        setUpHost("host", test::fixture("ticket/moved-and-kept-files") + "/moved-and-kept-files/before");
+    }
+
+    static void collect(const std::string& host, const std::string& options, const std::string& partitions)
+    {
+        QCOMPARE(shell(fmt::format("sh seglens-collect {} {} - {}", options,
+                                   core::shellWord(host + "/server.properties"), partitions)),
+                 0);
+    }
+
+    static Json stepsOf(const std::string& paths)
+    {
+        return test::StepBench::run("check --json " + paths).json().at("steps");
+    }
+
+    static std::string commandsOf(const Json& steps)
+    {
+        std::string commands;
+        for (const Json& step : steps) {
+            commands += step.at("command").is_null() ? "" : step.at("command").get<std::string>() + '\n';
+        }
+        return commands;
+    }
+
+    static int runStep(const Json& step)
+    {
+        const std::string command = step.at("command").is_null() ? "true" : step.at("command");
+        return shell(command + (contains(command, " repair ") ? " --yes" : ""));
+    }
+
+    /// Returns the commands that fail. An export of corrupt records says by its exit code that they are.
+    static std::string follow(const Json& steps)
+    {
+        std::string failed;
+        for (const Json& step : steps) {
+            if (runStep(step) != 0 && step.at("kind") != "export") {
+                failed += step.at("command").get<std::string>();
+            }
+        }
+        return failed;
+    }
+
+    static void zero(const std::string& file, std::size_t from, std::size_t bytes)
+    {
+        test::ByteVector content = test::readFile(file);
+        test::zeroRange(content, from, bytes);
+        test::writeFile(file, content);
+    }
+
+private Q_SLOTS:
+    void init()
+    {
+        bench_ = std::make_unique<test::StepBench>();
+        fs::create_directory("tmp");
+        fs::copy(test::sourceDir() + "/packaging/seglens-collect", "seglens-collect");
+    }
+
+    void cleanup() { bench_.reset(); }
+
+    // The zeroed page hits three batches of 15 records from offset 14,235 on, and destroys 23 of them.
+    void aZeroedPageIsRepairedInAHostilePath()
+    {
+        setUpZeroPage(kHostileName);
+        collect(kHostileName, "-m -o first.tgz", "payments-0");
+        const Json steps = stepsOf("first.tgz");
+        QCOMPARE(test::stepKinds(steps), "stop repair export repair start check");
+        QCOMPARE(steps[1]["endsOutage"], true);
+        QCOMPARE(steps[3]["endsOutage"], false);
+        QVERIFY(contains(steps[3]["command"], "--partition payments-0 --accept-loss --only-offsets 14235-14279"));
+        QVERIFY(!contains(commandsOf(steps), "first.tgz"));
+
+        QCOMPARE(follow(steps), "");
+        QVERIFY(!fs::exists("injected"));
+        QCOMPARE(shell("test $(grep -c '\"offset\":142' payments-0-14235.jsonl) = 22"), 0);
+        QCOMPARE(test::StepBench::run("check tmp").exitCode, 0);
+    }
+
+    void newDamageMakesTheRepairRefuse()
+    {
+        setUpZeroPage("host");
+        collect("host", "-m -o first.tgz", "payments-0");
+        const Json steps = stepsOf("first.tgz");
+        zero("host/data/payments-0/00000000000000000000.log", 70, 30);
+        QCOMPARE(runStep(steps.at(3)), 4);
+    }
+
+    void tooFewFilesGetOnlyARequestForTheRest()
+    {
+        setUpZeroPage("host");
+        collect("host", "-o first.tgz", "payments-0");
+        const Json steps = stepsOf("first.tgz");
+        QCOMPARE(test::stepKinds(steps), "fetch");
+        QVERIFY(!contains(commandsOf(steps), "payments-0"));
+
+        QCOMPARE(follow(steps), "");
+        QCOMPARE(shell("mv tmp/*.tgz second.tgz"), 0);
+        QVERIFY(contains(commandsOf(stepsOf("first.tgz second.tgz")), "--only-offsets 14235-14279"));
+    }
+
+    void recordsTravelAsAnArchive()
+    {
+        for (const int node : {1, 2, 3}) {
+            const std::string host = fmt::format("kafka-{}", node);
+            setUpHost(host, test::sourceDir() + "/resources/demo-cluster/" + host, node);
+        }
+        const std::string segment = "kafka-2/data/orders-1/00000000000000000000.log";
+        const std::string intact = fileText(segment);
+        QCOMPARE(test::StepBench::run("repair kafka-1/data kafka-2/data kafka-3/data --lossless --yes").exitCode, 0);
+        fs::remove_all("state");
+        zero(segment, 70, 30);
+        for (const int node : {1, 2, 3}) {
+            collect(fmt::format("kafka-{}", node), fmt::format("-m -o {}.tgz", node), "orders-1");
+        }
+
+        // Without the other replicas' files, the only step asks for them.
+        const Json request = stepsOf("2.tgz --source crashed");
+        QCOMPARE(test::stepKinds(request), "fetch");
+        QCOMPARE(request[0]["host"], "broker 1, broker 3");
+
+        for (const Json& step : stepsOf("1.tgz 2.tgz 3.tgz --source crashed")) {
+            if (step["kind"] == "repair") {
+                QVERIFY(contains(step["host"], "broker 2") && !contains(step["command"], "kafka-1/"));
+                QCOMPARE(shell("mv broker-?-for-2.tgz kafka-2/seglens"), 0);
+            }
+            QVERIFY(step["kind"] == "check" || runStep(step) == 0);
+        }
+        QVERIFY(fileText(segment) == intact);
+    }
+
+    void onlyHarmlessFilesAreMoved_data()
+    {
+        QTest::addColumn<QString>("damage");
+        QTest::addColumn<QString>("sent");
+        QTest::addColumn<QString>("moved");
+        const char* const all = "cut-0 tx-0 del-0 __consumer_offsets-0 __transaction_state-0";
+        const auto row = [](const char* name, const char* damage, const char* sent, const char* moved) {
+            QTest::newRow(name) << QString::fromLatin1(damage) << QString::fromLatin1(sent)
+                                << QString::fromLatin1(moved);
+        };
+        row("index", "printf abc >> cut-0/00000000000000000000.index", "cut-0",
+            "00000000000000000000.index 00000000000000000000.timeindex");
+        row("index of a cut log", "printf abc >> cut-0/00000000000000000000.index; truncate -s 5000 cut-0/*.log", all,
+            "");
+        row("index of an unsent log", "printf abc >> cut-0/00000000000000000000.index", "", "");
+        row("index beside a txnindex", "printf abc >> tx-0/00000000000000000000.index", all, "");
+        row("txnindex", "printf abc > tx-0/00000000000000000000.txnindex", all, "");
+        row("high watermarks", "echo x > replication-offset-checkpoint", "", "replication-offset-checkpoint");
+        row("cleaner", "echo x > cleaner-offset-checkpoint", "", "cleaner-offset-checkpoint");
+        row("recovery points", "echo x > recovery-point-offset-checkpoint", all, "recovery-point-offset-checkpoint");
+        row("recovery points of unsent logs", "echo x > recovery-point-offset-checkpoint", "cut-0", "");
+        row("log start offsets", "echo x > log-start-offset-checkpoint", all, "");
+    }
+
+    void onlyHarmlessFilesAreMoved()
+    {
+        QFETCH(QString, damage);
+        QFETCH(QString, sent);
+        QFETCH(QString, moved);
+        setUpHealthyHost();
+        QCOMPARE(shell("cd host/data && " + damage.toStdString()), 0);
+        collect("host", "-m -o first.tgz", sent.toStdString());
+
+        const Json steps = stepsOf("first.tgz");
+
+        QVERIFY2(contains(commandsOf(steps), " mv ") == !moved.isEmpty(), steps.dump().c_str());
+        if (!moved.isEmpty()) {
+            QCOMPARE(test::stepKinds(steps), "stop repair start check");
+            QCOMPARE(runStep(steps[1]), 0);
+            QCOMPARE(shell("test \"$(ls tmp/* | xargs)\" = '" + moved.toStdString() + "'"), 0);
+        }
+    }
+
+    void aReleasedArchiveTellsItsOrigin()
+    {
+        const Json steps = stepsOf(test::fixture("ticket/no-way-back") + "/no-way-back/first.tgz");
+        QCOMPARE(test::stepKinds(steps), "stop repair start check");
+        QCOMPARE(steps[1]["host"], "vm");
+        QVERIFY(contains(steps[1]["command"], "cd /var/lib/kafka/data && mv -v replication-offset-checkpoint"));
+        QVERIFY(contains(steps[3]["command"], " SETTINGS /var/log/kafka ") && contains(steps[3]["text"], "SETTINGS"));
+    }
+
+    void metaPropertiesGetsTheIdsFromTheServerLog()
+    {
+        const Json steps = stepsOf(test::fixture("ticket/meta-empty") + "/meta-empty/first.tgz");
+        QCOMPARE(test::stepKinds(steps), "stop advice start check");
+        QVERIFY(contains(steps[1]["command"],
+                         "version=1 node.id=1 cluster.id=q1Sh-9_ISia_zwGINzRvyQ directory.id=fGccjw-XA-iUu4K2GD4S7g > "
+                         "/var/lib/kafka/data/meta.properties"));
+    }
+
+    void metaPropertiesInAClusterIsCheckedBeforeTheStart()
+    {
+        const std::string cluster = test::sourceDir() + "/resources/demo-cluster/";
+        const std::string file = core::shellWord(std::string(kHostileName) + "/data/meta.properties");
+        setUpHost("one", cluster + "kafka-1", 1);
+        setUpHost(kHostileName, cluster + "kafka-3", 3);
+        QCOMPARE(shell(fmt::format("grep -v '^#' {0} | sort > expected && : > {0}", file)), 0);
+        collect("one", "-m -o 1.tgz", "");
+        collect(kHostileName, "-o 3.tgz", "");
+
+        // The copy has a hostile name too.
+        QCOMPARE(shell("mkdir -p \"sent/a'b && c\" && tar -xf 3.tgz -C sent/a*"), 0);
+        for (const Json& step : stepsOf("1.tgz sent --source crashed")) {
+            QCOMPARE(step["startsBroker"], false);
+            QVERIFY(step["kind"] == "check" || runStep(step) == 0);
+        }
+        QCOMPARE(shell(fmt::format("sort {} | cmp - expected", file)), 0);
+        QVERIFY(!fs::exists("injected"));
+    }
+
+    void aNodeThatNeverRanGetsTheFormatCommand()
+    {
+        fs::create_directories("host/data");
+        const auto commandsWith = [](const std::string& quorum) {
+            test::writeFile("host/server.properties",
+                            test::ofText("log.dirs=/srv/data\nnode.id=1\nprocess.roles=controller\n"
+                                         "listeners=CONTROLLER://a:9093\ncontroller.quorum.bootstrap.servers=" +
+                                         quorum + '\n'));
+            return commandsOf(stepsOf("host"));
+        };
+        QVERIFY(contains(commandsWith("a:9093"), "random-uuid)\" --config SERVER_PROPERTIES --standalone"));
+        QVERIFY(contains(commandsWith("b:9093"), "CLUSTER_ID --config SERVER_PROPERTIES --no-initial-controllers"));
+    }
+
+    void aHostileManifestStaysText()
+    {
+        setUpHealthyHost();
+        test::writeFile("host/data/replication-offset-checkpoint", test::ofText("x\n"));
+        collect("host", "-o first.tgz", "");
+        QCOMPARE(
+            shell("mkdir sent && tar -xf first.tgz -C sent && sed -i -E '/^(host|user|settings):/d' sent/manifest.txt"),
+            0);
+        const std::string lines =
+            fmt::format("host: \x1b[2J{0}\nuser: {0}\nsettings: /\x1b'; touch injected #\nlogs: /{0}\n", kHostileName);
+        test::writeFile("sent/manifest.txt", test::ofText(fileText("sent/manifest.txt") + lines));
+
+        const std::string answer = test::StepBench::run("check sent").out;
+        QVERIFY2(contains(answer, "\\x1b[2J") && answer.find('\x1b') == std::string::npos, answer.c_str());
+        follow(stepsOf("sent"));
+        QVERIFY(!fs::exists("host/data/replication-offset-checkpoint"));
+        QCOMPARE(shell("test -z \"$(find . -name injected)\""), 0);
+    }
+
+    void aMereCopyKeepsItsCommandsAndSaysSo()
+    {
+        setUpHost("host", test::sourceDir() + "/resources/demo");
+        test::copyTree("host/data", "copy");
+        const std::string ofCopy = test::StepBench::run("check copy host/server.properties").out;
+        QVERIFY2(contains(ofCopy, "seglens repair copy") && contains(ofCopy, "change only this copy"), ofCopy.c_str());
+        QVERIFY(!contains(test::StepBench::run("check host/data host/server.properties").out, "change only this copy"));
+    }
+};
+
+QTEST_GUILESS_MAIN(TestOriginSteps)
+#include "tst_origin_steps.moc"
