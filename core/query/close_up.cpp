@@ -128,7 +128,7 @@ private:
         const std::optional<Offset> after = range.atEnd ? segment_->nextBase : range.nextGood;
         brick.to = std::clamp(after.value_or(Offset{brick.from}).value, brick.from, std::max(brick.from, segmentEnd()));
         brick.batch = {.header = {.pos = range.from, .size = range.bytes}, .crcValid = false};
-        brick.damage = range.kind;
+        brick.damage = range;
         return add(brick);
     }
 

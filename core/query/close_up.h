@@ -17,7 +17,7 @@ struct Brick {
     std::int64_t to = 0;   // exclusive; `from` if no offset is left for it
     BatchRow batch = {};   // of damage only the position and the size
     bool indexed = false;  // an entry of the offset index points to it
-    std::optional<DamageKind> damage = {};
+    std::optional<DamagedRange> damage = {};
 
     std::uint64_t pos() const { return static_cast<std::uint64_t>(batch.header.pos.value); }
     bool is(const Brick& other) const { return segment == other.segment && pos() == other.pos(); }

@@ -114,11 +114,11 @@ Text damageSentence(const DamagedRange& range)
     if (isTailOfZeros(range)) {
         return sentence(CORE_TEXT("core", "The segment ends with %1 of zeros."), {arg::fileSize(range.bytes)});
     }
-    if (range.kind == DamageKind::TornTail) {
+    if (range.kind == DamageKind::TornTail && !range.isText) {
         return sentence(CORE_TEXT("core", "Incomplete batch at position %1."), {arg::byte(range.from.value)});
     }
     return sentence(CORE_TEXT("core", "Corrupt data: %1 at position %2 (%3)."),
-                    {arg::fileSize(range.bytes), arg::byte(range.from.value), arg::text(damageTitle(range.kind))});
+                    {arg::fileSize(range.bytes), arg::byte(range.from.value), arg::text(damageTitle(range))});
 }
 
 Text batchSentence(const BatchRow& batch)

@@ -111,10 +111,23 @@ ZeroSpan wholePages(ZeroSpan run)
     return {first, last};
 }
 
+DamagePart textPart(const DamagedRange& range)
+{
+    return {.kind = DamagePart::Kind::Skipped,
+            .from = static_cast<std::uint64_t>(range.from.value),
+            .length = range.bytes,
+            .words = {{CORE_TEXT_N("core", "%n bytes of text"), "%n byte of text"},
+                      {},
+                      static_cast<std::int64_t>(range.bytes)}};
+}
+
 } // namespace
 
 std::vector<DamagePart> damageParts(const DamagedRange& range)
 {
+    if (range.isText) {
+        return {textPart(range)};
+    }
     const auto from = static_cast<std::uint64_t>(range.from.value);
     const std::uint64_t end = range.end();
     std::vector<DamagePart> parts;
@@ -138,9 +151,12 @@ std::vector<DamagePart> damageParts(const DamagedRange& range)
     return parts;
 }
 
-Text damageTitle(DamageKind kind)
+Text damageTitle(const DamagedRange& range)
 {
-    switch (kind) {
+    if (range.isText) {
+        return sentence(CORE_TEXT("core", "text instead of batches"));
+    }
+    switch (range.kind) {
     case DamageKind::TornTail:
         return {{CORE_TEXT("core", "incomplete last batch")}};
     case DamageKind::ZeroTail:
@@ -176,21 +192,6 @@ bool isPlainText(Bytes bytes)
     const bool hasWords = text.size() >= kShortestWords && text.find_first_of(" \n") != std::string_view::npos;
     const bool isReadable = nonAscii <= text.size() / 10 || (hasWords && isUtf8(text));
     return isReadable && (hasWords || text.ends_with('\n'));
-}
-
-DamagePart textPart(const DamagedRange& range)
-{
-    return {.kind = DamagePart::Kind::Skipped,
-            .from = static_cast<std::uint64_t>(range.from.value),
-            .length = range.bytes,
-            .words = {{CORE_TEXT_N("core", "%n bytes of text"), "%n byte of text"},
-                      {},
-                      static_cast<std::int64_t>(range.bytes)}};
-}
-
-Text textTitle()
-{
-    return sentence(CORE_TEXT("core", "text instead of batches"));
 }
 
 const FieldSpec& partSpec(DamagePart::Kind kind)

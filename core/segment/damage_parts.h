@@ -25,13 +25,10 @@ struct DamagePart {
 std::vector<DamagePart> damageParts(const DamagedRange& range);
 
 /// What the range is, in a few words: "zeros inside the log".
-Text damageTitle(DamageKind kind);
+Text damageTitle(const DamagedRange& range);
 
 /// Whether bytes that are no batch are lines or words of text. A batch cannot be, since its base offset has zero bytes.
 bool isPlainText(Bytes bytes);
-/// The one part of a range that is text, and the title of that range.
-DamagePart textPart(const DamagedRange& range);
-Text textTitle();
 
 /// Name, colour and explanation of a part and of a whole range.
 const FieldSpec& partSpec(DamagePart::Kind kind);

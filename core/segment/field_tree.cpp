@@ -181,11 +181,8 @@ Field damageTree(Bytes log, const DamagedRange& range, std::uint64_t records)
 {
     const Bytes bytes = log.subspan(static_cast<std::size_t>(range.from.value), static_cast<std::size_t>(range.bytes));
     FieldBuilder builder(bytes, static_cast<std::uint64_t>(range.from.value));
-    const bool isText = isPlainText(bytes);
     std::vector<DamagePart> parts;
-    if (isText) {
-        parts = {textPart(range)};
-    } else if (std::optional<Field> whole = mismeasuredTree(log, range, records)) {
+    if (std::optional<Field> whole = range.isText ? std::nullopt : mismeasuredTree(log, range, records)) {
         builder.add(std::move(*whole));
     } else {
         parts = damageParts(range);
@@ -200,7 +197,7 @@ Field damageTree(Bytes log, const DamagedRange& range, std::uint64_t records)
     }
     Field root = builder.group(damageSpec());
     root.damaged = true;
-    root.note = isText ? textTitle() : damageTitle(range.kind);
+    root.note = damageTitle(range);
     return root;
 }
 

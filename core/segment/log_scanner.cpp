@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "core/format/valid_batch.h"
+#include "core/segment/damage_parts.h"
 
 namespace core {
 
@@ -316,6 +317,7 @@ std::optional<LogScanner::End> LogScanner::takeDamage(std::uint64_t& pos, std::u
         range.zeroBytes = zeros.bytes();
     }
     range.atEnd = !good;
+    range.isText = isPlainText(log.subspan(pos, range.bytes));
     if (good) {
         range.nextGood = found.header.baseOffset;
     }

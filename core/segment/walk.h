@@ -47,6 +47,7 @@ struct DamagedRange {
     std::optional<Offset> expected; // offset after the last good batch before it
     std::optional<Offset> nextGood; // base offset of the first good batch after it
     bool atEnd = false;             // nothing good follows in this file
+    bool isText = false;            // lines or words; `kind` is what a broker makes of their letters
     std::uint64_t end() const { return static_cast<std::uint64_t>(from.value) + bytes; }
     friend bool operator==(const DamagedRange&, const DamagedRange&) = default;
 };

@@ -4,7 +4,7 @@
 
 #include <algorithm>
 
-#include "core/bytes/text_range.h"
+#include "core/segment/damage_parts.h"
 #include "ui/look/words.h"
 
 namespace ui {
@@ -43,10 +43,10 @@ bool isIndexFile(core::FileKind kind)
     return kind == core::FileKind::OffsetIndex || kind == core::FileKind::TimeIndex || kind == core::FileKind::TxnIndex;
 }
 
-void addDamage(std::vector<FoundRange>& found, const BatchIndex& index, core::Bytes log)
+void addDamage(std::vector<FoundRange>& found, const BatchIndex& index)
 {
     for (const core::DamagedRange& range : index.damage) {
-        if (core::isTextRange(log, range)) { // a named range is folded, but text is there to be read
+        if (range.isText) { // a named range is folded, but text is there to be read
             continue;
         }
         for (const core::DamagePart& part : core::damageParts(range)) {
@@ -141,7 +141,7 @@ core::Result<std::vector<FoundRange>> findRanges(const ByteSource& source, std::
 {
     std::vector<FoundRange> found;
     if (index != nullptr && !source.isStream()) {
-        addDamage(found, *index, source.bytes());
+        addDamage(found, *index);
     }
     const auto runs = source.isStream() ? core::findByteRuns(source.bytes(), kShortestRun, kMostRuns, context)
                                         : core::findByteRuns(source.file->content, kShortestRun, kMostRuns, context);

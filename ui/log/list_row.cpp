@@ -13,7 +13,6 @@
 #include <algorithm>
 #include <array>
 
-#include "core/bytes/text_range.h"
 #include "core/payload/record_sentence.h"
 #include "core/query/shown_content.h"
 #include "core/segment/record_scan.h"
@@ -205,17 +204,6 @@ Selection selectionOfEntry(const core::ListEntry& entry)
     return place;
 }
 
-core::Text problemOfEntry(const core::ListEntry& entry)
-{
-    if (entry.kind != core::ListEntry::Kind::Damage || entry.damage == nullptr ||
-        !core::isTextRange(entry.log, *entry.damage)) {
-        return entry.problem;
-    }
-    return core::sentence(CORE_TEXT("core", "Corrupt data: %1 at position %2 (%3)."),
-                          {core::arg::fileSize(entry.damage->bytes), core::arg::byte(entry.damage->from.value),
-                           core::arg::text(core::textTitle())});
-}
-
 } // namespace
 
 ListRow listRow(const core::RecordList& list, const core::ListEntry& entry, const RowContent& content,
@@ -223,7 +211,7 @@ ListRow listRow(const core::RecordList& list, const core::ListEntry& entry, cons
 {
     ListRow row{entry.kind, entry.place, list.shareOf(entry), entry.batch};
     row.partition = QString::fromStdString(list.names().at(entry.place.partition));
-    row.problem = problemOfEntry(entry);
+    row.problem = entry.problem;
     // The partition could not be opened, so there is nothing to select.
     if (entry.segment == nullptr) {
         return row;

@@ -4,7 +4,6 @@
 #include <limits>
 #include <utility>
 
-#include "core/bytes/text_range.h"
 #include "core/health/incident_text.h"
 #include "core/report/indexes/index_health.h"
 #include "core/segment/misnamed.h"
@@ -145,28 +144,6 @@ std::int64_t startOfSegment(const SegmentStarts& starts, std::int64_t name)
     return start != starts.end() ? start->second : name;
 }
 
-/// Text is invalid data, whatever batch length its letters spell.
-core::Result<core::CloseUp> withTextAsInvalidData(core::Result<core::CloseUp> closeUp,
-                                                  const core::PartitionDir& partition)
-{
-    if (!closeUp) {
-        return closeUp;
-    }
-    for (core::Brick& brick : closeUp.value().bricks) {
-        const core::Segment* const segment = brick.damage ? partition.segment(brick.segment) : nullptr;
-        if (segment == nullptr) {
-            continue;
-        }
-        const core::DamagedRange range{
-            .from = brick.batch.header.pos, .bytes = brick.batch.header.size, .expected = {}, .nextGood = {}};
-        const auto log = core::openFile(partition, segment->log.name);
-        if (log && core::isTextRange(log.value().bytes(), range)) {
-            brick.damage = core::DamageKind::Garbage;
-        }
-    }
-    return closeUp;
-}
-
 } // namespace
 
 bool isLogStart(TimelineMarkerKind kind)
@@ -196,7 +173,7 @@ core::Result<core::CloseUp> readBricks(const core::PartitionDir& partition, cons
                                        const ValueRange& offsets, const core::RunContext& context)
 {
     if (starts.empty()) {
-        return withTextAsInvalidData(core::readCloseUp(partition, offsets.from, offsets.to, context), partition);
+        return core::readCloseUp(partition, offsets.from, offsets.to, context);
     }
     core::PartitionDir renamed = partition;
     std::map<core::Offset, core::Offset> names;
@@ -215,7 +192,7 @@ core::Result<core::CloseUp> readBricks(const core::PartitionDir& partition, cons
             brick.segment = names.at(brick.segment);
         }
     }
-    return withTextAsInvalidData(std::move(closeUp), partition);
+    return closeUp;
 }
 
 std::optional<std::size_t> TimelineData::segmentAt(std::int64_t offset) const

@@ -66,7 +66,7 @@ public:
         }
         const auto pos = static_cast<std::uint64_t>(range.from.value);
         const std::string words = session_.say(
-            core::sentence(CORE_TEXT("core", "no batch: %1"), {core::arg::text(core::damageWords(range.kind))}));
+            core::sentence(CORE_TEXT("core", "no batch: %1"), {core::arg::text(core::damageWords(range))}));
         std::string text;
         if (session_.document().isText()) {
             core::appendGapLine(text, format_, row_, pos, range.bytes, words);

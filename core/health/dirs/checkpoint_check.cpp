@@ -8,7 +8,6 @@
 #include "core/health/dirs/dir_glance.h"
 #include "core/health/frame/index_findings.h"
 #include "core/health/frame/walk_check.h"
-#include "core/segment/damage_parts.h"
 #include "core/start/start_metadata.h"
 
 namespace core {
@@ -287,11 +286,8 @@ public:
     void damage(const DamagedRange& range) override
     {
         // Text after the last batch was not written by the broker, so it says nothing about the shutdown.
-        if (range.atEnd && segment_->isActive()) {
-            const FileContent log = context_.open(segment_->log.name).value_or(FileContent{});
-            if (range.end() <= log.size() && isPlainText(log.bytes().subspan(range.end() - range.bytes, range.bytes))) {
-                return;
-            }
+        if (range.isText && range.atEnd && segment_->isActive()) {
+            return;
         }
         endsInDamage_ = true;
         uncheckedEnd_.reset();

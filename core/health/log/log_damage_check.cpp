@@ -175,7 +175,7 @@ void LogDamageCheck::damage(const DamagedRange& range)
 {
     misdirected_.take(range);
     // The broker takes four letters for the length of a batch, but no write of its own leaves text here.
-    if (isPlainText(bytesOf(range))) {
+    if (range.isText) {
         (range.atEnd ? at_.textAtEnd : at_.textInside).add(range);
         return;
     }

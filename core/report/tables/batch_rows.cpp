@@ -184,8 +184,7 @@ void fillDamageRow(Row& row, const RowOrigin& origin, const DamagedRange& range)
     while (row.cells().size() > row.filled() + 1) {
         row.absent();
     }
-    row.text(row.say(sentence(CORE_TEXT("core", "no batch: %1"), {arg::text(damageWords(range.kind))})))
-        .tone(Tone::Bad);
+    row.text(row.say(sentence(CORE_TEXT("core", "no batch: %1"), {arg::text(damageWords(range))}))).tone(Tone::Bad);
 }
 
 void fitBatchRows(RowFormat& format, std::uint64_t logBytes, std::int64_t logEnd)
@@ -219,9 +218,12 @@ std::string_view damageName(DamageKind kind)
     return "garbage";
 }
 
-Text damageWords(DamageKind kind)
+Text damageWords(const DamagedRange& range)
 {
-    switch (kind) {
+    if (range.isText) {
+        return sentence(CORE_TEXT("core", "plain text"));
+    }
+    switch (range.kind) {
     case DamageKind::TornTail:
         return sentence(CORE_TEXT("core", "the last batch is incomplete"));
     case DamageKind::ZeroTail:

@@ -32,7 +32,7 @@ void fillDamageRow(Row& row, const RowOrigin& origin, const DamagedRange& range)
 void fitBatchRows(RowFormat& format, std::uint64_t logBytes, std::int64_t logEnd);
 
 std::string_view damageName(DamageKind kind); // "torn-tail" ...
-Text damageWords(DamageKind kind);            // "trailing zeros"
+Text damageWords(const DamagedRange& range);  // "trailing zeros"
 
 /// A stretch of offsets, ends included; an absent end is open.
 struct OffsetRange {

@@ -177,7 +177,7 @@ void fillMissingRecordsRow(Row& row, const RowOrigin& origin, const DamagedRange
     fillRest(row, kBeforeKey);
     if (row.forPeople()) {
         row.text(row.say(CORE_TEXT("core", "no batch"))).tone(Tone::Bad);
-        row.text(row.say(damageWords(range.kind))).tone(Tone::Bad);
+        row.text(row.say(damageWords(range))).tone(Tone::Bad);
     }
     fillRest(row, row.cells().size());
 }

@@ -193,9 +193,9 @@ private Q_SLOTS:
         QVERIFY2(values.contains(u"text instead of batches"), qPrintable(values));
 
         const auto closeUp = ui::readBricks(*b.document().partition(), {}, {0, 12}, {});
-        QCOMPARE(
-            std::ranges::count(closeUp.value().bricks, std::optional(core::DamageKind::Garbage), &core::Brick::damage),
-            1);
+        QCOMPARE(std::ranges::count_if(closeUp.value().bricks,
+                                       [](const auto& brick) { return brick.damage && brick.damage->isText; }),
+                 1);
     }
 
     void theModesKeepTheirPlaceOnALaptop()
