@@ -1,5 +1,5 @@
 // Text that ignores case and regular expressions go to RE2. Bytes, and text that is not UTF-8, go to memmem(). Before
-// RE2 runs, the much quicker search for its RequiredLiterals rules out most of the data.
+// RE2 runs, the much quicker searches for its RegexStart and RequiredLiterals rule out most of the data.
 
 #include "core/query/pattern.h"
 
@@ -87,9 +87,15 @@ Pattern::Pattern(Kind kind, std::string text)
         required_ = RequiredLiterals::ofText(text_);
     } else if (kind == Kind::Regex && fault().empty()) {
         required_ = RequiredLiterals::ofRegex(text_);
+        start_ = RegexStart(text_);
     }
     mayMatchNumber_ = kind == Kind::Regex ? required_.canBeSpelledWith(kCharactersOfNumber)
                                           : text_.find_first_not_of(kCharactersOfNumber) == std::string::npos;
+}
+
+bool Pattern::passesQuickTests(std::string_view chars) const
+{
+    return start_.mayOccurIn(chars) && required_.mayOccurIn(chars);
 }
 
 Text Pattern::fault() const
@@ -110,7 +116,7 @@ std::optional<MatchedRange> Pattern::find(Bytes bytes) const
 {
     // An empty span can have a null pointer, which memmem() would return for a match of the empty text.
     const std::string_view chars = bytes.empty() ? std::string_view("") : textOf(bytes);
-    if (!required_.mayOccurIn(chars)) {
+    if (!passesQuickTests(chars)) {
         return std::nullopt;
     }
 
@@ -137,7 +143,7 @@ std::optional<MatchedRange> Pattern::find(Bytes bytes) const
 bool Pattern::matches(Bytes bytes) const
 {
     const std::string_view chars = textOf(bytes);
-    if (!required_.mayOccurIn(chars)) {
+    if (!passesQuickTests(chars)) {
         return false;
     }
     if (binaryRegex_ != nullptr && isBinaryData(chars)) {
@@ -152,7 +158,7 @@ bool Pattern::matches(Bytes bytes) const
 bool Pattern::mayOccurIn(Bytes bytes) const
 {
     // A regular expression may be anchored, so only its literals can be looked for.
-    return kind_ == Kind::Regex ? required_.mayOccurIn(textOf(bytes)) : find(bytes).has_value();
+    return kind_ == Kind::Regex ? passesQuickTests(textOf(bytes)) : find(bytes).has_value();
 }
 
 bool isBinaryData(std::string_view chars)

@@ -10,6 +10,7 @@
 
 #include "core/base/byte_cursor.h"
 #include "core/base/text.h"
+#include "core/query/regex_start.h"
 #include "core/query/required_literals.h"
 
 namespace re2 {
@@ -44,9 +45,12 @@ public:
     bool mayMatchNumber() const { return mayMatchNumber_; }
 
 private:
+    bool passesQuickTests(std::string_view chars) const;
+
     Kind kind_;
     std::string text_;
     RequiredLiterals required_; // ContainsText and Regex only
+    RegexStart start_;          // Regex only
     bool mayMatchNumber_ = false;
     std::shared_ptr<const re2::RE2> regex_;
     std::shared_ptr<const re2::RE2> binaryRegex_; // Regex only

@@ -127,6 +127,37 @@ private Q_SLOTS:
         QVERIFY(matches > 5000 && ruledOut > 20'000);
     }
 
+    void theStartOfARegexNeverChangesAMatch()
+    {
+        RandomTexts random;
+        int matches = 0;
+        for (int round = 0; round < 3000; ++round) {
+            std::string regex = "ab";
+            for (int atoms = 0; atoms < 3; ++atoms) {
+                regex +=
+                    random.oneOf({"\\d", "\\w", "[0-1a]", "[^a]", "[a-]", "1", "a", "\\.", ".", "-", "(a)", "\\D"});
+                regex += random.oneOf({"", "", "", "", "?", "*", "+", "{2}", "{2}?", "{0}", "{1,2}", "{0,1}", "{2,}",
+                                       "{02}", "(?i)*", "\\Q\\E?", "|"});
+            }
+            const Pattern quick(Pattern::Kind::Regex, regex);
+            const Pattern plain = withoutRequiredLiterals(regex);
+            for (int count = 0; count < 30; ++count) {
+                std::string data = "ab";
+                for (int parts = 0; parts < count % 8; ++parts) {
+                    data += random.oneOf({"ab", "1", "1", "a", "a", ".", "-", "\xe4", "{02}"});
+                }
+                const bool expected = plain.matches(bytesOf(data));
+                QVERIFY2(quick.matches(bytesOf(data)) == expected, regex.c_str());
+                matches += expected ? 1 : 0;
+            }
+        }
+        QVERIFY(matches > 5000);
+
+        const Pattern id(Pattern::Kind::Regex, R"(order-\d{4}00)");
+        QVERIFY(!id.mayOccurIn(bytesOf("order-1234567 at 09:00")));
+        QVERIFY(id.mayOccurIn(bytesOf("order-1 order-123400")));
+    }
+
     void regexRulesOutDataWithoutItsLiterals()
     {
         const std::string data = R"({"order":"cust-17","state":"paid"})";
