@@ -88,6 +88,26 @@ private Q_SLOTS:
         QVERIFY(!plan.executeButton()->isVisible());
     }
 
+    void theFirstStageStaysWhenALossIncludesItsIndexes()
+    {
+        const QTemporaryDir temporary;
+        const std::string root = temporary.path().toStdString();
+        test::copyTree(test::fixture("ticket/zero-page") + "/zero-page/dmg", root + "/dmg");
+        test::ShownWindow shown(root + "/dmg/payments-0", root + "/backups");
+        QTRY_VERIFY(shown.isReady());
+        shown.workspace().pages().planFix();
+        const ui::PlanView& plan = *shown.view<ui::PlanView>("plan");
+        QTRY_VERIFY(plan.state() == State::Ready && shown.isReady());
+
+        using Use = core::PlanStage::Use;
+        QCOMPARE(plan.ladder().stages().correct.use, Use::Included);
+        plan.ladder().giveUpBox().click();
+        QTRY_VERIFY(plan.state() == State::Ready && plan.executeButton()->isEnabled());
+        QCOMPARE(plan.ladder().stages().giveUp.use, Use::Included);
+        QVERIFY(!plan.ladder().stages().correct.lines.empty());
+        QCOMPARE(plan.ladder().stages().correct.use, Use::Included);
+    }
+
     void tickingTheThirdShowsTheLossAtOnceAndAsks()
     {
         const ThreeFaults faults;

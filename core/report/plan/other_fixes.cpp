@@ -139,6 +139,9 @@ void addOtherFixes(PlanSummary& summary, std::span<const RepairPlan> plans)
     for (const RepairPlan& plan : plans) {
         for (const PlanStep& step : plan.steps) {
             if (followsChangedLog(step, changedPartitions)) {
+                if (!step.file.empty() && parseFileName(step.file).kind != FileKind::Log) {
+                    ++summary.filesFollowingLogs;
+                }
                 continue;
             }
             StepsOfOneKind& steps = stepsByKind[english(step.what)];

@@ -102,6 +102,12 @@ private:
         } else if (!remainder_.correctable.empty()) {
             stage.use = Use::Possible;
             stage.result = notInPlanPhrase();
+        } else if (summary_.filesFollowingLogs > 0) {
+            // Without the later stage, this one may list the same files. They must not seem to have become intact.
+            stage.use = Use::Included;
+            stage.result = sentence(CORE_TEXT("core", "In this plan"));
+            stage.lines = {
+                sentence(CORE_TEXT("core", "Indexes and other files are brought in line with the repaired log."))};
         } else {
             stage.result = sentence(CORE_TEXT("core", "Nothing to correct"));
         }

@@ -62,8 +62,9 @@ struct PlanSummary {
     /// The changes to files that are not a mere consequence of a changed log, with one line for each kind of change. An
     /// example is an index that is rebuilt because it is corrupt itself.
     std::vector<Text> otherFixes = {};
-    std::size_t otherFiles = 0; // how many files `otherFixes` stands for
-    Text otherFixesAction = {}; // all of them in one sentence: "Repair the indexes of orders-0."; may be empty
+    std::size_t otherFiles = 0;         // how many files `otherFixes` stands for
+    Text otherFixesAction = {};         // all of them in one sentence: "Repair the indexes of orders-0."; may be empty
+    std::size_t filesFollowingLogs = 0; // indexes and checkpoints that are rewritten along with a changed log
 
     // What the plans copy from other replicas.
     std::vector<CopiedBatches> copies = {};  // the batches that are taken over, by partition and log dir
