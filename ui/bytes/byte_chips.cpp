@@ -18,6 +18,7 @@ constexpr int kChipPadding = 4;
 constexpr int kChipGap = 3;
 constexpr int kLeastValueCharacters = 8; // of a value that is shortened
 constexpr int kTimeOfDayCharacters = 12;
+constexpr qsizetype kMostPreparedNames = 1000; // the names of JSON members can all differ
 
 class ChipWords {
     Q_DECLARE_TR_FUNCTIONS(ui::ByteChips)
@@ -123,14 +124,45 @@ ChipLayout::ChipLayout(const QFont& nameFont, const QFont& valueFont)
     , names_(nameFont)
     , values_(valueFont)
     , padding_(scaled(kChipPadding))
+    , character_(values_.horizontalAdvance(u'0'))
+    , isFixedPitch_(qFuzzyCompare(values_.horizontalAdvance(QStringLiteral("iii.…")), 5 * character_))
 {
+}
+
+bool ChipLayout::hasEvenWidths(const QString& value) const
+{
+    return isFixedPitch_ && std::ranges::all_of(value, [](QChar c) { return (c >= u' ' && c <= u'~') || c == u'…'; });
+}
+
+double ChipLayout::widthOfValue(const QString& value) const
+{
+    return hasEvenWidths(value) ? static_cast<double>(value.size()) * character_ : values_.horizontalAdvance(value);
+}
+
+QString ChipLayout::elidedValue(const QString& value, double room) const
+{
+    const auto fitting = static_cast<qsizetype>(room / character_);
+    if (!hasEvenWidths(value) || fitting == 0) {
+        return values_.elidedText(value, Qt::ElideRight, room);
+    }
+    return value.size() <= fitting ? value : value.left(fitting - 1) + u'…';
+}
+
+QStaticText ChipLayout::preparedName(const QString& name) const
+{
+    if (preparedNames_.size() > kMostPreparedNames) {
+        preparedNames_.clear();
+    }
+    if (!preparedNames_.contains(name)) {
+        preparedNames_.insert(name, preparedText(name, nameFont_));
+    }
+    return preparedNames_[name];
 }
 
 std::vector<RowChip> ChipLayout::chipsOf(const core::ByteBlock& block, const core::ByteRow& row, double width) const
 {
     const double gap = scaled(kChipGap);
-    const double character = values_.horizontalAdvance(u'0');
-    const auto mostCharacters = static_cast<qsizetype>(std::max(width, 0.0) / character) + 1;
+    const auto mostCharacters = static_cast<qsizetype>(std::max(width, 0.0) / character_) + 1;
 
     std::vector<ChipText> texts;
     for (const std::size_t number : row.fields) {
@@ -139,10 +171,10 @@ std::vector<RowChip> ChipLayout::chipsOf(const core::ByteBlock& block, const cor
     }
 
     const auto nameWidth = [&](const ChipText& text) {
-        return text.name.isEmpty() ? 0 : names_.horizontalAdvance(text.name) + padding_;
+        return text.name.isEmpty() ? 0 : preparedName(text.name).size().width() + padding_;
     };
     const auto valueWidth = [&](const ChipText& text) {
-        return text.isUnknown ? kTimeOfDayCharacters * character : values_.horizontalAdvance(text.value);
+        return text.isUnknown ? kTimeOfDayCharacters * character_ : widthOfValue(text.value);
     };
     // What the chips from `first` on need, with content cut as far as it may be.
     const auto leastWidth = [&](std::size_t first) {
@@ -150,7 +182,7 @@ std::vector<RowChip> ChipLayout::chipsOf(const core::ByteBlock& block, const cor
         for (std::size_t i = first; i < texts.size(); ++i) {
             const double value = valueWidth(texts[i]);
             sum += nameWidth(texts[i]) + 2 * padding_ + gap +
-                   (texts[i].canBeCut ? std::min(value, kLeastValueCharacters * character) : value);
+                   (texts[i].canBeCut ? std::min(value, kLeastValueCharacters * character_) : value);
         }
         return sum;
     };
@@ -168,7 +200,7 @@ std::vector<RowChip> ChipLayout::chipsOf(const core::ByteBlock& block, const cor
     }
     const std::vector<ChipText> whole = texts;
     while (nameRoom > 0 && leastWidth(0) > width + gap) {
-        nameRoom = nameRoom > kLeastNameCharacters * character ? nameRoom - 2 * character : 0;
+        nameRoom = nameRoom > kLeastNameCharacters * character_ ? nameRoom - 2 * character_ : 0;
         for (std::size_t i = 0; i < texts.size(); ++i) {
             texts[i].name = nameRoom > 0 ? names_.elidedText(whole[i].name, Qt::ElideMiddle, nameRoom) : QString();
         }
@@ -182,15 +214,15 @@ std::vector<RowChip> ChipLayout::chipsOf(const core::ByteBlock& block, const cor
         const bool precedesContent = i + 1 < texts.size() && texts.back().canBeCut;
         const double after = precedesContent ? std::max(leastWidth(i + 1), (width - left) / 2) : leastWidth(i + 1);
         const double room = width - left - nameWidth(text) - 2 * padding_ - (text.canBeCut ? after : 0);
-        if (const double least = text.canBeCut ? kLeastValueCharacters * character : 0; valueWidth(text) > room) {
-            text.value = values_.elidedText(text.value, Qt::ElideRight, std::max(room, least) + 1);
+        if (const double least = text.canBeCut ? kLeastValueCharacters * character_ : 0; valueWidth(text) > room) {
+            text.value = elidedValue(text.value, std::max(room, least) + 1);
         }
 
         const double chipWidth = std::round(nameWidth(text) + valueWidth(text) + 2 * padding_);
         chips.push_back({.field = row.fields[i],
                          .left = left,
                          .width = chipWidth,
-                         .name = preparedText(text.name, nameFont_),
+                         .name = preparedName(text.name),
                          .nameWidth = nameWidth(text),
                          .value = preparedText(text.value, valueFont_),
                          .isUnknown = text.isUnknown});

@@ -2,6 +2,7 @@
 // The decoded side of a row of bytes: one tinted chip for each field, and the block's words after them.
 
 #include <QFontMetricsF>
+#include <QHash>
 #include <QStaticText>
 
 #include <vector>
@@ -34,11 +35,20 @@ public:
     double padding() const { return padding_; }
 
 private:
+    // Qt shapes a text each time that it measures it, which would take a third of a frame. These avoid that.
+    bool hasEvenWidths(const QString& value) const;
+    double widthOfValue(const QString& value) const;
+    QString elidedValue(const QString& value, double room) const;
+    QStaticText preparedName(const QString& name) const;
+
     QFont nameFont_;
     QFont valueFont_;
     QFontMetricsF names_;
     QFontMetricsF values_;
     double padding_;
+    double character_; // the width of a digit in a value
+    bool isFixedPitch_;
+    mutable QHash<QString, QStaticText> preparedNames_;
 };
 
 } // namespace ui

@@ -41,8 +41,12 @@ QString escaped(std::string_view text, bool cut, bool keepLines)
     QString result;
     result.reserve(static_cast<qsizetype>(text.size()));
     for (std::size_t at = 0; at < text.size();) {
-        const std::size_t length = core::utf8SequenceLength(text.substr(at));
         const auto byte = static_cast<unsigned char>(text[at]);
+        if (byte >= ' ' && byte <= '~') { // spares most characters a string of their own
+            result += QLatin1Char(text[at++]);
+            continue;
+        }
+        const std::size_t length = core::utf8SequenceLength(text.substr(at));
         if (length == 0 && cut && text.size() - at < 4 && byte >= 0xC0) {
             break; // a character that goes on past the end of the preview
         }
