@@ -174,7 +174,8 @@ FieldRow internalRow(const RecordContent& record, const InternalText& internal)
 std::optional<Look> faultOfStored(const Unit& unit, const Document& document)
 {
     const core::Field& root = *unit.stored;
-    const std::vector<FileMark> marks = marksIn(document.findings(), unit.place.dir, unit.place.file);
+    std::vector<FileMark> marks = marksIn(document.findings(), unit.place.dir, unit.place.file);
+    std::erase_if(marks, [](const FileMark& each) { return each.blamesRecord; });
     if (const FileMark* const marked = markAt(marks, root.pos, root.length)) {
         return marked->look;
     }
@@ -256,6 +257,11 @@ std::vector<FieldRow> rowsOfRecord(const Unit& unit, const Document& document)
 
     rows.push_back(payloadRow(record, record.key, inStream));
     rows.push_back(payloadRow(record, record.value, inStream));
+    for (const FileMark& mark : marksIn(document.findings(), unit.place.dir, unit.place.file)) {
+        if (mark.blamesRecord && mark.place.offset == unit.place.offset) {
+            rows.back().look = mark.look;
+        }
+    }
     if (const core::Field* const headers = childNamed(record.record, "headers")) {
         rows.push_back(headersRow(*headers, record.record.pos, inStream));
     }

@@ -20,7 +20,8 @@ std::vector<FileMark> marksIn(std::span<const core::Finding> findings, const QSt
             continue;
         }
         for (std::size_t place = 0; place < finding.places.size(); ++place) {
-            marks.push_back({core::markOf(finding, place), finding.places[place], lookOf(finding.severity)});
+            marks.push_back({core::markOf(finding, place), finding.places[place], lookOf(finding.severity),
+                             core::blamesRecord(finding)});
         }
     }
     return marks;

@@ -11,7 +11,8 @@ namespace ui {
 struct FileMark {
     core::Mark mark = {};
     core::FindingPlace place = {};
-    Look look = Look::Wrong; // of its finding
+    Look look = Look::Wrong;   // of its finding
+    bool blamesRecord = false; // the batch at `place` is intact, but the value at its offset is not
     friend bool operator==(const FileMark&, const FileMark&) = default;
 };
 

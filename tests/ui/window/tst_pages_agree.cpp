@@ -9,6 +9,7 @@
 
 #include "tests/support/bytes.h"
 #include "tests/ui/window_bench.h"
+#include "ui/bytes/fields_panel.h"
 #include "ui/health/health_detail.h"
 #include "ui/health/place_picture.h"
 #include "ui/log/log_view.h"
@@ -116,6 +117,11 @@ private Q_SLOTS:
                     records.model().at(records.table()->currentIndex().row()).selection.offset == core::Offset{5150});
         QVERIFY(records.table()->viewport()->rect().intersects(
             records.table()->visualRect(records.table()->currentIndex())));
+
+        const ui::FieldTreeModel& fields = part<ui::FieldsPanel>().model();
+        QTRY_COMPARE(fields.index(3, 0, {}).data().toString(), u"value"_s);
+        QVERIFY(fields.faultOf(*fields.rowAt(fields.index(3, 0, {}))));
+        QVERIFY(!fields.faultOf(*fields.rowAt(fields.index(0, 0, {})))); // or the batch would open above the value
     }
 
     void theWriteRateHasAWidthWithoutATimeIndex()
