@@ -26,6 +26,8 @@ namespace ui {
 
 namespace {
 
+constexpr int kReadableCrumbWidth = 90;
+
 /// A directory whose name is not just TOPIC-PARTITION, such as one that ends in "-delete", is shown by that name.
 QString partitionName(const CaseReplica& replica)
 {
@@ -177,7 +179,14 @@ void Breadcrumb::refresh()
         updateGeometry();
     }
 
-    // Where the room is short, the longest names are shortened first.
+    // Where the room is short, the longest names are shortened first. Before they become unreadable, the case leaves
+    // its room to the others: its icon stays, and the status line has its path.
+    for (; room < 0 && std::ranges::max(lengths) > scaled(kReadableCrumbWidth); ++room) {
+        --*std::ranges::max_element(lengths);
+    }
+    if (room < 0 && trail.current != CaseLevel) {
+        room += std::exchange(lengths[CaseLevel], 0);
+    }
     for (; room < 0 && std::ranges::max(lengths) > 0; ++room) {
         --*std::ranges::max_element(lengths);
     }

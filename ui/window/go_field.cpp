@@ -97,8 +97,9 @@ void GoField::retranslate()
 {
     setPlaceholderText(tr("Offset, time, key, log line or >command"));
     setAccessibleName(tr("Go to offset, time or position, or run a command"));
-    setToolTip(tr("Offset 2,143,552 · position @41941730 or +61 · time 2025-11-28 09:00, 09:00 or -2h · search key:A-17 or "
-                  "\"text\" · command >reload"));
+    setToolTip(
+        tr("Offset 2,143,552 · position @41941730 or +61 · time 2025-11-28 09:00, 09:00 or -2h · search key:A-17 or "
+           "\"text\" · command >reload"));
     list_->setAccessibleName(tr("Input interpreted as"));
 }
 
@@ -212,7 +213,7 @@ void GoField::say(const QString& sentence, bool failed)
 
 void GoField::fit()
 {
-    setMinimumWidth(scaled(kFieldWidth / 2)); // it gives way to the breadcrumb
+    setMinimumWidth(scaled(kFieldWidth / 4)); // it gives way to the breadcrumb
     setMaximumWidth(scaled(kFieldWidth));
 }
 

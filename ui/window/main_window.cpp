@@ -364,8 +364,9 @@ void MainWindow::fitBars()
     const bool ofCase = workspace_ != nullptr && workspace_->document().hasGlance() &&
                         workspace_->document().caseMap().brokers.size() > 1; // its breadcrumb is longer
     const bool joined = width() >= menus + scaled(ofCase ? kToolsWidth * 5 / 4 : kToolsWidth);
+    const bool isNarrow = width() < scaled(kToolsWidth);
     tools_->findChild<QToolButton*>(QStringLiteral("tool.open"))
-        ->setToolButtonStyle(joined ? Qt::ToolButtonIconOnly : Qt::ToolButtonTextBesideIcon);
+        ->setToolButtonStyle(joined || isNarrow ? Qt::ToolButtonIconOnly : Qt::ToolButtonTextBesideIcon);
     menuBar_->setSizePolicy(joined ? QSizePolicy::Fixed : QSizePolicy::Ignored, QSizePolicy::Fixed);
     static_cast<QBoxLayout*>(menuWidget()->layout())
         ->setDirection(joined ? QBoxLayout::LeftToRight : QBoxLayout::TopToBottom);
@@ -813,8 +814,8 @@ void MainWindow::wordCase(const PartitionsView& partitions, VerdictWords& words,
         place.title = headlineOf(*problems.front(), *workspace_);
         words.look = lookOf(problems.front()->first.severity);
     } else if (result->verdict.problem.severity) {
-        words = wordScope(*result, document.caseMap().incidentsIn(*result, document.scope()),
-                          allClearOfScope(document));
+        words =
+            wordScope(*result, document.caseMap().incidentsIn(*result, document.scope()), allClearOfScope(document));
     }
 }
 

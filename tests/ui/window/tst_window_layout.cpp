@@ -186,6 +186,23 @@ private Q_SLOTS:
         QTRY_VERIFY(crumbs->sizeHint().width() > 0 && crumbs->width() >= crumbs->sizeHint().width());
     }
 
+    void largeTextLeavesThePartitionItsName()
+    {
+        test::WindowBench bench;
+        QVERIFY(QDir().rename(bench.orders(), bench.demo() + u"/orders-by-region-and-country-0"_s));
+        bench.open(bench.demo() + u"/orders-by-region-and-country-0"_s);
+        bench.program().preferences().setTextPercent(200);
+        const auto restore = qScopeGuard([&bench] { bench.program().preferences().setTextPercent(100); });
+        const auto* const partition = bench.window().findChild<QWidget*>(u"crumb.partition"_s);
+        bench.window().resize(4000, 768);
+        QTRY_VERIFY(partition->parentWidget()->width() > 1366);
+        const int whole = partition->width();
+
+        bench.window().resize(1366, 768);
+        QTRY_VERIFY(partition->parentWidget()->width() < 1366);
+        QTRY_COMPARE(partition->width(), whole);
+    }
+
     void noMenuRepeatsAMnemonic()
     {
         test::WindowBench bench;
