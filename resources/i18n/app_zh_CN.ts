@@ -22620,10 +22620,6 @@
         <translation>这里的分区都没有 .log 文件，因此未检查任何消息。可能是未发送，也可能是 broker 上已丢失。</translation>
     </message>
     <message>
-        <source>If the problem concerns a specific partition, ask for that partition: sh seglens-collect SETTINGS LOGS PARTITION</source>
-        <translation>如果问题与某个分区有关，请索取该分区：sh seglens-collect SETTINGS LOGS PARTITION</translation>
-    </message>
-    <message>
         <source>Check the mount. If the data is gone, check the files of all brokers together before this broker starts. Include their metadata log or the output of kafka-topics.sh --describe.</source>
         <translation>请检查挂载。如果数据已丢失，请在启动该 broker 之前，把所有 broker 的文件连同元数据日志或 kafka-topics.sh --describe 的输出一起检查。</translation>
     </message>
@@ -28538,6 +28534,14 @@
     <message>
         <source>The problem above remains.</source>
         <translation>上述问题仍然存在。</translation>
+    </message>
+    <message>
+        <source>If the problem concerns a specific partition, ask for that partition: {call}</source>
+        <translation>如果问题涉及某个分区，请索取该分区：{call}</translation>
+    </message>
+    <message>
+        <source>Unpack that archive.</source>
+        <translation>解压该归档。</translation>
     </message>
 </context>
 <context>

@@ -21,6 +21,7 @@
 #include "ui/look/fonts.h"
 #include "ui/look/help_topic.h"
 #include "ui/look/item_menu.h"
+#include "ui/look/link_button.h"
 #include "ui/look/widgets.h"
 #include "ui/look/words.h"
 
@@ -52,6 +53,7 @@ FieldsPanel::FieldsPanel(const ViewContext& context, QWidget* parent)
     , unit_(SelectedUnit::of(context.document, context.selection))
     , header_(new PanelHeader(this, PanelHeader::kSlimHeight))
     , subtitle_(new ElidedLabel(header_))
+    , bytesLink_(new LinkButton(header_))
     , tree_(new QTreeView(this))
     , model_(new FieldTreeModel(this))
     , note_(new FieldNote(this))
@@ -59,6 +61,9 @@ FieldsPanel::FieldsPanel(const ViewContext& context, QWidget* parent)
     setObjectName(QStringLiteral("fields"));
     subtitle_->setObjectName(QStringLiteral("fields.subtitle"));
     header_->add(subtitle_, 1);
+    header_->add(bytesLink_);
+    bytesLink_->setObjectName(QStringLiteral("fields.showBytes"));
+    bytesLink_->hide();
     tree_->setModel(model_);
     tree_->setItemDelegate(new FieldDelegate(tree_));
     tree_->setObjectName(QStringLiteral("fieldTree"));
@@ -411,6 +416,7 @@ QSize FieldsPanel::sizeHint() const
 void FieldsPanel::retranslate()
 {
     header_->setTitle(tr("Fields"));
+    bytesLink_->setText(tr("Show bytes"));
     setQuiet(subtitle_, secondaryFont());
     tree_->setAccessibleName(tr("Fields"));
     note_->setAccessibleName(tr("About the field"));

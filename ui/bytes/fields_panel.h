@@ -18,6 +18,7 @@ namespace ui {
 
 class ElidedLabel;
 class FieldNote;
+class LinkButton;
 
 class FieldsPanel : public View {
     Q_OBJECT
@@ -31,6 +32,8 @@ public:
     QTreeView* tree() const { return tree_; }
     FieldTreeModel& model() const { return *model_; }
     QString docText() const;
+    /// Hidden until whoever has the Records page beside this panel shows and connects it.
+    LinkButton* bytesLink() const { return bytesLink_; }
 
 protected:
     bool eventFilter(QObject* watched, QEvent* event) override;
@@ -58,11 +61,12 @@ private:
     SelectedUnit& unit_;
     PanelHeader* header_;
     ElidedLabel* subtitle_;
+    LinkButton* bytesLink_;
     QTreeView* tree_;
     FieldTreeModel* model_;
     FieldNote* note_;
     core::MatchFinder finder_;
-    QHash<QString, bool> expanded_; // by keyOfRow(): what the user chose, for all records
+    QHash<QString, bool> expanded_;     // by keyOfRow(): what the user chose, for all records
     std::shared_ptr<const Unit> shown_; // what the rows were made of
     core::TxnOutcome outcome_ = core::TxnOutcome::None;
     bool readsOutcome_ = false;

@@ -69,7 +69,7 @@ std::span<const ActionSpec> ActionRegistry::ofWindow()
         {.id = "file.follow",
          .text = QT_TR_NOOP("Follo&w"),
          .shortcut = "Ctrl+Shift+L",
-         .needs = kPartition,
+         .needs = kDocument,
          .group = "on"},
         {.id = "file.pin", .text = QT_TR_NOOP("&Pin to Recent"), .needs = kDocument, .group = "on"},
         {.id = "file.showInFolder", .text = QT_TR_NOOP("Show in File &Manager"), .needs = kDocument, .icon = "folder"},

@@ -223,6 +223,8 @@ public:
     void setFollowing(bool on);
     /// Adds the batches up to `last` without checking the partition again.
     void extendActiveSegment(const core::BatchHeader& last, std::shared_ptr<const BatchIndex> index);
+    /// Has the pages list the logs of the topic in view again, without checking them.
+    void renewTopicLogs();
     bool isStale() const { return changeReported_; }
 
     const std::vector<JobHandle*>& jobs() const { return jobs_; }
@@ -241,8 +243,9 @@ signals:
     void jobStarted(ui::JobHandle* job);
     void jobFinished(ui::JobHandle* job);
     void followingChanged();
-    void logGrew();      // a new glance with the same segments and findings
-    void filesChanged(); // files on disk are no longer as they were read
+    void logGrew();          // a new glance with the same segments and findings
+    void topicLogsChanged(); // while a whole topic is followed
+    void filesChanged();     // files on disk are no longer as they were read
 
 private:
     friend struct DocumentProbe; // for tests

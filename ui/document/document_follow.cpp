@@ -3,11 +3,15 @@
 #include <algorithm>
 
 #include "ui/document/document.h"
+#include "ui/document/shown_topic.h"
 
 namespace ui {
 
 bool Document::canFollow() const
 {
+    if (isLogDir()) {
+        return isOnDisk() && isWholeTopicInView(*this);
+    }
     return partition() != nullptr && !isPrediction() && !partition()->segments.empty() &&
            partition()->directory->diskPath();
 }
@@ -40,6 +44,13 @@ void Document::extendActiveSegment(const core::BatchHeader& last, std::shared_pt
 
     keepBatchIndex(active.base.value, std::move(index));
     emit logGrew();
+}
+
+void Document::renewTopicLogs()
+{
+    // Above the partitions, a glance has no segments. But what was listed for one glance is listed again for the next.
+    glance_ = std::make_shared<const Glance>(*glance_);
+    emit topicLogsChanged();
 }
 
 } // namespace ui

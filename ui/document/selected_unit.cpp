@@ -344,6 +344,7 @@ SelectedUnit::SelectedUnit(Document& document, SelectionModel& selection, QObjec
 {
     connect(&selection_, &SelectionModel::changed, this, &SelectedUnit::load);
     connect(&ScopeRecords::of(document), &ScopeRecords::decodingChanged, this, &SelectedUnit::load);
+    connect(&document_, &Document::topicLogsChanged, this, [this] { isFileOutdated_ = true; });
     connect(&document_, &Document::glanceReady, this, [this] {
         unit_ = {};
         emit changed();
@@ -384,7 +385,7 @@ void SelectedUnit::load()
     }
     request.directory = document_.glance().opened.directory;
     request.partition = document_.sharedPartition();
-    request.file = unit_.file;
+    request.file = isFileOutdated_ ? nullptr : unit_.file;
     request.stream = unit_.stream;
     ScopeRecords& records = ScopeRecords::of(document_);
     request.list = records.list();
@@ -409,7 +410,8 @@ void SelectedUnit::load()
     document_.run<Unit>(
         this, QStringLiteral("unit"), QString(),
         [request](const core::RunContext& context) { return loadUnit(request, context); },
-        [this, schemas = records.schemas()](const core::Result<Unit>& result) {
+        [this, schemas = records.schemas(), glance = document_.sharedGlance()](const core::Result<Unit>& result) {
+            isFileOutdated_ = isFileOutdated_ && glance != document_.sharedGlance();
             schemas_ = schemas;
             if (result) {
                 adopt(result.value());

@@ -82,6 +82,7 @@ private:
     SelectionModel& selection_;
     Unit unit_;
     std::shared_ptr<const void> schemas_; // by which its content was decoded
+    bool isFileOutdated_ = false;         // the followed topic has changed since the unit's file was opened
     bool loading_ = false;
     std::uint64_t mostDecompressed_ = kMostDecompressed;
     struct Raised { // the batch that may be decompressed whole

@@ -169,6 +169,11 @@ ShownTopic::ShownTopic(Document& document)
     , log_(std::make_shared<const TopicLog>())
 {
     connect(&document, &Document::glanceReady, this, &ShownTopic::forget);
+    connect(&document, &Document::topicLogsChanged, this, [this] {
+        if (state_ != State::Outdated) {
+            read();
+        }
+    });
     connect(&ScopeRecords::of(document), &ScopeRecords::replicasChanged, this, &ShownTopic::forget);
 }
 
@@ -181,32 +186,38 @@ void ShownTopic::forget()
 
 void ShownTopic::request()
 {
-    if (state_ != State::Outdated || !isWholeTopicInView(document_)) {
-        return;
+    if (state_ == State::Outdated && isWholeTopicInView(document_)) {
+        read();
+        emit changed();
     }
+}
+
+void ShownTopic::read()
+{
     const std::shared_ptr<const core::RecordList> list = ScopeRecords::of(document_).list();
     TopicLog named{.topic = topicInView(document_)};
     for (const std::string& name : list->names()) {
         named.partitions.push_back({.name = name, .label = partitionLabel(name, named.topic)});
     }
-    log_ = std::make_shared<const TopicLog>(std::move(named));
+    if (state_ == State::Outdated) { // the lanes of a followed topic stay until the new ones are there
+        log_ = std::make_shared<const TopicLog>(named);
+    }
     state_ = State::Reading;
 
     using Shared = std::shared_ptr<const TopicLog>;
     document_.run<Shared>(
         this, QStringLiteral("topic"), QString(),
-        [list, asked = log_](const core::RunContext& context) { return readTopicLog(*asked, *list, context); },
-        [this, asked = log_](const core::Result<Shared>& read) {
+        [list, named](const core::RunContext& context) { return readTopicLog(named, *list, context); },
+        [this, asked = log_](const core::Result<Shared>& result) {
             if (log_ != asked) { // another place is in view by now
                 return;
             }
             state_ = State::Read;
-            if (read) {
-                log_ = read.value();
+            if (result) {
+                log_ = result.value();
             }
             emit changed();
         });
-    emit changed();
 }
 
 } // namespace ui

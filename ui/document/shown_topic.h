@@ -66,7 +66,7 @@ public:
     /// Reads the topic in view, unless that was done. It takes a look at every segment, so only those who show it ask.
     void request();
     bool isReading() const { return state_ == State::Reading; }
-    /// Never null. While it is being read, its partitions have only their names.
+    /// Never null. While it is first read, its partitions have only their names.
     const std::shared_ptr<const TopicLog>& log() const { return log_; }
 
 signals:
@@ -77,6 +77,7 @@ private:
 
     explicit ShownTopic(Document& document);
     void forget();
+    void read();
 
     Document& document_;
     State state_ = State::Outdated;

@@ -84,7 +84,7 @@ FollowBar::FollowBar(const ViewContext& context, QWidget* parent)
     hide();
     timer_.setInterval(core::kFollowIntervalMs);
     connect(&timer_, &QTimer::timeout, this, &FollowBar::poll);
-    connect(&context.pages, &Pages::followToggled, this, [this] { setFollowing(!follower_); });
+    connect(&context.pages, &Pages::followToggled, this, [this] { setFollowing(!isOn()); });
     // Queued, because the workspace first resets the selection.
     connect(&context.document, &Document::glanceReady, this, &FollowBar::resumeAfterReload, Qt::QueuedConnection);
 }
@@ -93,27 +93,32 @@ void FollowBar::setFollowing(bool on)
 {
     Document& document = context_.document;
     follower_.reset();
+    topicWatch_.reset();
     timer_.stop();
     paused_ = false;
-    if (on && document.canFollow()) {
+    events_.clear();
+    warning_ = {};
+    if (on && document.canFollow() && document.isLogDir()) {
+        topicWatch_.emplace(document);
+        path_ = document.place();
+        timer_.start();
+    } else if (on && document.canFollow()) {
         follower_.emplace(*document.partition(), document.glance().logEnd);
         path_ = document.placePath();
-        events_.clear();
-        warning_ = {};
         batches_ = 0;
         // Stale: the files have changed since the document read them.
         reloadDue_ = startedStale_ = document.isStale();
         timer_.start();
         selectEnd();
     }
-    document.setFollowing(follower_.has_value());
-    setVisible(follower_.has_value());
+    document.setFollowing(isOn());
+    setVisible(isOn());
     retranslate();
 }
 
 void FollowBar::setPaused(bool paused)
 {
-    if (!follower_ || std::exchange(paused_, paused) == paused) {
+    if (!isOn() || std::exchange(paused_, paused) == paused) {
         return;
     }
     retranslate();
@@ -126,8 +131,15 @@ void FollowBar::setPaused(bool paused)
 void FollowBar::poll()
 {
     Document& document = context_.document;
+    if (topicWatch_) {
+        if (!paused_ && document.isLogDir() && document.stage() != Document::Stage::Opening) {
+            topicWatch_->poll();
+        }
+        return;
+    }
+
     // If the document has gone to another partition, resumeAfterReload() ends the following.
-    if (polling_ || document.stage() == Document::Stage::Opening || !document.canFollow() ||
+    if (polling_ || document.stage() == Document::Stage::Opening || document.isLogDir() || !document.canFollow() ||
         document.placePath() != path_) {
         return;
     }
@@ -199,11 +211,14 @@ void FollowBar::resumeAfterReload()
 {
     const Document& document = context_.document;
     const std::optional<Selection> kept = std::exchange(kept_, std::nullopt);
+    if (topicWatch_ && (!document.isLogDir() || !document.canFollow() || document.place() != path_)) {
+        setFollowing(false);
+    }
     if (!follower_) {
         return;
     }
 
-    if (!document.canFollow() || document.placePath() != path_) {
+    if (document.isLogDir() || !document.canFollow() || document.placePath() != path_) {
         setFollowing(false);
     } else if (startedStale_) {
         setFollowing(true);
@@ -218,7 +233,7 @@ void FollowBar::resumeAfterReload()
 
 void FollowBar::selectEnd()
 {
-    if (!context_.pages.appliedFilter().empty()) { // the list selects its newest match
+    if (context_.document.isLogDir() || !context_.pages.appliedFilter().empty()) { // the list selects its newest row
         return;
     }
     const Document& document = context_.document;
@@ -239,18 +254,29 @@ void FollowBar::showHistory()
     menu->popup(history_->mapToGlobal(history_->rect().bottomLeft()));
 }
 
-void FollowBar::retranslate()
+QString FollowBar::stateSentence() const
 {
+    if (topicWatch_) {
+        return paused_ ? tr("Following is paused. The list has only the records that were newest then.")
+                       : tr("Following the newest records of all partitions. The findings cover only the data present "
+                            "at the last check.");
+    }
     const QString state =
         paused_ ? tr("Scrolling is paused. New batches: %1.")
                 : tr("Following the log. New batches: %1. The findings cover only the data present at the last check.");
+    return state.arg(formatCount(batches_));
+}
+
+void FollowBar::retranslate()
+{
     QStringList sentences = {localized(warning_), events_.empty() ? QString() : localized(events_.front().message),
-                             state.arg(formatCount(batches_))};
+                             stateSentence()};
     sentences.removeDuplicates();
     line_->setAnswer(sentences.join(u' ').simplified(), warning_.empty() ? Look::Info : Look::Loss);
     setAccessibleName(line_->sentence());
     offerButton(resume_, paused_ ? tr("Show newest") : QString());
     history_->setText(tr("Events…"));
+    history_->setVisible(!topicWatch_);
     history_->setEnabled(!events_.empty());
 }
 

@@ -1,5 +1,6 @@
 #pragma once
 // Follow mode of the Records page. Appended batches extend what is shown; any other change reloads the partition.
+// Of a whole topic, the page lists the newest records again after each change.
 
 #include <QTimer>
 #include <QWidget>
@@ -10,6 +11,7 @@
 #include "core/query/follow.h"
 #include "ui/document/selection.h"
 #include "ui/document/view.h"
+#include "ui/log/topic_watch.h"
 
 class QPushButton;
 
@@ -24,9 +26,11 @@ public:
     FollowBar(const ViewContext& context, QWidget* parent);
 
     void setFollowing(bool on);
-    /// While paused, new records are listed, but the list and the selection stay where they are.
+    /// While paused, new records are listed, but the list and the selection stay where they are. The list of a topic
+    /// stands still, because new records would push its rows out.
     void setPaused(bool paused);
-    bool keepsNewestInView() const { return follower_ && !paused_; }
+    bool keepsNewestInView() const { return isOn() && !paused_; }
+    bool followsTopic() const { return topicWatch_.has_value(); }
     void retranslate();
 
 signals:
@@ -38,6 +42,8 @@ private:
         core::Text message = {};
     };
 
+    bool isOn() const { return follower_ || topicWatch_; }
+    QString stateSentence() const;
     void poll();
     void apply(const FollowPoll& polled);
     void resumeAfterReload();
@@ -49,8 +55,9 @@ private:
     QPushButton* resume_;
     QPushButton* history_;
     QTimer timer_;
-    QString path_;
-    std::optional<core::LogFollower> follower_; // nothing: not following
+    QString path_;                              // of the partition, or the place() of the topic
+    std::optional<core::LogFollower> follower_; // while a partition is followed
+    std::optional<TopicWatch> topicWatch_;      // while a topic is
     std::deque<Event> events_;                  // newest first
     core::Text warning_;                        // the last event that is not routine; a later roll must not hide it
     std::optional<Selection> kept_;             // across a reload; nothing: go to the end

@@ -4,6 +4,7 @@
 #include <QEvent>
 #include <QHeaderView>
 #include <QPainter>
+#include <QPointer>
 #include <QScrollBar>
 
 #include "core/query/find_query.h"
@@ -44,8 +45,7 @@ using ListRows = core::ListQuery::Rows;
 constexpr int kBytesMode = 3; // the modes before it are those of ListRows
 constexpr int kTypingPauseMs = 250;
 constexpr int kMostReadingLines = 3;
-constexpr int kWidthForOneRow = 940; // of the filter and all buttons
-constexpr int kWidthForModesAndFilter = 760;
+constexpr int kWidthForOneRow = 840; // of the filter and all buttons
 
 core::ShownZone zoneOfRows()
 {
@@ -82,17 +82,20 @@ LogView::LogView(const ViewContext& context, QWidget* parent)
     , list_(new QWidget(this))
     , table_(new RecordTable(*model_, list_))
     , bytes_(new ByteRowsPage(context, this))
+    , filterBar_(new QWidget(this))
     , bar_(new QWidget(this))
-    , filter_(new FilterField(bar_))
+    , filter_(new FilterField(filterBar_))
     , help_(filter_->addAction(icon(QStringLiteral("info")), QLineEdit::TrailingPosition))
     , count_(new ElidedLabel(bar_))
     , readingLabel_(new ElidedLabel(bar_))
     , adviceLabel_(new ElidedLabel(bar_))
-    , otherReadingButton_(newButton(bar_, "log.otherReading", [this] { useSearch(QString::fromStdString(otherReading_.value_or(core::OtherReading()).search)); }))
+    , otherReadingButton_(
+          newButton(bar_, "log.otherReading",
+                    [this] { useSearch(QString::fromStdString(otherReading_.value_or(core::OtherReading()).search)); }))
     , timeLinks_(new TimeLinks(bar_))
-    , rows_(new ChoiceButtons(kBytesMode + 1, bar_))
-    , followButton_(newButton(bar_, "log.follow", [this] { context_.pages.toggleFollow(); }))
-    , exportButton_(newButton(bar_, "log.export", [this] { showExportMenu(); }))
+    , rows_(new ChoiceButtons(kBytesMode + 1, filterBar_))
+    , followButton_(newButton(filterBar_, "log.follow", [this] { context_.pages.toggleFollow(); }))
+    , exportButton_(newButton(filterBar_, "log.export", [this] { showExportMenu(); }))
     , followBar_(new FollowBar(context, this))
     , recordActions_(new RecordActions(context, this))
 {
@@ -149,9 +152,10 @@ LogView::LogView(const ViewContext& context, QWidget* parent)
         selectionMoved_ = origin != this;
         keeping_ = false;
         choosesFirst_ = choosesFirst_ && origin == nullptr;
-        choosesMatch_ = false;
-        mustShow_ = qobject_cast<Navigator*>(origin) != nullptr && (place.length > 0 || selectedAbsent()) &&
-                    place.finding.isEmpty();
+        const bool isNavigation = qobject_cast<Navigator*>(origin) != nullptr;
+        mustShow_ = isNavigation && (place.length > 0 || selectedAbsent()) && place.finding.isEmpty();
+        // A partition that was opened with a filter goes to its start again when its check ends.
+        choosesMatch_ = choosesMatch_ && isNavigation && !mustShow_;
     });
     // Queued, because the unit may change before the slot above has heard who moved the selection.
     connect(&unit_, &SelectedUnit::changed, this, &LogView::followSelection, Qt::QueuedConnection);
@@ -162,7 +166,17 @@ LogView::LogView(const ViewContext& context, QWidget* parent)
     registerActions();
     restart();
     onRestyle(this, [this] { retranslate(); });
-    onEvent(this, {QEvent::Resize}, [this] { fitToWidth(); });
+    onEvent(filterBar_, {QEvent::Resize}, [this] { fitToWidth(); });
+    onEvent(this, {QEvent::Show, QEvent::Hide}, [this, bar = QPointer(filterBar_)] {
+        if (bar != nullptr) {
+            bar->setVisible(isVisible());
+        }
+    });
+}
+
+LogView::~LogView()
+{
+    delete filterBar_;
 }
 
 void LogView::layOut()
@@ -176,13 +190,16 @@ void LogView::layOut()
         label->setSizePolicy(QSizePolicy::Maximum, QSizePolicy::Fixed);
     }
 
-    filterRow_ = layRow(nullptr, {rows_, {filter_, 1}, followButton_, exportButton_}, {}, 8);
+    filterRow_ = layRow(filterBar_, {rows_, {filter_, 1}, followButton_, exportButton_}, {10, 5, 10, 5}, 8);
+    filterBar_->setObjectName(QStringLiteral("log.filterBar"));
+    filterBar_->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Fixed);
+    setGround(filterBar_, Tint::Window, Qt::BottomEdge);
     countRow_ = layRow(nullptr, {count_, readingLabel_, boxStretch(0), timeLinks_}, {2, 0, 0, 0}, 8);
     QBoxLayout* const adviceRow = layRow(nullptr, {adviceLabel_, otherReadingButton_, boxStretch(0)}, {2, 0, 0, 0}, 8);
-    layColumn(bar_, {filterRow_, countRow_, adviceRow}, {10, 5, 10, 4}, 4);
-    setGround(bar_, Tint::Window, Qt::BottomEdge);
+    layColumn(bar_, {countRow_, adviceRow}, {10, 3, 10, 3}, 4);
+    setGround(bar_, Tint::Base, Qt::BottomEdge);
     layRow(list_, {{table_, 1}, table_->listScrollBar()});
-    layColumn(this, {bar_, followBar_, {list_, 1}, {bytes_, 1}});
+    layColumn(this, {filterBar_, bar_, followBar_, {list_, 1}, {bytes_, 1}});
     bytes_->hide();
     rows_->setObjectName(QStringLiteral("log.mode"));
     setTabOrder(exportButton_, otherReadingButton_);
@@ -239,25 +256,20 @@ void LogView::showAllRecords()
     }
 }
 
-/// In a narrow page, buttons move to the second line and leave their room to the filter. The modes keep their place as
-/// long as they can, because Bytes widens the page, and they would jump away from the pointer that chose it.
+/// In a narrow window, the modes move to the second line and leave their room to the filter.
 void LogView::fitToWidth()
 {
-    const bool movesModes = width() < scaled(kWidthForModesAndFilter);
-    const bool movesActions = !movesModes && width() < scaled(kWidthForOneRow);
-
-    const auto place = [this](QWidget* widget, bool isInSecondLine, int indexInFirstLine) {
-        if (isInSecondLine && filterRow_->indexOf(widget) >= 0) {
-            filterRow_->removeWidget(widget);
-            countRow_->addWidget(widget);
-        } else if (!isInSecondLine && countRow_->indexOf(widget) >= 0) {
-            countRow_->removeWidget(widget);
-            filterRow_->insertWidget(indexInFirstLine, widget);
-        }
-    };
-    place(rows_, movesModes, 0);
-    place(followButton_, movesActions, filterRow_->count());
-    place(exportButton_, movesActions, filterRow_->count());
+    const bool isNarrow = filterBar_->width() < scaled(kWidthForOneRow);
+    if (isNarrow == bar_->isAncestorOf(rows_)) {
+        return;
+    }
+    if (isNarrow) {
+        countRow_->addWidget(rows_);
+    } else {
+        filterRow_->insertWidget(0, rows_);
+    }
+    rows_->show();
+    showState();
 }
 
 void LogView::connectList()
@@ -290,12 +302,14 @@ void LogView::connectList()
     });
     connect(table_, &RowTable::sortRequested, this, [this] {
         sortsForFilter_ = false;
+        if (std::exchange(followsTopic_, false)) { // any other order needs all records of the topic
+            followBar_->setFollowing(false);
+        }
         applyListing(table_->sortColumn() < 0);
     });
     table_->horizontalHeader()->setContextMenuPolicy(Qt::CustomContextMenu);
-    connect(table_->horizontalHeader(), &QWidget::customContextMenuRequested, this, [this](const QPoint& point) {
-        showColumnMenu(table_->horizontalHeader()->mapToGlobal(point));
-    });
+    connect(table_->horizontalHeader(), &QWidget::customContextMenuRequested, this,
+            [this](const QPoint& point) { showColumnMenu(table_->horizontalHeader()->mapToGlobal(point)); });
     connect(table_, &RecordTable::endRequested, this, &LogView::goToEnd);
     connect(table_, &RecordTable::scrolled, this, &LogView::showState);
     connect(table_, &RecordTable::fieldRemovalRequested, this, &LogView::removeField);
@@ -307,10 +321,13 @@ void LogView::connectList()
 /// Going to any record but the newest pauses following, and scrolling back to the end resumes it.
 void LogView::connectFollowing()
 {
-    connect(&context_.document, &Document::followingChanged, this, [this] {
-        retranslate();
-        later_.start();
+    connect(&context_.document, &Document::followingChanged, this, &LogView::takeFollowing);
+    connect(&context_.document, &Document::topicLogsChanged, this, [this] {
+        hasOldTopicRows_ = true;
+        renewTopicRows();
     });
+    connect(model_, &RecordListModel::readFinished, this, &LogView::renewTopicRows);
+    connect(followBar_, &FollowBar::resumed, this, &LogView::renewTopicRows);
     connect(&context_.document, &Document::logGrew, this, [this] {
         model_->extend();
         matches_.countAgain();
@@ -324,6 +341,25 @@ void LogView::connectFollowing()
             followBar_->setPaused(true);
         }
     });
+}
+
+/// The new records of a topic lie at the ends of all its partitions, so following it needs another listing.
+void LogView::takeFollowing()
+{
+    if (std::exchange(followsTopic_, followBar_->followsTopic()) != followBar_->followsTopic()) {
+        sortsForFilter_ = true;
+        applyListing(true);
+    }
+    retranslate();
+    later_.start();
+}
+
+/// Waits for a running read. On a busy topic, each would otherwise be stopped by the next.
+void LogView::renewTopicRows()
+{
+    if (followBar_->keepsNewestInView() && !model_->isReading() && std::exchange(hasOldTopicRows_, false)) {
+        model_->readAgain(0);
+    }
 }
 
 void LogView::registerActions()
@@ -472,7 +508,7 @@ void LogView::applyListing(bool keepSelection)
         searchTopic_ = topic_.value_or(std::string());
     }
     if (isNewSearch || sortsForFilter_) {
-        sortByTimeIfAsked(!askedTime.isEmpty());
+        sortByTimeIfAsked(followsTopic_ || !askedTime.isEmpty());
     }
     reading_ = parsed.reading;
     fault_ = parsed.fault.value_or(core::Text());
@@ -484,12 +520,14 @@ void LogView::applyListing(bool keepSelection)
     showMode();
 
     const bool hasOtherFields = model_->listing().fields != fields_;
-    model_->reset({.query = {.filter = parsed.filter, .rows = showsBytes_ ? ListRows::Records : static_cast<ListRows>(rows_->chosen())},
+    model_->reset({.query = {.filter = parsed.filter,
+                             .rows = showsBytes_ ? ListRows::Records : static_cast<ListRows>(rows_->chosen())},
                    .form = form_,
                    .sortColumn = table_->sortColumn(),
                    .descending = table_->isDescending(),
                    .fields = fields_,
-                   .markedTime = askedTime});
+                   .markedTime = askedTime,
+                   .onlyNewest = followsTopic_ && sortsForFilter_});
     if (hasOtherFields) {
         table_->arrangeFieldColumns();
     }
@@ -594,8 +632,10 @@ void LogView::showReading()
     setInk(readingLabel_, Tints::current().color(Tint::Text2));
     const core::MatchCount& count = matches_.count();
     const core::TimeCondition* const time = countedTime();
-    const QString reading = time != nullptr ? whenWrittenText(*time, count.times, static_cast<int>(count.rows)) : localized(reading_);
-    const QString unsearched = count.unsearched > 0 ? localized(core::unsearchedValuesNote(count.unsearched)) : QString();
+    const QString reading =
+        time != nullptr ? whenWrittenText(*time, count.times, static_cast<int>(count.rows)) : localized(reading_);
+    const QString unsearched =
+        count.unsearched > 0 ? localized(core::unsearchedValuesNote(count.unsearched)) : QString();
     readingLabel_->setText(paragraphOf({unsearched, reading}));
     timeLinks_->setSearch(search_, model_->listing().query.filter, count.times);
 
@@ -643,22 +683,33 @@ QString LogView::countSentence() const
                          : tr("%Ln match(es)", nullptr, number);
 }
 
+QString LogView::placeholderText() const
+{
+    if (model_->isStopped()) {
+        return tr("Stopped before all records were read. Press Enter in the filter to start again.");
+    }
+    if (model_->isReading() || !model_->hasStart() || !model_->hasEnd()) {
+        return {};
+    }
+    if (model_->listing().query.filter.empty()) {
+        return tr("There are no records.");
+    }
+    return followsTopic_ ? tr("None of the newest records matches the filter.") : tr("No record matches the filter.");
+}
+
 void LogView::showState()
 {
     showReading();
-    const bool filtered = !model_->listing().query.filter.empty();
-    const bool complete = !model_->isReading() && model_->hasStart() && model_->hasEnd();
     setInk(count_, fault_.empty() ? Tints::current().color(Tint::Text) : Tints::current().foreground(Look::Loss));
     count_->setText(countSentence());
     for (QWidget* const label : {count_, readingLabel_}) { // Bytes needs the line only for a filter
         label->setVisible(!showsBytes_ || !search_.empty());
     }
     count_->setMinimumWidth(reading_.empty() ? 0 : std::min(count_->sizeHint().width(), width() / 3));
-    table_->setPlaceholder(model_->isStopped()
-                               ? tr("Stopped before all records were read. Press Enter in the filter to start again.")
-                           : !complete ? QString()
-                           : filtered  ? tr("No record matches the filter.")
-                                       : tr("There are no records."));
+    // Without a filter, only a single partition is counted.
+    const bool hasCount = !showsBytes_ && (!context_.document.isLogDir() || !count_->text().isEmpty());
+    bar_->setVisible(hasCount || !search_.empty() || bar_->isAncestorOf(rows_));
+    table_->setPlaceholder(placeholderText());
     context_.actions.refresh();
     emit loadedChanged();
 }
@@ -707,7 +758,7 @@ void LogView::followSelection()
     }
     if (keepsNewestInView()) {
         selectionMoved_ = false;
-        if (matches_.isFiltered() && model_->hasEnd() && model_->rowCount() > 0) {
+        if ((matches_.isFiltered() || followsTopic_) && model_->hasEnd() && model_->rowCount() > 0) {
             table_->markRow(model_->rowCount() - 1);
             context_.selection.replace(model_->at(model_->rowCount() - 1).selection, this);
         } else {
@@ -759,7 +810,7 @@ void LogView::chooseMatch()
 
 bool LogView::keepsNewestInView() const
 {
-    return followBar_->keepsNewestInView() && model_->listing().sortColumn < 0;
+    return followBar_->keepsNewestInView() && (model_->listing().sortColumn < 0 || model_->listing().onlyNewest);
 }
 
 /// The newest record may not match the filter, so the list goes to its own end instead of to the selection.
@@ -783,6 +834,9 @@ void LogView::showSelection()
     const RecordListModel::Listing& listing = model_->listing();
     const bool narrowed = !listing.query.filter.empty() || listing.query.rows == ListRows::ReadCommitted;
     if (std::exchange(mustShow_, false) && place && row < 0 && (narrowed || listing.sortColumn >= 0)) {
+        if (followsTopic_) {
+            followBar_->setFollowing(false);
+        }
         filter_->clear();
         showAllRecords();
         table_->horizontalHeader()->setSortIndicator(-1, Qt::AscendingOrder);
@@ -889,6 +943,7 @@ void LogView::retranslate()
     for (QWidget* const button : {followButton_, exportButton_, otherReadingButton_}) {
         button->setFixedHeight(scaled(24));
     }
+    count_->setMinimumHeight(scaled(PanelHeader::kSlimHeight) - 6); // with the margins, as the header of Fields
     count_->setFont(bold(secondaryFont()));
     readingLabel_->setFont(secondaryFont());
     exportButton_->setText(tr("Export…"));

@@ -45,12 +45,15 @@ class LogView : public View {
     Q_OBJECT
 public:
     LogView(const ViewContext& context, QWidget* parent);
+    ~LogView() override;
 
     bool isLoaded() const override;
 
     RecordListModel& model() const { return *model_; }
     RecordTable* table() const { return table_; }
     FilterField* filterField() const { return filter_; }
+    /// The modes, the filter, Follow and Export. It may be moved into a wider layout, but still belongs to this page.
+    QWidget* filterBar() const { return filterBar_; }
     QString countText() const;
     /// The line below the filter.
     QString readingText() const;
@@ -74,6 +77,9 @@ private:
     void fitToWidth();
     void connectList();
     void connectFollowing();
+    void takeFollowing();
+    void renewTopicRows();
+    QString placeholderText() const;
     void registerActions();
     void restart();
     void dropFilterOfOtherTopic();
@@ -126,7 +132,8 @@ private:
     QWidget* list_; // the table with its scroll bar
     RecordTable* table_;
     ByteRowsPage* bytes_;
-    QWidget* bar_;
+    QWidget* filterBar_;
+    QWidget* bar_; // the count, and how the filter was understood
     QBoxLayout* filterRow_ = nullptr;
     QBoxLayout* countRow_ = nullptr;
     FilterField* filter_;
@@ -150,9 +157,11 @@ private:
     core::Text fault_;                               // of the filter
     core::Text reading_;                             // how it was understood
     std::optional<core::OtherReading> otherReading_; // one with matches, if the filter has none
-    std::string searchTopic_; // in view when the filter was typed; empty: several
-    core::ShownZone zone_ = core::ShownZone::Utc; // in which the filter was read
-    bool sortsForFilter_ = false; // the filter, and not the user, has sorted the list
+    std::string searchTopic_;                        // in view when the filter was typed; empty: several
+    core::ShownZone zone_ = core::ShownZone::Utc;    // in which the filter was read
+    bool sortsForFilter_ = false;                    // the filter, and not the user, has sorted the list
+    bool followsTopic_ = false;
+    bool hasOldTopicRows_ = false; // the followed topic has changed since they were read
     bool showsBytes_ = false;
     bool seeksOtherReading_ = false;
     bool choosesFirst_ = false; // as soon as there is a match

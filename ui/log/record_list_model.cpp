@@ -28,6 +28,7 @@ constexpr std::size_t kPageRows = 400;
 constexpr int kRowsAhead = 200;
 constexpr std::uint64_t kBytesPerRead = std::uint64_t{8} << 20; // few enough to show rare matches at once
 constexpr std::size_t kSortedBytes = 100;                       // of a key or value
+constexpr std::size_t kNewestRows = 200;                        // of a topic that is followed
 
 using SortKey = std::pair<std::int64_t, std::string>; // the text decides between equal numbers
 
@@ -132,21 +133,51 @@ public:
     void after(const core::ListPlace& from) { read(from, list.end(), kPageRows, kBytesPerRead); }
 
     /// Reads the whole list, and keeps the kMaxRows rows that sort first.
-    void sorted()
+    void sorted() { keepFirst({Part{.to = list.end()}}, kMaxRows, listing.descending); }
+
+    /// Merges the ends of all partitions, with the newest row last. Its time does not depend on the size of the logs.
+    void newest()
     {
-        const bool descending = listing.descending;
+        std::vector<Part> ends;
+        for (std::size_t partition = 0; partition < list.names().size(); ++partition) {
+            // A list of its own keeps the search from going on into the partitions before this one.
+            const core::RecordList alone({list.names()[partition]}, [&](std::size_t, const core::RunContext& run) {
+                return list.open(partition, run);
+            });
+            if (const auto edge = alone.findBack(listing.query, alone.end(), kNewestRows, context, kBytesPerRead)) {
+                ends.push_back({.from = edge.value().place, .to = {.partition = partition + 1}});
+                ends.back().from.partition = partition;
+            }
+        }
+
+        keepFirst(ends, kNewestRows, /*descending=*/true);
+        std::ranges::reverse(found.rows);
+        found.anchor = static_cast<int>(found.rows.size());
+    }
+
+private:
+    struct Part {
+        core::ListPlace from = {};
+        core::ListPlace to = {};
+    };
+
+    void keepFirst(const std::vector<Part>& parts, std::size_t rows, bool descending)
+    {
         const auto precedes = [descending](const auto& a, const auto& b) { return descending ? b < a : a < b; };
         std::map<std::pair<SortKey, core::ListPlace>, ListRow, decltype(precedes)> first(precedes);
-        std::ignore = list.read(listing.query, {}, list.end(), context, [&](const core::ListEntry& entry) {
+        const auto take = [&](const core::ListEntry& entry) {
             const std::pair key(sortKey(entry), entry.place);
-            if (first.size() < kMaxRows || precedes(key, first.rbegin()->first)) {
+            if (first.size() < rows || precedes(key, first.rbegin()->first)) {
                 first.emplace(key, rowOf(entry));
             }
-            if (first.size() > kMaxRows) {
+            if (first.size() > rows) {
                 first.erase(std::prev(first.end()));
             }
             return true;
-        });
+        };
+        for (const Part& part : parts) {
+            std::ignore = list.read(listing.query, part.from, part.to, context, take);
+        }
 
         found = {.front = {.last = true}, .back = {.place = list.end(), .last = true}};
         for (auto& [key, row] : first) {
@@ -154,7 +185,6 @@ public:
         }
     }
 
-private:
     SortKey sortKey(const core::ListEntry& entry) const
     {
         if (listing.sortColumn < ColumnCount) {
@@ -328,8 +358,12 @@ void RecordListModel::seek(const Target& target)
     target_ = target;
     const bool sorted = listing_.sortColumn >= 0;
     run(
-        sorted ? tr("Sorting records") : QString(),
+        sorted && !listing_.onlyNewest ? tr("Sorting records") : QString(),
         [target, sorted](Reader& reader) {
+            if (reader.listing.onlyNewest) {
+                reader.newest();
+                return;
+            }
             if (sorted) {
                 reader.sorted();
                 return;

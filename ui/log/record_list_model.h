@@ -44,6 +44,7 @@ public:
         bool descending = false;
         std::vector<core::RecordField> fields = {};
         QString markedTime = {}; // the part of each row's time that the filter asks for, such as "14:32"
+        bool onlyNewest = false; // of a list that is sorted by time: read only the end of each partition
     };
     /// Finds a place in a job.
     using Target = std::function<core::ListPlace(const core::RecordList&, const core::RunContext&)>;

@@ -16,6 +16,7 @@
 #include "ui/look/fonts.h"
 #include "ui/look/widgets.h"
 #include "ui/look/words.h"
+#include "ui/timeline/zoom_keys.h"
 
 namespace ui {
 
@@ -678,16 +679,6 @@ void TimelineCanvas::keyPressEvent(QKeyEvent* event)
                 scale().left());
         }
         break;
-    case Qt::Key_Plus:
-    case Qt::Key_Equal:
-        zoomIn();
-        break;
-    case Qt::Key_Minus:
-        zoomOut();
-        break;
-    case Qt::Key_0:
-        fit();
-        break;
     case Qt::Key_Backspace:
         zoomBack();
         break;
@@ -698,7 +689,9 @@ void TimelineCanvas::keyPressEvent(QKeyEvent* event)
         }
         break;
     default:
-        QWidget::keyPressEvent(event);
+        if (!zoomByKey(*this, event->key())) {
+            QWidget::keyPressEvent(event);
+        }
     }
 }
 

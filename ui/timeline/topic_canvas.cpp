@@ -8,6 +8,7 @@
 #include "ui/look/widgets.h"
 #include "ui/look/words.h"
 #include "ui/timeline/timeline_painter.h"
+#include "ui/timeline/zoom_keys.h"
 
 namespace ui {
 
@@ -37,11 +38,17 @@ TopicCanvas::TopicCanvas(QWidget* parent)
 
 void TopicCanvas::setLog(std::shared_ptr<const TopicLog> log, bool isReading)
 {
+    // A topic that is followed keeps its zoom.
+    const bool hasGrown =
+        log_->times && log->times && log_->topic == log->topic && log_->partitions.size() == log->partitions.size();
     log_ = std::move(log);
     isReading_ = isReading;
     faults_.clear();
     chosen_.reset();
-    fit();
+    if (!hasGrown) {
+        fit();
+    }
+    update();
 }
 
 void TopicCanvas::setMatches(const core::MatchTimes& matches)
@@ -343,16 +350,6 @@ void TopicCanvas::keyPressEvent(QKeyEvent* event)
     case Qt::Key_Right:
         pan((key == Qt::Key_Left ? -1 : 1) * scale().width() * kTopicPanShare);
         break;
-    case Qt::Key_Plus:
-    case Qt::Key_Equal:
-        zoomIn();
-        break;
-    case Qt::Key_Minus:
-        zoomOut();
-        break;
-    case Qt::Key_0:
-        fit();
-        break;
     case Qt::Key_Return:
     case Qt::Key_Enter:
         if (focusedLane_) {
@@ -360,7 +357,9 @@ void TopicCanvas::keyPressEvent(QKeyEvent* event)
         }
         break;
     default:
-        QWidget::keyPressEvent(event);
+        if (!zoomByKey(*this, key)) {
+            QWidget::keyPressEvent(event);
+        }
     }
 }
 

@@ -7,9 +7,9 @@
 
 #include "ui/window/whereabouts.h"
 
-#include <QLineEdit>
-
 #include "ui/document/names.h"
+#include "ui/log/log_view.h"
+#include "ui/look/filter_field.h"
 #include "ui/timeline/timeline_canvas.h"
 #include "ui/window/workspace.h"
 
@@ -68,9 +68,8 @@ QVariantMap whereaboutsOf(Workspace& workspace)
     // The plan page is not restored, because a plan is about the files as they were when it was made.
     QVariantMap stored{{u"place"_s, workspace.document().place()},
                        {u"page"_s, workspace.page() == u"plan" ? QString() : workspace.page()}};
-    const View* const records = workspace.view(u"log"_s);
-    if (const auto* const filter = records != nullptr ? records->findChild<QLineEdit*>(u"filter"_s) : nullptr) {
-        stored[u"filter"_s] = filter->text();
+    if (const auto* const records = qobject_cast<const LogView*>(workspace.view(u"log"_s))) {
+        stored[u"filter"_s] = records->filterField()->text();
     }
     if (const auto* const canvas = workspace.timeline()->findChild<TimelineCanvas*>(); canvas->isZoomed()) {
         stored[u"from"_s] = qint64{canvas->offsets().from};

@@ -364,6 +364,7 @@ std::vector<QWidget*> WindowActions::panes() const
         all.push_back(workspace()->tabs());
         all.push_back(window_.layoutOfDocks().dock(QString::fromLatin1("files"))->widget());
         all.push_back(workspace()->timeline());
+        all.push_back(workspace()->findChild<QWidget*>(u"log.filterBar"_s));
         if (View* page = workspace()->view(workspace()->page())) {
             all.push_back(page);
         }

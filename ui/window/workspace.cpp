@@ -12,6 +12,7 @@
 #include <tuple>
 
 #include "ui/bytes/byte_rows_page.h"
+#include "ui/bytes/fields_panel.h"
 #include "ui/document/change_work.h"
 #include "ui/document/names.h"
 #include "ui/document/shown_topic.h"
@@ -19,6 +20,7 @@
 #include "ui/log/record_actions.h"
 #include "ui/look/fonts.h"
 #include "ui/look/icons.h"
+#include "ui/look/link_button.h"
 #include "ui/look/state_page.h"
 #include "ui/look/widgets.h"
 #include "ui/look/words.h"
@@ -309,7 +311,7 @@ void Workspace::showOpeningPage()
         return;
     }
     if (const QString opening = openingPageOf(*document_); opening != page_) {
-        const bool hadFocus = stack_->isAncestorOf(window()->focusWidget());
+        const bool hadFocus = isAncestorOf(window()->focusWidget());
         page_.clear(); // so that Back does not lead to the page that is left
         showPage(opening);
         selectFirst();
@@ -374,11 +376,27 @@ View* Workspace::makeView(const ViewSpec& spec)
     if (view == nullptr) {
         view = spec.make(*context_, stack_);
         stack_->addWidget(view);
-        if (const auto* const records = qobject_cast<LogView*>(view)) { // Bytes has other panels than the list
-            connect(records, &LogView::modeChanged, this, [this] { emit pageChanged(page_); });
+        if (auto* const records = qobject_cast<LogView*>(view)) {
+            adoptRecordsPage(*records);
         }
     }
     return view;
+}
+
+/// The filter bar spans the list and the pane beside it, and Fields leads to the mode Bytes.
+void Workspace::adoptRecordsPage(LogView& records)
+{
+    auto* const column = static_cast<QBoxLayout*>(layout());
+    column->insertWidget(column->indexOf(paneArea_), records.filterBar());
+    records.filterBar()->hide(); // the page shows it along with itself
+
+    LinkButton* const link = static_cast<FieldsPanel*>(paneArea_->panel(QStringLiteral("fields")))->bytesLink();
+    connect(link, &LinkButton::clicked, &records, &LogView::showBytes);
+    connect(this, &Workspace::pageChanged, &records,
+            [this, link] { link->setVisible(page_ == u"log" && !showsBytesMode()); });
+
+    // Bytes has other panels than the list.
+    connect(&records, &LogView::modeChanged, this, [this] { emit pageChanged(page_); });
 }
 
 void Workspace::focusPage()

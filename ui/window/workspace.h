@@ -16,6 +16,7 @@ class QTabBar;
 
 namespace ui {
 
+class LogView;
 class PaneArea;
 class StatePage;
 
@@ -67,6 +68,7 @@ private:
     void showTab(int tab);
     int tabOf(const QString& id) const;
     void addTab(const ViewSpec& spec);
+    void adoptRecordsPage(LogView& records);
     View* makeView(const ViewSpec& spec);
 
     std::unique_ptr<Document> document_;
@@ -81,8 +83,8 @@ private:
     PaneArea* paneArea_ = nullptr;
     QHash<QString, View*> views_;
     QString page_;
-    QString wanted_;       // asked for before the glance was there
-    Selection chosenByUs_; // while it is current, nobody has moved
+    QString wanted_;           // asked for before the glance was there
+    Selection chosenByUs_;     // while it is current, nobody has moved
     bool choosesPage_ = false; // by the verdict, until the user does anything
     bool timelineFull_ = true;
     bool ofLogDir_ = false;

@@ -47,7 +47,7 @@ public:
     int row() { return records()->currentIndex().row(); }
     void clickButton(const QString& text)
     {
-        const auto buttons = view().findChildren<QPushButton*>();
+        const auto buttons = workspace().findChildren<QPushButton*>();
         click(*std::ranges::find(buttons, text, &QPushButton::text));
     }
 };

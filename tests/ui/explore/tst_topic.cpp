@@ -3,6 +3,7 @@
 #include <QtTest>
 
 #include "tests/ui/explore/explorer.h"
+#include "ui/bytes/fields_panel.h"
 #include "ui/look/elided_label.h"
 #include "ui/look/link_button.h"
 #include "ui/look/words.h"
@@ -112,6 +113,63 @@ private Q_SLOTS:
 
         page.showTopic({});
         QVERIFY(!page.workspace().timeline()->isVisible());
+    }
+
+    void followListsTheNewestRecordsOfAllPartitions()
+    {
+        TopicPage page(3);
+        const auto append = [&page](int partition, std::int64_t offset, int hour, std::size_t records) {
+            test::BuiltBatch batch;
+            batch.records.assign(records, {"new", "v", kMonday + 3 * kDayMs + hour * kHourMs});
+            QFile log(page.root() + u"/orders-%1/00000000000000000006.log"_s.arg(partition));
+            QVERIFY(log.open(QIODevice::Append));
+            log.write(QByteArray::fromStdString(test::asText(test::SegmentBuilder(offset).batch(batch).log())));
+        };
+        const auto partitions = [&page] { return cells(page.records(), Records::Partition); };
+        const auto fields = [&page] { return page.child<ui::ElidedLabel>(u"fields.subtitle"_s)->text(); };
+
+        page.press(Qt::Key_L, Qt::ControlModifier | Qt::ShiftModifier);
+        page.canvas().zoomIn();
+        append(1, 9, 1, 1);
+        append(0, 9, 2, 1);
+        QTRY_VERIFY(partitions().endsWith(u"0 1 2 1 0") && page.view().model().rowCount() == 29);
+        QTRY_VERIFY(fields().startsWith(u"partition 0 · record 9 "));
+        append(0, 10, 3, 1); // to the file that Fields has open
+        QTRY_VERIFY(fields().startsWith(u"partition 0 · record 10 "));
+        QTRY_COMPARE(page.canvas().log().times.value().last, kMonday + 3 * kDayMs + 3 * kHourMs);
+        QVERIFY(page.canvas().isZoomed() && page.records()->showsEnd());
+
+        page.records()->setFocus();
+        page.press(Qt::Key_Up);
+        append(2, 9, 4, 300);
+        QVERIFY(page.child<QPushButton>(u"log.resume"_s)->isVisible());
+        page.click(page.child<QPushButton>(u"log.resume"_s));
+        QTRY_COMPARE(page.offset(), 308);
+        QCOMPARE(page.view().model().rowCount(), 200);
+
+        page.showTopic("refunds");
+        QVERIFY(!page.document().isFollowing());
+        QCOMPARE(page.view().model().listing().sortColumn, -1);
+        QCOMPARE(page.view().model().rowCount(), 9);
+    }
+
+    void fieldsLieBelowTheFilterAndLeadToBytes()
+    {
+        TopicPage page(3);
+        page.window().resize(1366, 768);
+        page.idle();
+        QCOMPARE(page.view().filterBar()->width(), page.workspace().width());
+        QCOMPARE(page.child<QWidget>(u"log.follow"_s)->parentWidget(), page.view().filterBar());
+
+        page.click(&page.canvas(), page.pointOf(2, kMonday + kDayMs + 12 * kHourMs));
+        QVERIFY(page.child<ui::FieldsPanel>()->bytesLink()->isVisible());
+        page.click(page.child<ui::FieldsPanel>()->bytesLink());
+        QCOMPARE(page.document().place(), u"orders-2"_s);
+        QVERIFY(page.view().showsBytes());
+        QCOMPARE(page.offset(), 4);
+
+        page.workspace().showPage(u"indexes"_s);
+        QVERIFY(!page.view().filterBar()->isVisible());
     }
 
     void lanesThinAndThenStandForSeveral_data()
