@@ -208,7 +208,7 @@ Status addPipedLogs(CaseEvidence& evidence, int fd, const std::string& name, con
 
 void addPastedText(CaseEvidence& evidence, std::string_view text)
 {
-    MessageScanner scanner("pasted");
+    MessageScanner scanner(kPastedSource);
     scanner.feed(text);
     evidence.logs.push_back(scanner.finish());
     evidence.bytes += text.size();

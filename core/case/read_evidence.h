@@ -22,6 +22,9 @@ Status addLogs(CaseEvidence& evidence, const std::string& path, const RunContext
 /// Does the same for an open pipe. `name` is what messages call it.
 Status addPipedLogs(CaseEvidence& evidence, int fd, const std::string& name, const RunContext& context);
 
+/// Stands for the file name of what addPastedText() adds.
+inline constexpr const char* kPastedSource = "pasted";
+
 /// Adds lines that the user has typed or pasted. The files of the case then answer them (core/health/log_answer.h).
 void addPastedText(CaseEvidence& evidence, std::string_view text);
 

@@ -21,6 +21,7 @@
 #include "core/base/shell_word.h"
 #include "core/case/case_evidence.h"
 #include "core/case/configured_path.h"
+#include "core/case/read_evidence.h"
 #include "core/health/catalogue/finding_draft.h"
 #include "core/health/catalogue/finding_sets.h"
 #include "core/health/cluster_check.h"
@@ -198,10 +199,13 @@ Text evidenceFilesPhrase(const std::vector<std::string>& names)
     if (names.size() > 2) {
         return sentence(CORE_TEXT("core", "%1 server log and settings files"), {arg::count(std::ssize(names))});
     }
+    const auto named = [](const std::string& name) {
+        return name == kPastedSource ? arg::text(sentence(CORE_TEXT("core", "the pasted text"))) : arg::path(name);
+    };
     if (names.size() == 2) {
-        return sentence(CORE_TEXT("core", "%1 and %2"), {arg::path(names[0]), arg::path(names[1])});
+        return sentence(CORE_TEXT("core", "%1 and %2"), {named(names[0]), named(names[1])});
     }
-    return sentence(CORE_TEXT("core", "%1"), {arg::path(names[0])});
+    return sentence(CORE_TEXT("core", "%1"), {named(names[0])});
 }
 
 /// Throughout, a null `broker` stands for one whose data files are not in the case.

@@ -3,6 +3,7 @@
 #include <QClipboard>
 #include <QLineEdit>
 
+#include "core/health/evidence_check.h"
 #include "core/health/log_answer.h"
 #include "core/health/source_question.h"
 #include "tests/ui/overview/topic_rows.h"
@@ -122,6 +123,16 @@ private Q_SLOTS:
         QTRY_VERIFY(!plan->note().contains(question));
     }
 
+    void aPasteIsNotNamedLikeAFile()
+    {
+        const QString folder = QString::fromStdString(test::fixture("ticket/zero-page") + "/zero-page");
+        bench_->open(folder + u"/dmg"_s);
+        bench_->document().setPastedLog("ERROR Exiting Kafka due to fatal exception\n");
+        bench_->settle();
+        const QString read = ui::localized(core::evidenceSummary(*bench_->document().subject()));
+        QVERIFY2(read.contains(u"the pasted text"), qPrintable(read));
+    }
+
     void aPastedErrorIsAnsweredByTheFiles()
     {
         const QString folder = QString::fromStdString(test::fixture("ticket/pasted-twice") + "/pasted-twice");
@@ -173,6 +184,10 @@ private Q_SLOTS:
         QTRY_COMPARE(bench_->workspace().page(), u"log"_s);
         QTRY_COMPARE(bench_->workspace().pages().appliedFilter(), "payments");
         QCOMPARE(bench_->document().title(), u"__cluster_metadata-0"_s);
+
+        // Fields shows a match, and not the first record of the log, which the filter hides.
+        QTRY_VERIFY(bench_->document().isAssessed());
+        QTRY_VERIFY(bench_->workspace().selection().current().offset > core::Offset{0});
     }
 };
 
