@@ -17,13 +17,13 @@ record Audit(Cluster cluster, TopicPartition partition) {
         ledger.of(partition).stream().filter(each -> !each.aborted()).forEach(each -> latest.put(each.key(), each));
         cluster.waitInSync(List.of(partition));
         long end = append();
-        for (int node : Cluster.NODES) {
+        for (int node : cluster.layout.brokers()) {
             Support.waitFor("node " + node + " to have the end of " + partition, () -> {
                 List<Batch> batches = batches(node);
                 return batches.get(batches.size() - 1).last() >= end;
             });
         }
-        for (int node : Cluster.NODES) {
+        for (int node : cluster.layout.brokers()) {
             // After the loss of a transaction marker, nobody can say which records were aborted.
             Map<Long, String> read = read(node, end, whole);
             read.values().removeIf(LAST_VALUE::equals); // also that of an earlier audit

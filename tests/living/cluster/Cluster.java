@@ -3,6 +3,7 @@ import java.net.*;
 import java.nio.file.*;
 import java.util.*;
 import java.util.concurrent.*;
+import java.util.function.BiFunction;
 import java.util.stream.*;
 import kafka.tools.StorageTool;
 import org.apache.kafka.clients.admin.*;
@@ -11,7 +12,7 @@ import org.apache.kafka.common.*;
 import org.apache.kafka.common.serialization.StringDeserializer;
 
 /**
- * Three brokers on 127.0.0.1, with the other nodes of their layout.
+ * The brokers on 127.0.0.1, with the other nodes of their layout.
  *
  * <p>The combined node N has the log dir HOME/case/kafka-N, and appends to HOME/server-N.log. In the other layouts,
  * HOME/case has a folder for each host, with `data`, `logs/server.log` and `server.properties`. The log dirs alone say
@@ -21,7 +22,6 @@ final class Cluster implements AutoCloseable {
     static final List<Integer> NODES = List.of(1, 2, 3);
     private static final String SETTINGS = """
         auto.create.topics.enable=false
-        min.insync.replicas=2
         offsets.topic.num.partitions=2
         transaction.state.log.num.partitions=2
         replica.selector.class=org.apache.kafka.common.replica.RackAwareReplicaSelector
@@ -34,6 +34,11 @@ final class Cluster implements AutoCloseable {
         background.threads=2
         replica.fetch.backoff.ms=200
         replica.high.watermark.checkpoint.interval.ms=1000
+        """;
+    private static final String UNREPLICATED_SETTINGS = """
+        offsets.topic.replication.factor=1
+        transaction.state.log.replication.factor=1
+        transaction.state.log.min.isr=1
         """;
     private static final String KRAFT_SETTINGS = """
         controller.listener.names=CONTROLLER
@@ -50,6 +55,7 @@ final class Cluster implements AutoCloseable {
     private final List<Integer> ports = freePorts(2 * NODES.size()); // the brokers', then the other listeners'
     private final Map<Integer, Process> processes = new ConcurrentHashMap<>();
     private final Map<Integer, Path> movedLogDirs = new HashMap<>();
+    private BiFunction<Integer, List<String>, List<String>> launcher = (node, command) -> command;
     private Admin admin;
 
     Cluster(Kafka kafka, Layout layout, Path home) throws IOException {
@@ -64,6 +70,11 @@ final class Cluster implements AutoCloseable {
     void restore(Path saved) throws Exception {
         Support.copy(saved, files());
         writeSettings(); // saved ones name the other cluster's ports
+    }
+
+    /** `launcher` gets a node and the command that starts it, and returns the command to run instead. */
+    void launchThrough(BiFunction<Integer, List<String>, List<String>> launcher) {
+        this.launcher = launcher;
     }
 
     private void writeSettings() throws IOException {
@@ -85,6 +96,7 @@ final class Cluster implements AutoCloseable {
     private String kafkaSettings(int node) {
         boolean isBroker = NODES.contains(node);
         StringBuilder text = new StringBuilder(SETTINGS + "log.dirs=" + logDir(node) + "\n");
+        text.append(layout == Layout.SINGLE ? UNREPLICATED_SETTINGS : "min.insync.replicas=2\n");
         List<String> roles = new ArrayList<>();
         List<String> listeners = new ArrayList<>();
         if (isBroker) {
@@ -108,9 +120,10 @@ final class Cluster implements AutoCloseable {
 
         String voters = layout.voters().stream().map(n -> n + "@" + metadataAddress(n)).collect(Collectors.joining(","));
         // The combined node 1 stops last, without a quorum, and would wait for minutes to hand over its partitions.
-        boolean stopsWithoutQuorum = layout == Layout.COMBINED && node == 1;
+        boolean stopsWithoutQuorum = layout.voters().equals(NODES) && node == 1;
         // Six JVMs keep each other waiting for longer than three, and a heartbeat that times out is logged as trouble.
-        int timeoutFactor = layout == Layout.DEDICATED ? 6 : 1;
+        // The tickets run beside other tests.
+        int timeoutFactor = layout == Layout.COMBINED ? 1 : 6;
         return text + KRAFT_SETTINGS + """
             node.id=%d
             process.roles=%s
@@ -136,7 +149,7 @@ final class Cluster implements AutoCloseable {
         return movedLogDirs.getOrDefault(node, layout == Layout.COMBINED ? host(node) : host(node).resolve("data"));
     }
 
-    private Path host(int node) {
+    Path host(int node) {
         return files().resolve(layout.hostName(node));
     }
 
@@ -201,7 +214,7 @@ final class Cluster implements AutoCloseable {
         Support.waitFor("the end of nodes " + failing, () -> failing.stream().noneMatch(n -> processes.get(n).isAlive()));
     }
 
-    private void launch(List<Integer> nodes) throws IOException {
+    void launch(List<Integer> nodes) throws IOException {
         for (int node : nodes) {
             List<String> command = new ArrayList<>(List.of("java", "-Xmx256m", "-Xmn96m", "-XX:+UseSerialGC",
                 "-XX:TieredStopAtLevel=1", "-XX:-UsePerfData", "-Xlog:disable", "-Dlevel=INFO",
@@ -216,13 +229,18 @@ final class Cluster implements AutoCloseable {
             }
             String mainClass = layout.isZooKeeper(node) ? "org.apache.zookeeper.server.ZooKeeperServerMain" : "kafka.Kafka";
             command.addAll(List.of("-cp", kafka.libs + "/*", mainClass, settings(node).toString()));
-            processes.put(node, new ProcessBuilder(command).directory(home.toFile()).redirectErrorStream(true)
+            processes.put(node, new ProcessBuilder(launcher.apply(node, command)).directory(home.toFile())
+                .redirectErrorStream(true)
                 .redirectOutput(ProcessBuilder.Redirect.appendTo(output(node).toFile())).start());
         }
     }
 
     List<Integer> stoppedNodes() {
         return layout.allNodes().stream().filter(node -> !processes.containsKey(node)).toList();
+    }
+
+    boolean isAlive(int node) {
+        return processes.containsKey(node) && processes.get(node).isAlive();
     }
 
     boolean isRunning() {
@@ -266,7 +284,7 @@ final class Cluster implements AutoCloseable {
     }
 
     String bootstrapServers() {
-        return NODES.stream().map(this::broker).collect(Collectors.joining(","));
+        return layout.brokers().stream().map(this::broker).collect(Collectors.joining(","));
     }
 
     Map<String, Object> clientSettings() {
@@ -377,7 +395,7 @@ final class Cluster implements AutoCloseable {
             : host(node).resolve("server.properties");
     }
 
-    private Path output(int node) {
+    Path output(int node) {
         return layout == Layout.COMBINED ? home.resolve("server-" + node + ".log") : host(node).resolve("logs/server.log");
     }
 }

@@ -80,7 +80,7 @@ final class History {
         operator.requireHealthy("restarted");
     }
 
-    private void create(TopicPartition partition, List<Integer> replicas, Map<String, String> more) throws Exception {
+    void create(TopicPartition partition, List<Integer> replicas, Map<String, String> more) throws Exception {
         Map<String, String> settings = new HashMap<>(more);
         settings.put("retention.ms", "-1");
         NewTopic topic = new NewTopic(partition.topic(), Map.of(0, replicas)).configs(settings);
@@ -120,7 +120,7 @@ final class History {
         });
     }
 
-    private void send(Producer<String, String> producer, TopicPartition to, int batches, boolean aborted) throws Exception {
+    void send(Producer<String, String> producer, TopicPartition to, int batches, boolean aborted) throws Exception {
         for (int batch = 0; batch < batches; batch++) {
             Map<Integer, Future<RecordMetadata>> sent = new TreeMap<>();
             for (; sent.size() < RECORDS_PER_BATCH; nextNumber++) {

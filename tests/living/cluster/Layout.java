@@ -1,9 +1,14 @@
 import java.util.*;
+import java.util.stream.Stream;
 
-/** Where a cluster keeps its metadata. The brokers are nodes 1 to 3 in every layout. */
+/** Where a cluster keeps its metadata. The brokers are nodes 1 to 3, except in SINGLE. */
 enum Layout {
     /** Each broker is also a KRaft controller. */
     COMBINED(List.of()),
+    /** The same, with a folder for each host. */
+    COMBINED_HOSTS(List.of()),
+    /** Only node 1, as broker and controller. */
+    SINGLE(List.of()),
     /** One ZooKeeper server, which counts as node 4. */
     ZOOKEEPER(List.of(4)),
     /** Three KRaft controllers that are no brokers. */
@@ -16,20 +21,25 @@ enum Layout {
         this.metadataNodes = metadataNodes;
     }
 
+    /** One of those that ClusterTest can run. */
     static Layout named(String name) {
-        return Arrays.stream(values()).filter(each -> each.name().equalsIgnoreCase(name)).findAny()
+        return Stream.of(COMBINED, ZOOKEEPER, DEDICATED).filter(each -> each.name().equalsIgnoreCase(name)).findAny()
             .orElseThrow(() -> new AssertionError("unknown layout " + name));
+    }
+
+    List<Integer> brokers() {
+        return this == SINGLE ? List.of(1) : Cluster.NODES;
     }
 
     List<Integer> allNodes() {
         List<Integer> nodes = new ArrayList<>(metadataNodes);
-        nodes.addAll(Cluster.NODES);
+        nodes.addAll(brokers());
         return nodes;
     }
 
     List<Integer> voters() {
         return switch (this) {
-            case COMBINED -> Cluster.NODES;
+            case COMBINED, COMBINED_HOSTS, SINGLE -> brokers();
             case ZOOKEEPER -> List.of();
             case DEDICATED -> metadataNodes;
         };

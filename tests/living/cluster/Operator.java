@@ -7,7 +7,7 @@ import java.util.regex.*;
 /** Runs Seglens beside a folder of log dirs or hosts, and does what it says. */
 record Operator(Path seglens, Path files, Layout layout) {
     private static final int MOST_CHECKS = 20;
-    private static final Map<String, String> TOOLS = Map.of(
+    static final Map<String, String> TOOLS = Map.of(
         "storage", "kafka.tools.StorageTool",
         "topics", "org.apache.kafka.tools.TopicCommand",
         "configs", "org.apache.kafka.tools.ConfigCommand",
@@ -154,7 +154,7 @@ record Operator(Path seglens, Path files, Layout layout) {
 
     String checkCommand() {
         return switch (layout) {
-            case COMBINED -> "seglens check case";
+            case COMBINED, COMBINED_HOSTS, SINGLE -> "seglens check case";
             case ZOOKEEPER -> "seglens check case/kafka-?";
             case DEDICATED -> "seglens check case/kafka-? case/controller-?";
         };

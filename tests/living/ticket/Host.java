@@ -1,0 +1,97 @@
+import java.io.IOException;
+import java.nio.file.*;
+import java.util.*;
+import java.util.stream.Stream;
+
+/** One of the customer's machines, as the script on-host makes it from a node's folder. */
+record Host(Installation installation, Cluster cluster, int node) {
+    static final String AS_BROKER = "sudo -u nobody ";
+    static final String HOME = "/srv/home"; // where commands are typed
+    private static final List<String> OPEN_FOLDERS = List.of("home", "tmp", "var-tmp");
+
+    record Outcome(int exitCode, String output) {}
+
+    String name() {
+        return cluster.layout.hostName(node);
+    }
+
+    Path logDir() {
+        return cluster.logDir(node);
+    }
+
+    /** As with /var/lib/kafka, the broker's user owns the log dir, but not the folder above it. */
+    void setUp() throws Exception {
+        for (String name : OPEN_FOLDERS) {
+            Support.run("install", "-d", "-m", "1777", folder().resolve(name));
+        }
+        Support.run("chown", "-R", "nobody:nogroup", logDir());
+        Files.writeString(cluster.settings(node), asSeenHere(Files.readString(cluster.settings(node))));
+    }
+
+    /** Returns a command that runs the given one on this host. */
+    List<String> enter(List<String> command) {
+        List<String> words = new ArrayList<>(List.of(installation.sources().resolve("on-host").toString(),
+            folder().toString(), installation.opt().toString()));
+        command.forEach(word -> words.add(asSeenHere(word)));
+        return words;
+    }
+
+    Outcome type(String command) throws Exception {
+        return run(List.of("sh", "-ec", command), "");
+    }
+
+    /** Types the command at a terminal, and answers its question with yes. */
+    Outcome typeAndConfirm(String command) throws Exception {
+        return run(List.of("script", "/dev/null", "-qec", command), "y\n");
+    }
+
+    private Outcome run(List<String> words, String input) throws Exception {
+        Support.say("%s$ %s", name(), words.get(words.size() - 1));
+        Process process = new ProcessBuilder(enter(words)).redirectErrorStream(true).start();
+        try (var keyboard = process.getOutputStream()) {
+            keyboard.write(input.getBytes());
+        }
+        String output = new String(process.getInputStream().readAllBytes());
+        return new Outcome(process.waitFor(), output);
+    }
+
+    /** Copies a file into a folder of this host, which is made for the broker's user. */
+    void receive(Path file, String folder) throws Exception {
+        Support.run("install", "-d", "-o", "nobody", fromOutside(folder));
+        Support.run("install", file, fromOutside(folder));
+    }
+
+    Path fromOutside(String pathHere) {
+        String inSrv = pathHere.replaceFirst("^/var/tmp/", "/srv/var-tmp/");
+        Support.require(inSrv.startsWith("/srv/"), "%s has no folder %s", name(), pathHere);
+        return folder().resolve(inSrv.substring("/srv/".length()));
+    }
+
+    Map<Path, Integer> checksumsOfLogDir() throws IOException {
+        Map<Path, Integer> checksums = new HashMap<>();
+        try (Stream<Path> files = Files.walk(logDir())) {
+            for (Path file : files.filter(Files::isRegularFile).toList()) {
+                checksums.put(file, Arrays.hashCode(Files.readAllBytes(file)));
+            }
+        }
+        return checksums;
+    }
+
+    Set<Path> archives() throws IOException {
+        Set<Path> archives = new TreeSet<>();
+        for (String name : OPEN_FOLDERS) {
+            try (Stream<Path> files = Files.walk(folder().resolve(name))) {
+                files.filter(file -> file.toString().endsWith(".tgz")).forEach(archives::add);
+            }
+        }
+        return archives;
+    }
+
+    private Path folder() {
+        return cluster.host(node);
+    }
+
+    private String asSeenHere(String text) {
+        return text.replace(folder().toString(), "/srv").replace(installation.opt().toString(), "/opt");
+    }
+}

@@ -1,0 +1,169 @@
+import java.io.*;
+import java.nio.file.*;
+import java.time.Duration;
+import java.util.*;
+import java.util.concurrent.ExecutionException;
+import java.util.stream.LongStream;
+import org.apache.kafka.clients.producer.*;
+import org.apache.kafka.common.*;
+
+/** What goes wrong on node 1 of the customer's cluster, and the truth about its records. */
+final class Trouble {
+    private static final int NODE = 1;
+    private static final int PAGE_BYTES = 4096;
+    // A segment has 40 batches, and the healthy log 130.
+    private static final int BATCH_IN_FIRST_SEGMENT = 20;
+    private static final int BATCH_IN_SECOND_SEGMENT = 55;
+    private static final int BATCH_IN_THIRD_SEGMENT = 100;
+
+    /** The offsets of the batches that no replica has intact any more. */
+    final Set<Long> destroyed = new TreeSet<>();
+    private final Cluster cluster;
+    private final Ledger ledger;
+    private final Path logDir;
+    private final List<Batch> batches;
+
+    Trouble(Cluster cluster, Ledger ledger) throws IOException {
+        this.cluster = cluster;
+        this.ledger = ledger;
+        this.logDir = cluster.logDir(NODE);
+        this.batches = Batch.readAll(logDir.resolve(History.ORDERS.toString()));
+    }
+
+    /** Begins with stopped nodes. Returns a consumer's error, which the customer pastes into the first mail. */
+    Optional<String> cause(Ticket ticket) throws Exception {
+        Batch batch = batches.get(BATCH_IN_SECOND_SEGMENT);
+        switch (ticket) {
+            case CORRUPT_INDEX -> {
+                int positionOfFifthEntry = 4 * 8 + 4;
+                flipBit(indexOf(batch), positionOfFifthEntry + 1);
+                cluster.start(cluster.layout.brokers());
+            }
+            case ZEROED_PAGE, ZEROED_PAGE_OF_THREE -> {
+                zeroPageAt(batch);
+                return Optional.of(startAndConsumeInVain());
+            }
+            case FLIPPED_BIT -> {
+                flipBit(batch.segment(), batch.position() + batch.size() / 2);
+                return Optional.of(startAndConsumeInVain());
+            }
+            case MALFORMED_CHECKPOINT -> {
+                Path checkpoint = logDir.resolve("replication-offset-checkpoint");
+                Files.write(checkpoint, new byte[(int) Files.size(checkpoint)]);
+                startInVain();
+            }
+            case EMPTY_META_PROPERTIES -> {
+                Files.writeString(logDir.resolve("meta.properties"), "");
+                startInVain();
+            }
+            case WRONG_CLUSTER_ID -> startWithOtherClusterId();
+            case FULL_DISK -> fillDisk();
+            case NEW_DAMAGE -> {
+                zeroPageAt(batch);
+                Files.delete(indexOf(batches.get(BATCH_IN_FIRST_SEGMENT))); // so startup reads the later segments
+                startInVain();
+            }
+        }
+        return Optional.empty();
+    }
+
+    void zeroAnotherPage() throws IOException {
+        zeroPageAt(batches.get(BATCH_IN_THIRD_SEGMENT));
+    }
+
+    void writeMore() throws Exception {
+        try (var producer = History.producer(cluster, Map.of("linger.ms", 0))) {
+            for (int i = 0; i < 50; i++) {
+                writeRecord(producer);
+            }
+        }
+        Support.say("the broker has acknowledged %d records by now", ledger.entries.size());
+    }
+
+    private void writeRecord(Producer<String, String> producer) throws Exception {
+        int number = ledger.entries.size();
+        var record = new ProducerRecord<>(History.ORDERS.topic(), Ledger.key(number), Ledger.value(History.ORDERS, number));
+        ledger.entries.add(new Ledger.Entry(History.ORDERS, producer.send(record).get().offset(), number, false));
+    }
+
+    private static Path indexOf(Batch batch) {
+        return Path.of(batch.segment().toString().replaceFirst("log$", "index"));
+    }
+
+    private static void flipBit(Path path, int position) throws IOException {
+        byte[] bytes = Files.readAllBytes(path);
+        bytes[position] ^= 0x04;
+        Files.write(path, bytes);
+    }
+
+    /** The page has the header of this batch, and the end of the one before it. */
+    private void zeroPageAt(Batch batch) throws IOException {
+        try (RandomAccessFile file = new RandomAccessFile(batch.segment().toFile(), "rw")) {
+            file.seek(batch.position() / PAGE_BYTES * PAGE_BYTES);
+            file.write(new byte[PAGE_BYTES]);
+        }
+        for (Batch each : batches) {
+            if (cluster.layout == Layout.SINGLE && !each.isUntouched()) {
+                LongStream.rangeClosed(each.first(), each.last()).forEach(destroyed::add);
+            }
+        }
+    }
+
+    private String startAndConsumeInVain() throws Exception {
+        cluster.start(cluster.layout.brokers());
+        cluster.waitInSync(List.of(History.ORDERS));
+        StringWriter error = new StringWriter();
+        try (var consumer = cluster.consumer(History.ORDERS, NODE, false)) {
+            Support.waitFor("a consumer to fail", () -> {
+                try {
+                    consumer.poll(Duration.ofSeconds(1));
+                    return false;
+                } catch (KafkaException failure) {
+                    failure.printStackTrace(new PrintWriter(error));
+                    return true;
+                }
+            });
+        }
+        return error.toString();
+    }
+
+    private void startInVain() throws Exception {
+        cluster.launch(List.of(NODE));
+        waitForExit();
+    }
+
+    private void waitForExit() throws InterruptedException {
+        Support.waitFor("the broker to fail", () -> !cluster.isAlive(NODE));
+        cluster.kill(NODE);
+    }
+
+    /** The node would wait for minutes to be let in, so the customer ends it. */
+    private void startWithOtherClusterId() throws Exception {
+        Path identity = logDir.resolve("meta.properties");
+        Files.writeString(identity,
+            Files.readString(identity).replaceFirst("cluster.id=.*", "cluster.id=MkU3OEVBNTcwNTJENDM2Qg"));
+        cluster.launch(List.of(NODE));
+        cluster.start(List.of(2, 3));
+        Support.waitFor("the others to reject node 1",
+            () -> Files.readString(cluster.output(NODE)).contains("INCONSISTENT_CLUSTER_ID"));
+        cluster.kill(NODE);
+    }
+
+    private void fillDisk() throws Exception {
+        Path saved = cluster.home.resolve("old-disk");
+        Support.copy(logDir, saved);
+        Support.run("mount", "-t", "tmpfs", "-o", "size=4m", "small-disk", logDir);
+        Support.run("cp", "-a", "--sparse=always", saved + "/.", logDir);
+
+        cluster.start(List.of(NODE));
+        Map<String, Object> impatient = Map.of("linger.ms", 0, "request.timeout.ms", 19_000, "delivery.timeout.ms", 20_000);
+        try (var producer = History.producer(cluster, impatient)) {
+            while (cluster.isAlive(NODE)) {
+                writeRecord(producer);
+            }
+        } catch (ExecutionException full) {
+            Support.say("the disk is full after %d records", ledger.entries.size());
+        }
+        waitForExit();
+    }
+}
