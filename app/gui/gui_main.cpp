@@ -279,7 +279,7 @@ int main(int argc, char** argv)
          QStringLiteral("FILE")},
         {QStringLiteral("downgrade"), QStringLiteral("Open a plan that adapts meta.properties to an older --release.")},
         {QStringLiteral("lesson"),
-         QStringLiteral("Open a lesson: 1 to 13, exercise:N, a file, list, or lab for the free lab."),
+         QStringLiteral("Open a lesson: 14 for the talk, 1 to 13, exercise:N, a file, list, or lab for the free lab."),
          QStringLiteral("LESSON")},
         {QStringLiteral("step"), QStringLiteral("Show the lesson after this step has run."), QStringLiteral("N")},
         {QStringLiteral("presenter"), QStringLiteral("Show the lesson in presenter mode.")},

@@ -11,6 +11,7 @@
 #include "core/report/sheets/startup_sheet.h"
 #include "core/segment/cleanup_policy.h"
 #include "core/segment/setting_value.h"
+#include "core/settings/broker_settings.h"
 #include "core/start/start_model.h"
 
 namespace core {
@@ -502,6 +503,31 @@ Text corruptIndexWarning(const LabFiles& before, const std::string& dir, Offset 
                                    : "Found a corrupted index file due to requirement failed: " + cause)});
 }
 
+/// Takes --override, as kafka-server-start.sh does, and returns the value of log.roll.ms. That is the only setting of a
+/// broker that the lab models. A well-known wrong name has no effect, as on a real broker.
+std::optional<std::int64_t> takeRollOverride(LabCall& call)
+{
+    const std::optional<std::string> assignment = call.words.option("--override");
+    if (!assignment) {
+        return std::nullopt;
+    }
+    if (!call.state.cluster.others.empty()) { // the lab's brokers share their settings
+        labMistake(CORE_TEXT("core", "--override needs a single broker"));
+    }
+
+    const std::size_t equals = assignment->find('=');
+    const std::string name = assignment->substr(0, equals);
+    const bool isIgnored = !settingMeantBy(name).empty();
+    if (equals == std::string::npos || (name != kLabRollSetting && !isIgnored)) {
+        labExpected("--override log.roll.ms=N", *assignment);
+    }
+    if (isIgnored) {
+        call.say(CORE_TEXT("core", "The broker has no setting %1, and ignores it."), {labQuote(name)});
+        return std::nullopt;
+    }
+    return labNumber(assignment->substr(equals + 1), 1, INT64_MAX);
+}
+
 void doStart(LabCall& call)
 {
     const std::string version = call.words.option("--release").value_or(releaseText(kLabRelease));
@@ -510,6 +536,7 @@ void doStart(LabCall& call)
         labExpected("--release 0.8 ... " + releaseText(kNewestRelease), version);
     }
 
+    call.broker.overrideRollMs(takeRollOverride(call));
     const LabFiles before = call.files;
     const StartPrediction startup = call.broker.start(release->release, call.run);
 
@@ -563,7 +590,7 @@ std::span<const LabCommand> labBrokerCommands()
         {"elect", Kind::Anytime, [](LabCall& call) { call.broker.elect(); }},
         {"stop", Kind::Online, doStop},
         {"kill [--torn BYTES]", Kind::Online, doKill},
-        {"start [--release VERSION]", Kind::Offline, doStart},
+        {"start [--release VERSION] [--override log.roll.ms=N]", Kind::Offline, doStart},
     };
     return kCommands;
 }

@@ -32,7 +32,7 @@ struct ExerciseChoice {
 enum class FaultKind : std::uint8_t { Flip, Zeros, Segment, Torn, Index, TimeIndex, Open, Name, Short };
 constexpr std::array<ExerciseChoice, 9> kFaultKinds = {{
     {CORE_TEXT("core", "A bit has flipped in a record"),
-     CORE_TEXT("core", "A flipped bit would leave every batch whole, and change one byte inside it.")},
+     CORE_TEXT("core", "In that case, every batch would have its full length, and one would differ in a single byte.")},
     {CORE_TEXT("core", "Part of a log is overwritten with zeros"),
      CORE_TEXT("core", "In that case, a .log file would have zeros where a batch header should be.")},
     {CORE_TEXT("core", "All files of a segment are gone"),
@@ -213,12 +213,9 @@ public:
                                      CORE_TEXT("core", "What happens if Kafka is started on these files?"),
                                      kFaultEffects, static_cast<std::size_t>(fault_.effect));
 
-        // Doing the damage again makes the diagram mark it.
-        // An open transaction has no such command. Starting the broker shows where consumers wait for it.
-        const std::string damage = fault_.damage;
         LessonStep solution{.title = say(CORE_TEXT("core", "Solution")),
-                            .commands = script((damage.empty() ? "start" : "undo\n" + damage) + "\ncheck"),
-                            .explanation = say(fault_.solution, argsOf(place_))};
+                            .introduction = say(fault_.solution, argsOf(place_)),
+                            .commands = solutionCommands()};
         LessonStep repair{.title = say(CORE_TEXT("core", "The repair")),
                           .commands = script(std::string(fault_.repair) + "\ncheck"),
                           .explanation = say(fault_.repaired, argsOf(place_))};
@@ -244,6 +241,23 @@ private:
         return {arg::offset(place.segment()), arg::offset(place.offset), arg::number(place.broker)};
     }
 
+    /// Makes the diagram mark the fault, and shows what `check` says about it.
+    std::vector<LessonCommand> solutionCommands() const
+    {
+        // No command caused an open transaction. Starting the broker shows where consumers wait for it.
+        const std::string damage = fault_.damage;
+        if (damage.empty()) {
+            return script("start\ncheck");
+        }
+
+        // The diagram marks what a step changes, so the damage is done again. That is no part of the solution.
+        std::vector<LessonCommand> commands = script("undo\n" + damage + "\ncheck");
+        for (LessonCommand& command : commands) {
+            command.isHidden = !command.is("check");
+        }
+        return commands;
+    }
+
     /// Chooses place_, and asks for it.
     LessonStep placeQuestion()
     {
@@ -254,7 +268,7 @@ private:
         place_ = all.at(*where.answer);
         for (const FaultPlace& each : all) {
             where.choices.push_back(say(placeChoice(), argsOf(each)));
-            where.objections.push_back(say(objectionToPlace(), argsOf(each)));
+            where.objections.push_back(say(objectionToPlace(each), argsOf(each)));
         }
         return where;
     }
@@ -279,7 +293,18 @@ private:
         return isReplicated() ? CORE_TEXT("core", "On broker %3, at offset %2") : CORE_TEXT("core", "At offset %2");
     }
 
-    const char* objectionToPlace() const
+    const char* objectionToReplica(const FaultPlace& chosen) const
+    {
+        if (chosen.broker != place_.broker) {
+            return CORE_TEXT("core", "The log of broker %3 is identical to the leader's.");
+        }
+        if (fault_.kind == FaultKind::Short && chosen.offset > place_.offset) {
+            return CORE_TEXT("core", "Broker %3 lacks offset %2, but that is not the first offset it lacks.");
+        }
+        return CORE_TEXT("core", "At offset %2, broker %3 has the same batch as the leader.");
+    }
+
+    const char* objectionToPlace(const FaultPlace& chosen) const
     {
         switch (fault_.places) {
         case FaultPlaces::Segment:
@@ -289,7 +314,7 @@ private:
         case FaultPlaces::Transaction:
             return CORE_TEXT("core", "The transaction that starts at offset %2 ends with a marker.");
         case FaultPlaces::Replica:
-            return CORE_TEXT("core", "Offset %2 is not where broker %3 starts to differ from the leader.");
+            return objectionToReplica(chosen);
         case FaultPlaces::Batch:
         case FaultPlaces::Tail:
             break;

@@ -69,6 +69,9 @@ LabLog& LabBroker::addTopic(const PartitionDirName& name, std::string topicId, S
 {
     checkLabLimit(logs.size() + 1, 100, CORE_TEXT("core", "a lab can have at most %1 topics"));
     topicSettings.release = release_;
+    if (rollMs_) {
+        topicSettings.given[kLabRollSetting] = std::to_string(*rollMs_);
+    }
     // Without a given policy, the checks and forecasts would infer one from the files (cleanup_policy.h).
     if (!topicSettings.isGiven("cleanup.policy")) {
         orThrow(setSetting(topicSettings, "cleanup.policy", "delete"));
@@ -351,6 +354,18 @@ void LabBroker::tearLastBatch(const LabWork& work, const std::string& bytes)
     checkpointHighWatermarks();
     work.say(CORE_TEXT("core", "Only %1 of the %2 bytes of the batch at offset %3 reached the disk."),
              {arg::count(kept), arg::count(static_cast<std::int64_t>(last.size)), arg::offset(last.baseOffset.value)});
+}
+
+void LabBroker::overrideRollMs(std::optional<std::int64_t> ms)
+{
+    for (auto& [topic, log] : logs) {
+        if (ms) {
+            log.settings.given[kLabRollSetting] = std::to_string(*ms);
+        } else if (rollMs_) { // otherwise the value came with a copied partition, and stays
+            log.settings.given.erase(kLabRollSetting);
+        }
+    }
+    rollMs_ = ms;
 }
 
 StartPrediction LabBroker::start(const Release& release, const RunContext& run)

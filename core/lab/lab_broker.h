@@ -8,6 +8,8 @@
 
 namespace core {
 
+inline constexpr const char* kLabRollSetting = "log.roll.ms";
+
 struct LabSender {
     std::string name = {}; // empty: a producer without idempotence
     bool transactional = false;
@@ -62,6 +64,8 @@ public:
     void kill();
     /// Keeps only `bytes` of the batch that was appended last.
     void tearLastBatch(const LabWork& work, const std::string& bytes);
+    /// Sets the broker's log.roll.ms, which applies to the topics without a segment.ms, or takes it back.
+    void overrideRollMs(std::optional<std::int64_t> ms);
     StartPrediction start(const Release& release, const RunContext& run);
 
 private:
@@ -86,6 +90,7 @@ private:
     int node_;
     bool running_ = true;
     Release release_ = kLabRelease;
+    std::optional<std::int64_t> rollMs_;
     std::int64_t brokerEpoch_ = 1;
     std::map<LabSender, Client> clients_;
     std::int64_t nextProducerId_ = 0;

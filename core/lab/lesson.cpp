@@ -276,6 +276,15 @@ bool hasCodeFence(std::string_view text)
            text.find("\r```") != std::string_view::npos;
 }
 
+/// The first exercise follows the course. Nothing follows the talk, so that its summary stays up during the questions.
+std::string nameAfterLesson(int number)
+{
+    if (number == kTalkLesson) {
+        return {};
+    }
+    return number == kLastCourseLesson ? fmt::format("{}1", kExercisePrefix) : std::to_string(number + 1);
+}
+
 } // namespace
 
 Error errorAtLine(const std::string& file, int line, const Error& error)
@@ -314,9 +323,7 @@ std::vector<Lesson> builtInLessons(std::string_view language)
     for (const ManualPage& page : lessonPages()) {
         if (const std::string name = page.name; name.ends_with(".zh_CN") == (language == "zh_CN")) {
             lessons.push_back(parseLesson(name + ".md", page.markdown).value());
-            // The first exercise follows the last lesson.
-            lessons.back().next = std::ssize(lessons) < kBuiltInLessons ? std::to_string(lessons.size() + 1)
-                                                                        : fmt::format("{}1", kExercisePrefix);
+            lessons.back().next = nameAfterLesson(static_cast<int>(lessons.size()));
         }
     }
     return lessons;

@@ -9,16 +9,21 @@
 
 namespace core {
 
-inline constexpr int kBuiltInLessons = 13;
+inline constexpr int kBuiltInLessons = 14;
+/// Lessons 1 to this one are a course, in which each leads to the next.
+inline constexpr int kLastCourseLesson = 13;
+/// "Anatomy of a segment", a talk that stands alone. Lists show it before the course.
+inline constexpr int kTalkLesson = 14;
 inline constexpr std::size_t kMaxLessonSteps = 500;
 
 struct LessonCommand {
     int line = 0;
     std::string text = {};
+    bool isHidden = false; // it runs only to make the diagram mark something
 
     bool is(std::string_view name) const { return std::string_view(text).substr(0, text.find_first_of(" \t")) == name; }
     /// Such a command only directs the lesson, and is not shown to the audience.
-    bool isSilent() const { return is("expect") || is("show"); }
+    bool isSilent() const { return isHidden || is("expect") || is("show"); }
 };
 
 struct LessonStep {

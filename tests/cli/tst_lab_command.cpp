@@ -116,6 +116,16 @@ private Q_SLOTS:
     {
         QVERIFY(test::runCli({"lab", "list"}).out.find("13  Replication\n") != std::string::npos);
         QVERIFY(test::runCli({"lab", "list", "--json"}).json()["lessons"][0]["title"] == "One record");
+        QVERIFY(test::runCli({"lab", "list", "--lang", "zh_CN"}).out.find("seglens lab --lang zh_CN 1\n") !=
+                std::string::npos);
+    }
+
+    void theTalkComesFirstAndShowsTheCleanShutdownFile()
+    {
+        QVERIFY(test::runCli({"lab", "list"}).out.starts_with("14  Anatomy of a segment\n"));
+        const test::CliRun talk = test::runCli({"lab", "14"});
+        QCOMPARE(talk.exitCode, 0);
+        QVERIFY(talk.out.find("\n  .kafka_cleanshutdown  ") != std::string::npos);
     }
 
     void anExerciseAsksThreeQuestionsAndLeadsOn()
@@ -153,7 +163,7 @@ private Q_SLOTS:
                 const core::Lesson exercise = core::exerciseLesson(seed, language);
                 const core::LessonStep& solution = exercise.steps.at(3);
                 const core::LessonStep& repair = exercise.steps.at(4);
-                const std::string told = solution.explanation + " " + repair.explanation;
+                const std::string told = solution.introduction + " " + repair.explanation;
                 QVERIFY2(remediesIn(told) == remediesIn(commands), told.c_str());
 
                 // Where check keeps the brokers stopped, the exercise starts none before its repair.

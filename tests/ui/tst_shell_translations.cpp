@@ -152,9 +152,11 @@ void TestShellTranslations::chineseStyle()
     static const QRegularExpression placeholder(u"%(L?n|[1-9])"_s);
     static const QRegularExpression shortcut(u"\\(&.\\)"_s);
     static const QRegularExpression date(u"^y*年?M月d日( ddd)?$"_s); // a pattern, no sentence
+    static const QRegularExpression otherSpelling(u"\\b(Leader(?! Epoch)|leader [Ee]poch|Follower|Broker)\\b"_s);
     for (const Message& message : readCatalogue(catalogue("zh_CN"))) {
         for (QString form : message.forms) {
             QVERIFY2(!form.contains(u"您"_s), qPrintable(form));
+            QVERIFY2(!otherSpelling.match(form).hasMatch(), qPrintable(form));
             if (date.match(form).hasMatch() || form == u"yyyy年M月d日") {
                 continue;
             }

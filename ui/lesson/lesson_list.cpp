@@ -20,6 +20,11 @@ namespace {
 
 constexpr QLatin1String kAnyExercise(core::kExercisePrefix.data(), core::kExercisePrefix.size());
 
+QString cardLineOf(const core::Lesson& lesson)
+{
+    return QString::fromStdString(lesson.summary).section(u'\n', 0, 0);
+}
+
 } // namespace
 
 LessonList::LessonList(QWidget* parent)
@@ -49,26 +54,35 @@ void LessonList::rebuild()
     grid->setContentsMargins(scaled(40), scaled(24), scaled(40), scaled(16));
     grid->setSpacing(scaled(9));
     grid->addWidget(lessonLabel(tr("How Kafka stores records"), headlineFont()), 0, 0, 1, 2);
-    grid->addWidget(lessonLabel(tr("Each lesson takes about five minutes and runs on a small broker in memory. Lessons "
-                                   "1 to 4 need no knowledge of Kafka. File > Close returns to the start page."),
-                                bodyFont()),
-                    1, 0, 1, 2);
+    grid->addWidget(
+        lessonLabel(tr("Each numbered lesson takes about five minutes and runs on a small broker in memory. Lessons "
+                       "1 to 4 need no knowledge of Kafka. File > Close returns to the start page."),
+                    bodyFont()),
+        1, 0, 1, 2);
 
-    // The cards fill two columns below the two rows of text.
-    int cards = 0;
-    const auto addCard = [&](const QString& iconName, const QString& title, const QString& line, const QString& name) {
+    const auto newCard = [&](const QString& iconName, const QString& title, const QString& line, const QString& name) {
         auto* card = new Card(iconName, content);
         card->setTexts(title, line);
         card->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Fixed);
-        grid->addWidget(card, 2 + cards / 2, cards % 2);
-        ++cards;
         connect(card, &Card::clicked, this, [this, name] { choose(name); });
+        return card;
     };
 
-    for (const core::Lesson& lesson : core::builtInLessons(currentLanguage().toStdString())) {
+    // The talk has a row of its own below the two rows of text. The other cards fill two columns below it.
+    const std::vector<core::Lesson> lessons = core::builtInLessons(currentLanguage().toStdString());
+    const core::Lesson& talk = lessons.at(core::kTalkLesson - 1);
+    grid->addWidget(
+        newCard(u"play"_s, QString::fromStdString(talk.title), cardLineOf(talk), QString::number(core::kTalkLesson)), 2,
+        0, 1, 2);
+
+    int cards = 0;
+    const auto addCard = [&](const QString& iconName, const QString& title, const QString& line, const QString& name) {
+        grid->addWidget(newCard(iconName, title, line, name), 3 + cards / 2, cards % 2);
+        ++cards;
+    };
+    for (const core::Lesson& lesson : std::span(lessons).first(core::kLastCourseLesson)) {
         const QString number = QString::number(cards + 1);
-        addCard(u"play"_s, number + u". "_s + QString::fromStdString(lesson.title),
-                QString::fromStdString(lesson.summary).section(u'\n', 0, 0), number);
+        addCard(u"play"_s, number + u". "_s + QString::fromStdString(lesson.title), cardLineOf(lesson), number);
     }
     addCard(u"wrench"_s, tr("Free lab"), tr("Append, crash and repair as you like, or paste a batch in hex."),
             kFreeLab);

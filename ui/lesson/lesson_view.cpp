@@ -56,6 +56,12 @@ QString transcriptLine(const QString& text, const QColor& colour)
     return u"<div style='color:%1'>%2</div>"_s.arg(colour.name(), text.toHtmlEscaped());
 }
 
+/// Only these lessons show their number. It would mean nothing to the audience of the talk.
+bool isInCourse(int lessonNumber)
+{
+    return lessonNumber >= 1 && lessonNumber <= core::kLastCourseLesson;
+}
+
 } // namespace
 
 LessonView::LessonView(Preferences& preferences, QWidget* parent)
@@ -314,7 +320,7 @@ void LessonView::showNotes()
 void LessonView::showSlide()
 {
     const core::Lesson& lesson = player_.lesson();
-    const QString number = player_.number() > 0 ? tr("Lesson %1").arg(player_.number()) : QString();
+    const QString number = isInCourse(player_.number()) ? tr("Lesson %1").arg(player_.number()) : QString();
     const bool shown = !player_.isFree() && (player_.isOnTitle() || player_.isOnSummary());
     if (shown && player_.isOnTitle()) {
         slide_->setTexts(number, QString::fromStdString(lesson.title), QString::fromStdString(lesson.summary));
@@ -506,7 +512,7 @@ QString LessonView::nextButtonText() const
         if (player_.lesson().isExercise) {
             return tr("Next exercise");
         }
-        const bool isLastLesson = player_.number() == core::kBuiltInLessons;
+        const bool isLastLesson = player_.number() == core::kLastCourseLesson;
         return isLastLesson ? tr("First exercise") : tr("Next lesson");
     }
     if (player_.isRevealed() || player_.isOnTitle()) {
@@ -519,7 +525,7 @@ void LessonView::showControls()
 {
     const bool free = player_.isFree();
     const core::LabBroker& broker = player_.frame()->lab.broker();
-    const QString name = (player_.number() > 0 ? u"%1. "_s.arg(player_.number()) : QString()) +
+    const QString name = (isInCourse(player_.number()) ? u"%1. "_s.arg(player_.number()) : QString()) +
                          QString::fromStdString(player_.lesson().title);
     const int stepNumber = player_.isOnTitle() ? 0 : player_.position() + 1;
     title_->setText(u"%1  ·  %2/%3"_s.arg(free ? tr("Free lab") : name, QString::number(stepNumber),

@@ -122,8 +122,8 @@ private:
         return nullptr;
     }
 
-    /// The command line for a lesson ("3") or an exercise ("exercise:3"), in the language of this run.
-    core::TextArgs commandFor(const std::string& name, const char* options = "") const
+    /// The command line for a lesson ("3") or an exercise ("exercise:3"). say() adds the language to it.
+    static core::TextArgs commandFor(const std::string& name, const char* options = "")
     {
         const std::string number = name.substr(name.find(':') + 1);
         const bool isExercise = number != name;
@@ -133,27 +133,43 @@ private:
         if (isExercise && *options == '\0') { // an exercise does not run without an option
             command += " --output exercise-" + number;
         }
-        if (session_.speaksChinese()) {
-            command += " --lang zh_CN";
-        }
         return {core::arg::name(command)};
     }
 
     void listLessons()
     {
+        const std::vector<core::Lesson> lessons = core::builtInLessons(arguments_.reportLanguage);
+        const auto summaryOf = [](const core::Lesson& lesson) {
+            return lesson.summary.substr(0, lesson.summary.find('\n'));
+        };
+        const auto printEntry = [&](int number) {
+            const core::Lesson& lesson = lessons.at(static_cast<std::size_t>(number - 1));
+            document_.line(fmt::format("{:>2}  {}", number, lesson.title), core::Tone::Strong);
+            document_.line("    " + summaryOf(lesson));
+        };
+
+        // People see the talk first. Programs get the lessons in the order of their numbers.
+        printEntry(core::kTalkLesson);
+        document_.line();
+        for (int number = 1; number <= core::kLastCourseLesson; ++number) {
+            printEntry(number);
+        }
+
         document_.beginRows("lessons");
-        for (int number = 0; const core::Lesson& lesson : core::builtInLessons(arguments_.reportLanguage)) {
-            const std::string summary = lesson.summary.substr(0, lesson.summary.find('\n'));
-            document_.line(fmt::format("{:>2}  {}", ++number, lesson.title), core::Tone::Strong);
-            document_.line("    " + summary);
+        for (int number = 0; const core::Lesson& lesson : lessons) {
+            ++number;
             document_.object([&](core::JsonWriter& json) {
                 json.member("number", number);
                 json.member("title", lesson.title);
-                json.member("summary", summary);
+                json.member("summary", summaryOf(lesson));
             });
         }
         document_.endRows();
+
+        const std::string presenter = fmt::format("seglens-gui --lesson {} --presenter{}", core::kTalkLesson,
+                                                  session_.speaksChinese() ? " --lang zh_CN" : "");
         document_.line();
+        document_.line(say(CORE_TEXT("core", "To give the talk: %1"), {core::arg::name(presenter)}));
         document_.line(say(CORE_TEXT("core", "To read a lesson: %1"), commandFor("1")));
         document_.line(say(CORE_TEXT("core", "To get an exercise: %1"), commandFor("exercise:1")));
     }
@@ -384,6 +400,9 @@ private:
                     printFile(file, file.name, "    ");
                     printCells(file.cells);
                 }
+            }
+            for (const core::DiagramFile& file : replica.rootFiles) {
+                printFile(file, file.name, "  ");
             }
             document_.line();
         }

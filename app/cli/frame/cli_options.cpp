@@ -190,7 +190,7 @@ CommandSpec labSpec()
         .positional = "FILE",
         .positionalHelp = CORE_TEXT(
             "core",
-            "A script or lesson file, the number of a built-in lesson (1 to 13), or 'list' (default: standard input)"),
+            "A script or lesson file, the number of a built-in lesson (1 to 14), or 'list' (default: standard input)"),
         .positionalNeeded = false,
         .options = joined({own, output()})};
 }

@@ -244,6 +244,10 @@ private Q_SLOTS:
     void chineseUsesTheAgreedTerms();
     void handoutsHaveBytesAndMayLackAnswers();
     void exercisesHaveTheirFault();
+    void solutionsDoNotShowHowTheFaultWasMade();
+    void objectionsAreTrueOfEachReplica();
+    void theTalkIsTimedAndStandsAlone();
+    void anOverrideLastsForOneRun();
     void exercisesDrawOnlyLostBatchesAsRemoved();
     void batchesThatMovedAreNotRemoved();
     void lessonParts();
@@ -408,7 +412,8 @@ void TestLab::questionsHaveNoFavouriteAnswer()
 
 void TestLab::chineseUsesTheAgreedTerms()
 {
-    const QRegularExpression wrong(QStringLiteral("表项|磁盘用量|清理器|预留空间|预先分配|\\p{Han}[*`]*:"));
+    const QRegularExpression wrong(
+        QStringLiteral("表项|磁盘用量|清理器|预留空间|预先分配|Leader(?! Epoch)|\\p{Han}[*`]*:"));
     for (const core::Lesson& lesson : core::builtInLessons("zh_CN")) {
         QCOMPARE(wrong.match(QString::fromStdString(core::lessonMarkdown(lesson))).captured(), QString());
     }
@@ -453,7 +458,7 @@ void TestLab::exercisesHaveTheirFault()
         const core::LabFrame solved = core::playLessonStep(puzzle.lab, exercise, 3, {}).value().done;
         QVERIFY2(!solved.isPuzzle && solved.lab.state().results.at("finding") != "none", exercise.file.c_str());
         const core::LabFrame repaired = core::playLessonStep(solved.lab, exercise, 4, {}).value().done;
-        const bool isGone = exercise.steps[3].explanation.starts_with("All files");
+        const bool isGone = exercise.steps[3].introduction.starts_with("All files");
         const std::string left = repaired.lab.state().results.at("finding");
         QVERIFY2(left == (isGone ? "seg-gap" : "none"), (exercise.file + left).c_str());
         QCOMPARE(solved.lab.state().results.at("problems"), "1");
@@ -462,11 +467,90 @@ void TestLab::exercisesHaveTheirFault()
             QCOMPARE(question.objections.size(), question.choices.size());
         }
         if (seed < 10) {
-            faults.insert(exercise.steps[3].explanation.substr(0, 12));
+            faults.insert(exercise.steps[3].introduction.substr(0, 12));
         }
         QCOMPARE(scriptOf(core::exerciseLesson(seed, "zh_CN").steps.front()), scriptOf(exercise.steps.front()));
     }
     QCOMPARE(faults.size(), 10U);
+}
+
+void TestLab::solutionsDoNotShowHowTheFaultWasMade()
+{
+    for (std::uint64_t seed = 0; seed < 10; ++seed) {
+        const core::LabFrame solved = playedStep(core::exerciseLesson(seed, "en"), 4).done;
+        QVERIFY(!solved.transcript.empty());
+        for (const auto& exchange : solved.transcript) {
+            QVERIFY2(exchange.command.is("check") || exchange.command.is("start"), exchange.command.text.c_str());
+        }
+    }
+}
+
+void TestLab::objectionsAreTrueOfEachReplica()
+{
+    constexpr std::size_t kBatchBytes = 100;
+    const QRegularExpression place(QStringLiteral("On broker (\\d), at offset (\\d)"));
+    std::set<std::string> seen;
+    for (std::uint64_t seed = 0; seed < 100; ++seed) {
+        const core::Lesson exercise = core::exerciseLesson(seed, "en");
+        const core::LessonStep& where = exercise.steps.at(1);
+        for (std::size_t i = 0; i < where.choices.size(); ++i) {
+            const QRegularExpressionMatch choice = place.match(QString::fromStdString(where.choices[i]));
+            if (!choice.hasMatch() || where.answer == i) {
+                continue;
+            }
+
+            const core::Lab lab = playedStep(exercise, 1).done.lab;
+            const auto logOf = [&](std::size_t node) {
+                return test::asText(
+                    lab.brokers().at(node - 1)->files.read("orders-0/00000000000000000000.log").bytes());
+            };
+            const std::string log = logOf(choice.captured(1).toUInt());
+            const std::size_t pos = choice.captured(2).toUInt() * kBatchBytes;
+            std::string truth = "same batch";
+            if (log == logOf(1)) {
+                truth = "identical";
+            } else if (pos > log.size()) {
+                truth = "lacks";
+            } else {
+                QCOMPARE(log.substr(pos, kBatchBytes), logOf(1).substr(pos, kBatchBytes));
+            }
+            QVERIFY2(where.objections[i].find(truth) != std::string::npos, where.objections[i].c_str());
+            seen.insert(truth);
+        }
+    }
+    QCOMPARE(seen.size(), 3U);
+}
+
+void TestLab::theTalkIsTimedAndStandsAlone()
+{
+    const QRegularExpression start(QStringLiteral("^\\((\\d+):(\\d\\d)\\) ."));
+    for (const char* const language : {"en", "zh_CN"}) {
+        const core::Lesson talk = core::loadLesson("14", language).value();
+        int previous = 0;
+        for (const core::LessonStep& step : talk.steps) {
+            const QRegularExpressionMatch time = start.match(QString::fromStdString(step.notes));
+            const int seconds = time.captured(1).toInt() * 60 + time.captured(2).toInt();
+            QVERIFY2(seconds > previous && seconds < 20 * 60, step.title.c_str());
+            previous = seconds;
+        }
+        QCOMPARE(talk.next, "");
+    }
+    QCOMPARE(core::loadLesson("13").value().next, "exercise:1");
+}
+
+void TestLab::anOverrideLastsForOneRun()
+{
+    core::Lab lab;
+    runLab(lab, "topic own segment.ms=86400000\nstop\nstart --override log.roll.ms=1000\ntopic later");
+    runLab(lab, "fill own 2\nexpect own segments=1\nfill later 2\nexpect later segments=2");
+    runLab(lab, "stop\nstart\nfill later 2\nexpect later segments=2\nstop");
+    for (const std::string wrong : {"log.roll.ms", "log.roll.ms=0", "log.segment.bytes=1024", "=1"}) {
+        QVERIFY2(!core::Lab(lab).run("start --override " + wrong, {}), wrong.c_str());
+    }
+
+    core::Lab cluster;
+    runLab(cluster, "brokers 2\nstop --broker 2");
+    QVERIFY(!cluster.run("start --broker 2 --override log.roll.ms=1000", {}));
 }
 
 void TestLab::exercisesDrawOnlyLostBatchesAsRemoved()

@@ -24,6 +24,7 @@
 #include "ui/lesson/lesson_view.h"
 #include "ui/lesson/step_panel.h"
 #include "ui/log/record_list_model.h"
+#include "ui/look/card.h"
 #include "ui/look/fonts.h"
 #include "ui/startup/startup_view.h"
 #include "ui/timeline/timeline_canvas.h"
@@ -172,7 +173,7 @@ private Q_SLOTS:
             room.settle();
             for (int presses = 0; !room.player().isAtEnd(); ++presses) {
                 room.press(Qt::Key_Down);
-                QVERIFY(presses < 20 && room.window.lesson()->failure().isEmpty());
+                QVERIFY(presses < 2 * room.player().stepCount() && room.window.lesson()->failure().isEmpty());
                 QCOMPARE(room.child<ui::LessonStage>()->view().toStdString(), room.player().frame()->focus.view);
             }
             QVERIFY(room.player().isOnSummary() && room.child<ui::LessonSlide>()->isVisible());
@@ -186,6 +187,14 @@ private Q_SLOTS:
                 room.child<ui::LessonSlide>()->isVisible());
         room.press(Qt::Key_W, Qt::ControlModifier);
         QVERIFY(room.window.lesson() == nullptr);
+    }
+
+    void theFirstCardIsTheTalk()
+    {
+        const Classroom room({});
+        QTest::mouseClick(room.child<ui::Card>(), Qt::LeftButton);
+        room.settle();
+        QCOMPARE(room.player().lesson().title, "Anatomy of a segment");
     }
 
     void theFreeLabBecomesALesson()
