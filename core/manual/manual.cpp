@@ -6,6 +6,8 @@
 //   2. the same in the other language;
 //   3. the place to which a former page or heading has moved (former_names.h);
 //   4. for a link with an unknown anchor, its page.
+//
+// explain() asks the glossary before that, because someone who types a word wants its meaning and not a whole page.
 
 #include "core/manual/manual.h"
 
@@ -74,7 +76,68 @@ std::string fileKey(std::string_view path)
     return lookupKey(parsed.state == FileState::Live ? kindName(parsed.kind) : name.substr(name.rfind('.')));
 }
 
-/// Adds an entry for each table row that has the key among the comma-separated names in its first cell.
+bool isInGlossary(const ManualEntry& entry)
+{
+    return entry.link.starts_with("glossary.");
+}
+
+std::string linkToEntry(const ManualEntry& entry)
+{
+    return "[" + entry.title + "](" + entry.link + ")";
+}
+
+/// About a screen of a terminal.
+bool fitsOneScreen(const ManualEntry& entry)
+{
+    constexpr std::size_t kScreenBytes = 2'000;
+    return entry.markdown.size() <= kScreenBytes;
+}
+
+/// Whether `key` asks for this very place: by its link, by a citation such as "indexes 1.1", or by the page's name.
+bool isAddressOf(const ManualEntry& entry, const std::string& key)
+{
+    const std::string page = lookupKey(entry.link.substr(0, entry.link.find('.')));
+    const std::size_t digit = key.find_first_of("0123456789");
+    const bool isCitation = digit != std::string::npos && digit > 0 && key[digit - 1] == ' ';
+    return isCitation || key == page || key == page + ".zh_cn" || key.find(".md") != std::string::npos;
+}
+
+/// Whether the first cell of a table row is the key, or lists it among its comma-separated names. The commas of a
+/// phrase such as "A wrong index, checkpoint or name" separate no names.
+bool cellHasName(std::string_view cell, const std::string& key, bool inGlossary)
+{
+    const auto isName = [](std::string_view piece) {
+        const std::string_view name = withoutBlanks(piece);
+        return name.starts_with('`') || name.find(' ') == std::string_view::npos;
+    };
+    const auto pieces = piecesOf(cell, ",");
+    const bool listsNames = inGlossary || (!pieces.empty() && isName(pieces.front()));
+    return lookupKey(cell) == key || (listsNames && std::ranges::count(pieces, key, lookupKey) > 0);
+}
+
+/// A row of a table in `section` as an entry of its own.
+ManualEntry entryOfRow(const ManualEntry& section, const std::vector<std::string_view>& header,
+                       const std::vector<std::string_view>& cells)
+{
+    const std::string name(withoutBlanks(cells[0]));
+    if (isInGlossary(section)) {
+        return {section.link, name, "### " + name + "\n\n" + std::string(withoutBlanks(cells.at(1))) + "\n\n"};
+    }
+
+    // Away from its table, a plain word needs the title of its column: "Exit code: 3".
+    std::string text = "### ";
+    if (const std::string_view column = withoutBlanks(header[0]); !name.starts_with('`') && !column.empty()) {
+        text.append(column).append(hasChinese(column) ? "：" : ": ");
+    }
+    text += name + "\n\n";
+
+    for (std::size_t i = 1; i < std::min(cells.size(), header.size()); ++i) {
+        text += labelled(withoutBlanks(header[i]), withoutBlanks(cells[i]));
+    }
+    return {section.link, name, text + linkToEntry(section) + "\n\n"};
+}
+
+/// Adds an entry for each table row that has the key as a name.
 void addTableRows(std::vector<ManualEntry>& found, const ManualEntry& section, const std::string& key)
 {
     std::vector<std::string_view> header;
@@ -82,14 +145,8 @@ void addTableRows(std::vector<ManualEntry>& found, const ManualEntry& section, c
         const auto cells = piecesOf(line.starts_with('|') ? line.substr(1) : std::string_view(), "|");
         if (cells.empty() || header.empty()) { // a table ends, or begins with its header
             header = cells;
-        } else if (std::ranges::count(piecesOf(cells[0], ","), key, lookupKey) > 0) {
-            const std::string name(withoutBlanks(cells[0]));
-            std::string text = "### " + name + "\n\n";
-            for (std::size_t i = 1; i < std::min(cells.size(), header.size()); ++i) {
-                text += labelled(withoutBlanks(header[i]), withoutBlanks(cells[i]));
-            }
-            text += "[" + section.title + "](" + section.link + ")\n\n";
-            found.push_back({section.link, name, text});
+        } else if (cellHasName(cells[0], key, isInGlossary(section))) {
+            found.push_back(entryOfRow(section, header, cells));
         }
     }
 }
@@ -138,6 +195,7 @@ void appendPlainLine(std::string& out, std::string_view line)
 
 Manual::Manual(const Translate& translate, bool chinese)
     : chinese_(chinese)
+    , readMore_(translate(sentence(CORE_TEXT("core", "More in the manual:"))) + "\n\n")
 {
     for (const ManualPage& page : manualPages()) {
         addPage(page.name, withReference(page.markdown, translate));
@@ -278,6 +336,96 @@ std::vector<ManualEntry> Manual::findIn(std::string_view what, bool chinese) con
         }
     }
     return found;
+}
+
+std::vector<ManualEntry> Manual::explain(std::string_view what) const
+{
+    const std::string key = lookupKey(what);
+    std::vector<ManualEntry> found = find(what);
+    if (std::ranges::any_of(found, [&](const ManualEntry& entry) { return isAddressOf(entry, key); })) {
+        return found;
+    }
+
+    std::optional<ManualEntry> definition = definitionOf(key);
+    for (const std::string_view plural : {"s", "es"}) {
+        if (!definition && key.ends_with(plural)) {
+            definition = definitionOf(key.substr(0, key.size() - plural.size()));
+        }
+    }
+    if (definition) {
+        return withFurtherReading(std::move(*definition), found);
+    }
+
+    for (ManualEntry& entry : found) {
+        if (!fitsOneScreen(entry)) {
+            entry = outlineOf(entry);
+        }
+    }
+    return found;
+}
+
+/// The end for a table row, which has the link of its section but a title of its own.
+std::vector<Manual::Section>::const_iterator Manual::sectionOf(const ManualEntry& entry) const
+{
+    return std::ranges::find_if(sections_, [&](const Section& section) {
+        return section.entry.link == entry.link && section.entry.title == entry.title;
+    });
+}
+
+/// The Chinese glossary also knows every English term.
+std::optional<ManualEntry> Manual::definitionOf(const std::string& key) const
+{
+    const bool chinese = chinese_ || hasChinese(key);
+    std::vector<ManualEntry> rows;
+    for (const Section& section : sections_) {
+        if (isInGlossary(section.entry) && section.isChinese() == chinese) {
+            addTableRows(rows, section.entry, key);
+        }
+    }
+    return rows.empty() ? std::nullopt : std::optional(rows.front());
+}
+
+/// The definition with links to the sections of the same name. A field, command, finding or message of that name
+/// follows in full.
+std::vector<ManualEntry> Manual::withFurtherReading(ManualEntry definition, const std::vector<ManualEntry>& found) const
+{
+    std::vector<ManualEntry> entries;
+    std::string links;
+    for (const ManualEntry& entry : found) {
+        const bool isSection = sectionOf(entry) != sections_.end();
+        const bool isCodeRow = !isSection && entry.title.starts_with('`') && !isInGlossary(entry);
+        const bool isInCatalogue = entry.link.starts_with("findings.md#") || entry.link.starts_with("log-messages.md#");
+        const bool isNamedById = isSection && isInCatalogue && fitsOneScreen(entry);
+        const bool isLinked = definition.markdown.find("(" + entry.link + ")") != std::string::npos;
+        if (isCodeRow || isNamedById) {
+            entries.push_back(entry);
+        } else if (isSection && !isLinked) {
+            links += "- " + linkToEntry(entry) + "\n";
+        }
+    }
+
+    if (!links.empty()) {
+        definition.markdown += readMore_ + links + "\n";
+    }
+    entries.insert(entries.begin(), std::move(definition));
+    return entries;
+}
+
+/// The opening text of a section, with links in place of its subsections. Any other entry stays as it is.
+ManualEntry Manual::outlineOf(const ManualEntry& entry) const
+{
+    const auto top = sectionOf(entry);
+    if (top == sections_.end()) {
+        return entry;
+    }
+
+    std::string links;
+    for (auto below = std::next(top); below != sections_.end() && below->level > top->level; ++below) {
+        if (below->level == top->level + 1) {
+            links += "- " + linkToEntry(below->entry) + "\n";
+        }
+    }
+    return links.empty() ? entry : ManualEntry{entry.link, entry.title, top->entry.markdown + readMore_ + links + "\n"};
 }
 
 std::vector<ManualEntry> Manual::search(std::string_view words) const

@@ -25,6 +25,9 @@ public:
     /// The entries for a link, a citation such as "indexes 1.1", a heading, or a finding id, file name, field, setting
     /// or term. Names must match in full, apart from case and hyphens.
     std::vector<ManualEntry> find(std::string_view what) const;
+    /// The answer to what a person has typed. A term of the glossary gets its definition first. Long entries of find()
+    /// give way to links, unless `what` is a link, a citation or the name of a page.
+    std::vector<ManualEntry> explain(std::string_view what) const;
     /// The sections that contain all the words, best first, without their subsections.
     std::vector<ManualEntry> search(std::string_view words) const;
 
@@ -43,9 +46,14 @@ private:
     ManualEntry withSubsections(std::size_t index) const;
 
     std::vector<ManualEntry> findIn(std::string_view what, bool chinese) const;
+    std::vector<Section>::const_iterator sectionOf(const ManualEntry& entry) const;
+    std::optional<ManualEntry> definitionOf(const std::string& key) const;
+    std::vector<ManualEntry> withFurtherReading(ManualEntry definition, const std::vector<ManualEntry>& found) const;
+    ManualEntry outlineOf(const ManualEntry& entry) const;
 
     std::vector<Section> sections_;
     bool chinese_;
+    std::string readMore_; // the translated line above a list of links
 };
 
 /// Markdown for a narrow page: each table row becomes a heading with a paragraph.

@@ -317,7 +317,9 @@ std::string HelpPage::topicMarkdown() const
 {
     const std::string what = history_.last().toStdString();
     const char* contents = currentLanguage() == QLatin1String("zh_CN") ? "README.zh_CN.md" : "README.md";
-    const std::vector<core::ManualEntry> entries = manual_.find(what.empty() ? contents : what);
+    const std::string topic = what.empty() ? contents : what;
+    const bool isTyped = !search_->text().isEmpty(); // otherwise F1 or a link has asked for a whole section
+    const std::vector<core::ManualEntry> entries = isTyped ? manual_.explain(topic) : manual_.find(topic);
     std::string markdown;
     for (const core::ManualEntry& entry : entries) {
         markdown += entry.markdown + "\n";
@@ -338,7 +340,7 @@ std::string HelpPage::topicMarkdown() const
         markdown.insert(0, linkTo(manual_.find(page).at(0)) + "\n\n");
     }
 
-    if (entries.empty() || !search_->text().isEmpty()) {
+    if (entries.empty() || isTyped) {
         std::string hits;
         for (const core::ManualEntry& hit : manual_.search(what)) {
             hits += "- " + linkTo(hit) + "\n";
@@ -347,7 +349,7 @@ std::string HelpPage::topicMarkdown() const
     }
     // While the user types a search, its results are answer enough. Text that explain() got is called unrecognised even
     // if a search finds some of its words.
-    if (markdown.empty() || (entries.empty() && search_->text().isEmpty())) {
+    if (markdown.empty() || (entries.empty() && !isTyped)) {
         markdown.insert(
             0, tr("Not recognised. This matches no known storage error and no entry in the manual.").toStdString() +
                    "\n\n");

@@ -93,10 +93,15 @@ private:
         const core::RunContext& context = session_.context();
         const core::Status first = what_ == "-" ? core::addPipedLogs(logs_, session_.streams().in, "stdin", context)
                                                 : core::addLogs(logs_, what_, context);
+        if (!first && !entries_.empty()) { // WHAT is a term after all
+            logs_ = {};
+            return true;
+        }
         if (!first) {
             session_.fail(first.error());
             return false;
         }
+        entries_.clear();
 
         const core::OpenChoices choices{.open = [this](const std::string& path) { return openOnce(session_, path); }};
         logs_ = core::sortPaths(others_, choices, context, std::move(logs_)).evidence;
@@ -113,10 +118,14 @@ private:
     {
         matches_ = core::scanPastedText(what_, /*withUnknown=*/true);
         if (matches_.empty() && what_ != "-") {
-            entries_ = manual_.find(what_);
+            entries_ = manual_.explain(what_);
         }
         // The manual comes first, so the name of a Kafka file gets its entry even if such a file exists here.
-        const bool namesLog = matches_.empty() && (what_ == "-" || (entries_.empty() && isPath(what_)));
+        // But everyday words of the glossary, such as "logs" and "messages", are also common names for server logs.
+        const bool isPlainTerm =
+            !entries_.empty() && entries_.front().link.starts_with("glossary.") && !core::isKafkaFileName(what_);
+        const bool mayBePath = entries_.empty() || isPlainTerm;
+        const bool namesLog = matches_.empty() && (what_ == "-" || (mayBePath && isPath(what_)));
         if (namesLog && !readLogs()) {
             return false;
         }
