@@ -1,4 +1,4 @@
-// Tries the advice of `seglens check` on simulated broken clusters. CONTRIBUTING.md says how to use it.
+// Tries the advice of `seglens check` on simulated broken clusters. See resources/docs/development/simulator.md.
 
 #include <atomic>
 #include <fmt/format.h>
