@@ -140,6 +140,24 @@ private:
         return OffsetSet(std::move(spans));
     }
 
+    /// An account doubts a gap that compaction could explain. A finding can still call it a loss, as for an emptied
+    /// segment, and its repair then gives up those offsets.
+    OffsetSet doubtfulGapsCalledLost() const
+    {
+        std::vector<OffsetSpan> named;
+        for (const Finding* const finding : evidence_.problems) {
+            const std::optional<Offset> first = firstMissingOffsetOf(*finding);
+            const std::optional<TextArg> last = finding->evidence.find("lastMissing");
+            if (first && last && provesMissingRecords(*finding)) {
+                named.push_back({*first, Offset{last->number} + 1});
+            }
+        }
+        const auto isDoubtful = [](const AccountRange& range) {
+            return isDamage(range.state) && range.unless != AccountRange::Unless::Nothing;
+        };
+        return commonOffsets(OffsetSet(std::move(named)), onAnyReplica(isDoubtful));
+    }
+
     void addMissing()
     {
         // A replica that was not sent may have the records.
@@ -156,14 +174,15 @@ private:
                                            return isDamageWithoutReservation(range) && !range.inferred;
                                        });
         loss_.missing = countedByOffsets(damaged - inferredOnly);
-        loss_.suspected = countedByOffsets(inferredOnly);
+        const OffsetSet unproven = inferredOnly | (doubtfulGapsCalledLost() - obtainable - damaged);
+        loss_.suspected = countedByOffsets(unproven);
 
         if (!isCompared()) {
             addUnlistedDamage();
         } else if (const std::optional<std::int64_t> lost = lostOnAllReplicas()) {
             // The comparison has no limit on its ranges, and knows the markers that a repair can write again.
             loss_.missing = {.offsets = outcome().lost() - obtainable, .count = *lost};
-            loss_.suspected = countedByOffsets(inferredOnly - loss_.missing.offsets);
+            loss_.suspected = countedByOffsets(unproven - loss_.missing.offsets);
         } else if (isDecidedByReplicas()) {
             loss_.missing = {}; // all that no replica has are such markers
         }

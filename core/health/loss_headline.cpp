@@ -16,6 +16,7 @@
 #include "core/health/catalogue/finding_draft.h"
 #include "core/health/catalogue/finding_sets.h"
 #include "core/health/incident_text.h"
+#include "core/health/loss_totals.h"
 #include "core/health/loss_words.h"
 
 namespace core {
@@ -182,10 +183,36 @@ Text withDiscard(const CountedTitle& title, const Loss& loss)
     if (title.discarded == 0) {
         return extendedTitle(title.text, discardSentence(loss));
     }
-    return extendedTitle(title.text, {{CORE_TEXT_N("core", "In total, startup can discard %n records of %1."),
-                                       "In total, startup can discard %n record of %1."},
-                                      {arg::text(lossPlacePhrase(loss, &PartitionLoss::discarded))},
-                                      total});
+    const Text inTotal{{CORE_TEXT_N("core", "In total, startup can discard %n records of %1."),
+                        "In total, startup can discard %n record of %1."},
+                       {arg::text(lossPlacePhrase(loss, &PartitionLoss::discarded))},
+                       total};
+    return extendedTitle(inTotal, title.text);
+}
+
+/// The total that opens the headline, if the first title counts the records of only one of several partitions.
+/// Otherwise empty.
+Text leadingTotal(const Assessment& assessment, const Loss& loss)
+{
+    const CaseIncident& first = assessment.incidents.front();
+    if (!titleCountsDamage(assessment, first.first) || causeIn(assessment, first).copyExplains) {
+        return {};
+    }
+
+    const auto hasLost = [](const PartitionLoss& each) { return each.missing.count > 0 || each.suspected.count > 0; };
+    const auto losing = std::ranges::count_if(loss.partitions, hasLost);
+    if (losing == 0) {
+        const Loss lacked = lackedByReplicas(assessment);
+        return lacked.partitions.size() > 1 ? lackedTotalSentence(lacked) : Text();
+    }
+    if (losing == 1) {
+        return {};
+    }
+
+    const Loss lostForGood = finalPartOf(loss);
+    const bool isAllFinal = std::ssize(lostForGood.partitions) == losing && loss.total(&PartitionLoss::suspected) == 0;
+    return isAllFinal ? lostForGoodSentence(lostForGood, LostWording::WithPlace)
+                      : lostTotalSentence(loss, assessment.accounts);
 }
 
 /// How a title may already tell what is lost for good, in which case the sentence about that is not added.
@@ -266,6 +293,7 @@ void nameLossInHeadline(Assessment& assessment)
     const LossPlacement alone{.discard = incidentToNameDiscard(assessment),
                               .lostForGood = incidentToNameMissing(assessment, lostForGood)};
     const LossPlacement inList = placementInList(alone, assessment, lostForGood);
+    const Text total = leadingTotal(assessment, loss);
 
     for (CaseIncident& incident : assessment.incidents) {
         const Finding& cause = causeIn(assessment, incident);
@@ -278,6 +306,9 @@ void nameLossInHeadline(Assessment& assessment)
         const ToldBy toldBy = incident.index == alone.lostForGood ? ToldBy::CountOrOffsets : ToldBy::Count;
         const auto titleWith = [&](const LossPlacement& placement) {
             const Text title = placement.discard == incident.index ? withDiscard(own, loss) : own.text;
+            if (incident.index == 0 && !total.empty()) {
+                return extendedTitle(total, title);
+            }
             return placement.lostForGood == incident.index ? withLostForGood(title, cause, lostForGood, toldBy) : title;
         };
         incident.title = titleWith(alone);
@@ -298,6 +329,9 @@ Text headlineWithLoss(const Assessment& assessment, const Loss& loss)
     const CountedTitle own =
         countedTitle(incidentTitle(findingsOf(assessment), repeats.front()), assessment, first, loss);
     const Text title = incidentToNameDiscard(assessment) == std::size_t{0} ? withDiscard(own, loss) : own.text;
+    if (const Text total = leadingTotal(assessment, loss); !total.empty()) {
+        return extendedTitle(total, title);
+    }
     return withLostForGood(title, causeIn(assessment, first), finalPartOf(loss));
 }
 

@@ -1,13 +1,11 @@
 // The page has two parts. The front page gives the answer: the problems, the records at risk, the steps, and what was
-// and was not checked. It is filled in here and laid out by frontBlocks(). The evidence follows, unless the report is
+// not checked. It is filled in here and laid out by frontBlocks(). The evidence follows, unless the report is
 // to be short: a section for each cause with the hosts that have it, and a table of all hosts.
 
 #include "core/merge/cluster_page.h"
 
 #include <algorithm>
 
-#include "core/report/ticket/report_damage.h"
-#include "core/report/ticket/report_opening.h"
 #include "core/report/ticket/report_question.h"
 #include "core/report/ticket/report_words.h"
 
@@ -15,27 +13,19 @@ namespace core {
 
 namespace {
 
-/// Adds the records at risk in the incident's first partition. Only an incident about differing replicas has the
-/// timeline that shows them.
-void addRiskOf(FrontPage& page, const ClusterReport& report, const CaseIncident& incident)
+/// Only the partitions whose replicas differ have the timeline that shows their records.
+void addRecordsAtRisk(FrontPage& page, const ClusterReport& report)
 {
-    const Finding& cause = report.assessment.findings[incident.first.cause];
-    const std::string& partition = cause.dir;
-    if (!cause.has(Trait::Replicas) || !report.timelines.contains(partition)) {
-        return;
+    std::set<std::string> added;
+    for (const Finding& finding : report.assessment.findings) {
+        const auto rows = report.timelines.find(finding.dir);
+        if (isProblem(finding) && finding.has(Trait::Replicas) && rows != report.timelines.end() &&
+            added.insert(finding.dir).second) {
+            page.records.push_back(sortRecordsByFate(finding.dir, rows->second));
+        }
     }
-
-    const std::vector<TimelineRow>& rows = report.timelines.at(partition);
-    // Each row is one replica. riskOf() picks the worst range of the `harmed` ones, and here all are candidates.
-    // It gets no steps, so the risk never promises that a repair saves the records.
-    if (std::optional<FrontPage::Risk> risk = riskOf(partition, /*harmed=*/rows, /*all=*/rows, /*steps=*/{})) {
-        page.risks.push_back(std::move(*risk));
-    }
-    // The page has one picture, which shows the first such partition.
-    if (page.replicas.empty()) {
-        page.pictured = partition;
-        page.replicas = rows;
-    }
+    std::erase_if(page.records, [](const PartitionRecords& each) { return each.fates.empty(); });
+    chooseDrawnPartitions(page.records);
 }
 
 void addProblems(FrontPage& page, const ClusterReport& report)
@@ -44,16 +34,13 @@ void addProblems(FrontPage& page, const ClusterReport& report)
         if (incident.first.kind != Incident::Kind::Problem) {
             continue;
         }
-        const Finding& cause = report.assessment.findings[incident.first.cause];
+        if (page.incidents.empty()) {
+            page.causes = causeChainOf(report.assessment, incident);
+        }
         page.incidents.push_back({.severity = incident.first.severity,
                                   .title = incident.title,
-                                  .why = whatHappened(incident, cause, page.incidents.empty()),
+                                  .proof = incident.why.empty() ? Text() : incident.why.front(),
                                   .inferred = incident.inferred});
-        // Problems come before notes, so the index among all incidents is also the one on the page.
-        const bool isShown = incident.index < FrontPage::kMaxIncidents;
-        if (isShown) {
-            addRiskOf(page, report, incident);
-        }
     }
 }
 
@@ -84,20 +71,17 @@ std::string_view headlineStyle(const Verdict& verdict)
 
 void addCoverage(FrontPage& page, const ClusterReport& report)
 {
-    page.checked = {report.assessment.summary};
-    if (report.counts.hasComparedAny()) {
-        page.checked.push_back(
-            sentence(CORE_TEXT("core", "The topic IDs, leader epochs and log end offsets of the replicas")));
-    }
-
-    page.notChecked = report.assessment.verdict.notChecked;
-    page.notChecked.push_back(sentence(CORE_TEXT("core", "Whether the replicas have the same content")));
-    page.notChecked.push_back(sentence(CORE_TEXT("core", "The disks, the network and the clients")));
+    page.scope = report.assessment.summary;
+    page.openQuestions = report.assessment.verdict.notChecked;
+    page.notChecked = {sentence(CORE_TEXT("core", "whether the replicas have the same content")),
+                       sentence(CORE_TEXT("core", "disks, network, clients")),
+                       sentence(CORE_TEXT("core", "later changes to the files"))};
 }
 
 void addAnswer(FrontPage& page, const ClusterReport& report)
 {
     addProblems(page, report);
+    addRecordsAtRisk(page, report);
     addSteps(page, report.assessment);
     addCoverage(page, report);
     page.deletions = report.assessment.deletions;
@@ -127,6 +111,7 @@ public:
             addHostsOfCause(incident);
         }
         addAllHosts();
+        addOpenQuestions();
     }
 
 private:
@@ -176,6 +161,19 @@ private:
         blocks_.push_back(std::move(table));
     }
 
+    void addOpenQuestions()
+    {
+        ReportBlock list{.kind = Kind::List};
+        for (const Text& each : report_.assessment.verdict.notChecked) {
+            list.rows.push_back({translated(each)});
+        }
+        if (!list.rows.empty()) {
+            blocks_.push_back(
+                {.kind = Kind::Heading, .text = translated(CORE_TEXT("core", "What was not checked")), .level = 3});
+            blocks_.push_back(std::move(list));
+        }
+    }
+
     void addAllHosts()
     {
         blocks_.push_back(
@@ -207,14 +205,14 @@ std::vector<ReportBlock> clusterBlocks(const ClusterReport& report, const Report
                                        const ReportLanguage& language)
 {
     FrontPage page{.subject = language.text(sentence(CORE_TEXT("core", "merged results"))),
-                   .scope = sentence(CORE_TEXT("core", "Hosts: %1, partitions: %2."),
-                                     {cell::count(report.hosts.size()), cell::count(report.counts.partitions)}),
+                   .origin = {sentence(CORE_TEXT("core", "Hosts: %1, partitions: %2"),
+                                       {cell::count(report.hosts.size()), cell::count(report.counts.partitions)})},
                    .madeMs = made.value,
                    .ticket = options.ticket,
                    .note = options.note};
     addAnswer(page, report);
 
-    std::vector<ReportBlock> blocks = frontBlocks(page, language);
+    std::vector<ReportBlock> blocks = frontBlocks(page, language, language);
     if (options.length != ReportLength::Short) {
         ClusterEvidence(report, language, blocks).add();
     }

@@ -171,8 +171,7 @@ private Q_SLOTS:
         archive.resize(archive.size() / 2);
         test::runCli({"report", saved("cut.tar", archive), "--output", at("report.md")});
         const std::string report = test::asText(test::readFile(at("report.md")));
-        QVERIFY2(test::mentions(report, "was not sent") && !test::mentions(report, "cannot be restored"),
-                 report.c_str());
+        QVERIFY2(test::mentions(report, "was not sent") && !test::mentions(report, "Lost, unless"), report.c_str());
     }
 
     void aKindThatIsAbsentThroughoutWasNotSent()

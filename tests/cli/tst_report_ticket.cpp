@@ -86,17 +86,16 @@ private Q_SLOTS:
         const QTemporaryDir source;
         test::writeFiles(source.path().toStdString(), files);
         const TicketCase damaged(source.path().toStdString());
-        const QString text = QString::fromStdString(damaged.report("r.md"));
+        const QString text = QString::fromStdString(damaged.report("r.md", {"--length", "full"}));
         const QString segments = text.section(QStringLiteral("File sizes in bytes"), 1);
         const auto rowOf = [&segments](int base) { return segments.indexOf(QStringLiteral("\n| %1 |").arg(base)); };
         QVERIFY(rowOf(0) > 0 && rowOf(0) < rowOf(300) && rowOf(300) < rowOf(500));
         QVERIFY(text.contains(u"| Truncate | 00000000000000000500.log |"));
         QCOMPARE(text.count(QStringLiteral("CRC mismatch in the batch at position 0")), 1);
         QCOMPARE(text.count(QStringLiteral("so all later segments are deleted")), 1);
-        QVERIFY(text.contains(u"0  00 00 00 00 00 00 01 f4 ")); // the header of the batch with offset 500
-        QVERIFY(!text.contains(u"\n        64  "));             // and none of its records
-        QVERIFY(text.contains(u"0  00 00 00 09 00 00 00 4d\n            ^^ ^^ ^^ ^^ ^^ ^^ ^^ ^^\n"));
-        const QString chart = QString::fromStdString(damaged.report("r.html"))
+        QVERIFY(text.contains(u"| 0 | 00 00 00 00 00 00 01 F4 ")); // the header of the batch with offset 500
+        QVERIFY(text.contains(u"| 0 | 00 00 00 09 00 00 00 4D | offset 409 is at position 77 | is |"));
+        const QString chart = QString::fromStdString(damaged.report("r.html", {"--length", "full"}))
                                   .section(QStringLiteral("<title>Bytes a fetch must scan"), 1)
                                   .section(QStringLiteral("</svg>"), 0, 0);
         QVERIFY(chart.contains(u">1 wrong entry<") && chart.contains(u">Missing<"));
@@ -109,10 +108,9 @@ private Q_SLOTS:
         const test::Json incident = test::runCli({"check", corrupt.logs, "--json"}).json().at("incidents").at(0);
         std::size_t at = 0;
         for (const std::string& part :
-             {incident.value("title", "?"), std::string("<svg class=\"timeline"), std::string("What happened"),
-              std::string("What is at risk"), std::string("-0, offsets 49 to 180"), std::string("What to do"),
-              std::string("seglens check logs"), std::string("<nav>"), std::string("batch-crc-mismatch"),
-              std::string("What was checked"), std::string("What was not checked")}) {
+             {incident.value("title", "?"), std::string("The cause"), std::string("<svg class=\"timeline"),
+              std::string(">49–"), std::string("–180<"), std::string("What to do"), std::string("seglens check logs"),
+              std::string("Not checked: "), std::string("<nav>"), std::string("batch-crc-mismatch")}) {
             at = page.find(part, at);
             QVERIFY2(at != std::string::npos, part.c_str());
         }
@@ -140,26 +138,26 @@ private Q_SLOTS:
             const bool merged = name == std::string_view("results.html"); // they leave the repair to a check
             std::size_t at = 0;
             for (const char* const part :
-                 {merged ? ">300 missing<" : ">300 corrupt<", merged ? ">100 missing<" : ">100 corrupt<",
-                  ">200 at risk<", ">300 at risk<", "orders-0, offsets 8500 to 8799",
-                  merged ? "scp -pr" : "The repair fixes this", merged ? "seglens check " : "seglens repair "}) {
+                 {"\"lacked 8500 8799\"", merged ? ">300 missing<" : ">300 corrupt<", "\"lacked 8700 8799\"",
+                  "\"discardable 8500 8699\"", ">300 at risk<", "8500–8799", merged ? "scp -pr" : "Saved by the repair",
+                  merged ? "seglens check " : "seglens repair "}) {
                 at = page.find(part, at);
                 QVERIFY2(at != std::string::npos, (std::string(name) + part).c_str());
             }
         }
     }
 
-    void thePictureShowsWhereGroupsStand()
+    void pageOneNamesTheGroupsThatStillNeedTheRecords()
     {
         const std::string page = TicketCase(test::fixture("drills/d-torn-tails")).report("r.html");
-        QVERIFY(page.find(">Group billing and 1 more continue at 8200<") < page.find(">If no<"));
+        QVERIFY(page.find("Groups billing and ") < page.find(">If no<"));
         QVERIFY(test::mentions(page, ">If no<"));
     }
 
     void emptyPartitionsAreFolded()
     {
         const TicketCase demo;
-        const std::size_t before = demo.report("r.md").size();
+        const std::size_t before = demo.report("r.md", {"--length", "full"}).size();
         std::filesystem::remove_all(demo.logs + "/__cluster_metadata-0"); // which would make the new ones stray
         test::writeFile(demo.logs + "/meta.properties", test::ofText("version=0\nbroker.id=1\n"));
         for (int i = 0; i < 50; ++i) {
@@ -169,14 +167,15 @@ private Q_SLOTS:
                 test::writeFile(dir + "/00000000000000000000." + ending, {});
             }
         }
-        const std::string page = demo.report("r.md");
+        const std::string page = demo.report("r.md", {"--length", "full"});
         QVERIFY2(test::mentions(page, "50 empty partitions") && page.size() < before * 5 / 4, page.c_str());
     }
 
     void aLossThatACopyExplainsIsConditional()
     {
         const std::string page = TicketCase(test::fixture("incidents/single-replica-loss")).report("r.md");
-        QVERIFY2(!test::mentions(page, "cannot be restored from these files"), page.c_str());
+        QVERIFY2(test::mentions(page, "copy?** ") && test::mentions(page, "The records, if the answer is no"),
+                 page.c_str());
         QVERIFY2(test::mentions(page, "No, or not sure: the last 3 records of orders-0 are missing"), page.c_str());
     }
 
@@ -184,14 +183,14 @@ private Q_SLOTS:
     void aLossOfAnotherPartitionNamesIt()
     {
         const std::string page = TicketCase(test::fixture("account/old-segments-deleted-spread")).report("r.md");
-        for (const char* const words : {"2,040 records of users-0 cannot be restored", "Partition: users-0"}) {
+        for (const char* const words : {"2,040 records of users-0 are missing", "Offsets: users-0: "}) {
             QVERIFY2(test::mentions(page, words), page.c_str());
         }
     }
 
     void aPartitionSectionHasTheLogStartOffset()
     {
-        QVERIFY(test::mentions(TicketCase().report("r.md"), "- Log start offset: 0\n"));
+        QVERIFY(test::mentions(TicketCase().report("r.md", {"--length", "full"}), "- Log start offset: 0\n"));
     }
 
     void localPathsOnlyOnRequest_data()
@@ -296,9 +295,8 @@ private Q_SLOTS:
     void pageOneLeadsWithTheLoss()
     {
         const TicketCase copy(test::fixture("account/pictured") + "/pictured/data");
-        const std::vector<std::string> rows = {
-            "1,566 · Offsets: 7812 to 9377 · Written: 2026-12-28 between 12:13 and 13:35 UTC",
-            "101 · Offsets: 11710 to 11810 · Written: 2026-12-28 between 15:25 and 15:31 UTC"};
+        const std::vector<std::string> rows = {"7812–9377", "11810", "2026-12-28 between 12:13 and 13:35 UTC",
+                                               "2026-12-28 between 15:25 and 15:31 UTC"};
         const auto verifySays = [&](const std::string& page, std::vector<std::string> parts) {
             parts.insert(parts.begin() + 1, rows.begin(), rows.end());
             std::size_t at = 0;
@@ -307,12 +305,13 @@ private Q_SLOTS:
                 QVERIFY2(at != std::string::npos, (part + page).c_str());
             }
         };
-        verifySays(copy.report("r.md"), {"1,667 records cannot be restored", "batchLength", "5169", "1073"});
+        verifySays(copy.report("r.md"),
+                   {"1,667 records of orders-0 are missing or corrupt", "batchLength", "5169", "1073"});
         QCOMPARE(copy.execute("seglens repair " + copy.logs + " --accept-loss").exitCode, 0);
         verifySays(copy.report("r.md", {"--length", "short"}),
-                   {"**Partition orders-0 is repaired. 1,667 records are permanently lost.**",
-                    "The other 9,934 records", "Missing segment.",
-                    "The repair recovered 17 records by correcting the corrupt data.", "Start broker 1."});
+                   {"**Partition orders-0 is repaired. 1,667 records are permanently lost.** The other 9,934 records",
+                    "Missing segment.", "The repair recovered 17 records by correcting the corrupt data.",
+                    "Start broker 1."});
         const std::string html = copy.report("r.html");
         QVERIFY(test::mentions(html, "verdict loss") && html.find(">17 corrupt<") < html.find(">17 recovered<"));
 
@@ -342,7 +341,8 @@ private Q_SLOTS:
     void anIndexEntryHasItsRightValue()
     {
         const std::string page = TicketCase().report("r.md");
-        const QRegularExpression wrongThenRight(QStringLiteral("position\\D+31228\\D+14844"));
+        const QRegularExpression wrongThenRight(
+            QStringLiteral("position 31228 . is .\\n.* position 14844 . should be"));
         QVERIFY2(QString::fromStdString(page).contains(wrongThenRight), page.c_str());
         QVERIFY2(test::mentions(page, "A fetch of offsets ") && !test::mentions(page, "coordinator"), page.c_str());
     }
@@ -400,7 +400,7 @@ private Q_SLOTS:
                             test::ofText("version=1\ncluster.id=SglnsDemoCluster00001A\nnode.id=" + id + "\n"));
             test::writeFile(dir + "/replication-offset-checkpoint", test::ofText("0\n1\norders 0 300" + id + "\n"));
         }
-        const std::string page = TicketCase(cluster.path().toStdString()).report("r.md");
+        const std::string page = TicketCase(cluster.path().toStdString()).report("r.md", {"--length", "full"});
         for (const char* words : {"Broker ID: 1, 2", "| broker1/orders-0 | 0 | 3369 | 3369 | 3001 |",
                                   "| broker2/orders-0 | 0 | 3369 | 3369 | 3002 |", "seglens repair logs --lossless"}) {
             QVERIFY2(page.find(words) != std::string::npos, words);

@@ -238,7 +238,8 @@ private Q_SLOTS:
         flipBit(fileOf(files, 100), 200);
         const std::string page = OnDisk(files).report();
         VERIFY_SAYS(page, "discard 300 records");
-        VERIFY_SAYS(page, "orders-0, offsets 100 to 399");
+        VERIFY_SAYS(page, "Offsets: 100–");
+        VERIFY_SAYS(page, "–399");
     }
 
     void pageOneWarnsOfRetention()

@@ -1,5 +1,7 @@
 #!/usr/bin/python3 -B
 """report_in_browser.py SEGLENS: what a recipient who has only a browser can do with an HTML report."""
+import base64
+import re
 import shutil
 import subprocess
 import sys
@@ -35,7 +37,7 @@ def check_page(browser, file, pictures):
 
     # With everything folded, each link of an incident and of the contents unfolds its section and goes there.
     assert browser.value("document.querySelectorAll('.incident a').length") > 0
-    assert browser.value("document.querySelectorAll('nav a').length") > 0  # it omits the incidents of page one
+    assert browser.value("document.querySelectorAll('nav a').length") > 0
     for link in range(browser.value("document.links.length")):
         assert browser.value(f"""(async () => {{
             document.querySelectorAll('details').forEach(each => each.open = false);
@@ -62,6 +64,23 @@ def check_page(browser, file, pictures):
     assert len(colours) == 2, colours
 
 
+def check_one_sheet(browser: Browser, seglens: str, home: Path) -> None:
+    """A short report is only page 1. The steps for a cluster may take further sheets, and are then hidden here."""
+    for case, has_many_steps in (("zero-page", False), ("salvage-zeros", False), ("compacted-count", True),
+                                 ("rf1-old-copy", True)):
+        folder = home / case
+        shutil.unpack_archive(SOURCE / f"tests/data/ticket/{case}.tar.xz", folder)
+        for language in ("en", "zh_CN"):
+            file = home / f"{case}-{language}.html"
+            subprocess.run([seglens, "report", folder, "--length", "short", "--lang", language, "-o", file],
+                           capture_output=True, check=True)
+            browser.open(file)
+            if has_many_steps:
+                browser.value("document.querySelector('.front + .front')?.remove()")
+            pdf = base64.b64decode(browser.call("Page.printToPDF", preferCSSPageSize=True)["data"])
+            assert len(re.findall(rb"/Type /Page\b", pdf)) == 1, file.name
+
+
 def main(seglens):
     with tempfile.TemporaryDirectory(ignore_cleanup_errors=True) as name:
         home = Path(name)
@@ -77,6 +96,7 @@ def main(seglens):
                 subprocess.run([seglens, "report", *arguments, "--note", HOSTILE, "-o", file], stdout=subprocess.DEVNULL)
                 assert name not in file.read_text() or page == "merged", page  # a result has the paths on its host
                 check_page(browser, file, pictures)
+            check_one_sheet(browser, seglens, home)
         finally:
             browser.close()
 

@@ -12,6 +12,7 @@
 
 #include "core/report/ticket/finding_list.h"
 #include "core/report/ticket/report_timeline.h"
+#include "tests/ui/overview/topic_rows.h"
 #include "tests/ui/window_bench.h"
 #include "ui/health/health_list.h"
 #include "ui/health/health_model.h"
@@ -19,7 +20,6 @@
 #include "ui/look/banner.h"
 #include "ui/look/language.h"
 #include "ui/look/words.h"
-#include "tests/ui/overview/topic_rows.h"
 #include "ui/partitions/partitions_view.h"
 #include "ui/report/report_dialog.h"
 #include "ui/report/report_pdf.h"
@@ -75,6 +75,7 @@ private Q_SLOTS:
     void timesNameTheirZone();
     void payloadsOnlyWhenAskedFor();
     void pagesOfThePdf();
+    void pageOneFitsOneSheet();
     void thePdfSplitsNoRowAndHasNoBitmap();
     void theSameAsACommandLine();
     void theSuffixFollowsTheForm();
@@ -176,13 +177,13 @@ void TestReportDialog::timesNameTheirZone()
 
 void TestReportDialog::payloadsOnlyWhenAskedFor()
 {
-    const QString secret = u"62 6f 6c 74"_s; // "bolt"
+    const QString secret = u"bolt"_s;
     const QString masked = written({ReportForm::Markdown, u"en"_s, false, place(u"masked.md"_s)});
-    QVERIFY(!masked.contains(secret));
-    QVERIFY(masked.contains(u"Keys, values and headers: not shown"_s));
+    QVERIFY(!masked.contains(secret) && !masked.contains(u"62 6F 6C 74"_s));
+    QVERIFY(masked.contains(u"contains no record keys or values"_s));
     const QString shown = written({ReportForm::Markdown, u"en"_s, true, place(u"shown.md"_s)});
     QVERIFY(shown.contains(secret));
-    // Without them, the excerpt is the header of the batch, which begins with its base offset, 49.
+    // Without them, the evidence has the header of the batch, which begins with its base offset, 49.
     QVERIFY(masked.contains(u"00 00 00 00 00 00 00 31"_s));
 }
 
@@ -208,6 +209,27 @@ void TestReportDialog::pagesOfThePdf()
     QVERIFY(text.contains(u"Page1of%1"_s.arg(pagesOf(contentOf(place(u"en.pdf"_s))))));
 }
 
+void TestReportDialog::pageOneFitsOneSheet()
+{
+    test::Sample sample(10);
+    for (const std::string& name : test::fixtureNames("ticket")) {
+        if (sample.skips() && name != "ticket/rf1-old-copy") { // it has several hosts and many partitions
+            continue;
+        }
+        const core::Case subject = core::openCase({test::fixture(name)}, {}, {});
+        const auto report = core::makeReport(subject, {.length = core::ReportLength::Short, .forPages = true}, {});
+        QVERIFY2(report, name.c_str());
+        for (const QString& code : languages()) {
+            const core::ReportLanguage language = reportLanguage(code);
+            std::vector<core::ReportBlock> blocks = core::blocksOf(report.value(), language);
+            if (report.value().assessment->steps.size() > 8) { // so many may begin a sheet of their own
+                blocks.resize(core::sizeBeforeSteps(blocks));
+            }
+            QVERIFY2(ReportPages(blocks, language).count() == 1, name.c_str());
+        }
+    }
+}
+
 void TestReportDialog::thePdfSplitsNoRowAndHasNoBitmap()
 {
     using Kind = core::ReportBlock::Kind;
@@ -220,9 +242,10 @@ void TestReportDialog::thePdfSplitsNoRowAndHasNoBitmap()
         tall += "TALL\nTALL\n";
         command += " 'c d'";
     }
+    command += " /" + std::string(150, 'x'); // wider than a line
     const std::vector<core::ReportBlock> blocks = {
         {Kind::Title, "title", {{"", "", "", ""}}},
-        {Kind::Picture, core::swatchSvg(core::Harm::Corrupt)},
+        {Kind::Picture, core::swatchSvg(core::OffsetState::Corrupt)},
         {.kind = Kind::Step, .text = "step", .rows = {{command, "", ""}}, .badge = "1"},
         table,
         {Kind::Code, tall}};
@@ -464,4 +487,8 @@ void TestReportDialog::selectedFindingsAreCopied()
 }
 
 QTEST_MAIN(TestReportDialog)
+#include "core/case/open_case.h"
+#include "core/report/ticket/report_page.h"
+#include "tests/support/sample.h"
 #include "tst_report_dialog.moc"
+#include "ui/report/report_pages.h"

@@ -16,6 +16,7 @@
 #include <numeric>
 
 #include "core/report/text/severity_colours.h"
+#include "core/report/ticket/printed_command.h"
 
 namespace ui {
 
@@ -24,8 +25,8 @@ namespace {
 using core::ReportBlock;
 using Cells = std::vector<std::string>;
 
-constexpr QRectF kBody(72, 56, 780, 1172); // the paper without its margins and footer
-constexpr qreal kFontScale = 4;            // pixel sizes are whole numbers, so text is set larger and drawn smaller
+constexpr QRectF kBody(72, 104, 780, 1116); // the paper without its margins, header and footer
+constexpr qreal kFontScale = 4;             // pixel sizes are whole numbers, so text is set larger and drawn smaller
 
 // On paper, whatever the window's theme.
 constexpr QRgb kPageInk = 0x18202B;
@@ -36,13 +37,13 @@ constexpr QRgb kPageAccent = 0x1B5FB8;
 
 /// A font with its colours.
 struct Type {
-    qreal size = 14;
+    qreal size = 16;
     bool bold = false;
     QRgb colour = kPageInk;
     bool fixed = false;
     QRgb background = 0; // 0: none
 
-    qreal lineHeight() const { return size * (size > 20 ? 1.3 : 1.48); }
+    qreal lineHeight() const { return size * (size > 20 ? 1.25 : 1.4); }
     QFont font() const
     {
         QFont font;
@@ -73,9 +74,10 @@ constexpr Type quietType(qreal size)
     return {.size = size, .colour = kPageQuiet};
 }
 
-constexpr Type kSmallType = quietType(12);
+constexpr Type kSmallType = quietType(13);
 constexpr Type kHeaderType = boldType(12, kPageQuiet);
-constexpr Type kCodeType{.size = 12, .fixed = true};
+constexpr Type kCodeType{.size = 12.5, .fixed = true};
+constexpr Type kQuietCodeType{.size = 12.5, .colour = kPageQuiet, .fixed = true};
 
 /// A piece of text in one type.
 struct Run {
@@ -138,50 +140,10 @@ struct TextBox {
     }
 };
 
-/// A box that a backdrop draws, `top` below the start of its row.
-struct PlacedBox {
-    TextBox box;
-    qreal top = 0;
-};
-
 core::SeverityColours coloursOfStyle(const std::string& style)
 {
     const std::optional<core::Severity> severity = core::parseSeverity(style);
     return severity ? core::coloursOf(*severity) : core::kHealthyColours;
-}
-
-/// Wraps a shell command with backslashes between its words, so that it still runs when it is copied from the page.
-std::string continuedCommand(const std::string& command, std::size_t columns)
-{
-    std::string out;
-    std::size_t lineStart = 0;
-    std::size_t lastBreak = 0;
-    char quote = 0; // the one that is open
-    for (const char c : command) {
-        const bool escaped = out.ends_with('\\') && quote != '\'';
-        if (!escaped) {
-            if (quote == 0 && (c == '\'' || c == '"')) {
-                quote = c;
-            } else if (quote == c) {
-                quote = 0;
-            }
-            if (c == ' ' && quote == 0) {
-                lastBreak = out.size();
-            }
-        }
-
-        out += c;
-        if (c == '\n') {
-            lineStart = out.size();
-        }
-        // A line needs 2 columns for its " \", and the next one is indented by 4.
-        if (out.size() - lineStart + 2 > columns && lastBreak > lineStart + 4) {
-            out.replace(lastBreak, 1, " \\\n    ");
-            // The new line starts after the space, the backslash and the line break.
-            lineStart = lastBreak + 3;
-        }
-    }
-    return out;
 }
 
 class PageSetter {
@@ -196,7 +158,7 @@ public:
     std::vector<ReportPages::Page> set(std::span<const ReportBlock> blocks, const core::RunContext& context) &&
     {
         for (std::size_t i = 0; i < blocks.size() && !context.stopRequested(); ++i) {
-            add(blocks[i], i > 0 && blocks[i - 1].kind == blocks[i].kind);
+            add(blocks[i]);
         }
         flushHeadings();
         return std::move(pages_);
@@ -304,7 +266,9 @@ private:
 
     static void drawSvg(QPainter& painter, const std::string& svg, const QRectF& area)
     {
-        QSvgRenderer(QByteArray::fromStdString(svg)).render(&painter, area);
+        if (!svg.empty()) {
+            QSvgRenderer(QByteArray::fromStdString(svg)).render(&painter, area);
+        }
     }
 
     static std::vector<Run> badged(const ReportBlock& block, Type type)
@@ -321,38 +285,40 @@ private:
         return {{"", type}, {"\u00a0" + block.badge + "\u00a0", badge}, {"  " + block.text, type}};
     }
 
-    void add(const ReportBlock& block, bool followsItsKind)
+    void add(const ReportBlock& block)
     {
         using Kind = ReportBlock::Kind;
 
         switch (block.kind) {
-        case Kind::Title:
-            return addTitle(block);
+        case Kind::Title: // ReportPages::paint() has it on every page
+            return;
         case Kind::Heading:
             return addHeading(block);
         case Kind::Verdict:
             return addVerdict(block);
         case Kind::Incident:
             if (!block.text.empty()) {
-                headings_.push_back(across(badged(block, boldType(14)), 9));
+                headings_.push_back(across(badged(block, boldType(16)), 9));
             }
             return place(across({{core::sentencesOf(block)}}, 2));
         case Kind::Event:
             return addEvent(block);
-        case Kind::Risk:
-            return addRisk(block, followsItsKind);
+        case Kind::LogLine:
+            return addQuote({block.aside.empty() ? block.text : block.text + " (" + block.aside + ")", kQuietCodeType});
+        case Kind::Chain:
+            return addChain(block);
+        case Kind::Records:
+            return addRecords(block);
         case Kind::Step:
             return addStep(block);
-        case Kind::Coverage:
-            return addCoverage(block);
         case Kind::Paragraph:
-            return place(across({{block.text, plainType(13)}}, 4));
+            return place(across({{block.text}, {" " + block.aside, kQuietCodeType}}, 8));
         case Kind::Aside:
-            return place(across({{block.text, kSmallType}}, 2));
+            return place(across({{block.text, kSmallType}}, 7));
         case Kind::Quote:
-            return addQuote(block);
+            return addQuote({block.text});
         case Kind::Code:
-            return place(codeRow(block.text, 0));
+            return place(codeRow({{block.text, kCodeType}}, 0, kPageShade));
         case Kind::List:
             return addList(block);
         case Kind::Pairs:
@@ -364,12 +330,12 @@ private:
         }
     }
 
-    void addQuote(const ReportBlock& block)
+    void addQuote(const Run& quote)
     {
         const auto bar = [](QPainter& painter, const QRectF& area) {
             painter.fillRect(QRectF(0, area.top(), 3, area.height()), QColor(kPageRule));
         };
-        place({.boxes = {TextBox(14, width_ - 14, {{block.text}})}, .before = 6, .backdrop = bar});
+        place({.boxes = {TextBox(14, width_ - 14, {quote})}, .before = 9, .backdrop = bar});
     }
 
     void addList(const ReportBlock& block)
@@ -395,216 +361,210 @@ private:
     {
         const QSizeF size = QSvgRenderer(QByteArray::fromStdString(block.text)).viewBoxF().size();
         const auto picture = [svg = block.text](QPainter& painter, const QRectF& area) { drawSvg(painter, svg, area); };
-        place({.before = 14, .backdrop = picture, .leastHeight = size.height() * width_ / size.width()});
-    }
-
-    void addTitle(const ReportBlock& block)
-    {
-        const Cells& cells = block.rows.front();
-        const std::string& subject = cells.at(0);
-        const Run scope(cells.at(1), quietType(12.5)); // what was read
-        const qreal split = width_ - std::min(scope.type.widthOf(scope.text), width_ * 0.68);
-        const TextBox left(0, split - 12, {{block.text, boldType(14.5)}, {"   " + subject, quietType(14.5)}});
-        const TextBox right(split, width_ - split, {{"", plainType(14.5)}, scope}, Qt::AlignRight);
-        place({.boxes = {left, right}, .padding = 5, .backdrop = underline(kPageQuiet)});
+        place({.before = 10, .backdrop = picture, .leastHeight = size.height() * width_ / size.width()});
     }
 
     static qreal headingSize(int level, bool isSection)
     {
         if (level == 1) {
-            return 23;
+            return 28;
         }
         if (isSection) {
-            return 15;
+            return 19;
         }
-        return level == 2 ? 17 : 13;
+        return level == 2 ? 21 : 16;
     }
 
     void addHeading(const ReportBlock& block)
     {
         // A heading with an id is listed in the contents.
         const bool section = !block.id.empty();
-        const qreal size = headingSize(block.level, section);
-        Row row = across(badged(block, boldType(size)), block.level <= 2 ? 20 : 10);
+        const Type type = boldType(headingSize(block.level, section));
+        std::vector<Run> runs = block.mark.empty() ? badged(block, type) : std::vector<Run>{{block.text, type}};
+        runs.emplace_back(" " + block.loss, boldType(type.size, coloursOfStyle(block.style).foreground.light));
+
+        const qreal indent = block.mark.empty() ? 0 : 28;
+        const Run aside(block.aside, kQuietCodeType);
+        const qreal split = width_ - std::min(aside.type.widthOf(aside.text), width_ / 2);
+        Row row{.boxes = {TextBox(indent, split - indent - 8, runs),
+                          TextBox(split, width_ - split, {{"", type}, aside}, Qt::AlignRight)},
+                .before = block.level <= 2 ? 24.0 : 12.0};
         if (section) {
             row.padding = 4;
-            row.backdrop = underline(kPageRule);
+            row.backdrop = [mark = block.mark](QPainter& painter, const QRectF& area) {
+                underline(kPageRule)(painter, area);
+                drawSvg(painter, mark, {0, area.top() + 8, 19, 19});
+            };
         }
         headings_.push_back(std::move(row));
     }
 
-    /// Adds the table of a verdict to `boxes`, from `top` on, and returns its bottom. Its first column has numbers.
-    qreal setVerdictTable(const std::vector<Cells>& records, qreal top, std::vector<PlacedBox>& boxes) const
-    {
-        for (const Cells& cells : records) {
-            const bool isHeader = &cells == &records.front();
-            const bool isCrowded = cells.size() > 3;
-            const qreal columnWidth = isCrowded ? 165 : 200;
-            const qreal size = isCrowded ? 13 : 14.5;
-
-            qreal rowHeight = 0;
-            for (std::size_t i = 0; i < cells.size(); ++i) {
-                const Type type = isHeader ? kHeaderType : Type{.size = size, .bold = i == 0};
-                if (i == 0) {
-                    boxes.push_back({TextBox(26, 104, {{cells[i], type}}, Qt::AlignRight), top + 4});
-                } else {
-                    const qreal left = 160 + static_cast<qreal>(i - 1) * columnWidth;
-                    const qreal width = i + 1 < cells.size() ? columnWidth - 12 : width_ - left - 12;
-                    boxes.push_back({TextBox(left, width, {{cells[i], type}}), top + 4});
-                }
-                rowHeight = std::max(rowHeight, boxes.back().box.height());
-            }
-
-            const qreal gapAfterRecord = &cells == &records.back() ? 16 : 3;
-            top += rowHeight + (isHeader ? 8 : gapAfterRecord);
-        }
-        return top;
-    }
-
-    /// A shaded panel. The headline is the row's text; the table and the sentences below it belong to the backdrop.
+    /// A shaded panel of two rows: the headline, and the sentences below it.
     void addVerdict(const ReportBlock& block)
     {
+        constexpr qreal kPadding = 19;
         const core::SeverityColours colours = coloursOfStyle(block.style);
-        const qreal size = block.text.size() > 140 ? 20.5 : 23;
+        const auto panel = [colours](QPainter& painter, const QRectF& area) {
+            painter.fillRect(area, QColor(colours.background.light));
+            painter.fillRect(QRectF(0, area.top(), 6, area.height()), QColor(colours.foreground.light));
+        };
+
+        const qreal size = core::hasLongHeadline(block) ? 23 : 30;
         const std::vector<Run> headline = {
             {block.text, boldType(size)},
             {block.loss.empty() ? "" : "\n" + block.loss, boldType(size, colours.foreground.light)}};
-        const Row top{.boxes = {TextBox(26, width_ - 48, headline)}};
-
-        std::vector<PlacedBox> boxes;
-        const qreal tableTop = top.height() + 6;
-        const qreal rule = tableTop + kHeaderType.lineHeight() + 7; // below the header of the table
-        qreal height = setVerdictTable(block.records, tableTop, boxes);
+        place({.boxes = {TextBox(32, width_ - 58, headline)}, .padding = kPadding, .backdrop = panel});
         if (!block.rows.empty()) {
-            boxes.push_back({TextBox(26, width_ - 48, {{core::sentencesOf(block), plainType(14.5)}}), height});
-            height += boxes.back().box.height() + 6;
+            const TextBox sentences(32, width_ - 58, {{core::sentencesOf(block)}});
+            place({.boxes = {sentences},
+                   .before = 6 - kPadding,
+                   .backdrop = panel,
+                   .leastHeight = sentences.height() + kPadding});
         }
-
-        const auto backdrop = [=, ruled = !block.records.empty()](QPainter& painter, const QRectF& area) {
-            painter.fillRect(area, QColor(colours.background.light));
-            painter.fillRect(QRectF(0, area.top(), 5, area.height()), QColor(colours.foreground.light));
-            if (ruled) {
-                painter.fillRect(QRectF(26, area.top() + 13 + rule, area.width() - 48, 0.6), QColor(kPageQuiet));
-            }
-            drawBoxes(painter, boxes, area.top() + 13);
-        };
-        place({.boxes = top.boxes,
-               .before = 17,
-               .padding = 13,
-               .backdrop = backdrop,
-               .leastHeight = std::min(height - 6, height_ / 2)});
     }
 
-    static void drawBoxes(QPainter& painter, const std::vector<PlacedBox>& boxes, qreal origin)
+    static void fillRounded(QPainter& painter, const QRectF& area, qreal radius, QRgb colour)
     {
-        for (const auto& [box, top] : boxes) {
-            for (int line = 0; line < box.layout->lineCount(); ++line) {
-                box.drawLine(painter, line, origin + top + line * box.type.lineHeight());
-            }
+        painter.setPen(Qt::NoPen);
+        painter.setBrush(QColor(colour));
+        painter.drawRoundedRect(area, radius, radius);
+    }
+
+    /// Shaded boxes side by side, with arrows between them. The last has the colour of the problem.
+    void addChain(const ReportBlock& block)
+    {
+        constexpr qreal kGap = 34;
+        const std::vector<double> shares = core::sharesOfLinks(block);
+        Row row{.before = 12, .padding = 9};
+        std::vector<QRectF> panels;
+        qreal left = 0;
+        for (std::size_t i = 0; i < shares.size(); ++i) {
+            const qreal width = (width_ - kGap * static_cast<qreal>(shares.size() - 1)) * shares[i];
+            row.boxes.emplace_back(left + 14, width - 28,
+                                   std::vector<Run>{{block.rows[i].front(), {.bold = core::isStressedLink(block, i)}}});
+            panels.emplace_back(left, 0, width, 0);
+            left += width + kGap;
         }
+
+        row.backdrop = [panels, last = coloursOfStyle(block.style).background.light](QPainter& painter,
+                                                                                     const QRectF& area) {
+            for (const QRectF& panel : panels) {
+                const bool isLast = &panel == &panels.back();
+                fillRounded(painter, panel.adjusted(0, area.top(), 0, area.bottom()), 6, isLast ? last : kPageShade);
+                if (!isLast) {
+                    TextBox(panel.right(), kGap, {{"→", quietType(16)}}, Qt::AlignHCenter)
+                        .drawLine(painter, 0, area.center().y() - 11);
+                }
+            }
+        };
+        place(row);
     }
 
     void addEvent(const ReportBlock& block)
     {
         const Cells& cells = block.rows.front();
-        Row row = across({{cells.at(0), boldType(14)}, {" " + cells.at(1)}}, 9, 34);
+        Row row = across({{cells.at(0), boldType(16)}, {" " + cells.at(1)}}, 9, 34);
         row.backdrop = [svg = block.text](QPainter& painter, const QRectF& area) {
             drawSvg(painter, svg, {0, area.top() + 2, 22, 17});
         };
         place(row);
     }
 
-    /// Consecutive risks form one table of three columns, so only the first brings its header.
-    void addRisk(const ReportBlock& block, bool followsItsKind)
+    void addRecords(const ReportBlock& block)
     {
-        const qreal third = width_ / 3;
-        const auto rowOf = [&](const Cells& cells, qreal indent, Type first, Type second, Type last) {
-            return Row{.boxes = {TextBox(indent, third - indent - 12, {{cells.at(0), first}}),
-                                 TextBox(third, third - 12, {{cells.at(1), second}}),
-                                 TextBox(2 * third, third, {{cells.at(2), last}})},
-                       .padding = 6,
-                       .backdrop = underline(kPageRule)};
-        };
-        const Row header = rowOf(block.rows.front(), 0, kHeaderType, kHeaderType, kHeaderType);
-        if (!followsItsKind) {
-            headings_.push_back(header);
-        }
+        // The left edges of the columns.
+        constexpr qreal kFate = 28;
+        const qreal count = width_ * 0.3;
+        const qreal offsets = width_ * 0.44;
+        const qreal outcome = width_ * 0.71;
 
-        // The style is a severity, or "none" if all is well.
-        const bool good = block.style == "none";
-        const Type result = good ? boldType(13.5, core::kHealthyColours.foreground.light) : plainType(13.5);
-        Row row = rowOf(block.rows.back(), 27, boldType(13.5), plainType(13.5), result);
-        row.backdrop = [rule = row.backdrop, svg = block.text](QPainter& painter, const QRectF& area) {
-            rule(painter, area);
-            drawSvg(painter, svg, {0, area.top() + 9, 18, 14});
-        };
-        place(row, &header);
+        for (const core::RecordsRow& cells : block.records) {
+            const bool isHeader = &cells == &block.records.front();
+            const Type plain = isHeader ? kSmallType : plainType(15);
+            const Type bold = isHeader ? kSmallType : boldType(15);
+            const Type saved{.size = 15, .colour = core::kHealthyColours.foreground.light};
+            const auto backdrop = [isHeader, svg = cells.swatch](QPainter& painter, const QRectF& area) {
+                underline(isHeader ? kPageQuiet : kPageRule)(painter, area);
+                drawSvg(painter, svg, {0, area.top() + 8, 20, 15.5});
+            };
+            place({.boxes = {TextBox(kFate, count - kFate, {{cells.fate, bold}}),
+                             TextBox(count, offsets - count - 18, {{cells.count, bold}}, Qt::AlignRight),
+                             TextBox(offsets, outcome - offsets - 8, {{cells.offsets, plain}}),
+                             TextBox(outcome, width_ - outcome, {{cells.outcome, cells.isSaved ? saved : plain}})},
+                   .before = isHeader ? 8.0 : 0.0,
+                   .padding = 5,
+                   .backdrop = backdrop});
+        }
+        if (!block.text.empty()) {
+            place(across({{block.text, quietType(15)}}, 5, offsets));
+        }
     }
 
-    Row codeRow(const std::string& text, qreal indent) const
+    Row codeRow(const std::vector<Run>& runs, qreal indent, QRgb colour) const
     {
-        const auto shade = [indent](QPainter& painter, const QRectF& area) {
-            painter.fillRect(area.adjusted(indent, 0, 0, 0), QColor(kPageShade));
+        const auto shade = [indent, colour](QPainter& painter, const QRectF& area) {
+            fillRounded(painter, area.adjusted(indent, 0, 0, 0), 4, colour);
         };
-        return {.boxes = {TextBox(indent + 12, width_ - indent - 20, {{text, kCodeType}})},
-                .before = 4,
-                .padding = 5,
-                .backdrop = shade};
+        return {
+            .boxes = {TextBox(indent + 12, width_ - indent - 20, runs)}, .before = 5, .padding = 6, .backdrop = shade};
+    }
+
+    /// A line that the page wrapped by itself would be pasted as two commands, so a long word makes the type smaller.
+    static std::vector<Run> runsOfCommand(const std::string& command, qreal width)
+    {
+        // A hundred characters are measured, because widthOf() adds a margin.
+        const qreal columns = width * 100 / kCodeType.widthOf(QString(100, u'0'));
+        const std::string lines = core::continuedCommand(command, static_cast<std::size_t>(columns));
+        Type type = kCodeType;
+        for (const QString& line : QString::fromStdString(lines).split(u'\n')) {
+            while (type.size > 2 && type.widthOf(line) > width) {
+                type.size -= 0.5;
+            }
+        }
+
+        std::vector<Run> runs;
+        for (const core::CommandPiece& piece : core::piecesOfCommand(lines)) {
+            type.bold = piece.isStressed;
+            runs.emplace_back(piece.text, type);
+        }
+        return runs;
     }
 
     void addStep(const ReportBlock& block)
     {
-        constexpr qreal kIndent = 34;
+        constexpr qreal kIndent = 35;
+        constexpr qreal kDisc = 23;
+        constexpr Type kOnColour = boldType(14, 0xFFFFFF);
         const auto [lead, rest] = core::leadAndRest(block.text);
         const Cells& cells = block.rows.front();
         const std::string& command = cells.at(0);
-        const Run loss(" " + cells.at(1),
-                       {.size = 14, .colour = core::coloursOf(core::Severity::Loss).foreground.light});
+        const Run loss(cells.at(1).empty() ? "" : "\n" + cells[1],
+                       {.colour = core::coloursOf(core::Severity::Loss).foreground.light});
         const Run subject(" " + cells.at(2), kSmallType);
-        Row row = across({{lead, boldType(14)}, {rest}, loss, subject}, 10, kIndent);
 
-        // The number of the step, white on a disc.
-        row.boxes.emplace_back(0, 22, std::vector<Run>{{"", plainType(14)}, {block.badge, boldType(12.5, 0xFFFFFF)}},
-                               Qt::AlignHCenter);
-        row.backdrop = [](QPainter& painter, const QRectF& area) {
-            painter.setPen(Qt::NoPen);
-            painter.setBrush(QColor(kPageAccent));
-            painter.drawEllipse(QRectF(0, area.top(), 22, 22));
+        // The number is white on a disc. The step that ends the outage is green, and says so at its right.
+        const bool endsOutage = !block.aside.empty();
+        const Run label(block.aside, kOnColour);
+        const qreal labelWidth = endsOutage ? kOnColour.widthOf(label.text) + 24 : 0;
+        const QRgb colour = endsOutage ? core::kHealthyColours.foreground.light : kPageAccent;
+        Row row{.boxes = {TextBox(0, kDisc, {{""}, {block.badge, kOnColour}}, Qt::AlignHCenter),
+                          TextBox(kIndent, width_ - kIndent - labelWidth - 6,
+                                  {{lead, boldType(16)}, {rest}, subject, loss}),
+                          TextBox(width_ - labelWidth, labelWidth, {{""}, label}, Qt::AlignHCenter)},
+                .before = 12};
+        row.backdrop = [colour, labelWidth](QPainter& painter, const QRectF& area) {
+            fillRounded(painter, {0, area.top(), kDisc, kDisc}, kDisc / 2, colour);
+            if (labelWidth > 0) {
+                fillRounded(painter, {area.right() - labelWidth, area.top(), labelWidth, kDisc}, kDisc / 2, colour);
+            }
         };
 
         if (command.empty()) {
             return place(row);
         }
         headings_.push_back(std::move(row)); // a step stays on the page of its command
-        // The characters that fit in a line. A hundred are measured, because widthOf() adds a margin.
-        const qreal columns = (width_ - kIndent - 20) * 100 / kCodeType.widthOf(QString(100, u'0'));
-        place(codeRow(continuedCommand(command, static_cast<std::size_t>(columns)), kIndent));
-    }
-
-    /// Two columns, for what was checked and what was not. A column without items is left out.
-    void addCoverage(const ReportBlock& block)
-    {
-        const qreal half = width_ / 2 + 12;
-        std::vector<PlacedBox> boxes;
-        qreal height = 0;
-        for (const Cells& column : block.rows) {
-            const bool checked = &column == &block.rows.front();
-            const qreal left = checked ? 0 : half;
-            const Type mark = boldType(13, checked ? core::kHealthyColours.foreground.light : kPageQuiet);
-            qreal top = 0;
-            for (std::size_t i = 0; i < column.size() && column.size() > 1; ++i) {
-                if (i == 0) { // the heading
-                    boxes.push_back({TextBox(left, half - 24, {{column[i], boldType(17)}}), top});
-                } else {
-                    boxes.push_back({TextBox(left, 20, {{checked ? "✓" : "–", mark}}), top});
-                    boxes.push_back({TextBox(left + 20, half - 24 - 20, {{column[i], plainType(13)}}), top});
-                }
-                top += boxes.back().box.height() + 3;
-            }
-            height = std::max(height, top);
-        }
-        const auto backdrop = [boxes](QPainter& painter, const QRectF& area) { drawBoxes(painter, boxes, area.top()); };
-        place({.before = 20, .backdrop = backdrop, .leastHeight = std::min(height, height_ - 100)});
+        place(codeRow(runsOfCommand(command, width_ - kIndent - 22), kIndent,
+                      endsOutage ? core::kHealthyColours.background.light : kPageShade));
     }
 
     /// Narrow columns get what they need, and the wide ones share the rest.
@@ -663,23 +623,44 @@ private:
     qreal y_ = 0;
 };
 
+/// Sets the blocks ever smaller until they fit on one page. If they never do, they are set at full size after all.
+std::vector<ReportPages::Page> setToFit(std::span<const ReportBlock> blocks, const core::RunContext& context)
+{
+    for (const qreal scale : {1.0, 0.94, 0.88, 0.82, 0.76, 0.7, 0.64}) {
+        if (std::vector<ReportPages::Page> pages = PageSetter(scale).set(blocks, context); pages.size() == 1) {
+            return pages;
+        }
+    }
+    return PageSetter(1).set(blocks, context);
+}
+
+/// Only the first line of each side is drawn, so a long name cannot run into the body.
+void paintRunningHeader(QPainter& painter, const ReportBlock& title)
+{
+    constexpr qreal kTop = -50;
+    const Cells& cells = title.rows.front();
+    const Run origin(cells.at(1), quietType(15));
+    const qreal split = kBody.width() - std::min(origin.type.widthOf(origin.text), kBody.width() * 0.6);
+    TextBox(0, split - 12, {{title.text, boldType(16)}, {"   " + cells.at(0), quietType(16)}})
+        .drawLine(painter, 0, kTop);
+    TextBox(split, kBody.width() - split, {{""}, origin}, Qt::AlignRight).drawLine(painter, 0, kTop);
+    painter.fillRect(QRectF(0, kTop + 30, kBody.width(), 0.8), QColor(kPageQuiet));
+}
+
 } // namespace
 
 ReportPages::ReportPages(std::span<const ReportBlock> blocks, core::ReportLanguage language,
                          const core::RunContext& context)
     : language_(std::move(language))
-    , footer_(QString::fromStdString(blocks.front().rows.front().at(2)))
-    , title_(QString::fromStdString(core::titleOf(blocks)))
+    , title_(blocks.front())
 {
-    // The summary ends at the heading of level 1. It is set ever smaller until it fits on one page; if it never does,
-    // it is set at full size after all.
-    const auto evidence = std::ranges::find(blocks, 1, &ReportBlock::level);
-    for (const qreal scale : {1.0, 0.94, 0.88, 0.82, 0.76, 0.7, 1.0}) {
-        if (pages_.size() != 1) {
-            pages_ = PageSetter(scale).set({blocks.begin(), evidence}, context);
-        }
+    const std::span<const ReportBlock> front = blocks.first(core::frontSize(blocks));
+    pages_ = setToFit(front, context);
+    if (const std::size_t beforeSteps = core::sizeBeforeSteps(front); pages_.size() > 1 && beforeSteps < front.size()) {
+        pages_ = setToFit(front.first(beforeSteps), context);
+        std::ranges::move(setToFit(front.subspan(beforeSteps), context), std::back_inserter(pages_));
     }
-    std::ranges::move(PageSetter(1).set({evidence, blocks.end()}, context), std::back_inserter(pages_));
+    std::ranges::move(PageSetter(1).set(blocks.subspan(front.size()), context), std::back_inserter(pages_));
 }
 
 void ReportPages::paint(QPainter& painter, std::size_t page, bool numbered) const
@@ -687,15 +668,19 @@ void ReportPages::paint(QPainter& painter, std::size_t page, bool numbered) cons
     painter.save();
     painter.setRenderHint(QPainter::Antialiasing);
     painter.translate(kBody.topLeft());
+    paintRunningHeader(painter, title_);
+
     const qreal foot = kBody.height() + 18;
     const core::Text number =
         core::sentence(CORE_TEXT("core", "Page %1 of %2"),
                        {core::arg::count(static_cast<std::int64_t>(page + 1)), core::arg::count(std::ssize(pages_))});
     painter.fillRect(QRectF(0, foot, kBody.width(), 0.8), QColor(kPageRule));
-    TextBox(0, kBody.width() - 110, {{(page == 0 ? footer_ : title_).toStdString(), quietType(11)}})
-        .drawLine(painter, 0, foot + 8);
+    const TextBox footer(0, kBody.width() - 110, {{page == 0 ? title_.rows.front().at(2) : title_.aside, kSmallType}});
+    for (int line = 0; line < std::min(footer.layout->lineCount(), 2); ++line) {
+        footer.drawLine(painter, line, foot + 8 + line * kSmallType.lineHeight());
+    }
     if (numbered) {
-        TextBox(0, kBody.width(), {{language_.text(number), quietType(11)}}, Qt::AlignRight)
+        TextBox(0, kBody.width(), {{language_.text(number), kSmallType}}, Qt::AlignRight)
             .drawLine(painter, 0, foot + 8);
     }
 

@@ -34,8 +34,7 @@ public:
 
 private:
     core::ReportLanguage language_;
-    QString footer_;
-    QString title_;
+    core::ReportBlock title_;
     std::vector<Page> pages_;
 };
 

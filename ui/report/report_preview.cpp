@@ -49,6 +49,7 @@ void ReportPreview::load()
 
     ReportSource source = reportSourceOf(document_, *request_);
     source.options.length = core::ReportLength::Short;
+    source.options.forPages = true; // the format can change without another reading
     // A new job stops the previous preview. A Lasting job goes on when the document moves or reloads.
     document_.run<Made>(
         this, {QStringLiteral("preview"), JobSlot::Lasting}, {},

@@ -11,6 +11,7 @@
 #include "core/io/path_status.h"
 #include "core/report/ticket/report_file.h"
 #include "core/report/ticket/report_page.h"
+#include "core/server_log/quote_text.h"
 
 namespace app {
 
@@ -128,7 +129,8 @@ void runReport(Session& session)
     }
     const Wording say = session.wording(core::readable);
     session.document().member("file", [&](core::JsonWriter& json) { json.value(core::escapeName(file)); });
-    session.document().line(say(core::frontPageOf(report.value(), say).headline), core::Tone::Strong);
+    const core::FrontPage page = core::frontPageOf(report.value(), say);
+    session.document().line(say(core::sentencesAsOneText({page.headline, page.loss})), core::Tone::Strong);
     session.print(CORE_TEXT("core", "Written: %1"), {core::arg::path(file)});
 }
 

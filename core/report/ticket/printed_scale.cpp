@@ -1,9 +1,4 @@
 // Adds up the estimated heights of the blocks of page 1, at one scale after another, until they fit the paper.
-//
-// A ReportBlock is one element of the page, with its texts in `text` and `rows`. The Verdict is the box with the
-// headline, a second headline about the `loss`, and a table of `records`. An Incident explains one cause, an Event is a
-// line about a repair, a Risk is a small table of endangered records, and a Step is one thing to do. Coverage is the
-// two columns that list what was and was not checked.
 
 #include "core/report/ticket/printed_scale.h"
 
@@ -11,15 +6,16 @@
 #include <charconv>
 #include <cmath>
 
+#include "core/report/ticket/printed_command.h"
 #include "core/report/ticket/svg_parts.h"
 
 namespace core {
 
 namespace {
 
-// The sheet without its margins and the footer, in the pixels of the style.
+// The sheet without its margins, in the pixels of the style.
 constexpr double kSheetWidth = 882;
-constexpr double kSheetHeight = 1240;
+constexpr double kSheetHeight = 1290;
 
 /// Estimates the height of blocks on a page of a given width, in CSS pixels. The numbers mirror the style sheet: a
 /// block has fixed margins and padding, plus its lines of text times their line height.
@@ -38,53 +34,80 @@ public:
         const std::vector<std::string>& cells = block.rows.empty() ? none : block.rows.back();
 
         switch (block.kind) {
-        case Kind::Title:
-            return 54;
+        case Kind::Title: // with the footer
+            return 48 + lines(block.text + cells.at(0) + cells.at(1), 16, 32) * 23 + lines(cells.at(2), 13) * 19;
         case Kind::Heading:
-            return 60;
-        case Kind::Verdict:
-            return 72 + lines(block.text, 26, 46) * 30 + lines(block.loss, 26, 46) * 30 +
-                   static_cast<double>(block.records.size()) * 30 + lines(sentencesOf(block), 15, 46) * 23;
+            return block.level == 2 ? 52 : 30;
+        case Kind::Verdict: {
+            const double size = hasLongHeadline(block) ? 23 : 30;
+            const double headline = lines(block.text, size * kBoldWidth, 58) + lines(block.loss, size * kBoldWidth, 58);
+            return 66 + headline * size * 1.25 + lines(sentencesOf(block), 16, 58) * 23;
+        }
+        case Kind::LogLine:
+            return 10 + lines(block.text + " () " + block.aside, 14, 15) * 19;
+        case Kind::Chain:
+            return 36 + linesOfChain(block) * 23;
+        case Kind::Records:
+            return heightOfRecords(block);
         case Kind::Incident:
-            return 18 + lines(block.badge + block.text, 17) * 23 + lines(sentencesOf(block), 15, 20) * 23;
+            return 18 + lines(block.badge + block.text, 16 * kBoldWidth) * 23 + lines(sentencesOf(block), 16) * 23;
         case Kind::Event:
-            return 9 + lines(cells.at(0) + cells.at(1), 16, 34) * 23;
-        case Kind::Risk:
-            // The cells stand side by side, so the longest decides the height.
-            return 40 + lines(std::ranges::max(cells, {}, &std::string::size), 16, width_ * 0.7) * 23;
+            return 9 + lines(cells.at(0) + cells.at(1), 17, 34) * 23;
         case Kind::Step: {
             const std::string& command = cells.at(0);
             const std::string& loses = cells.at(1);
             const std::string& subject = cells.at(2);
-            return 12 + lines(block.text + loses + subject, 16, 36) * 23 + code(command);
+            return 12 + (lines(block.text + subject + block.aside, 16.5, 36) + lines(loses, 16, 36)) * 23 +
+                   code(continuedCommand(command));
         }
-        case Kind::Coverage:
-            return 64 + std::max(column(block.rows.front()), column(block.rows.back()));
+        case Kind::Aside:
+            return 4 + lines(block.text, 13) * 19;
         case Kind::Code:
             return code(block.text);
         case Kind::Picture:
-            return 22 + heightOfSvg(block.text) * width_ / kPictureWidth;
+            return 12 + heightOfSvg(block.text) * width_ / kPictureWidth;
         default:
-            return 8 + (lines(block.text, 15) + static_cast<double>(block.rows.size())) * 23;
+            return 8 + (lines(block.text + sentencesOf(block), 16) + static_cast<double>(block.rows.size())) * 23;
         }
     }
 
 private:
+    static constexpr double kBoldWidth = 1.12;
+
     /// How many lines the text takes when `indent` pixels of the width are not available to it.
     double lines(std::string_view text, double fontSize, double indent = 0) const
     {
-        return std::ceil(textWidth(text, fontSize) * 0.95 / (width_ - indent)) +
-               static_cast<double>(std::ranges::count(text, '\n'));
+        double count = 0;
+        while (!text.empty()) {
+            const std::string_view line = text.substr(0, text.find('\n'));
+            count += std::max(1.0, std::ceil(textWidth(line, fontSize) * 0.95 / (width_ - indent)));
+            text.remove_prefix(std::min(line.size() + 1, text.size()));
+        }
+        return count;
     }
 
-    double code(std::string_view text) const { return text.empty() ? 0 : 20 + lines(text, 14, 60) * 20; }
+    double code(std::string_view text) const { return text.empty() ? 0 : 20 + lines(text, 13.3, 60) * 19; }
 
-    /// The height of one of the two coverage lists, without its heading, which is the first item.
-    double column(const std::vector<std::string>& items) const
+    /// The links stand side by side, so the longest decides the height.
+    double linesOfChain(const ReportBlock& chain) const
     {
-        double height = 0;
-        for (const std::string& item : std::span(items).subspan(1)) {
-            height += lines(item, 14, width_ / 2 + 40) * 21;
+        const std::vector<double> shares = sharesOfLinks(chain);
+        const double forText = width_ + 34 - 62 * static_cast<double>(shares.size());
+        double most = 0;
+        for (std::size_t i = 0; i < shares.size(); ++i) {
+            most = std::max(most, lines(chain.rows[i].front(), 16 * kBoldWidth, width_ - forText * shares[i]));
+        }
+        return most;
+    }
+
+    /// The three columns of text have about the same width.
+    double heightOfRecords(const ReportBlock& table) const
+    {
+        const double others = width_ - (width_ - 150) / 3;
+        double height = table.text.empty() ? 6 : 38;
+        for (const RecordsRow& row : table.records) {
+            height += 11 + 21 * std::max({lines(row.fate, 15 * kBoldWidth, others), lines(row.offsets, 15, others),
+                                          lines(row.outcome, 15, others)});
         }
         return height;
     }
@@ -103,9 +126,9 @@ private:
 
 } // namespace
 
-double printedScale(std::span<const ReportBlock> front)
+std::optional<double> printedScale(std::span<const ReportBlock> front)
 {
-    constexpr int kSmallestPercent = 60;
+    constexpr int kSmallestPercent = 70;
     constexpr int kLargestPercent = 112; // the size of the PDF
 
     // Lines wrap differently at each scale, so the scales are tried one by one, the largest first.
@@ -120,7 +143,7 @@ double printedScale(std::span<const ReportBlock> front)
             return scale;
         }
     }
-    return 1;
+    return std::nullopt;
 }
 
 } // namespace core

@@ -54,8 +54,6 @@ struct ReportOptions {
 struct ReportExcerpt {
     FilePos pos = {};
     std::vector<std::byte> bytes = {};
-    std::uint64_t markedFrom = 0; // the positions at fault, where they are known
-    std::uint64_t markedTo = 0;
 };
 
 struct ReportEvidence;
@@ -64,7 +62,7 @@ struct ReportSummary;
 
 struct ReportFinding {
     const Finding& finding;                    // in Report::assessment
-    std::optional<ReportExcerpt> excerpt = {}; // without payloads, a page has only batch headers and zeros of a log
+    std::optional<ReportExcerpt> excerpt = {}; // only for JSON
 };
 
 /// Findings with one cause.
@@ -75,7 +73,6 @@ struct ReportIncident {
     const Finding& fix; // the finding whose fix comes first
     std::vector<const Finding*> related = {};
     std::vector<const Finding*> repeats = {}; // the findings of incidents that differ only in location and numbers
-    std::vector<SheetFact> marked = {};       // what the cause's field is and should be; only for pages
 
     bool isProblem() const { return told.first.kind == Incident::Kind::Problem; }
 };

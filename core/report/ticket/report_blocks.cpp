@@ -12,7 +12,13 @@ std::pair<std::string_view, std::string_view> leadAndRest(std::string_view text)
         const std::size_t at = text.find(stop);
         return at == std::string_view::npos ? text.size() : at + keptBytes;
     };
-    const std::size_t end = std::min(endOf(". ", 1), endOf(kChineseFullStop, kChineseFullStop.size()));
+    constexpr std::size_t kLongestLead = 40;
+    constexpr std::string_view kChineseComma = "\uFF0C";
+    std::size_t end = std::min(endOf(". ", 1), endOf(kChineseFullStop, kChineseFullStop.size()));
+    if (end > kLongestLead) {
+        end = std::min({end, endOf(", and ", 1), endOf(", or ", 1), endOf(", because ", 1),
+                        endOf(kChineseComma, kChineseComma.size())});
+    }
     return {text.substr(0, end), text.substr(end)};
 }
 
@@ -24,6 +30,54 @@ std::string sentencesOf(const ReportBlock& block)
         text += (needsSpace ? " " : "") + row.front();
     }
     return text;
+}
+
+bool hasLongHeadline(const ReportBlock& verdict)
+{
+    constexpr std::size_t kMostBytes = 110;
+    return verdict.text.size() + verdict.loss.size() > kMostBytes;
+}
+
+std::vector<double> sharesOfLinks(const ReportBlock& chain)
+{
+    // Each link also needs room for its padding, and for its longest word.
+    constexpr double kLeastCharacters = 20;
+    std::vector<double> shares;
+    shares.reserve(chain.rows.size());
+    double sum = 0;
+    for (const std::vector<std::string>& link : chain.rows) {
+        sum += shares.emplace_back(kLeastCharacters + static_cast<double>(link.front().size()));
+    }
+    for (double& share : shares) {
+        share /= sum;
+    }
+    return shares;
+}
+
+bool isStressedLink(const ReportBlock& chain, std::size_t link)
+{
+    constexpr std::size_t kLongestStressed = 80;
+    return (link == 0 || link + 1 == chain.rows.size()) && chain.rows.at(link).front().size() <= kLongestStressed;
+}
+
+std::size_t frontSize(std::span<const ReportBlock> blocks)
+{
+    const auto isBeyond = [](const ReportBlock& block) {
+        return block.kind == ReportBlock::Kind::Heading && (block.level == 1 || !block.id.empty());
+    };
+    return static_cast<std::size_t>(std::ranges::find_if(blocks, isBeyond) - blocks.begin());
+}
+
+std::size_t sizeBeforeSteps(std::span<const ReportBlock> front)
+{
+    std::size_t heading = front.size();
+    for (std::size_t i = 0; i < front.size(); ++i) {
+        if (front[i].kind == ReportBlock::Kind::Step) {
+            return heading;
+        }
+        heading = front[i].level == 2 ? i : heading;
+    }
+    return front.size();
 }
 
 std::string titleOf(std::span<const ReportBlock> blocks)

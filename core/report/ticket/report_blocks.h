@@ -10,17 +10,30 @@
 
 namespace core {
 
+/// A row of the table of records on page 1.
+struct RecordsRow {
+    std::string swatch = {}; // SVG
+    std::string fate = {};
+    std::string count = {};
+    std::string offsets = {}; // a line for each partition
+    std::string outcome = {};
+    bool isSaved = false;
+};
+
 /// One element of a report. Its kind decides which members are used. Text is not escaped yet, except in SVG.
 struct ReportBlock {
     enum class Kind : std::uint8_t {
-        Title,    // the first block. Its row has the subject, what was read, the footer, and the name of the contents
+        Title,    // the first block. Its row has the subject, the origin, the footer, and the name of the contents.
+                  // `aside` is what was read, for the footer of the later pages
         Heading,  // the one of level 1 begins the evidence
-        Verdict,  // `text`, `loss` and `records`, and a sentence per row
+        Verdict,  // `text` and `loss`, and a sentence per row
+        LogLine,  // `aside` says where it is from
+        Chain,    // a cause per row, which leads to the next; `id` is that of its evidence
+        Records,  // `records`, and `text` below them
         Incident, // `text` may be empty; a sentence per row; `id` is that of its evidence
         Event,    // `text` is the SVG of its mark. Its row has a sentence in bold, and the rest
-        Risk,     // `text` is the SVG of its pattern. Rows: the header, then records, outlook and result
-        Step,     // `badge` is its number. Its row has the command, what it loses and its subject; each may be empty
-        Coverage, // two rows, each a heading and its items: what was checked, and what was not
+        Step,     // `badge` is its number. Its row has the command, what it loses and its subject; each may be empty.
+                  // Only the step that ends the outage has an `aside`, which says so
         Paragraph,
         Aside, // a location or remark in small print
         Quote, // may have several lines
@@ -38,16 +51,27 @@ struct ReportBlock {
     std::string badge = {}; // in front of the text
     std::string id = {};    // a heading with one is in the contents, and its section can be folded
     bool folded = false;
-    std::string loss = {};                              // a second headline
-    std::vector<std::vector<std::string>> records = {}; // a table with a header; its first column has numbers
-    std::string aside = {}; // in small print: at the right of a Heading, or at the end of a Paragraph
-    std::string mark = {};  // the SVG of a square mark, which a Heading shows instead of its badge
+    std::string loss = {};                // continues a Verdict or a Heading, in the colour of `style`
+    std::vector<RecordsRow> records = {}; // the first is the header
+    std::string aside = {};               // in small print: at the right of a Heading, or at the end of a Paragraph
+    std::string mark = {};                // the SVG of a square mark, which a Heading shows instead of its badge
 };
 
-/// The first sentence of a step, which is set in bold, and the rest.
+/// The first sentence of a step, or the first clause of a long one, which is set in bold, and the rest.
 std::pair<std::string_view, std::string_view> leadAndRest(std::string_view text);
 /// Joins the rows of a Verdict or an Incident into running text.
 std::string sentencesOf(const ReportBlock& block);
+/// Whether a Verdict is set in a smaller type, because it would take more than three lines.
+bool hasLongHeadline(const ReportBlock& verdict);
+/// How the width of the page is shared among the links of a Chain. The shares add up to 1.
+std::vector<double> sharesOfLinks(const ReportBlock& chain);
+/// Whether a link is set in bold. Those between the first and the last are not, and neither is a long one.
+bool isStressedLink(const ReportBlock& chain, std::size_t link);
+/// The number of blocks on page 1. It ends before the evidence, or before the repairs and bookmarks of a short report.
+std::size_t frontSize(std::span<const ReportBlock> blocks);
+/// The number of blocks before the heading of the steps, or all. Steps for many hosts would make page 1 too small to
+/// read, so they then begin a sheet of their own.
+std::size_t sizeBeforeSteps(std::span<const ReportBlock> front);
 /// "Kafka incident report · orders-0"
 std::string titleOf(std::span<const ReportBlock> blocks);
 

@@ -1,26 +1,21 @@
-// Turns findings into the rows of the timeline picture, and those rows into the risks of page 1.
+// Turns findings into the rows of the timeline picture.
 //
 // 1. Each replica gets a row: from the comparison of replicas if a finding rests on it (comparedRows), and otherwise
 //    from its own offsets (intactRow).
 // 2. The replica's findings add ranges of harmed offsets to the row (harmOf).
 // 3. The replica's account, where one is wanted, replaces the corrupt and missing ranges (paintAccount).
-// 4. The worst harm in the rows is put into words (riskOf).
 //
 // Offsets come from damaged files and can have any value, so saneOffset() clamps them.
 
 #include "core/report/ticket/report_damage.h"
 
 #include <algorithm>
-#include <map>
 
 #include "core/format/index.h"
 #include "core/health/replicas/replica_findings.h"
-#include "core/health/replicas/replica_phrases.h"
 #include "core/health/replicas/replica_survey.h"
-#include "core/insight/record_range.h"
 #include "core/io/path.h"
 #include "core/report/indexes/index_health.h"
-#include "core/report/plan/damage_phrases.h"
 #include "core/report/plan/damaged_records.h"
 #include "core/report/sheets/sheet.h"
 
@@ -178,86 +173,15 @@ std::vector<HarmedRange> harmOf(const Finding& finding, const ReportPartition& r
     return ranges;
 }
 
-const char* outlookOf(Harm harm)
+/// Whether records are harmed in the segment that has this offset.
+bool isInHarmedSegment(const TimelineRow& row, std::int64_t offset)
 {
-    switch (harm) {
-    case Harm::AtRisk:
-        return CORE_TEXT("core", "The next startup can discard these records on %1.");
-    case Harm::Missing:
-        return CORE_TEXT("core", "These records stay missing on %1.");
-    case Harm::Corrupt:
-        return CORE_TEXT("core", "These records stay unreadable on %1.");
-    case Harm::Diverged:
-        return CORE_TEXT("core", "On %1, these records differ from those of another replica.");
-    case Harm::Blocked:
-        return CORE_TEXT("core", "read_committed consumers do not get these records from %1.");
-    case Harm::BadIndex:
-        break;
-    }
-    return CORE_TEXT("core", "The records are intact, but consumers that read from %1 may skip them or get errors.");
-}
-
-/// Lists the names of rows inside a sentence, as in "broker 1 and broker 2". A row can lack a name.
-Text harmedReplicasPhrase(const std::vector<Text>& rowNames)
-{
-    std::vector<Text> items;
-    for (const Text& name : rowNames) {
-        if (!name.empty()) {
-            items.push_back(sentence("%1", {arg::afterComma(name)}));
-        }
-    }
-    return items.empty() ? sentence(CORE_TEXT("core", "a replica")) : listPhrase(items);
-}
-
-Text recordsText(const std::string& partition, const std::vector<HarmedRange>& ranges)
-{
-    const HarmedRange& first = ranges.front();
-    const char* pattern = CORE_TEXT("core", "%1, offsets %2 to %3");
-    if (ranges.size() > 1) {
-        pattern = CORE_TEXT("core", "%1, in several places starting at offset %2");
-    } else if (!first.endKnown) {
-        pattern = CORE_TEXT("core", "%1, starting at offset %2");
-    } else if (first.to - first.from == 1) {
-        pattern = CORE_TEXT("core", "%1, offset %2");
-    }
-    return sentence(pattern, {arg::path(partition), arg::offset(first.from), arg::offset(first.to - 1)});
-}
-
-/// Says when the range was written, by the records on both sides of it, since those within may not be found. Empty if
-/// the times are unknown or out of order.
-Text writtenText(const PartitionDir& files, const HarmedRange& range)
-{
-    const DamagedRecords times{.writtenAfter = timestampAt(files, {std::max<std::int64_t>(range.from - 1, 0)}, {}),
-                               .writtenBefore = timestampAt(files, {range.to}, {})};
-    const bool inOrder = !times.writtenBefore || times.writtenAfter <= times.writtenBefore;
-    const Text span = inOrder ? timeSpanPhrase(times) : Text();
-    return span.empty() ? span : sentence(CORE_TEXT("core", "written %1"), {arg::text(span)});
-}
-
-bool isIntactElsewhere(const HarmedRange& range, std::span<const TimelineRow> rows)
-{
-    const auto spoils = [&](const HarmedRange& other) {
-        return isMissingOrCorrupt(other.harm) && other.from < range.to && range.from < other.to;
-    };
-    return std::ranges::any_of(rows, [&](const TimelineRow& row) {
-        return row.from <= range.from && range.to <= row.to && std::ranges::none_of(row.ranges, spoils);
+    const auto next = std::ranges::upper_bound(row.segments, Offset{offset});
+    const std::int64_t from = next == row.segments.begin() ? 0 : std::prev(next)->value;
+    const std::int64_t to = next == row.segments.end() ? INT64_MAX : next->value;
+    return std::ranges::any_of(row.ranges, [from, to](const HarmedRange& range) {
+        return harmsRecords(range.harm) && range.from < to && from < range.to;
     });
-}
-
-/// Says what becomes of the records after the steps. It promises only what the steps say themselves.
-void addResult(FrontPage::Risk& risk, std::span<const Step> steps, bool recordsExist)
-{
-    const auto losing = std::ranges::find_if(steps, [](const Step& step) { return !step.loses.empty(); });
-    const auto repairs = [](const Step& step) { return step.kind == StepSpec::Repair; };
-    if (losing != steps.end()) {
-        risk.result = lossSentence(losing->loses);
-    } else if (!recordsExist) {
-        risk.result = sentence(CORE_TEXT("core", "The records cannot be restored from these files."));
-    } else {
-        risk.saved = std::ranges::any_of(steps, repairs);
-        risk.result = sentence(risk.saved ? CORE_TEXT("core", "The repair fixes this, and no record is lost.")
-                                          : CORE_TEXT("core", "The outcome depends on the manual steps."));
-    }
 }
 
 /// Null unless the replicas of the partition were compared.
@@ -290,10 +214,10 @@ std::optional<std::size_t> comparedReplicaIn(const SurveyedPartition* survey, st
     return static_cast<std::size_t>(found - replicas.begin());
 }
 
-/// What these findings say about each replica of the partition. `logDirs` gets the log directory of each row.
+} // namespace
+
 std::vector<TimelineRow> paintedRows(const Report& report, const std::string& name,
-                                     const std::vector<const Finding*>& findings,
-                                     std::vector<std::size_t>* logDirs = nullptr)
+                                     const std::vector<const Finding*>& findings, std::vector<std::size_t>& logDirs)
 {
     // If a finding rests on the comparison of replicas, start from that. It knows more about corrupt and missing
     // batches.
@@ -301,9 +225,8 @@ std::vector<TimelineRow> paintedRows(const Report& report, const std::string& na
     const SurveyedPartition* const survey = std::ranges::any_of(findings, compares) ? surveyOf(report, name) : nullptr;
     std::vector<TimelineRow> rows =
         survey != nullptr ? comparedRows(survey->partition, survey->comparison) : std::vector<TimelineRow>();
-    std::vector<std::size_t> rowLogDirs;
     for (std::size_t i = 0; survey != nullptr && i < rows.size(); ++i) {
-        rowLogDirs.push_back(survey->partition.replicas[i].logDir);
+        logDirs.push_back(survey->partition.replicas[i].logDir);
         const std::string& shown = survey->files.at(i).shown;
         if (rows[i].name.empty()) {
             rows[i].name = cell::asText(arg::path(shown));
@@ -321,17 +244,11 @@ std::vector<TimelineRow> paintedRows(const Report& report, const std::string& na
         if (!comparedRow && logDir.broker.nodeId) {
             row.name = brokerName(*logDir.broker.nodeId);
         }
-        rowLogDirs.resize(rows.size(), logDir.index);
+        logDirs.resize(rows.size(), logDir.index);
         paintFindings(row, replica, findings, comparedRow.has_value());
-    }
-
-    if (logDirs != nullptr) {
-        *logDirs = std::move(rowLogDirs);
     }
     return rows;
 }
-
-} // namespace
 
 TimelineRow intactRow(const ReportPartition& replica)
 {
@@ -354,11 +271,12 @@ void paintFindings(TimelineRow& row, const ReportPartition& replica, std::span<c
     }
     row.ranges = joinedRanges(std::move(row.ranges));
 
-    // Where the log itself is harmed, a wrong index is only a consequence. The ranges are sorted by kind, so the last
-    // one tells.
-    if (!row.ranges.empty() && harmsRecords(row.ranges.back().harm)) {
-        std::erase_if(row.ranges, [](const HarmedRange& range) { return range.harm == Harm::BadIndex; });
-    }
+    // Where the segment itself is harmed, its wrong index is only a consequence.
+    std::vector<HarmedRange> kept;
+    std::ranges::copy_if(row.ranges, std::back_inserter(kept), [&row](const HarmedRange& range) {
+        return range.harm != Harm::BadIndex || !isInHarmedSegment(row, range.from);
+    });
+    row.ranges = std::move(kept);
 }
 
 std::vector<TimelineRow> comparedRows(const PartitionReplicas& partition, const ReplicaComparison& comparison)
@@ -450,87 +368,13 @@ std::vector<TimelineRow> timelineRows(const Report& report, const std::string& l
     }
 
     std::vector<std::size_t> logDirs;
-    std::vector<TimelineRow> rows = paintedRows(report, localDir, findings, &logDirs);
+    std::vector<TimelineRow> rows = paintedRows(report, localDir, findings, logDirs);
     for (std::size_t i = 0; accounts != nullptr && i < rows.size(); ++i) {
         const Account* const own = accountAt(report.assessment->accounts, logDirs[i], localDir);
         accounts->push_back({own != nullptr ? *own : Account()});
         paintAccount(rows[i], accounts->back().account);
     }
     return rows;
-}
-
-std::optional<FrontPage::Risk> riskOf(const std::string& partition, std::span<const TimelineRow> harmed,
-                                      std::span<const TimelineRow> all, std::span<const Step> steps,
-                                      const PartitionDir* files)
-{
-    // The first of these harms that any row has is the one to report.
-    for (const Harm harm :
-         {Harm::AtRisk, Harm::Missing, Harm::Corrupt, Harm::Diverged, Harm::Blocked, Harm::BadIndex}) {
-        std::vector<HarmedRange> ranges;
-        std::vector<Text> replicas;
-        for (const TimelineRow& row : harmed) {
-            // Corrupt bytes after the log end offset are no records.
-            const auto holdsRecords = [&](const HarmedRange& range) {
-                return range.harm == harm && (range.endKnown || range.from < row.to);
-            };
-            const std::size_t before = ranges.size();
-            std::ranges::copy_if(row.ranges, std::back_inserter(ranges), holdsRecords);
-            if (ranges.size() > before) {
-                replicas.push_back(row.name);
-            }
-        }
-        if (ranges.empty()) {
-            continue;
-        }
-
-        ranges = joinedRanges(std::move(ranges));
-        FrontPage::Risk risk{.harm = harm,
-                             .partition = partition,
-                             .records = recordsText(partition, ranges),
-                             .outlook = sentence(outlookOf(harm), {arg::text(harmedReplicasPhrase(replicas))})};
-        const bool isDated = files != nullptr && ranges.size() == 1 && ranges.front().endKnown;
-        if (const Text written = isDated ? writtenText(*files, ranges.front()) : Text(); !written.empty()) {
-            risk.records = sentence("%1 · %2", {arg::text(risk.records), arg::text(written)});
-        }
-
-        const auto survives = [&](const HarmedRange& range) { return isIntactElsewhere(range, all); };
-        const bool recordsExist = harm != Harm::Missing || std::ranges::all_of(ranges, survives);
-        addResult(risk, steps, recordsExist);
-        return risk;
-    }
-    return std::nullopt;
-}
-
-std::vector<FrontPage::Risk> risksOf(const Report& report, const CaseIncident& incident)
-{
-    constexpr std::size_t kMaxPartitions = 20;
-    std::map<std::string, std::vector<const Finding*>> partitions;
-    for (const std::size_t i : incident.findings) {
-        const Finding& finding = report.assessment->findings[i];
-        if (const std::string name = lastName(finding.partition());
-            partitions.size() < kMaxPartitions || partitions.contains(name)) {
-            partitions[name].push_back(&finding);
-        }
-    }
-
-    std::vector<FrontPage::Risk> risks;
-    for (const auto& [name, findings] : partitions) {
-        const auto read =
-            std::ranges::find_if(report.partitions, [dir = findings.front()->partition()](const ReportPartition& each) {
-                return each.dir == dir && each.files != nullptr;
-            });
-        const PartitionDir* const files = read != report.partitions.end() ? &read->files->partition : nullptr;
-
-        if (auto risk =
-                riskOf(name, paintedRows(report, name, findings), timelineRows(report, name), incident.steps, files)) {
-            const auto isRefetched = [](const Finding* finding) { return finding->has(Trait::Refetched); };
-            if (risk->harm == Harm::Missing && std::ranges::any_of(findings, isRefetched)) {
-                risk->outlook = sentence(CORE_TEXT("core", "The broker fetches these records again after startup."));
-            }
-            risks.push_back(std::move(*risk));
-        }
-    }
-    return risks;
 }
 
 } // namespace core

@@ -3,7 +3,6 @@
 
 #include "core/replicas/replica_model.h"
 #include "core/report/ticket/report.h"
-#include "core/report/ticket/report_front.h"
 
 namespace core {
 
@@ -26,13 +25,8 @@ std::vector<TimelineRow> comparedRows(const PartitionReplicas& partition, const 
 /// The same, with corrupt and missing offsets as the accounts have them.
 std::vector<TimelineRow> comparedRows(const SurveyedPartition& survey, std::span<const ReplicaAccount> accounts);
 
-/// Describes the worst harm in the rows `harmed`; nothing if they have no range. `all` are the replicas with all their
-/// damage, and show whether an intact copy exists. The `files` of one replica tell when the records were written.
-std::optional<FrontPage::Risk> riskOf(const std::string& partition, std::span<const TimelineRow> harmed,
-                                      std::span<const TimelineRow> all, std::span<const Step> steps,
-                                      const PartitionDir* files = nullptr);
-
-/// For each partition of the incident, the worst that happens to its records.
-std::vector<FrontPage::Risk> risksOf(const Report& report, const CaseIncident& incident);
+/// What these findings say about each replica of the partition. `logDirs` gets the log directory of each row.
+std::vector<TimelineRow> paintedRows(const Report& report, const std::string& name,
+                                     const std::vector<const Finding*>& findings, std::vector<std::size_t>& logDirs);
 
 } // namespace core

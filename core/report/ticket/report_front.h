@@ -1,30 +1,25 @@
 #pragma once
-// Page 1 of every report: what is lost, the picture, what happened and what was done, what is at risk, the steps, and
-// what was and was not checked.
+// Page 1 of every report: the headline, the answer to the error, its causes, the records, the steps, and what was not
+// checked. It is the same in every length.
 
 #include "core/health/log_answer.h"
 #include "core/health/step.h"
-#include "core/report/plan/damaged_records.h"
+#include "core/report/ticket/cause_chain.h"
+#include "core/report/ticket/record_fates.h"
 #include "core/report/ticket/report_blocks.h"
-#include "core/report/ticket/report_timeline.h"
 
 namespace core {
-
-struct RecentDeletions;
 
 /// The content of page 1, before it is translated and laid out by frontBlocks().
 struct FrontPage {
     static constexpr std::size_t kMaxIncidents = 4;
-    static constexpr std::size_t kMaxRisks = 5;
-    static constexpr std::size_t kMaxRecords = 5;
-    static constexpr std::size_t kMaxCoverageItems = 6;
 
     struct Incident {
         Severity severity = Severity::Info;
         Text title = {};
-        std::vector<Text> why = {};
+        Text proof = {};
         bool inferred = false;
-        bool isQuestion = false; // it exists only if the answer is no, and the steps assume that answer
+        bool isShownElsewhere = false; // in the headline, the chain of causes or the records
     };
     /// A line of the story of a repair.
     struct Event {
@@ -32,64 +27,52 @@ struct FrontPage {
         Text lead = {};
         Text rest = {};
     };
-    struct Risk {
-        Harm harm = Harm::Corrupt;
-        std::string partition = {};
-        Text records = {};
-        Text outlook = {}; // if nothing is done
-        Text result = {};  // after the steps
-        bool saved = false;
-    };
 
+    // The header and the footers.
     std::string subject = {};
-    Text scope = {};
+    std::vector<Text> origin = {}; // the hosts and the Kafka version
+    std::string onlyHost = {};     // of a case with one broker, if it is known; not escaped
+    Text scope = {};               // what was read
     std::int64_t madeMs = 0;
     std::string ticket = {};
     std::string note = {};
     bool hasPayloads = false;
 
     Text headline = {};
+    Text loss = {};         // the second headline, with the one figure
     std::string style = {}; // as in ReportBlock
     std::vector<Text> outlook = {};
-    bool promisesAllRecords = false;      // `outlook` says that the steps save them
+    bool asksForSource = false;    // the steps hold only if the answer to the question about a copy is no
+    bool lossAwaitsAnswer = false; // and so do the records
+
+    std::vector<LogAnswer> answers = {};  // to the lines of the server logs
+    CauseChain causes = {};               // of the first incident
     std::vector<Incident> incidents = {}; // worst first; the first one has given the headline
-    std::string pictured = {};
-    std::vector<TimelineRow> replicas = {};
-    std::vector<GroupMark> groups = {};
-    std::vector<Risk> risks = {};
+    std::vector<PartitionRecords> records = {};
+    std::vector<DamagedRecords> dated = {}; // all damaged and given-up ranges, for their times
+
     std::vector<Step> steps = {};
+    bool stepsAreForOrigin = false;
     std::optional<Step> further = {}; // what else could be checked
     Text whereToRun = {};
-    std::vector<LogAnswer> answers = {}; // to the lines of the server logs
+    Text onlyCopyNote = {};
     std::shared_ptr<const RecentDeletions> deletions = {};
-    std::vector<Text> checked = {};
-    std::vector<Text> notChecked = {};
+    std::vector<Text> openQuestions = {}; // whole sentences about what the files could not show
+    std::vector<Text> notChecked = {};    // phrases
 
-    Text loss = {};                           // the second headline
-    std::vector<DamagedRecords> records = {}; // that are lost, or else those that are damaged
-    std::vector<RowAccount> accounts = {};    // of `replicas`
-    Text story = {};                          // what a repair found
+    // After a repair.
+    Text story = {}; // what it found
     std::vector<Event> happened = {};
     std::vector<Event> done = {};
-    bool hasEvidence = false;         // further pages follow
-    std::int64_t unlistedRecords = 0; // that are lost too, in more places than the accounts list
+    std::string pictured = {};              // the replica that is drawn before and after; escaped
+    std::vector<TimelineRow> replicas = {}; // its two states
+    std::vector<RowAccount> accounts = {};  // of `replicas`
 };
 
-/// Each incident links to a heading with the id incidentAnchor().
-std::vector<ReportBlock> frontBlocks(const FrontPage& page, const ReportLanguage& language);
-/// The table of the page's lost or damaged records: a header and at most `most` rows, plus one if some are `unlisted`.
-std::vector<std::vector<std::string>> recordRows(const FrontPage& page, std::size_t most,
-                                                 const ReportLanguage& language, std::int64_t unlisted = 0);
-/// The lists of what was checked and what was not.
-ReportBlock coverageBlock(const FrontPage& page, const ReportLanguage& language);
-/// Whether page 1 leaves those lists to the evidence, as it does when it lists records or repairs.
-bool leavesCoverageOut(const FrontPage& page);
+/// Each incident links to a heading with the id incidentAnchor(). Steps for the origin are put into `originLanguage`,
+/// which must not shorten paths: a path on the broker's host can equal one of the author's.
+std::vector<ReportBlock> frontBlocks(const FrontPage& page, const ReportLanguage& language,
+                                     const ReportLanguage& originLanguage);
 std::string incidentAnchor(std::size_t index);
-/// FrontPage::pictured for the replicas of a partition such as "orders-0". The evidence compares with this name, so
-/// that it does not draw the picture of page 1 again.
-inline std::string pictureName(const std::string& partition)
-{
-    return english(arg::path(partition));
-}
 
 } // namespace core

@@ -172,6 +172,7 @@ void writeTicketMembers(JsonWriter& json, const Report& report)
     json.member("note", unlessEmpty(report.note));
     json.member("release", releaseText(report.settings.release));
     writeCommands(json, report);
+    writeSteps(json.key("steps"), report.assessment->steps);
     writeObjects(json, "incidents", report.incidents, writeReportIncident);
     writeLogAnswers(json, report.assessment->answers);
     writeObjects(json, "logDirs", report.logDirs, writeReportLogDir);

@@ -9,8 +9,10 @@
 #include "core/input/frozen_dir.h"
 #include "core/report/sheets/sheet.h"
 #include "core/report/ticket/group_marks.h"
+#include "core/report/ticket/report_evidence.h"
 #include "core/report/ticket/report_indexes.h"
 #include "core/report/ticket/report_parts.h"
+#include "core/report/ticket/report_records.h"
 #include "core/report/ticket/report_tables.h"
 #include "core/steps/advise.h"
 
@@ -67,6 +69,9 @@ public:
         }
         if (!options_.backupRoot.empty()) {
             addRepairHistory(report_, input_);
+        }
+        if (options_.forPages) {
+            report_.summary = readSummary(report_, input_);
         }
         if (options_.length != ReportLength::Short) {
             addDetails();
@@ -176,6 +181,7 @@ private:
         // A report on a file covers its partition.
         const bool widens = opened_.what == Opened::What::File;
         AssessOptions options = options_.check;
+        options.stepsFor = StepsFor::Origin;
         options.showsKeys = options_.payload != PayloadForm::Hidden;
         const auto result = std::make_shared<const Assessment>(
             assessAndAdvise(widens ? case_.narrowedTo({opened_.partitionDir}) : case_, options, context_, events));
@@ -238,9 +244,7 @@ private:
         const bool all = report_.partitions.size() == 1 || !input_.isWhole() || options_.length == ReportLength::Full;
         std::vector<ReportPartition*> wanted;
         for (ReportPartition& each : report_.partitions) {
-            const auto matters = [this](const ReportFinding& one) {
-                return options_.forPages ? isProblem(one.finding) : !one.finding.harmless;
-            };
+            const auto matters = [](const ReportFinding& one) { return !one.finding.harmless; };
             if (all || std::ranges::any_of(each.findings, matters) ||
                 (each.start && (each.start->failure || !each.start->lost.empty()))) {
                 wanted.push_back(&each);
@@ -260,26 +264,28 @@ private:
 
     void addDetails()
     {
+        if (options_.forPages) {
+            addEvidence(report_, input_);
+        }
+        if (!hasAppendix()) {
+            return;
+        }
+
         const std::vector<ReportPartition*> detailed = detailedPartitions();
         for (ReportPartition* const partition : detailed) {
             partition->detailed = true;
         }
-        const bool readsLogs = report_.depth != Depth::Glance && hasAppendix();
+        const bool readsLogs = report_.depth != Depth::Glance;
         if (readsLogs && opened_.what != Opened::What::File) {
             addVersionOutcomes(report_, input_);
         }
         for (ReportPartition* const partition : detailed) {
             addFiles(*partition);
         }
-        for (ReportIncident& incident : report_.incidents) {
-            if (options_.forPages && incident.isProblem() && incident.told.index < kDetailedPartitions) {
-                incident.marked = markedFacts(report_, incident.cause.finding, context_);
-            }
-        }
         if (readsLogs) {
             addFileChecksums(report_, input_);
         }
-        if (options_.forPages && report_.depth != Depth::Glance) {
+        if (options_.forPages && readsLogs) {
             addGroups(detailed);
         }
     }
@@ -312,12 +318,10 @@ private:
             return;
         }
         partition.files = files.value();
-        if (options_.forPages && options_.length != ReportLength::Short) {
+        if (options_.forPages) {
             partition.indexes = readIndexes(report_, partition, input_);
         }
-        if (hasAppendix()) {
-            partition.densities = densitiesOf(partition, settingsOf(report_, partition), context_);
-        }
+        partition.densities = densitiesOf(partition, settingsOf(report_, partition), context_);
     }
 
     bool hasAppendix() const { return !options_.forPages || options_.length == ReportLength::Full; }
@@ -329,14 +333,12 @@ private:
 
     bool hasExcerpt(const Finding& finding) const
     {
-        return !finding.places.empty() && !finding.file.empty() &&
-               (!hidesBytesOf(finding) || (options_.forPages && isProblem(finding) && finding.file.ends_with(".log")));
+        return !options_.forPages && !finding.places.empty() && !finding.file.empty() && !hidesBytesOf(finding);
     }
 
     std::optional<ReportExcerpt> excerptOf(const Result<FileContent>& content, const Finding& finding) const
     {
-        return content ? excerptAt(content.value().bytes(), finding, hidesBytesOf(finding), options_.forPages)
-                       : std::nullopt;
+        return content ? excerptAt(content.value().bytes(), finding) : std::nullopt;
     }
 
     Status predict()

@@ -57,40 +57,40 @@ std::string markdownStep(const ReportBlock& block)
     const std::vector<std::string>& cells = block.rows.front();
     std::string out = block.badge + ". " + markdownEscaped(block.text);
     out += cells.at(1).empty() ? "" : " **" + markdownEscaped(cells[1]) + "**";
+    out += block.aside.empty() ? "" : " **(" + markdownEscaped(block.aside) + ")**";
     out += cells.at(2).empty() ? "\n" : " (" + markdownEscaped(cells[2]) + ")\n";
     return cells.front().empty() ? out : out + markdownCode(cells.front(), std::string(block.badge.size() + 2, ' '));
 }
 
-std::string markdownCoverage(const ReportBlock& block)
+/// A list instead of a table, which many ticket systems cannot show.
+std::string markdownRecords(const ReportBlock& block)
 {
+    const RecordsRow& header = block.records.front();
     std::string out;
-    for (const std::vector<std::string>& column : block.rows) {
-        for (std::size_t i = 0; i < column.size() && column.size() > 1; ++i) {
-            out += i > 0 ? "- " : out.empty() ? "## " : "\n## ";
-            out.append(markdownEscaped(column[i])).append(i > 0 ? "\n" : "\n\n");
+    for (const RecordsRow& row : std::span(block.records).subspan(1)) {
+        out += "- **" + markdownEscaped(row.fate + ": " + row.count) + "**\n";
+        std::string offsets = row.offsets;
+        for (std::size_t at = offsets.find('\n'); at != std::string::npos; at = offsets.find('\n', at)) {
+            offsets.replace(at, 1, "; ");
         }
+        out += markdownList({.rows = {{header.offsets, offsets}, {header.outcome, row.outcome}}}, ": ", "  - ");
     }
-    return out;
+    return block.text.empty() ? out : out + "\n" + markdownEscaped(block.text) + "\n";
 }
 
-std::string markdownVerdict(const ReportBlock& block)
+std::string markdownChain(const ReportBlock& block)
 {
-    const std::string headline =
-        "**" + markdownEscaped(block.text + (block.loss.empty() ? "" : " " + block.loss)) + "**";
-    const std::string rest = markdownEscaped(sentencesOf(block)) + "\n";
-    std::string list; // not a table, which many ticket systems cannot show
-    for (std::size_t row = 1; row < block.records.size(); ++row) {
-        for (std::size_t i = 0; i < block.records[row].size(); ++i) {
-            if (const std::string& cell = block.records[row][i]; !cell.empty()) {
-                list += (i == 0 ? "- " : " · ") + markdownEscaped(block.records.front()[i] + ": " + cell);
-            }
-        }
-        list += '\n';
+    std::string out;
+    for (const std::vector<std::string>& link : block.rows) {
+        out += (out.empty() ? "" : " → ") + markdownEscaped(link.front());
     }
-    if (list.empty()) {
-        return headline + (block.rows.empty() ? "" : " ") + rest;
-    }
-    return headline + "\n\n" + list + (block.rows.empty() ? "" : "\n" + rest);
+    return out + "\n";
+}
+
+/// Nothing without text.
+std::string markdownBetween(const char* before, const std::string& text, const char* after = "")
+{
+    return text.empty() ? "" : before + markdownEscaped(text) + after;
 }
 
 std::string markdownBlock(const ReportBlock& block)
@@ -103,20 +103,21 @@ std::string markdownBlock(const ReportBlock& block)
     case Kind::Incident:
         return (text.empty() ? "" : "**" + markdownEscaped(block.badge) + " · " + text + "** ") +
                markdownEscaped(sentencesOf(block)) + "\n";
-    case Kind::Risk: // not a table, which many ticket systems cannot show
-        return "- **" + markdownEscaped(block.rows.back().front()) + "**\n" +
-               markdownList({.rows = {{block.rows.front().at(1), block.rows.back().at(1)},
-                                      {block.rows.front().at(2), block.rows.back().at(2)}}},
-                            ": ", "  - ");
+    case Kind::LogLine:
+        return "> " + text + markdownBetween("  \n> (", block.aside, ")") + "\n";
+    case Kind::Chain:
+        return markdownChain(block);
+    case Kind::Records:
+        return markdownRecords(block);
     case Kind::Step:
         return markdownStep(block);
-    case Kind::Coverage:
-        return markdownCoverage(block);
     case Kind::Heading:
-        return std::string(static_cast<std::size_t>(block.level), '#') + " " +
-               (block.badge.empty() ? "" : markdownEscaped(block.badge) + " · ") + text + "\n";
+        return std::string(static_cast<std::size_t>(block.level), '#') + " " + markdownBetween("", block.badge, " · ") +
+               text + markdownBetween(" ", block.loss) + markdownBetween("\n\n", block.aside) + "\n";
     case Kind::Verdict:
-        return markdownVerdict(block);
+        return "**" + text + markdownBetween(" ", block.loss) + "**" + markdownBetween(" ", sentencesOf(block)) + "\n";
+    case Kind::Picture:
+        return markdownTable({.rows = block.rows});
     case Kind::Event:
         return "- **" + markdownEscaped(block.rows.front().at(0)) + "** " + markdownEscaped(block.rows.front().at(1)) +
                "\n";
@@ -131,7 +132,7 @@ std::string markdownBlock(const ReportBlock& block)
     case Kind::Table:
         return markdownTable(block);
     default:
-        return text + "\n";
+        return text + markdownBetween(" (", block.aside, ")") + "\n";
     }
 }
 
@@ -141,11 +142,15 @@ std::string markdownPage(std::span<const ReportBlock> blocks)
 {
     std::string out;
     for (const ReportBlock& block : blocks) {
-        if (block.kind != ReportBlock::Kind::Picture) {
+        if (block.kind != ReportBlock::Kind::Picture || !block.rows.empty()) {
             out += (out.empty() ? "" : "\n") + markdownBlock(block);
         }
     }
-    return out;
+    if (blocks.empty()) {
+        return out;
+    }
+    const ReportBlock& title = blocks.front();
+    return out + "\n" + markdownBetween("", title.aside, " ") + markdownEscaped(title.rows.front().at(2)) + "\n";
 }
 
 } // namespace core

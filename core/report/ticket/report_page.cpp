@@ -13,7 +13,9 @@
 #include "core/base/kafka_names.h"
 #include "core/report/sheets/answers.h"
 #include "core/report/sheets/startup_sheet.h"
+#include "core/report/ticket/records_section.h"
 #include "core/report/ticket/report_damage.h"
+#include "core/report/ticket/report_evidence.h"
 #include "core/report/ticket/report_indexes.h"
 #include "core/report/ticket/report_parts.h"
 #include "core/report/ticket/report_tables.h"
@@ -27,8 +29,8 @@ constexpr std::size_t kListedRanges = 200;
 
 /// Appends the blocks of a report in reading order; build() is the table of contents. The length of the report decides
 /// how much follows page 1: a short one has only repairs and bookmarks, a standard one cuts each list off after
-/// kListedItems, and a full one has everything. Only a full one has the normal states, the startup by Kafka version,
-/// the checksums, the changes to top-level files, the actions of an uneventful startup and the density of the indexes.
+/// kListedItems, and a full one has everything. Only a full one has the normal states and the appendix, with the facts
+/// about partitions, log directories and settings.
 class PageBuilder {
 public:
     PageBuilder(const Report& report, const ReportLanguage& language)
@@ -39,41 +41,34 @@ public:
     {
     }
 
-    std::vector<ReportBlock> build()
+    std::vector<ReportBlock> build(const ReportLanguage& originLanguage)
     {
         const FrontPage front = frontPageOf(report_, language_.text);
-        blocks_ = frontBlocks(front, language_);
+        blocks_ = frontBlocks(front, language_, originLanguage);
         if (short_) {
             addRepairs();
             addBookmarks();
             return std::move(blocks_);
         }
 
-        // The evidence does not repeat the sentences of page 1.
-        for (const ReportBlock& block : blocks_) {
-            if (block.kind == Kind::Incident || block.kind == Kind::Verdict) {
-                frontText_ += sentencesOf(block);
-            }
-        }
-
         heading(1, sentence(CORE_TEXT("core", "Evidence")));
         addIncidents();
-        if (front.records.size() > FrontPage::kMaxRecords) {
-            section(CORE_TEXT("core", "Records that cannot be read"), Fold::Open);
-            add(Kind::Table).rows = recordRows(front, full_ ? SIZE_MAX : kListedRanges, language_);
+        if (ReportBlock ranges =
+                allRangesTable(front.records, front.dated, full_ ? SIZE_MAX : kListedRanges, language_);
+            !ranges.rows.empty()) {
+            section(CORE_TEXT("core", "All affected offsets"), Fold::Open);
+            blocks_.push_back(std::move(ranges));
         }
         addRepairs();
         addBookmarks();
-        addPartitions(front.pictured);
         addNotes();
-        addLogDirs();
         if (full_) {
-            addVersions();
-            addChecksums();
+            addAppendix();
         }
-        addAbout(front);
-        if (!report_.partitions.empty()) {
-            addSettings();
+
+        // Healthy files can leave nothing to show.
+        if (blocks_.back().level == 1) {
+            blocks_.pop_back();
         }
         return std::move(blocks_);
     }
@@ -197,22 +192,24 @@ private:
         }
     }
 
-    void addAbout(const FrontPage& front)
+    void addAppendix()
+    {
+        addPartitions();
+        addLogDirs();
+        addVersions();
+        addChecksums();
+        addAbout();
+        if (!report_.partitions.empty()) {
+            addSettings();
+        }
+    }
+
+    void addAbout()
     {
         section(CORE_TEXT("core", "About this report"));
         pairs(identityLines(report_));
         pairs(makingOf(report_));
-        // The coverage lists what was checked and what was not. It moves here if page 1 lists records or repairs.
-        if (leavesCoverageOut(front)) {
-            blocks_.push_back(coverageBlock(front, language_));
-        }
-
-        // A coverage block cuts a long list off, so it replaces the verdict's own list only if that is short.
-        const bool isListCompleteAbove =
-            leavesCoverageOut(front) && front.notChecked.size() <= FrontPage::kMaxCoverageItems;
-        if (!isListCompleteAbove) {
-            addSentences(CORE_TEXT("core", "What was not checked"), report_.verdict.notChecked);
-        }
+        addSentences(CORE_TEXT("core", "What was not checked"), report_.verdict.notChecked);
         addSentences(CORE_TEXT("core", "Omitted from this report"), report_.omitted);
     }
 
@@ -250,52 +247,46 @@ private:
         table(std::move(used));
     }
 
-    bool isOnFrontPage(const Text& text) const { return frontText_.find(translated(text)) != std::string::npos; }
-
     void addIncidents()
     {
-        std::size_t index = 0;
-        for (const ReportIncident& incident : report_.incidents) {
-            if (incident.isProblem()) {
-                addIncident(incident, index++);
-            }
+        for (const ReportIncident* const incident : problemsInEvidenceOrder(report_)) {
+            addIncident(*incident);
         }
     }
 
-    /// `index` counts the incidents that are problems. Page 1 has told the first few, with their steps.
-    void addIncident(const ReportIncident& incident, std::size_t index)
+    void addIncident(const ReportIncident& incident)
     {
-        const bool isToldOnFrontPage = index < FrontPage::kMaxIncidents;
-        const Finding& cause = incident.cause.finding;
-        blocks_.push_back({.kind = Kind::Heading,
-                           .text = translated(incident.told.title),
-                           .style = std::string(severityName(incident.severity)),
-                           .level = 2,
-                           .badge = translated(severityTitle(incident.severity)),
-                           .id = incidentAnchor(index),
-                           .folded = !isToldOnFrontPage});
-        if (!isOnFrontPage(cause.sentence)) {
-            add(Kind::Paragraph, cause.sentence);
-        }
-        add(Kind::Aside).text = location(cause);
+        addFinding(incident, incident.cause.finding, incidentAnchor(incident.told.index));
 
-        std::vector<SheetFact> lines;
-        // `cause` is the finding that leads the incident, and `cause.cause` is its likely cause in words. Page 1 is
-        // only sure to name that for the first incident, so its text is searched. An incident that page 1 has not told
-        // always gets the line, even if another one has the same words there.
-        if (!isToldOnFrontPage || !isOnFrontPage(cause.cause)) {
-            lines.push_back({sentence(CORE_TEXT("core", "Likely cause")), cause.cause});
+        // Page 1 is only sure to have the steps of the first few incidents.
+        const Repair& fix = incident.fix.repair;
+        if (incident.told.index >= FrontPage::kMaxIncidents && !fix.how.empty()) {
+            pairs({{sentence(CORE_TEXT("core", "Fix")), fix.how}});
+            if (!fix.loses.empty()) {
+                pairs({{sentence(CORE_TEXT("core", "Cost of the fix")), fix.loses}});
+            }
         }
-        if (!isToldOnFrontPage || !isOnFrontPage(cause.broker)) {
-            lines.push_back({sentence(CORE_TEXT("core", "Broker behaviour")), cause.broker});
+
+        const auto hasPicture = [this](const Finding* finding) { return isIllustrated(report_, *finding); };
+        std::vector<const Finding*> pictured;
+        const auto listOthers = [&](const char* label, const std::vector<const Finding*>& findings) {
+            std::vector<const Finding*> others;
+            std::ranges::partition_copy(findings, std::back_inserter(pictured), std::back_inserter(others), hasPicture);
+            findingList(label, others);
+        };
+        listOthers(CORE_TEXT("core", "Related findings"), incident.related);
+        listOthers(CORE_TEXT("core", "Similar findings elsewhere"), incident.repeats);
+
+        for (const Finding* const finding : pictured) {
+            addFinding(incident, *finding, "finding-" + std::to_string(blocks_.size()));
         }
-        if (!isToldOnFrontPage) {
-            lines.push_back({sentence(CORE_TEXT("core", "Fix")), incident.fix.repair.how});
-            lines.push_back({sentence(CORE_TEXT("core", "Cost of the fix")), incident.fix.repair.loses});
-        }
-        std::erase_if(lines, [](const SheetFact& line) { return line.value.empty(); });
-        pairs(lines);
-        addEvidence(incident);
+    }
+
+    void addFinding(const ReportIncident& incident, const Finding& finding, const std::string& anchor)
+    {
+        std::vector<ReportBlock> blocks = evidenceBlocks(report_, incident, finding, language_);
+        blocks.front().id = anchor;
+        std::ranges::move(blocks, std::back_inserter(blocks_));
     }
 
     /// The findings that are not problems, one for each kind. The full report has them all, and the normal states too.
@@ -307,7 +298,9 @@ private:
             if (incident.isProblem()) {
                 continue;
             }
-            if (full_ || std::ranges::count(notes, incident.cause.finding.id, &Finding::id) == 0) {
+            const bool distracts =
+                incident.told.first.kind == Incident::Kind::Routine && report_.verdict.problem.severity;
+            if (full_ || (!distracts && std::ranges::count(notes, incident.cause.finding.id, &Finding::id) == 0)) {
                 notes.push_back(&incident.cause.finding);
             }
         }
@@ -324,31 +317,6 @@ private:
         }
         findingList(CORE_TEXT("core", "For information"), notes);
         findingList(CORE_TEXT("core", "Normal, nothing to do"), normal);
-    }
-
-    /// If records are hidden, excerptAt() cuts the excerpt of a batch down to the 61 bytes of its header. An excerpt
-    /// has no flag for that, but any other one has 64 bytes, unless the file ends before.
-    bool showsOnlyBatchHeader(const ReportIncident& incident) const
-    {
-        const bool hidesRecords =
-            report_.payload == PayloadForm::Hidden && incident.cause.finding.file.ends_with(".log");
-        return hidesRecords && incident.cause.excerpt && incident.cause.excerpt->bytes.size() == kMinBatchBytesV2;
-    }
-
-    void addEvidence(const ReportIncident& incident)
-    {
-        // `marked` says what the faulty field is and should be. The excerpt shows the bytes at that place.
-        pairs(incident.marked);
-        pairs(evidenceOf(incident.cause.finding));
-        if (incident.cause.excerpt) {
-            code(excerptText(*incident.cause.excerpt, report_.payload));
-        }
-
-        if (showsOnlyBatchHeader(incident)) {
-            add(Kind::Aside, sentence(CORE_TEXT("core", "Only the batch header is shown, not the records.")));
-        }
-        findingList(CORE_TEXT("core", "Related findings"), incident.related);
-        findingList(CORE_TEXT("core", "Similar findings elsewhere"), incident.repeats);
     }
 
     void addRepairs()
@@ -411,35 +379,17 @@ private:
         }
         section(CORE_TEXT("core", "Log directories"));
         table(logDirTable(report_));
-        if (full_ && report_.start != nullptr) {
+        if (report_.start != nullptr) {
             addActions(actionTable(report_.start->rootActions),
                        CORE_TEXT("core", "Changes to top-level files at the next startup"));
         }
     }
 
-    /// `actions` is an actionTable(): what the broker does at startup. Routine rows have the plain tone, and the last
-    /// cell of each row is the reason.
+    /// `actions` is an actionTable(): what the broker does at startup. The last cell of each row is the reason.
     void addActions(SheetTable actions, const char* title)
     {
         actions.title = title;
-
-        // If the actions are too many, routine ones are dropped first, so that a truncation is never left out.
-        const std::size_t count = actions.rows.size();
-        auto roomForRoutine =
-            static_cast<std::ptrdiff_t>(listed(count)) -
-            std::ranges::count_if(actions.rows, [](const SheetRow& each) { return each.tone != SheetTone::Plain; });
-        std::vector<SheetRow> rows;
-        for (SheetRow& each : actions.rows) {
-            const bool isRoutine = each.tone == SheetTone::Plain;
-            const bool hasRoom = rows.size() < listed(count) && (!isRoutine || roomForRoutine > 0);
-            if (!hasRoom) {
-                continue;
-            }
-            if (isRoutine) {
-                --roomForRoutine;
-            }
-            rows.push_back(std::move(each));
-        }
+        std::vector<SheetRow>& rows = actions.rows;
 
         // This goes from the bottom up, so that each row is compared with one that still has its own words.
         for (std::size_t i = rows.size(); i > 1; --i) {
@@ -448,22 +398,19 @@ private:
             }
         }
 
-        actions.rows = std::move(rows);
         table(std::move(actions));
-        noteUnlisted(count);
     }
 
-    /// `onFrontPage` is the pictureName() of the partition that page 1 has drawn, if any.
-    void addPartitions(const std::string& onFrontPage)
+    void addPartitions()
     {
         // A picture shows all replicas of a partition, so only the first replica gets one.
-        std::set<std::string> pictured = {onFrontPage};
+        std::set<std::string> pictured;
         for (const ReportPartition& partition : report_.partitions) {
             // `detailed` marks the partitions that were chosen for a section of their own. Only these have their
             // `files`.
             if (partition.detailed && (report_.partitions.size() == 1 || !isEmptyAndHealthy(partition))) {
                 section(cell::asText(arg::path(partition.dir)), Fold::Closed);
-                if (const std::string name = pictureName(partition.localDir); pictured.insert(name).second) {
+                if (const std::string name = escapeName(partition.localDir); pictured.insert(name).second) {
                     std::vector<RowAccount> accounts;
                     const std::vector<TimelineRow> rows = timelineRows(report_, partition.localDir, &accounts);
                     picture(timelineSvg(name, rows, partition.groups, language_, accounts));
@@ -497,8 +444,7 @@ private:
             table(indexTable(*partition.indexes));
         }
 
-        // listed(SIZE_MAX) is the most rows that table() will show.
-        table(withWorstFindings(segmentTable(info), partition, listed(SIZE_MAX)));
+        table(withWorstFindings(segmentTable(info), partition));
 
         if (partition.start != nullptr) {
             subsection(CORE_TEXT("core", "Next startup"));
@@ -506,18 +452,14 @@ private:
             for (const auto* const sentences : {&sheet.answer, &sheet.explanation}) {
                 std::ranges::for_each(*sentences, [this](const Text& text) { add(Kind::Paragraph, text); });
             }
-            if (full_ || isEventful(*partition.start)) {
-                addActions(sheet.tables.front(), sheet.tables.front().title);
-            }
+            addActions(sheet.tables.front(), sheet.tables.front().title);
         }
 
-        if (full_) {
-            SheetTable numbers = densityTable();
-            for (const ReportDensity& density : partition.densities) {
-                numbers.add(densityRow(density.segment, density.index));
-            }
-            table(std::move(numbers));
+        SheetTable numbers = densityTable();
+        for (const ReportDensity& density : partition.densities) {
+            numbers.add(densityRow(density.segment, density.index));
         }
+        table(std::move(numbers));
     }
 
     void picture(std::string svg)
@@ -545,14 +487,16 @@ private:
     bool short_;
     bool full_;
     std::vector<ReportBlock> blocks_;
-    std::string frontText_; // what page 1 says in its verdict and its incidents
 };
 
 } // namespace
 
 std::vector<ReportBlock> blocksOf(const Report& report, const ReportLanguage& language)
 {
-    return PageBuilder(report, report.showsPaths ? language : hidingPaths(language, report.localPaths)).build();
+    if (report.showsPaths) {
+        return PageBuilder(report, language).build(language);
+    }
+    return PageBuilder(report, hidingPaths(language, report.localPaths)).build(hidingPaths(language, {}));
 }
 
 } // namespace core

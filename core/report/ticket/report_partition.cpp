@@ -1,13 +1,8 @@
 // Reads the details of a partition on demand: its files, the bytes at a finding, and the density of its indexes. A
 // report does not keep these for every partition, because a log directory can have millions of files.
 
-#include "core/health/incident_text.h"
-#include "core/report/indexes/index_entries.h"
-#include "core/report/sheets/marked_place.h"
 #include "core/report/tables/info_rows.h"
-#include "core/report/ticket/report_indexes.h"
 #include "core/report/ticket/report_parts.h"
-#include "core/segment/lookup.h"
 
 namespace core {
 
@@ -42,72 +37,15 @@ Settings settingsOf(const Report& report)
     return report.partitions.size() == 1 ? settingsOf(report, report.partitions.front()) : report.settings;
 }
 
-std::optional<ReportExcerpt> excerptAt(Bytes file, const Finding& finding, bool hidesRecords, bool followsFlip)
+std::optional<ReportExcerpt> excerptAt(Bytes file, const Finding& finding)
 {
     constexpr std::uint64_t kExcerptBytes = 64;
-    constexpr std::uint64_t kDumpLineBytes = 16;
-
-    // The place is marked only if it is shorter than the excerpt. A flipped byte is marked alone.
-    const FindingPlace& place = finding.places.front();
-    ReportExcerpt excerpt{.markedFrom = place.filePos,
-                          .markedTo = place.filePos + (place.length < kExcerptBytes ? place.length : 0)};
-    std::uint64_t from = place.filePos;
-    if (const std::optional<TextArg> flipped = factOf(finding, "flippedByte")) {
-        excerpt.markedFrom = static_cast<std::uint64_t>(flipped->number);
-        excerpt.markedTo = excerpt.markedFrom + 1;
-        if (followsFlip && !hidesRecords && excerpt.markedFrom >= from + kExcerptBytes) {
-            from = excerpt.markedFrom / kDumpLineBytes * kDumpLineBytes - kDumpLineBytes; // one line before the byte
-        }
-    }
+    const std::uint64_t from = finding.places.front().filePos;
     if (from >= file.size()) {
         return std::nullopt;
     }
-
-    Bytes shown = file.subspan(from, std::min(file.size() - from, kExcerptBytes));
-    // Bytes that are all zero reveal no record, so they are shown even if records are hidden.
-    if (hidesRecords && std::ranges::any_of(shown, [](std::byte each) { return each != std::byte{0}; })) {
-        // Only the header of a whole v2 batch is safe to show. Any other damage may be in the middle of a record.
-        const std::optional<BatchHeader> batch =
-            finding.has(Trait::WrongCrc | Trait::CorruptHeader) ? batchAt(file, from) : std::nullopt;
-        if (!batch || batch->size != place.length || batch->magic != 2 || shown.size() < kMinBatchBytesV2) {
-            return std::nullopt;
-        }
-        shown = shown.first(kMinBatchBytesV2);
-    }
-
-    excerpt.pos = FilePos{static_cast<std::int64_t>(from)};
-    excerpt.bytes.assign(shown.begin(), shown.end());
-    return excerpt;
-}
-
-std::vector<SheetFact> markedFacts(const Report& report, const Finding& finding, const RunContext& context)
-{
-    std::vector<SheetFact> facts;
-    if (finding.places.empty()) {
-        return facts;
-    }
-
-    const Result<MarkedPlace> place = readMarkedPlace(*report.input, finding, 0, context);
-    if (const Mark mark = place ? place.value().mark : Mark(); mark.field != nullptr && mark.stored && mark.right) {
-        facts.push_back({cell::asText(arg::name(std::string(mark.field->name))),
-                         sentence(CORE_TEXT("core", "is %1, and should be %2"),
-                                  {arg::number(*mark.stored), arg::number(*mark.right)})});
-    }
-
-    // For a finding in an index file, the row of its first entry says which fetches are affected.
-    const std::optional<IndexFile> file = indexFileOf(finding.file);
-    const auto partition = std::ranges::find(report.partitions, finding.dir, &ReportPartition::dir);
-    if (!file || !finding.segment || partition == report.partitions.end() || partition->indexes == nullptr) {
-        return facts;
-    }
-    const IndexHealth& health = partition->indexes->health;
-    const std::size_t slot = finding.places.front().filePos / entryBytesOf(*file);
-    const auto rows = readIndexRows(partition->files->partition, health.segments[health.rowOf(*finding.segment)], *file,
-                                    slot, /*count=*/1, context);
-    if (rows && !rows.value().empty() && !rows.value().front().effect.empty()) {
-        facts.push_back({sentence(CORE_TEXT("core", "Effect")), rows.value().front().effect});
-    }
-    return facts;
+    const Bytes shown = file.subspan(from, std::min(file.size() - from, kExcerptBytes));
+    return ReportExcerpt{FilePos{static_cast<std::int64_t>(from)}, {shown.begin(), shown.end()}};
 }
 
 std::vector<ReportDensity> densitiesOf(const ReportPartition& partition, const Settings& settings,

@@ -40,12 +40,8 @@ Settings settingsOf(const Report& report);
 std::vector<ReportDensity> densitiesOf(const ReportPartition& partition, const Settings& settings,
                                        const RunContext& context);
 
-/// The bytes at the finding's first place. With `hidesRecords`, only a batch header or zeros. `followsFlip`: those
-/// around a flipped bit instead, if they may be shown.
-std::optional<ReportExcerpt> excerptAt(Bytes file, const Finding& finding, bool hidesRecords, bool followsFlip);
-
-/// What the marked field of a finding is and should be, and which fetches a wrong index entry affects. May be empty.
-std::vector<SheetFact> markedFacts(const Report& report, const Finding& finding, const RunContext& context);
+/// The bytes at the finding's first place.
+std::optional<ReportExcerpt> excerptAt(Bytes file, const Finding& finding);
 
 void addRepairHistory(Report& report, const ReportInput& input);
 void addVersionOutcomes(Report& report, const ReportInput& input);

@@ -3,7 +3,7 @@
 //
 // 1. It reads the completed journals, oldest first, into one RepairedReplica for each replica that they changed.
 // 2. It works out which of the given-up offsets are still lost.
-// 3. It always adds the lost or damaged records to the page.
+// 3. It adds those to the records of the page.
 // 4. After a repair, it adds what was done.
 // 5. If no problem is left, the repair becomes the subject of the page: headline, what happened, a picture of before
 //    and after, and what remains to do.
@@ -205,53 +205,6 @@ private:
         }
     }
 
-    /// The ranges of the accounts, as far as they count as missing.
-    std::vector<DamagedRecords> missingRanges(const Loss& loss) const
-    {
-        std::vector<DamagedRecords> ranges = withProspect(damaged_, Prospect::NoCopy);
-        // `loss` has the figure that all answers share. A partition for which it counts nothing missing gets no rows.
-        std::erase_if(ranges, [&loss](const DamagedRecords& range) {
-            const PartitionLoss* const own = loss.find(range.partition);
-            return own == nullptr || own->missing.count == 0;
-        });
-        return ranges;
-    }
-
-    static Text cannotBeRestored(RecordCount count)
-    {
-        return {count.onlyRecords
-                    ? Sentence{CORE_TEXT_N("core", "%n records cannot be restored from these files."),
-                               "%n record cannot be restored from these files."}
-                    : Sentence{CORE_TEXT_N("core", "Up to %n records cannot be restored from these files."),
-                               "Up to %n record cannot be restored from these files."},
-                {},
-                count.offsets};
-    }
-
-    static Text cannotBeRestored(RecordCount count, const std::string& partition)
-    {
-        return {count.onlyRecords
-                    ? Sentence{CORE_TEXT_N("core", "%n records of %1 cannot be restored from these files."),
-                               "%n record of %1 cannot be restored from these files."}
-                    : Sentence{CORE_TEXT_N("core", "Up to %n records of %1 cannot be restored from these files."),
-                               "Up to %n record of %1 cannot be restored from these files."},
-                {arg::path(partition)},
-                count.offsets};
-    }
-
-    /// The only partition that lacks records, if the headline is about another one. Otherwise empty.
-    std::string lackingPartitionBesideHeadline(const Loss& loss) const
-    {
-        const auto lacksRecords = [](const PartitionLoss& each) { return each.missing.count > 0; };
-        const Assessment& assessment = *report_.assessment;
-        if (assessment.incidents.empty() || std::ranges::count_if(loss.partitions, lacksRecords) != 1) {
-            return {};
-        }
-        const std::string& lacking = std::ranges::find_if(loss.partitions, lacksRecords)->partition;
-        const Finding& cause = assessment.findings[assessment.incidents.front().first.cause];
-        return lastName(cause.partition()) == lacking ? std::string() : lacking;
-    }
-
     static Text lostForGood(RecordCount count)
     {
         return {count.onlyRecords ? Sentence{CORE_TEXT_N("core", "%n records are permanently lost."),
@@ -262,60 +215,56 @@ private:
                 count.offsets};
     }
 
-    /// Says what the table lists, which need not be the records of the headline.
-    Text captionOfRestorable() const
+    /// `ranges` are in the order of their offsets.
+    static void addGivenUp(PartitionRecords& partition, std::span<const DamagedRecords> ranges)
     {
-        return sentence(
-            page_.promisesAllRecords
-                ? CORE_TEXT("core", "The records listed here are corrupt or missing on a replica.")
-                : CORE_TEXT("core",
-                            "The records listed here are corrupt or missing on a replica, and can be restored."));
+        if (partition.fates.empty() || !isLost(partition.fates.front().fate)) { // its times are those of other records
+            partition.dated.clear();
+            partition.groups.clear();
+        }
+        if (ranges.size() <= kMostListedRanges) {
+            std::ranges::copy(ranges, std::back_inserter(partition.dated));
+        } else {
+            const bool isInOrder = ranges.front().writtenAfter <= ranges.back().writtenBefore;
+            partition.dated.push_back({.writtenAfter = ranges.front().writtenAfter,
+                                       .writtenBefore = isInOrder ? ranges.back().writtenBefore : std::nullopt});
+        }
+
+        std::vector<OffsetSpan> spans(ranges.size());
+        std::ranges::transform(ranges, spans.begin(), &DamagedRecords::offsets);
+        const RecordCount count = countOf(ranges);
+        partition.fates.push_back({RecordFate::GivenUp, OffsetSet(std::move(spans)), count.offsets, count.onlyRecords,
+                                   StepsOutcome::NeedsBackup});
+        std::ranges::sort(partition.fates, {}, &FatedRecords::fate);
     }
 
     void addRecords()
     {
-        const Loss& loss = report_.verdict.loss;
-        const std::vector<DamagedRecords> noCopy = missingRanges(loss);
-        std::vector<DamagedRecords> restorable = withProspect(damaged_, Prospect::Correctable);
-        std::ranges::copy(withProspect(damaged_, Prospect::Elsewhere), std::back_inserter(restorable));
-        std::vector<DamagedRecords> lost = givenUp_;
-        std::ranges::copy(noCopy, std::back_inserter(lost));
+        page_.dated = givenUp_;
+        std::ranges::copy(damaged_, std::back_inserter(page_.dated));
+        if (givenUp_.empty()) {
+            return;
+        }
 
-        // The headline has the figure that all answers share, and the ranges only show where the records were. What
-        // was given up has a sentence of its own while other records are missing.
-        const std::int64_t missing = loss.total(&PartitionLoss::missing);
-        const RecordCount count = missing > 0 ? RecordCount{missing, countOf(noCopy).onlyRecords} : countOf(lost);
-        page_.unlistedRecords = std::max<std::int64_t>(missing - countOf(noCopy).offsets, 0);
-        if (missing > 0 && !givenUp_.empty()) {
+        // The figure of the headline belongs to the problem, while there is one.
+        if (report_.verdict.problem.severity) {
             page_.outlook.push_back(sentence(
                 CORE_TEXT("core", "In addition, an earlier repair recorded the loss of %1."), {records(givenUp_)}));
-        }
-        if (missing > 0) {
-            const std::string partition = lackingPartitionBesideHeadline(loss);
-            page_.loss = partition.empty() ? cannotBeRestored(count) : cannotBeRestored(count, partition);
-        } else if (!lost.empty()) {
-            page_.loss = lostForGood(count);
-            if (!report_.verdict.problem.severity) {
-                page_.style = "loss";
-            }
+        } else {
+            page_.loss = lostForGood(countOf(givenUp_));
+            page_.style = "loss";
         }
 
-        // The table lists the lost records. Only if there are none does it list those that can be restored.
-        page_.records = lost.empty() ? restorable : lost;
-        std::ranges::sort(page_.records, {},
-                          [](const DamagedRecords& each) { return std::tie(each.partition, each.offsets.from); });
-        if (!restorable.empty() && lost.empty()) {
-            page_.outlook.insert(page_.outlook.begin(), captionOfRestorable());
-        } else if (!restorable.empty()) {
-            page_.outlook.push_back(sentence(CORE_TEXT("core", "Further damage to %1 can be repaired without loss."),
-                                             {records(restorable)}));
+        std::map<std::string, std::vector<DamagedRecords>> byPartition;
+        for (const DamagedRecords& range : givenUp_) {
+            byPartition[range.partition].push_back(range);
         }
-
-        // Missing and corrupt records need no entry among the risks, because the table says more about them.
-        std::erase_if(page_.risks, [this](const FrontPage::Risk& risk) {
-            return (risk.harm == Harm::Missing || risk.harm == Harm::Corrupt) &&
-                   std::ranges::count(damaged_, risk.partition, &DamagedRecords::partition) > 0;
-        });
+        for (auto& [name, ranges] : byPartition) {
+            std::ranges::sort(ranges, {}, [](const DamagedRecords& each) { return each.offsets.from; });
+            const auto known = std::ranges::find(page_.records, name, &PartitionRecords::name);
+            addGivenUp(known != page_.records.end() ? *known : page_.records.emplace_back(PartitionRecords{name}),
+                       ranges);
+        }
     }
 
     std::set<std::string> partitions() const
@@ -501,6 +450,12 @@ private:
         const auto worst = std::ranges::max_element(replicas_, {}, weight);
         if (worst == replicas_.end() || !worst->second.before) {
             return;
+        }
+
+        // This picture replaces that of the present state, and has its own sums.
+        for (PartitionRecords& partition : page_.records) {
+            partition.lanes.clear();
+            partition.intact.reset();
         }
 
         const RepairedReplica& replica = worst->second;

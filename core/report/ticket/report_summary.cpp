@@ -2,24 +2,22 @@
 //
 // A case is everything that the user gave. Its assessment is the whole answer of the check, and the verdict is the
 // rating with the headline. An incident is a group of findings with one cause: CaseIncident::first is its first
-// occurrence, and `repeats` are those in other places. A risk is a set of records that it endangers. Coverage is how
-// much was checked: Depth::Glance reads only names, sizes and small files, Walk checks every CRC, and Decode reads the
-// records too. `Assessment::outlook` is the predicted next startup, and a discard is what that startup removes. The
-// story tells of a repair that has been made.
+// occurrence, and `repeats` are those in other places. `Assessment::outlook` is the predicted next startup. The story
+// tells of a repair that has been made.
 
 #include <algorithm>
 
+#include "core/base/whole_name.h"
 #include "core/health/first_minutes.h"
-#include "core/health/loss_headline.h"
 #include "core/health/loss_words.h"
+#include "core/health/replicas/replica_phrases.h"
 #include "core/io/path.h"
 #include "core/report/tables/log_answer_rows.h"
-#include "core/report/ticket/report_damage.h"
-#include "core/report/ticket/report_opening.h"
+#include "core/report/ticket/report_headline.h"
 #include "core/report/ticket/report_page.h"
 #include "core/report/ticket/report_question.h"
+#include "core/report/ticket/report_records.h"
 #include "core/report/ticket/report_story.h"
-#include "core/report/ticket/report_words.h"
 
 namespace core {
 
@@ -43,80 +41,122 @@ std::string verdictStyle(const Problem& problem)
     }
 }
 
-Text checkedBatchesText(const Report& report)
+void addOrigin(FrontPage& page, const Report& report)
 {
-    const Coverage& coverage = report.assessment->coverage;
-    const TextArgs amounts = {arg::fileSize(report.scanned.bytes), cell::count(report.scanned.batches)};
-    if (!report.verdict.complete) {
-        return sentence(CORE_TEXT("core", "Part of the partition data: %1 (batches: %2)"), amounts);
+    constexpr std::size_t kMostHosts = 2;
+    if (report.summary != nullptr && !report.summary->hosts.empty()) {
+        const std::vector<std::string>& hosts = report.summary->hosts;
+        std::vector<Text> names(hosts.size());
+        std::ranges::transform(hosts, names.begin(),
+                               [](const std::string& host) { return cell::asText(arg::path(host)); });
+        page.origin.push_back(listPhrase(names, kMostHosts));
+        page.onlyHost = report.brokers == 1 ? hosts.front() : "";
     }
-    if (coverage.depth == Depth::Decode && coverage.undecodedPartitions == 0) {
-        return sentence(CORE_TEXT("core", "Every record in the partitions (%1)"), amounts);
+
+    // During an upgrade no version is true of all brokers.
+    const Text version = report.partitions.empty() ? Text() : versionPhrase(report.logDirs.front().broker);
+    const auto hasVersion = [&version](const ReportLogDir& each) { return versionPhrase(each.broker) == version; };
+    if (!version.empty() && std::ranges::all_of(report.logDirs, hasVersion)) {
+        page.origin.push_back(version);
     }
-    return sentence(CORE_TEXT("core", "The checksum of every batch (%1)"), amounts);
 }
 
-void addCoverage(FrontPage& page, const Report& report)
+void addWhatWasNotChecked(FrontPage& page, const Report& report)
 {
-    const Coverage& coverage = report.assessment->coverage;
-    if (report.scanned.batches > 0) {
-        page.checked.push_back(checkedBatchesText(report));
-    }
-    if (!report.partitions.empty()) {
-        page.checked.push_back(sentence(coverage.depth == Depth::Glance
-                                            ? CORE_TEXT("core", "File names, sizes and small files")
-                                            : CORE_TEXT("core", "Indexes, leader epochs and producer state")));
-    }
-    const auto any = [&](const auto& holds) { return std::ranges::any_of(report.logDirs, holds); };
-    if (any([](const ReportLogDir& each) { return each.broker.cluster != nullptr; })) {
-        page.checked.push_back(sentence(CORE_TEXT("core", "The cluster metadata")));
-    }
-    if (report.assessment->outlook.known) {
-        page.checked.push_back(sentence(CORE_TEXT("core", "The next startup (simulated)")));
-    }
-
     // An open question that decides the next startup already stands below the headline.
-    page.notChecked = report.verdict.notChecked;
-    std::erase_if(page.notChecked, [&page](const Text& each) { return std::ranges::count(page.outlook, each) > 0; });
+    page.openQuestions = report.verdict.notChecked;
+    std::erase_if(page.openQuestions, [&page](const Text& each) { return std::ranges::count(page.outlook, each) > 0; });
 
-    // The server log and the other replicas go into one list or the other, by what was given.
-    std::vector<Text>& serverLogList = report.hasLogs ? page.checked : page.notChecked;
-    serverLogList.push_back(sentence(CORE_TEXT("core", "The broker's application log (server.log)")));
-    // With several brokers and Depth::Glance, neither list names the replicas.
-    if (!report.partitions.empty() && (report.brokers == 1 || coverage.depth != Depth::Glance)) {
-        if (report.brokers > 1) {
-            page.checked.push_back(sentence(CORE_TEXT("core", "Whether the replicas of the given brokers agree")));
-        } else {
-            page.notChecked.push_back(sentence(CORE_TEXT("core", "Replicas on other brokers")));
-        }
+    if (!report.hasLogs) {
+        page.notChecked.push_back(sentence(CORE_TEXT("core", "the server log")));
     }
-
-    page.notChecked.push_back(sentence(CORE_TEXT("core", "The disks, the network and the clients")));
-    page.notChecked.push_back(sentence(CORE_TEXT("core", "Changes since these files were copied or read")));
+    if (!report.partitions.empty() && report.brokers == 1) {
+        page.notChecked.push_back(sentence(CORE_TEXT("core", "other brokers")));
+    }
+    page.notChecked.push_back(sentence(CORE_TEXT("core", "disks, network, clients")));
+    page.notChecked.push_back(sentence(CORE_TEXT("core", "later changes to the files")));
 }
 
-void addIncident(FrontPage& page, const Report& report, const ReportIncident& incident)
+/// The page is the reply to an error, so it opens with the line that the headline explains, pasted or not.
+std::vector<LogAnswer> answersOnFrontPage(const Assessment& assessment)
 {
-    const CaseIncident& assessed = incident.told; // with the title, reasons and steps that `check` prints
-    const Finding& leadFinding = report.assessment->findings[assessed.first.cause];
-    const bool isFirst = page.incidents.empty();
-    page.incidents.push_back({.severity = incident.severity,
-                              .title = assessed.title,
-                              .why = whatHappened(assessed, leadFinding, isFirst),
-                              .inferred = assessed.inferred});
+    const auto isOfHeadline = [](const LogAnswer& each) {
+        return each.kind == LogAnswer::Kind::StillAProblem && each.incident == std::size_t{0};
+    };
+    std::vector<LogAnswer> answers = printedAnswers(assessment);
+    const auto own = std::ranges::find_if(assessment.answers, isOfHeadline);
+    if (own != assessment.answers.end() && std::ranges::none_of(answers, &LogAnswer::pasted)) {
+        std::erase_if(answers, isOfHeadline);
+        answers.insert(answers.begin(), *own);
+    }
+    answers.resize(shownAnswers(answers).size());
+    return answers;
+}
 
-    // All incidents are listed, but page 1 tells only the first few, and shows only the risks of those.
-    if (page.incidents.size() > FrontPage::kMaxIncidents) {
+/// The row of records that a wrong offset index endangers says all that its incident would.
+bool isToldByRecords(const FrontPage& page, const Finding& cause)
+{
+    const auto partition = std::ranges::find(page.records, lastName(cause.partition()), &PartitionRecords::name);
+    return cause.has(Trait::OffsetIndex) && cause.severity == Severity::Wrong && partition != page.records.end() &&
+           std::ranges::count(partition->fates, RecordFate::Misindexed, &FatedRecords::fate) > 0;
+}
+
+/// The chain is about one partition, which a headline with a total does not single out.
+void namePartitionInChain(FrontPage& page, const Finding& cause)
+{
+    if (page.records.size() < 2 || page.causes.links.empty() || cause.partition().empty()) {
         return;
     }
+    const TextArg partition = arg::path(lastName(cause.partition()));
+    Text& first = page.causes.links.front();
+    if (!hasWholeName(english(page.headline) + ' ' + english(first), partition.text)) {
+        first = sentence(CORE_TEXT("core", "%1: %2"), {partition, arg::text(first)});
+    }
+}
 
-    for (const FrontPage::Risk& risk : risksOf(report, assessed)) {
-        const auto same = [&](const FrontPage::Risk& each) {
-            return each.harm == risk.harm && each.records == risk.records;
-        };
-        if (page.risks.size() < FrontPage::kMaxRisks && std::ranges::none_of(page.risks, same)) {
-            page.risks.push_back(risk);
+void addProblemsOfCase(FrontPage& page, const Report& report)
+{
+    for (const ReportIncident& incident : report.incidents) {
+        const CaseIncident& told = incident.told;
+        if (!incident.isProblem()) {
+            continue;
         }
+        if (page.incidents.empty()) {
+            const bool hasLogLine =
+                std::ranges::count(page.answers, std::optional(told.index), &LogAnswer::incident) > 0;
+            page.causes = causeChainOf(report, told, hasLogLine);
+            addHeadlineOfProblem(page, *report.assessment);
+            namePartitionInChain(page, incident.cause.finding);
+        }
+        page.incidents.push_back(
+            {.severity = incident.severity,
+             .title = told.title,
+             .proof = told.why.empty() ? Text() : told.why.front(),
+             .inferred = told.inferred,
+             .isShownElsewhere = page.causes.includes == told.index || isToldByRecords(page, incident.cause.finding)});
+    }
+}
+
+void addStepsOfCase(FrontPage& page, const Report& report)
+{
+    const Assessment& assessment = *report.assessment;
+    page.stepsAreForOrigin = assessment.stepsAreForOrigin;
+    page.onlyCopyNote = assessment.onlyCopyNote;
+
+    // Requests for further files come first, because the other steps may change once those files are here. The steps
+    // for the origin have them already.
+    if (!assessment.stepsAreForOrigin || assessment.steps.empty()) {
+        page.steps = assessment.requests;
+    }
+    std::ranges::copy(assessment.steps, std::back_inserter(page.steps));
+
+    // The page shortens local paths, also in commands, so it has to say where those work. The paths of the data come
+    // first in `localPaths`, and all count from one folder.
+    const bool shortensPaths = !report.showsPaths && !report.localPaths.empty() && report.localPaths.front().isData;
+    if (shortensPaths && !assessment.stepsAreForOrigin) {
+        page.whereToRun =
+            sentence(CORE_TEXT("core", "Paths in the commands are relative to the folder that contains %1."),
+                     {arg::path(report.localPaths.front().shown)});
     }
 }
 
@@ -125,8 +165,7 @@ void addOutlook(FrontPage& page, const NextStartup& startup, const Assessment& a
 {
     const StartOutlook& outlook = assessment.outlook;
     const Severity worst = page.incidents.empty() ? Severity::Info : page.incidents.front().severity;
-    if (const Text discard = discardSentence(assessment.verdict.loss);
-        !discard.empty() && !headlineNamesDiscard(assessment)) {
+    if (const Text discard = discardSentence(assessment.verdict.loss); !discard.empty() && page.incidents.empty()) {
         page.outlook.push_back(discard);
     }
     // `possibleFailure` is for a log dir without its top-level files, whose last shutdown is unknown.
@@ -141,17 +180,6 @@ void addOutlook(FrontPage& page, const NextStartup& startup, const Assessment& a
         page.outlook.push_back(startup.sentence);
     }
 
-    // The promise stands below the headline, and "these records" are those that the headline calls lost or at risk.
-    // With another severity the headline is about something else, such as a broker that does not start. With several
-    // incidents, the risks are no longer those of the headline alone.
-    const bool isOnlyAboutOneLoss = page.incidents.size() == 1 && worst == Severity::Loss;
-    // A full list of risks may have been cut off, and then nothing can be promised for all records.
-    const bool listsAllRisks = !page.risks.empty() && page.risks.size() < FrontPage::kMaxRisks;
-    if (isOnlyAboutOneLoss && listsAllRisks && std::ranges::all_of(page.risks, &FrontPage::Risk::saved)) {
-        page.outlook.push_back(sentence(CORE_TEXT("core", "The steps below save all of these records.")));
-        page.promisesAllRecords = true;
-    }
-
     // `startup.notes` are the firstMinutesNotes() of the whole outlook. They are made again without the routine one.
     if (!startup.notes.empty()) {
         StartOutlook unusual = outlook;
@@ -160,54 +188,12 @@ void addOutlook(FrontPage& page, const NextStartup& startup, const Assessment& a
     }
 }
 
-/// The title of the first incident may end with what is lost for good. The page says that in its second headline
-/// (`page.loss`), so the title is made again as if nothing were missing. For example,
-///   "Starting the cluster now can discard 80 acknowledged records of orders-0. 12 other records of payments-0 are
-///   already lost unless you have a backup."
-/// keeps only its first sentence, because "12 records of payments-0 cannot be restored from these files." follows.
-void dropLossFromHeadline(FrontPage& page, const Report& report)
-{
-    if (page.incidents.empty() || page.loss.empty()) {
-        return;
-    }
-    const CaseIncident& first = report.assessment->incidents.front();
-    if (page.headline == first.title) {
-        Loss discardOnly = report.verdict.loss;
-        for (PartitionLoss& partition : discardOnly.partitions) {
-            // `missing` are the records that nothing in the case brings back.
-            partition.missing = {};
-        }
-        page.headline = page.incidents.front().title = headlineWithLoss(*report.assessment, discardOnly);
-    }
-}
-
-/// The partition of the first risk, or else the only partition. Empty if there is neither.
-std::string partitionToPicture(const FrontPage& page, const Report& report)
-{
-    if (!page.risks.empty()) {
-        return page.risks.front().partition;
-    }
-    return report.partitions.size() == 1 ? report.partitions.front().localDir : "";
-}
-
-void addReplicaPicture(FrontPage& page, const Report& report, const std::string& partition)
-{
-    page.pictured = pictureName(partition);
-    page.replicas = timelineRows(report, partition, &page.accounts);
-    for (const ReportPartition& replica : report.partitions) {
-        // `localDir` is "orders-0" for every replica. The first one that has consumer groups supplies them.
-        if (replica.localDir == partition && page.groups.empty()) {
-            page.groups = replica.groups;
-        }
-    }
-}
-
 } // namespace
 
 // The headline is the first of these that applies:
 //   - the question whether the files were copied from a running broker, if it stands for the first incident;
 //   - "The files are repaired." or the like, from addStory(), if a repair has left the files healthy;
-//   - the title of the first incident, from which dropLossFromHeadline() may take the last sentence;
+//   - the title of the first incident, or the one figure (report_headline.h);
 //   - the sentence of the verdict, if no incident is a problem.
 // They are set in the reverse order, each over the one before.
 FrontPage frontPageOf(const Report& report, const Translate& translate)
@@ -222,53 +208,25 @@ FrontPage frontPageOf(const Report& report, const Translate& translate)
                    .headline = sentenceOf(verdict.problem, translate),
                    .style = verdictStyle(verdict.problem)};
 
-    // Requests for further files come first, because the other steps may change once those files are here.
-    page.steps = report.assessment->requests;
-    std::ranges::copy(report.assessment->steps, std::back_inserter(page.steps));
-    for (const ReportIncident& incident : report.incidents) {
-        if (incident.isProblem()) {
-            addIncident(page, report, incident);
-        }
-    }
-    if (!page.incidents.empty()) {
-        page.headline = page.incidents.front().title;
+    if (report.summary != nullptr) {
+        page.records = report.summary->partitions;
     }
     page.deletions = report.assessment->deletions;
-    page.answers = printedAnswers(*report.assessment);
-    page.hasEvidence = report.length != ReportLength::Short;
+    page.answers = answersOnFrontPage(*report.assessment);
+    addOrigin(page, report);
+    addStepsOfCase(page, report);
 
-    // addOutlook() reads the incidents and all their risks, and addStory() reads its `promisesAllRecords`.
+    // Each of these builds on the ones before it.
+    addProblemsOfCase(page, report);
     addOutlook(page, verdict.startup, *report.assessment);
-
-    // The partition is chosen before addStory(), which can remove risks and can draw a picture of its own.
-    std::string pictured = partitionToPicture(page, report);
-
-    // addStory() sets the second headline (`page.loss`), which the two calls after it need, and the table of lost or
-    // damaged records (`page.records`). After a repair it also sets `page.done`, and may fill `page.replicas`.
     addStory(page, report, translate);
-    dropLossFromHeadline(page, report);
     addSourceQuestion(page, *report.assessment);
+    addWhatWasNotChecked(page, report);
 
-    if (pictured.empty() && !page.records.empty()) {
-        pictured = page.records.front().partition;
+    // A further check runs on the author's files, and a report on a repair needs none.
+    if (page.done.empty() && !page.stepsAreForOrigin) {
+        page.further = report.assessment->further;
     }
-    if (!pictured.empty() && page.replicas.empty()) {
-        addReplicaPicture(page, report, pictured);
-    }
-
-    // `page.done` lists what a repair did. A report on a repair does not suggest further checks.
-    page.further = page.done.empty() ? report.assessment->further : std::nullopt;
-
-    // The page shortens local paths, also in commands, so it has to say where those work. The paths of the data come
-    // first in `localPaths`, and all count from one folder.
-    if (!report.showsPaths && !report.localPaths.empty() && report.localPaths.front().isData) {
-        page.whereToRun =
-            sentence(CORE_TEXT("core", "Paths in the commands are relative to the folder that contains %1."),
-                     {arg::path(report.localPaths.front().shown)});
-    }
-
-    // This needs the finished `page.outlook`, whose sentences it does not repeat.
-    addCoverage(page, report);
     return page;
 }
 

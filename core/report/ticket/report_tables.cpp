@@ -177,59 +177,39 @@ SheetTable logDirTable(const Report& report)
     return table;
 }
 
-SheetTable withWorstFindings(SheetTable segments, const ReportPartition& partition, std::size_t listed)
+SheetTable withWorstFindings(SheetTable segments, const ReportPartition& partition)
 {
     const PartitionDir& files = partition.files->partition;
     std::map<std::size_t, Text> problems; // by row
-    std::set<std::size_t> shownRows;
     for (const ReportFinding& each : partition.findings) {
         const Segment* const segment = each.finding.segment ? files.segment(*each.finding.segment) : nullptr;
         if (segment != nullptr && isProblem(each.finding)) {
             const auto row = static_cast<std::size_t>(segment - files.segments.data());
             // The findings are sorted worst first, so the first one of a segment stays.
             problems.try_emplace(row, findingTitle(each.finding));
-            if (shownRows.size() < listed) {
-                shownRows.insert(row);
-            }
         }
     }
     if (problems.empty()) {
         return segments;
     }
 
-    // The earliest other rows fill the room that is left. The rest stay in the table, so that they are counted.
     segments.columns.insert(segments.columns.begin() + 1, CORE_TEXT("core", "Worst finding"));
-    std::vector<SheetRow> rest;
-    std::vector<SheetRow> rows = std::exchange(segments.rows, {});
-    for (std::size_t i = 0; i < rows.size(); ++i) {
-        rows[i].cells.insert(rows[i].cells.begin() + 1, problems.contains(i) ? SheetCell(problems[i]) : SheetCell());
-        if (shownRows.size() < listed) {
-            shownRows.insert(i);
-        }
-        (shownRows.contains(i) ? segments.rows : rest).push_back(std::move(rows[i]));
+    for (std::size_t i = 0; i < segments.rows.size(); ++i) {
+        std::vector<SheetCell>& cells = segments.rows[i].cells;
+        cells.insert(cells.begin() + 1, problems.contains(i) ? SheetCell(problems[i]) : SheetCell());
     }
-    std::ranges::move(rest, std::back_inserter(segments.rows));
     return segments;
 }
 
 SheetTable partitionTable(const Report& report)
 {
-    // The set has directory names, so all replicas of a partition with details come first. In a full report, none does:
-    // the empty name matches no partition.
-    std::set<std::string_view> detailed;
+    std::multimap<std::pair<std::string, std::int64_t>, const ReportPartition*> sorted; // by topic and number
     for (const ReportPartition& each : report.partitions) {
-        detailed.insert(each.detailed && report.length != ReportLength::Full ? each.localDir : std::string_view());
-    }
-
-    // The key sorts partitions with details first, then by topic, then by partition number.
-    std::multimap<std::tuple<bool, std::string, std::int64_t>, const ReportPartition*> sorted;
-    for (const ReportPartition& each : report.partitions) {
-        const bool hasDetails = detailed.contains(each.localDir);
-        if (hasDetails || !isEmptyAndHealthy(each)) {
+        if (!isEmptyAndHealthy(each)) {
             const std::optional<PartitionDirName> name = parsePartitionDirName(each.localDir);
             const std::string& topic = name ? name->topic : each.localDir;
             const std::int64_t number = name ? name->partition : 0;
-            sorted.emplace(std::tuple(!hasDetails, topic, number), &each);
+            sorted.emplace(std::pair(topic, number), &each);
         }
     }
 

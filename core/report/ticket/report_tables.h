@@ -24,10 +24,9 @@ SheetTable repairTable(std::span<const JournalStep> steps);
 SheetTable versionTable(const ReportLogDir& logDir);
 SheetTable logDirTable(const Report& report);
 bool isEmptyAndHealthy(const ReportPartition& partition);
-/// Adds a column with the worst finding to a table that has one row for each segment. The caller shows only the first
-/// `listed` rows, so rows with a problem are moved among those, in the order of their offsets.
-SheetTable withWorstFindings(SheetTable segments, const ReportPartition& partition, std::size_t listed);
-/// The replicas of a partition are adjacent. Those with details come first, and empty ones are left out.
+/// Adds a column with the worst finding to a table that has one row for each segment.
+SheetTable withWorstFindings(SheetTable segments, const ReportPartition& partition);
+/// The replicas of a partition are adjacent, and empty ones are left out.
 SheetTable partitionTable(const Report& report);
 
 /// The escaped value of a key in meta.properties; nothing if the file does not have it.

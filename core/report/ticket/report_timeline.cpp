@@ -7,6 +7,7 @@
 
 #include "core/offsets/account_text.h"
 #include "core/report/plan/damaged_records.h"
+#include "core/report/ticket/figure_svg.h"
 #include "core/report/ticket/svg_parts.h"
 
 namespace core {
@@ -77,12 +78,6 @@ std::string tickMark(double left, double top)
         R"(<circle cx="{0:.1f}" cy="{1:.1f}" r="6.3" fill="#{2:06X}" stroke="#{3:06X}" stroke-width="1.3"/>)"
         R"(<path d="M{0:.1f} {1:.1f}m-3 0l2.2 2.4l3.8-4.6" fill="none" stroke="#{3:06X}" stroke-width="1.4"/>)",
         left + 7, top + 7, kPaper.light, kGroupInk.light);
-}
-
-std::string smallSvg(const std::string& shapes)
-{
-    return R"(<svg class="swatch" xmlns="http://www.w3.org/2000/svg" aria-hidden="true" viewBox="0 0 18 14">)" +
-           shapes + "</svg>";
 }
 
 /// Offsets are to scale, except for the deleted beginning and for ranges that would be too narrow to be seen.
@@ -412,22 +407,27 @@ std::string timelineSvg(const std::string& partition, std::span<const TimelineRo
         .write(partition, groups);
 }
 
-std::string swatchSvg(Harm harm)
-{
-    return smallSvg(harmBox(harm, {1, 17}, 1, 12));
-}
-
 std::string swatchSvg(OffsetState state)
 {
-    return smallSvg(state == OffsetState::Readable ? tickMark(2, 0) : stateBox(state, {1, 17}, 1, 12));
+    return svgSwatch(state == OffsetState::Readable ? tickMark(2, 0) : stateBox(state, {1, 17}, 1, 12));
 }
 
 std::string darkPictureRules()
 {
-    std::vector<ThemedColour> colours = {kPaper, kInk, kQuietInk, kIntact, kGroupInk, kChartBar, kDeletedFill};
-    for (const Severity severity : {Severity::Loss, Severity::Wrong, Severity::Degraded}) {
+    std::vector<ThemedColour> colours = {kPaper,
+                                         kInk,
+                                         kQuietInk,
+                                         kIntact,
+                                         kGroupInk,
+                                         kChartBar,
+                                         kDeletedFill,
+                                         kHealthyColours.foreground,
+                                         kHealthyColours.background};
+    for (const Severity severity :
+         {Severity::Fatal, Severity::Loss, Severity::Wrong, Severity::Degraded, Severity::Info}) {
         colours.insert(colours.end(), {coloursOf(severity).foreground, coloursOf(severity).background});
     }
+    std::ranges::copy(figureColours(), std::back_inserter(colours));
     std::string css;
     for (const ThemedColour& colour : colours) {
         css += fmt::format(R"([fill="#{0:06X}"]{{fill:#{1:06X}}}[stroke="#{0:06X}"]{{stroke:#{1:06X}}})", colour.light,

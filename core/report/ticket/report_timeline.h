@@ -59,9 +59,7 @@ struct RowAccount {
 std::string timelineSvg(const std::string& partition, std::span<const TimelineRow> rows,
                         std::span<const GroupMark> groups, const ReportLanguage& language,
                         std::span<const RowAccount> accounts = {});
-/// A sample of the pattern, for a legend.
-std::string swatchSvg(Harm harm);
-/// Readable is a tick.
+/// A sample of the pattern, for a legend. Readable is a tick.
 std::string swatchSvg(OffsetState state);
 /// CSS that gives these pictures the colours of the dark theme.
 std::string darkPictureRules();

@@ -120,38 +120,6 @@ std::vector<SheetFact> makingOf(const Report& report)
                                                    : sentence(CORE_TEXT("core", "shown on request"))}};
 }
 
-std::string excerptText(const ReportExcerpt& excerpt, PayloadForm form)
-{
-    constexpr std::size_t kRow = 16;
-    std::string out;
-    for (std::size_t row = 0; row < excerpt.bytes.size(); row += kRow) {
-        out += fmt::format("{:10}  ", excerpt.pos.value + static_cast<std::int64_t>(row));
-        std::string text;
-        std::string marks;
-        for (std::size_t i = row; i < row + kRow; ++i) {
-            if (i >= excerpt.bytes.size()) {
-                out += "   ";
-                continue;
-            }
-            const auto byte = static_cast<unsigned>(excerpt.bytes[i]);
-            out += fmt::format("{:02x} ", byte);
-            if (const auto at = static_cast<std::uint64_t>(excerpt.pos.value) + i;
-                at >= excerpt.markedFrom && at < excerpt.markedTo) {
-                marks.resize(12 + 3 * (i - row), ' ');
-                marks += "^^";
-            }
-            text += byte >= 0x20 && byte < 0x7f ? static_cast<char>(byte) : '.';
-        }
-        out += form == PayloadForm::Text ? " " + text : "";
-        while (out.back() == ' ') {
-            out.pop_back();
-        }
-        out += '\n';
-        out += marks.empty() ? marks : marks + '\n';
-    }
-    return out;
-}
-
 std::vector<const ReportFinding*> troubles(const std::vector<ReportFinding>& findings)
 {
     std::vector<const ReportFinding*> picked;

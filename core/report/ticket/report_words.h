@@ -20,9 +20,6 @@ SheetTable settingTable(const Settings& settings);
 /// How much was read, by what.
 std::vector<SheetFact> makingOf(const Report& report);
 
-/// A dump of bytes for people: positions, hexadecimal digits, and text where payloads are shown.
-std::string excerptText(const ReportExcerpt& excerpt, PayloadForm form);
-
 /// Findings of a partition that are not just normal.
 std::vector<const ReportFinding*> troubles(const std::vector<ReportFinding>& findings);
 

@@ -95,4 +95,10 @@ std::string svgPicture(const std::string& title, double height, const std::strin
         kPictureWidth, height, htmlEscaped(title), shapes);
 }
 
+std::string svgSwatch(const std::string& shapes)
+{
+    return R"(<svg class="swatch" xmlns="http://www.w3.org/2000/svg" aria-hidden="true" viewBox="0 0 18 14">)" +
+           shapes + "</svg>";
+}
+
 } // namespace core

@@ -5,16 +5,10 @@
 #include <string_view>
 #include <vector>
 
-#include "core/report/text/severity_colours.h"
+#include "core/report/text/picture_style.h"
 
 namespace core {
 
-inline constexpr double kPictureWidth = 780;
-
-inline constexpr ThemedColour kPaper = {0xFFFFFF, 0x14171C};
-inline constexpr ThemedColour kInk = {0x18202B, 0xE4E8EE};
-inline constexpr ThemedColour kQuietInk = coloursOf(Severity::Info).foreground;
-inline constexpr ThemedColour kIntact = {0xBBD3EE, 0x2F4C70};
 inline constexpr ThemedColour kGroupInk = {0x00695C, 0x5FD3BF};
 inline constexpr ThemedColour kChartBar = {0x719CD3, 0x5677A0};
 
@@ -36,5 +30,7 @@ std::string svgBox(Extent box, double top, double height, std::uint32_t fill, co
 /// empty and dashed.
 std::string hatchedBox(std::string_view hatch, Severity severity, Extent box, double top, double height);
 std::string svgPicture(const std::string& title, double height, const std::string& shapes);
+/// A picture of 18 by 14 that stands in a line of text.
+std::string svgSwatch(const std::string& shapes);
 
 } // namespace core

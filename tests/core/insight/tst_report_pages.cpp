@@ -40,6 +40,15 @@ core::Report damaged(core::PayloadForm payload = core::PayloadForm::Hidden)
     return reportOn(test::fixture("recovery/cases-4.4.0") + "/4.4.0/crc-s1-first-unclean/before", payload);
 }
 
+/// The same with its pictures and its appendix.
+core::Report damagedInFull(core::PayloadForm payload = core::PayloadForm::Hidden)
+{
+    const core::Case subject =
+        core::openCase({test::fixture("recovery/cases-4.4.0") + "/4.4.0/crc-s1-first-unclean/before"}, {}, {});
+    return core::makeReport(subject, {.payload = payload, .length = core::ReportLength::Full, .forPages = true}, {})
+        .value();
+}
+
 Json jsonOf(const core::Report& report)
 {
     std::string text;
@@ -99,8 +108,10 @@ void TestReportPages::everyFormTellsTheFinding()
 void TestReportPages::aWrongIndexEntryConcernsItsOwnOffsets()
 {
     // The wrong entry is for offset 1981, and the next one for 2051.
-    const QString page = markdown(reportOn(test::sourceDir() + "/resources/demo/orders-0"));
-    QVERIFY2(page.contains(QStringLiteral("orders-0, offsets 1981 to 2050 · written 2025-03-04 between ")),
+    const core::Case demo = core::openCase({test::sourceDir() + "/resources/demo/orders-0"}, {}, {});
+    const QString page =
+        markdown(core::makeReport(demo, {.length = core::ReportLength::Short, .forPages = true}, {}).value());
+    QVERIFY2(page.contains(u"Offsets: 1981–2050") && page.contains(u"written on 2025-03-04 between "),
              qPrintable(page));
 }
 
@@ -109,14 +120,14 @@ void TestReportPages::theLossIsCountedOnce()
     const core::Case cluster =
         core::openCase({test::fixture("account/leader-dir-deleted") + "/leader-dir-deleted"}, {}, {});
     const QString page = markdown(core::makeReport(cluster, {}, {}).value());
-    QVERIFY2(page.contains(QStringLiteral("of events-0. 1,020 records cannot be restored")),
+    QVERIFY2(page.contains(QStringLiteral("**1,020 records of events-0 are missing.** Starting the cluster")),
              qPrintable(page.left(600)));
 }
 
 void TestReportPages::theStartIsPredicted()
 {
     // Segment 49 is emptied and what follows it goes: offsets 49 to 180 (case.json of the fixture: log end 49 of 181).
-    const core::Report report = damaged();
+    const core::Report report = damagedInFull();
     for (const QString& page : {html(report), markdown(report)}) {
         QVERIFY(page.contains(QStringLiteral("Lost: offsets 49 to ")));
         QVERIFY(page.contains(QStringLiteral(" to 180, ")));
@@ -124,23 +135,23 @@ void TestReportPages::theStartIsPredicted()
     const Json json = jsonOf(report);
     QCOMPARE(json["partitions"][0]["start"]["result"]["logEndOffset"], 49);
     QVERIFY(html(report).contains(QStringLiteral("<svg")));
-    QVERIFY(html(report).contains(QStringLiteral(">132 at risk<")));
+    QVERIFY(html(report).contains(u">128 at risk<") && html(report).contains(u">4 corrupt<"));
 }
 
 void TestReportPages::payloadsStayOut()
 {
     // Values of these records hold the word "bolt".
-    const QString secret = QStringLiteral("62 6f 6c 74");
+    const QString secret = QStringLiteral("62 6F 6C 74");
     const core::Report open = damaged(core::PayloadForm::Text);
     QVERIFY(open.partitions[0].findings[0].excerpt.has_value());
     const core::Report report = damaged();
     for (const core::ReportFinding& finding : report.partitions[0].findings) {
         QVERIFY(!finding.excerpt || !QString::fromStdString(finding.finding.file).endsWith(QStringLiteral(".log")));
     }
-    for (const QString& page : {html(report), markdown(report)}) {
+    for (const QString& page : {html(damagedInFull()), markdown(damagedInFull())}) {
         QVERIFY(!page.contains(QStringLiteral("bolt")) && !page.contains(secret));
     }
-    QVERIFY(html(open).contains(QStringLiteral("<pre>")));
+    QVERIFY(html(damagedInFull(core::PayloadForm::Hex)).contains(secret));
 }
 
 void TestReportPages::namesCannotBreakOut()
@@ -166,14 +177,14 @@ void TestReportPages::everyWordCanBeTranslated()
     core::ReportLanguage language;
     language.code = "zh-CN";
     language.text = [](const core::Text&) { return std::string("\xE6\xAE\xB5"); };
-    QString page = html(damaged(), language);
+    QString page = html(damagedInFull(), language);
     QVERIFY(page.contains(QStringLiteral("<html lang=\"zh-CN\">")));
     page.remove(QRegularExpression(QStringLiteral("<style>.*?</style>")));
     page.remove(QRegularExpression(QStringLiteral("(?s)<style>.*?</style>")));
     page.remove(QRegularExpression(QStringLiteral("<[^>]*>")));
     const QRegularExpressionMatch left = QRegularExpression(QStringLiteral("[A-Za-z]+")).match(page);
     QVERIFY2(!left.hasMatch(), qPrintable(left.captured()));
-    QString text = markdown(damaged(), language);
+    QString text = markdown(damagedInFull(), language);
     const QRegularExpressionMatch more = QRegularExpression(QStringLiteral("[A-Za-z]+")).match(text);
     QVERIFY2(!more.hasMatch(), qPrintable(more.captured()));
 }
@@ -181,7 +192,7 @@ void TestReportPages::everyWordCanBeTranslated()
 void TestReportPages::everyElementIsClosed()
 {
     QStringList open;
-    const QString page = html(damaged(core::PayloadForm::Text));
+    const QString page = html(damagedInFull(core::PayloadForm::Text));
     static const QRegularExpression kTag(QStringLiteral("<(/?)([a-zA-Z0-9]+)([^>]*)>"));
     for (auto tags = kTag.globalMatch(page); tags.hasNext();) {
         const QRegularExpressionMatch tag = tags.next();
@@ -268,7 +279,7 @@ void TestReportPages::stepsOfSeveralIncidentsAreOneSafeList()
                                    step("check", core::StepSpec::Check, 0)}};
     page.incidents.resize(5);
     std::string steps;
-    for (const core::ReportBlock& block : core::frontBlocks(page, {})) {
+    for (const core::ReportBlock& block : core::frontBlocks(page, {}, {})) {
         steps += block.kind == core::ReportBlock::Kind::Step ? block.badge + block.text + block.rows[0][2] + " " : "";
     }
     QCOMPARE(steps, "1stop 2onea-0 3two 4check ");

@@ -126,8 +126,8 @@ class TestOneLoss : public QObject {
         QCOMPARE(figuresIn(report.at("report").at("verdict").at("loss")), figuresIn(loss));
 
         const std::string page = runCli(command({"report", path, "--length", "short", "--output", "-"}, backups)).out;
-        for (const char* const figure : {"missing", "discarded"}) {
-            const std::int64_t count = loss.at(figure);
+        const auto figure = [&loss](const char* name) { return loss.at(name).get<std::int64_t>(); };
+        for (const std::int64_t count : {figure("missing") + figure("suspected"), figure("discarded")}) {
             QVERIFY2(count == 0 || namesCount(QString::fromStdString(page).replace(u'*', u' ').toStdString(), count),
                      page.c_str());
         }
@@ -259,7 +259,7 @@ private Q_SLOTS:
         const std::vector<std::string> report{"report",   copy.path, "--length", "short",
                                               "--output", "-",       "--backup", backupsOf(copy)};
         QVERIFY(lossOfCheck(copy.path, backupsOf(copy)).at("missing") == 300);
-        QVERIFY(mentions(runCli(report).out, " 300 records cannot be restored"));
+        QVERIFY(mentions(runCli(report).out, " 300 records of t-0 are corrupt"));
 
         QCOMPARE(copy.change("repair", {"--accept-loss"}).exitCode, 0);
         const Json after = lossOfCheck(copy.path, backupsOf(copy));

@@ -1,0 +1,177 @@
+#include "core/report/evidence/byte_lines.h"
+
+#include <algorithm>
+#include <fmt/format.h>
+
+#include "core/format/field_builder.h"
+#include "core/report/sheets/sheet.h"
+
+namespace core {
+
+namespace {
+
+// The columns of a line, in pixels.
+constexpr double kBytesLeft = 62;
+constexpr double kByteWidth = 21.3;
+constexpr double kBytesWidth = kByteWidth * kBytesPerLine;
+constexpr double kTitleLeft = 524;
+constexpr double kStateLeft = 686;
+
+/// Null for a field that cannot hold a part of a record.
+const char* maskOf(const Field& field)
+{
+    switch (field.spec->kind) {
+    case FieldKind::Key:
+        return CORE_TEXT("core", "key");
+    case FieldKind::Value:
+        return CORE_TEXT("core", "value");
+    case FieldKind::Headers:
+        return CORE_TEXT("core", "headers");
+    default:
+        break;
+    }
+    const FieldType type = field.spec->type;
+    const bool isNumber = fixedSize(type) > 0 || type == FieldType::Varint || type == FieldType::Varlong;
+    return isNumber && !field.payload ? nullptr : CORE_TEXT("core", "not shown");
+}
+
+bool isPrintableAscii(Bytes bytes)
+{
+    return std::ranges::all_of(textOf(bytes), [](char each) { return each >= ' ' && each <= '~'; });
+}
+
+void drawByteCells(Figure& figure, const ByteLine& line, double top, double height)
+{
+    const bool isZeros = line.kind == ByteLine::Kind::Zeros;
+    double left = kBytesLeft;
+    for (const ByteCell& each : line.cells) {
+        const Figure::Area area{left, top + 4, kByteWidth * static_cast<double>(each.width), height - 8};
+        left = area.right();
+
+        ThemedColour ink = each.fill && !each.isMask ? kInk : kQuietInk;
+        if (isZeros) {
+            ink = kWrongBytes.foreground;
+            figure.boxes.push_back({area, kWrongBytes.background, ink, Figure::Box::Pattern::Hatched});
+        } else if (each.isWrong) {
+            figure.boxes.push_back({area, each.fill.value_or(kWrongBytes.background), kWrongBytes.foreground});
+        } else if (each.fill) {
+            figure.boxes.push_back({area, *each.fill});
+        }
+
+        // A single byte has no room for a word, and its colour says the same.
+        if (!each.isMask || each.width > 1) {
+            figure.labels.push_back(
+                {.area = area, .text = each.shown, .colour = ink, .isCentred = true, .isMonospaced = !each.isMask});
+        }
+    }
+}
+
+void drawSkippedBytes(Figure& figure, const Text& words, double top, double height)
+{
+    constexpr double kRuleWidth = 168;
+    const Figure::Area area{kBytesLeft + kRuleWidth, top, kBytesWidth - 2 * kRuleWidth, height};
+    for (const double left : {kBytesLeft, area.right()}) {
+        figure.paths.push_back({fmt::format("M{:.1f} {}h{}", left, top + height / 2, kRuleWidth), kFigureRule,
+                                Figure::Path::Stroke::Dashed});
+    }
+    figure.labels.push_back({.area = area, .text = words, .colour = kQuietInk, .isCentred = true});
+}
+
+void drawByteLine(Figure& figure, const ByteLine& line)
+{
+    const bool isZeros = line.kind == ByteLine::Kind::Zeros;
+    const double top = figure.height;
+    const double height = isZeros ? 50 : 30;
+    figure.height += height;
+
+    if (line.kind == ByteLine::Kind::BatchHeader) {
+        figure.boxes.push_back({{0, top + 1, kPictureWidth, height - 2}, kFigureShade});
+    }
+    drawByteCells(figure, line, top, height);
+    if (!line.skipped.empty()) {
+        drawSkippedBytes(figure, line.skipped, top, height);
+    }
+
+    const bool standsOut = line.kind != ByteLine::Kind::Plain;
+    const bool hasWrongBytes = isZeros || std::ranges::any_of(line.cells, &ByteCell::isWrong);
+    figure.labels.push_back(
+        {.area = {3, top, kBytesLeft - 6, height}, .text = line.position, .colour = kQuietInk, .isMonospaced = true});
+    figure.labels.push_back(
+        {.area = {kTitleLeft, top, kStateLeft - kTitleLeft - 4, height}, .text = line.title, .isBold = standsOut});
+    figure.labels.push_back({.area = {kStateLeft, top, kPictureWidth - kStateLeft, height},
+                             .text = line.state,
+                             .colour = line.stateColour,
+                             .isBold = hasWrongBytes});
+}
+
+/// Text has no colours, so a mask stands in parentheses, and wrong bytes between guillemets.
+Text bytesAsText(const ByteLine& line)
+{
+    Text all = line.skipped;
+    for (const ByteCell& each : line.cells) {
+        const Text plain = each.isMask ? sentence("(%1)", {arg::text(each.shown)}) : each.shown;
+        const Text marked = each.isWrong ? sentence("«%1»", {arg::text(plain)}) : plain;
+        all = all.empty() ? marked : sentence("%1 %2", {arg::text(all), arg::text(marked)});
+    }
+    return all;
+}
+
+} // namespace
+
+Text spacedHex(Bytes bytes)
+{
+    std::string digits;
+    for (const std::byte each : bytes) {
+        digits += fmt::format("{}{:02X}", digits.empty() ? "" : " ", static_cast<unsigned>(each));
+    }
+    return cell::asText(arg::words(std::move(digits)));
+}
+
+bool hidesAsStrayText(Bytes number, PayloadForm payload)
+{
+    return payload == PayloadForm::Hidden && number.size() >= sizeof(std::int32_t) && isPrintableAscii(number);
+}
+
+ByteCell byteCellOf(const Field& field, Bytes bytes, PayloadForm payload)
+{
+    const char* const mask = maskOf(field);
+    if (mask == nullptr) {
+        // A checksum is random, so it often reads as text.
+        if (field.spec->kind != FieldKind::Crc && hidesAsStrayText(bytes, payload)) {
+            return unexplainedCell(bytes, payload);
+        }
+        return {.shown = spacedHex(bytes), .width = bytes.size()};
+    }
+
+    ByteCell content{.width = bytes.size(), .fill = fillOf(field.spec->kind)};
+    const bool wantsText = payload == PayloadForm::Text || payload == PayloadForm::Decoded;
+    if (payload == PayloadForm::Hidden) {
+        content.shown = sentence(mask);
+        content.isMask = true;
+    } else if (wantsText && isPrintableAscii(bytes)) {
+        content.shown = cell::asText(arg::words(std::string(textOf(bytes))));
+    } else {
+        content.shown = spacedHex(bytes);
+    }
+    return content;
+}
+
+ByteCell unexplainedCell(Bytes bytes, PayloadForm payload)
+{
+    const bool revealsNothing = std::ranges::all_of(bytes, [](std::byte each) { return each == std::byte{0}; });
+    return byteCellOf({.spec = &kUnparsedSpec}, bytes, revealsNothing ? PayloadForm::Hex : payload);
+}
+
+Figure byteLinesFigure(const std::vector<ByteLine>& lines)
+{
+    Figure figure;
+    figure.table.push_back({sentence(CORE_TEXT("core", "Position")), sentence(CORE_TEXT("core", "Bytes")),
+                            sentence(CORE_TEXT("core", "Meaning")), sentence(CORE_TEXT("core", "State"))});
+    for (const ByteLine& line : lines) {
+        drawByteLine(figure, line);
+        figure.table.push_back({line.position, bytesAsText(line), line.title, line.state});
+    }
+    return figure;
+}
+
+} // namespace core

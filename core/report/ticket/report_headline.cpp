@@ -1,0 +1,85 @@
+#include "core/report/ticket/report_headline.h"
+
+#include "core/health/incident_text.h"
+#include "core/health/loss_headline.h"
+#include "core/health/loss_totals.h"
+#include "core/health/loss_words.h"
+#include "core/health/source_question.h"
+
+namespace core {
+
+namespace {
+
+/// The first title without the totals that `check` adds. If it counts discarded records itself, it keeps their total.
+Text titleWithoutTotals(const Assessment& assessment, bool countsDiscard)
+{
+    Loss kept = countsDiscard ? assessment.verdict.loss : Loss();
+    for (PartitionLoss& partition : kept.partitions) {
+        partition.missing = {};
+        partition.suspected = {};
+    }
+    return headlineWithLoss(assessment, kept);
+}
+
+Text outageHeadline(const std::string& host)
+{
+    return sentence(host.empty() ? CORE_TEXT("core", "The broker will not start.")
+                                 : CORE_TEXT("core", "The broker on %1 will not start."),
+                    {arg::path(host)});
+}
+
+} // namespace
+
+void addHeadlineOfProblem(FrontPage& page, const Assessment& assessment)
+{
+    const CaseIncident& first = assessment.incidents.front();
+    const FindingAt at = [&assessment](std::size_t i) -> const Finding& { return assessment.findings[i]; };
+    const bool countsDiscard = !first.asksForSource() && discardInTitle(at, first.first) > 0;
+    const bool countsDamage = !first.asksForSource() && titleCountsDamage(assessment, first.first);
+    page.headline = titleWithoutTotals(assessment, countsDiscard);
+
+    // The line for "no" tells such a loss, which a headline would state as a fact.
+    if (assessment.question != nullptr && assessment.question->decidesLoss) {
+        return;
+    }
+
+    const Loss& loss = assessment.verdict.loss;
+    const Loss lacked = lackedByReplicas(assessment);
+    const Text lost = lostTotalSentence(loss, assessment.accounts);
+    // A title takes the unclean shutdown for granted, even for a broker that still runs.
+    const bool dependsOnShutdown =
+        std::ranges::count(loss.partitions, PartitionLoss::Cause::UncleanRecovery, &PartitionLoss::cause) > 0;
+    const Text discard = countsDiscard && !dependsOnShutdown ? page.headline : discardSentence(loss);
+    const bool discardLeads = lost.empty() || loss.total(&PartitionLoss::discarded) > lost.count.value();
+    Text figure = discardLeads ? discard : lost;
+    if (const Text& other = discardLeads ? lost : discard; !other.empty()) {
+        page.outlook.push_back(other);
+    }
+
+    // A title about one partition counts its records better than the account, which has the offsets of a compacted log.
+    if (figure.empty() && (!countsDamage || lacked.partitions.size() > 1)) {
+        figure = lackedTotalSentence(lacked);
+    }
+    if (figure.empty()) {
+        return;
+    }
+    if (countsDiscard || countsDamage) {
+        page.headline = figure;
+        return;
+    }
+
+    // The figure names the partition and the chain of causes the segment, so the name of the file would add nothing.
+    page.loss = figure;
+    const Finding& cause = at(first.first.cause);
+    const bool isPlaceClear = assessment.sources.size() == 1 && loss.partitions.size() == 1 &&
+                              loss.find(lastName(cause.partition())) != nullptr;
+    if (cause.effect == BrokerEffect::WillNotStart && cause.has(Trait::CorruptLog) && isPlaceClear) {
+        page.headline = outageHeadline(page.onlyHost);
+    } else if (cause.has(Trait::OffsetGap) && cause.titleFrom == nullptr && cause.severity == Severity::Loss &&
+               !discardLeads) {
+        // The title of a gap lists its offsets, which the table has.
+        page.headline = sentence(CORE_TEXT("core", "Consumers skip records without an error."));
+    }
+}
+
+} // namespace core

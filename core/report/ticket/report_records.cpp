@@ -1,0 +1,430 @@
+// 1. The problems, replicas and accounts are sorted by partition.
+// 2. Each partition's records get their fates (record_fates.h). Only its corrupt bytes and wrong indexes are read
+// again.
+// 3. The simulated steps decide the outcome of each fate.
+// 4. The few partitions that are drawn also get their times and consumer groups.
+
+#include "core/report/ticket/report_records.h"
+
+#include <map>
+
+#include "core/case/origin.h"
+#include "core/insight/record_range.h"
+#include "core/io/path.h"
+#include "core/report/ticket/group_marks.h"
+#include "core/report/ticket/report_damage.h"
+#include "core/segment/lookup.h"
+#include "core/segment/unverified_records.h"
+
+namespace core {
+
+namespace {
+
+/// All that the report knows about one partition.
+struct PartitionFacts {
+    std::vector<const Finding*> problems = {};
+    std::multimap<std::size_t, const Finding*> byIncident = {}; // the same problems
+    std::vector<ReportPartition*> replicas = {};
+    std::map<std::size_t, const Account*> accounts = {}; // by log dir of the case
+};
+
+std::map<std::string, PartitionFacts> factsByPartition(Report& report)
+{
+    const Assessment& assessment = *report.assessment;
+    std::map<std::string, PartitionFacts> all;
+    for (const CaseIncident& incident : assessment.incidents) {
+        for (const std::size_t i : incident.findings) {
+            if (const Finding& finding = assessment.findings[i]; isProblem(finding) && !finding.partition().empty()) {
+                PartitionFacts& own = all[lastName(finding.partition())];
+                own.problems.push_back(&finding);
+                own.byIncident.emplace(incident.index, &finding);
+            }
+        }
+    }
+    // An empty broker endangers partitions that have no finding of their own.
+    for (const PartitionLoss& loss : assessment.verdict.loss.partitions) {
+        all.try_emplace(loss.partition);
+    }
+    if (report.partitions.size() == 1) {
+        all.try_emplace(report.partitions.front().localDir);
+    }
+
+    for (ReportPartition& replica : report.partitions) {
+        if (const auto own = all.find(replica.localDir); own != all.end()) {
+            own->second.replicas.push_back(&replica);
+        }
+    }
+    for (const ReplicaAccount& replica : assessment.accounts) {
+        if (const auto own = all.find(lastName(replica.name)); own != all.end()) {
+            own->second.accounts[replica.logDir] = &replica.account;
+        }
+    }
+    return all;
+}
+
+/// Whether the finding must be repaired before records with this fate are safe.
+bool bearsOnFate(const Finding& finding, RecordFate fate)
+{
+    const bool isOfIndex = finding.has(Trait::OffsetIndex | Trait::TimeIndex | Trait::TxnIndex);
+    if (fate == RecordFate::Misindexed) {
+        return isOfIndex;
+    }
+    if (fate == RecordFate::Blocked) {
+        return finding.has(Trait::OpenTransaction);
+    }
+    return isAtLeast(finding.severity, Severity::Loss) || finding.cost.avoidable ||
+           finding.has(Trait::Replicas | Trait::CorruptLog | Trait::CorruptHeader | Trait::WrongCrc |
+                       Trait::MissingRecords);
+}
+
+OffsetSet offsetsLostBySteps(std::span<const Step> steps, const std::string& partition)
+{
+    std::vector<OffsetSpan> spans;
+    for (const Step& step : steps) {
+        for (const LostRange& range : step.lost) {
+            if (lastName(range.dir) == partition) {
+                spans.push_back({range.from, range.to});
+            }
+        }
+    }
+    return OffsetSet(std::move(spans));
+}
+
+/// Whether a simulated repair serves the incident, and no step leaves a loss open.
+bool isRepairedInSimulation(std::span<const Step> steps, std::size_t incident)
+{
+    bool isRepaired = false;
+    for (const Step& step : steps) {
+        // What follows the start, such as the reset of a group, removes no records from the files.
+        if (step.needsCluster || std::ranges::count(step.incidents, incident) == 0) {
+            continue;
+        }
+        const bool startStillLoses = step.kind == StepSpec::Hold && step.rehearsed;
+        if (startStillLoses || (!step.loses.empty() && step.lost.empty())) {
+            return false;
+        }
+        isRepaired = isRepaired || (step.kind == StepSpec::Repair && step.rehearsed);
+    }
+    return isRepaired;
+}
+
+StepsOutcome outcomeOfSteps(const FatedRecords& records, const OffsetSet& lostBySteps, const PartitionFacts& facts,
+                            std::span<const Step> steps)
+{
+    const OffsetSet removed = commonOffsets(records.offsets, lostBySteps);
+    if (records.fate == RecordFate::Unverified && !removed.empty()) {
+        return StepsOutcome::RemovedButExportable;
+    }
+    if (!isLost(records.fate) && !removed.empty()) {
+        return removed == records.offsets ? StepsOutcome::Removed : StepsOutcome::PartlyLost;
+    }
+
+    std::set<std::size_t> incidents;
+    std::set<std::size_t> refetched;
+    for (const auto& [incident, finding] : facts.byIncident) {
+        if (bearsOnFate(*finding, records.fate)) {
+            incidents.insert(incident);
+            if (finding->has(Trait::Refetched)) {
+                refetched.insert(incident);
+            }
+        }
+    }
+    if (incidents.empty() || isLost(records.fate)) {
+        return records.outcome;
+    }
+    if (std::ranges::all_of(incidents, [steps](std::size_t each) { return isRepairedInSimulation(steps, each); })) {
+        return StepsOutcome::Saved;
+    }
+    return refetched == incidents && records.fate == RecordFate::Lacked ? StepsOutcome::Refetched
+                                                                        : StepsOutcome::Unknown;
+}
+
+/// The offsets of the records that can be read in one corrupt place, as `records` lists them.
+OffsetSet readableInPlace(const UnverifiedRecords& reader, const FileContent& log, const Finding& finding,
+                          const FindingPlace& place)
+{
+    std::vector<OffsetSpan> spans;
+    const auto note = [&spans](const UnverifiedRecord& found) {
+        const Offset offset = found.record.offset;
+        if (found.batch.isControl()) {
+            return true;
+        }
+        if (!spans.empty() && spans.back().to == offset) {
+            spans.back().to = offset + 1;
+        } else {
+            spans.push_back({offset, offset + 1});
+        }
+        return true;
+    };
+
+    const std::optional<BatchHeader> batch =
+        finding.has(Trait::WrongCrc) ? batchAt(log.bytes(), place.filePos) : std::nullopt;
+    if (batch && batch->size == place.length) {
+        BatchDecoder decoder;
+        reader.read(*batch, decoder, note);
+    } else {
+        DamagedRange range;
+        range.from = FilePos{static_cast<std::int64_t>(place.filePos)};
+        range.bytes = place.length;
+        range.expected = place.offset;
+        reader.read(range, note);
+    }
+    return OffsetSet(std::move(spans));
+}
+
+class SummaryReader {
+public:
+    SummaryReader(Report& report, const ReportInput& input)
+        : report_(report)
+        , input_(input)
+        , facts_(factsByPartition(report))
+    {
+    }
+
+    std::vector<PartitionRecords> read()
+    {
+        std::vector<PartitionRecords> partitions;
+        for (const auto& [name, facts] : facts_) {
+            if (input_.context.stopRequested()) {
+                return {};
+            }
+            PartitionRecords records = recordsOf(name, facts);
+            if (!records.fates.empty() || (report_.partitions.size() == 1 && !facts.replicas.empty())) {
+                partitions.push_back(std::move(records));
+            }
+        }
+
+        chooseDrawnPartitions(partitions);
+        for (PartitionRecords& records : partitions) {
+            if (!records.lanes.empty() && !records.fates.empty() && report_.depth != Depth::Glance) {
+                const PartitionFacts& facts = facts_.at(records.name);
+                addZeros(records, facts);
+                addTimes(records, facts);
+                addGroups(records, facts);
+            }
+        }
+        return partitions;
+    }
+
+private:
+    std::size_t logDirOf(const ReportPartition& replica) const { return report_.logDirs.at(replica.logDir).index; }
+
+    PartitionRecords recordsOf(const std::string& name, const PartitionFacts& facts)
+    {
+        const PartitionLoss* const known = report_.verdict.loss.find(name);
+        const PartitionLoss loss = known != nullptr ? *known : PartitionLoss{.partition = name};
+        CorruptContent content;
+        for (const ReportPartition* const replica : facts.replicas) {
+            if (loss.missing.count > 0) {
+                examineCorruptBytes(content, *replica, facts);
+            }
+        }
+
+        PartitionRecords records = sortRecordsByFate(lanesOf(name, facts), loss, content);
+        const std::vector<Step>& steps = report_.assessment->steps;
+        const OffsetSet lostBySteps = offsetsLostBySteps(steps, name);
+        for (FatedRecords& each : records.fates) {
+            each.outcome = outcomeOfSteps(each, lostBySteps, facts, steps);
+        }
+        return records;
+    }
+
+    /// Only an offset index itself tells which offsets its wrong entry serves, so such a replica has its files
+    /// meanwhile.
+    std::vector<TimelineRow> rowsOf(const std::string& name, const PartitionFacts& facts,
+                                    std::vector<std::size_t>& logDirs)
+    {
+        for (ReportPartition* const replica : facts.replicas) {
+            const bool hasWrongIndex = std::ranges::any_of(facts.problems, [replica](const Finding* each) {
+                return each->dir == replica->dir && each->has(Trait::OffsetIndex) && each->severity == Severity::Wrong;
+            });
+            if (!hasWrongIndex) {
+                continue;
+            }
+            if (Result<PartitionDir> files = glancePartition(report_, *replica)) {
+                replica->files = std::make_shared<const ReportFiles>(ReportFiles{std::move(files).value()});
+            }
+        }
+
+        std::vector<TimelineRow> rows = paintedRows(report_, name, facts.problems, logDirs);
+        for (ReportPartition* const replica : facts.replicas) {
+            replica->files.reset();
+        }
+        return rows;
+    }
+
+    std::vector<ReplicaLane> lanesOf(const std::string& name, const PartitionFacts& facts)
+    {
+        std::vector<std::size_t> logDirs;
+        std::vector<TimelineRow> rows = rowsOf(name, facts, logDirs);
+        std::vector<ReplicaLane> lanes(rows.size());
+        for (std::size_t i = 0; i < rows.size(); ++i) {
+            lanes[i].row = std::move(rows[i]);
+            if (const auto account = facts.accounts.find(logDirs[i]); account != facts.accounts.end()) {
+                lanes[i].account = *account->second;
+            }
+            for (const Finding* const finding : facts.problems) {
+                const bool lacksIndex = finding->has(Trait::MissingIndex) && finding->has(Trait::OffsetIndex);
+                if (lacksIndex && finding->logDir == logDirs[i] && finding->segment) {
+                    lanes[i].unindexed.push_back(*finding->segment);
+                }
+            }
+        }
+
+        // A replica whose directory is gone has only an account.
+        for (const auto& [logDir, account] : facts.accounts) {
+            if (std::ranges::count(logDirs, logDir) == 0) {
+                const std::optional<std::int32_t> node = input_.subject.brokerOf(logDir).nodeId;
+                lanes.push_back(
+                    {{.name = node ? sentence(CORE_TEXT("core", "Broker %1"), {arg::number(*node)}) : Text()},
+                     *account});
+            }
+        }
+        return lanes;
+    }
+
+    /// A segment counts as examined only if all of its corrupt places were.
+    void examineCorruptBytes(CorruptContent& content, const ReportPartition& replica, const PartitionFacts& facts)
+    {
+        std::map<Offset, std::vector<const Finding*>> bySegment;
+        for (const Finding* const finding : facts.problems) {
+            if (finding->dir == replica.dir && finding->segment && finding->has(Trait::CorruptLog | Trait::WrongCrc)) {
+                bySegment[*finding->segment].push_back(finding);
+            }
+        }
+        if (bySegment.empty()) {
+            return;
+        }
+
+        const Result<PartitionDir> files = glancePartition(report_, replica);
+        for (const auto& [base, findings] : bySegment) {
+            const Segment* const segment = files ? files.value().segment(base) : nullptr;
+            const auto examine = [&](const Finding* each) {
+                return examinePlaces(content, files.value(), *segment, *each);
+            };
+            if (segment != nullptr && std::ranges::all_of(findings, examine)) {
+                content.examined =
+                    content.examined | OffsetSet({{base, segment->nextBase.value_or(Offset{INT64_MAX})}});
+            }
+        }
+    }
+
+    bool examinePlaces(CorruptContent& content, const PartitionDir& files, const Segment& segment,
+                       const Finding& finding)
+    {
+        const Result<FileContent> log = openFile(files, segment.log.name);
+        if (!log || finding.count > finding.places.size()) {
+            return false;
+        }
+
+        const UnverifiedRecords reader(files, segment, log.value(), context_);
+        for (const FindingPlace& place : finding.places) {
+            // A running broker may have truncated the file since the check.
+            if (place.length > bytesLeft_ || place.filePos + place.length > log.value().size()) {
+                return false;
+            }
+            bytesLeft_ -= place.length;
+            content.readable = content.readable | readableInPlace(reader, log.value(), finding, place);
+        }
+        return true;
+    }
+
+    static void addZeros(PartitionRecords& records, const PartitionFacts& facts)
+    {
+        for (const Finding* const finding : facts.problems) {
+            if (finding->evidence.find("zeroBytes") && !finding->places.empty() && finding->segment) {
+                records.zeroedAt.push_back(finding->places.front().offset.value_or(*finding->segment));
+            }
+        }
+    }
+
+    /// The timestamp at the first of these offsets that some replica can read.
+    std::optional<TimestampMs> timeAtFirstOf(std::initializer_list<Offset> offsets, const PartitionFacts& facts) const
+    {
+        for (const Offset offset : offsets) {
+            for (const ReportPartition* const replica : facts.replicas) {
+                const auto account = facts.accounts.find(logDirOf(*replica));
+                const AccountRange* const range =
+                    account != facts.accounts.end() && offset >= Offset{} ? account->second->at(offset) : nullptr;
+                if (range == nullptr || range->state != OffsetState::Readable) {
+                    continue;
+                }
+                const Result<PartitionDir> files = glancePartition(report_, *replica);
+                if (const auto time = files ? timestampAt(files.value(), offset, context_) : std::nullopt) {
+                    return time;
+                }
+            }
+        }
+        return std::nullopt;
+    }
+
+    /// An account has the times around its own damage. Otherwise the neighbours tell, or the ends of an intact copy.
+    void addTimes(PartitionRecords& records, const PartitionFacts& facts) const
+    {
+        std::vector<OffsetSpan> spans = records.worstOffsets().spans();
+        if (spans.size() > kMostListedRanges) {
+            spans = {OffsetSpan{spans.front().from, spans.back().to}};
+        }
+
+        for (const OffsetSpan& span : spans) {
+            DamagedRecords dated{.offsets = span};
+            for (const ReplicaLane& lane : records.lanes) {
+                const DamagedRecords own = rangeIn(lane.account, records.name, span);
+                dated.writtenAfter = std::max(dated.writtenAfter, own.writtenAfter);
+                dated.writtenBefore = dated.writtenBefore ? dated.writtenBefore : own.writtenBefore;
+            }
+            if (!dated.writtenAfter) {
+                dated.writtenAfter = timeAtFirstOf({span.from + -1, span.from}, facts);
+            }
+            if (!dated.writtenBefore) {
+                dated.writtenBefore = timeAtFirstOf({span.to, span.to + -1}, facts);
+            }
+
+            // Producers can set any timestamp. Times that are out of order bound nothing.
+            const bool isInOrder = !dated.writtenBefore || dated.writtenAfter <= dated.writtenBefore;
+            records.dated.push_back(isInOrder ? dated : DamagedRecords{.offsets = span});
+        }
+    }
+
+    void addGroups(PartitionRecords& records, const PartitionFacts& facts)
+    {
+        const OffsetSet worst = records.worstOffsets();
+        if (facts.replicas.empty() || worst.empty()) {
+            return;
+        }
+
+        const Broker& broker = input_.subject.brokerOf(logDirOf(*facts.replicas.front()));
+        const auto [table, isNew] = groupsByCluster_.try_emplace(broker.clusterId);
+        if (isNew) {
+            table->second = groupsKnownTo(input_.subject, broker, context_);
+        }
+        for (const GroupMark& mark : committedOffsetsOf(positionsOf(table->second), records.name)) {
+            if (mark.offset < worst.spans().back().to.value) {
+                records.groups.push_back(mark.group);
+            }
+        }
+    }
+
+    const Report& report_;
+    const ReportInput& input_;
+    RunContext context_ = input_.context.withoutProgress();
+    std::map<std::string, PartitionFacts> facts_;
+    std::map<std::string, GroupTable> groupsByCluster_;
+    std::uint64_t bytesLeft_ = std::uint64_t{16}
+                               << 20U; // of corrupt places, so that a ruined disk costs no second pass
+};
+
+} // namespace
+
+std::shared_ptr<const ReportSummary> readSummary(Report& report, const ReportInput& input)
+{
+    std::set<std::string> hosts;
+    for (const ReportLogDir& logDir : report.logDirs) {
+        hosts.insert(originOf(input.subject, input.subject.brokerOf(logDir.index)).host);
+    }
+    hosts.erase("");
+    return std::make_shared<const ReportSummary>(
+        ReportSummary{SummaryReader(report, input).read(), {hosts.begin(), hosts.end()}});
+}
+
+} // namespace core
