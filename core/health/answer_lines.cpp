@@ -18,6 +18,7 @@
 #include "core/health/deleted_offsets.h"
 #include "core/health/file_requests.h"
 #include "core/health/incident.h"
+#include "core/health/node_roles.h"
 #include "core/health/replicas/replica_phrases.h"
 #include "core/server_log/messages/message_rows.h"
 #include "core/server_log/messages/patterns.h"
@@ -118,6 +119,30 @@ bool hasPassed(const JudgedLine& line)
     return isBrief && match.inServerLog && !hasFailed && silenceAfter(line.logged) >= kSeveralRetriesMs;
 }
 
+/// An outage is logged when it begins, so the silence after it does not show that it has ended.
+bool isEarlierOutage(const LogMatch& match)
+{
+    return match.role == MessageRole::Past && match.message->impact == Impact::Unavailable && !match.places.empty();
+}
+
+/// An old broker can become the controller before it registers in ZooKeeper, and then finds its own replicas offline.
+/// Its registration repeats the elections, and one that failed again would have been logged again.
+bool isElectionBeforeRegistration(const LoggedLine& line, const Case& subject)
+{
+    const LogMatch& match = line.match;
+    const LogMoment last = lastMomentOf(match);
+    const bool isOfLastStartup = line.story->lastStart <= last && last < line.story->lastReady;
+    if (match.message != &logMessage("no-leader") || !isEarlierOutage(match) || !isOfLastStartup) {
+        return false;
+    }
+    const auto isLaterRegistration = [&last](const LogDigest::Event& event) {
+        return event.kind == RunEvent::Joined && event.at > last;
+    };
+    return std::ranges::any_of(subject.evidence().logs, [&](const LogDigest& log) {
+        return log.source == match.last.source && std::ranges::any_of(log.events, isLaterRegistration);
+    });
+}
+
 bool nameSamePartition(const LogMatch& match, const LogMatch& other)
 {
     return std::ranges::any_of(match.places, [&other](const LogPlace& place) {
@@ -168,14 +193,14 @@ bool quotesMatch(const Finding& finding, const LogMatch& match)
 }
 
 /// "pasted; in server.log 6 times, last at 2025-12-31 05:28; orders-0 and 5 more"
-Text originOfAnswer(const LogAnswer& answer, bool namesNode)
+Text originOfAnswer(const LogAnswer& answer, const Text& author)
 {
     std::vector<Text> parts;
     if (answer.pasted) {
         parts.push_back(sentence(CORE_TEXT("core", "pasted")));
     }
-    if (namesNode && answer.node) {
-        parts.push_back(nodesPhrase({*answer.node}));
+    if (!author.empty()) {
+        parts.push_back(author);
     }
     if (!answer.source.empty()) {
         const TextArgs args = {arg::path(lastName(answer.source)), arg::count(answer.count), loggedTime(answer.time)};
@@ -373,7 +398,7 @@ private:
         if (line.explainedBy || !isWarningOrWorse(match)) {
             return nullptr;
         }
-        if (match.pasted && !problemOf(line)) {
+        if (!problemOf(line)) {
             for (const JudgedLine& other : lines_) {
                 const bool belongsToOther = line.outcome.isOver() ? isPartOfLoggedLoss(line, other.logged)
                                                                   : isSymptomOf(line.logged, other.logged);
@@ -422,9 +447,20 @@ private:
         }
         std::ranges::sort(answer.partitions);
 
-        const bool isAuthorObvious = case_.brokers().size() == 1 && line.logged.broker != nullptr;
-        answer.origin = originOfAnswer(answer, /*namesNode=*/!isAuthorObvious);
+        answer.origin = originOfAnswer(answer, authorPhrase(answer.node, line.logged.broker));
         return answer;
+    }
+
+    /// Empty if the author is unknown, or is the only node of the case.
+    Text authorPhrase(std::optional<std::int32_t> nodeId, const Broker* author) const
+    {
+        if (!nodeId || (author != nullptr && case_.brokers().size() == 1)) {
+            return {};
+        }
+        if (author != nullptr && isDedicatedController(case_, *author)) {
+            return sentence(CORE_TEXT("core", "controller %1"), {arg::number(*nodeId)});
+        }
+        return nodesPhrase({*nodeId});
     }
 
     LogAnswer answerTo(const JudgedLine& line, const JudgedLine* cause) const
@@ -455,7 +491,7 @@ private:
             if (!deciding.outcome.isOver() && !doubts.empty() && !doubts.front().empty()) {
                 answer.verdict = sentencesAsOneText({answer.verdict, doubts.front()});
             }
-            reasons = reasonsOfOpenLine(deciding, answer.incident.has_value());
+            reasons = answer.incident ? reasonsOfProblem(deciding) : reasonsOfNote(deciding);
         }
 
         if (cause != nullptr) {
@@ -467,33 +503,48 @@ private:
         return answer;
     }
 
-    std::vector<Text> reasonsOfOpenLine(const JudgedLine& line, bool isOfProblem) const
+    static Text meaningOf(const LogMatch& match)
+    {
+        return sentence(match.message == &kUnknownError ? "" : match.message->meaning);
+    }
+
+    /// A problem has its steps, so only the one that cannot wait is repeated here.
+    std::vector<Text> reasonsOfProblem(const JudgedLine& line) const
     {
         const LogMatch& match = line.logged.match;
-        if (!isOfProblem && isOnlyOfShutdown(line, case_)) {
+        return {meaningOf(match), detailOf(match, match.last), rescueOfEarlyDeletion(line.logged, case_)};
+    }
+
+    /// No steps follow a note, so wherever a doubt remains, this says how to settle it.
+    std::vector<Text> reasonsOfNote(const JudgedLine& line) const
+    {
+        const LogMatch& match = line.logged.match;
+        const bool isHarmless = match.message->impact == Impact::Note;
+        if (isOnlyOfShutdown(line, case_)) {
             return {};
         }
-        // The meaning is in the present tense, and would send the reader after a fault that has gone.
-        const Text pastError =
-            sentence(CORE_TEXT("core", "The error at that time: %1."), {arg::text(sentence(match.message->title))});
-        if (!isOfProblem && hasPassed(line) && match.message->impact != Impact::Note) {
-            return {pastError};
+        if (hasPassed(line) && !isHarmless) {
+            return {pastErrorSentence(*match.message),
+                    sentence(CORE_TEXT("core", "If it keeps being logged, check again with a newer server log."))};
         }
-        // An outage is logged when it begins, so only the cluster can tell whether it has ended.
-        const bool isEarlierOutage = match.role == MessageRole::Past && match.message->impact == Impact::Unavailable;
-        if (!isOfProblem && isEarlierOutage && !match.places.empty()) {
-            return {pastError,
+        if (isElectionBeforeRegistration(line.logged, case_)) {
+            return {sentence(CORE_TEXT(
+                "core",
+                "It tried to elect leaders before it had registered in ZooKeeper, and logged no failed election after "
+                "that. If clients still get errors, run kafka-topics --describe --unavailable-partitions."))};
+        }
+        if (isEarlierOutage(match)) {
+            return {pastErrorSentence(*match.message),
                     sentence(CORE_TEXT("core", "To find out, run kafka-topics --describe --unavailable-partitions. It "
                                                "is over if that lists no partition."))};
         }
 
-        std::vector<Text> reasons = {sentence(match.message == &kUnknownError ? "" : match.message->meaning),
-                                     detailOf(match, match.last)};
-        // A problem has its steps, and what is past needs none.
-        if (isOfProblem) {
-            reasons.push_back(rescueOfEarlyDeletion(line.logged, case_)); // this step cannot wait
-        } else if (match.role != MessageRole::Past) {
+        std::vector<Text> reasons = {meaningOf(match), detailOf(match, match.last)};
+        if (match.role != MessageRole::Past) {
             reasons.push_back(adviceFor(line));
+        } else if (!isHarmless) {
+            reasons.push_back(
+                sentence(CORE_TEXT("core", "To find out whether it has ended, check again with a newer server log.")));
         }
         return reasons;
     }
@@ -547,8 +598,8 @@ private:
 
         const LogMatch& match = line.logged.match;
         const char* matters = CORE_TEXT("core", "This may still be a problem.");
-        if (hasPassed(line)) {
-            matters = CORE_TEXT("core", "This line needs no action unless it is logged again.");
+        if (hasPassed(line) || isElectionBeforeRegistration(line.logged, case_)) {
+            matters = CORE_TEXT("core", "This line needs no action. Healthy clusters also log it briefly.");
         } else if (match.message->impact == Impact::Note) {
             matters = CORE_TEXT("core", "This is not a problem by itself.");
         } else if (match.message->runEffect == RunEffect::Transient && !match.persists) {

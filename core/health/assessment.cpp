@@ -36,6 +36,8 @@
 #include "core/health/listed_sizes_check.h"
 #include "core/health/logged_cause.h"
 #include "core/health/loss_headline.h"
+#include "core/health/loss_if_running.h"
+#include "core/health/note_total.h"
 #include "core/health/own_directory.h"
 #include "core/health/recent_deletions.h"
 #include "core/health/replicas/account_with_replicas.h"
@@ -54,6 +56,21 @@
 namespace core {
 
 namespace {
+
+/// Keeps the discards of a live copy that a problem still counts, because copying does not explain their cause. The
+/// running broker suffers them only if it does not stop cleanly.
+std::vector<StartupDiscard> discardsBeyondCopy(std::vector<StartupDiscard> discards, std::span<const Finding> findings)
+{
+    std::erase_if(discards, [findings](const StartupDiscard& discard) {
+        return std::ranges::none_of(findings, [&discard](const Finding& each) {
+            return each.cost.records > 0 && isProblem(each) && lastName(each.partition()) == lastName(discard.dir);
+        });
+    });
+    for (StartupDiscard& discard : discards) {
+        discard.isCertain = false;
+    }
+    return discards;
+}
 
 const LoneFile* loneFileOf(const CaseLogDir& logDir)
 {
@@ -179,11 +196,23 @@ private:
         const ReplicaCheckOptions compared{options_.followed, options_.showsKeys, options_.earlier};
         result_.replicas = checkReplicas(case_, compared, context_, found);
 
+        std::map<std::string, std::set<std::size_t>> questionedLogDirs; // by partition
         for (Finding& finding : findings) {
             judgeReplicaFinding(finding, result_.replicas, case_);
-            if (!isEffectOfKnownCopy(finding)) {
-                noteOutcome(finding);
-                take(std::move(finding));
+            if (isEffectOfKnownCopy(finding)) {
+                continue;
+            }
+            if (finding.copyExplains) {
+                questionedLogDirs[finding.dir].insert(finding.logDir);
+            }
+            noteOutcome(finding);
+            take(std::move(finding));
+        }
+
+        for (const SurveyedPartition& each : result_.replicas) {
+            const auto questioned = questionedLogDirs.find(each.partition.name);
+            if (questioned != questionedLogDirs.end() && result_.lossIfRunning.empty()) {
+                result_.lossIfRunning = lossIfRunning(each.partition, each.comparison, questioned->second);
             }
         }
     }
@@ -469,7 +498,8 @@ private:
         BrokerChecked checked = checkBroker(case_, broker, options_, refetched_, context_, events);
         takeJudged(std::move(held));
         if (broker.source == BrokerSource::LiveCopy) {
-            checked.outlook = {}; // no broker will start on these files
+            // No broker will start on these files.
+            checked.outlook = {.discards = discardsBeyondCopy(std::move(checked.outlook.discards), result_.findings)};
             Finding note = liveCopyNote();
             note.logDir = static_cast<std::uint32_t>(broker.logDirs.front());
             take(std::move(note));
@@ -624,6 +654,9 @@ private:
                 }
                 incident.findings.push_back(each->cause);
                 std::ranges::copy(each->related, std::back_inserter(incident.findings));
+            }
+            if (const Text total = totalOfNote(incident, result_); !total.empty()) {
+                incident.why = {total, cause.sentence};
             }
             incident.index = result_.incidents.size();
             result_.incidents.push_back(std::move(incident));

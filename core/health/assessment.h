@@ -133,6 +133,8 @@ struct Assessment {
     std::vector<ReplicaAccount> accounts = {}; // of the replicas in view, absent ones included
     /// By broker. That of the case, except that damage which no copy causes shows a crash.
     std::vector<BrokerSource> sources = {};
+    /// A problem that exists only if the answer to `question` is yes (loss_if_running.h). Usually empty.
+    Text lossIfRunning = {};
 
     bool isCancelled() const { return error && error->code == Errc::Cancelled; }
     /// The exit code: whether a finding is this severe or worse. Nothing: never.

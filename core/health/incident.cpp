@@ -430,6 +430,17 @@ std::string subjectOfOwnFix(const Finding& cause)
     return {};
 }
 
+using Wording = std::pair<std::string_view, std::uint8_t>; // id and variant
+
+/// Incidents repeat each other if they are worded alike. Missing indexes are one incident in either of their wordings.
+Wording wordingOf(const Finding& finding, std::uint8_t variant)
+{
+    if (finding.repair.verb == RepairVerb::RebuildIndexes && kMissingOffsetIndexes.contains(finding.id)) {
+        return {kMissingOffsetIndexes.ids, 0};
+    }
+    return {finding.id, variant};
+}
+
 /// The application whose topic has wrong settings, and the settings that it needs. Empty for other findings.
 std::string applicationNeedOf(const Finding& cause)
 {
@@ -450,7 +461,6 @@ std::vector<Incident> incidentsOf(std::span<const Finding> findings)
 std::vector<Repeats> repeatsOf(std::span<const Incident> incidents, std::span<const Finding> findings)
 {
     std::vector<Repeats> all;
-    using Wording = std::pair<std::string_view, std::uint8_t>; // id and variant
     std::map<std::tuple<Severity, BrokerEffect, Wording, Wording, std::string, bool>, std::size_t> known;
     for (const Incident& incident : incidents) {
         const Finding& cause = findings[incident.cause];
@@ -464,9 +474,9 @@ std::vector<Repeats> repeatsOf(std::span<const Incident> incidents, std::span<co
         // What a copy explains goes into the one question, and the same fault elsewhere is a problem of its own.
         const auto isOwnProblem = [&](std::size_t i) { return isProblem(findings[i]) && !findings[i].copyExplains; };
         const bool isCertain = isOwnProblem(incident.cause) || std::ranges::any_of(incident.related, isOwnProblem);
-        const auto [at, isNew] = known.try_emplace(
-            {incident.severity, cause.effect, {cause.id, variant}, {fix.id, fix.fixVariant}, message, isCertain},
-            all.size());
+        const auto [at, isNew] = known.try_emplace({incident.severity, cause.effect, wordingOf(cause, variant),
+                                                    wordingOf(fix, fix.fixVariant), message, isCertain},
+                                                   all.size());
         if (isNew) {
             all.emplace_back();
         }

@@ -54,12 +54,6 @@ Text laterStartupSentence(std::int64_t readyTime)
     return sentence(CORE_TEXT("core", "The broker started successfully afterwards, at %1."), {loggedTime(readyTime)});
 }
 
-Text titleSentence(const LogMessage& message)
-{
-    // A title is in the present tense, and must not be taken for the state of the broker now.
-    return sentence(CORE_TEXT("core", "The error at that time: %1."), {arg::text(sentence(message.title))});
-}
-
 /// Whether the line is about the author's own files. A follower or a consumer reports what any replica may have sent.
 bool isAboutOwnFiles(const LoggedLine& line)
 {
@@ -250,6 +244,11 @@ std::set<std::string> partitionsOfLine(const LogMatch& match)
 
 } // namespace
 
+Text pastErrorSentence(const LogMessage& message)
+{
+    return sentence(CORE_TEXT("core", "The error at that time: %1."), {arg::text(sentence(message.title))});
+}
+
 LogMoment lastMomentOf(const LogMatch& match)
 {
     return match.bursts.empty() ? match.last.at : std::max(match.last.at, match.bursts.back().last);
@@ -297,7 +296,7 @@ LineOutcome LineJudge::outcomeOf(const LoggedLine& line) const
     } else if (end == EndedBy::SoundBytes) {
         outcome = outcomeOfCorruptBytes(line);
     } else if (readyTime) {
-        outcome = {.state = LineState::Over, .reasons = {titleSentence(message), detailOf(match, match.last)}};
+        outcome = {.state = LineState::Over, .reasons = {pastErrorSentence(message), detailOf(match, match.last)}};
     } else if (match.over) {
         outcome = {
             .state = LineState::Over,
@@ -370,7 +369,7 @@ LineOutcome LineJudge::outcomeOfLoss(const LoggedLine& line) const
     const LogMatch& match = line.match;
     // Only the files make a loss past, and they give their reason as the conclusion (files_on_log.h, line_in_case.h).
     if (match.role == MessageRole::Past && !match.conclusion.empty()) {
-        return {.state = LineState::Over, .reasons = {titleSentence(*match.message), match.conclusion}};
+        return {.state = LineState::Over, .reasons = {pastErrorSentence(*match.message), match.conclusion}};
     }
 
     const std::int64_t loggedAt = lastMomentOf(match).time;
@@ -384,7 +383,7 @@ LineOutcome LineJudge::outcomeOfLoss(const LoggedLine& line) const
         {arg::duration(ageMs / kOneDayMs * kOneDayMs)});
     return {.state = LineState::OverWithLoss,
             .endsAlarm = true,
-            .reasons = {titleSentence(*match.message), detailOf(match, match.last), age}};
+            .reasons = {pastErrorSentence(*match.message), detailOf(match, match.last), age}};
 }
 
 bool LineJudge::mayRecordsBeSaved(const LoggedLine& line) const
@@ -444,7 +443,7 @@ LineOutcome LineJudge::outcomeOfCorruptBytes(const LoggedLine& line) const
     const Text sound = sentence(
         isOwn ? CORE_TEXT("core", "The check has read these files since, and they are valid now.")
               : CORE_TEXT("core", "The check has read these records on every replica since, and they are valid now."));
-    return {.state = LineState::Over, .endsAlarm = true, .reasons = {titleSentence(*line.match.message), sound}};
+    return {.state = LineState::Over, .endsAlarm = true, .reasons = {pastErrorSentence(*line.match.message), sound}};
 }
 
 bool LineJudge::areBytesSound(const LoggedLine& line) const

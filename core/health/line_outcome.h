@@ -33,6 +33,10 @@ struct LineOutcome {
     bool isOver() const { return state == State::Over || state == State::OverWithLoss || state == State::Intended; }
 };
 
+/// Names an error that has passed. Its title and meaning are in the present tense, and by themselves would be taken for
+/// the state of the broker now.
+Text pastErrorSentence(const LogMessage& message);
+
 /// Returns where the message was last logged. The quote of a failure can be an earlier line.
 LogMoment lastMomentOf(const LogMatch& match);
 

@@ -11,10 +11,10 @@
 #include <algorithm>
 #include <array>
 
-#include "core/base/kafka_names.h"
 #include "core/case/unused_log_dirs.h"
 #include "core/health/loss_headline.h"
 #include "core/health/loss_words.h"
+#include "core/health/node_roles.h"
 #include "core/health/replicas/replica_phrases.h"
 #include "core/io/path.h"
 
@@ -45,20 +45,24 @@ constexpr auto kSourceWords = std::to_array<SourceWords>({
      CORE_TEXT("core", "%1 crashed or copied while running")},
 });
 
-/// Only the log manager writes the checkpoints and the clean shutdown file. So a controller, or a broker that has never
-/// started, lacks that file although it has stopped.
-bool hasLoadedLogs(const Case& subject, const Broker& broker)
+Text brokersBySourcePhrase(std::int64_t brokers, const std::map<BrokerSource, std::int64_t>& bySource)
 {
-    const auto hasTraces = [](const std::shared_ptr<const Directory>& logDir) {
-        const Result<std::optional<DirEntry>> checkpoint = logDir->find(kRecoveryPointFile);
-        if (checkpoint && checkpoint.value()) {
-            return true;
+    // A node whose files cannot show how it ended counts with the others, unless those run.
+    const bool hasOneSource =
+        bySource.size() == 1 && (bySource.begin()->second == brokers || !bySource.contains(BrokerSource::RunningHere));
+    if (bySource.empty() || hasOneSource) {
+        const BrokerSource source = bySource.empty() ? BrokerSource::Stopped : bySource.begin()->first;
+        return {std::ranges::find(kSourceWords, source, &SourceWords::source)->all, {}, brokers};
+    }
+
+    Text list;
+    for (const SourceWords& words : kSourceWords) {
+        if (words.some != nullptr && bySource.contains(words.source)) {
+            const Text some = sentence(words.some, {arg::count(bySource.at(words.source))});
+            list = list.empty() ? some : sentence(CORE_TEXT("core", "%1, %2"), {arg::text(list), arg::text(some)});
         }
-        const Result<LogDirListing> listing = listLogDir(*logDir);
-        const auto isOfTopic = [](const std::string& dir) { return dir != kClusterMetadataDir; };
-        return listing && std::ranges::any_of(listing.value().partitionDirs, isOfTopic);
-    };
-    return std::ranges::any_of(subject.directoriesOf(broker.logDirs), hasTraces);
+    }
+    return sentence(CORE_TEXT("core", "%1 brokers (%2)"), {arg::count(brokers), arg::text(list)});
 }
 
 bool isExplainedByCopy(const CaseIncident& incident, std::span<const Finding> findings)
@@ -168,6 +172,9 @@ public:
                              .decidesLoss = !hasOtherLoss(),
                              .isOfHosts = brokers_.areHosts};
         addWordsForCount(asked);
+        if (!assessment_.lossIfRunning.empty()) { // the broker that would truncate is not among those asked about
+            asked.meanwhile = sentence(CORE_TEXT("core", "Do not start any broker yet."));
+        }
 
         const Text discard = discardSentence(assessment_.verdict.loss);
         if (asked.decidesLoss && !discard.empty() && !headlineNamesDiscard(assessment_)) {
@@ -233,6 +240,9 @@ private:
     /// The all-clear goes only as far as the other problems and the coverage allow.
     Text ifYes() const
     {
+        if (!assessment_.lossIfRunning.empty()) {
+            return assessment_.lossIfRunning;
+        }
         const bool hasReadAll = assessment_.verdict.complete;
         if (hasReadAll && isAtLeast(incident_.first.severity, Severity::Loss) && !hasOtherLoss()) {
             return sentence(CORE_TEXT("core", "Nothing is lost."));
@@ -270,11 +280,16 @@ bool mustWaitForAnswer(const Step& step)
 Text brokersPhrase(const Case& subject, std::span<const BrokerSource> sources)
 {
     std::int64_t brokers = 0;
+    std::int64_t controllers = 0;
     std::map<BrokerSource, std::int64_t> bySource;
     for (std::size_t i = 0; i < sources.size(); ++i) {
         const Broker& broker = subject.brokers()[i];
         // Without the files at the top of a log dir, nothing is known about the shutdown.
         if (!broker.inView || !broker.rootFiles || isUnusedLogDir(subject, broker)) {
+            continue;
+        }
+        if (isDedicatedController(subject, broker)) {
+            ++controllers;
             continue;
         }
         ++brokers;
@@ -284,26 +299,19 @@ Text brokersPhrase(const Case& subject, std::span<const BrokerSource> sources)
             ++bySource[sources[i]];
         }
     }
-    if (brokers == 0) {
+    if (brokers + controllers == 0) {
         return sentence(CORE_TEXT("core", "Files without their log directory"));
     }
 
-    // A node whose files cannot show how it ended counts with the others, unless those run.
-    const bool hasOneSource =
-        bySource.size() == 1 && (bySource.begin()->second == brokers || !bySource.contains(BrokerSource::RunningHere));
-    if (bySource.empty() || hasOneSource) {
-        const BrokerSource source = bySource.empty() ? BrokerSource::Stopped : bySource.begin()->first;
-        return {std::ranges::find(kSourceWords, source, &SourceWords::source)->all, {}, brokers};
+    Text ofControllers{{CORE_TEXT_N("core", "%n controllers"), "%n controller"}, {}, controllers};
+    if (brokers == 0) {
+        return ofControllers;
     }
-
-    Text list;
-    for (const SourceWords& words : kSourceWords) {
-        if (words.some != nullptr && bySource.contains(words.source)) {
-            const Text some = sentence(words.some, {arg::count(bySource.at(words.source))});
-            list = list.empty() ? some : sentence(CORE_TEXT("core", "%1, %2"), {arg::text(list), arg::text(some)});
-        }
+    Text ofBrokers = brokersBySourcePhrase(brokers, bySource);
+    if (controllers == 0) {
+        return ofBrokers;
     }
-    return sentence(CORE_TEXT("core", "%1 brokers (%2)"), {arg::count(brokers), arg::text(list)});
+    return sentence(CORE_TEXT("core", "%1 and %2"), {arg::text(ofBrokers), arg::text(ofControllers)});
 }
 
 Text SourceQuestion::asMessage() const

@@ -259,6 +259,13 @@ const char* brokersSentence(const std::vector<BrokerDirs>& brokers)
         return CORE_TEXT("core", "Reading %1 log directories separately. Some are copies of the same directory. A "
                                  "broker fails to start if its log.dirs lists two copies.");
     }
+
+    const auto mayBeOnlyController = [](const BrokerDirs& each) {
+        return each.partitions.size() == 1 && each.partitions.contains(kClusterMetadataDir);
+    };
+    if (std::ranges::any_of(brokers, mayBeOnlyController)) {
+        return CORE_TEXT("core", "Reading %1 log directories as %3 nodes of one cluster (node IDs %2).");
+    }
     return CORE_TEXT("core", "Reading %1 log directories as %3 brokers of one cluster (node IDs %2).");
 }
 

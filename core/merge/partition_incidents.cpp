@@ -18,6 +18,7 @@
 #include "core/health/catalogue/manual_fixes.h"
 #include "core/health/copy_judge.h"
 #include "core/health/dirs/root_check.h"
+#include "core/health/loss_if_running.h"
 #include "core/health/replicas/replica_findings.h"
 #include "core/merge/replica_collector.h"
 #include "core/report/ticket/report_damage.h"
@@ -69,6 +70,7 @@ public:
     void run(ClusterReport& report)
     {
         addComparedFindings();
+        noteLossIfRunning(report.assessment);
         if (report.timelines.size() < kMaxTimelines && std::ranges::any_of(findings_, isProblem)) {
             report.timelines[partition_.name] = timelineRows();
         }
@@ -115,6 +117,20 @@ private:
             addAbsenceEverywhere();
         }
         comparedCount_ = findings_.size();
+    }
+
+    void noteLossIfRunning(Assessment& assessment) const
+    {
+        std::set<std::size_t> questionedLogDirs;
+        for (const Finding& finding : findings_) {
+            if (finding.copyExplains) {
+                questionedLogDirs.insert(finding.logDir);
+            }
+        }
+        if (!questionedLogDirs.empty() && assessment.lossIfRunning.empty()) {
+            const PartitionReplicas& replicas = partition_;
+            assessment.lossIfRunning = lossIfRunning(replicas, comparison_, questionedLogDirs);
+        }
     }
 
     /// The comparison has nothing to say if no replica is left. Each host has then warned that its empty replica could

@@ -50,6 +50,15 @@ bool hasOffsetIndexIn(const PartitionDir& partition, OffsetSpan gap)
     });
 }
 
+/// The time index of a closed segment ends with its largest timestamp, which is usually that of its last record. The
+/// offset index is sparse, but does not depend on timestamps.
+bool anyIndexEndsIn(const PartitionDir& partition, const Segment& segment, OffsetSpan gap)
+{
+    const auto isInGap = [gap](std::optional<Offset> last) { return last && gap.contains(*last); };
+    return (segment.timeIndex && isInGap(lastTimeIndexOffset(partition, segment.timeIndex->name, segment.base))) ||
+           (segment.index && isInGap(lastOffsetIndexOffset(partition, segment.index->name, segment.base)));
+}
+
 } // namespace
 
 std::optional<AccountRange> indexedLoss(const PartitionDir& partition, const Segment& segment, Offset from)
@@ -66,7 +75,7 @@ std::optional<AccountRange> indexedLoss(const PartitionDir& partition, const Seg
     if (isEmptied(partition, segment)) {
         return missingFrom(from, {Witness::Kind::EmptiedSegment, segment.base});
     }
-    // The .log file has batches, but its time index names a later offset. isCutOff() rules out that the index is a
+    // The .log file has batches, but an index names a later offset. isCutOff() rules out that the index is a
     // leftover from before a compaction. An empty file was fully judged above.
     if (segment.log.size > 0 && isCutOff(partition, segment, from)) {
         return missingFrom(from, {Witness::Kind::CutSegment, segment.base});
@@ -93,15 +102,11 @@ bool isGapDoubtful(const PartitionDir& partition, OffsetSpan gap, Offset before,
         return true;
     }
 
-    // The time index of a closed segment ends with its newest record, so it shows if the .log file has lost its end.
+    // The indexes of a closed segment show if its .log file has lost its end.
     // `before` and `after` need not be neighbours: segments without an intact batch can lie between them.
     for (auto segment = std::ranges::lower_bound(partition.segments, before, {}, &Segment::base);
          segment != partition.segments.end() && segment->base < after; ++segment) {
-        if (!segment->timeIndex) {
-            continue;
-        }
-        const std::optional<Offset> newest = lastTimeIndexOffset(partition, segment->timeIndex->name, segment->base);
-        if (newest && gap.contains(*newest)) {
+        if (anyIndexEndsIn(partition, *segment, gap)) {
             return true;
         }
     }

@@ -23,12 +23,12 @@ bool awaitsSwap(const PartitionDir& partition, Offset base)
     });
 }
 
-/// Whether the last entry of a time index lies in [from, to), and not below the log start offset. In a closed segment,
-/// that entry names the newest record.
-bool timeIndexEndsWithin(const PartitionDir& partition, const DirEntry& timeIndex, Offset base, Offset from, Offset to)
+/// Whether the last entry of an index lies in [from, to), and not below the log start offset.
+template <class View>
+bool indexEndsWithin(const PartitionDir& partition, const DirEntry& indexFile, Offset base, Offset from, Offset to)
 {
-    const Result<FileContent> file = openFile(partition, timeIndex.name);
-    const TimeIndexView index = file ? TimeIndexView(file.value(), base) : TimeIndexView();
+    const Result<FileContent> file = openFile(partition, indexFile.name);
+    const View index = file ? View(file.value(), base) : View();
     const std::size_t entries = index.entries();
     // For an empty or unreadable index, `to` makes the result false.
     const Offset newest = entries > 0 ? index.at(entries - 1).offset : to;
@@ -76,15 +76,23 @@ bool isCutOff(const PartitionDir& partition, const Segment& segment, Offset end)
     // The log cleaner has worked only below its checkpoint. Without the root files (`known`), that offset is unknown.
     const bool uncleaned = partition.root->known && partition.cleanerPoint.value_or(Offset{}) <= segment.base;
     const bool brokerIsRunning = partition.root->lock == LockState::Held;
-    if (!segment.nextBase || !segment.timeIndex || brokerIsRunning) {
-        return false;
-    }
-    if (!timeIndexEndsWithin(partition, *segment.timeIndex, segment.base, end, *segment.nextBase)) {
+    if (!segment.nextBase || brokerIsRunning) {
         return false;
     }
 
-    // Where the log cleaner may have been, the time index could be a stale one, so the offset index must agree.
-    return (uncleaned || indexFitsWhatIsLeft(partition, segment)) && !awaitsSwap(partition, segment.base);
+    // A time index ends with the largest timestamp. If an early record has that, only the offset index shows the cut.
+    const bool isInTimeIndex =
+        segment.timeIndex &&
+        indexEndsWithin<TimeIndexView>(partition, *segment.timeIndex, segment.base, end, *segment.nextBase);
+    const bool isInAnyIndex =
+        isInTimeIndex || (segment.index && indexEndsWithin<OffsetIndexView>(partition, *segment.index, segment.base,
+                                                                            end, *segment.nextBase));
+    if (!isInAnyIndex || awaitsSwap(partition, segment.base)) {
+        return false;
+    }
+
+    // Where the log cleaner may have been, an index could be a stale one, so the offset index must fit the file.
+    return (isInTimeIndex && uncleaned) || indexFitsWhatIsLeft(partition, segment);
 }
 
 const NamedFile* indexOfLostSegment(const PartitionDir& partition, Offset from, Offset to)
@@ -101,7 +109,7 @@ const NamedFile* indexOfLostSegment(const PartitionDir& partition, Offset from, 
         // A .log file with a suffix such as .deleted counts too.
         const bool logIsGone =
             partition.segment(*file.name.base) == nullptr && std::ranges::none_of(partition.files, isItsLog);
-        return logIsGone && timeIndexEndsWithin(partition, file.entry, *file.name.base, from, to) &&
+        return logIsGone && indexEndsWithin<TimeIndexView>(partition, file.entry, *file.name.base, from, to) &&
                !awaitsSwap(partition, *file.name.base);
     };
 

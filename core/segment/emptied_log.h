@@ -8,7 +8,7 @@ namespace core {
 
 bool isEmptied(const PartitionDir& partition, const Segment& segment);
 
-/// The batches of the segment end before `end`, and its time index names a later offset.
+/// The batches of the segment end before `end`, and one of its indexes names a later offset.
 bool isCutOff(const PartitionDir& partition, const Segment& segment, Offset end);
 
 /// The first time index in [from, to) whose .log file is gone, and not because a broker was deleting or replacing it.

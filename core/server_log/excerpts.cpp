@@ -159,6 +159,14 @@ bool namesKnownPartition(const LogQuote& pasted, const LogMatch& match)
     return match.morePlaces || std::ranges::any_of(match.places, fits);
 }
 
+/// A partition that has got a leader again is no longer among the places of no-leader (match_counter.h).
+bool namesPartitionElectedSince(const LogMatch& pasted, const LogDigest& log)
+{
+    const auto elected = std::ranges::find(log.matches, &logMessage("leader-elected"), &LogMatch::message);
+    return pasted.message == &logMessage("no-leader") && elected != log.matches.end() &&
+           namesKnownPartition(pasted.last, *elected);
+}
+
 /// Whether a vague line without a time reports what the match explains, in the same partition.
 bool isVagueFormOf(const LogMatch& pasted, const LogMatch& match)
 {
@@ -190,7 +198,8 @@ Likeness likenessOf(const LogMatch& pasted, const LogDigest& excerpt, const Orig
         if (line.text == match.last.text && line.cause == match.last.cause) {
             return Likeness::SameLine;
         }
-        return hasTimes || namesKnownPartition(line, match) ? Likeness::SameMessage : Likeness::None;
+        const bool hasSamePlace = namesKnownPartition(line, match) || namesPartitionElectedSince(pasted, *original.log);
+        return hasTimes || hasSamePlace ? Likeness::SameMessage : Likeness::None;
     }
 
     if (isPartOfEntry(line, match.last, hasTimes) || (match.ending && isPartOfEntry(line, *match.ending, hasTimes))) {

@@ -145,8 +145,11 @@ bool isFromReplicaManager(const LoggedEntry& entry)
 /// A broker uses only ZooKeeper's client, whose classes are outside this package.
 bool isFromZooKeeperServer(const LoggedEntry& entry)
 {
-    constexpr std::string_view kPackage = "org.apache.zookeeper.server.";
-    return containsText(entry.text, kPackage) || (entry.hasException && containsText(entry.frames, kPackage));
+    // A search stops at each occurrence of its first letter. So the first test rules out most lines much faster.
+    const auto namesPackage = [](std::string_view text) {
+        return containsText(text, "zookeeper.server.") && containsText(text, "org.apache.zookeeper.server.");
+    };
+    return namesPackage(entry.text) || (entry.hasException && namesPackage(entry.frames));
 }
 
 /// Overwrites `match.last` in place, which reuses the memory of its strings.

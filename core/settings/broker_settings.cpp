@@ -7,6 +7,7 @@
 #include <algorithm>
 #include <array>
 #include <map>
+#include <unordered_set>
 
 #include "core/base/pieces.h"
 
@@ -108,7 +109,15 @@ std::map<std::string, std::string_view> usedSettingsByStems()
 
 bool isUsedSetting(std::string_view name)
 {
-    return defaultOfSetting(name) != nullptr;
+    // A server log asks this for hundreds of settings at every startup.
+    static const auto kNames = [] {
+        std::unordered_set<std::string_view> names;
+        for (const UsedSetting& setting : kUsedSettings) {
+            names.insert(setting.name);
+        }
+        return names;
+    }();
+    return kNames.contains(name);
 }
 
 const char* defaultOfSetting(std::string_view name)

@@ -28543,6 +28543,14 @@
         <source>Unpack that archive.</source>
         <translation>解压该归档。</translation>
     </message>
+    <message>
+        <source>%1 For a check, send us the collector&apos;s archive of each broker.</source>
+        <translation>%1需要检查时，请把每个 broker 上收集脚本生成的归档发给我们。</translation>
+    </message>
+    <message>
+        <source>Give the files back to the broker&apos;s user.</source>
+        <translation>将文件的属主改回运行 broker 的用户。</translation>
+    </message>
 </context>
 <context>
     <name>ui::AbsenceCover</name>

@@ -55,6 +55,24 @@ private Q_SLOTS:
         QVERIFY(!withBatchesEach(2).has("producers-short-lived"));
     }
 
+    void theTotalOfANoteComesBeforeItsFirstPartition()
+    {
+        PartitionBuilder builder;
+        SegmentBuilder& segment = builder.segment();
+        for (int id = 0; id < 1200; ++id) {
+            segment.producer(id, 0, false).records(1);
+        }
+        checked(builder.files());
+        fs::copy("data/orders-0", "data/orders-1");
+        fs::remove("data/.kafka_cleanshutdown"); // no checkpoint lists the second partition
+        const std::string producers = run("check data").out;
+        QVERIFY2(mentions(producers, "NOTE  2 partitions keep the state of 2,400 short-lived"), producers.c_str());
+
+        // The 12 and 11 closed segments of its two partitions have 33,891,417 bytes.
+        const std::string unpurged = runCli({"check", fixture("ticket/repartition-never-purged")}).out;
+        QVERIFY2(mentions(unpurged, "take 32.3 MiB of the 36.6 MiB"), unpurged.c_str());
+    }
+
     void aRepartitionTopicThatIsNeverPurgedIsNamed()
     {
         const CheckAnswer answer = checkedTicket("repartition-never-purged");
@@ -110,6 +128,7 @@ private Q_SLOTS:
         const CheckAnswer answer = checked(files);
         QCOMPARE(answer.json().at("verdict").at("severity"), "wrong");
         QVERIFY(mentions(answer.finding("log-garbage-after-good").dump(), text.trimmed().toStdString()));
+        QVERIFY(mentions(run("records data/" + builder.dir()).out, "plain text"));
         QCOMPARE(followRepairs(answer.steps()), std::string());
         QVERIFY(readFile("data/" + log) == original);
         QVERIFY(problems("data").empty());

@@ -472,6 +472,8 @@ private Q_SLOTS:
         };
         const Json same = answerAfterLossIn("t-0");
         QVERIFY2(same.at("answer") != "over" && has(same, "emptied a segment"), same.dump().c_str());
+        const std::string unasked = answersIn(checkedJson({soundFiles(), "server.log"}));
+        QVERIFY2(!unasked.empty() && !mentions(unasked, "over "), unasked.c_str());
 
         const Json other = answerAfterLossIn("u-0");
         QVERIFY2(other.at("answer") == "over" && has(other, "may have cost records"), other.dump().c_str());
@@ -486,6 +488,106 @@ private Q_SLOTS:
         const Json& answer = result.at("answers").at(0);
         QCOMPARE(answer.at("answer"), "not-in-files");
         QVERIFY2(has(answer, "--unavailable-partitions"), answer.dump().c_str());
+    }
+
+    /// The log ends after the elections for partitions 0, 2 and 4.
+    void electionsBeforeTheRegistrationNeedNoAction()
+    {
+        const std::string whole(asText(readFile(ticketFile("seed-incident", "server.log"))));
+        const auto checkedWith = [](const std::string& log, int partition) {
+            const std::string line = fmt::format(
+                "kafka.common.NoReplicaOnlineException: No replica for partition [uws_topic,{}] is alive.\n",
+                partition);
+            return checkedJson(
+                {ticketFile("seed-incident", "data"), written("server.log", log), written("a.txt", line)});
+        };
+        for (const int partition : {1, 2}) {
+            const Json result = checkedWith(whole, partition);
+            QCOMPARE(worstSeverityIn(result), "info");
+            QVERIFY2(has(result.at("answers"), "needs no action"), result.at("answers").dump().c_str());
+        }
+
+        const std::string failedAgain =
+            whole +
+            "[2026-12-31 05:28:30,000] ERROR No replica for partition [uws_topic,1] is alive (state.change.logger)\n";
+        QVERIFY(has(checkedWith(failedAgain, 1).at("answers"), "still a problem"));
+
+        std::string allElected = whole;
+        for (const int partition : {1, 3, 5}) {
+            allElected += fmt::format("[2026-12-31 05:28:30,000] INFO Selected new leader and ISR {{}} for offline "
+                                      "partition [uws_topic,{}] (kafka.controller.X)\n",
+                                      partition);
+        }
+        QCOMPARE(answersIn(checkedWith(allElected, 2)), "over no-leader");
+    }
+
+    void aBriefStallOfAKraftControllerNeedsNoAction()
+    {
+        const std::string pasted = written("a.txt", "controller event queue overloaded. Timed out heartbeat\n");
+        const Json answer = checkedJson({ticketFile("topics-deleted-by-operator", ""), pasted}).at("answers").at(0);
+        QVERIFY2(has(answer, "needs no action") && has(answer, "newer server log") && !has(answer, "ZooKeeper"),
+                 answer.dump().c_str());
+    }
+
+    void theBareWordsOfAFailedStartAreItsLine()
+    {
+        const std::string log = ticketFile("voters-changed", "server.log");
+        const std::string pasted = written("pasted.txt", "Exiting Kafka due to fatal exception during startup.\n");
+        QCOMPARE(runCli({"check", log, pasted}).exitCode, 1);
+        QCOMPARE(incidentsAndSteps(checkedJson({log, pasted})), incidentsAndSteps(checkedJson({log})));
+        QCOMPARE(checkedJson({ticketFile("voters-changed", ""), pasted}).at("answers").at(0).at("pasted"), true);
+    }
+
+    void aLineThatIsOverIsAnsweredBesideAnotherProblem()
+    {
+        copyTree(ticketFile("seed-incident", "data"), "data");
+        std::filesystem::create_directory("data/backup");
+        const CliRun run = runCli({"check", "data", ticketFile("seed-incident", "server.log")});
+        QCOMPARE(run.exitCode, 1);
+        QVERIFY2(mentions(run.out, "In your log: \"Corrupt index found\"") && mentions(run.out, "This is over."),
+                 run.out.c_str());
+        QVERIFY(mentions(run.out, "The problem above remains."));
+
+        // An incident is the answer to the line that it quotes.
+        const std::string quoting = runCli({"check", ticketFile("voters-changed", "")}).out;
+        QCOMPARE(QString::fromStdString(quoting).count(QStringLiteral("Configured voter set")), 1);
+    }
+
+    void deletedIndexesAreOneIncident()
+    {
+        namespace fs = std::filesystem;
+        copyTree(ticketFile("seed-incident", "data"), "data");
+        for (const fs::path& file : std::vector<fs::path>(fs::recursive_directory_iterator("data"), {})) {
+            if (file.string().ends_with("index")) {
+                fs::remove(file);
+            }
+        }
+        const Json incidents = checkedJson({"data"}).at("incidents");
+        const auto isProblem = [](const Json& each) { return each.at("severity") != "info"; };
+        QCOMPARE(std::count_if(incidents.begin(), incidents.end(), isProblem), 1);
+        QVERIFY(has(incidents.at(0).at("title"), "5 more partitions"));
+    }
+
+    void dedicatedControllersAreNotCountedAsBrokers()
+    {
+        std::vector<std::string> command = {"check", "--depth", "glance"};
+        for (const std::string host : {"kafka-1", "kafka-3", "controller-7", "controller-8", "controller-9"}) {
+            command.push_back(ticketFile("rf1-old-copy", host));
+        }
+        const std::string out = runCli(command).out;
+        QVERIFY2(out.starts_with("2 stopped brokers and 3 controllers, "), out.c_str());
+    }
+
+    void remarksOnSeveralPathsAreAllShown()
+    {
+        std::vector<std::string> command = {"check"};
+        for (const std::string name : {"first", "second", "third"}) {
+            copyTree(soundFiles() + "/t-0", name);
+            command.push_back(name);
+        }
+        written("first/00000000000000000000.log", std::string(100, 'x'));
+        const QString out = QString::fromStdString(runCli(command).out);
+        QVERIFY2(out.count(QStringLiteral("as a copy of a partition")) == 3, qPrintable(out));
     }
 
     void theHostsOfAClusterShareOneLineAboveTheHeadline()

@@ -118,6 +118,25 @@ private Q_SLOTS:
         QVERIFY2(mentions(out, "Yes: these differences only result from the copying."), out.c_str());
     }
 
+    /// The idle leader's epoch begins at offset 100, and the stopped broker 1 has acknowledged up to 160.
+    void aLossThatOnlyYesRevealsIsNamed()
+    {
+        const test::ScratchCopy copy(test::fixture("ticket/zk-idle-unclean-leader") + "/zk-idle-unclean-leader");
+        const std::string loss = " broker 1 discards the only copy of 60 acknowledged records of unc-0.";
+        QVERIFY(mentions(runCli({"check", copy.path, "--source", "live-copy"}).out, loss));
+
+        const std::string asked = runCli({"check", copy.path}).out;
+        QVERIFY2(mentions(asked, "Yes: starting" + loss) && mentions(asked, "Do not start any broker"), asked.c_str());
+
+        std::vector<std::string> merge = {"report", "--from"};
+        for (const std::string host : {"kafka-1", "kafka-2", "kafka-3"}) {
+            merge.push_back(
+                copy.write("../" + host + ".jsonl", runCli({"check", copy.path + '/' + host, "--jsonl"}).out));
+        }
+        const std::string merged = runCli(merge).out;
+        QVERIFY2(mentions(merged, "Yes: starting" + loss), merged.c_str());
+    }
+
     void aReportHasTheStepsUnderIfNo()
     {
         const std::string page = runCli({"report", crashedCluster(), "--length", "short", "-o", "-"}).out;

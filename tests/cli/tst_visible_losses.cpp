@@ -207,8 +207,22 @@ private Q_SLOTS:
     {
         const LossCase bench("lossless-erases-evidence");
         fs::resize_file("case/kafka-2/comp-0/00000000000000000000.timeindex", 0);
+        // With only its last entry, nothing proves that the index is of this version of the .log file.
+        const std::string index = "case/kafka-2/comp-0/00000000000000000000.index";
+        const std::string entries(test::asText(test::readFile(index)));
+        test::writeFile(index, test::ofText(entries.substr(entries.size() - 8)));
         const CliRun plan = LossCase::run("repair case/kafka-2/comp-0 --lossless --yes");
         QVERIFY2(test::mentions(plan.out, "gap at offsets 160 to 439"), plan.out.c_str());
+
+        QVERIFY(LossCase::acceptsNothing("repair case/kafka-2/comp-0 --replica case/copy/comp-0"));
+        QVERIFY(test::sameBytes(test::readFile(kCutLog), test::readFile(kWholeLog)));
+    }
+
+    void aCutThatOnlyAnOffsetIndexShowsIsALoss()
+    {
+        const LossCase bench("lossless-erases-evidence");
+        fs::resize_file("case/kafka-2/comp-0/00000000000000000000.timeindex", 0);
+        QCOMPARE(LossCase::sumOf("case/kafka-2/comp-0").at("missing"), 440 - 160);
 
         QVERIFY(LossCase::acceptsNothing("repair case/kafka-2/comp-0 --replica case/copy/comp-0"));
         QVERIFY(test::sameBytes(test::readFile(kCutLog), test::readFile(kWholeLog)));

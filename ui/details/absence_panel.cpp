@@ -74,7 +74,7 @@ Testimony testimonyOf(const core::Witness& witness, const core::AccountRange& ra
                 AbsenceText::tr("Its .log file is empty, but its indexes are not.")};
     case Kind::CutSegment:
         return {AbsenceText::tr("Segment %1 was longer.").arg(formatSegment(witness.offset.value)),
-                AbsenceText::tr("Its time index points past the end of its .log file.")};
+                AbsenceText::tr("One of its indexes points past the end of its .log file.")};
     case Kind::HighWatermark:
         return {AbsenceText::tr("The high watermark is %1.").arg(at), QStringLiteral("replication-offset-checkpoint")};
     case Kind::RecoveryPoint:

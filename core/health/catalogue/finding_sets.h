@@ -17,6 +17,12 @@ inline constexpr FindingSet kAbsentReplica{.ids = "replica-absent"};
 inline constexpr FindingSet kEmptyLogDir{.ids = "replica-log-dir-empty"};
 inline constexpr FindingSet kLargestTopic{.ids = "disk-largest-topic"};
 inline constexpr FindingSet kGroupBelowLogStart{.ids = "group-offset-below-start"};
+inline constexpr FindingSet kShortLivedProducers{.ids = "producers-short-lived"};
+inline constexpr FindingSet kUnpurgedRepartition{.ids = "repartition-not-purged"};
+inline constexpr FindingSet kLongAbortedRun{.ids = "txn-long-aborted-run"};
+
+/// One fault, which is reported for each segment or, where there are many, for all of them together.
+inline constexpr FindingSet kMissingOffsetIndexes{.ids = "idx-missing copy-without-indexes"};
 
 /// The metadata log is corrupt on all voters. Its title names the topics that vanish, which a count of discarded
 /// metadata records would only obscure.

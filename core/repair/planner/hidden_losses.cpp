@@ -147,26 +147,11 @@ OffsetSpan corruptSpanAround(const Account& account, OffsetSpan part)
 }
 
 /// The gaps between the segments of a compacted log for which an index has entries.
-struct IndexedGaps {
-    OffsetSet doubtful = {}; // a comparison of replicas takes these for holes
-    /// The offset index of the segment before the gap reaches into it. Its time index need not, because that ends with
-    /// the largest timestamp, which an early record can have.
-    OffsetSet inOffsetIndex = {};
-};
-
-bool offsetIndexEndsIn(const PartitionDir& partition, const Segment& segment, OffsetSpan gap)
-{
-    const std::optional<Offset> last =
-        segment.index ? lastOffsetIndexOffset(partition, segment.index->name, segment.base) : std::nullopt;
-    return last && gap.contains(*last);
-}
-
-IndexedGaps gapsWithIndexEntries(const PartitionDir& partition)
+OffsetSet doubtfulGapsOf(const PartitionDir& partition)
 {
     constexpr Offset kAllIsCleaned{INT64_MAX}; // so that only the indexes count, and not the place of a gap
 
     std::vector<OffsetSpan> doubtful;
-    std::vector<OffsetSpan> inOffsetIndex;
     for (const Segment& segment : partition.segments) {
         const std::optional<Offset> end = segment.log.size > 0 ? glanceSegmentEnd(partition, segment) : segment.base;
         const OffsetSpan gap = end && segment.nextBase ? OffsetSpan{*end, *segment.nextBase} : OffsetSpan();
@@ -176,11 +161,8 @@ IndexedGaps gapsWithIndexEntries(const PartitionDir& partition)
         if (isGapDoubtful(partition, gap, segment.base, gap.to, kAllIsCleaned)) {
             doubtful.push_back(gap);
         }
-        if (offsetIndexEndsIn(partition, segment, gap)) {
-            inOffsetIndex.push_back(gap);
-        }
     }
-    return {.doubtful = OffsetSet(std::move(doubtful)), .inOffsetIndex = OffsetSet(std::move(inOffsetIndex))};
+    return OffsetSet(std::move(doubtful));
 }
 
 /// What it takes for a proven loss to count as still shown. A restore of the segments after a gap, for example, leaves
@@ -331,17 +313,14 @@ private:
             return {};
         }
         const std::optional<PartitionDir> filesBefore = logDirBefore_.liveReplica(replica_.name);
-        const IndexedGaps before = filesBefore ? gapsWithIndexEntries(*filesBefore) : IndexedGaps();
-        const bool hasNoDoubt = before.doubtful.empty() && before.inOffsetIndex.empty();
+        const OffsetSet doubted = filesBefore ? doubtfulGapsOf(*filesBefore) : OffsetSet();
         const std::optional<PartitionDir> filesAfter =
-            hasNoDoubt ? std::nullopt : logDirAfter_.liveReplica(replica_.name);
+            doubted.empty() ? std::nullopt : logDirAfter_.liveReplica(replica_.name);
         if (!filesAfter) {
             return {};
         }
 
-        const IndexedGaps after = gapsWithIndexEntries(*filesAfter);
-        const OffsetSet doubted = before.doubtful | (before.inOffsetIndex - after.inOffsetIndex);
-        const OffsetSet unshown = doubted - after.doubtful - offsetsAnnouncedAsLost(plan_, replica_.name);
+        const OffsetSet unshown = doubted - doubtfulGapsOf(*filesAfter) - offsetsAnnouncedAsLost(plan_, replica_.name);
 
         std::vector<OpenGap> erased;
         for (const OffsetSpan& span : unshown.spans()) {

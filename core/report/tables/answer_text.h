@@ -8,11 +8,12 @@ namespace core {
 
 struct AnswerLayout {
     std::function<FindingOrigin(const Finding&)> originOf;
-    std::vector<std::string> read = {};      // the summary of what was read, then how the paths were taken
-    std::size_t columns = 0;                 // of the terminal; 0: lines are not wrapped
-    std::optional<std::uint64_t> limit = {}; // incidents to list; without it, as many as fit on a screen
-    std::string loader = {};                 // who loads the files, as the start of a sentence; empty: it is running
-    bool findingsListed = false;             // so notes are not mentioned again
+    std::vector<std::string> read = {};         // the summary of what was read, then how the paths were taken
+    std::vector<std::string> linesOfHosts = {}; // those of `read` that say which log dirs a folder or archive has
+    std::size_t columns = 0;                    // of the terminal; 0: lines are not wrapped
+    std::optional<std::uint64_t> limit = {};    // incidents to list; without it, as many as fit on a screen
+    std::string loader = {};                    // who loads the files, as the start of a sentence; empty: it is running
+    bool findingsListed = false;                // so notes are not mentioned again
     Translate say = readable;
     std::string inventoryCommand = {}; // that lists the topics; empty: the case has only one partition
     /// For an incident about a full disk: what fills the disk of this log dir, besides a topic that is named already.

@@ -52,18 +52,22 @@ void writeLogAnswer(JsonWriter& json, const LogAnswer& answer)
 
 std::vector<LogAnswer> printedAnswers(const Assessment& assessment)
 {
-    const bool hasProblem = std::ranges::any_of(assessment.findings, isProblem);
-    // Beside pasted lines, the only other answers are those about a loss, which is never dropped.
-    const bool hasPasted = std::ranges::any_of(assessment.answers, &LogAnswer::pasted);
+    std::vector<LogAnswer> wanted = assessment.answers;
+    std::erase_if(wanted, [](const LogAnswer& answer) {
+        return !answer.pasted && answer.incident && answer.kind != LogAnswer::Kind::NotSent;
+    });
+
+    const bool isBelowProblem = assessment.question == nullptr && std::ranges::any_of(assessment.findings, isProblem);
     std::vector<LogAnswer> printed;
-    for (const LogAnswer& answer : shownAnswers(assessment.answers)) {
-        if (!hasPasted && hasProblem) {
-            continue;
-        }
+    for (const LogAnswer& answer : shownAnswers(wanted)) {
         printed.push_back(answer);
         const bool isOfHeadline = answer.incident == std::size_t{0} && assessment.question == nullptr;
         if (isOfHeadline && answer.kind != LogAnswer::Kind::NotSent) {
             printed.back().explanation = sentence(CORE_TEXT("core", "It belongs to the problem above."));
+        } else if (isBelowProblem && answer.kind == LogAnswer::Kind::Over) {
+            // Otherwise "This is over" would seem to be about the headline.
+            printed.back().explanation =
+                sentencesAsOneText({answer.explanation, sentence(CORE_TEXT("core", "The problem above remains."))});
         }
     }
     return printed;

@@ -7,8 +7,8 @@
 
 namespace core {
 
-/// The answers to print below the headline. Beside a problem, those are only the answers to pasted lines: an incident
-/// quotes its own line, and the rest would distract from it. What the headline explains is not explained again.
+/// The answers to print below the headline. If a line is still a problem and was not pasted, its incident quotes it and
+/// is its answer. What the headline explains is not explained again.
 std::vector<LogAnswer> printedAnswers(const Assessment& assessment);
 
 /// The verdict and its explanation.

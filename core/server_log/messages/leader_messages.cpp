@@ -99,7 +99,8 @@ const LogMessage kLeaderMessages[] = {
     // For each partition that this message names, MatchCounter takes back the message of the next row, no-leader.
     {.id = "leader-elected",
      .patterns = {"Changed partition {dir} from OfflinePartition to OnlinePartition",
-                  "changed partition {dir} from OfflinePartition to OnlinePartition"},
+                  "changed partition {dir} from OfflinePartition to OnlinePartition",
+                  "Selected new leader and ISR *for offline partition {dir}"},
      .versions = "0.8–3.9",
      .title = CORE_TEXT("core", "A partition has a leader again"),
      .meaning = CORE_TEXT("core", "An in-sync replica has come back, or the controller has chosen another."),

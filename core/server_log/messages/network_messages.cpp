@@ -292,7 +292,7 @@ const LogMessage kNetworkMessages[] = {
      .patterns = {"Exceptionally slow controller event", "fsync-ing the write ahead log in",
                   "controller event queue overloaded"},
      .versions = "0.8+",
-     .title = CORE_TEXT("core", "The controller or ZooKeeper stalls for seconds"),
+     .title = CORE_TEXT("core", "A node that manages the cluster metadata stalls for seconds"),
      .meaning = CORE_TEXT("core", "The node's disk is slow, or the process is paused by garbage collection or a CPU "
                                   "limit. Brokers can then lose their sessions."),
      .fix = CORE_TEXT("core", "Put the metadata log or ZooKeeper's transaction log on a dedicated disk, and check that "
