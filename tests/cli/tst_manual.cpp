@@ -205,8 +205,10 @@ private Q_SLOTS:
         }
         const QString folder = u"resources/docs/development/"_s;
         const QDir forDevelopers(QString::fromStdString(test::sourceDir() + '/') + folder);
+        const QStringList inDevelopersContents = captures(link, sourceText(folder.toStdString() + "README.md"));
+        QVERIFY(inReadme.contains(folder + u"README.md"_s));
         for (const QString& file : forDevelopers.entryList(QDir::Files)) {
-            QVERIFY2(inReadme.contains(folder + file), qPrintable(file));
+            QVERIFY2(file == u"README.md" || inDevelopersContents.contains(file), qPrintable(file));
             QStringList intoManual;
             for (const QString& target : captures(link, sourceText((folder + file).toStdString()))) {
                 QVERIFY2(target.startsWith(u'#') || forDevelopers.exists(target.section(u'#', 0, 0)),
@@ -214,6 +216,17 @@ private Q_SLOTS:
                 intoManual += captures(u"^\\.\\./(.*)"_s, target);
             }
             QCOMPARE(unresolved(intoManual), QString());
+        }
+    }
+
+    void pathsInContributingExist()
+    {
+        const QDir sources(QString::fromStdString(test::sourceDir()));
+        const QStringList paths =
+            captures(u"[`(]((?:app|core|packaging|resources|tests|ui)/[\\w./-]+)[`)]"_s, sourceText("CONTRIBUTING.md"));
+        QVERIFY(paths.contains(u"core/base/release.h"_s));
+        for (const QString& path : paths) {
+            QVERIFY2(sources.exists(path), qPrintable(path));
         }
     }
 
@@ -290,7 +303,10 @@ private Q_SLOTS:
                 if (!console || line.startsWith(u"$ ")) {
                     const QString typed = line.mid(2).replace(u" /tmp/"_s, u' ' + home + u'/');
                     QString shown = console ? consoleOutput(typed, home, times) : QString();
-                    current += line + u'\n' + (typed == line.mid(2) ? shown : shown.replace(u"/home/you"_s, u"/tmp"_s));
+                    if (typed != line.mid(2)) { // the backups stay in the reader's home
+                        shown.replace(QRegularExpression(u"/home/you(?!/\\.local/)"_s), u"/tmp"_s);
+                    }
+                    current += line + u'\n' + shown;
                 }
                 console = console || line == u"```console";
             }
