@@ -127,17 +127,20 @@ Text spacedHex(Bytes bytes)
     return cell::asText(arg::words(std::move(digits)));
 }
 
-bool hidesAsStrayText(Bytes number, PayloadForm payload)
+bool hidesAsStrayBytes(Bytes number, PayloadForm payload)
 {
-    return payload == PayloadForm::Hidden && number.size() >= sizeof(std::int32_t) && isPrintableAscii(number);
+    // Two bytes decide, so that a single flipped bit is still shown.
+    const auto isPadding = [](std::byte each) { return each == std::byte{0} || each == std::byte{0xFF}; };
+    return payload == PayloadForm::Hidden && number.size() >= sizeof(std::int32_t) &&
+           std::ranges::none_of(number.first(2), isPadding);
 }
 
 ByteCell byteCellOf(const Field& field, Bytes bytes, PayloadForm payload)
 {
     const char* const mask = maskOf(field);
     if (mask == nullptr) {
-        // A checksum is random, so it often reads as text.
-        if (field.spec->kind != FieldKind::Crc && hidesAsStrayText(bytes, payload)) {
+        const bool isPadded = fixedSize(field.spec->type) > 0 && field.spec->kind != FieldKind::Crc;
+        if (isPadded && hidesAsStrayBytes(bytes, payload)) {
             return unexplainedCell(bytes, payload);
         }
         return {.shown = spacedHex(bytes), .width = bytes.size()};

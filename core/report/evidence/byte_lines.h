@@ -31,9 +31,9 @@ struct ByteLine {
 /// "00 37 9B"
 Text spacedHex(Bytes bytes);
 
-/// Whether payloads are hidden and the bytes of this number read as text. A stray write can put a part of a record into
-/// a field that no checksum covers, while a true offset or length is hardly ever that large.
-bool hidesAsStrayText(Bytes number, PayloadForm payload);
+/// Whether payloads are hidden and this number is too large to be believed. A stray write can put a part of a record
+/// into a field that no checksum covers, while a true offset, length or epoch begins with 00, or with FF if it is -1.
+bool hidesAsStrayBytes(Bytes number, PayloadForm payload);
 
 /// Decides what a reader may see of `bytes`, which belong to `field`. Unless payloads are wanted, only the numbers of
 /// Kafka's own format are shown. Anything else can be a part of a record, and is masked.

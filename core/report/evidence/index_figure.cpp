@@ -72,6 +72,24 @@ Correction entryCorrection(const IndexScene& scene, const MarkedPlace& place, Of
     return correction;
 }
 
+/// A stray write can put records into an index. An entry is believed if one of its fields fits the segment, and the
+/// others are not far off.
+bool mayBeStrayBytes(const IndexRow& row, IndexFile file, const SegmentIndexHealth& segment, const MarkedPlace& place)
+{
+    const bool offsetFits = row.offset >= segment.base && row.offset <= segment.end;
+    const bool positionFits = row.position >= 0 && std::cmp_less(*row.position, segment.logBytes);
+    const auto isFarOff = [&](const PlaceCell& each) {
+        const std::string_view name = each.field.spec->name;
+        const bool fits = (name == "position" && positionFits) || (name == "relativeOffset" && offsetFits);
+        return each.from / entryBytesOf(file) == row.slot && !fits &&
+               hidesAsStrayBytes(each.bytes, PayloadForm::Hidden);
+    };
+
+    // In a large segment, four random bytes are often a position inside the log.
+    const bool startsBatch = row.batch && row.position == row.batch->pos.value;
+    return (!offsetFits && !startsBatch) || std::ranges::any_of(place.cells, isFarOff);
+}
+
 std::vector<std::vector<Text>> entryTable(const IndexScene& scene)
 {
     std::vector<std::vector<Text>> table = {
@@ -101,17 +119,18 @@ std::optional<Illustration> illustrateIndexEntry(const PartitionDir& partition, 
         return std::nullopt;
     }
 
-    // A position alone can be large enough to read as text, so only the other fields tell.
-    const auto isStrayText = [payload](const PlaceCell& each) {
-        return each.field.spec != &specOf(kOffsetIndexEntry, "position") && hidesAsStrayText(each.bytes, payload);
-    };
-    if (std::ranges::any_of(place.value().cells, isStrayText)) {
+    IndexScene& scene = read.value();
+    const Mark& mark = place.value().mark;
+    std::erase_if(scene.rows, [&](const IndexRow& row) {
+        const bool isNear = row.slot + 1 >= slot && row.slot <= slot + 1;
+        const bool isExplained = row.slot == slot && mark.isOneBit();
+        return !isNear ||
+               (payload == PayloadForm::Hidden && !isExplained && mayBeStrayBytes(row, file, segment, place.value()));
+    });
+    if (scene.focused() == nullptr) {
         return std::nullopt;
     }
 
-    IndexScene& scene = read.value();
-    const Mark& mark = place.value().mark;
-    std::erase_if(scene.rows, [slot](const IndexRow& row) { return row.slot + 1 < slot || row.slot > slot + 1; });
     IndexRow& wrong = *std::ranges::find(scene.rows, slot, &IndexRow::slot);
     if (blamesEntryOffset(mark)) {
         wrong.right.reset(); // it was looked up by the wrong offset

@@ -242,6 +242,12 @@ private:
             line.title = titleWithLastOffset(block);
         }
 
+        // The title would repeat a masked offset as a number.
+        if (block.pos == block.unit && from == block.pos && !block.isDecompressed() &&
+            hidesAsStrayBytes(bytes, payload_)) {
+            line.title = sentence(CORE_TEXT("core", "Batch"));
+        }
+
         if (block.id.kind == BlockKind::Compressed || !isConfirmed(block)) {
             line.cells = {unexplainedCell(bytes, payload_)};
             line.cells.back().isWrong = hasWrongBytesIn(block, from, from + bytes.size());
@@ -332,7 +338,7 @@ Illustration illustrateLog(const LogScene& scene, const Finding& finding, Payloa
     Illustration result{.figure = byteLinesFigure(LogLines(scene, payload).make())};
     const Mark mark = markOf(finding, 0);
     if (const std::optional<Correction> correction = correctionOf(mark)) {
-        if (!hidesAsStrayText(correction->stored.bytes, payload)) {
+        if (!hidesAsStrayBytes(correction->stored.bytes, payload)) {
             appendCorrection(result.figure, *correction);
         }
     } else if (!mark.flippedBit && finding.has(Trait::CorruptLog | Trait::WrongCrc)) {

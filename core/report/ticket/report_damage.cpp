@@ -162,14 +162,6 @@ std::vector<HarmedRange> harmOf(const Finding& finding, const ReportPartition& r
             add(Harm::BadIndex, std::max(span.from.value, row.from), span.to.value);
         }
     }
-
-    // What the next startup would discard is at risk.
-    // `avoidable` means that the startup discards intact records or can fail, and that a repair prevents it.
-    if (replica.start != nullptr && (isAtLeast(finding.severity, Severity::Loss) || finding.cost.avoidable)) {
-        for (const LostRange& lost : replica.start->lost) {
-            add(Harm::AtRisk, lost.from.value, lost.to.value);
-        }
-    }
     return ranges;
 }
 
@@ -264,9 +256,22 @@ TimelineRow intactRow(const ReportPartition& replica)
 void paintFindings(TimelineRow& row, const ReportPartition& replica, std::span<const Finding* const> findings,
                    bool compared)
 {
+    bool risksRecords = false;
     for (const Finding* const finding : findings) {
         if (finding->partition() == replica.dir && (!compared || finding->has(Trait::OpenTransaction))) {
             std::ranges::copy(harmOf(*finding, replica, row), std::back_inserter(row.ranges));
+            // `avoidable` means that the startup discards intact records or can fail, and that a repair prevents it.
+            risksRecords = risksRecords || isAtLeast(finding->severity, Severity::Loss) ||
+                           (isProblem(*finding) && finding->cost.avoidable);
+        }
+    }
+
+    // What the next startup would discard is at risk. It is added once, since both lists can have thousands of items.
+    if (risksRecords && replica.start != nullptr) {
+        for (const LostRange& lost : replica.start->lost) {
+            if (lost.from < lost.to) {
+                row.ranges.push_back({Harm::AtRisk, saneOffset(lost.from.value), saneOffset(lost.to.value)});
+            }
         }
     }
     row.ranges = joinedRanges(std::move(row.ranges));

@@ -53,8 +53,9 @@ public:
     {
         const std::string title = language_.text(sentence(CORE_TEXT("core", "Bytes a fetch must scan")));
         out_ += svgText(0, 12, title, kInk.light, R"( font-size="13" font-weight="bold")");
-        out_ += svgText(kPictureWidth, 12, fmt::format("- - index.interval.bytes {}", indexes_.interval), intervalInk(),
-                        R"( text-anchor="end")");
+        out_ += svgText(kPictureWidth, 12,
+                        translated(arg::name(fmt::format("- - index.interval.bytes {}", indexes_.interval))),
+                        intervalInk(), R"( text-anchor="end")");
         writeAxes();
 
         for (const IndexPicture::Bar& bar : picture_.bars) {
@@ -98,7 +99,8 @@ private:
         // Floor and ceiling are powers of four. A scale with more than six of them labels only every second one.
         const std::int64_t step = picture_.ceiling / picture_.floor > 4096 ? 16 : 4;
         for (std::int64_t bytes = picture_.ceiling; bytes > picture_.floor; bytes /= step) {
-            out_ += svgText(kChartLeft - 6, yOf(bytes) + 4, powerText(bytes), kQuietInk.light, R"( text-anchor="end")");
+            out_ += svgText(kChartLeft - 6, yOf(bytes) + 4, translated(arg::name(powerText(bytes))), kQuietInk.light,
+                            R"( text-anchor="end")");
         }
         out_ +=
             svgText(0, kChartBottom + 15, language_.text(sentence(CORE_TEXT("core", "Time index"))), kQuietInk.light);

@@ -62,6 +62,7 @@ public:
         addRepairs();
         addBookmarks();
         addNotes();
+        addOmissions();
         if (full_) {
             addAppendix();
         }
@@ -192,6 +193,17 @@ private:
         }
     }
 
+    void addOmissions()
+    {
+        if (!report_.omitted.empty()) {
+            section(CORE_TEXT("core", "Omitted from this report"));
+            add(Kind::List);
+        }
+        for (const Text& text : report_.omitted) {
+            row({text});
+        }
+    }
+
     void addAppendix()
     {
         addPartitions();
@@ -210,7 +222,6 @@ private:
         pairs(identityLines(report_));
         pairs(makingOf(report_));
         addSentences(CORE_TEXT("core", "What was not checked"), report_.verdict.notChecked);
-        addSentences(CORE_TEXT("core", "Omitted from this report"), report_.omitted);
     }
 
     void addSettings()
