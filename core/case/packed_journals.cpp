@@ -46,16 +46,13 @@ std::int64_t boundedJournalTime(std::int64_t ms)
 KnownChange changeOfPacked(Journal journal, const std::string& pathOnHost, std::int64_t writtenMs)
 {
     std::erase_if(journal.gaps, [](const LostRange& gap) { return gap.from < Offset{0} || gap.to < gap.from; });
-    std::vector<std::string> dirsWithGaps;
-    std::ranges::transform(journal.gaps, std::back_inserter(dirsWithGaps), &LostRange::dir);
-    std::ranges::sort(dirsWithGaps);
 
     constexpr std::int64_t kTarResolutionMs = 1000;
     return {.state = stateOfPacked(journal),
             .journal = pathOnHost,
             .verb = journal.verb,
             .logDir = journal.logDirPath.empty() ? journal.rootPath : journal.logDirPath,
-            .dirs = std::move(dirsWithGaps),
+            .dirs = recordOf(pathOnHost, journal).dirs,
             .gaps = std::move(journal.gaps),
             .openGaps = std::move(journal.openGaps),
             .startedMs = boundedJournalTime(journal.startedMs),

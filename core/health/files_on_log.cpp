@@ -71,6 +71,19 @@ bool hasIntactBatch(const PartitionDir& replica, Offset offset, std::int64_t crc
            validBatchAt(log.value().bytes(), static_cast<std::uint64_t>(place.batch.pos.value));
 }
 
+/// A line has no time zone, and a client's error often has no time at all, which counts as 0.
+bool mayBeRepairedSince(const LogQuote& line, const Case& subject)
+{
+    constexpr std::int64_t kMostAheadOfUtcMs = std::int64_t{14} * 60 * 60 * 1000;
+    const auto mayHaveRepaired = [&line](const KnownChange& change) {
+        return std::ranges::count(change.dirs, line.values.place.dir) > 0 &&
+               line.at.time - kMostAheadOfUtcMs <= change.startedMs;
+    };
+    return std::ranges::any_of(subject.logDirs(), [&](const CaseLogDir& logDir) {
+        return std::ranges::any_of(logDir.changes, mayHaveRepaired);
+    });
+}
+
 /// A CRC error about a batch that is intact on disk means that the bytes changed on their way to the reader. The reader
 /// may have been served by any replica, so all that are here must have the batch.
 void blameTransmission(LogMatch& match, const Case& subject)
@@ -90,7 +103,7 @@ void blameTransmission(LogMatch& match, const Case& subject)
             seen = true;
         }
     }
-    if (seen) {
+    if (seen && !mayBeRepairedSince(match.last, subject)) {
         match.message = &kChangedOnTheWay;
         match.conclusion = sentence(CORE_TEXT("core", "On disk, the batch with offset %1 is valid, and its CRC matches "
                                                       "the stored CRC in this server log line."),

@@ -134,9 +134,12 @@ bool precedesRepair(const LogMatch& match, const Broker* broker, const Case& sub
     for (std::size_t i = 0; i < subject.logDirs().size(); ++i) {
         for (const KnownChange& change : subject.logDirs()[i].changes) {
             const auto wasChanged = [&change](const LogPlace& place) {
+                // A packed journal speaks only for the partitions in which it lists a gap.
+                if (change.isPacked) {
+                    return std::ranges::count(change.gaps, place.dir, &LostRange::dir) > 0;
+                }
                 return std::ranges::binary_search(change.dirs, place.dir);
             };
-            // A packed journal speaks only for the partitions in which it lists a gap.
             const bool concerned = (&subject.brokerOf(i) == broker && !change.isPacked) ||
                                    (!match.places.empty() && std::ranges::all_of(match.places, wasChanged));
             if (isFinished(change) && concerned && wasLoggedBefore(match, subject, i, change)) {

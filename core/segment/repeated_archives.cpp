@@ -10,7 +10,9 @@
 #include <map>
 #include <set>
 
+#include "core/base/byte_cursor.h"
 #include "core/base/kafka_names.h"
+#include "core/base/pieces.h"
 #include "core/format/file_name.h"
 #include "core/input/log_dir_set.h"
 #include "core/segment/open_input.h"
@@ -130,13 +132,52 @@ std::optional<std::int64_t> timeOfFileList(const Opened& input)
     return list && list.value() ? std::optional(list.value()->mtimeMs) : std::nullopt;
 }
 
-/// meta.properties names the cluster and the node, and since Kafka 3.7 the disk.
-bool haveSameLogDirs(const Opened& a, const Opened& b)
+/// Returns the first line of a small file that begins with `start`. It is empty if there is none, or no such file.
+std::string lineOfFileStarting(const Directory& folder, const std::string& file, std::string_view start)
 {
-    return std::ranges::equal(
-        logDirsIn(a.directory), logDirsIn(b.directory), [](const LogDirSet::Member& ofA, const LogDirSet::Member& ofB) {
-            return ofA.path == ofB.path && isSameInBoth(*ofA.directory, *ofB.directory, kMetaPropertiesFile);
-        });
+    constexpr std::size_t kMostBytes = 4096;
+    const Result<FileContent> content = folder.open(file);
+    if (!content) {
+        return {};
+    }
+    for (const std::string_view line : piecesOf(textOf(content.value().bytes(0, kMostBytes)), "\r\n")) {
+        if (line.starts_with(start)) {
+            return std::string(line);
+        }
+    }
+    return {};
+}
+
+bool haveSameHostAndSettings(const Opened& a, const Opened& b)
+{
+    const auto hostOf = [](const Opened& input) {
+        return lineOfFileStarting(*input.surroundings, "manifest.txt", "host: ");
+    };
+    return !hostOf(a).empty() && hostOf(a) == hostOf(b) &&
+           isSameInBoth(*a.surroundings, *b.surroundings, "server.properties");
+}
+
+/// The steps of a ticket can write a lost meta.properties again, or correct an ID in it. A disk that was formatted anew
+/// has another directory.id, and the earlier archive may then be all that is left of the old one.
+bool mayHaveCorrectedIdentity(const Directory& later, const Directory& earlier)
+{
+    const bool wasLost = lineOfFileStarting(earlier, kMetaPropertiesFile, "version=").empty();
+    const std::string diskId = lineOfFileStarting(earlier, kMetaPropertiesFile, "directory.id=");
+    return wasLost || (!diskId.empty() && diskId == lineOfFileStarting(later, kMetaPropertiesFile, "directory.id="));
+}
+
+/// meta.properties names the cluster and the node, and since Kafka 3.7 the disk.
+bool haveSameLogDirs(const Opened& later, const Opened& earlier)
+{
+    const auto isSameLogDir = [&](const LogDirSet::Member& ofLater, const LogDirSet::Member& ofEarlier) {
+        if (ofLater.path != ofEarlier.path) {
+            return false;
+        }
+        return isSameInBoth(*ofLater.directory, *ofEarlier.directory, kMetaPropertiesFile) ||
+               (mayHaveCorrectedIdentity(*ofLater.directory, *ofEarlier.directory) &&
+                haveSameHostAndSettings(later, earlier));
+    };
+    return std::ranges::equal(logDirsIn(later.directory), logDirsIn(earlier.directory), isSameLogDir);
 }
 
 void addEarlierArchive(Opened& later, const Opened& earlier)

@@ -4,6 +4,7 @@
 #include <QProcess>
 #include <QRegularExpression>
 #include <QTest>
+#include <QtEndian>
 
 #include <fcntl.h>
 #include <filesystem>
@@ -245,6 +246,44 @@ private Q_SLOTS:
         shell("rm data/orders-0/*2295.log");
         QCOMPARE(collect("-m -j backup", "orders-0").exitCode, 0);
         QCOMPARE(answer().loss().at("missing"), 2793 - 2295);
+    }
+
+    void aRestoredBatchIsNotBlamedOnTheNetwork()
+    {
+        constexpr std::size_t kCrcPos = 17;
+        constexpr std::size_t kInFirstRecord = 70;
+        const std::string segment = "data/orders-0/00000000000000000000.log";
+        std::string bytes = textOf(at(segment));
+        save("pasted.txt",
+             fmt::format("org.apache.kafka.common.KafkaException: Record batch for partition orders-0 at offset 0 is "
+                         "invalid, cause: Record is corrupt (stored crc = {}, computed crc = 1)\n",
+                         qFromBigEndian<quint32>(&bytes[kCrcPos])));
+        bytes[kInFirstRecord] ^= 1;
+        save(segment, bytes);
+        QCOMPARE(test::runCli({"repair", at("data"), "--lossless", "--restore-bits", "--yes", "--backup", at("backup")})
+                     .exitCode,
+                 0);
+
+        for (const bool withJournal : {false, true}) {
+            QCOMPARE(collect(withJournal ? "-m -j backup" : "-m", "orders-0").exitCode, 0);
+            const test::CliRun run = test::runCli({"check", at("sent.tgz"), at("pasted.txt"), "--json"});
+            QCOMPARE(test::mentions(run.out, "changed-on-the-way"), !withJournal);
+        }
+    }
+
+    void anArchiveWithACorrectedIdentityReplacesTheEarlierOne()
+    {
+        const auto replacesArchiveAfter = [this](const std::string& edit) {
+            shell("sed -i.right '" + edit + "' data/meta.properties");
+            call("-o - server.properties >earlier.tgz");
+            fs::rename(at("data/meta.properties.right"), at("data/meta.properties"));
+            collect();
+            return test::mentions(test::runCli({"check", at("earlier.tgz"), at("sent.tgz"), "--verbose"}).out,
+                                  "is a later archive");
+        };
+        QVERIFY(replacesArchiveAfter("d"));
+        QVERIFY(replacesArchiveAfter("s/^cluster.id=.*/cluster.id=MkU3OEVBNTcwNTJENDM2Qg/"));
+        QVERIFY(!replacesArchiveAfter("s/^directory.id=.*/directory.id=MkU3OEVBNTcwNTJENDM2Qg/"));
     }
 
     void aJournalOfAnotherLogDirExplainsNothing()
