@@ -110,6 +110,38 @@ bool separateUnusedLogDirs(std::vector<BrokerDirs>& groups, const std::vector<Ca
     return !unused.empty();
 }
 
+/// A log dir without an ID passes for a further disk of the only known broker, unless the settings beside it are those
+/// of another node. Returns whether there was such a log dir.
+bool separateLogDirsOfOtherHosts(std::vector<BrokerDirs>& groups, const std::vector<CaseLogDir>& logDirs,
+                                 const CaseEvidence& evidence)
+{
+    const auto hostOf = [&](std::size_t logDir) { return hostOfLogDir(evidence.hosts, *logDirs[logDir].directory); };
+    std::vector<BrokerDirs> others;
+    for (BrokerDirs& group : groups) {
+        if (group.logDirs.size() == 1 || group.nodeId.empty()) {
+            continue;
+        }
+        const auto isOnOwnHost = [&](std::size_t logDir) {
+            return hostOf(logDir) != nullptr && hostOf(logDir)->nodeId == parsedNodeId(group.nodeId);
+        };
+        if (std::ranges::none_of(group.logDirs, isOnOwnHost)) {
+            continue;
+        }
+
+        for (const std::size_t logDir : std::exchange(group.logDirs, {})) {
+            BrokerDirs alone = groupByBroker({logDirs[logDir].directory}, LogDirOrigin::Found).front();
+            if (alone.nodeId.empty() && hostOf(logDir) != nullptr && !isOnOwnHost(logDir)) {
+                alone.logDirs = {logDir};
+                others.push_back(std::move(alone));
+            } else {
+                group.logDirs.push_back(logDir);
+            }
+        }
+    }
+    std::ranges::copy(others, std::back_inserter(groups));
+    return !others.empty();
+}
+
 /// Returns when a checkpoint or another root file was last written, which a broker does for as long as it runs.
 std::optional<TimestampMs> newestRootFileTime(const Directory& logDir)
 {
@@ -165,7 +197,8 @@ void Case::groupBrokers()
         joinByLogDirsSetting(groups, logDirs_, file);
     }
     const bool wereJoined = groups.size() < groupsByIds;
-    const bool wereSeparated = separateUnusedLogDirs(groups, logDirs_, *evidence_);
+    const bool hadOtherHosts = separateLogDirsOfOtherHosts(groups, logDirs_, *evidence_);
+    const bool wereSeparated = separateUnusedLogDirs(groups, logDirs_, *evidence_) || hadOtherHosts;
     // `takenAs` is a line for the user, such as "Reading 2 log dirs as the disks of broker 1." A single input got its
     // line when it was opened, before the settings were known, so that line is wrong once groups have changed.
     if ((wereJoined || wereSeparated) && inputs_.size() == 1) {

@@ -207,6 +207,10 @@ Origin originOf(const Case& subject, const Broker& broker)
 
     for (const std::size_t index : broker.logDirs) {
         const CaseLogDir& logDir = subject.logDirs()[index];
+        const Host* const ownHost = hostOfLogDir(subject.evidence().hosts, *logDir.directory);
+        if (ownHost != nullptr && ownHost->nodeId != nodeId) {
+            return {}; // the files of two hosts were taken for one broker
+        }
         const std::string path = logDir.collectedPath.empty() ? configuredPathOfCopy(origin, broker, *logDir.directory)
                                                               : usableHostPath(logDir.collectedPath);
         if (!path.empty()) {

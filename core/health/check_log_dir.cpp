@@ -32,6 +32,7 @@
 #include "core/segment/without_topics.h"
 #include "core/start/start_node.h"
 #include "core/start/walked_recovery.h"
+#include "core/case/origin_commands.h"
 
 namespace core {
 
@@ -556,7 +557,12 @@ private:
     {
         if (!std::exchange(toldNotSent_, true)) {
             FindingDraft note = draftOfLogDir("segments-not-sent", Severity::Info, {}, {});
-            tell(events_.finding, logDir, std::move(isListed ? note.variant("listed") : note).finish());
+            if (isListed) {
+                const Broker& broker = case_.brokerOf(logDir);
+                const CollectorCall call{.names = {"PARTITION"}};
+                note.variant("listed").fact("call", collectorCommand(originOf(case_, broker), broker.manifest.get(), call));
+            }
+            tell(events_.finding, logDir, std::move(note).finish());
         }
     }
 

@@ -13,6 +13,7 @@
 #include "core/case/origin_commands.h"
 #include "core/case/unsent_files.h"
 #include "core/health/catalogue/manual_fixes.h"
+#include "core/health/catalogue/origin_findings.h"
 #include "core/io/overlay.h"
 #include "core/offsets/partial_copy.h"
 #include "core/repair/planner/case_dir.h"
@@ -24,8 +25,6 @@ namespace {
 /// Beyond these, one `seglens repair` is easier to get right than the commands.
 constexpr std::size_t kMostFoldersWithMoves = 4;
 constexpr std::size_t kMostMovesInFolder = 12;
-
-constexpr FindingSet kMalformedCheckpointToMove{.ids = "ck-malformed"};
 
 struct MovesInFolder {
     std::set<std::string> files = {};

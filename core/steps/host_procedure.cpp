@@ -9,6 +9,7 @@
 #include "core/steps/host_procedure.h"
 
 #include <algorithm>
+#include <array>
 
 #include "core/base/kafka_names.h"
 #include "core/case/origin_commands.h"
@@ -30,6 +31,15 @@ bool runsOnlyHere(const std::string& command)
 {
     return command.starts_with("seglens resume ") || command.starts_with("seglens undo ") ||
            command.find(" --adopt ") != std::string::npos;
+}
+
+/// The catalogue's advice can ask for a check in passing, which nobody on the host can make.
+bool mentionsCheck(const Step& step)
+{
+    const std::string words = english(step.text);
+    const auto isInWords = [&words](const char* phrase) { return words.find(phrase) != std::string::npos; };
+    return std::ranges::any_of(
+        std::array{"seglens check", "Check again", "check again", "repeat the check", "repeat this check"}, isInWords);
 }
 
 void fillInPlaceholder(std::string& command, const std::string& placeholder, const std::string& value)
@@ -102,6 +112,11 @@ public:
             bringProgramTo(broker);
         }
 
+        if (const auto first = std::ranges::find_if(steps_, mentionsCheck); first != steps_.end()) {
+            first->text = sentence(CORE_TEXT("core", "%1 For a check, send us the collector's archive of each broker."),
+                                   {arg::text(first->text)});
+        }
+
         PlaceholderLegend legend;
         for (Step& step : steps_) {
             step.text = legend.explained(step.text, step.command);
@@ -167,8 +182,9 @@ private:
         const Origin origin = part.broker ? origins_[*part.broker] : Origin();
         step.hostOfBroker = part.broker;
 
-        // Only root can give files away, and read a whole disk. Kafka's tools run anywhere, as anyone.
-        if (part.command.starts_with("chown ") || part.command.starts_with("du ")) {
+        // Only root can give files away, read a whole disk, and pack the broker's files into the working directory.
+        // Kafka's tools run anywhere, as anyone.
+        if (part.command.starts_with("chown ") || part.command.starts_with("du ") || part.command.starts_with("tar ")) {
             step.command = "sudo " + inOwnShell(part.command);
             if (const std::vector<const Finding*> causes = causesOf(step); !part.broker && !causes.empty()) {
                 step.hostOfBroker = case_.logDirs()[causes.front()->logDir].broker;

@@ -4,12 +4,16 @@
 //   2. The partitions of a broker are grouped by what their command needs: the archives of other replicas, and topic
 //      settings that the host's files do not have. `repair --replica` leaves all other problems alone.
 //   3. Each group gets a command with --partition. A fault of a root file needs one without.
+//
+// --replica only fills what the replica's own files show to be missing. If only the comparison shows a loss, as at the
+// start of a compacted log, the other replicas are unpacked on the host instead, and the command gets them as paths.
 
 #include "core/steps/host_repairs.h"
 
 #include <algorithm>
 #include <fmt/format.h>
 
+#include "core/base/kafka_names.h"
 #include "core/base/shell_word.h"
 #include "core/case/option_words.h"
 #include "core/case/origin_commands.h"
@@ -35,6 +39,8 @@ struct HostChanges {
 struct CommandNeeds {
     std::set<std::size_t> sources = {}; // the brokers whose replicas it restores from
     std::string topicSettings = {};     // options
+    std::size_t logDir = 0;             // set with `sources`, because --replica takes only one
+    bool comparesReplicas = false;      // the sources are unpacked
     // NOLINTNEXTLINE(modernize-use-nullptr): it mistakes the 0 of the generated comparison for a pointer
     friend auto operator<=>(const CommandNeeds&, const CommandNeeds&) = default;
 };
@@ -124,6 +130,32 @@ std::string differingSettingWords(const Settings& settings, const Settings& base
     return words;
 }
 
+/// Returns the indexes in the survey of the replicas that have what this one lacks.
+std::set<std::size_t> sourcesOfReplica(const SurveyedPartition& surveyed, const CaseDir& replica)
+{
+    std::set<std::size_t> sources;
+    for (std::size_t i = 0; i < surveyed.comparison.needs.size(); ++i) {
+        if (surveyed.partition.name == replica.name && surveyed.partition.replicas[i].logDir == replica.logDir) {
+            for (const ReplicaFill& fill : surveyed.comparison.needs[i].fills) {
+                sources.insert(fill.source);
+            }
+        }
+    }
+    return sources;
+}
+
+std::string firstLogFileOf(const CaseRepair& repair, const CaseDir& replica)
+{
+    if (const auto entries = repair.current().logDirs()[replica.logDir].directory->list(replica.name)) {
+        for (const DirEntry& entry : entries.value()) {
+            if (entry.name.ends_with(".log")) {
+                return entry.name;
+            }
+        }
+    }
+    return {};
+}
+
 /// Writes the steps of one repair for one broker.
 class HostRepair {
 public:
@@ -140,9 +172,23 @@ public:
 
     void appendTo(std::vector<Step>& steps, const Assessment& assessment, const RunContext& context) const
     {
+        // The broker's user cannot take files back from root.
+        const auto isOnThisBroker = [this](const Finding* each) {
+            return case_.logDirs()[each->logDir].broker == index_;
+        };
+        const auto hasWrongOwner = [&](const Finding* each) {
+            return isOnThisBroker(each) && each->repair.verb == RepairVerb::Permissions;
+        };
+        if (const auto owners = std::ranges::count_if(tried_.problems, hasWrongOwner); owners > 0) {
+            steps.push_back(ownershipStep());
+            if (owners == std::ranges::count_if(tried_.problems, isOnThisBroker)) {
+                return;
+            }
+        }
+
         std::map<CommandNeeds, std::set<std::string>> groups;
         for (const auto& [dir, logDir] : changes_.partitions) {
-            groups[{sourcesOf(dir, assessment), topicSettingWords(dir)}].insert(dir);
+            groups[needsOf({logDir, dir}, assessment, context)].insert(dir);
         }
 
         // A restore updates the checkpoints, so they must be sound by then.
@@ -155,6 +201,9 @@ public:
         for (const auto& [needs, partitions] : groups) {
             for (const std::size_t source : needs.sources) {
                 appendTransfer(steps, source, partitions);
+                if (needs.comparesReplicas) {
+                    steps.push_back(unpackStep(source));
+                }
             }
             appendExports(steps, partitions, context);
             steps.push_back(repairStep(needs, partitions, /*namesPartitions=*/true));
@@ -173,30 +222,77 @@ private:
                 .hostOfBroker = where};
     }
 
-    std::set<std::size_t> sourcesOf(const std::string& dir, const Assessment& assessment) const
+    CommandNeeds needsOf(const CaseDir& replica, const Assessment& assessment, const RunContext& context) const
     {
+        CommandNeeds needs{.topicSettings = topicSettingWords(replica.name)};
         const bool usesOwnFiles = tried_.after != nullptr && tried_.after->onlyCorrectedLogs();
-        if (usesOwnFiles || !changes_.withChangedLog.contains(dir)) {
-            return {};
+        if (usesOwnFiles) {
+            return needs;
         }
 
-        std::set<std::size_t> sources;
         for (const SurveyedPartition& surveyed : assessment.replicas) {
-            const auto brokerOf = [&](std::size_t replica) {
-                return case_.logDirs()[surveyed.partition.replicas[replica].logDir].broker;
-            };
-            const std::vector<ReplicaNeeds>& needs = surveyed.comparison.needs;
-            for (std::size_t i = 0; i < needs.size(); ++i) {
-                if (surveyed.partition.name != dir || brokerOf(i) != index_) {
-                    continue;
-                }
-                for (const ReplicaFill& fill : needs[i].fills) {
-                    sources.insert(brokerOf(fill.source));
+            const std::vector<ReplicaState>& states = surveyed.partition.replicas;
+            if (surveyed.partition.name != replica.name || states.size() < 2) {
+                continue;
+            }
+            const std::set<std::size_t> sources = changes_.withChangedLog.contains(replica.name)
+                                                      ? sourcesOfReplica(surveyed, replica)
+                                                      : std::set<std::size_t>();
+            if (sources.empty() && !followsFromComparison(replica)) {
+                continue;
+            }
+
+            needs.logDir = replica.logDir;
+            needs.comparesReplicas =
+                sources.empty() || (tried_.after != nullptr && !doCopiesSuffice(replica, surveyed, sources, context));
+            for (std::size_t i = 0; i < states.size(); ++i) {
+                if (sources.contains(i) || (needs.comparesReplicas && !states[i].absent)) {
+                    needs.sources.insert(case_.logDirs()[states[i].logDir].broker);
                 }
             }
         }
-        sources.erase(index_);
-        return sources;
+        needs.sources.erase(index_);
+        return needs;
+    }
+
+    /// Whether the replica changes because of the others although it lacks no offsets: it is replaced as a whole, or
+    /// has adopted a wrong log start offset. A loss that all replicas share needs only the own files.
+    bool followsFromComparison(const CaseDir& replica) const
+    {
+        const auto isRestore = [&replica](const Finding* problem) {
+            return problem->repair.verb == RepairVerb::Restore && lastName(problem->partition()) == replica.name;
+        };
+        const auto isOwnCorruption = [&replica](const Finding* problem) {
+            return problem->has(Trait::CorruptLog | Trait::MissingRecords) && problem->logDir == replica.logDir &&
+                   lastName(problem->dir) == replica.name;
+        };
+        const bool onlyGivesUp =
+            !lossesIn({replica.name}).lost.empty() && std::ranges::any_of(tried_.problems, isOwnCorruption);
+        return std::ranges::any_of(tried_.problems, isRestore) && !onlyGivesUp;
+    }
+
+    /// Rehearses the command with --replica, and tells whether it restores the log from the same start.
+    bool doCopiesSuffice(const CaseDir& replica, const SurveyedPartition& surveyed,
+                         const std::set<std::size_t>& sources, const RunContext& context) const
+    {
+        ReplicaCopies copies;
+        for (const std::size_t source : sources) {
+            copies[replica.name].push_back({surveyed.files[source].files, surveyed.files[source].shown});
+        }
+        const Case onHost =
+            case_.viewing({{replica.logDir, std::vector{replica.name}}}).withCopies(replica.logDir, std::move(copies));
+
+        // The restore is planned from its own survey. The findings only keep the guard from taking a fault for new.
+        Assessment known;
+        std::ranges::copy_if(tried_.before->findings(), std::back_inserter(known.findings), [&](const Finding& each) {
+            return each.logDir == replica.logDir && (each.partition().empty() || each.partition() == replica.name);
+        });
+        RepairRequest request = *tried_.step.repair;
+        request.ids.clear();
+        const RepairEvents noEvents;
+        CaseRepair repair(onHost, std::move(known), CaseRepair::Scope::Rehearsal, context, noEvents);
+        return repair.apply(request) && repair.repairedBatches() &&
+               firstLogFileOf(repair, replica) == firstLogFileOf(*tried_.after, replica);
     }
 
     /// A KRaft broker has its topics' settings on disk. Those of a ZooKeeper broker came from logs or tool output.
@@ -209,19 +305,19 @@ private:
         return differingSettingWords(broker_.settingsOf(name->topic), broker_.settings);
     }
 
-    std::string archiveFrom(std::size_t source) const
+    std::string nameOfCopyFrom(std::size_t source) const
     {
         const auto numberOf = [this](std::size_t broker) {
             return origins_[broker].nodeId.value_or(static_cast<std::int32_t>(broker));
         };
-        return fmt::format("broker-{}-for-{}.tgz", numberOf(source), numberOf(index_));
+        return fmt::format("broker-{}-for-{}", numberOf(source), numberOf(index_));
     }
 
     void appendTransfer(std::vector<Step>& steps, std::size_t source, const std::set<std::string>& partitions) const
     {
-        const std::string archive = archiveFrom(source);
-        const CollectorCall call{
-            .names = {partitions.begin(), partitions.end()}, .serverLogs = false, .archive = archive};
+        const std::string archive = nameOfCopyFrom(source) + ".tgz";
+        CollectorCall call{.names = {partitions.begin(), partitions.end()}, .serverLogs = false, .archive = archive};
+        call.metadataLog = std::erase(call.names, kClusterMetadataDir) > 0;
         steps.push_back(stepOn(source, StepSpec::Own,
                                sentence(CORE_TEXT("core", "Pack the intact records. Use the seglens-collect of this "
                                                           "Seglens version.")),
@@ -231,6 +327,27 @@ private:
                    sentence(CORE_TEXT("core", "Copy %1 from %2 to %3, where user %4 must be able to read it."),
                             {arg::path(archive), arg::path(hostLabelOf(origins_, source)),
                              arg::path(workFolderOnHost(origin_)), arg::path(userOnHost(origin_))})));
+    }
+
+    Step ownershipStep() const
+    {
+        std::string logDirs;
+        for (const std::size_t logDir : broker_.logDirs) {
+            logDirs += ' ' + shellWord(logDirOnHost(origin_, logDir));
+        }
+        const std::string script =
+            fmt::format("chown -RH -- {0}{1} && chmod -R u+rwX{1}", shellWord(userOnHost(origin_)), logDirs);
+        return stepOn(index_, StepSpec::Repair,
+                      sentence(CORE_TEXT("core", "Give the files back to the broker's user.")),
+                      "sudo " + inOwnShell(script));
+    }
+
+    Step unpackStep(std::size_t source) const
+    {
+        const std::string script = fmt::format("cd {0} && rm -rf {1} && mkdir {1} && tar -xzf {1}.tgz -C {1}",
+                                               shellWord(workFolderOnHost(origin_)), nameOfCopyFrom(source));
+        return stepOn(index_, StepSpec::Own, sentence(CORE_TEXT("core", "Unpack that archive.")),
+                      asBrokerUser(origin_, inOwnShell(script)));
     }
 
     RepairPlan lossesIn(const std::set<std::string>& partitions) const
@@ -271,11 +388,18 @@ private:
     }
 
     /// Returns the paths that the command reads. Kafka's defaults need no file, which spares a placeholder.
-    std::vector<std::string> paths() const
+    std::vector<std::string> paths(const CommandNeeds& needs) const
     {
         std::vector<std::string> all = origin_.logDirs;
         if (all.empty()) {
             all.emplace_back(kLogDirPlaceholder);
+        }
+        if (needs.comparesReplicas) {
+            for (const std::size_t source : needs.sources) {
+                all.push_back(joinPath(workFolderOnHost(origin_), nameOfCopyFrom(source)));
+            }
+        } else if (!needs.sources.empty()) {
+            all = {logDirOnHost(origin_, needs.logDir)};
         }
 
         Settings defaults;
@@ -292,7 +416,9 @@ private:
     {
         RepairRequest request = *tried_.step.repair;
         for (const std::size_t source : needs.sources) {
-            request.replicas.push_back(joinPath(workFolderOnHost(origin_), archiveFrom(source)));
+            if (!needs.comparesReplicas) {
+                request.replicas.push_back(joinPath(workFolderOnHost(origin_), nameOfCopyFrom(source) + ".tgz"));
+            }
         }
 
         // A version that was only assumed must not overrule the metadata log on the host.
@@ -328,15 +454,24 @@ private:
         step.brokers = {index_};
         step.hostOfBroker = index_;
         step.endsOutage = false;
+        step.changesLogDir = needs.comparesReplicas; // nothing on the host shows whether it has worked, so a check must
 
         RepairRequest request = requestFor(needs);
         request.partitions = namesPartitions ? partitions : std::set<std::string>();
         request.ids = findingIdsFor(request);
+
+        // --finding takes no bound, and --accept-loss removes the same corrupt bytes.
+        const auto isCorruption = [](const Finding* each) { return each->has(Trait::CorruptLog | Trait::CorruptTail); };
+        if (!request.lossless && namesPartitions && !lossesIn(partitions).lost.empty() &&
+            std::ranges::any_of(tried_.problems, isCorruption)) {
+            request.ids.clear();
+            request.acceptLoss = true;
+        }
         if (request.acceptLoss && step.rehearsed) {
             boundLoss(request, step, partitions);
         }
 
-        std::string command = commandLineOf(request, paths()) + needs.topicSettings;
+        std::string command = commandLineOf(request, paths(needs)) + needs.topicSettings;
         if (request.acceptLoss && request.onlyOffsets.empty()) {
             // Nobody has seen what this would lose, so nobody can have agreed to it.
             return stepOn(index_, StepSpec::Hold,
@@ -388,8 +523,15 @@ std::vector<Step> repairOnHosts(const TriedRepair& tried, const CaseCommands& co
                                 const RunContext& context)
 {
     std::vector<Step> steps;
-    for (const auto& [broker, changes] : changesByBroker(tried, commands.subject())) {
-        HostRepair(tried, commands, broker, changes).appendTo(steps, assessment, context);
+    const std::map<std::size_t, HostChanges> byBroker = changesByBroker(tried, commands.subject());
+
+    // A broker that has only adopted a wrong log start offset goes first, while the damaged replica still proves that.
+    for (const bool changesLogs : {false, true}) {
+        for (const auto& [broker, changes] : byBroker) {
+            if (changes.withChangedLog.empty() != changesLogs) {
+                HostRepair(tried, commands, broker, changes).appendTo(steps, assessment, context);
+            }
+        }
     }
     if (!steps.empty()) {
         steps.back().endsOutage = tried.step.endsOutage;

@@ -6,6 +6,7 @@
 #include "core/base/kafka_names.h"
 #include "core/case/origin_commands.h"
 #include "core/health/adoption/old_replicas.h"
+#include "core/health/catalogue/origin_findings.h"
 #include "core/health/log_answer.h"
 #include "core/offsets/partial_copy.h"
 
@@ -15,8 +16,6 @@ namespace {
 
 /// More would not fit on the page.
 constexpr std::size_t kMostPartitionsCollectedAgain = 20;
-
-constexpr FindingSet kLacksSegmentsToDecide{.ids = "segments-needed"};
 
 std::vector<std::size_t> indexesOfProblems(const Assessment& assessment)
 {
@@ -132,6 +131,7 @@ std::vector<std::string> partitionsToCollect(const CaseFacts& ofCase, const Brok
     });
 
     std::vector<std::string> listed(names.begin(), names.end());
+    std::stable_partition(listed.begin(), listed.end(), [&](const std::string& dir) { return repaired.contains(dir); });
     listed.resize(std::min(listed.size(), kMostPartitionsCollectedAgain));
     return listed;
 }
@@ -207,7 +207,11 @@ std::vector<Step> requestsInsteadOf(const CaseFacts& ofCase, const std::vector<S
     std::vector<Step> steps;
     std::ranges::copy_if(procedure, std::back_inserter(steps), &Step::leads);
     const auto stop = std::ranges::find(procedure, StepSpec::Stop, &Step::kind);
-    if (stop != procedure.end() && std::ranges::any_of(assessment.findings, spreads)) {
+    const auto lacksRecordsWhileRunning = [&ofCase](std::size_t incident) {
+        return IncidentFacts(ofCase, incident, ChosenRepairs()).lacksRecordsOnRunningBroker();
+    };
+    if (stop != procedure.end() && (std::ranges::any_of(assessment.findings, spreads) ||
+                                    std::ranges::any_of(stop->incidents, lacksRecordsWhileRunning))) {
         steps.push_back(*stop);
     }
     steps.insert(steps.end(), requests.begin(), requests.end());

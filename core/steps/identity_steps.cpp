@@ -13,14 +13,12 @@
 #include "core/base/release_rules.h"
 #include "core/base/shell_word.h"
 #include "core/case/case_evidence.h"
+#include "core/health/catalogue/origin_findings.h"
 #include "core/io/overlay.h"
 
 namespace core {
 
 namespace {
-
-constexpr FindingSet kLostMetaProperties{.ids = "meta-missing meta-invalid"};
-constexpr FindingSet kEmptyLogDirOfNode{.ids = "replica-log-dir-empty"};
 
 bool isPlainId(std::string_view id)
 {

@@ -26198,10 +26198,6 @@
         <translation>请确认其他副本或备份在这些偏移量上有消息。被替换的文件表明可能有丢失，但并未证实。</translation>
     </message>
     <message>
-        <source>On {nodes}, move the files of the wrong format into a backup. They hold no partitions.</source>
-        <translation>在{nodes} 上，把错误格式化生成的文件移入备份。其中没有任何分区。</translation>
-    </message>
-    <message>
         <source>Format {nodes} again with the cluster&apos;s ID, using each node&apos;s own settings. If a container or script sets the cluster ID, correct it there too.</source>
         <translation>用集群的 ID 重新格式化{nodes}，每个节点使用自己的配置。如果集群 ID 由容器或脚本设置，也要在那里改正。</translation>
     </message>
@@ -26416,10 +26412,6 @@
     <message>
         <source>Start a broker that kafka-topics --describe lists under Isr, or in Kafka 4 under Elr, but only with its old ID and data. With an empty or outdated disk it erases the other replicas, so check the files of all brokers and that output together first. An unclean election is the last resort: it discards the records that the new leader lacks.</source>
         <translation>启动 kafka-topics --describe 在 Isr（Kafka 4 中还有 Elr）下列出的 broker，但它必须带有原来的 ID 和数据。如果它的磁盘是空的或过时的，它会清除其他副本，所以请先将所有 broker 的文件和该输出一起检查。unclean leader 选举是最后的手段：它会丢弃新 leader 缺少的消息。</translation>
-    </message>
-    <message>
-        <source>Stop {nodes}, and do not start any node yet. With the right cluster ID, a node that lacks its records can be elected and erase them on the other replicas.</source>
-        <translation>停止{nodes}，暂时不要启动任何节点。集群 ID 改正后，缺少消息的节点可能当选，并清除其他副本上的这些消息。</translation>
     </message>
     <message>
         <source>{file} is incomplete. When it replaces the original segment, the records from offset {firstDropped} to the end of that segment are lost.</source>
@@ -27548,10 +27540,6 @@
         <translation>本次检查已在那之后读取了这些文件，它们现在是有效的。</translation>
     </message>
     <message>
-        <source>The check has read these records on every replica since, and they are valid now.</source>
-        <translation>本次检查已在那之后读取了每个副本上的这些消息，它们现在是有效的。</translation>
-    </message>
-    <message>
         <source>The segments of %1 that this is about are not among these files.</source>
         <translation>%1 中与此相关的日志段不在这些文件中。</translation>
     </message>
@@ -28550,6 +28538,26 @@
     <message>
         <source>Give the files back to the broker&apos;s user.</source>
         <translation>将文件的属主改回运行 broker 的用户。</translation>
+    </message>
+    <message>
+        <source>Treat this as a current problem. The files that would tell were not sent.</source>
+        <translation>请按问题仍然存在来处理。能说明情况的文件没有发来。</translation>
+    </message>
+    <message>
+        <source>It needs no step of its own. If it is still logged after the problems are fixed, check again.</source>
+        <translation>无需为它单独采取措施。如果问题解决后日志中仍出现这一行，请再次检查。</translation>
+    </message>
+    <message>
+        <source>Stop {nodes} if still running, and do not start any node yet. With the right cluster ID, a node that lacks its records can be elected and erase them on the other replicas.</source>
+        <translation>停止{nodes}（如果仍在运行），暂时不要启动任何节点。集群 ID 改正后，缺少消息的节点可能当选，并清除其他副本上的这些消息。</translation>
+    </message>
+    <message>
+        <source>On {nodes}, move the files with the wrong cluster ID into a backup. They hold no partitions.</source>
+        <translation>在{nodes} 上，把集群 ID 有误的文件移入备份。其中不含任何分区。</translation>
+    </message>
+    <message>
+        <source>The check has read every replica since, and found no corrupt data there.</source>
+        <translation>本次检查已在那之后读取了每个副本，该处没有损坏的数据。</translation>
     </message>
 </context>
 <context>

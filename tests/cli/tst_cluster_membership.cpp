@@ -150,13 +150,15 @@ private Q_SLOTS:
         QCOMPARE(logBytes("kafka-2", "orders-0"), logBytes("kafka-3", "orders-0"));
     }
 
-    void eachDiskInAnArchiveHasItsOwnPlaceholder()
+    void eachDiskInAnArchiveHasItsPathOnTheHost()
     {
         take("new-cluster-id");
         const Json steps = check(packEachHost()).steps();
-        QVERIFY(mentions(steps.dump(), "kafka-2/data2"));
+        QCOMPARE(steps.at(1).at("host"), "broker 2");
+        QVERIFY(mentions(steps.at(1).dump(), "/srv/kafka/d08/kafka-2/data2"));
         const Json filled =
-            filledIn(steps, {{"NODE_2_LOG_DIR_1", "case/kafka-2/data"}, {"NODE_2_LOG_DIR_2", "case/kafka-2/data2"}});
+            filledIn(Json::array({steps.at(1)}), {{"sudo -u KAFKA_USER ", ""}, {"/srv/kafka/d08/", "case/"}});
+        QVERIFY(!mentions(filled.dump(), "/srv/"));
         QCOMPARE(followShellCommands(filled), "");
         QVERIFY(!fs::exists("case/kafka-2/data/meta.properties") && !fs::exists("case/kafka-2/data2/meta.properties"));
     }

@@ -2,6 +2,7 @@
 // one corrupt index is repaired first, and from the demo cluster.
 
 #include <QProcess>
+#include <QRegularExpression>
 #include <QTest>
 
 #include <filesystem>
@@ -103,14 +104,18 @@ class TestNotSent : public QObject {
         return test::runCli(paths).json();
     }
 
-    /// The calls of the collector, one on each line.
+    /// The calls of the collector, one on each line, without the user and the paths of the test's own host.
     static std::string callsIn(const test::Json& answer)
     {
         std::string calls;
         for (const test::Json& request : answer.value("requests", test::Json::array())) {
             calls += (calls.empty() ? "" : "\n") + request["command"].get<std::string>();
         }
-        return calls;
+        const QRegularExpression onHost(
+            QStringLiteral(R"(sudo -u \S+ sh -s --( -m|) /\S+\.properties /\S+/logs(.*) < seglens-collect)"));
+        return QString::fromStdString(calls)
+            .replace(onHost, QStringLiteral(R"(sh seglens-collect\1 SETTINGS LOGS\2)"))
+            .toStdString();
     }
 
     static std::string corruptSegmentLog()
@@ -275,8 +280,8 @@ private Q_SLOTS:
         }
         const test::Json answer = checked(archives);
         QCOMPARE(faultsIn(answer), "");
-        QCOMPARE(callsIn(answer), fmt::format("{} orders-0\n{} orders-0", kCallWithMetadata, kCall));
-        QVERIFY(test::mentions(answer["requests"][1]["text"].get<std::string>(), "broker 3"));
+        QCOMPARE(callsIn(answer), fmt::format("{0} orders-0\n{1} orders-0\n{1} orders-0", kCallWithMetadata, kCall));
+        QVERIFY(test::mentions(answer["requests"][2]["text"].get<std::string>(), "broker 3"));
     }
 
     void aBrokerThatSentLessThanItsPeersHasLostNothing()

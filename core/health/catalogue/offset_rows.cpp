@@ -369,6 +369,7 @@ const CheckRow kOffsetRows[] = {
                         "has a .log file. The records cannot be checked, and the next startup cannot be predicted."),
               "health checks 6"},
      .traits = Trait::Unsettled | Trait::BeyondPrediction,
+     .facts = {{"call", FactKind::Name}},
      .text = {.message = {CORE_TEXT("core", "No partition here has a .log file, so no records were checked. Either the "
                                             "files were not sent, or the broker has lost them.")},
               .cause = CORE_TEXT("core", "A copy filter or .gitignore dropped *.log, or the files were mistaken for "
@@ -381,7 +382,7 @@ const CheckRow kOffsetRows[] = {
                                                  "not checked.")},
                    .cause = CORE_TEXT("core", "The broker's file list or the archive names the files, but the copy omits them or contains only their first part."),
                    .fix = {.how = CORE_TEXT("core", "If the problem concerns a specific partition, ask for that "
-                                                    "partition: sh seglens-collect SETTINGS LOGS PARTITION")}}}},
+                                                    "partition: {call}")}}}},
 };
 
 } // namespace
