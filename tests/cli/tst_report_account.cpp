@@ -115,8 +115,10 @@ class TestReportAccount : public QObject {
             paintedAsOnDisk += fate == u"on-disk" ? offsets.size() : 0;
         }
 
-        QVERIFY2(paintedAsLost == (lossOf(check, partition, "missing") | lossOf(check, partition, "suspected")),
-                 qPrintable(partition));
+        // JSON lists 100 ranges of a loss. The only recorded case with more has one replica, whose account has them
+        // all.
+        const Offsets lost = lossOf(check, partition, "missing") | lossOf(check, partition, "suspected");
+        QVERIFY2(paintedAsLost == (lost.spans().size() < 100 ? lost : damaged.front()), qPrintable(partition));
         for (const Offsets& replica : onDisk) {
             paintedAsOnDisk -= replica.size();
         }
@@ -276,7 +278,7 @@ private Q_SLOTS:
         test::writeFile(next, bytes);
 
         verifyInOrder(pageOneOf(report({copy.path}, u"html"_s)),
-                      {"Up to 664 records of orders-0", "\"on-disk 664 3368\"", "\"unproven 0 553\""});
+                      {"Up to 664 records of orders-0", "\"on-disk 664 3368\"", "\"unproven 0 553\"", ">≤110 gone<"});
     }
 
     /// A real broker kept 49 of these 181 records. Had it been running during the copy, a crash would cost the same.
@@ -307,6 +309,14 @@ private Q_SLOTS:
         const std::string settings = copy.write("../server.properties", "node.id=1\nlog.dirs=" + onHost + "\n");
         const QString steps = report({copy.path, settings}).section(u"## What to do"_s, 1);
         QVERIFY2(steps.contains(QString::fromStdString(onHost)), qPrintable(steps));
+    }
+
+    void aQuotedScriptIsWrappedToo()
+    {
+        const std::string command = "sh -c '" + u"test -d /var/lib/kafka && "_s.repeated(20).toStdString() + "true'";
+        for (const QString& line : QString::fromStdString(core::continuedCommand(command, 60)).split(u'\n')) {
+            QVERIFY2(line.size() <= 60, qPrintable(line));
+        }
     }
 
     void aWrappedCommandHasTheSameWords()

@@ -91,7 +91,9 @@ private Q_SLOTS:
         const auto rowOf = [&segments](int base) { return segments.indexOf(QStringLiteral("\n| %1 |").arg(base)); };
         QVERIFY(rowOf(0) > 0 && rowOf(0) < rowOf(300) && rowOf(300) < rowOf(500));
         QVERIFY(text.contains(u"| Truncate | 00000000000000000500.log |"));
-        QCOMPARE(text.count(QStringLiteral("CRC mismatch in the batch at position 0")), 1);
+        QCOMPARE(QString::fromStdString(damaged.report("r.md"))
+                     .count(QStringLiteral("CRC mismatch in the batch at position 0")),
+                 1);
         QCOMPARE(text.count(QStringLiteral("so all later segments are deleted")), 1);
         QVERIFY(text.contains(u"| 0 | 00 00 00 00 00 00 01 F4 ")); // the header of the batch with offset 500
         QVERIFY(text.contains(u"| 0 | 00 00 00 09 00 00 00 4D | offset 409 is at position 77 | is |"));
@@ -138,9 +140,9 @@ private Q_SLOTS:
             const bool merged = name == std::string_view("results.html"); // they leave the repair to a check
             std::size_t at = 0;
             for (const char* const part :
-                 {"\"lacked 8500 8799\"", merged ? ">300 missing<" : ">300 corrupt<", "\"lacked 8700 8799\"",
-                  "\"discardable 8500 8699\"", ">300 at risk<", "8500–8799", merged ? "scp -pr" : "Saved by the repair",
-                  merged ? "seglens check " : "seglens repair "}) {
+                 {"\"lacked 8500 8799\"", merged ? ">≤300 missing<" : ">300 corrupt<", "\"lacked 8700 8799\"",
+                  "\"discardable 8500 8699\"", merged ? ">≤300 at risk<" : ">300 at risk<", "8500–8799",
+                  merged ? "scp -pr" : "Saved by the repair", merged ? "seglens check " : "seglens repair "}) {
                 at = page.find(part, at);
                 QVERIFY2(at != std::string::npos, (std::string(name) + part).c_str());
             }
@@ -157,7 +159,7 @@ private Q_SLOTS:
     void emptyPartitionsAreFolded()
     {
         const TicketCase demo;
-        const std::size_t before = demo.report("r.md", {"--length", "full"}).size();
+        const std::size_t before = demo.report("r.md").size();
         std::filesystem::remove_all(demo.logs + "/__cluster_metadata-0"); // which would make the new ones stray
         test::writeFile(demo.logs + "/meta.properties", test::ofText("version=0\nbroker.id=1\n"));
         for (int i = 0; i < 50; ++i) {
@@ -168,7 +170,10 @@ private Q_SLOTS:
             }
         }
         const std::string page = demo.report("r.md", {"--length", "full"});
-        QVERIFY2(test::mentions(page, "50 empty partitions") && page.size() < before * 5 / 4, page.c_str());
+        QVERIFY2(test::mentions(page, "50 empty partitions") &&
+                     !QString::fromStdString(page).contains(QRegularExpression(QStringLiteral("#+ idle-\\d"))),
+                 page.c_str());
+        QVERIFY(demo.report("r.md").size() < before * 5 / 4);
     }
 
     void aLossThatACopyExplainsIsConditional()

@@ -141,7 +141,7 @@ void TestReportDialog::everyFormIsWritten()
     QVERIFY(text.contains(u"00000000000000000049.log"_s));
     QVERIFY(!text.contains(u"bolt"_s));
     // Of this file the fixture's case.json says: log end 49 of 181 after an unclean start.
-    QVERIFY(text.contains(wanted == ReportForm::Json ? u"\"logEndOffset\":49"_s : u"Lost: offsets 49 to 180"_s) ||
+    QVERIFY(text.contains(wanted == ReportForm::Json ? u"\"logEndOffset\":49"_s : u"49–180"_s) ||
             QJsonDocument::fromJson(
                 text.toUtf8())[u"report"_s][u"partitions"_s][0][u"start"_s][u"result"_s][u"logEndOffset"_s] == 49);
 }
@@ -415,6 +415,7 @@ void TestReportDialog::chosenPartitionsOfALogDir()
     QCOMPARE(request.dirs, chosen);
     request.form = ReportForm::Markdown;
     request.file = place(u"two.md"_s);
+    request.length = core::ReportLength::Full;
     const QString two = written(request);
     QVERIFY2(two.contains(u"The broker's other 3 partitions were not checked."_s), qPrintable(two.right(2000)));
     QVERIFY(two.contains(u"## orders-0"_s) && two.contains(u"## prices-0"_s));
@@ -426,9 +427,10 @@ void TestReportDialog::chosenPartitionsOfALogDir()
     QVERIFY(!commandOf(dialog).isEmpty());
     request.dirs.clear();
     const QString all = written(request);
-    QVERIFY(all.contains(u"## orders-0"_s));
-    QVERIFY(!all.contains(u"## prices-0"_s)); // nothing is wrong with it, and nobody chose it
+    QVERIFY(all.contains(u"## orders-0"_s) && all.contains(u"## \\_\\_transaction\\_state-0"_s));
     QVERIFY(!all.contains(u"partitions were not checked"_s));
+    request.length = core::ReportLength::Standard;
+    QVERIFY(!written(request).contains(u"## prices-0"_s)); // nothing is wrong with it
 }
 
 void TestReportDialog::findingsAreExported()

@@ -1,37 +1,77 @@
 #include "core/report/ticket/printed_command.h"
 
+#include <algorithm>
+#include <cstdint>
+
 namespace core {
 
 namespace {
 
+/// How a shell reads one character. A quotation mark has the state before it.
+enum class ShellQuoting : std::uint8_t { None, Escaped, Single, DollarSingle, Double };
+
+std::vector<ShellQuoting> quotingOfEach(std::string_view text)
+{
+    std::vector<ShellQuoting> states(text.size(), ShellQuoting::Escaped);
+    ShellQuoting open = ShellQuoting::None;
+    for (std::size_t i = 0; i < text.size(); ++i) {
+        states[i] = open;
+        if (text[i] == '\\' && open != ShellQuoting::Single) {
+            ++i;
+        } else if (open != ShellQuoting::None) {
+            const char closing = open == ShellQuoting::Double ? '"' : '\'';
+            open = text[i] == closing ? ShellQuoting::None : open;
+        } else if (text[i] == '"') {
+            open = ShellQuoting::Double;
+        } else if (text[i] == '\'') {
+            open = text.substr(0, i).ends_with('$') ? ShellQuoting::DollarSingle : ShellQuoting::Single;
+        }
+    }
+    return states;
+}
+
 /// Splits at the blanks where a shell does. Each word keeps its quotes, and a comment stays with the word before it.
 std::vector<std::string_view> wordsAsTyped(std::string_view command)
 {
+    const std::vector<ShellQuoting> quoting = quotingOfEach(command);
     std::vector<std::string_view> words;
     std::size_t start = 0;
-    char quote = 0;         // the one that is open
-    bool hasEscapes = true; // a backslash is plain only between single quotes without a $ in front
     for (std::size_t i = 0; i < command.size(); ++i) {
-        const char c = command[i];
-        if (c == '\\' && hasEscapes) {
-            ++i;
-        } else if (quote != 0) {
-            if (c == quote) {
-                quote = 0;
-                hasEscapes = true;
-            }
-        } else if (c == '\'' || c == '"') {
-            quote = c;
-            hasEscapes = c == '"' || command.substr(0, i).ends_with('$');
-        } else if (command.substr(i).starts_with(" #")) {
-            break;
-        } else if (c == ' ') {
-            words.push_back(command.substr(start, i - start));
-            start = i + 1;
+        if (command[i] != ' ' || quoting[i] != ShellQuoting::None) {
+            continue;
         }
+        if (command.substr(i).starts_with(" #")) {
+            break;
+        }
+        words.push_back(command.substr(start, i - start));
+        start = i + 1;
     }
     words.push_back(command.substr(start));
     return words;
+}
+
+/// Divides a word that is longer than a line, such as the script of `sh -c`, at blanks between single quotes. The quote
+/// is closed before the backslash and opened again without an indent, so that the shell still reads one word.
+std::string dividedWord(std::string_view word, std::size_t width)
+{
+    const std::vector<ShellQuoting> quoting = quotingOfEach(word);
+    std::string out;
+    std::size_t start = 0;
+    std::size_t afterBlank = 0;
+    for (std::size_t i = 0; i < word.size(); ++i) {
+        if (word[i] == ' ' && quoting[i] == ShellQuoting::None) {
+            break; // a comment
+        }
+        if (i - start >= width && afterBlank > start) {
+            out += word.substr(start, afterBlank - start);
+            out += quoting[afterBlank - 1] == ShellQuoting::Single ? "'\\\n'" : "'\\\n$'";
+            start = afterBlank;
+        }
+        if (word[i] == ' ' && (quoting[i] == ShellQuoting::Single || quoting[i] == ShellQuoting::DollarSingle)) {
+            afterBlank = i + 1;
+        }
+    }
+    return out.append(word.substr(start));
 }
 
 } // namespace
@@ -58,7 +98,7 @@ std::string continuedCommand(std::string_view command, std::size_t columns)
             out += ' ';
             ++used;
         }
-        out += words[i];
+        out += dividedWord(words[i], columns - std::min(columns, 2 * kMargin));
         used += words[i].size();
     }
     return out;

@@ -11,7 +11,7 @@ namespace core {
 inline constexpr std::size_t kCommandColumns = 94;
 
 /// Wraps the command with backslashes between its words, so that it still runs when it is copied from paper or a PDF.
-/// A longer word is not divided, and a command of several lines stays as it is.
+/// A path is never divided, and a command of several lines stays as it is.
 std::string continuedCommand(std::string_view command, std::size_t columns = kCommandColumns);
 
 struct CommandPiece {

@@ -64,6 +64,9 @@ struct PaintedRange {
     RecordFate fate = RecordFate::Gone;
     OffsetSpan offsets = {};
     const char* label = "";
+    bool isExact = true; // each offset is a record with this fate
+
+    TextArg count() const { return arg::text(sentence(isExact ? "%1" : "≤%1", {arg::count(offsets.size())})); }
 };
 
 /// The ranges of one replica, worst first.
@@ -71,23 +74,28 @@ std::vector<PaintedRange> paintedRangesOf(const PartitionRecords& records, const
 {
     std::vector<PaintedRange> ranges;
     OffsetSet painted;
-    const auto add = [&](RecordFate fate, const OffsetSet& offsets, const char* label) {
+    const auto add = [&](RecordFate fate, const OffsetSet& offsets, const char* label, bool isExact) {
         for (const OffsetSet fresh = offsets - painted; const OffsetSpan& span : fresh.spans()) {
-            ranges.push_back({fate, span, label});
+            ranges.push_back({fate, span, label, isExact});
         }
         painted = painted | offsets;
     };
     for (const FatedRecords& each : records.fates) {
         if (each.fate != RecordFate::Lacked) {
-            add(each.fate, offsetsOnLane(each, lane), lookOfFate(each.fate).label);
+            add(each.fate, offsetsOnLane(each, lane), lookOfFate(each.fate).label,
+                each.isExact && each.count >= each.offsets.size());
         }
     }
 
     // What this replica lacks is painted even if the table has those offsets under a worse fate on another one.
+    const bool isExact = std::ranges::all_of(records.lanes, [](const ReplicaLane& each) {
+        return each.account.onlyRecords ||
+               (each.account.count(OffsetState::Readable) == 0 && each.account.count(OffsetState::Present) == 0);
+    });
     const OffsetSet damaged = damagedOffsets(lane.account);
     add(RecordFate::Lacked, commonOffsets(damaged, offsetsIn(lane.account, OffsetState::Corrupt)),
-        lookOfFate(RecordFate::Corrupt).label);
-    add(RecordFate::Lacked, damaged, lookOfFate(RecordFate::Lacked).label);
+        lookOfFate(RecordFate::Corrupt).label, isExact);
+    add(RecordFate::Lacked, damaged, lookOfFate(RecordFate::Lacked).label, isExact);
     return ranges;
 }
 
@@ -230,7 +238,7 @@ private:
         }
         for (const PaintedRange& range : ranges) {
             if (!zoomed.contains(range.offsets.from) && !labelInside(range, scale_)) {
-                labelBeside(scale_.extentOf(range.offsets), said(range.label, arg::count(range.offsets.size())));
+                labelBeside(scale_.extentOf(range.offsets), said(range.label, range.count()));
             }
         }
         labelUnindexed(lane);
@@ -300,7 +308,7 @@ private:
     bool labelInside(const PaintedRange& range, const OffsetScale& scale)
     {
         const FateLook& look = lookOfFate(range.fate);
-        const std::string words = said(range.label, arg::count(range.offsets.size()));
+        const std::string words = said(range.label, range.count());
         const Extent box = scale.extentOf(range.offsets);
         const double middle = (box.left + box.right) / 2;
         const double half = widthOf(words) / 2;
@@ -378,7 +386,7 @@ private:
         paintRanges(ranges, near);
         for (const PaintedRange& range : ranges) {
             if (!labelInside(range, near)) {
-                labelInside({range.fate, range.offsets, "%1"}, near);
+                labelInside({range.fate, range.offsets, "%1", range.isExact}, near);
             }
         }
         top_ += barHeight_;

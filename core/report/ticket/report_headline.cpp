@@ -46,10 +46,12 @@ void addHeadlineOfProblem(FrontPage& page, const Assessment& assessment)
     const Loss& loss = assessment.verdict.loss;
     const Loss lacked = lackedByReplicas(assessment);
     const Text lost = lostTotalSentence(loss, assessment.accounts);
-    // A title takes the unclean shutdown for granted, even for a broker that still runs.
-    const bool dependsOnShutdown =
-        std::ranges::count(loss.partitions, PartitionLoss::Cause::UncleanRecovery, &PartitionLoss::cause) > 0;
-    const Text discard = countsDiscard && !dependsOnShutdown ? page.headline : discardSentence(loss);
+
+    // A title about an election says whose start discards the records. One about log recovery can have a second figure,
+    // and takes the unclean shutdown for granted even if the broker still runs.
+    const bool isOfElection = countsDiscard && discardedByElection(at(first.first.cause)) > 0;
+    const Text total = discardSentence(loss);
+    const Text discard = isOfElection || (countsDiscard && total.empty()) ? page.headline : total;
     const bool discardLeads = lost.empty() || loss.total(&PartitionLoss::discarded) > lost.count.value();
     Text figure = discardLeads ? discard : lost;
     if (const Text& other = discardLeads ? lost : discard; !other.empty()) {
