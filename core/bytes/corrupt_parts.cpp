@@ -127,7 +127,7 @@ private:
             found_.push_back({.kind = PartKind::Zeros,
                               .bytes = withoutZerosOfNeighbours(span),
                               .mayBeCompacted = range_.isCompacted});
-            span = damage.next(span.to);
+            span = span.to < range_.bytes.to ? damage.next(span.to) : ByteSpan();
         }
     }
 
