@@ -476,7 +476,10 @@ private:
             reasons = {deciding.explainedBy->sentence};
         } else if (deciding.outcome.state == LineOutcome::State::NotSent) {
             answer.kind = AnswerKind::NotSent;
-            answer.verdict = sentence(CORE_TEXT("core", "The files that would tell were not sent."));
+            answer.verdict = sentence(
+                answer.incident
+                    ? CORE_TEXT("core", "Treat this as a current problem. The files that would tell were not sent.")
+                    : CORE_TEXT("core", "The files that would tell were not sent."));
             answer.request = requestFor(deciding, answer.partitions);
             reasons = deciding.outcome.reasons;
         } else if (deciding.outcome.isOver() && !answer.incident) {
@@ -540,7 +543,12 @@ private:
         }
 
         std::vector<Text> reasons = {meaningOf(match), detailOf(match, match.last)};
-        if (match.role != MessageRole::Past) {
+        if (isHarmless && std::ranges::any_of(assessment_.findings, isProblem)) {
+            // The line's general advice could contradict the steps, which may keep the brokers stopped.
+            reasons.push_back(sentence(CORE_TEXT(
+                "core",
+                "It needs no step of its own. If it is still logged after the problems are fixed, check again.")));
+        } else if (match.role != MessageRole::Past) {
             reasons.push_back(adviceFor(line));
         } else if (!isHarmless) {
             reasons.push_back(

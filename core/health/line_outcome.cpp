@@ -440,9 +440,9 @@ LineOutcome LineJudge::outcomeOfCorruptBytes(const LoggedLine& line) const
     if (!areBytesSound(line) || (!isOwn && line.match.persists)) {
         return withDoubtAboutFiles(unlessFilesAreMissing(line, LineState::Open), line, case_);
     }
-    const Text sound = sentence(
-        isOwn ? CORE_TEXT("core", "The check has read these files since, and they are valid now.")
-              : CORE_TEXT("core", "The check has read these records on every replica since, and they are valid now."));
+    const Text sound =
+        sentence(isOwn ? CORE_TEXT("core", "The check has read these files since, and they are valid now.")
+                       : CORE_TEXT("core", "The check has read every replica since, and found no corrupt data there."));
     return {.state = LineState::Over, .endsAlarm = true, .reasons = {pastErrorSentence(*line.match.message), sound}};
 }
 

@@ -34807,6 +34807,7 @@ Uses Qt %1.</source>
     <name>ui::StartMatrixModel</name>
     <message>
         <source>%1 – %2</source>
+        <extracomment>a range of releases, the older one first</extracomment>
         <translation>%1 – %2</translation>
     </message>
     <message>

@@ -299,6 +299,7 @@ private Q_SLOTS:
             checkedJson({ticketFile("no-request", "first.tgz"), ticketFile("no-request", "pasted.txt")});
         QCOMPARE(answersIn(result), "not-sent crc-mismatch");
         QCOMPARE(worstSeverityIn(result), "wrong");
+        QVERIFY(result.at("answers").dump().find("Treat this as a current problem") != std::string::npos);
         const std::string call = result.at("requests").at(0).at("command");
         QVERIFY(call.find(" payments-0") != std::string::npos);
         QCOMPARE(result.at("answers").at(0).at("requests").at(0).at("command"), call);

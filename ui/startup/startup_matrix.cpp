@@ -125,8 +125,8 @@ QModelIndex StartMatrixModel::chosen() const
 QString StartMatrixModel::releasesOf(const Row& row) const
 {
     const QString newest = QString::fromStdString(core::releaseLines()[row.first]);
-    //: a range of releases, the older one first
     const QString oldest = QString::fromStdString(core::releaseLines()[row.last]);
+    //: a range of releases, the older one first
     return row.first == row.last ? newest : tr("%1 – %2").arg(oldest, newest);
 }
 

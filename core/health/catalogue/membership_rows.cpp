@@ -10,15 +10,16 @@ namespace core {
 namespace {
 
 constexpr StepSpec kHoldNodeWithWrongId{
-    .text = CORE_TEXT("core", "Stop {nodes}, and do not start any node yet. With the right cluster ID, a "
-                              "node that lacks its records can be elected and erase them on the other replicas."),
+    .text =
+        CORE_TEXT("core", "Stop {nodes} if still running, and do not start any node yet. With the right cluster ID, a "
+                          "node that lacks its records can be elected and erase them on the other replicas."),
     .kind = StepSpec::Hold};
 // A step that names {placeholders} is only given for log dirs in archives.
 constexpr StepSpec kFillInPathsOnHost{CORE_TEXT(
     "core",
     "In the next command, replace each placeholder with the path of that log directory on its host: {placeholders}.")};
 constexpr StepSpec kPackAwayWrongFormat = replacingLogDir(
-    {CORE_TEXT("core", "On {nodes}, move the files of the wrong format into a backup. They hold no partitions."),
+    {CORE_TEXT("core", "On {nodes}, move the files with the wrong cluster ID into a backup. They hold no partitions."),
      "{change}"});
 constexpr const char* kFormatWithRightId =
     CORE_TEXT("core", "Format {nodes} again with the cluster's ID, using each node's own settings. If a container or "
