@@ -323,7 +323,9 @@ bool makeSteps(Assessment& assessment, const CaseFacts& facts, const AssessOptio
 Text noteOnChangedCopy(const Case& subject, const Assessment& assessment)
 {
     for (const Step& step : assessment.steps) {
-        if (step.command.empty() || (step.repair == nullptr && !step.changesLogDir)) {
+        // Kafka's tools find the log directories through the broker's settings, and so never change a copy.
+        const bool runsKafkaTool = step.command.starts_with("kafka-");
+        if (step.command.empty() || runsKafkaTool || (step.repair == nullptr && !step.changesLogDir)) {
             continue;
         }
         const std::size_t logDir = assessment.findings[assessment.incidents[step.incidents.front()].first.fix].logDir;
@@ -337,6 +339,30 @@ Text noteOnChangedCopy(const Case& subject, const Assessment& assessment)
         }
     }
     return {};
+}
+
+/// Advice for a running cluster has no step that starts it. If all brokers are stopped, its first command says so.
+void mentionStoppedBrokers(Assessment& assessment, const Case& subject)
+{
+    const auto isStopped = [](const Broker& broker) { return broker.source == BrokerSource::Stopped; };
+    const auto decidesOnStart = [](const Step& step) { return step.startsBroker || step.kind != StepSpec::Own; };
+    const auto connects = [](const Step& step) { return step.command.find("--bootstrap-server") != std::string::npos; };
+    const auto first = std::ranges::find_if(assessment.steps, connects);
+    const bool isClusterDown = subject.hasData() && std::ranges::all_of(subject.brokers(), isStopped);
+    const auto risksRecords = [](const Finding& finding) { return isAtLeast(finding.severity, Severity::Loss); };
+    const bool mayStart = std::ranges::none_of(assessment.steps, decidesOnStart) &&
+                          std::ranges::none_of(assessment.findings, risksRecords);
+    if (!isClusterDown || !mayStart || first == assessment.steps.end()) {
+        return;
+    }
+
+    const Text plain = first->text;
+    first->text = sentence(CORE_TEXT("core", "%1 If no broker is running, start one first."), {arg::text(plain)});
+    for (const std::size_t incident : first->incidents) {
+        for (Step& step : assessment.incidents[incident].steps) {
+            step.text = step.text == plain ? first->text : step.text;
+        }
+    }
 }
 
 /// Says what else could be checked, if the case has no data files, or neither a problem nor a server log.
@@ -376,6 +402,7 @@ void advise(const Case& subject, const AssessOptions& options, Assessment& asses
         assessment.onlyCopyNote = noteOnChangedCopy(subject, assessment);
     }
 
+    mentionStoppedBrokers(assessment, subject);
     if (std::ranges::any_of(assessment.findings, &Finding::copyExplains)) {
         askForSource(assessment, brokerNamerOf(subject));
     }

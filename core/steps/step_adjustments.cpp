@@ -169,8 +169,8 @@ void postponeToNextCheck(const IncidentFacts& incident, std::vector<Step>& steps
     const bool worksOnFiles = stopsBroker(steps);
     if (worksOnFiles || incident.isOnBrokerWithManualChange()) {
         const Text text =
-            sentence(CORE_TEXT("core", "Once you have changed the files by hand, the next check gives the steps for "
-                                       "the remaining problems. Do not start a broker before that check."));
+            sentence(CORE_TEXT("core", "Do not start a broker yet. These steps fix only some of the problems, and the "
+                                       "check after them gives the steps for the others."));
         steps = {Step{.text = text, .kind = StepSpec::Hold}};
     }
 }

@@ -278,7 +278,13 @@ std::vector<Step> give::acceptLoss(const IncidentFacts& incident)
                                ? CORE_TEXT("core", "The replication factor is 1, so only a backup can bring these "
                                                    "records back. The broker can run without them.")
                                : kNoOtherReplica);
-    if (fixes.size() < incident.occurrences().size()) { // it is not true of the incident's other partitions
+    // The reason is not true of other partitions, whose steps stand in the same list.
+    const auto isOtherLoss = [&partitions](const Finding& finding) {
+        return finding.severity == Severity::Loss && finding.has(Trait::Replicas) &&
+               !partitions.contains(lastName(finding.partition()));
+    };
+    if (fixes.size() < incident.occurrences().size() ||
+        std::ranges::any_of(incident.ofCase().assessment().findings, isOtherLoss)) {
         reason = sentence(CORE_TEXT("core", "%1: %2"), {names, arg::text(reason)});
     }
 

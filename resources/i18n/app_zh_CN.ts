@@ -25820,10 +25820,6 @@
         <translation>暂时不要启动任何 broker，因为完成这些修复后，模拟启动仍然丢失了消息。%1</translation>
     </message>
     <message>
-        <source>Once you have changed the files by hand, the next check gives the steps for the remaining problems. Do not start a broker before that check.</source>
-        <translation>手动更改文件之后，下一次检查会给出其余问题的处理步骤。在那次检查之前不要启动任何 broker。</translation>
-    </message>
-    <message>
         <source>Once the disk has room, the next check gives the steps for the remaining problems. Do not start a broker before that check.</source>
         <translation>磁盘腾出空间后，下一次检查会给出其余问题的处理步骤。在那次检查之前不要启动任何 broker。</translation>
     </message>
@@ -28558,6 +28554,14 @@
     <message>
         <source>The check has read every replica since, and found no corrupt data there.</source>
         <translation>本次检查已在那之后读取了每个副本，该处没有损坏的数据。</translation>
+    </message>
+    <message>
+        <source>%1 If no broker is running, start one first.</source>
+        <translation>%1如果没有正在运行的 broker，请先启动一个。</translation>
+    </message>
+    <message>
+        <source>Do not start a broker yet. These steps fix only some of the problems, and the check after them gives the steps for the others.</source>
+        <translation>暂时不要启动任何 broker。这些步骤只解决部分问题，完成后的检查会给出其余问题的处理步骤。</translation>
     </message>
 </context>
 <context>

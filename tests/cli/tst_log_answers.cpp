@@ -305,6 +305,13 @@ private Q_SLOTS:
         QCOMPARE(result.at("answers").at(0).at("requests").at(0).at("command"), call);
     }
 
+    void formattingIsNotSaidToChangeOnlyACopy()
+    {
+        const std::string out = test::runCli({"check", ticketFile("empty-disk-count", "")}).out;
+        QVERIFY2(out.find("kafka-storage.sh format") != std::string::npos, out.c_str());
+        QVERIFY2(out.find("only this copy") == std::string::npos, out.c_str());
+    }
+
     void aFailureIsOverAfterALaterStartup_data()
     {
         QTest::addColumn<QString>("name");

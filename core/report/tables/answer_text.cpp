@@ -938,7 +938,8 @@ private:
     {
         Paragraphs out{{}}; // starts with a blank line
         addFinalCheck(out);
-        if (!assessment_.onlyCopyNote.empty() && !steps_.empty()) {
+        const bool printsCommand = !std::ranges::all_of(steps_, [](const Step& step) { return step.command.empty(); });
+        if (!assessment_.onlyCopyNote.empty() && printsCommand) {
             out.push_back({say(assessment_.onlyCopyNote), Tone::Warning});
         }
         if (question_ == nullptr) { // it would call offsets missing that a copy has only missed
