@@ -196,7 +196,9 @@ private Q_SLOTS:
                 QTest::keyClick(&bench.window(), key, Qt::ControlModifier);
                 QCOMPARE(bench.workspace().page(), to);
                 QTRY_VERIFY(qobject_cast<QLineEdit*>(QApplication::focusWidget()) != nullptr);
-                QVERIFY(bench.workspace().view(to)->isAncestorOf(QApplication::focusWidget()));
+                const QWidget* const holder = to == u"log" ? bench.workspace().findChild<QWidget*>(u"log.filterBar"_s)
+                                                           : bench.workspace().view(to);
+                QVERIFY(holder->isAncestorOf(QApplication::focusWidget()));
             }
         }
     }
