@@ -9,6 +9,7 @@
 #include <QTest>
 
 #include <filesystem>
+#include <map>
 #include <set>
 
 #include "app/cli/cli.h"
@@ -129,6 +130,40 @@ QString consoleOutput(const QString& line, const QString& home, FileTimes& times
     return QString::fromStdString(shown)
         .replace(home, u"/home/you"_s)
         .replace(QRegularExpression(u"\\d{8}T\\d{6}\\.\\d+Z-[0-9a-f-]+"_s), u"TIME-ID"_s);
+}
+
+/// Such as "`--limit N`, `-n`".
+QString formsOf(const app::OptionSpec& option)
+{
+    const QString longForm = u"--%1 %2"_s.arg(QString::fromUtf8(option.name), QString::fromUtf8(option.value));
+    const QString letter = QString::fromUtf8(option.letter);
+    return u"`%1`"_s.arg(longForm.trimmed()) + (letter.isEmpty() ? QString() : u", `-%1`"_s.arg(letter));
+}
+
+/// The options of each command, and then their meanings. Most options are shared, so each meaning is given once.
+QString optionReference()
+{
+    using CommandsByMeaning = std::map<QString, QStringList>;
+    std::map<QString, CommandsByMeaning> options;
+    QString text = u"\n### By command\n\n"_s;
+    for (const app::CommandSpec& command : app::commandSpecs()) {
+        QStringList names;
+        for (const app::OptionSpec& option : command.options) {
+            names << u"`--%1`"_s.arg(QString::fromUtf8(option.name));
+            options[formsOf(option)][QString::fromUtf8(option.help)] << QString::fromUtf8(command.name);
+        }
+        text += u"- **%1**: %2\n"_s.arg(QString::fromUtf8(command.name), names.join(u", "));
+    }
+
+    constexpr qsizetype kMostNamedCommands = 8;
+    text += u"\n### From A to Z\n\n| Option | Commands | Meaning |\n|---|---|---|\n"_s;
+    for (const auto& [forms, meanings] : options) {
+        for (const auto& [meaning, commands] : meanings) {
+            const QString takenBy = commands.size() > kMostNamedCommands ? u"Many"_s : commands.join(u", ");
+            text += u"| %1 | %2 | %3 |\n"_s.arg(forms, takenBy, meaning);
+        }
+    }
+    return text;
 }
 
 } // namespace
@@ -280,6 +315,12 @@ private Q_SLOTS:
             const QString stored = sourceText(std::string("resources/docs/") + page.name + ".md");
             expectPage(page.name, QString::fromStdString(core::withStoredReference(stored.toStdString())));
         }
+    }
+
+    void allOptionsAreListed()
+    {
+        const QString heading = u"## 6 All options\n"_s;
+        expectPage("cli", sourceText("resources/docs/cli.md").section(heading, 0, 0) + heading + optionReference());
     }
 
     void consoleBlocksShowRealOutput()
