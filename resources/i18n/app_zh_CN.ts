@@ -28135,12 +28135,6 @@
         <source>Copy %1 from %2 to %3, where user %4 must be able to read it.</source>
         <translation>将 %1 从 %2 复制到 %3，并确保用户 %4 可以读取。</translation>
     </message>
-    <message numerus="yes">
-        <source>Export the %n records that are readable, but unverified.</source>
-        <translation>
-            <numerusform>导出 %n 条可读但未经校验的消息。</numerusform>
-        </translation>
-    </message>
     <message>
         <source>Send us the plan that this command prints. It changes nothing. The repair can lose records, and could not be simulated.</source>
         <translation>把此命令输出的计划发给我们。此命令不做任何更改。该修复可能丢失消息，且未能模拟。</translation>
@@ -28496,10 +28490,6 @@
         <translation>可恢复服务</translation>
     </message>
     <message>
-        <source>Copy the static program seglens to %1, a new folder that user %2 owns, and make it executable. If that place is noexec, use another outside the log directories. If a command refuses, start nothing, and send us its output with the archive of the last step.</source>
-        <translation>将静态链接的 seglens 程序复制到新建的目录 %1（属主为用户 %2），并赋予执行权限。如果该位置以 noexec 挂载，请改用日志目录之外的其他位置。如果有命令拒绝执行，请勿启动任何节点，并把其输出和最后一步的归档发给我们。</translation>
-    </message>
-    <message>
         <source>Unreadable, but correctable</source>
         <translation>无法读取，但可纠正</translation>
     </message>
@@ -28562,6 +28552,28 @@
     <message>
         <source>Do not start a broker yet. These steps fix only some of the problems, and the check after them gives the steps for the others.</source>
         <translation>暂时不要启动任何 broker。这些步骤只解决部分问题，完成后的检查会给出其余问题的处理步骤。</translation>
+    </message>
+    <message>
+        <source>The check needs {files}, because that segment has no .index file on the broker, so the next startup runs log recovery on it.</source>
+        <translation>检查需要 {files}，因为该日志段在 broker 上没有 .index 文件，下次启动会对它执行日志恢复。</translation>
+    </message>
+    <message>
+        <source>No problems found in the partitions that were read (%1).</source>
+        <translation>已读取的分区（%1）中未发现问题。</translation>
+    </message>
+    <message>
+        <source>Copy the static program seglens into a new folder, %1, that user %2 owns, and make it executable. If that place is noexec, use another outside the log directories. If a command refuses, start nothing, and send us its output with the archive of the last step.</source>
+        <translation>将静态链接的 seglens 程序复制到新建的目录 %1（属主为用户 %2），并赋予执行权限。如果该位置以 noexec 挂载，请改用日志目录之外的其他位置。如果有命令拒绝执行，请勿启动任何节点，并把其输出和最后一步的归档发给我们。</translation>
+    </message>
+    <message numerus="yes">
+        <source>Export the %n records that are readable, but unverified. A warning about corrupt data is expected.</source>
+        <translation>
+            <numerusform>导出 %n 条可读但未经校验的消息。出现数据损坏的警告属于正常现象。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>If our answer has no steps, start the stopped brokers and send another.</source>
+        <translation>如果我们的答复中没有步骤，请启动已停止的 broker，然后再发一份。</translation>
     </message>
 </context>
 <context>

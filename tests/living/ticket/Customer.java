@@ -12,7 +12,7 @@ final class Customer {
     private static final String FIRST_CALL = Host.AS_BROKER + "sh -s -- /srv/server.properties /srv/logs < seglens-collect";
     private static final int EXIT_PROBLEMS = 1;
     private static final int EXIT_REFUSED = 4;
-    private static final Pattern COPY_PROGRAM = Pattern.compile("Copy the static program seglens to (/[\\w/-]+)");
+    private static final Pattern COPY_PROGRAM = Pattern.compile("Copy the static program seglens into a new folder, (/[\\w/-]+)");
     private static final Pattern COPY_ARCHIVE = Pattern.compile("Copy (\\S+\\.tgz) from (\\S+) to (/[\\w/-]+)");
     private static final Pattern BOUND = Pattern.compile("--only-offsets (\\S+)");
     private static final Pattern RANGE = Pattern.compile("(\\d+)-(\\d+)(?=,|$)");
@@ -60,7 +60,7 @@ final class Customer {
 
             Support.say("%s", step.text());
             for (String sentence : step.text().split("\\. ")) {
-                doByHand(sentence, hostsNamed(step.host()));
+                doByHand(sentence, hostsNamed(step.hosts()));
             }
             if (!step.command().isEmpty()) {
                 runCommandOf(step);
@@ -82,7 +82,8 @@ final class Customer {
         } else if (program.lookingAt()) {
             onlyOne(where).receive(installation.seglens(), program.group(1));
         } else if (archive.lookingAt()) {
-            Path file = onlyOne(hostsNamed(archive.group(2))).fromOutside(Host.HOME).resolve(archive.group(1));
+            Host source = onlyOne(hostsNamed(List.of(archive.group(2))));
+            Path file = source.fromOutside(Host.HOME).resolve(archive.group(1));
             onlyOne(where).receive(file, archive.group(3));
             newArchives(); // neither copy is for the engineer
         } else {
@@ -100,7 +101,7 @@ final class Customer {
         }
 
         Support.require(command.startsWith(Host.AS_BROKER), "this does not run as the broker's user: %s", command);
-        for (Host host : hostsNamed(step.host())) {
+        for (Host host : hostsNamed(step.hosts())) {
             if (command.contains("/seglens repair ")) {
                 repair(host, step);
             } else {
@@ -134,8 +135,8 @@ final class Customer {
     }
 
     /** A step without a host is for all. */
-    private List<Host> hostsNamed(String name) {
-        return hosts.stream().filter(host -> name.isEmpty() || host.name().equals(name)).toList();
+    private List<Host> hostsNamed(List<String> names) {
+        return hosts.stream().filter(host -> names.isEmpty() || names.contains(host.name())).toList();
     }
 
     private static Host onlyOne(List<Host> hosts) {

@@ -1,15 +1,15 @@
 import java.util.*;
 import java.util.regex.*;
 
-/** A numbered step of a report in Markdown. `host` and `command` are empty if it has none. */
-record PrintedStep(String host, String text, String command) {
+/** A numbered step of a report in Markdown. `hosts` and `command` are empty if it has none. */
+record PrintedStep(List<String> hosts, String text, String command) {
     private static final Pattern HOST = Pattern.compile("kafka-\\d");
     private static final Pattern NUMBERED = Pattern.compile("(?s)\\d+\\. (.*?)(?:\\n *```\\w*\\n(.*?)\\n *```.*)?");
 
     static List<PrintedStep> readAll(String report) {
         List<PrintedStep> steps = new ArrayList<>();
         boolean isInSteps = false;
-        String host = "";
+        List<String> hosts = List.of();
         // What belongs to a step is indented.
         for (String block : report.split("\\n+(?=\\S)")) {
             if (block.startsWith("## ")) {
@@ -18,10 +18,10 @@ record PrintedStep(String host, String text, String command) {
 
             Matcher step = NUMBERED.matcher(block);
             if (block.startsWith("#")) {
-                host = HOST.matcher(withoutMarkup(block)).results().map(MatchResult::group).findFirst().orElse("");
+                hosts = HOST.matcher(withoutMarkup(block)).results().map(MatchResult::group).toList();
             } else if (isInSteps && step.matches()) {
                 String command = Objects.requireNonNullElse(step.group(2), "").stripIndent();
-                steps.add(new PrintedStep(host, withoutMarkup(step.group(1)), command));
+                steps.add(new PrintedStep(hosts, withoutMarkup(step.group(1)), command));
             }
         }
         return steps;
