@@ -221,8 +221,16 @@ std::vector<ReportBlock> evidenceBlocks(const Report& report, const ReportIncide
         blocks.push_back(figureBlock(picture->figure, heading.text, language));
     }
 
+    // Below a picture, the sentence that page 1 has in its chain of causes is not said again.
+    std::vector<Text> texts = sentencesAbout(finding, picture, report.length);
+    const bool mayRepeatChain = picture != nullptr && incident.told.index == 0 && report.length != ReportLength::Full;
+    if (mayRepeatChain && texts.size() > 1 &&
+        std::ranges::count(causeChainOf(report, incident.told, /*hasLogLine=*/false).links, finding.sentence) > 0) {
+        std::erase(texts, finding.sentence);
+    }
+
     ReportBlock sentences;
-    for (const Text& text : sentencesAbout(finding, picture, report.length)) {
+    for (const Text& text : texts) {
         sentences.rows.push_back({language.text(text)});
     }
     blocks.push_back({.kind = ReportBlock::Kind::Paragraph,
