@@ -423,6 +423,9 @@ private:
         if (std::optional<Finding> request = requestForLogEnd(one, case_)) {
             take(std::move(*request));
         }
+        if (std::optional<Finding> request = requestForUnindexedSegment(one, case_)) {
+            take(std::move(*request));
+        }
         mayAdopt_ = mayAdopt_ || mayBeAdopted(one.files, case_.brokerOf(one.logDir));
 
         const CaseView& view = *logDir.viewOf(one.files.dir);

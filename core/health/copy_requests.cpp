@@ -1,9 +1,11 @@
 #include "core/health/copy_requests.h"
 
 #include <algorithm>
+#include <utility>
 
 #include "core/base/kafka_names.h"
 #include "core/case/case_evidence.h"
+#include "core/case/listed_files.h"
 #include "core/health/dirs/root_check.h"
 #include "core/offsets/copy_order.h"
 #include "core/offsets/partial_copy.h"
@@ -58,6 +60,35 @@ std::optional<Finding> requestForLogEnd(const PartitionChecked& checked, const C
     }
     note.variant("again");
     return std::move(note).finish();
+}
+
+std::optional<Finding> requestForUnindexedSegment(const PartitionChecked& checked, const Case& subject)
+{
+    // A running broker rolls, compacts and deletes segments between the listing and the copy.
+    const Broker& broker = subject.brokerOf(checked.logDir);
+    const PartitionDir& partition = checked.files;
+    const bool isAtRest = broker.manifest != nullptr &&
+                          broker.manifest->broker == CollectorManifest::BrokerState::Stopped && !broker.wasRunning();
+    if (!isAtRest || !partition.name || partition.name->state != PartitionDirState::Live) {
+        return std::nullopt;
+    }
+
+    // Of the small files, the list keeps only the number. If fewer are here, the index may just not have been sent.
+    const PartitionOnBroker* const listed = listedPartition(subject, checked.logDir, partition.dir);
+    const auto isSmall = [](const NamedFile& file) { return file.name.kind != FileKind::Log; };
+    if (listed == nullptr || std::cmp_less(std::ranges::count_if(partition.files, isSmall), listed->otherFiles)) {
+        return std::nullopt;
+    }
+
+    for (const Segment& segment : unsentSegments(subject, checked.logDir, partition)) {
+        if (!segment.index && segment.log.size > 0) {
+            FindingDraft note = draftOfLogDir("segments-needed", Severity::Info, partition.dir, {});
+            note.logDir = static_cast<std::uint32_t>(checked.logDir);
+            note.variant("no-index").fact("files", segment.log.name).segment = segment.base;
+            return std::move(note).finish();
+        }
+    }
+    return std::nullopt;
 }
 
 } // namespace core

@@ -1,7 +1,7 @@
 // A request is for records that a customer may not want to send, so it asks for as little as settles the answer:
 //   - the segments that a `segments-needed` finding names, or its whole partition if it names none,
 //   - the segments or partitions that a logged error is about,
-//   - the whole partition if it has a problem, because a repair needs all of it,
+//   - the whole partition if it has a problem, also one that is only logged, because a repair needs all of it,
 //   - the other replicas too if records are at stake, because only they can show whether those are lost,
 //   - the metadata log if a logged error is about it, or if the answer depends on a partition's replicas or settings.
 //     It can hold credentials, so in the second case only one node of a cluster is asked.
@@ -29,6 +29,7 @@ namespace {
 constexpr std::size_t kMostRequestedPartitions = 20;
 
 constexpr FindingSet kAsksForSegments{.ids = "segments-needed"};
+constexpr FindingSet kCorruptRecords{.traits = Trait::CorruptLog};
 
 /// What is wanted of one broker.
 struct WantedFiles {
@@ -62,6 +63,21 @@ bool isAboutMetadataLog(const LogMatch& match)
     };
     return std::ranges::count(match.places, kClusterMetadataDir, &LogPlace::dir) > 0 ||
            std::ranges::any_of(allChecks(), isOfKraft);
+}
+
+/// The known message of a logged problem that damaged files can cause. Null for any other finding.
+const LogMessage* messageOfLoggedDamage(const Finding& finding)
+{
+    if (!finding.has(Trait::Logged) || !isProblem(finding)) {
+        return nullptr;
+    }
+    const std::optional<TextArg> id = finding.evidence.find("message");
+    for (const LogMessage* const message : logMessages()) {
+        if (id && message->id == id->text && !message->findings.empty()) {
+            return message;
+        }
+    }
+    return nullptr;
 }
 
 /// "broker 2 (kafka-2.example.com)", as far as that is known.
@@ -143,6 +159,23 @@ public:
             addForProblem(finding, dir);
         } else if (finding.has(Trait::Unsettled) && finding.has(Trait::OffsetGap)) {
             addMetadataOfCluster(finding.logDir, dir); // it says whether the topic is compacted
+        }
+    }
+
+    /// The segment alone would only confirm the error, and its repair would take another mail.
+    void addForRepairOf(const LogMessage& message, std::span<const UnsentPlace> ofLines)
+    {
+        const bool areRecordsAtStake = std::ranges::any_of(allChecks(), [&message](const CheckInfo& check) {
+            return message.findings.contains(check.id) && kCorruptRecords.contains(check.id);
+        });
+        for (const UnsentPlace& place : ofLines) {
+            if (!place.segment) {
+                continue;
+            }
+            addIfNotSent(place.logDir, place.dir);
+            if (areRecordsAtStake) {
+                addOtherReplicas(place.logDir, place.dir);
+            }
         }
     }
 
@@ -244,11 +277,16 @@ private:
 
         const bool areRecordsAtStake = isAtLeast(finding.severity, Severity::Loss);
         if (areRecordsAtStake) {
-            for (const std::size_t peer : case_.brokerOf(finding.logDir).peerLogDirs) {
-                addIfNotSent(peer, dir);
-            }
-            addMetadataOfCluster(finding.logDir, dir); // it says which brokers have a replica
+            addOtherReplicas(finding.logDir, dir);
         }
+    }
+
+    void addOtherReplicas(std::size_t logDir, const std::string& dir)
+    {
+        for (const std::size_t peer : case_.brokerOf(logDir).peerLogDirs) {
+            addIfNotSent(peer, dir);
+        }
+        addMetadataOfCluster(logDir, dir); // it says which brokers have a replica
     }
 
     void addIfNotSent(std::size_t logDir, const std::string& dir)
@@ -295,6 +333,9 @@ std::vector<Step> requestsFor(const Case& subject, std::span<const Finding> find
     for (const Finding& finding : findings) {
         if (finding.logDir < subject.logDirs().size()) {
             requests.add(finding);
+        }
+        if (const LogMessage* const message = ofLines.empty() ? nullptr : messageOfLoggedDamage(finding)) {
+            requests.addForRepairOf(*message, ofLines);
         }
     }
     return requests.steps();

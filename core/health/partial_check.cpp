@@ -240,6 +240,9 @@ void reportNeededSegments(const PartitionDir& partition, const GapCauses& known,
             files += " … " + segmentFileName(*bases.rbegin(), ".log");
             finding.places.clear();
         }
+        if (why == "index") { // the fault is certain, and its repair is simulated on all segments
+            finding.places.clear();
+        }
         finding.fact("files", std::move(files)).variant(why).segment = *bases.begin();
         sink(std::move(finding).finish());
     }

@@ -252,10 +252,11 @@ private:
         }
 
         const Text text = sentence(
-            CORE_TEXT("core",
-                      "Copy the static program seglens to %1, a new folder that user %2 owns, and make it executable. "
-                      "If that place is noexec, use another outside the log directories. If a command refuses, start "
-                      "nothing, and send us its output with the archive of the last step."),
+            CORE_TEXT(
+                "core",
+                "Copy the static program seglens into a new folder, %1, that user %2 owns, and make it executable. "
+                "If that place is noexec, use another outside the log directories. If a command refuses, start "
+                "nothing, and send us its output with the archive of the last step."),
             {arg::path(workFolderOnHost(origin)), arg::path(userOnHost(origin))});
         Step* const previous = place == steps_.begin() ? nullptr : &*std::prev(place);
         if (previous != nullptr && previous->kind == StepSpec::Stop && previous->hostOfBroker == broker) {

@@ -379,10 +379,12 @@ private:
                 fmt::format("seglens records {} --filter corrupt --from {} --to {} --payload base64 --jsonl > {}",
                             shellWord(joinPath(logDirOnHost(origin_, logDir), dir)), first,
                             readable.offsets.to.value - 1, shellPath(fmt::format("{}-{}.jsonl", dir, first)));
-            const Text text{{CORE_TEXT_N("core", "Export the %n records that are readable, but unverified."),
-                             "Export the %n record that is readable, but unverified."},
-                            {},
-                            readable.records};
+            const Text text{
+                {CORE_TEXT_N("core", "Export the %n records that are readable, but unverified. A warning about corrupt "
+                                     "data is expected."),
+                 "Export the %n record that is readable, but unverified. A warning about corrupt data is expected."},
+                {},
+                readable.records};
             steps.push_back(stepOn(index_, StepSpec::Export, text, seglensOnHost(origin_, command)));
         }
     }

@@ -292,6 +292,12 @@ std::vector<Step> give::acceptLoss(const IncidentFacts& incident)
         return stepsToAcceptLossOnHosts(incident, partitions, reason);
     }
 
+    // No repair is simulated behind such a problem, so the loss could not be bounded. Its steps are written for the
+    // files at hand even in a report, whose reader would run the command on the broker.
+    if (incident.waitsForFirstProblem() && !incident.fix().has(Trait::ComesFirst)) {
+        return give::fixFirstProblem(incident);
+    }
+
     // The command is only mentioned, and is not one to run, because the user must look for a backup first.
     const std::optional<std::string> command = commandToAcceptLoss(incident, partitions);
     if (!command) {

@@ -224,7 +224,8 @@ private Q_SLOTS:
         const std::string call = fmt::format("{} {}", kCall, kSegment);
         for (const std::string& archive :
              {collected("first", savedFolder("data", healthy_), kCall), archiveWithout("*.log")}) {
-            QCOMPARE(callsIn(checked({archive, log})), call);
+            // `check` asks for all that a repair needs, and `explain` only for what answers the line.
+            QCOMPARE(callsIn(checked({archive, log})), fmt::format("{} orders-0", kCallWithMetadata));
             QVERIFY(!test::mentions(test::runCli({"check", archive, log}).out, "no damage"));
 
             const test::Json place = test::runCli({"explain", log, archive, "--json"}).json()["places"][0];
@@ -242,7 +243,8 @@ private Q_SLOTS:
         const std::string data = at("data");
         test::copyTree(test::sourceDir() + "/resources/demo", data);
         const std::string first = collected("1", data, kCallWithMetadata);
-        const std::string second = collected("2", data, callsIn(checked({first})));
+        QCOMPARE(callsIn(checked({first})), fmt::format("{} orders-0", kCall));
+        const std::string second = collected("2", data, fmt::format("{} orders-0/00000000000000001700.log", kCall));
         QCOMPARE(callsIn(checked({second})), fmt::format("{} orders-0", kCall));
 
         fs::create_directory(at("ticket"));

@@ -72,6 +72,8 @@ class TestOriginSteps : public QObject {
         return test::StepBench::run("check --json " + paths).json().at("steps");
     }
 
+    static std::string reportOn(const std::string& paths) { return test::StepBench::run("report -o - " + paths).out; }
+
     static std::string commandsOf(const Json& steps)
     {
         std::string commands;
@@ -136,6 +138,8 @@ private Q_SLOTS:
         QVERIFY(!fs::exists("injected"));
         QCOMPARE(shell("test $(grep -c '\"offset\":142' payments-0-14235.jsonl) = 22"), 0);
         QCOMPARE(test::StepBench::run("check tmp").exitCode, 0);
+        QVERIFY(contains(steps[2]["text"], "warning"));
+        QVERIFY(contains(reportOn("tmp"), "**No problems found in the partitions that were read (payments-0). 45 "));
     }
 
     void newDamageMakesTheRepairRefuse()
@@ -158,6 +162,56 @@ private Q_SLOTS:
         QCOMPARE(follow(steps), "");
         QCOMPARE(shell("mv tmp/*.tgz second.tgz"), 0);
         QVERIFY(contains(commandsOf(stepsOf("first.tgz second.tgz")), "--only-offsets 14235-14279"));
+    }
+
+    void oneRequestBringsAllThatTheRepairNeeds()
+    {
+        const std::string ticket = test::fixture("ticket/no-request") + "/no-request/";
+        const Json steps = stepsOf(ticket + "first.tgz " + ticket + "pasted.txt");
+        QCOMPARE(test::stepKinds(steps), "fetch");
+        QVERIFY2(contains(commandsOf(steps), " -m ") && contains(commandsOf(steps), " payments-0 <"),
+                 steps.dump().c_str());
+    }
+
+    void aListedSegmentWithoutIndexIsAskedFor()
+    {
+        const std::string index = "cut-0/00000000000000000000.index";
+        setUpHealthyHost();
+        collect("host", "-o sound.tgz", "");
+        QCOMPARE(shell("mkdir sent && tar -xf sound.tgz -C sent --exclude " + index), 0);
+        QVERIFY(!contains(reportOn("sent"), "no .index file"));
+        QVERIFY(contains(reportOn("sound.tgz"), "**Not fully checked"));
+
+        QVERIFY(fs::remove("host/data/" + index));
+        collect("host", "-o first.tgz", "tx-0");
+        const std::string report = reportOn("first.tgz");
+        QVERIFY2(contains(report, "no .index file") && contains(report, " cut-0 <"), report.c_str());
+        QVERIFY(contains(report, "**Not fully checked"));
+        QVERIFY(contains(report, "send us its archive") && !contains(report, "Ask for"));
+
+        QCOMPARE(shell("mkdir live && tar -xf first.tgz -C live --exclude .kafka_cleanshutdown && "
+                       "sed -i 's/^broker: .*/broker: running/' live/manifest.txt"),
+                 0);
+        const std::string ofLiveCopy = reportOn("live");
+        QVERIFY2(contains(ofLiveCopy, "while running") && !contains(ofLiveCopy, "no .index file"), ofLiveCopy.c_str());
+    }
+
+    void aRunningBrokerDiscardsOnlyAfterACrash()
+    {
+        QCOMPARE(shell("tar -xf " + core::shellWord(test::sourceDir() + "/resources/cases/ticket.tar.zst")), 0);
+        QVERIFY(contains(test::StepBench::run("check ticket/second.tgz").out,
+                         "After an unclean shutdown, log recovery can discard 1,640"));
+        QVERIFY(contains(test::StepBench::run("check ticket/second.tgz --source crashed").out,
+                         "The next startup discards 1,640"));
+    }
+
+    // The metadata log must be copied between hosts, so these steps are for the files at hand.
+    void stepsForTheFilesAtHandAcceptNoUnboundedLoss()
+    {
+        test::copyTree(test::fixture("ticket/controllers-from-snapshot"), "sent");
+        QCOMPARE(shell("find sent -path '*/orders-0/00000000000000000000.log' -delete"), 0);
+        const std::string report = reportOn("sent");
+        QVERIFY2(contains(report, "only this copy") && !contains(report, "--accept-loss"), report.c_str());
     }
 
     void recordsTravelAsAnArchive()

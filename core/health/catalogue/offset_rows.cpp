@@ -343,7 +343,10 @@ const CheckRow kOffsetRows[] = {
                "core",
                "The replicas of {dir} differ in size ({smaller} and {larger} bytes), starting with segment {from}.")},
            .fix = {.how = CORE_TEXT("core", "Ask for this partition from each broker, and check the copies "
-                                            "together before you start any stopped broker.")}}}},
+                                            "together before you start any stopped broker.")}},
+          {.variant = "no-index",
+           .message = {CORE_TEXT("core", "The check needs {files}, because that segment has no .index file on the "
+                                         "broker, so the next startup runs log recovery on it.")}}}},
     {.info = {"files-not-sent", Depth::Glance, CORE_TEXT("core", "A file type was not included"),
               CORE_TEXT(
                   "core",

@@ -7,7 +7,10 @@
 
 #include <algorithm>
 
+#include "core/base/kafka_names.h"
 #include "core/base/whole_name.h"
+#include "core/case/origin_commands.h"
+#include "core/health/catalogue/finding_sets.h"
 #include "core/health/first_minutes.h"
 #include "core/health/loss_words.h"
 #include "core/health/replicas/replica_phrases.h"
@@ -18,6 +21,7 @@
 #include "core/report/ticket/report_question.h"
 #include "core/report/ticket/report_records.h"
 #include "core/report/ticket/report_story.h"
+#include "core/server_log/quote_text.h"
 
 namespace core {
 
@@ -137,6 +141,61 @@ void addProblemsOfCase(FrontPage& page, const Report& report)
     }
 }
 
+/// `check` tells its user what to ask for, but the reader of a report is the one who is asked.
+std::vector<Step> addressedToReader(std::vector<Step> requests)
+{
+    PlaceholderLegend legend;
+    for (Step& request : requests) {
+        Text text = sentence(CORE_TEXT("core", "Run the collector, and send us its archive."));
+        if (request.command.find(" -m ") != std::string::npos) {
+            text = sentencesAsOneText({text, sentence(CORE_TEXT("core", "With -m, it can contain credentials."))});
+        }
+        request.text = legend.explained(text, request.command);
+    }
+    return requests;
+}
+
+/// The partitions of topics that have records here, and of which no replica in the case has unsent ones.
+std::vector<Text> namesOfFullyReadPartitions(const Report& report)
+{
+    std::set<std::string> names;
+    for (const ReportPartition& partition : report.partitions) {
+        if (partition.complete && partition.logBytes > 0 && partition.localDir != kClusterMetadataDir) {
+            names.insert(lastName(partition.dir));
+        }
+    }
+    for (const ReplicaAccount& replica : report.assessment->accounts) {
+        if (std::ranges::count(replica.account.ranges, OffsetState::NotSent, &AccountRange::state) > 0) {
+            names.erase(lastName(replica.name));
+        }
+    }
+
+    std::vector<Text> texts(names.size());
+    std::ranges::transform(names, texts.begin(), [](const std::string& name) { return cell::asText(arg::path(name)); });
+    return texts;
+}
+
+/// The archive that closes a ticket has only the repaired partitions, and that those are sound is the news.
+Text headlineOfVerdict(const Report& report, const Translate& translate)
+{
+    static constexpr FindingSet kLeftOutSegments{.ids = "segments-not-sent"};
+    constexpr std::size_t kMostNamed = 3;
+    const Assessment& assessment = *report.assessment;
+    const auto raisesDoubt = [](const Finding& each) {
+        return isProblem(each) || (each.has(Trait::Unsettled) && !kLeftOutSegments.contains(each.id));
+    };
+    const bool onlyLacksSegments = report.verdict.problem.rating == Rating::Unknown &&
+                                   assessment.coverage.isComplete() && assessment.requests.empty() &&
+                                   std::ranges::none_of(assessment.findings, raisesDoubt);
+
+    const std::vector<Text> read = onlyLacksSegments ? namesOfFullyReadPartitions(report) : std::vector<Text>();
+    if (read.empty()) {
+        return sentenceOf(report.verdict.problem, translate);
+    }
+    return sentence(CORE_TEXT("core", "No problems found in the partitions that were read (%1)."),
+                    {arg::text(listPhrase(read, kMostNamed))});
+}
+
 void addStepsOfCase(FrontPage& page, const Report& report)
 {
     const Assessment& assessment = *report.assessment;
@@ -146,7 +205,7 @@ void addStepsOfCase(FrontPage& page, const Report& report)
     // Requests for further files come first, because the other steps may change once those files are here. The steps
     // for the origin have them already.
     if (!assessment.stepsAreForOrigin || assessment.steps.empty()) {
-        page.steps = assessment.requests;
+        page.steps = addressedToReader(assessment.requests);
     }
     std::ranges::copy(assessment.steps, std::back_inserter(page.steps));
 
@@ -205,7 +264,7 @@ FrontPage frontPageOf(const Report& report, const Translate& translate)
                    .ticket = report.ticket,
                    .note = report.note,
                    .hasPayloads = report.payload != PayloadForm::Hidden,
-                   .headline = sentenceOf(verdict.problem, translate),
+                   .headline = headlineOfVerdict(report, translate),
                    .style = verdictStyle(verdict.problem)};
 
     if (report.summary != nullptr) {

@@ -56,7 +56,8 @@ ReportBlock blockOfStep(const Step& step, const FrontPage& page, const ReportLan
 /// `seglens check`.
 bool runsSeglensHere(const Step& step, const FrontPage& page)
 {
-    return step.kind != StepSpec::Start && !step.command.empty() && (step.kind != StepSpec::Own || page.further);
+    return !step.hostOfBroker && step.kind != StepSpec::Start && !step.command.empty() &&
+           (step.kind != StepSpec::Own || page.further);
 }
 
 } // namespace
