@@ -28,6 +28,7 @@ final class Customer {
     private final Cluster cluster;
     private final List<Host> hosts;
     private final Set<Path> passedOn = new HashSet<>(); // archives
+    private List<PrintedStep> afterGoAhead = List.of(); // to repeat after the start, if the next report has no steps
     private boolean hasChanged;
 
     Customer(Installation installation, Cluster cluster, List<Host> hosts) {
@@ -48,7 +49,16 @@ final class Customer {
         return new Mail(attachments, false);
     }
 
+    boolean waitsForGoAhead() {
+        return !afterGoAhead.isEmpty();
+    }
+
     Mail follow(List<PrintedStep> steps) throws Exception {
+        if (steps.isEmpty() && waitsForGoAhead()) {
+            return goAhead();
+        }
+        afterGoAhead = steps.stream().filter(step -> step.text().contains("If our answer has no steps, start")).toList();
+
         hasChanged = false;
         int earlierRefusals = refusals;
         for (PrintedStep step : steps) {
@@ -59,6 +69,7 @@ final class Customer {
             }
 
             Support.say("%s", step.text());
+            Support.require(!step.text().matches("(?i).*(run seglens|ask for).*"), "this step is for the engineer");
             for (String sentence : step.text().split("\\. ")) {
                 doByHand(sentence, hostsNamed(step.hosts()));
             }
@@ -69,14 +80,27 @@ final class Customer {
         return new Mail(newArchives(), hasChanged);
     }
 
+    private Mail goAhead() throws Exception {
+        start(cluster.stoppedNodes());
+        for (PrintedStep step : afterGoAhead) {
+            runCommandOf(step);
+        }
+        afterGoAhead = List.of();
+        return new Mail(newArchives(), true);
+    }
+
+    private void start(List<Integer> nodes) throws Exception {
+        cluster.startIfStopped(nodes);
+        cluster.waitInSync(List.of(History.ORDERS));
+    }
+
     private void doByHand(String sentence, List<Host> where) throws Exception {
         Matcher program = COPY_PROGRAM.matcher(sentence);
         Matcher archive = COPY_ARCHIVE.matcher(sentence);
         if (sentence.startsWith("Stop ")) {
             cluster.stop(nodesMeantBy(sentence, where).stream().filter(cluster::isAlive).toList());
         } else if (sentence.startsWith("Start ") && !sentence.startsWith("Start no ")) {
-            cluster.startIfStopped(nodesMeantBy(sentence, where));
-            cluster.waitInSync(List.of(History.ORDERS));
+            start(nodesMeantBy(sentence, where));
         } else if (sentence.startsWith("Enlarge the volume")) {
             Support.run("mount", "-o", "remount,size=4g", onlyOne(where).logDir());
         } else if (program.lookingAt()) {

@@ -51,6 +51,12 @@ record TicketTest(Installation installation, Path home) {
             engineer.receive(customer.openTicket(trouble.cause(ticket)));
             int reports = exchangeMails(ticket, customer, engineer, trouble);
 
+            // The write that found the disk full was never acknowledged, but may have left a part of its batch.
+            if (ticket == Ticket.FULL_DISK) {
+                long offsetOfFailedWrite = ledger.entries.size();
+                customer.acceptedLoss.remove(offsetOfFailedWrite);
+            }
+
             Support.require(cluster.stoppedNodes().isEmpty(), "no step started the nodes %s", cluster.stoppedNodes());
             Support.require(customer.refusals == (ticket == Ticket.NEW_DAMAGE ? 1 : 0), "%d commands refused",
                 customer.refusals);
@@ -81,7 +87,7 @@ record TicketTest(Installation installation, Path home) {
             }
 
             engineer.receive(customer.follow(steps));
-            if (engineer.findsCalm()) {
+            if (engineer.findsCalm() && !customer.waitsForGoAhead()) {
                 return reports;
             }
         }
