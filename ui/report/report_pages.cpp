@@ -312,7 +312,7 @@ private:
         case Kind::Step:
             return addStep(block);
         case Kind::Paragraph:
-            return place(across({{block.text}, {" " + block.aside, kQuietCodeType}}, 8));
+            return addParagraph(block);
         case Kind::Aside:
             return place(across({{block.text, kSmallType}}, 7));
         case Kind::Quote:
@@ -468,6 +468,17 @@ private:
             drawSvg(painter, svg, {0, area.top() + 2, 22, 17});
         };
         place(row);
+    }
+
+    /// A finding's id is searched for and copied, so it moves to a new line rather than break at a hyphen.
+    void addParagraph(const ReportBlock& block)
+    {
+        const auto withAsideAfter = [&](const char* separator) {
+            return across({{block.text}, {separator + block.aside, kQuietCodeType}}, 8);
+        };
+        const Row inLine = withAsideAfter(" ");
+        const bool wrapsAside = !block.aside.empty() && inLine.height() > across({{block.text}}, 8).height();
+        place(wrapsAside ? withAsideAfter("\n") : inLine);
     }
 
     void addRecords(const ReportBlock& block)
