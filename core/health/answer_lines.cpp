@@ -647,8 +647,7 @@ private:
         if (hasPassed(line)) {
             return silenceSentence(silenceMs);
         }
-        return sentence(
-            CORE_TEXT("core", "The data files do not show this, and the line alone does not prove a problem."));
+        return sentence(CORE_TEXT("core", "No problem in the data files matches this line."));
     }
 
     /// The fix of the line's finding has been held against the files.

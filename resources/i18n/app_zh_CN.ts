@@ -23968,10 +23968,6 @@
         <translation>重复批次的最后偏移量</translation>
     </message>
     <message>
-        <source>In log.dirs, append /{subdirectory} to the path of this log directory, so that it becomes {newLogDir}.</source>
-        <translation>在 log.dirs 中，给此日志目录的路径加上 /{subdirectory}，即改为 {newLogDir}。</translation>
-    </message>
-    <message>
         <source>The disk has free space and free inodes again.</source>
         <translation>磁盘已重新有可用空间和可用 inode。</translation>
     </message>
@@ -27340,10 +27336,6 @@
         <translation>broker 自上次启动以来没有再记录这条信息。</translation>
     </message>
     <message>
-        <source>The data files do not show this, and the line alone does not prove a problem.</source>
-        <translation>数据文件反映不出这种情况，仅凭这一行也不能证明存在问题。</translation>
-    </message>
-    <message>
         <source>In your log: %1 (%2)</source>
         <translation>你的日志中：%1（%2）</translation>
     </message>
@@ -28574,6 +28566,14 @@
     <message>
         <source>If our answer has no steps, start the stopped brokers and send another.</source>
         <translation>如果我们的答复中没有步骤，请启动已停止的 broker，然后再发一份。</translation>
+    </message>
+    <message>
+        <source>No problem in the data files matches this line.</source>
+        <translation>数据文件中没有与这一行对应的问题。</translation>
+    </message>
+    <message>
+        <source>In log.dirs, append /{subdirectory} to the path of this log directory.</source>
+        <translation>在 log.dirs 中，给此日志目录的路径加上 /{subdirectory}。</translation>
     </message>
 </context>
 <context>

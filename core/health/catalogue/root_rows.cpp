@@ -37,9 +37,7 @@ constexpr StepList kOwnDirectorySteps{
     replacingLogDir({CORE_TEXT("core", "Move Kafka's data into a directory of its own. {file} does not belong to "
                                        "Kafka, so leave it where it is."),
                      "{move}"}),
-    {CORE_TEXT(
-        "core",
-        "In log.dirs, append /{subdirectory} to the path of this log directory, so that it becomes {newLogDir}.")},
+    {CORE_TEXT("core", "In log.dirs, append /{subdirectory} to the path of this log directory.")},
     {.command = "{check}", .kind = StepSpec::Check}};
 
 const CheckRow kRootRows[] = {
