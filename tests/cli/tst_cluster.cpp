@@ -396,7 +396,7 @@ private Q_SLOTS:
     {
         merged({checked({demo()})}, {"-o", at("r.md"), "--lang", "zh_CN", "--ticket", "K-1", at("absent.jsonl")});
         const std::string page = test::asText(test::readFile(at("r.md")));
-        for (const char* const words : {"K-1", "发生了什么", "日志段 1700", "处理步骤", "absent.jsonl"}) {
+        for (const char* const words : {"K-1", "## 原因", "日志段 1700", "处理步骤", "absent.jsonl"}) {
             QVERIFY2(test::mentions(page, words), (words + page).c_str());
         }
         QVERIFY2(!test::mentions(page, at("")) && !test::mentions(page, "Consumers of orders-0"), page.c_str());

@@ -23,7 +23,7 @@ OffsetSet offsetsWithHarm(const TimelineRow& row, Harm harm)
 OffsetSet candidatesFor(RecordFate fate, const ReplicaLane& lane)
 {
     const Account& account = lane.account;
-    const OffsetSet onDisk = offsetsIn(account, OffsetState::Readable) | offsetsIn(account, OffsetState::Present);
+    OffsetSet onDisk = offsetsIn(account, OffsetState::Readable) | offsetsIn(account, OffsetState::Present);
     switch (fate) {
     case RecordFate::Gone:
     case RecordFate::Unproven:

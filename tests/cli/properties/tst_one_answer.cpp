@@ -238,7 +238,8 @@ private Q_SLOTS:
         QCOMPARE(runCli({"check", disks + "data", disks + "data1", disks + "data2"}).exitCode,
                  runCli({"check", disks}).exitCode);
         QCOMPARE(runCli({"retention", disks + "data", disks + "data1", disks + "data2"}).exitCode, 0);
-        const CliRun report = runCli({"report", disks + "data", disks + "data1", disks + "data2", "--output", "-"});
+        const CliRun report =
+            runCli({"report", disks + "data", disks + "data1", disks + "data2", "--length", "full", "--output", "-"});
         QCOMPARE(report.exitCode, 0);
         QVERIFY(test::mentions(report.out, "| cleanup.policy | compact |"));
     }
