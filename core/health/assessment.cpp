@@ -47,6 +47,7 @@
 #include "core/health/replicas/replica_findings.h"
 #include "core/health/rolled_back_voters.h"
 #include "core/health/source_question.h"
+#include "core/health/title_in_case.h"
 #include "core/health/unread_data.h"
 #include "core/input/log_dir_set.h"
 #include "core/input/lone_file.h"
@@ -607,7 +608,7 @@ private:
         if (segments.size() > first.repeats.size() + 1) {
             first.title = {{CORE_TEXT_N("core", "%1 %n more segments have index problems."),
                             "%1 %n more segment has index problems."},
-                           {arg::text(incidentTitle(at, {&first.first}))},
+                           {arg::text(incidentTitleInCase(at, {&first.first}, result_.verdict.loss))},
                            std::ssize(segments) - 1};
         }
     }
@@ -648,8 +649,9 @@ private:
         const FindingAt at = [&findings](std::size_t i) -> const Finding& { return findings[i]; };
         for (const Repeats& repeats : repeatsOf(result_.verdict.incidents, findings)) {
             const Finding& cause = findings[repeats.front()->cause];
-            CaseIncident incident{
-                .title = incidentTitle(at, repeats), .inferred = cause.inferred, .first = *repeats.front()};
+            CaseIncident incident{.title = incidentTitleInCase(at, repeats, result_.verdict.loss),
+                                  .inferred = cause.inferred,
+                                  .first = *repeats.front()};
             incident.why = incidentReasons(at, incident.first, incident.title);
             for (const Incident* const each : repeats) {
                 if (each != repeats.front()) {
@@ -684,8 +686,8 @@ private:
         // From here on, the findings are referred to by their indexes.
         result_.verdict = verdictOf(result_.findings, outlook_, result_.coverage);
         writeSummary();
-        describeIncidents();
         result_.verdict.loss = lossOf(result_, case_);
+        describeIncidents();
         nameLossInHeadline(result_);
         result_.requests = requestsFor(case_, result_.findings, unsentFilesOf(lines_));
         result_.deletions = recentDeletionsOf(case_);

@@ -16,7 +16,9 @@
 #include "core/base/kafka_names.h"
 #include "core/health/catalogue/finding_draft.h"
 #include "core/health/catalogue/finding_sets.h"
+#include "core/health/title_in_case.h"
 #include "core/health/verdict.h"
+#include "core/io/path.h"
 
 namespace core {
 
@@ -206,7 +208,17 @@ Text furtherDiscardSentence(const FindingAt& at, const Incident& incident, std::
             discarded};
 }
 
-std::optional<Text> consequenceOf(const FindingAt& at, const Incident& incident)
+Sentence patternOfRecoveryDiscard(const PartitionLoss* loss)
+{
+    if (loss != nullptr && loss->cause == PartitionLoss::Cause::UncleanRecovery) {
+        return {CORE_TEXT_N("core", "After an unclean shutdown, log recovery can discard %n records of %1."),
+                "After an unclean shutdown, log recovery can discard %n record of %1."};
+    }
+    return {CORE_TEXT_N("core", "The next startup discards %n records of %1."),
+            "The next startup discards %n record of %1."};
+}
+
+std::optional<Text> consequenceOf(const FindingAt& at, const Incident& incident, const Loss& ofCase)
 {
     const Finding& cause = at(incident.cause);
     const TextArg partition = arg::path(std::string(partitionNameOf(cause)));
@@ -219,10 +231,7 @@ std::optional<Text> consequenceOf(const FindingAt& at, const Incident& incident)
             return sentence(CORE_TEXT("core", "%1 %2"),
                             {arg::text(*own), arg::text(furtherDiscardSentence(at, incident, discarded))});
         }
-        const Text discard{{CORE_TEXT_N("core", "The next startup discards %n records of %1."),
-                            "The next startup discards %n record of %1."},
-                           {partition},
-                           discarded};
+        const Text discard{patternOfRecoveryDiscard(ofCase.find(lastName(cause.partition()))), {partition}, discarded};
         return own ? sentence(CORE_TEXT("core", "%1 %2"), {arg::text(discard), arg::text(*own)}) : discard;
     }
     if (own || !isProblem(cause)) {
@@ -315,6 +324,11 @@ std::optional<Text> boundText(Sentence pattern, const Finding& finding)
 
 Text incidentTitle(const FindingAt& at, const Repeats& repeats)
 {
+    return incidentTitleInCase(at, repeats, /*ofCase=*/{});
+}
+
+Text incidentTitleInCase(const FindingAt& at, const Repeats& repeats, const Loss& ofCase)
+{
     const Finding& cause = at(repeats.front()->cause);
     std::set<std::string_view> others;
     std::set<std::optional<Offset>> segments;
@@ -325,7 +339,7 @@ Text incidentTitle(const FindingAt& at, const Repeats& repeats)
     others.erase(partitionNameOf(cause));
     others.erase("");
 
-    std::optional<Text> title = consequenceOf(at, *repeats.front());
+    std::optional<Text> title = consequenceOf(at, *repeats.front(), ofCase);
     if (!title) {
         Problem problem = problemAt(cause, {});
         problem.dir = partitionNameOf(cause);

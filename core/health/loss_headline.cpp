@@ -18,6 +18,7 @@
 #include "core/health/incident_text.h"
 #include "core/health/loss_totals.h"
 #include "core/health/loss_words.h"
+#include "core/health/title_in_case.h"
 
 namespace core {
 
@@ -155,40 +156,6 @@ std::optional<CountedTitle> jointElectionTitle(const Assessment& assessment, con
     places.key = "dir";
     return CountedTitle{.text = {cause.titleFrom->consequence, {places}, loss.total(kKind)},
                         .discarded = loss.total(kKind)};
-}
-
-/// Replaces the wording of a sentence, at any depth, with another that takes the same arguments.
-Text reworded(const Text& text, const Sentence& from, const Sentence& to)
-{
-    if (std::string_view(text.sentence.many) == from.many) {
-        return {to, text.args, text.count};
-    }
-
-    std::vector<TextArg> args = text.args.list();
-    for (TextArg& each : args) {
-        if (each.nested == nullptr) {
-            continue;
-        }
-        if (const Text inner = reworded(*each.nested, from, to); inner != *each.nested) {
-            each = arg::text(inner);
-        }
-    }
-    return {text.sentence, args, text.count};
-}
-
-/// A title is made of findings, which do not know that a running broker discards nothing if it stops cleanly.
-Text withConditionOfDiscard(const Text& title, const Finding& cause, const Loss& ofCase)
-{
-    const PartitionLoss* const own = ofCase.find(lastName(cause.partition()));
-    if (own == nullptr || own->cause != PartitionLoss::Cause::UncleanRecovery) {
-        return title;
-    }
-
-    Loss conditional;
-    conditional.partitions = {*own};
-    Loss certain = conditional;
-    certain.partitions.front().cause = PartitionLoss::Cause::Recovery;
-    return reworded(title, discardSentence(certain).sentence, discardSentence(conditional).sentence);
 }
 
 /// `title` is the incident's title from incidentTitle().
@@ -331,7 +298,6 @@ void nameLossInHeadline(Assessment& assessment)
 
     for (CaseIncident& incident : assessment.incidents) {
         const Finding& cause = causeIn(assessment, incident);
-        incident.title = withConditionOfDiscard(incident.title, cause, loss);
         const CountedTitle own = countedTitle(incident.title, assessment, incident, loss);
         if (own.text != incident.title) {
             namePartitionInReasons(incident, cause);
@@ -361,9 +327,8 @@ Text headlineWithLoss(const Assessment& assessment, const Loss& loss)
         return first.title;
     }
 
-    const Text ofFindings = incidentTitle(findingsOf(assessment), repeats.front());
-    const CountedTitle own =
-        countedTitle(withConditionOfDiscard(ofFindings, causeIn(assessment, first), loss), assessment, first, loss);
+    const Text ofFindings = incidentTitleInCase(findingsOf(assessment), repeats.front(), loss);
+    const CountedTitle own = countedTitle(ofFindings, assessment, first, loss);
     const Text title = incidentToNameDiscard(assessment) == std::size_t{0} ? withDiscard(own, loss) : own.text;
     if (const Text total = leadingTotal(assessment, loss); !total.empty()) {
         return extendedTitle(total, title);

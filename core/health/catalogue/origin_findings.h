@@ -1,5 +1,5 @@
 #pragma once
-// The findings for which the steps take values or commands from the broker's origin.
+// The findings for which the steps take values or commands from the broker's origin, or that say what it has not sent.
 
 #include "core/health/catalogue/traits.h"
 
@@ -7,6 +7,7 @@ namespace core {
 
 inline constexpr FindingSet kMalformedCheckpointToMove{.ids = "ck-malformed"};
 inline constexpr FindingSet kLacksSegmentsToDecide{.ids = "segments-needed"};
+inline constexpr FindingSet kLeftOutSegments{.ids = "segments-not-sent"};
 inline constexpr FindingSet kLostMetaProperties{.ids = "meta-missing meta-invalid"};
 inline constexpr FindingSet kEmptyLogDirOfNode{.ids = "replica-log-dir-empty"};
 

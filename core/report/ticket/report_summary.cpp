@@ -10,7 +10,7 @@
 #include "core/base/kafka_names.h"
 #include "core/base/whole_name.h"
 #include "core/case/origin_commands.h"
-#include "core/health/catalogue/finding_sets.h"
+#include "core/health/catalogue/origin_findings.h"
 #include "core/health/first_minutes.h"
 #include "core/health/loss_words.h"
 #include "core/health/replicas/replica_phrases.h"
@@ -178,7 +178,6 @@ std::vector<Text> namesOfFullyReadPartitions(const Report& report)
 /// The archive that closes a ticket has only the repaired partitions, and that those are sound is the news.
 Text headlineOfVerdict(const Report& report, const Translate& translate)
 {
-    static constexpr FindingSet kLeftOutSegments{.ids = "segments-not-sent"};
     constexpr std::size_t kMostNamed = 3;
     const Assessment& assessment = *report.assessment;
     const auto raisesDoubt = [](const Finding& each) {
