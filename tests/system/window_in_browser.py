@@ -181,7 +181,8 @@ def check_uploads(page: Page, work: Path) -> None:
     before = set(page.downloads.iterdir())
     page.press("Enter")
     [report] = until("the report is downloaded", lambda: set(page.downloads.glob("*.html")) - before)
-    assert b"CorruptRecordException" in page.downloaded(report.name) and b"prices-0" in page.downloaded(report.name)
+    assert b"CorruptRecordException" in page.downloaded(report.name)
+    assert b"idx-positions-not-increasing" in page.downloaded(report.name)  # the fault in the demo's files
 
     page.run_command("Close")
     until("the case is closed", lambda: page.value("document.title") == "Seglens")
