@@ -16,15 +16,11 @@
 #include "core/steps/host_paths.h"
 #include "core/steps/host_requests.h"
 #include "core/steps/start_gate.h"
+#include "core/steps/step_order.h"
 
 namespace core {
 
 namespace {
-
-bool checksFilesAtHand(const Step& step)
-{
-    return step.kind == StepSpec::Check || step.kind == StepSpec::Recheck || step.command.starts_with("seglens check ");
-}
 
 /// These use a journal on this machine, or the files of two clusters.
 bool runsOnlyHere(const std::string& command)
@@ -313,7 +309,7 @@ std::optional<std::vector<Step>> procedureOnHosts(const CaseFacts& ofCase, const
     for (const Step& step : procedure) {
         isHeld = isHeld || needsCheckBeforeStart(ofCase, step);
         const bool startsTurn = step.kind == StepSpec::Start;
-        if (isHeld && !endsWithOwnStart && (checksFilesAtHand(step) || startsTurn)) {
+        if (isHeld && !endsWithOwnStart && (runsCheck(step) || startsTurn)) {
             // Such advice names further files for the check.
             if (step.kind == StepSpec::Own) {
                 onHosts.addWordsOfCheck(step);
@@ -321,7 +317,7 @@ std::optional<std::vector<Step>> procedureOnHosts(const CaseFacts& ofCase, const
             break;
         }
 
-        if (!checksFilesAtHand(step)) {
+        if (!runsCheck(step)) {
             if (!onHosts.add(step)) {
                 return std::nullopt;
             }
@@ -340,7 +336,7 @@ std::vector<Step> noteOnHosts(const CaseFacts& ofCase, const CaseIncident& note)
     HostProcedure onHosts(ofCase);
     for (Step step : note.steps) {
         step.incidents = {note.index};
-        if (checksFilesAtHand(step) || !onHosts.add(step)) {
+        if (runsCheck(step) || !onHosts.add(step)) {
             step.command.clear();
             onHosts.add(step);
         }

@@ -124,12 +124,6 @@ bool isStartDespiteLoss(const Step& step)
     return step.kind == StepSpec::Start && step.text.empty();
 }
 
-/// A check with further paths is plain advice, because the kinds for checks repeat the command of the case.
-bool runsCheck(const Step& step)
-{
-    return step.kind == StepSpec::Check || step.kind == StepSpec::Recheck || step.command.starts_with("seglens check ");
-}
-
 /// Appends to the step's incidents those of another step that it replaces.
 void takeOverIncidents(Step& step, const Step& replaced)
 {
@@ -596,6 +590,12 @@ private:
 };
 
 } // namespace
+
+bool runsCheck(const Step& step)
+{
+    // A check with further paths is plain advice, because the kinds for checks repeat the command of the case.
+    return step.kind == StepSpec::Check || step.kind == StepSpec::Recheck || step.command.starts_with("seglens check ");
+}
 
 std::vector<Step> orderSteps(std::span<const std::vector<Step>> byIncident, std::vector<Step> repairs,
                              std::span<const StepBroker> brokers, const std::string& checkCommand)

@@ -16,6 +16,9 @@ struct StepBroker {
     std::string host = {}; // escaped; set in merged results, whose steps name a broker by its host
 };
 
+/// Whether the step checks the files at hand.
+bool runsCheck(const Step& step);
+
 /// Returns the procedure. `byIncident` has the list of each incident, and Step::incidents of the result are indexes
 /// into it. In these lists, a step of the kind Stop, Repair or Check only marks a position, and a Stop has its brokers.
 /// A Start says in its own words how to start, and replaces the usual words.
