@@ -67,10 +67,15 @@ std::string plainText(std::string_view text)
     std::string plain;
     plain.reserve(text.size());
     const auto isAscii = [](char c) { return static_cast<unsigned char>(c) < 0x80; };
+    const auto mayBeOdd = [&isAscii](char c) { return !isAscii(c) || c == '\x1b'; };
     while (!text.empty()) {
-        const OddCharacter odd = isAscii(text.front()) && text.front() != '\x1b'
-                                     ? OddCharacter()
-                                     : oddCharacterAt(text, plain.empty() || isAscii(plain.back()));
+        if (const auto usual = static_cast<std::size_t>(std::ranges::find_if(text, mayBeOdd) - text.begin())) {
+            plain += text.substr(0, usual);
+            text.remove_prefix(usual);
+            continue;
+        }
+
+        const OddCharacter odd = oddCharacterAt(text, plain.empty() || isAscii(plain.back()));
         if (odd.size == 0) {
             plain += text.front();
         } else if (odd.isSpace) {

@@ -43,8 +43,9 @@ struct KeyPlacement {
             return;
         }
         const std::uint32_t value = hash(*record.key);
-        keys.insert(value);
-        std::erase_if(candidates, [&](std::uint32_t each) { return value % each != partition; });
+        if (const bool isNew = keys.insert(value).second; isNew) {
+            std::erase_if(candidates, [&](std::uint32_t each) { return value % each != partition; });
+        }
         if (value % count == partition) {
             laterKeys.insert(value);
         } else if (candidates.empty()) {
