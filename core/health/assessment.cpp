@@ -46,6 +46,7 @@
 #include "core/health/replicas/replica_check.h"
 #include "core/health/replicas/replica_findings.h"
 #include "core/health/rolled_back_voters.h"
+#include "core/health/sound_partitions.h"
 #include "core/health/source_question.h"
 #include "core/health/title_in_case.h"
 #include "core/health/unread_data.h"
@@ -690,6 +691,7 @@ private:
         describeIncidents();
         nameLossInHeadline(result_);
         result_.requests = requestsFor(case_, result_.findings, unsentFilesOf(lines_));
+        nameSoundPartitions(result_);
         result_.deletions = recentDeletionsOf(case_);
         result_.answers = answersTo(lines_, result_, case_);
     }

@@ -160,8 +160,7 @@ Finding findingOfDenied(const DeniedEntries& denied, std::uint32_t user, const s
         .fix = {.how = CORE_TEXT("core",
                                  "On the broker's host, restore ownership and permissions for the broker's user.")},
         .steps = {{CORE_TEXT("core", "On the broker's host, as root, give the files back to the broker's user."),
-                   "chown -RH {user} {pathOnHost} && chmod -R u+rwX {pathOnHost}"},
-                  {CORE_TEXT("core", "Run the collector again, and check the new archive.")}}};
+                   "chown -RH {user} {pathOnHost} && chmod -R u+rwX {pathOnHost}"}}};
 
     const OwnedEntry& first = denied.first;
     FindingDraft finding = draftOfLogDir(denied.id, Severity::Offline, first.dir, first.file);

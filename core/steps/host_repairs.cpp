@@ -335,8 +335,11 @@ private:
         for (const std::size_t logDir : broker_.logDirs) {
             logDirs += ' ' + shellWord(logDirOnHost(origin_, logDir));
         }
-        const std::string script =
-            fmt::format("chown -RH -- {0}{1} && chmod -R u+rwX{1}", shellWord(userOnHost(origin_)), logDirs);
+
+        // The collector names the owner of most files. Root is denied nothing, so it cannot be this broker's user.
+        const bool isUserKnown = userOnHost(origin_) != "root";
+        const std::string user = userOnHost(isUserKnown ? origin_ : Origin());
+        const std::string script = fmt::format("chown -RH -- {0}{1} && chmod -R u+rwX{1}", shellWord(user), logDirs);
         return stepOn(index_, StepSpec::Repair,
                       sentence(CORE_TEXT("core", "Give the files back to the broker's user.")),
                       "sudo " + inOwnShell(script));

@@ -26324,10 +26324,6 @@
         <translation>在 broker 的主机上，以 root 身份把文件交还给 broker 的用户。</translation>
     </message>
     <message>
-        <source>Run the collector again, and check the new archive.</source>
-        <translation>再次运行收集脚本，并检查新的归档文件。</translation>
-    </message>
-    <message>
         <source>Some segments of %1 were not sent, so it is not repaired here, and its records may be recoverable. Ask for the whole partition: sh seglens-collect SETTINGS LOGS %1</source>
         <translation>%1 的部分日志段未发送，因此这里不会修复它，它的消息也许仍可找回。请索取整个分区：sh seglens-collect SETTINGS LOGS %1</translation>
     </message>
@@ -28550,10 +28546,6 @@
         <translation>检查需要 {files}，因为该日志段在 broker 上没有 .index 文件，下次启动会对它执行日志恢复。</translation>
     </message>
     <message>
-        <source>No problems found in the partitions that were read (%1).</source>
-        <translation>已读取的分区（%1）中未发现问题。</translation>
-    </message>
-    <message>
         <source>Copy the static program seglens into a new folder, %1, that user %2 owns, and make it executable. If that place is noexec, use another outside the log directories. If a command refuses, start nothing, and send us its output with the archive of the last step.</source>
         <translation>将静态链接的 seglens 程序复制到新建的目录 %1（属主为用户 %2），并赋予执行权限。如果该位置以 noexec 挂载，请改用日志目录之外的其他位置。如果有命令拒绝执行，请勿启动任何节点，并把其输出和最后一步的归档发给我们。</translation>
     </message>
@@ -28574,6 +28566,18 @@
     <message>
         <source>In log.dirs, append /{subdirectory} to the path of this log directory.</source>
         <translation>在 log.dirs 中，给此日志目录的路径加上 /{subdirectory}。</translation>
+    </message>
+    <message>
+        <source>No problems found in the partitions that were read (%1)</source>
+        <translation>已读取的分区（%1）中未发现问题</translation>
+    </message>
+    <message>
+        <source>--speaker-notes requires --handout HTML, without --no-answers</source>
+        <translation>--speaker-notes 需要与 --handout HTML 一起使用，且不能同时使用 --no-answers</translation>
+    </message>
+    <message>
+        <source>Add the speaker notes to the handout</source>
+        <translation>在讲义中加入讲解备注</translation>
     </message>
 </context>
 <context>
@@ -32016,6 +32020,10 @@ should be %3.</source>
     <message>
         <source>Check the answer</source>
         <translation>核对答案</translation>
+    </message>
+    <message>
+        <source>Save Handout With Speaker Notes…</source>
+        <translation>保存带讲解备注的讲义…</translation>
     </message>
 </context>
 <context>

@@ -233,6 +233,7 @@ private Q_SLOTS:
         QCOMPARE(problemIdsOf(run), "fs-index-not-writable fs-log-not-writable ");
         QCOMPARE(requestedCallsOf(run), "");
         QVERIFY(test::mentions(test::CheckAnswer(run).steps().dump(), "chown -RH 65534 /srv/kafka/data "));
+        QCOMPARE(test::CheckAnswer(run).steps().size(), 2U); // and one call of the collector
     }
 
     void readsTheWarningsOfBothToolSets()

@@ -140,6 +140,20 @@ private Q_SLOTS:
         QCOMPARE(test::StepBench::run("check tmp").exitCode, 0);
         QVERIFY(contains(steps[2]["text"], "warning"));
         QVERIFY(contains(reportOn("tmp"), "**No problems found in the partitions that were read (payments-0). 45 "));
+        QVERIFY(contains(test::StepBench::run("check tmp").out, "in the partitions that were read (payments-0)."));
+    }
+
+    void filesAreNotGivenBackToRoot()
+    {
+        setUpHealthyHost();
+        if (shell("chown 54321 host/data") != 0) {
+            QSKIP("only root can give files away");
+        }
+        collect("host", "-m -o first.tgz", "tx-0");
+        QCOMPARE(shell("mkdir sent && tar -xf first.tgz -C sent"), 0);
+
+        const std::string commands = commandsOf(stepsOf("sent"));
+        QVERIFY2(contains(commands, "chown -RH -- KAFKA_USER "), commands.c_str());
     }
 
     void newDamageMakesTheRepairRefuse()

@@ -126,7 +126,7 @@ Text describeOtherLoss(const LostRange& lost)
 Text howToExport(const PlanSummary::ReadableLoss& readable)
 {
     const std::string command =
-        fmt::format("seglens records {} --filter corrupt --from {} --to {} --payload text --jsonl",
+        fmt::format("seglens records {} --filter corrupt --from {} --to {} --payload base64 --jsonl",
                     shellPath(readable.path), readable.offsets.from.value, readable.offsets.to.value - 1);
     return {{CORE_TEXT_N("core", "%n of the corrupt records are still readable, but unverified. To keep them, first "
                                  "save the output of: %1"),

@@ -7,10 +7,8 @@
 
 #include <algorithm>
 
-#include "core/base/kafka_names.h"
 #include "core/base/whole_name.h"
 #include "core/case/origin_commands.h"
-#include "core/health/catalogue/origin_findings.h"
 #include "core/health/first_minutes.h"
 #include "core/health/loss_words.h"
 #include "core/health/replicas/replica_phrases.h"
@@ -155,44 +153,13 @@ std::vector<Step> addressedToReader(std::vector<Step> requests)
     return requests;
 }
 
-/// The partitions of topics that have records here, and of which no replica in the case has unsent ones.
-std::vector<Text> namesOfFullyReadPartitions(const Report& report)
+/// After an incomplete check, the number of notes would only distract from what was read.
+Text headlineOfVerdict(Problem problem, const Translate& translate)
 {
-    std::set<std::string> names;
-    for (const ReportPartition& partition : report.partitions) {
-        if (partition.complete && partition.logBytes > 0 && partition.localDir != kClusterMetadataDir) {
-            names.insert(lastName(partition.dir));
-        }
+    if (problem.rating == Rating::Unknown) {
+        problem.informational = 0;
     }
-    for (const ReplicaAccount& replica : report.assessment->accounts) {
-        if (std::ranges::count(replica.account.ranges, OffsetState::NotSent, &AccountRange::state) > 0) {
-            names.erase(lastName(replica.name));
-        }
-    }
-
-    std::vector<Text> texts(names.size());
-    std::ranges::transform(names, texts.begin(), [](const std::string& name) { return cell::asText(arg::path(name)); });
-    return texts;
-}
-
-/// The archive that closes a ticket has only the repaired partitions, and that those are sound is the news.
-Text headlineOfVerdict(const Report& report, const Translate& translate)
-{
-    constexpr std::size_t kMostNamed = 3;
-    const Assessment& assessment = *report.assessment;
-    const auto raisesDoubt = [](const Finding& each) {
-        return isProblem(each) || (each.has(Trait::Unsettled) && !kLeftOutSegments.contains(each.id));
-    };
-    const bool onlyLacksSegments = report.verdict.problem.rating == Rating::Unknown &&
-                                   assessment.coverage.isComplete() && assessment.requests.empty() &&
-                                   std::ranges::none_of(assessment.findings, raisesDoubt);
-
-    const std::vector<Text> read = onlyLacksSegments ? namesOfFullyReadPartitions(report) : std::vector<Text>();
-    if (read.empty()) {
-        return sentenceOf(report.verdict.problem, translate);
-    }
-    return sentence(CORE_TEXT("core", "No problems found in the partitions that were read (%1)."),
-                    {arg::text(listPhrase(read, kMostNamed))});
+    return sentenceOf(problem, translate);
 }
 
 void addStepsOfCase(FrontPage& page, const Report& report)
@@ -263,7 +230,7 @@ FrontPage frontPageOf(const Report& report, const Translate& translate)
                    .ticket = report.ticket,
                    .note = report.note,
                    .hasPayloads = report.payload != PayloadForm::Hidden,
-                   .headline = headlineOfVerdict(report, translate),
+                   .headline = headlineOfVerdict(verdict.problem, translate),
                    .style = verdictStyle(verdict.problem)};
 
     if (report.summary != nullptr) {
