@@ -24,6 +24,7 @@ body{font:16px/1.5 system-ui,sans-serif;color:#1c2128;background:#fff;max-width:
 *{box-sizing:border-box;print-color-adjust:exact;-webkit-print-color-adjust:exact}
 h2{border-top:1px solid #d0d7de;padding-top:1rem;break-after:avoid}
 pre{white-space:pre-wrap;overflow-wrap:anywhere;background:#f4f6f8;padding:.5rem;font-size:13px}
+aside{border-left:4px solid #8a6500;background:#fff8dc;padding:1px 1rem;break-inside:avoid}
 figure{margin:1rem 0;font-size:12px;break-inside:avoid}figure p{margin:.3rem 0}
 .strip,.flags{position:relative}.strip{height:58px;background:#f4f6f8;margin-bottom:2px}.flags{height:18px}
 .strip span,.flags span{position:absolute;height:100%;white-space:nowrap}
@@ -91,8 +92,9 @@ std::string proseHtml(std::string_view markdown)
 
 class HandoutWriter {
 public:
-    explicit HandoutWriter(std::string_view language)
+    HandoutWriter(std::string_view language, HandoutAnswers answers)
         : language_(reportLanguage(language))
+        , answers_(answers)
     {
     }
 
@@ -102,14 +104,17 @@ public:
                             "<meta name=\"viewport\" content=\"width=device-width\"><title>{1}</title>"
                             "<style>{2}</style></head><body>\n<h1>{1}</h1>\n{3}",
                             language_.code, htmlEscaped(lesson.title), kHandoutStyle, proseHtml(lesson.summary));
+        addSpeakerNotes(lesson.notes);
     }
 
-    void add(const LessonStep& step, std::size_t number, const PlayedStep& played, HandoutAnswers answers)
+    void add(const LessonStep& step, std::size_t number, const PlayedStep& played)
     {
-        html_ += fmt::format("<h2>{}. {}</h2>\n{}", number, htmlEscaped(step.title), proseHtml(step.introduction));
+        html_ += fmt::format("<h2>{}. {}</h2>\n", number, htmlEscaped(step.title));
+        addSpeakerNotes(step.notes);
+        html_ += proseHtml(step.introduction);
         if (played.asked) {
-            addQuestion(step, *played.asked, answers);
-            if (answers == HandoutAnswers::Without) {
+            addQuestion(step, *played.asked);
+            if (answers_ == HandoutAnswers::Without) {
                 return;
             }
         }
@@ -133,11 +138,18 @@ public:
 private:
     std::string shown(const Text& text) const { return htmlEscaped(language_.text(text)); }
 
-    void addQuestion(const LessonStep& step, const LabFrame& asked, HandoutAnswers answers)
+    void addSpeakerNotes(const std::string& notes)
+    {
+        if (answers_ == HandoutAnswers::WithSpeakerNotes && !notes.empty()) {
+            html_ += "<aside>" + proseHtml(notes) + "</aside>\n";
+        }
+    }
+
+    void addQuestion(const LessonStep& step, const LabFrame& asked)
     {
         addTranscript(asked);
         // The files are drawn at the question only if no picture follows with the answer.
-        const bool pictureFollows = answers == HandoutAnswers::With && step.prepared != step.commands.size();
+        const bool pictureFollows = answers_ != HandoutAnswers::Without && step.prepared != step.commands.size();
         if (step.prepared > 0 && !pictureFollows) {
             addPictures(asked);
         }
@@ -355,6 +367,7 @@ private:
     }
 
     ReportLanguage language_;
+    HandoutAnswers answers_;
     std::string html_;
     std::uint64_t fullBytes_ = 1;
 };
@@ -364,7 +377,7 @@ private:
 Result<std::string> lessonHandout(const Lesson& lesson, const Lab& start, std::string_view language,
                                   HandoutAnswers answers, const RunContext& context)
 {
-    HandoutWriter writer(language);
+    HandoutWriter writer(language, answers);
     writer.begin(lesson);
 
     // The answers are in the steps after the questions of an exercise, and in the summary at the end of a lesson.
@@ -375,12 +388,12 @@ Result<std::string> lessonHandout(const Lesson& lesson, const Lab& start, std::s
         return i > 0 && i + 1 == lesson.steps.size() && lesson.steps[i].isOnlyText();
     };
     Lab lab = start;
-    for (std::size_t i = 0; i < lesson.steps.size() && (answers == HandoutAnswers::With || !tellsAnswers(i)); ++i) {
+    for (std::size_t i = 0; i < lesson.steps.size() && (answers != HandoutAnswers::Without || !tellsAnswers(i)); ++i) {
         const Result<PlayedStep> played = playLessonStep(lab, lesson, i, context);
         if (!played) {
             return played.error();
         }
-        writer.add(lesson.steps[i], i + 1, played.value(), answers);
+        writer.add(lesson.steps[i], i + 1, played.value());
         lab = played.value().done.lab;
     }
     return std::move(writer).end();

@@ -590,6 +590,22 @@ private:
                 markCell(*cell, Mark::Missed);
             }
         }
+
+        if (std::ranges::count(lookup.steps, LookupStep::Kind::TimeIndex, &LookupStep::kind) > 0) {
+            showTimesInsteadOfKeys();
+        }
+    }
+
+    /// A box seldom has room for both, and a lookup by time cannot be followed without the times.
+    void showTimesInsteadOfKeys()
+    {
+        for (DiagramCell* const cell : batches()) {
+            const bool hasTimeAsNote = cell->mark == Mark::OutOfTime;
+            if (!cell->key.empty() && !hasTimeAsNote) {
+                cell->detail = sentence("%1", {arg::name(cell->time)});
+                cell->time.clear();
+            }
+        }
     }
 
     static void markLookupStep(DiagramSegment& segment, const LookupStep& step)

@@ -128,6 +128,34 @@ private Q_SLOTS:
         QVERIFY(talk.out.find("\n  .kafka_cleanshutdown  ") != std::string::npos);
     }
 
+    // The talk writes one record a minute from 12:00 on, and looks for 12:15.
+    void aLookupByTimeShowsTheTimes()
+    {
+        QVERIFY(test::runCli({"lab", "14"}).out.find("[14 12:14 skipped] [15 12:15 found]") != std::string::npos);
+    }
+
+    void onlyTheSpeakersHandoutHasTheNotes()
+    {
+        const std::string lesson = path("noted.md");
+        const std::string handout = path("noted.html");
+        test::writeFile(
+            lesson,
+            test::ofText(
+                "# Talk\n\n<!-- Greet them. -->\n\n## Start\n\nHi.\n\n```lab\nwait 1s\n```\n\n<!-- a < b -->\n"));
+        const auto handoutHas = [&handout](std::string_view text) {
+            return test::asText(test::readFile(handout)).find(text) != std::string::npos;
+        };
+
+        QCOMPARE(test::runCli({"lab", lesson, "--handout", handout}).exitCode, 0);
+        QVERIFY(handoutHas("Hi.") && !handoutHas("<aside>"));
+
+        QCOMPARE(test::runCli({"lab", lesson, "--handout", handout, "--speaker-notes"}).exitCode, 0);
+        QVERIFY(handoutHas("<aside><p>Greet them.") && handoutHas("</h2>\n<aside><p>a &lt; b"));
+
+        QCOMPARE(test::runCli({"lab", lesson, "--speaker-notes"}).exitCode, 2);
+        QCOMPARE(test::runCli({"lab", lesson, "--handout", handout, "--speaker-notes", "--no-answers"}).exitCode, 2);
+    }
+
     void anExerciseAsksThreeQuestionsAndLeadsOn()
     {
         const std::string task =

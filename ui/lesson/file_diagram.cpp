@@ -215,8 +215,11 @@ void FileDiagram::addFlags(const core::DiagramSegment& segment)
 void FileDiagram::addStrip(const core::DiagramFile& log,
                            std::initializer_list<std::span<const core::DiagramCell>> parts)
 {
+    // Batches of one size get one width. If rounding made them differ, only some would have room for their times.
     const auto widthOf = [&](const core::DiagramCell& cell) {
-        return std::max(2, xOf(cell.pos + cell.length) - xOf(cell.pos) - 2);
+        const int ofLength = xOf(cell.length) - xOf(0);
+        const int roomLeft = xOf(frame_->diagram.fullBytes) - xOf(cell.pos);
+        return std::max(2, std::min(ofLength, roomLeft) - 2);
     };
 
     // The strip is as high as the batch with the most lines of text needs.

@@ -268,6 +268,7 @@ void LessonView::addTrainerMenu()
         };
         addHandout(tr("Save Handout…"), core::HandoutAnswers::With);
         addHandout(tr("Save Handout Without Answers…"), core::HandoutAnswers::Without);
+        addHandout(tr("Save Handout With Speaker Notes…"), core::HandoutAnswers::WithSpeakerNotes);
     });
 }
 

@@ -110,6 +110,9 @@ private:
         if (arguments_.noAnswers && arguments_.handout.empty()) {
             return CORE_TEXT("core", "--no-answers requires --handout HTML");
         }
+        if (arguments_.speakerNotes && (arguments_.handout.empty() || arguments_.noAnswers)) {
+            return CORE_TEXT("core", "--speaker-notes requires --handout HTML, without --no-answers");
+        }
         if (!arguments_.exercise) {
             return arguments_.answer ? CORE_TEXT("core", "--answer requires --exercise N") : nullptr;
         }
@@ -206,11 +209,18 @@ private:
         document_.line(say(CORE_TEXT("core", "To see the answer: %1"), commandFor(exercise.file, " --answer")));
     }
 
+    core::HandoutAnswers handoutAnswers() const
+    {
+        if (arguments_.speakerNotes) {
+            return core::HandoutAnswers::WithSpeakerNotes;
+        }
+        return arguments_.noAnswers ? core::HandoutAnswers::Without : core::HandoutAnswers::With;
+    }
+
     bool writeHandout(const core::Lesson& lesson)
     {
-        const auto page = core::lessonHandout(
-            lesson, lab_, arguments_.reportLanguage,
-            arguments_.noAnswers ? core::HandoutAnswers::Without : core::HandoutAnswers::With, session_.context());
+        const auto page =
+            core::lessonHandout(lesson, lab_, arguments_.reportLanguage, handoutAnswers(), session_.context());
         if (!succeeded(page) || !succeeded(core::writeUserFile(arguments_.handout, page.value()))) {
             return false;
         }

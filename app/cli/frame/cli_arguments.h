@@ -109,6 +109,7 @@ struct Arguments {
     std::string handout = {};
     std::optional<std::uint64_t> exercise = {};
     bool noAnswers = false;
+    bool speakerNotes = false;
     bool answer = false;
     std::string drop = {};
 };
