@@ -39,9 +39,10 @@ function(seglens_test_program target)
   target_compile_options(${target} PRIVATE -O0 -g0)
   set_target_properties(${target} PROPERTIES SEGLENS_TEST_CODE ON)
 
-  # Of several copies of an inline function the linker keeps the first, which must be the product's sanitized one.
-  if(SEGLENS_SANITIZE AND CMAKE_BUILD_TYPE STREQUAL Release)
-    foreach(library IN ITEMS seglens_core ${ARGN})
+  # Of several copies of an inline function the linker keeps the first. That must be the product's, which is optimized
+  # and, in the asan build, sanitized.
+  if(CMAKE_BUILD_TYPE STREQUAL Release)
+    foreach(library IN ITEMS seglens_core ${ARGN} seglens_test_support)
       target_link_options(${target} PRIVATE "SHELL:-Wl,--whole-archive \"$<TARGET_FILE:${library}>\" -Wl,--no-whole-archive")
     endforeach()
   endif()

@@ -4,7 +4,8 @@
 # Several suites are compiled as one translation unit: first their headers, then each file in a namespace of its own,
 # which keeps their helpers and their main() functions apart.
 set(SEGLENS_SUITES "." CACHE STRING "Build only the suites whose AREA.NAME matches this regular expression")
-set(SEGLENS_SUITES_PER_UNIT 14)
+# Each unit instantiates much the same templates, so few large ones build fastest. Memory sets the limit.
+set(SEGLENS_SUITES_PER_UNIT 36)
 
 function(seglens_suite_name source result)
   string(REGEX REPLACE "^.*/tst_(.*)\\.cpp$" "\\1" name ${source})

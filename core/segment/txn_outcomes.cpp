@@ -28,10 +28,10 @@ constexpr std::uint64_t kTxnStepBytes = std::uint64_t{256} << 10;
 constexpr std::uint64_t kTxnKeptBytes = std::uint64_t{4} << 20; // stay mapped, because the caller reads them next
 constexpr std::uint64_t kLargestMarker = 96; // 78 bytes, and up to 9 more after compaction set a delete horizon
 
-struct LogPlace {
+struct PlaceInSegments {
     std::size_t segment = 0; // index
     std::uint64_t pos = 0;
-    friend bool operator<(const LogPlace& a, const LogPlace& b)
+    friend bool operator<(const PlaceInSegments& a, const PlaceInSegments& b)
     {
         return a.segment != b.segment ? a.segment < b.segment : a.pos < b.pos;
     }
@@ -92,8 +92,8 @@ public:
         if (found == nullptr) {
             return TxnOutcome::Unknown;
         }
-        const LogPlace place{static_cast<std::size_t>(found - partition_.segments.data()),
-                             static_cast<std::uint64_t>(batch.pos.value)};
+        const PlaceInSegments place{static_cast<std::size_t>(found - partition_.segments.data()),
+                                    static_cast<std::uint64_t>(batch.pos.value)};
         const std::scoped_lock lock(mutex_);
         if (!batch.isControl()) {
             return resolve(batch.producerId, place, context);
@@ -114,12 +114,12 @@ public:
 private:
     /// The outcome of all batches of a producer from `from` up to the end that its EndKey names.
     struct Ended {
-        LogPlace from;
+        PlaceInSegments from;
         TxnOutcome outcome = TxnOutcome::Unknown;
     };
     struct EndKey {
         std::int64_t producerId = 0;
-        LogPlace end;
+        PlaceInSegments end;
         friend bool operator<(const EndKey& a, const EndKey& b)
         {
             return a.producerId != b.producerId ? a.producerId < b.producerId : a.end < b.end;
@@ -127,7 +127,7 @@ private:
     };
 
     /// The ended transaction to which the producer's batch at `place` belongs; null if none is remembered.
-    Ended* endedAt(std::int64_t producerId, LogPlace place)
+    Ended* endedAt(std::int64_t producerId, PlaceInSegments place)
     {
         const auto found = ended_.lower_bound({producerId, place});
         const bool covers =
@@ -135,7 +135,7 @@ private:
         return covers ? &found->second : nullptr;
     }
 
-    TxnOutcome resolve(std::int64_t producerId, LogPlace place, const RunContext& context)
+    TxnOutcome resolve(std::int64_t producerId, PlaceInSegments place, const RunContext& context)
     {
         const Ended* ended = endedAt(producerId, place);
         if (ended != nullptr) {
@@ -164,7 +164,7 @@ private:
     }
 
     /// Moves the cursor to `place`, and makes room in ended_.
-    void restart(LogPlace place)
+    void restart(PlaceInSegments place)
     {
         open_.clear();
         at_ = place;
@@ -174,8 +174,8 @@ private:
         // Forget the short transactions first, because the long ones are costly to find again.
         if (ended_.size() >= most_ / 2) {
             std::erase_if(ended_, [](const auto& entry) {
-                const LogPlace from = entry.second.from;
-                return entry.first.end < LogPlace{from.segment, from.pos + kTxnStepBytes};
+                const PlaceInSegments from = entry.second.from;
+                return entry.first.end < PlaceInSegments{from.segment, from.pos + kTxnStepBytes};
             });
             if (ended_.size() >= most_ / 4) {
                 ended_.clear();
@@ -258,7 +258,7 @@ private:
     void take(const WalkedBatch& batch)
     {
         const BatchHeader& header = batch.header;
-        const LogPlace place{at_.segment, static_cast<std::uint64_t>(header.pos.value)};
+        const PlaceInSegments place{at_.segment, static_cast<std::uint64_t>(header.pos.value)};
         nextOffset_ = header.nextOffset();
         // A corrupt batch that is small enough may be a marker, even if its control bit is not set.
         if (!batch.crcValid() && header.size <= kLargestMarker && !isSurelyData(header)) {
@@ -272,7 +272,7 @@ private:
 
     void take(const DamagedRange& range)
     {
-        const LogPlace place{at_.segment, static_cast<std::uint64_t>(range.from.value)};
+        const PlaceInSegments place{at_.segment, static_cast<std::uint64_t>(range.from.value)};
         // Bytes in whose place no offset is missing, such as preallocated zeros, cannot have held a marker.
         const std::optional<Offset> after = range.atEnd ? partition_.segments[at_.segment].nextBase : range.nextGood;
         const bool isOnlyZeros = range.kind == DamageKind::ZeroTail && range.zeroFrom <= place.pos;
@@ -305,7 +305,7 @@ private:
         return header.isControl() && header.isTransactional() && header.baseSequence == -1 && header.count == 1;
     }
 
-    void takeCorruptMarker(const BatchHeader& header, LogPlace place)
+    void takeCorruptMarker(const BatchHeader& header, PlaceInSegments place)
     {
         constexpr std::size_t kMostTried = 1000;
         if (!looksLikeMarker(header) || open_.size() > kMostTried) {
@@ -323,7 +323,7 @@ private:
         end(header.producerId, place, TxnOutcome::Unknown);
     }
 
-    void takeData(std::int64_t producerId, LogPlace place)
+    void takeData(std::int64_t producerId, PlaceInSegments place)
     {
         const auto followed = open_.find(producerId);
         // If the cursor has run into a transaction whose end is known, extend that back to where it began to follow.
@@ -337,7 +337,7 @@ private:
         }
     }
 
-    void end(std::int64_t producerId, LogPlace place, TxnOutcome outcome)
+    void end(std::int64_t producerId, PlaceInSegments place, TxnOutcome outcome)
     {
         if (const auto followed = open_.find(producerId); followed != open_.end()) {
             ended_[{producerId, place}] = {followed->second, outcome};
@@ -345,7 +345,7 @@ private:
         }
     }
 
-    void endAll(LogPlace place, TxnOutcome outcome)
+    void endAll(PlaceInSegments place, TxnOutcome outcome)
     {
         while (!open_.empty()) {
             end(open_.begin()->first, place, outcome);
@@ -356,8 +356,8 @@ private:
     const std::size_t most_;
     std::mutex mutex_;
     std::map<EndKey, Ended> ended_;
-    std::unordered_map<std::int64_t, LogPlace> open_; // by producer: the first batch seen; no marker up to at_
-    LogPlace at_;
+    std::unordered_map<std::int64_t, PlaceInSegments> open_; // by producer: the first batch seen; no marker up to at_
+    PlaceInSegments at_;
     std::uint64_t keptFrom_ = 0;        // the pages before this position have been released
     std::optional<Offset> nextOffset_;  // after the last batch seen in this segment
     std::optional<std::size_t> loaded_; // the segment in log_

@@ -65,7 +65,7 @@ Json planOf(std::vector<std::string> command)
     return runCli(command).json().at("plans").at(0);
 }
 
-#define VERIFY_SAYS(text, words) QVERIFY2(mentions(text, words), (text).c_str())
+#define VERIFY_SAYS(text, part) QVERIFY2(mentions(text, part), std::string(text).c_str())
 
 } // namespace
 
