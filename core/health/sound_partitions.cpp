@@ -51,12 +51,18 @@ void nameSoundPartitions(Assessment& assessment)
         return;
     }
 
-    constexpr std::size_t kMostNamed = 3;
-    if (const std::vector<Text> names = namesOfFullyReadPartitions(assessment); !names.empty()) {
-        assessment.verdict.problem.title =
-            sentence(CORE_TEXT("core", "No problems found in the partitions that were read (%1)"),
-                     {arg::text(listPhrase(names, kMostNamed))});
+    const std::vector<Text> names = namesOfFullyReadPartitions(assessment);
+    if (names.empty()) {
+        return;
     }
+
+    constexpr std::size_t kMostNamed = 3;
+    Verdict& verdict = assessment.verdict;
+    verdict.problem.title = sentence(CORE_TEXT("core", "No problems found in the partitions that were read (%1)"),
+                                     {arg::text(listPhrase(names, kMostNamed))});
+
+    // The scope, such as other replicas and tiered storage, is otherwise told only after a complete check.
+    std::ranges::copy(verdict.scope, std::back_inserter(verdict.notChecked));
 }
 
 } // namespace core

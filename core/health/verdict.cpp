@@ -492,7 +492,7 @@ Text headlineOf(const Problem& problem, const Translate& translate)
 Text sentenceOf(const Problem& problem, const Translate& translate)
 {
     const TextArg headline = arg::words(translate(headlineOf(problem, translate)));
-    if (!problem.severity && problem.id.empty() && problem.informational > 0) {
+    if (problem.rating == Rating::Healthy && problem.id.empty() && problem.informational > 0) {
         return {{CORE_TEXT_N("core", "%1 (%n informational findings)."), "%1 (%n informational finding)."},
                 {headline},
                 problem.informational};

@@ -49,6 +49,7 @@ struct StartupFindings {
     std::int64_t losses = 0;
     std::int64_t misleading = 0; // problems that still give consumers wrong results after the startup
     bool acknowledgedMissing = false;
+    bool unsettled = false; // some question is open, as when segments were not sent
 
     void addRemaining(const Finding& finding)
     {
@@ -321,7 +322,7 @@ private:
                     {},
                     found_.losses};
         }
-        if (!coverage_.isComplete()) {
+        if (!coverage_.isComplete() || found_.unsettled) {
             return sentence(coverage_.singleFiles
                                 ? CORE_TEXT("core", "Individual files cannot show whether the partition has lost data.")
                                 : CORE_TEXT("core", "Data loss cannot be ruled out."));
@@ -373,6 +374,7 @@ NextStartup nextStartupOf(std::span<const Finding> findings, const StartOutlook&
     Rating worst = Rating::Healthy;
     for (const Finding& finding : findings) {
         worst = std::min(worst, ratingOf(finding.severity));
+        found.unsettled |= finding.has(Trait::Unsettled) && !isProblem(finding);
         const bool blocks = !finding.harmless && finding.effect <= BrokerEffect::DirOffline;
         if (blocks && (found.blocking == nullptr || finding.effect < found.blocking->effect)) {
             found.blocking = &finding;

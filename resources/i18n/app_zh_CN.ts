@@ -24693,10 +24693,6 @@
         <source>The directory is missing on {broker}, and with it the records at {offsets}. {intact}</source>
         <translation>{broker} 上缺少该目录及其中位于{offsets} 的消息。{intact}</translation>
     </message>
-    <message>
-        <source>The broker cannot start until the directory is formatted.</source>
-        <translation>该目录格式化之前，broker 无法启动。</translation>
-    </message>
     <message numerus="yes">
         <source>All %n replicas of {broker} are missing, and must be restored before it starts.</source>
         <translation>
@@ -28578,6 +28574,14 @@
     <message>
         <source>Add the speaker notes to the handout</source>
         <translation>在讲义中加入讲解备注</translation>
+    </message>
+    <message>
+        <source>A KRaft broker cannot start until the directory is formatted. In ZooKeeper mode, it starts empty.</source>
+        <translation>该目录格式化之前，KRaft 模式的 broker 无法启动。在 ZooKeeper 模式下，它会以空目录启动。</translation>
+    </message>
+    <message>
+        <source>Preview the startup, because log recovery also reads segments that we have not seen. If it would fail or discard records, start nothing, and add the partitions that it names to the collector&apos;s command, before the &lt; sign.</source>
+        <translation>预览启动过程，因为日志恢复还会读取我们没有见过的日志段。如果启动会失败或丢弃消息，请不要启动，并把它指出的分区加到收集脚本命令中的 &lt; 号之前。</translation>
     </message>
 </context>
 <context>

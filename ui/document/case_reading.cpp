@@ -14,6 +14,7 @@
 #include <algorithm>
 #include <map>
 
+#include "core/health/sound_partitions.h"
 #include "core/health/source_question.h"
 #include "core/io/path.h"
 #include "core/repair/planner/case_dir.h"
@@ -287,6 +288,7 @@ core::Assessment partOf(const core::Case& subject, const core::Assessment& whole
         return each.account.count(core::OffsetState::Tiered) > 0;
     });
     part.verdict = core::verdictOf(part.findings, part.outlook, part.coverage);
+    core::nameSoundPartitions(part);
     if (const core::PartitionLoss* const loss = whole.verdict.loss.find(core::lastName(dir))) {
         part.verdict.loss.partitions = {*loss};
     }

@@ -46,6 +46,7 @@ QStringList smallPrintOf(const core::Assessment& assessment, const Document& doc
         caveats << localizedAll(verdict.scope);
     }
     caveats.removeAll(QString());
+    caveats.removeDuplicates();
     return belowSizes && !caveats.isEmpty() ? QStringList{caveats.join(u' ')} : caveats;
 }
 

@@ -563,7 +563,9 @@ const CheckRow kReplicaRows[] = {
                           "{folder} is empty, and the metadata assigns %n replica to {broker}."},
               .cause = CORE_TEXT("core", "The volume is not mounted, or the disk was replaced."),
               .effect = BrokerEffect::LeavesIt,
-              .inService = CORE_TEXT("core", "The broker cannot start until the directory is formatted."),
+              .inService = CORE_TEXT(
+                  "core",
+                  "A KRaft broker cannot start until the directory is formatted. In ZooKeeper mode, it starts empty."),
               .fix = {RepairVerb::Propose, false,
                       CORE_TEXT("core", "Check the mount. If the data is gone, format the log directory with the "
                                         "cluster ID {clusterId}, and check again before the broker starts.")},

@@ -153,15 +153,6 @@ std::vector<Step> addressedToReader(std::vector<Step> requests)
     return requests;
 }
 
-/// After an incomplete check, the number of notes would only distract from what was read.
-Text headlineOfVerdict(Problem problem, const Translate& translate)
-{
-    if (problem.rating == Rating::Unknown) {
-        problem.informational = 0;
-    }
-    return sentenceOf(problem, translate);
-}
-
 void addStepsOfCase(FrontPage& page, const Report& report)
 {
     const Assessment& assessment = *report.assessment;
@@ -230,7 +221,7 @@ FrontPage frontPageOf(const Report& report, const Translate& translate)
                    .ticket = report.ticket,
                    .note = report.note,
                    .hasPayloads = report.payload != PayloadForm::Hidden,
-                   .headline = headlineOfVerdict(verdict.problem, translate),
+                   .headline = sentenceOf(verdict.problem, translate),
                    .style = verdictStyle(verdict.problem)};
 
     if (report.summary != nullptr) {
