@@ -12,7 +12,9 @@
 #include <array>
 
 #include "core/base/kafka_names.h"
+#include "core/base/shell_word.h"
 #include "core/case/origin_commands.h"
+#include "core/health/catalogue/origin_findings.h"
 #include "core/steps/host_paths.h"
 #include "core/steps/host_requests.h"
 #include "core/steps/start_gate.h"
@@ -105,6 +107,9 @@ public:
             nameHost(step);
         }
         for (std::size_t broker = 0; broker < origins_.size(); ++broker) {
+            if (recoversUnsentSegments(broker)) {
+                addPreviewBeforeStart(broker);
+            }
             bringProgramTo(broker);
         }
 
@@ -228,12 +233,54 @@ private:
         }
     }
 
+    std::vector<Step>::iterator firstUseOfProgram(std::size_t broker)
+    {
+        const std::string program = seglensOnHost(origins_[broker], "seglens ");
+        return std::ranges::find_if(
+            steps_, [&](const Step& step) { return step.hostOfBroker == broker && step.command.starts_with(program); });
+    }
+
+    /// Whether the broker's next startup may run log recovery on segments that no simulation here has seen.
+    bool recoversUnsentSegments(std::size_t broker) const
+    {
+        const BrokerSource source = case_.brokers()[broker].source;
+        const bool mayHaveCrashed = source == BrokerSource::Crashed || source == BrokerSource::CrashedOrCopied;
+        const auto showsUnsentSegments = [&](const Finding& finding) {
+            return kLeftOutSegments.contains(finding.id) && case_.logDirs()[finding.logDir].broker == broker;
+        };
+        return mayHaveCrashed && std::ranges::any_of(ofCase_.assessment().findings, showsUnsentSegments);
+    }
+
+    /// Does nothing if the steps need no program on that host, since many customers may not run one.
+    void addPreviewBeforeStart(std::size_t broker)
+    {
+        const auto start = std::ranges::find_if(firstUseOfProgram(broker), steps_.end(), &Step::startsBroker);
+        if (start == steps_.end()) {
+            return;
+        }
+
+        const Origin& origin = origins_[broker];
+        std::string command = "seglens preview";
+        for (const std::size_t logDir : case_.brokers()[broker].logDirs) {
+            command += ' ' + shellWord(logDirOnHost(origin, logDir));
+        }
+        command += ' ' + settingsOnHost(origin);
+
+        const Text text = sentence(
+            CORE_TEXT("core", "Preview the startup, because log recovery also reads segments that we have not seen. If "
+                              "it would fail or discard records, start nothing, and add the partitions that it names "
+                              "to the collector's command, before the < sign."));
+        steps_.insert(start, Step{.text = text,
+                                  .command = seglensOnHost(origin, command),
+                                  .incidents = start->incidents,
+                                  .host = hostLabelOf(origins_, broker),
+                                  .hostOfBroker = broker});
+    }
+
     void bringProgramTo(std::size_t broker)
     {
         const Origin& origin = origins_[broker];
-        const std::string program = seglensOnHost(origin, "seglens ");
-        auto place = std::ranges::find_if(
-            steps_, [&](const Step& step) { return step.hostOfBroker == broker && step.command.starts_with(program); });
+        auto place = firstUseOfProgram(broker);
         if (place == steps_.end()) {
             return;
         }

@@ -143,6 +143,32 @@ private Q_SLOTS:
         QVERIFY(contains(test::StepBench::run("check tmp").out, "in the partitions that were read (payments-0)."));
     }
 
+    void soundPartitionsAreNamedWithTheLimitsOfTheCheck()
+    {
+        setUpHealthyHost();
+        collect("host", "-o sound.tgz", "tx-0");
+        const std::string answer = test::StepBench::run("check sound.tgz").out;
+        QVERIFY2(contains(answer, "were read (tx-0).") && contains(answer, "were not compared"), answer.c_str());
+        QVERIFY(contains(test::StepBench::run("check --json sound.tgz").out, "Data loss cannot be ruled out."));
+    }
+
+    void aCrashedBrokerIsPreviewedBeforeItStarts()
+    {
+        setUpHealthyHost();
+        QCOMPARE(shell("cd host/data && rm .kafka_cleanshutdown && cp -a tx-0 tx-0.bak && "
+                       ": >recovery-point-offset-checkpoint"),
+                 0);
+        collect("host", "-m -o first.tgz", "");
+        const Json steps = stepsOf("first.tgz --source crashed");
+        QVERIFY2(steps.size() > 3 && steps[steps.size() - 2].at("kind") == "start", steps.dump().c_str());
+        const Json& preview = steps[steps.size() - 3];
+        QVERIFY(contains(preview.at("command"), " preview "));
+        QCOMPARE(follow(steps), "");
+
+        zero("host/data/cut-0/00000000000000000000.log", 20480, 4096);
+        QCOMPARE(runStep(preview), 1);
+    }
+
     void filesAreNotGivenBackToRoot()
     {
         setUpHealthyHost();
