@@ -22,6 +22,10 @@ namespace core {
 
 enum class EntryKind : std::uint8_t { File, Directory, DanglingLink, Other }; // Other: FIFO, socket, device
 
+/// The owner of an entry that is on no disk: a file that a plan or a simulated startup creates, or a directory that an
+/// archive only implies. Such an entry denies nobody access. No real user has this ID.
+inline constexpr std::uint32_t kNoOwner = UINT32_MAX;
+
 struct DirEntry {
     std::string name; // raw bytes of the file system; escapeName() before showing
     EntryKind kind = EntryKind::File;
@@ -29,7 +33,7 @@ struct DirEntry {
     std::uint64_t allocated = 0; // bytes on disk (less than size when sparse)
     std::int64_t mtimeMs = 0;    // ms since 1970
     std::uint32_t mode = 0;      // permission bits
-    std::uint32_t uid = 0;
+    std::uint32_t uid = kNoOwner;
     std::uint32_t gid = 0;
     bool readable = true; // by this process
     friend bool operator==(const DirEntry&, const DirEntry&) = default;

@@ -79,6 +79,7 @@ Result<std::optional<DirEntry>> describe(int dir, const char* name, unsigned cha
         return ReadFailures::record("read the attributes of", joinPath(path, name), failure);
     }
     // A directory that may be listed but not searched tells names and kinds.
+    entry.uid = 0; // with no permission bits, so that the entry counts as inaccessible
     entry.kind = type == DT_REG   ? EntryKind::File
                  : type == DT_DIR ? EntryKind::Directory
                  : type == DT_LNK ? EntryKind::DanglingLink

@@ -10,6 +10,7 @@
 #include <sys/statfs.h>
 #endif
 
+#include "core/io/directory.h"
 #include "core/io/stat_times.h"
 
 namespace core {
@@ -153,7 +154,8 @@ const char* withoutAtomicRename(std::uint32_t magic)
 
 bool permits(std::uint32_t owner, std::uint32_t mode, std::uint32_t user, Access access)
 {
-    if (user == 0) {
+    const bool isKnown = owner != kNoOwner && user != kNoOwner;
+    if (user == 0 || !isKnown) {
         return true;
     }
     const std::uint32_t bits = owner == user ? mode >> 6 : (mode >> 3) | mode;

@@ -63,7 +63,7 @@ constexpr Access operator|(Access a, Access b)
 }
 
 /// Whether `user` may do all of `access`. Which groups a user is in is not known: its own files count by their owner
-/// bits, others by any; user 0 may everything.
+/// bits, others by any; user 0 may everything. Nothing is denied if either ID is kNoOwner.
 bool permits(std::uint32_t owner, std::uint32_t mode, std::uint32_t user, Access access);
 /// Whether this process may; otherwise errno says why not.
 bool mayAccess(const std::string& path, Access access);

@@ -114,7 +114,8 @@ private:
     std::optional<std::uint32_t> rootOwner() const
     {
         for (const char* file : {kRecoveryPointFile, kMetaPropertiesFile}) {
-            if (const std::optional<DirEntry> entry = orThrow(overlay_->find(file))) {
+            const std::optional<DirEntry> entry = orThrow(overlay_->find(file));
+            if (entry && entry->uid != kNoOwner) {
                 return entry->uid;
             }
         }
