@@ -11,6 +11,7 @@ namespace core {
 namespace {
 
 constexpr std::uint32_t kDirMode = 0755;
+constexpr std::uint32_t kSharingBits = 02022; // setgid, and write permission for the group and others
 
 class Describing {
 public:
@@ -141,7 +142,8 @@ private:
         if (!root) {
             return root.error();
         }
-        out.attributes = {kDirMode, root.value().uid, root.value().gid, 0, 0};
+        // A broker that does not own its log directory writes to it through these bits.
+        out.attributes = {kDirMode | (root.value().mode & kSharingBits), root.value().uid, root.value().gid, 0, 0};
         return Done{};
     }
 
@@ -261,6 +263,11 @@ Result<NewAttributes> attributesOfNew(const PlanStep& step, const std::string& r
         made.attributes = parent.value();
         made.attributes.mode &= 0666U;
         made.attributes.extended.reset(); // the default ACL of the directory applies
+    }
+    if (step.ownerOfNew) {
+        made.attributes.uid = step.ownerOfNew->uid;
+        made.attributes.gid = step.ownerOfNew->gid;
+        made.attributes.mode = step.ownerOfNew->mode & 0666U;
     }
     if (step.mtimeMs != 0) {
         made.keepTime = true;

@@ -89,6 +89,8 @@ struct PlanStep {
     std::vector<TakenOver> takenOver = {}; // MoveIn
     std::optional<FileSpan> only = {};     // Write: no other byte changes, so these are written in place
     std::string copiedFrom = {};           // the replica, if copying from it is all that the step does; not escaped
+    /// Write of a new file, if the same plan changes the owner of the log or directory that it takes after.
+    std::optional<FileOwner> ownerOfNew = {};
 
     std::string path() const { return joinPath(dir, file); }
     FileContent wholeContent() const;   // with those zeros

@@ -9,11 +9,13 @@
 #include "core/base/escape.h"
 #include "core/base/kafka_names.h"
 #include "core/change/change_check.h"
+#include "core/change/change_describe.h"
 #include "core/change/change_group.h"
 #include "core/change/change_store.h"
 #include "core/io/atomic_file.h"
 #include "core/io/copy_tree.h"
 #include "core/io/lock.h"
+#include "core/io/new_owner.h"
 #include "core/io/path.h"
 #include "core/io/path_status.h"
 #include "core/io/system.h"
@@ -36,9 +38,12 @@ constexpr Sentence kUnchanged{CORE_TEXT("core", "No file has changed since the p
 constexpr Sentence kChanged{CORE_TEXT("core", "%1 has changed since the plan was made. Plan again.")};
 constexpr Sentence kWritable{CORE_TEXT("core", "%1 is writable.")};
 constexpr Sentence kNotWritable{CORE_TEXT("core", "%1 is not writable by this user.")};
-constexpr Sentence kNotKeptOwner{CORE_TEXT(
-    "core",
-    "%1 belongs to another user or group, and only root can preserve that ownership. Run Seglens as the owner.")};
+constexpr Sentence kNotKeptOwner{
+    CORE_TEXT("core", "%1 must belong to user %2 and group %3, and only root can preserve that ownership. Run Seglens "
+                      "as root, or with that user and group.")};
+constexpr Sentence kSharedByGroup{
+    CORE_TEXT("core", "The broker must be in group %1, because the files that are written will belong to user %2 "
+                      "instead of %3.")};
 constexpr Sentence kNoRoomThere{CORE_TEXT("core", "%1 has %2 free, and the change temporarily needs %3.")};
 constexpr Sentence kBackup{CORE_TEXT("core", "The backup (%1) is written to %2.")};
 constexpr Sentence kBackupInside{
@@ -131,13 +136,6 @@ std::set<std::string> dirsOf(const RepairPlan& plan)
     return dirs;
 }
 
-/// May give this owner and group to a file.
-bool mayKeepOwner(std::uint32_t uid, std::uint32_t gid)
-{
-    const std::uint32_t user = sys::userId();
-    return user == 0 || (uid == user && sys::isInGroup(gid));
-}
-
 bool mayAddNamesTo(const std::string& dir)
 {
     return mayAccess(dir, Access::Write | Access::Search);
@@ -181,10 +179,6 @@ std::optional<PreflightLine> whyNotWritable(const RepairPlan& plan, const PlanSt
     if (inPlace && !mayAccess(path, Access::Write)) {
         return PreflightLine{false, {kNotWritable, {arg::path(path)}}};
     }
-    const bool comesBack = inPlace || step.kind == StepKind::Write || step.kind == StepKind::Unlink;
-    if (comesBack && !mayKeepOwner(status->uid, status->gid)) {
-        return PreflightLine{false, {kNotKeptOwner, {arg::path(path)}}};
-    }
     if (step.kind == StepKind::Attributes && sys::userId() != 0) {
         const bool given = step.ownerAfter.uid != status->uid || step.ownerAfter.gid != status->gid;
         if (given || status->uid != sys::userId()) {
@@ -192,6 +186,46 @@ std::optional<PreflightLine> whyNotWritable(const RepairPlan& plan, const PlanSt
         }
     }
     return std::nullopt;
+}
+
+/// The owner and mode of the file that a step or its undo writes. Nothing if neither writes one.
+std::optional<FileAttributes> attributesToKeep(const RepairPlan& plan, const PlanStep& step)
+{
+    const bool writes = step.kind == StepKind::Write || step.kind == StepKind::Unlink ||
+                        step.kind == StepKind::Truncate || step.kind == StepKind::Extend;
+    if (!writes) {
+        return std::nullopt;
+    }
+    const Result<NewAttributes> wanted = attributesOfNew(step, plan.rootPath);
+    return wanted ? std::optional(wanted.value().attributes) : std::nullopt; // checkFiles() tells of one that has gone
+}
+
+/// A refusal if the broker could lose access to a file, or a caveat if it will have it only through the group.
+std::optional<PreflightLine> checkOwners(const RepairPlan& plan)
+{
+    if (sys::userId() == 0) {
+        return std::nullopt;
+    }
+
+    std::optional<PreflightLine> caveat;
+    for (const PlanStep& step : plan.steps) {
+        const std::optional<FileAttributes> wanted = attributesToKeep(plan, step);
+        if (!wanted) {
+            continue;
+        }
+        const auto id = [](std::uint32_t number) { return arg::name(std::to_string(number)); };
+        const std::optional<FileAttributes> possible = withPossibleOwner(*wanted);
+        if (!possible) {
+            const TextArg path = arg::path(joinPath(plan.rootPath, step.path()));
+            return PreflightLine{false, {kNotKeptOwner, {path, id(wanted->uid), id(wanted->gid)}}};
+        }
+        constexpr std::uint32_t kOthersWrite = 02;
+        if (possible->uid != wanted->uid && (wanted->mode & kOthersWrite) == 0) {
+            const Text text{kSharedByGroup, {id(possible->gid), id(possible->uid), id(wanted->uid)}};
+            caveat = PreflightLine{.ok = true, .text = text, .unverified = true};
+        }
+    }
+    return caveat;
 }
 
 /// Where new contents would stand for a while, and something does already: the first such place. The names are those of
@@ -391,7 +425,7 @@ PreflightLine checkWritable(const RepairPlan& plan)
                 {kNoRoomThere,
                  {arg::path(plan.partitionPath), arg::fileSize(room.value_or(0)), arg::fileSize(plan.newBytes())}}};
     }
-    return {true, {kWritable, {arg::path(plan.partitionPath)}}};
+    return checkOwners(plan).value_or(PreflightLine{true, {kWritable, {arg::path(plan.partitionPath)}}});
 }
 
 PreflightLine checkBackup(const RepairPlan& plan, const std::string& backupRoot)

@@ -7,6 +7,7 @@
 #include "core/change/change_store.h"
 #include "core/io/copy_data.h"
 #include "core/io/disk_file.h"
+#include "core/io/new_owner.h"
 #include "core/io/path_status.h"
 #include "core/io/system.h"
 
@@ -58,6 +59,17 @@ Status giveAttributes(const std::string& path, const FileAttributes& attributes)
         return ioError("write", path, errno);
     }
     return Done{};
+}
+
+Status makePartitionDir(const std::string& path, const FileAttributes& attributes)
+{
+    if (!sys::makeDirectory(path, 0700) && errno != EEXIST) {
+        return ioError("create", path, errno);
+    }
+    if (Status done = applyAttributes(path, withPossibleOwner(attributes).value_or(attributes), false); !done) {
+        return done;
+    }
+    return syncDirectory(parentPath(path));
 }
 
 /// While the directory is outside of the log dir, so that a broker never sees it with the wrong owner.
@@ -131,13 +143,7 @@ Status StepWork::take(std::size_t step) const
     const std::string path = pathOf(step);
     switch (at.kind) {
     case StepKind::MakeDir:
-        if (!sys::makeDirectory(path, 0700) && errno != EEXIST) {
-            return ioError("create", path, errno);
-        }
-        if (Status done = applyAttributes(path, at.attributes, false); !done) {
-            return done;
-        }
-        return syncDirectory(parentPath(path));
+        return makePartitionDir(path, at.attributes);
     case StepKind::Unlink:
         return removeFile(path);
     case StepKind::Rename:
@@ -231,7 +237,9 @@ Status StepWork::resize(std::size_t step, std::uint64_t size) const
     if (status->size != size && !sys::resize(file.fd(), size, path)) {
         return ioError("resize", path, errno);
     }
-    if (!sys::setModified(file.fd(), attributes.mtimeSeconds, attributes.mtimeNanoseconds, path)) {
+    // The group may write to a file, but only its owner may set its time.
+    const bool maySetTime = sys::userId() == 0 || sys::userId() == status->uid;
+    if (maySetTime && !sys::setModified(file.fd(), attributes.mtimeSeconds, attributes.mtimeNanoseconds, path)) {
         return ioError("set the modification time of", path, errno);
     }
     if (!sys::sync(file.fd(), sys::Sync::File, path)) {

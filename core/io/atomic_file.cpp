@@ -5,6 +5,7 @@
 #include <unistd.h>
 
 #include "core/io/copy_data.h"
+#include "core/io/new_owner.h"
 #include "core/io/path.h"
 #include "core/io/path_status.h"
 #include "core/io/system.h"
@@ -92,7 +93,7 @@ Status finish(const OpenFile& file, Status done, const FileAttributes& attribute
               const std::string& path)
 {
     if (done) {
-        done = applyTo(file.fd(), attributes, keepTime, path);
+        done = applyTo(file.fd(), withPossibleOwner(attributes).value_or(attributes), keepTime, path);
     }
     if (done && !sys::sync(file.fd(), sys::Sync::File, path)) {
         done = ioError("write", path, errno);

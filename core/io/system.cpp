@@ -7,6 +7,7 @@
 #include <fcntl.h>
 #include <filesystem>
 #include <memory>
+#include <mutex>
 #include <pwd.h>
 #include <sys/file.h>
 #include <sys/stat.h>
@@ -118,10 +119,21 @@ bool isInGroup(std::uint32_t gid)
     return gid == groupId() || std::count(groups.begin(), groups.begin() + std::max(count, 0), gid) > 0;
 }
 
+// getpwuid() returns a buffer that all threads share.
+static std::mutex accountsMutex;
+
 std::optional<std::string> homeOfUser()
 {
+    const std::scoped_lock lock(accountsMutex);
     const passwd* const user = ::getpwuid(::geteuid());
     return user != nullptr && user->pw_dir != nullptr ? std::optional<std::string>(user->pw_dir) : std::nullopt;
+}
+
+std::optional<std::uint32_t> primaryGroupOf(std::uint32_t uid)
+{
+    const std::scoped_lock lock(accountsMutex);
+    const passwd* const user = ::getpwuid(uid);
+    return user != nullptr ? std::optional<std::uint32_t>(user->pw_gid) : std::nullopt;
 }
 
 void pause(int ms)

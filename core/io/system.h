@@ -24,6 +24,8 @@ std::uint32_t groupId();
 bool isInGroup(std::uint32_t gid);
 /// From the user database.
 std::optional<std::string> homeOfUser();
+/// Nothing if that user has no account.
+std::optional<std::uint32_t> primaryGroupOf(std::uint32_t uid);
 void pause(int ms);
 
 /// None of them waits for the other end of a pipe.

@@ -330,6 +330,8 @@ private:
         PlanStep& step = add(StepKind::Write, file.dir, file.name);
         if (!basePath.empty()) {
             setBefore(step, basePath, file.origin.basePath ? file.mtimeRead : 0);
+        } else if (!file.dir.empty()) {
+            step.ownerOfNew = changedOwnerAround(step);
         }
         step.mtimeMs = basePath.empty() ? file.entry.mtimeMs : 0;
         step.sizeAfter = content.size();
@@ -338,6 +340,19 @@ private:
         // A tail of zeros would cost a mapping and a page for each preallocated index.
         const Bytes head = content.bytes(0, file.origin.kept);
         step.content = head.size() < content.size() ? FileContent::ofMemory({head.begin(), head.end()}) : content;
+    }
+
+    /// A new file takes after its log or its directory (attributesOfNew), but is written before their owner changes.
+    std::optional<FileOwner> changedOwnerAround(const PlanStep& step)
+    {
+        const std::string log = step.segment ? segmentFileName(*step.segment, ".log") : std::string();
+        const bool hasLog = step.segment && before(joinPath(step.dir, log)) != nullptr;
+        const std::string& dir = dirAfter_.at(step.dir);
+        const std::string model = hasLog ? joinPath(dir, log) : dir;
+        if (!after_.givenTo(model).owner) {
+            return std::nullopt;
+        }
+        return ownerOf(orThrow(after_.find(model)).value());
     }
 
     std::optional<FileSpan> onlyChangedIn(const std::string& path) const

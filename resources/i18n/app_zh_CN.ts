@@ -2740,8 +2740,12 @@
         <translation>当前用户无法写入 %1。</translation>
     </message>
     <message>
-        <source>%1 belongs to another user or group, and only root can preserve that ownership. Run Seglens as the owner.</source>
-        <translation>%1 属于其他用户或组，只有 root 才能保留其属主。请以其所有者身份运行。</translation>
+        <source>%1 must belong to user %2 and group %3, and only root can preserve that ownership. Run Seglens as root, or with that user and group.</source>
+        <translation>%1 必须属于用户 %2 和组 %3，只有 root 才能保留这一属主。请以 root 身份，或以该用户和组的身份运行 Seglens。</translation>
+    </message>
+    <message>
+        <source>The broker must be in group %1, because the files that are written will belong to user %2 instead of %3.</source>
+        <translation>Broker 必须属于组 %1，因为写入的文件将属于用户 %2，而不是用户 %3。</translation>
     </message>
     <message>
         <source>%1 has %2 free, and the change temporarily needs %3.</source>

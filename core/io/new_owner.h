@@ -1,0 +1,20 @@
+#pragma once
+// Who owns a file that this process writes for a broker.
+//
+// Only root can give a file away, and an ordinary user can give it only to their own groups. Yet on a Kubernetes volume
+// the log directory belongs to root, older files may have another user ID, and the broker writes through the group.
+// So an owner or a group that cannot be kept is replaced by ours, provided that nobody loses access by it.
+
+#include <optional>
+
+#include "core/io/atomic_file.h"
+
+namespace core {
+
+/// Whether this process may give a file exactly this owner and group.
+bool mayKeepOwner(std::uint32_t uid, std::uint32_t gid);
+
+/// `wanted`, with an owner and a group that this process may give. Nothing if that could lock the broker out.
+std::optional<FileAttributes> withPossibleOwner(const FileAttributes& wanted);
+
+} // namespace core

@@ -1,0 +1,227 @@
+// Who owns a broker's files, and who runs Seglens, changes neither the findings nor the repair.
+
+#include <QProcess>
+#include <QTest>
+
+#include <fmt/format.h>
+#include <unistd.h>
+
+#include "tests/cli/case_steps.h"
+#include "tests/cli/check_answer.h"
+#include "tests/support/paths.h"
+
+namespace {
+
+/// The IDs have no accounts. The broker is user 54321.
+struct Deployment {
+    const char* name;
+    const char* setOwners; // a script for the files in the folder `case`
+    const char* runAs;     // options of setpriv
+    const char* brokerAs;
+};
+
+constexpr const char* kAsRoot = "";
+constexpr const char* kAsBroker = "--reuid=54321 --regid=54321 --clear-groups";
+constexpr const char* kAsPod = "--reuid=54322 --regid=0 --groups=54000";
+constexpr const char* kGiveToBroker = "chown -R 54321:54321 case";
+// What fsGroup does to a volume, whose top directory stays root's.
+constexpr const char* kGiveToGroup = "chown -R 54321:54000 case && chmod -R g=u,o= case && "
+                                     "find case -type d -exec chmod g+s {} + && "
+                                     "find case -name meta.properties -printf '%h\\n' | xargs chown 0";
+
+constexpr Deployment kAllRoot = {"root on root's files", "true", kAsRoot, kAsRoot};
+constexpr auto kDeployments = std::to_array<Deployment>({
+    {"the broker's user", kGiveToBroker, kAsBroker, kAsBroker},
+    {"the broker's user, on files in root's group", "chown -R 54321:0 case", kAsBroker, kAsBroker},
+    {"root on the broker's files", kGiveToBroker, kAsRoot, kAsBroker},
+    {"a pod with another user ID", kGiveToGroup, kAsPod, kAsPod},
+    {"root on a pod's volume", kGiveToGroup, kAsRoot, kAsPod},
+});
+
+test::CliRun shell(const std::string& script)
+{
+    QProcess sh;
+    sh.start(QStringLiteral("sh"), {QStringLiteral("-c"), QString::fromStdString(script)});
+    sh.waitForFinished(-1);
+    return {sh.exitCode(), sh.readAllStandardOutput().toStdString(), sh.readAllStandardError().toStdString()};
+}
+
+std::string outputOf(const std::string& script)
+{
+    const test::CliRun run = shell(script);
+    if (run.exitCode != 0) {
+        throw std::runtime_error(script + ": " + run.err + run.out);
+    }
+    return run.out;
+}
+
+std::string seglens(const char* runAs, const std::string& arguments)
+{
+    return fmt::format("setpriv {} '{}/bin/seglens' {}", runAs, test::buildDir(), arguments);
+}
+
+std::string checksums()
+{
+    return outputOf("find case -type f ! -name .lock -exec cksum {} + | sort -k 3");
+}
+
+std::string demo()
+{
+    return test::sourceDir() + "/resources/demo";
+}
+
+void copyCase(const std::string& source, const std::string& damage)
+{
+    outputOf("rm -rf case state && chmod 777 .");
+    test::copyTree(source, "case");
+    outputOf(fmt::format("chown -R {}:{} case && chmod -R u=rwX,go=rX case && cd case && {}", ::geteuid(), ::getegid(),
+                         damage));
+}
+
+test::Json findingsAs(const char* runAs)
+{
+    const test::Json answer = shell(seglens(runAs, "check case --json")).json();
+    test::Json found = {answer.at("verdict").at("start"), test::stepKinds(answer.at("steps"))};
+    for (const test::Json& finding : answer.at("findings")) {
+        found.push_back({finding.at("id"), finding.at("severity"), finding.at("message")});
+    }
+    return found;
+}
+
+/// Checks, repairs and undoes a copy of the folder `damaged`, and returns all that must not depend on the deployment.
+test::Json outcomeIn(const Deployment& deployment)
+{
+    copyCase("damaged", "true");
+    outputOf(deployment.setOwners);
+    const auto run = [&](const std::string& arguments) { return outputOf(seglens(deployment.runAs, arguments)); };
+
+    test::Json outcome;
+    outcome["files before"] = checksums();
+    outcome["findings"] = findingsAs(deployment.runAs);
+    outcome["plans"] = test::Json::parse(run("repair case --accept-loss --dry-run --json")).at("plans");
+    for (test::Json& plan : outcome["plans"]) {
+        plan.erase("preflight");
+    }
+
+    run("repair case --accept-loss --yes");
+    outcome["repaired files"] = checksums();
+    outcome["findings after"] = findingsAs(deployment.runAs);
+    outcome["denied to the broker"] =
+        outputOf(fmt::format("setpriv {} find case ! -readable -o ! -writable", deployment.brokerAs));
+
+    run("undo case --yes");
+    outcome["files after undo"] = checksums();
+    return outcome;
+}
+
+} // namespace
+
+class OwnersTest : public QObject {
+    Q_OBJECT
+
+private Q_SLOTS:
+    void deletedIndexesAreRebuilt()
+    {
+        const test::StepBench bench;
+        copyCase(demo(), "rm orders-0/*.index");
+
+        const test::CliRun repair = test::StepBench::run("repair case --lossless --yes");
+        QVERIFY2(repair.exitCode == 0, repair.err.c_str());
+        const std::string index = "/orders-0/00000000000000000000.index";
+        QCOMPARE(test::readFile("case" + index), test::readFile(demo() + index));
+    }
+
+    void directoriesThatAnArchiveImpliesAreWritable()
+    {
+        const test::StepBench bench;
+        copyCase(demo(), "rm orders-0/*.index");
+        outputOf("find case -type f | tar --owner=54321 --group=54321 -cf files.tar -T -");
+
+        QCOMPARE(test::CheckAnswer(test::StepBench::run("check files.tar --json")).startOutcome(), "clean");
+    }
+
+    void everyDeploymentGetsTheSameRepair_data()
+    {
+        QTest::addColumn<std::string>("source");
+        QTest::addColumn<std::string>("damage");
+        QTest::newRow("deleted indexes") << demo() << std::string("rm orders-0/*.index");
+        QTest::newRow("a torn segment without its checkpoints")
+            << demo() << std::string("truncate -s -50 orders-0/*000.log && rm *-checkpoint */leader-epoch-checkpoint");
+        for (const char* name : {"account/three-faults", "account/index-faults", "account/leader-dir-deleted",
+                                 "drills/a-leader-flip", "drills/d-torn-tails", "drills/j-segment-deleted"}) {
+            QTest::newRow(name) << test::fixture(name) << std::string("true");
+        }
+    }
+
+    void everyDeploymentGetsTheSameRepair()
+    {
+        if (::geteuid() != 0) {
+            QSKIP("only root can give files away");
+        }
+        QFETCH(std::string, source);
+        QFETCH(std::string, damage);
+        const test::StepBench bench;
+        copyCase(source, damage);
+        std::filesystem::rename("case", "damaged");
+
+        const test::Json expected = outcomeIn(kAllRoot);
+        QVERIFY(expected.at("repaired files") != expected.at("files before"));
+        QVERIFY(expected.at("files after undo") == expected.at("files before"));
+        for (const Deployment& deployment : kDeployments) {
+            const test::Json difference = test::Json::diff(expected, outcomeIn(deployment));
+            QVERIFY2(difference.empty(), (deployment.name + (": " + difference.dump())).c_str());
+        }
+    }
+
+    void aSegmentThatRootWroteIsFoundAndReturned()
+    {
+        if (::geteuid() != 0) {
+            QSKIP("only root can give files away");
+        }
+        const test::StepBench bench;
+        copyCase(demo(), "rm orders-0/*.index && chown -R 54321:54321 . && chown 0:0 orders-0/*.log");
+
+        const test::CheckAnswer answer(shell(seglens(kAsBroker, "check case --json")));
+        QVERIFY(answer.has("fs-log-not-writable"));
+        QCOMPARE(answer.startOutcome(), "dir-offline");
+        QCOMPARE(shell(seglens(kAsBroker, "repair case --lossless --yes")).exitCode, 4);
+
+        // The new indexes take after their segments as these are when the repair has ended.
+        outputOf(seglens(kAsRoot, "repair case --lossless --yes"));
+        QVERIFY(std::filesystem::exists("case/orders-0/00000000000000000000.index"));
+        QCOMPARE(outputOf("find case ! -uid 54321"), "");
+    }
+
+    void aRepairThatCouldLockTheOwnerOutIsRefused_data()
+    {
+        QTest::addColumn<std::string>("setOwners");
+        QTest::addColumn<std::string>("runAs");
+        QTest::newRow("the group may not write the files")
+            << std::string("chown -R 54321:54000 . && chmod g+w . orders-0") << std::string(kAsPod);
+        QTest::newRow("the owner's account is not in the group")
+            << std::string("chown -R daemon:54000 . && chmod -R g+w .")
+            << std::string("--reuid=nobody --regid=54000 --clear-groups");
+        QTest::newRow("a group would lose its access")
+            << std::string("chown -R 54321:54000 . && chmod -R g+w .") << std::string(kAsBroker);
+    }
+
+    void aRepairThatCouldLockTheOwnerOutIsRefused()
+    {
+        if (::geteuid() != 0) {
+            QSKIP("only root can give files away");
+        }
+        QFETCH(std::string, setOwners);
+        QFETCH(std::string, runAs);
+        const test::StepBench bench;
+        copyCase(demo(), "rm orders-0/*index && " + setOwners);
+        const std::string before = checksums();
+
+        const test::CliRun run = shell(seglens(runAs.c_str(), "rebuild case/orders-0 --yes"));
+        QCOMPARE(run.exitCode, 4);
+        QVERIFY2(test::mentions(run.err + run.out, "only root can preserve that ownership"), run.err.c_str());
+        QCOMPARE(checksums(), before);
+    }
+};
+
+QTEST_GUILESS_MAIN(OwnersTest)
+#include "tst_owners.moc"
