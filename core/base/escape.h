@@ -7,6 +7,9 @@
 
 namespace core {
 
+inline constexpr std::string_view kReplacementCharacter = "\xef\xbf\xbd"; // U+FFFD in UTF-8
+inline constexpr std::string_view kUtf8Mark = "\xef\xbb\xbf";             // the byte order mark
+
 std::string escapeName(std::string_view name);
 
 /// Length of the valid UTF-8 sequence at the start of `text`; 0 where none starts there.

@@ -6,6 +6,7 @@
 #include <fmt/format.h>
 #include <string_view>
 
+#include "core/base/clock.h"
 #include "core/base/escape.h"
 
 namespace core {
@@ -194,7 +195,6 @@ TextArg afterComma(Text value)
 std::string englishTime(std::int64_t ms)
 {
     constexpr std::int64_t kYear1 = -62135596800000;
-    constexpr std::int64_t kYear10000 = 253402300800000;
     if (ms < kYear1 || ms >= kYear10000) {
         return fmt::format("{} ms", ms);
     }

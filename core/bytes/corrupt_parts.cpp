@@ -198,7 +198,6 @@ private:
     /// What stands where a batch should begin. Text and noise have no magic byte, or no sensible offset.
     CorruptPart entryAt(ByteSpan gap) const
     {
-        constexpr std::size_t kMagicAt = at(kBatchV2, "magic");
         const Bytes bytes = log_.bytes(gap.from, gap.to - gap.from);
         if (bytes.size() <= kMagicAt || bytes[kMagicAt] > std::byte{2} || bytes[0] != std::byte{0}) {
             return {.bytes = gap};

@@ -19,7 +19,7 @@ namespace core {
 
 namespace {
 
-constexpr int kMostDepth = 8;
+constexpr int kMostListedDepth = 8;
 
 constexpr Sentence kChangedAgain{
     CORE_TEXT("core", "%1 was modified after this change; undo would overwrite those modifications.")};
@@ -533,7 +533,7 @@ Result<std::vector<TreeFile>> treeOfDirectory(const std::string& dir)
         dirs.pop_back();
         const std::string path = joinPath(dir, inner);
         const std::optional<std::vector<std::string>> names = sys::namesIn(path);
-        if (!names || depth > kMostDepth) {
+        if (!names || depth > kMostListedDepth) {
             return ioError("list", path, names ? ELOOP : errno);
         }
         for (const std::string& name : *names) {

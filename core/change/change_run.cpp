@@ -14,7 +14,7 @@ namespace core {
 
 namespace {
 
-std::uint64_t bytesOf(const JournalStep& step)
+std::uint64_t bytesOfStep(const JournalStep& step)
 {
     return 1 + (step.after ? step.after->size : 0);
 }
@@ -26,11 +26,11 @@ Result<ChangeRecord> takeSteps(const std::string& journalPath, Journal& journal,
     const StepWork work(journal, journalPath);
     std::uint64_t total = 0;
     for (const JournalStep& step : journal.steps) {
-        total += bytesOf(step);
+        total += bytesOfStep(step);
     }
     std::uint64_t done = 0;
     for (std::size_t i = 0; i < journal.steps.size(); ++i) {
-        done += bytesOf(journal.steps[i]);
+        done += bytesOfStep(journal.steps[i]);
         if (static_cast<std::int64_t>(i) < journal.step) {
             continue;
         }

@@ -23,7 +23,7 @@ namespace {
 
 constexpr std::uint32_t kPrivateDir = 0700;
 
-std::string hashOf(const std::string& path)
+std::string hashOfPath(const std::string& path)
 {
     return fmt::format("{:08x}", crc32c({reinterpret_cast<const std::byte*>(path.data()), path.size()}));
 }
@@ -61,10 +61,10 @@ std::map<std::string, std::string> pathsAround(const std::set<std::string>& name
 {
     std::map<std::string, std::string> paths;
     for (const std::string& path : names) {
-        paths.insert({{hashOf(path), path}, {hashOf(parentPath(path)), parentPath(path)}});
+        paths.insert({{hashOfPath(path), path}, {hashOfPath(parentPath(path)), parentPath(path)}});
         const auto entries = diskDirectory(path, false)->names("");
         for (const DirEntry& entry : entries ? entries.value() : std::vector<DirEntry>()) {
-            paths.emplace(hashOf(joinPath(path, entry.name)), joinPath(path, entry.name));
+            paths.emplace(hashOfPath(joinPath(path, entry.name)), joinPath(path, entry.name));
         }
     }
     return paths;
@@ -171,7 +171,7 @@ Status makeDirs(const std::string& path)
 
 Result<std::string> makeChangeDir(const std::string& backupRoot, const std::string& partitionPath, std::int64_t nowMs)
 {
-    const std::string first = joinPath(backupRoot, timeName(nowMs) + "-" + hashOf(partitionPath));
+    const std::string first = joinPath(backupRoot, timeName(nowMs) + "-" + hashOfPath(partitionPath));
     std::string path = first;
     for (int i = 2; !sys::makeDirectory(path, kPrivateDir); ++i) {
         if (errno != EEXIST) {
@@ -207,7 +207,7 @@ Result<HeldLock> lockLogDir(const std::string& logDirPath, const std::string& pa
 
 bool isBeingChanged(const std::string& backupRoot, const std::string& rootPath)
 {
-    return probeFile(joinPath(backupRoot, "lock-" + hashOf(rootPath))) == LockState::Held;
+    return probeFile(joinPath(backupRoot, "lock-" + hashOfPath(rootPath))) == LockState::Held;
 }
 
 Result<ChangeLocks> lockForChange(const std::string& backupRoot, const std::string& rootPath,
@@ -216,7 +216,7 @@ Result<ChangeLocks> lockForChange(const std::string& backupRoot, const std::stri
     // Ours first: another Seglens at work holds the log dir's lock too, and is no broker.
     const Error busy = makeError(Errc::Refused, CORE_TEXT("core", "another Seglens process is modifying %1"),
                                  {arg::path(partitionPath)});
-    Result<HeldLock> own = HeldLock::take(joinPath(backupRoot, "lock-" + hashOf(rootPath)), true);
+    Result<HeldLock> own = HeldLock::take(joinPath(backupRoot, "lock-" + hashOfPath(rootPath)), true);
     if (!own) {
         return own.error().code == Errc::Refused ? busy : own.error();
     }
@@ -334,7 +334,7 @@ Result<ChangeRecord> dropChange(const std::string& journalPath)
         return makeError(Errc::Refused, CORE_TEXT("core", "%1 is not in a backup directory"), {arg::path(journalPath)});
     }
     const Result<HeldLock> own =
-        HeldLock::take(joinPath(parentPath(changeDir), "lock-" + hashOf(journal.value().rootPath)), true);
+        HeldLock::take(joinPath(parentPath(changeDir), "lock-" + hashOfPath(journal.value().rootPath)), true);
     if (!own) {
         return own.error();
     }

@@ -13,8 +13,8 @@ namespace core {
 
 namespace {
 
-constexpr std::size_t kBlockBytes = std::size_t{1} << 18;
-constexpr std::uint64_t kPieceBytes = std::uint64_t{16} << 20;
+constexpr std::size_t kHashBlockBytes = std::size_t{1} << 18;
+constexpr std::uint64_t kHashPieceBytes = std::uint64_t{16} << 20;
 
 class Measuring {
 public:
@@ -42,9 +42,9 @@ Fingerprint fingerprintOf(Bytes content)
 Fingerprint fingerprintOf(const FileContent& content)
 {
     Measuring measuring;
-    for (std::uint64_t at = 0; at < content.size(); at += kPieceBytes) {
-        measuring.add(content.bytes(at, kPieceBytes));
-        content.giveBack(at, at + kPieceBytes);
+    for (std::uint64_t at = 0; at < content.size(); at += kHashPieceBytes) {
+        measuring.add(content.bytes(at, kHashPieceBytes));
+        content.giveBack(at, at + kHashPieceBytes);
     }
     return measuring.result();
 }
@@ -65,7 +65,7 @@ Result<std::optional<Fingerprint>> fingerprintOfFile(const std::string& path, co
     }
     Measuring measuring;
     const std::uint64_t longest = std::max(status->size, part.zeros);
-    std::vector<std::byte> block(std::clamp<std::uint64_t>(longest, 1, kBlockBytes));
+    std::vector<std::byte> block(std::clamp<std::uint64_t>(longest, 1, kHashBlockBytes));
     for (std::uint64_t done = 0; done < part.length;) {
         if (context.stopRequested()) {
             return makeError(Errc::Cancelled, CORE_TEXT("core", "cancelled while reading files"));

@@ -16,10 +16,10 @@ namespace {
 
 using nlohmann::json;
 
-constexpr int kVersion = 3;
+constexpr int kJournalVersion = 3;
 constexpr int kVersionWithoutPositions = 2; // which earlier programs can still undo
 
-Bytes bytesOf(std::string_view text)
+Bytes viewAsBytes(std::string_view text)
 {
     return {reinterpret_cast<const std::byte*>(text.data()), text.size()};
 }
@@ -587,11 +587,11 @@ std::string journalText(const Journal& journal)
     std::string text = change.dump();
     dirs.moveInto(text, "dirs");
     steps.moveInto(text, "steps");
-    const std::uint32_t checksum = crc32c(bytesOf(text));
+    const std::uint32_t checksum = crc32c(viewAsBytes(text));
     const bool inPlace =
         std::ranges::any_of(journal.steps, [](const JournalStep& step) { return step.pos.has_value(); });
     text.insert(0, fmt::format(R"({{"seglensJournal":{},"crc32c":"{}","change":)",
-                               inPlace ? kVersion : kVersionWithoutPositions, hex(checksum)));
+                               inPlace ? kJournalVersion : kVersionWithoutPositions, hex(checksum)));
     return std::move(text += "}\n");
 }
 
@@ -608,14 +608,14 @@ std::optional<Journal> parseJournal(Bytes text)
     });
     const json whole = json::parse(rest, nullptr, false);
     const std::int64_t version = reader.number(whole, "seglensJournal");
-    if (version < 1 || version > kVersion) {
+    if (version < 1 || version > kJournalVersion) {
         return std::nullopt;
     }
     const json& change = reader.member(whole, "change");
     std::string compact = change.dump(-1, ' ', false, json::error_handler_t::replace);
     dirs.moveInto(compact, "dirs");
     steps.moveInto(compact, "steps");
-    if (crc32c(bytesOf(compact)) != reader.checksum(whole, "crc32c") || reader.failed()) {
+    if (crc32c(viewAsBytes(compact)) != reader.checksum(whole, "crc32c") || reader.failed()) {
         return std::nullopt;
     }
     Journal journal = reader.journal(change, version);

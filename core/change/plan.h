@@ -16,23 +16,12 @@
 #include "core/change/open_gaps.h"
 #include "core/io/atomic_file.h"
 #include "core/io/path.h"
+#include "core/io/path_status.h"
 #include "core/segment/partition.h"
 #include "core/segment/settings.h"
 #include "core/start/lost_range.h"
 
 namespace core {
-
-/// A file as it was when the plan was made; an executor refuses when it is no longer so.
-struct FileStamp {
-    bool exists = false;
-    std::uint64_t size = 0;
-    std::int64_t mtimeSeconds = 0;
-    std::int64_t mtimeNanoseconds = 0;
-    std::uint64_t inode = 0;
-    std::uint64_t device = 0;
-    friend bool operator==(const FileStamp&, const FileStamp&) = default;
-};
-FileStamp stampOf(const std::string& path); // links are followed
 
 struct FileOwner {
     std::uint32_t uid = 0;

@@ -19,6 +19,9 @@ inline constexpr std::uint64_t kLogOverhead = 12;     // offset and size fields
 inline constexpr std::uint64_t kMinBatchBytesV2 = 61; // header of magic 2
 inline constexpr std::int32_t kMinSizeField = 14;     // smallest size field the broker takes
 
+/// The largest .log file that a broker can open.
+inline constexpr std::uint64_t kMostLogBytes = INT32_MAX;
+
 /// One entry as its header tells it. For a compressed wrapper of magic 0 or 1 the base offset and the count need the
 /// records: baseOffset then equals lastOffset, count is -1 (record batches 7.3).
 struct BatchHeader {

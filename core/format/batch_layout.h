@@ -262,4 +262,7 @@ inline constexpr FieldSpec kMessageGroup{
                       "contains the inner messages."),
     "record batches 7"};
 
+/// The same in every message format.
+inline constexpr std::size_t kMagicAt = at(kBatchV2, "magic");
+
 } // namespace core

@@ -37,7 +37,6 @@ constexpr std::size_t kWrittenAside = 8;
 
 constexpr std::string_view kBootstrap = "bootstrap.checkpoint";
 constexpr std::string_view kCheckpoint = ".checkpoint";
-constexpr std::size_t kOffsetDigits = 20;
 constexpr std::size_t kEpochDigits = 10;
 
 bool cutSuffix(std::string_view& name, std::string_view suffix)

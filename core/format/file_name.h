@@ -32,6 +32,9 @@ enum class FileKind : std::uint8_t {
 
 enum class FileState : std::uint8_t { Live, Deleted, Cleaned, Swap, Temporary, Partial }; // .tmp; .checkpoint.part
 
+/// The length of the base offset in the name of a segment's files.
+inline constexpr std::size_t kOffsetDigits = 20;
+
 struct FileName {
     FileKind kind = FileKind::Foreign;
     FileState state = FileState::Live;
@@ -40,6 +43,8 @@ struct FileName {
     bool canonical = true;                  // false: Kafka's kind, but not the name that the broker would write
     bool breaksStart = false;               // a broker refuses to load the partition because of it (files 3.1)
     friend bool operator==(const FileName&, const FileName&) = default;
+
+    bool holdsBatches() const { return kind == FileKind::Log || kind == FileKind::KraftSnapshot; }
 };
 
 /// What a file name in a partition dir or a log dir's root says.

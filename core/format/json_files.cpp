@@ -11,11 +11,11 @@ namespace {
 using Json = nlohmann::json;
 
 // The files hold a few hundred bytes. A JSON value takes many times the bytes of its text.
-constexpr std::size_t kMostBytes = std::size_t{1} << 20;
+constexpr std::size_t kMostJsonBytes = std::size_t{1} << 20;
 
 Json parse(std::string_view text)
 {
-    return text.size() > kMostBytes ? Json(Json::value_t::discarded) : Json::parse(text, nullptr, false);
+    return text.size() > kMostJsonBytes ? Json(Json::value_t::discarded) : Json::parse(text, nullptr, false);
 }
 
 // Finds the byte at which the text stops being JSON; the names are those that the library calls.
@@ -150,7 +150,7 @@ QuorumState readQuorumState(Bytes file)
 {
     QuorumState out;
     const std::string_view text = textOf(file);
-    if (text.size() > kMostBytes) {
+    if (text.size() > kMostJsonBytes) {
         out.fault = faultAt(text, 0,
                             {{CORE_TEXT("core", "The file is too large for the expected JSON object: %1.")},
                              {arg::size(static_cast<std::int64_t>(text.size()))}});

@@ -12,6 +12,7 @@
 
 #include <algorithm>
 
+#include "core/base/clock.h"
 #include "core/case/case_evidence.h"
 #include "core/health/incident.h"
 #include "core/health/replicas/replica_peers.h"
@@ -25,8 +26,6 @@ namespace core {
 namespace {
 
 using LineState = LineOutcome::State;
-
-constexpr std::int64_t kOneDayMs = 86'400'000;
 
 /// Whether the message has stopped something that only a startup sets going again.
 bool needsLaterStartup(const LogMatch& match)
@@ -365,7 +364,7 @@ std::optional<std::int64_t> LineJudge::readyTimeInOtherLog(const LoggedLine& lin
 
 LineOutcome LineJudge::outcomeOfLoss(const LoggedLine& line) const
 {
-    constexpr std::int64_t kOldMs = 7 * kOneDayMs;
+    constexpr std::int64_t kOldMs = 7 * kMsPerDay;
     const LogMatch& match = line.match;
     // Only the files make a loss past, and they give their reason as the conclusion (files_on_log.h, line_in_case.h).
     if (match.role == MessageRole::Past && !match.conclusion.empty()) {
@@ -380,7 +379,7 @@ LineOutcome LineJudge::outcomeOfLoss(const LoggedLine& line) const
     const Text age = sentence(
         CORE_TEXT("core",
                   "That was %1 before the end of the server log, and nothing is left to save from these files."),
-        {arg::duration(ageMs / kOneDayMs * kOneDayMs)});
+        {arg::duration(ageMs / kMsPerDay * kMsPerDay)});
     return {.state = LineState::OverWithLoss,
             .endsAlarm = true,
             .reasons = {pastErrorSentence(*match.message), detailOf(match, match.last), age}};
@@ -574,7 +573,7 @@ bool LineJudge::areDeletedFilesGone(const LoggedLine& line) const
     const LogMatch& match = line.match;
     const LogMoment last = lastMomentOf(match);
     const bool hasExpired = (line.story->lastStart > last && line.story->lastLoaded > line.story->lastStart) ||
-                            (last.time != 0 && line.story->end.time - last.time > kOneDayMs);
+                            (last.time != 0 && line.story->end.time - last.time > kMsPerDay);
     if (line.broker == nullptr || match.places.empty()) {
         return hasExpired;
     }

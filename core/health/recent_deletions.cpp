@@ -21,7 +21,7 @@ namespace {
 
 using DeletionKind = RecentDeletion::Kind;
 
-constexpr std::int64_t kRecentMs = std::int64_t{7} * 24 * 3'600'000;
+constexpr std::int64_t kRecentDeletionMs = std::int64_t{7} * 24 * 3'600'000;
 constexpr std::int64_t kOneOperationMs = 60'000;
 constexpr std::size_t kMostNamedTopics = 3;
 
@@ -101,7 +101,7 @@ public:
         hasMetadataLog_ = hasMetadataLog_ || !isServerLog;
         const auto take = [&](SingleDeletion deletion) {
             deletion.isServerLogTime = isServerLog;
-            if (deletion.time >= latest + -kRecentMs && isListed(deletion) && isNew(deletion)) {
+            if (deletion.time >= latest + -kRecentDeletionMs && isListed(deletion) && isNew(deletion)) {
                 deletions_.push_back(std::move(deletion));
             }
         };

@@ -15,6 +15,7 @@
 #include "core/base/pieces.h"
 #include "core/base/plain_text.h"
 #include "core/format/batch.h"
+#include "core/format/batch_layout.h"
 #include "core/io/syscalls.h"
 
 namespace core {
@@ -23,7 +24,6 @@ namespace {
 
 using PastedVector = std::vector<std::byte>;
 
-constexpr std::size_t kMagicAt = 16;
 constexpr std::size_t kLeastAddressDigits = 6;
 constexpr std::size_t kWiresharkAddressDigits = 4;
 constexpr std::size_t kRowBytes = 16;

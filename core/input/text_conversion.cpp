@@ -7,6 +7,7 @@
 
 #include <algorithm>
 
+#include "core/base/escape.h"
 #include "core/format/batch.h"
 #include "core/input/pasted_bytes.h"
 #include "core/io/archive_signature.h"
@@ -16,8 +17,6 @@ namespace core {
 namespace {
 
 constexpr std::string_view kUtf16Mark = "\xff\xfe";
-constexpr std::string_view kUtf8Mark = "\xef\xbb\xbf";
-constexpr std::string_view kReplacementCharacter = "\xef\xbf\xbd";
 
 std::string_view headText(Bytes bytes, std::size_t length)
 {

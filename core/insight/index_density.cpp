@@ -8,7 +8,7 @@ namespace core {
 namespace {
 
 constexpr std::size_t kMostSamples = std::size_t{1} << 22; // for the percentiles, however long the file is
-constexpr std::size_t kAskEntries = std::size_t{1} << 16;  // between two questions whether to stop
+constexpr std::size_t kEntriesPerStopCheck = std::size_t{1} << 16; // between two questions whether to stop
 
 const Error kStopped{Errc::Cancelled, "reading the index was cancelled"};
 
@@ -156,7 +156,7 @@ Status readOffsetIndex(const FileContent& file, const Segment& segment, const Se
         stretchStart = end;
     };
     for (std::size_t slot = 0; slot < entries; ++slot) {
-        if (slot % kAskEntries == 0 && context.stopRequested()) {
+        if (slot % kEntriesPerStopCheck == 0 && context.stopRequested()) {
             return kStopped;
         }
         const OffsetEntry entry = index.at(slot);
@@ -185,7 +185,7 @@ Status readTimeIndex(const FileContent& file, const Segment& segment, const Sett
     }
     Columns steps(segment.base.value, std::max(index.at(entries - 1).offset, segment.base).value, columns);
     for (std::size_t slot = 0; slot < entries; ++slot) {
-        if (slot % kAskEntries == 0 && context.stopRequested()) {
+        if (slot % kEntriesPerStopCheck == 0 && context.stopRequested()) {
             return kStopped;
         }
         const TimeEntry entry = index.at(slot);

@@ -10,7 +10,7 @@ namespace core {
 namespace {
 
 constexpr std::size_t kMostShapes = 256;
-constexpr std::size_t kMostProducers = 4096;
+constexpr std::size_t kMostComparedProducers = 4096;
 constexpr std::size_t kMostExamples = 5;
 constexpr std::size_t kMostLookedAt = 256; // bytes at the start of a key or value
 constexpr std::size_t kUuidTextBytes = 36;
@@ -287,7 +287,7 @@ void ShapeCounter::endBatch(const BatchHeader& header, Offset first)
     if (!isNew && known->second != batch_) {
         mixedProducers_[header.producerId] = true;
     }
-    if (producers_.size() > kMostProducers) {
+    if (producers_.size() > kMostComparedProducers) {
         producersFull_ = true;
         producers_.clear();
         mixedProducers_.clear();
@@ -335,7 +335,7 @@ void ShapeCounter::merge(const ShapeCounter& other)
             mixedProducers_[producer] = true;
         }
     }
-    if (producersFull_ || producers_.size() > kMostProducers) {
+    if (producersFull_ || producers_.size() > kMostComparedProducers) {
         producersFull_ = true;
         producers_.clear();
         mixedProducers_.clear();

@@ -10,7 +10,7 @@ namespace core {
 
 namespace {
 
-constexpr std::uint64_t kChunkBytes = std::uint64_t{512} << 10;
+constexpr std::uint64_t kStatsChunkBytes = std::uint64_t{512} << 10;
 
 template <class Value, class Better>
 void keep(std::optional<Value>& kept, const std::optional<Value>& other, Better better)
@@ -134,7 +134,7 @@ std::vector<std::span<const WalkedBatch>> chunksOf(std::span<const WalkedBatch> 
     std::uint64_t bytes = 0;
     for (std::size_t i = 0; i < batches.size(); ++i) {
         bytes += batches[i].header.size;
-        if (bytes >= kChunkBytes || i + 1 == batches.size()) {
+        if (bytes >= kStatsChunkBytes || i + 1 == batches.size()) {
             chunks.push_back(batches.subspan(first, i + 1 - first));
             first = i + 1;
             bytes = 0;

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "core/base/clock.h"
 #include "core/segment/decode.h"
 
 namespace core {
@@ -11,7 +12,6 @@ namespace {
 constexpr std::size_t kMaxListedProducers = 100'000;
 constexpr std::size_t kMostStyles = 4;
 constexpr std::size_t kMostDays = 4'000;
-constexpr std::int64_t kMsPerDay = 86'400'000;
 
 class ProducerCollector {
 public:

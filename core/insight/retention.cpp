@@ -13,7 +13,7 @@ namespace core {
 
 namespace {
 
-std::int64_t signedOf(std::uint64_t value)
+std::int64_t signedAmount(std::uint64_t value)
 {
     return static_cast<std::int64_t>(value);
 }
@@ -375,7 +375,7 @@ private:
         } else if (!out_.segments.empty()) {
             out_.logStartAfter = out_.logEnd;
         }
-        const auto segments = signedOf(out_.segments.size());
+        const auto segments = signedAmount(out_.segments.size());
         if (out_.going == 0) {
             out_.sentence = {{CORE_TEXT_N("core", "As of %1, retention deletes nothing: all %n segments are retained."),
                               "As of %1, retention deletes nothing: the only segment is retained."},
@@ -388,8 +388,8 @@ private:
                                                                                  100 / static_cast<double>(out_.bytes));
         out_.sentence = {{CORE_TEXT_N("core", "As of %1, retention deletes %2 of %n segments, %3 of %4 bytes (%5 %)."),
                           "As of %1, retention deletes the only segment, %3 of %4 bytes (%5 %)."},
-                         {arg::time(out_.now.value), arg::count(signedOf(out_.going)),
-                          arg::count(signedOf(out_.goingBytes)), arg::count(signedOf(out_.bytes)),
+                         {arg::time(out_.now.value), arg::count(signedAmount(out_.going)),
+                          arg::count(signedAmount(out_.goingBytes)), arg::count(signedAmount(out_.bytes)),
                           arg::number(percent)},
                          segments};
     }

@@ -4,6 +4,7 @@
 #include <charconv>
 #include <limits>
 
+#include "core/base/clock.h"
 #include "core/segment/cleanup_policy.h"
 #include "core/segment/setting_value.h"
 #include "core/start/segment_rebuild.h"
@@ -13,7 +14,6 @@ namespace core {
 namespace {
 
 constexpr std::int64_t kDefaultSegmentMs = 604'800'000;
-constexpr std::int64_t kMsPerHour = 3'600'000;
 
 std::int64_t slotsOf(const Settings& settings, std::size_t entryBytes)
 {

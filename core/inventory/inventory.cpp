@@ -9,6 +9,7 @@
 #include <map>
 #include <tuple>
 
+#include "core/base/clock.h"
 #include "core/base/kafka_names.h"
 #include "core/base/parallel.h"
 #include "core/case/listed_files.h"
@@ -23,7 +24,6 @@ namespace {
 
 /// A shorter span says too little about a day.
 constexpr std::int64_t kLeastSpanMs = 3'600'000;
-constexpr double kMsPerDay = 86'400'000;
 
 std::vector<std::string> partitionDirsInView(const CaseLogDir& logDir, std::vector<Error>& errors)
 {

@@ -10,17 +10,16 @@
 #include <algorithm>
 #include <array>
 
+#include "core/base/clock.h"
 #include "core/base/kafka_names.h"
 
 namespace core {
 
 namespace {
 
-constexpr std::int64_t kOneDayMs = 86'400'000;
-
 std::int64_t inLargestUnit(std::int64_t ms)
 {
-    constexpr std::array<std::int64_t, 4> kUnitsMs{kOneDayMs, 3'600'000, 60'000, 1000};
+    constexpr std::array<std::int64_t, 4> kUnitsMs{kMsPerDay, 3'600'000, 60'000, 1000};
     const auto* const unit = std::ranges::find_if(kUnitsMs, [ms](std::int64_t each) { return ms >= each; });
     return unit != kUnitsMs.end() ? ms - ms % *unit : ms;
 }
@@ -35,10 +34,10 @@ TextArg estimatedSize(double bytes)
 /// In a sentence, whole days are spelt out.
 TextArg spokenDuration(std::int64_t ms)
 {
-    if (ms == 0 || ms % kOneDayMs != 0) {
+    if (ms == 0 || ms % kMsPerDay != 0) {
         return arg::duration(ms);
     }
-    return arg::text({{CORE_TEXT_N("core", "%n days"), "%n day"}, {}, ms / kOneDayMs});
+    return arg::text({{CORE_TEXT_N("core", "%n days"), "%n day"}, {}, ms / kMsPerDay});
 }
 
 /// As compression.type spells them, so they are not translated.
@@ -141,7 +140,7 @@ Text withBrokerDefaultSentence(const LogFigures& figures, const Retention& reten
     if (!canCompare || !figures.bytesPerDay) {
         return {};
     }
-    const double bytes = *figures.bytesPerDay * static_cast<double>(*retention.brokerMs) / kOneDayMs;
+    const double bytes = *figures.bytesPerDay * static_cast<double>(*retention.brokerMs) / kMsPerDay;
     if (bytes >= kWorthSaying * static_cast<double>(figures.bytes)) {
         return {};
     }

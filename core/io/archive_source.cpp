@@ -11,7 +11,7 @@ namespace core {
 
 namespace {
 
-constexpr std::size_t kBlock = std::size_t{1} << 20;
+constexpr std::size_t kArchiveBlockBytes = std::size_t{1} << 20;
 constexpr int kPatienceMs = 100; // between two looks at the stop token
 
 } // namespace
@@ -39,7 +39,7 @@ la_ssize_t ContentSource::read(archive*, void* self, const void** block)
     auto& source = *static_cast<ContentSource*>(self);
     const bool whole = source.kind_ == ArchiveKind::Tar;
     const std::uint64_t left = source.content_.size() - std::min(source.pos_, source.content_.size());
-    const std::uint64_t length = whole ? left : std::min<std::uint64_t>(left, kBlock);
+    const std::uint64_t length = whole ? left : std::min<std::uint64_t>(left, kArchiveBlockBytes);
     if (!whole && source.given_ < source.pos_) {
         source.content_.giveBack(source.given_, source.pos_);
     }
@@ -75,7 +75,7 @@ la_int64_t ContentSource::seek(archive* reader, void* self, la_int64_t offset, i
 StreamSource::StreamSource(int fd, const RunContext& context)
     : fd_(fd)
     , context_(context)
-    , buffer_(kBlock)
+    , buffer_(kArchiveBlockBytes)
 {
 }
 

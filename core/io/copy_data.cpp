@@ -16,7 +16,7 @@ namespace core {
 
 namespace {
 
-constexpr std::size_t kBlockBytes = std::size_t{1} << 20;
+constexpr std::size_t kCopyBlockBytes = std::size_t{1} << 20;
 
 class DataCopy {
 public:
@@ -93,13 +93,13 @@ private:
             return makeError(Errc::Cancelled, CORE_TEXT("core", "the copy was cancelled"), {}, at);
         }
 #ifdef __linux__
-        constexpr std::uint64_t kMostAtOnce = std::uint64_t{64} << 20; // between two looks at the stop token
+        constexpr std::uint64_t kMostCopiedAtOnce = std::uint64_t{64} << 20; // between two looks at the stop token
         auto sourceAt = static_cast<off_t>(at);
         auto targetAt = static_cast<off_t>(range_.to + (at - range_.from));
         // The kernel shares the blocks where the file system can.
         const ssize_t shared = makeStep("write", ends_.targetPath, [&] {
             return ::copy_file_range(ends_.source, &sourceAt, ends_.target, &targetAt,
-                                     static_cast<std::size_t>(std::min(kMostAtOnce, end - at)), 0);
+                                     static_cast<std::size_t>(std::min(kMostCopiedAtOnce, end - at)), 0);
         });
         if (shared > 0) {
             tell(static_cast<std::uint64_t>(shared));
@@ -111,7 +111,7 @@ private:
 
     Result<std::uint64_t> copyByHand(std::uint64_t at, std::uint64_t end)
     {
-        block_.resize(kBlockBytes);
+        block_.resize(kCopyBlockBytes);
         const std::size_t wanted = std::min<std::uint64_t>(block_.size(), end - at);
         const std::int64_t got = sys::readAt(ends_.source, std::span(block_).first(wanted), at);
         if (got < 0) {

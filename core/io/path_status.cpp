@@ -152,6 +152,15 @@ const char* withoutAtomicRename(std::uint32_t magic)
     return odd == std::ranges::end(kOddSystems) ? nullptr : odd->name;
 }
 
+FileStamp stampOf(const std::string& path)
+{
+    const std::optional<PathStatus> status = statusOf(path);
+    if (!status) {
+        return {};
+    }
+    return {true, status->size, status->mtimeSeconds, status->mtimeNanoseconds, status->inode, status->device};
+}
+
 bool permits(std::uint32_t owner, std::uint32_t mode, std::uint32_t user, Access access)
 {
     const bool isKnown = owner != kNoOwner && user != kNoOwner;

@@ -56,6 +56,18 @@ std::optional<std::uint32_t> fileSystemAt(const std::string& path);
 /// those of other systems, of a network, and in user space. Null for all others.
 const char* withoutAtomicRename(std::uint32_t magic);
 
+/// A file as it was when a plan was made; an executor refuses when it is no longer so.
+struct FileStamp {
+    bool exists = false;
+    std::uint64_t size = 0;
+    std::int64_t mtimeSeconds = 0;
+    std::int64_t mtimeNanoseconds = 0;
+    std::uint64_t inode = 0;
+    std::uint64_t device = 0;
+    friend bool operator==(const FileStamp&, const FileStamp&) = default;
+};
+FileStamp stampOf(const std::string& path); // links are followed
+
 enum class Access : std::uint32_t { Read = 04, Write = 02, Search = 01 };
 constexpr Access operator|(Access a, Access b)
 {

@@ -18,7 +18,7 @@ namespace core {
 
 namespace {
 
-constexpr std::uint64_t kPage = 4096;
+constexpr std::uint64_t kSpoolPageBytes = 4096;
 constexpr std::uint64_t kLookEvery = std::uint64_t{64} << 20;
 constexpr std::uint64_t kRoomForOthers = std::uint64_t{256} << 20;
 
@@ -58,7 +58,7 @@ Result<Spool> Spool::make()
 
 std::uint64_t Spool::begin()
 {
-    start_ = (size_ + kPage - 1) / kPage * kPage;
+    start_ = (size_ + kSpoolPageBytes - 1) / kSpoolPageBytes * kSpoolPageBytes;
     return start_;
 }
 
@@ -69,8 +69,8 @@ Status Spool::write(std::uint64_t pos, Bytes bytes)
     std::size_t run = 0;
     std::size_t seen = 0;
     while (seen < bytes.size()) {
-        const std::size_t piece =
-            std::min<std::size_t>(bytes.size() - seen, static_cast<std::size_t>(kPage - (at + seen) % kPage));
+        const std::size_t piece = std::min<std::size_t>(
+            bytes.size() - seen, static_cast<std::size_t>(kSpoolPageBytes - (at + seen) % kSpoolPageBytes));
         if (isZero(bytes.subspan(seen, piece))) {
             if (Status done = writeRun(at + run, bytes.subspan(run, seen - run)); !done) {
                 return done;

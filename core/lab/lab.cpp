@@ -11,6 +11,7 @@
 #include <fmt/format.h>
 
 #include "core/base/kafka_names.h"
+#include "core/format/file_name.h"
 #include "core/io/copy_tree.h"
 #include "core/io/system.h"
 #include "core/lab/lab_cluster.h"
@@ -154,7 +155,6 @@ std::string LabCall::file()
 
 std::string withFullOffset(const LabFiles& files, std::string path)
 {
-    constexpr std::size_t kOffsetDigits = 20;
     // The name starts after the slash, or at 0 in a root file. Only digits before a suffix are padded.
     const std::size_t name = path.find('/') + 1;
     const std::size_t digits = path.find_first_not_of("0123456789", name) - name;

@@ -14,7 +14,7 @@ namespace core {
 
 namespace {
 
-constexpr std::uint64_t kExcerptBytes = 160;
+constexpr std::uint64_t kLabExcerptBytes = 160;
 constexpr std::uint64_t kExcerptRowBytes = 12;
 
 /// Adds rows for the leaves of `field` between `from` and `to`. All positions count in `bytes`.
@@ -83,7 +83,7 @@ std::vector<LabExcerpt> labExcerpts(const LabFiles& files, const LabFocus& focus
 
     std::vector<LabExcerpt> excerpts = {{sentence(
         CORE_TEXT("core", "%1, position %2"), {arg::path(focus.file), arg::byte(static_cast<std::int64_t>(from))})}};
-    const std::uint64_t to = std::min(from + std::min(length, kExcerptBytes), of.file.size());
+    const std::uint64_t to = std::min(from + std::min(length, kLabExcerptBytes), of.file.size());
     for (std::uint64_t pos = from; pos < to;) {
         const Result<Field> unit = fieldsAt(of, pos, {}, {});
         if (!unit || unit.value().end() <= pos) {
@@ -96,7 +96,7 @@ std::vector<LabExcerpt> labExcerpts(const LabFiles& files, const LabFocus& focus
     if (stream != nullptr && stream->isCompressed()) {
         excerpts.push_back({sentence(CORE_TEXT("core", "Decompressed from %1 to %2"),
                                      {arg::fileSize(length), arg::fileSize(stream->bytes().size())})});
-        addExcerptRows(excerpts.back().rows, stream->fields(0, kExcerptBytes), stream->bytes(), 0, kExcerptBytes);
+        addExcerptRows(excerpts.back().rows, stream->fields(0, kLabExcerptBytes), stream->bytes(), 0, kLabExcerptBytes);
     }
     return excerpts;
 }

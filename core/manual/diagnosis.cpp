@@ -25,7 +25,7 @@ namespace core {
 
 namespace {
 
-using State = Diagnosis::State;
+using DiagnosisState = Diagnosis::State;
 using DirSet = std::set<std::string>;
 
 constexpr std::size_t kMaxRelatedFindings = 10;
@@ -132,18 +132,18 @@ void addFinding(Diagnosis& diagnosis, const Finding& finding)
     }
 }
 
-State stateOf(const Diagnosis& diagnosis, bool unreadable)
+DiagnosisState stateOf(const Diagnosis& diagnosis, bool unreadable)
 {
     if (std::ranges::any_of(diagnosis.findings, isProblem)) {
-        return State::Confirmed;
+        return DiagnosisState::Confirmed;
     }
     if (unreadable) {
-        return State::Unreadable;
+        return DiagnosisState::Unreadable;
     }
     if (!diagnosis.findings.empty()) {
-        return State::Informational;
+        return DiagnosisState::Informational;
     }
-    return diagnosis.located || diagnosis.place == LogPlace{} ? State::NotFound : State::Absent;
+    return diagnosis.located || diagnosis.place == LogPlace{} ? DiagnosisState::NotFound : DiagnosisState::Absent;
 }
 
 /// meta.properties alone cannot show that the configured node ID differs from its own.
@@ -156,14 +156,14 @@ bool lacksSettingsFor(const Diagnosis& diagnosis, const Case& subject)
 /// message nor shows that they were deleted, so the diagnosis asks for them.
 void askForUnsentFiles(Diagnosis& diagnosis, const Case& subject)
 {
-    if (diagnosis.state == State::NotChecked || diagnosis.state == State::Confirmed) {
+    if (diagnosis.state == DiagnosisState::NotChecked || diagnosis.state == DiagnosisState::Confirmed) {
         return;
     }
     const std::vector<UnsentPlace> unsent = unsentAt(subject, diagnosis.place);
     if (unsent.empty()) {
         return;
     }
-    diagnosis.state = State::NotSent;
+    diagnosis.state = DiagnosisState::NotSent;
     if (!diagnosis.place.dir.empty()) { // otherwise any partition may be meant
         diagnosis.requests = requestsFor(subject, unsent);
     }
@@ -481,9 +481,9 @@ Result<std::vector<Diagnosis>> diagnose(std::vector<Diagnosis> diagnoses, const 
     for (std::size_t i = 0; i < diagnoses.size(); ++i) {
         const bool failed =
             std::ranges::any_of(unreadable, [&](const std::string& dir) { return check.scopes[i].contains(dir); });
-        diagnoses[i].state = isCheckable(diagnoses[i]) ? stateOf(diagnoses[i], failed) : State::NotChecked;
-        if (diagnoses[i].state == State::NotFound && lacksSettingsFor(diagnoses[i], subject)) {
-            diagnoses[i].state = State::NotChecked;
+        diagnoses[i].state = isCheckable(diagnoses[i]) ? stateOf(diagnoses[i], failed) : DiagnosisState::NotChecked;
+        if (diagnoses[i].state == DiagnosisState::NotFound && lacksSettingsFor(diagnoses[i], subject)) {
+            diagnoses[i].state = DiagnosisState::NotChecked;
         }
         askForUnsentFiles(diagnoses[i], subject);
     }
@@ -494,11 +494,12 @@ std::string diagnosisMarkdown(const Diagnosis& diagnosis, const Translate& trans
 {
     const std::string path = pathMarkdown(diagnosis.place.dir, diagnosis.place.file);
     std::string state = translate(sentence(kStateTexts.at(static_cast<std::size_t>(diagnosis.state)).sentence));
-    if (diagnosis.state == State::Informational && std::ranges::all_of(diagnosis.findings, &Finding::harmless)) {
+    if (diagnosis.state == DiagnosisState::Informational &&
+        std::ranges::all_of(diagnosis.findings, &Finding::harmless)) {
         state = translate(
             sentence(CORE_TEXT("core", "The files explain this log message. It does not indicate corruption.")));
     }
-    if (diagnosis.state == State::NotChecked && path.empty()) {
+    if (diagnosis.state == DiagnosisState::NotChecked && path.empty()) {
         return {};
     }
     if (diagnosis.otherProblems > 0) {

@@ -12,7 +12,7 @@ namespace core {
 namespace {
 
 /// An empty text is written as null.
-std::optional<std::string_view> unlessEmpty(std::string_view text)
+std::optional<std::string_view> viewUnlessEmpty(std::string_view text)
 {
     return text.empty() ? std::nullopt : std::optional(text);
 }
@@ -170,7 +170,7 @@ void writeReplica(JsonWriter& json, const ResultReplica& replica)
     const ReplicaState& state = replica.state;
     json.beginObject();
     json.member("dir", replica.partition);
-    json.member("topicId", unlessEmpty(state.topicId));
+    json.member("topicId", viewUnlessEmpty(state.topicId));
 
     // A replica is present, absent (assigned, but without a directory) or unusable (unreadable, or with too many
     // holes). The last two have a log end of null, and the reader tells them apart by the member "absent".
@@ -248,13 +248,13 @@ void writeLogDir(JsonWriter& json, const ResultLogDir& logDir)
 {
     const LogDirInfo& info = logDir.info;
     json.beginObject();
-    json.member("clusterId", unlessEmpty(info.clusterId));
+    json.member("clusterId", viewUnlessEmpty(info.clusterId));
     json.member("nodeId", std::optional<std::int64_t>(info.broker.node));
     json.member("running", info.broker.running);
     if (info.source) {
         json.member("source", sourceName(*info.source));
     }
-    json.member("path", unlessEmpty(info.path));
+    json.member("path", viewUnlessEmpty(info.path));
     json.member("cleanShutdown", info.broker.cleanShutdown);
 
     // A lost disk can leave two things behind: a folder that is not even formatted ("empty"), or a newly formatted disk

@@ -37,7 +37,7 @@ HostProcedure mergeAgainProcedure(Severity severity)
 }
 
 /// The order of causes in the report. The members are compared one after the other, and the lesser rank comes first.
-struct CauseRank {
+struct MergedCauseRank {
     bool isNote = false;
     bool canWait = false; // false for a cause that the others must wait for, such as an interrupted repair
     bool endsByItself = false;
@@ -47,10 +47,10 @@ struct CauseRank {
     std::ptrdiff_t minusHosts = 0; // negated, so that the cause on more hosts comes first
 
     // NOLINTNEXTLINE(modernize-use-nullptr): it mistakes the 0 of the generated comparison for a pointer
-    friend auto operator<=>(const CauseRank&, const CauseRank&) = default;
+    friend auto operator<=>(const MergedCauseRank&, const MergedCauseRank&) = default;
 };
 
-CauseRank rankOf(const MergedCause& cause, std::span<const Finding> findings)
+MergedCauseRank rankOf(const MergedCause& cause, std::span<const Finding> findings)
 {
     const Incident& first = cause.incident.first;
 

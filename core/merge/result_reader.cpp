@@ -32,7 +32,7 @@ using untrusted::textOf;
 constexpr std::int64_t kResultSchema = 1;
 
 // These limits bound the memory that a hostile result can take.
-constexpr std::size_t kMaxLineBytes = std::size_t{32} << 20;
+constexpr std::size_t kMaxResultLineBytes = std::size_t{32} << 20;
 constexpr std::ptrdiff_t kMaxContainersInLine = 500'000;
 constexpr std::size_t kMaxFindings = 100'000;
 constexpr std::size_t kMaxNotes = 20;
@@ -50,7 +50,7 @@ struct ResultLine {
 
 bool isTooLarge(std::string_view line)
 {
-    if (line.size() > kMaxLineBytes) {
+    if (line.size() > kMaxResultLineBytes) {
         return true;
     }
     // A line with fewer bytes than the limit needs no counting.
@@ -329,14 +329,14 @@ HostResult readHostResult(const FileContent& content, const RunContext& context)
     const std::string_view text(reinterpret_cast<const char*>(content.bytes().data()), content.bytes().size());
     // Seglens itself writes LF. Java also accepts a lone CR as a line end, so Seglens does in every text file, and as a
     // precaution here too: a file without any LF is split at CR. The CR of CRLF is white space to the JSON parser.
-    const bool hasLineFeed = text.substr(0, kMaxLineBytes).find('\n') != std::string_view::npos;
+    const bool hasLineFeed = text.substr(0, kMaxResultLineBytes).find('\n') != std::string_view::npos;
     const char lineBreak = hasLineFeed ? '\n' : '\r';
 
     PagesBehind pages(content); // releases the memory of what has been read
     ResultReader reader;
     for (std::size_t position = 0; position < text.size() && !context.stopRequested();) {
         // One byte more than the limit is enough to see that a line is too large.
-        const std::string_view window = text.substr(position, kMaxLineBytes + 1);
+        const std::string_view window = text.substr(position, kMaxResultLineBytes + 1);
         const std::string_view line = window.substr(0, window.find(lineBreak));
         reader.read({.text = line, .terminated = line.size() < window.size()});
         if (reader.isRejected()) {

@@ -213,7 +213,7 @@ constexpr SchemaField kToken35[] = {
 };
 constexpr EarlyLayout kEarlyToken[] = {{"3.5 and older", {"DelegationTokenRecord", 0, 0, kToken35}}};
 
-constexpr RecordKind kKinds[] = {
+constexpr RecordKind kMetadataRecordKinds[] = {
     {0, "RegisterBrokerRecord", nullptr, {"RegisterBrokerRecord", 4, 0, kRegisterBroker}},
     {1, "UnregisterBrokerRecord", nullptr, {"UnregisterBrokerRecord", 0, 0, kUnregisterBroker}},
     {2, "TopicRecord", nullptr, {"TopicRecord", 0, 0, kTopic}},
@@ -256,7 +256,7 @@ constexpr RecordKind kKinds[] = {
 
 std::span<const RecordKind> clusterRecordKinds()
 {
-    return kKinds;
+    return kMetadataRecordKinds;
 }
 
 } // namespace core

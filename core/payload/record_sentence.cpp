@@ -94,12 +94,13 @@ private:
             }
             return;
         }
-        constexpr const char* kStates[] = {"available", "acquired", "acknowledged", "archiving", "archived"};
+        constexpr const char* kDeliveryStates[] = {"available", "acquired", "acknowledged", "archiving", "archived"};
         const PayloadValue& state = element.at("DeliveryState");
         const std::string first = one(element.at("FirstOffset"));
         const std::string last = one(element.at("LastOffset"));
         words_ += (first == last ? first : first + '-' + last) + ' ';
-        words_ += state.number >= 0 && state.number < std::ssize(kStates) ? kStates[state.number] : one(state);
+        words_ += state.number >= 0 && state.number < std::ssize(kDeliveryStates) ? kDeliveryStates[state.number]
+                                                                                  : one(state);
         words_ += " (delivery " + one(element.at("DeliveryCount")) + ')';
     }
 

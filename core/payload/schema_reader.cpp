@@ -8,7 +8,7 @@ namespace core {
 
 namespace {
 
-using Kind = MessageFault::Kind;
+using MessageFaultKind = MessageFault::Kind;
 
 constexpr std::int64_t kMostTextBytes = 32'767;
 
@@ -49,7 +49,7 @@ public:
 private:
     static constexpr std::int64_t kNull = -1;
 
-    bool fail(Kind kind, const SchemaField* field = nullptr, std::int64_t asked = 0, std::size_t left = 0)
+    bool fail(MessageFaultKind kind, const SchemaField* field = nullptr, std::int64_t asked = 0, std::size_t left = 0)
     {
         message_.fault = {kind, field, asked, static_cast<std::int64_t>(left)};
         return false;
@@ -58,7 +58,7 @@ private:
     bool spend(std::size_t values)
     {
         if (values > mostValues_ - message_.values) {
-            return fail(Kind::TooManyFields);
+            return fail(MessageFaultKind::TooManyFields);
         }
         message_.values += values;
         return true;
@@ -94,10 +94,10 @@ private:
     {
         const std::optional<std::int64_t> stored = readLength(cursor, field);
         if (!stored) {
-            return fail(Kind::Short, &field);
+            return fail(MessageFaultKind::Short, &field);
         }
         length = *stored;
-        return length != kNull || nullable || fail(Kind::Null, &field);
+        return length != kNull || nullable || fail(MessageFaultKind::Null, &field);
     }
 
     bool readArray(ByteCursor& cursor, const SchemaField& field, PayloadValue& value)
@@ -113,13 +113,13 @@ private:
         const std::size_t each = fixedBytes(field.type);
         const auto count = static_cast<std::size_t>(length);
         if (count > cursor.left()) {
-            return fail(Kind::LongArray, &field, length, cursor.left());
+            return fail(MessageFaultKind::LongArray, &field, length, cursor.left());
         }
         value.count = count;
         if (each > 0) {
             const std::optional<Bytes> elements = cursor.read(count * each);
             value.bytes = elements.value_or(Bytes());
-            return elements || fail(Kind::Short, &field);
+            return elements || fail(MessageFaultKind::Short, &field);
         }
         if (!spend(count)) {
             return false;
@@ -145,7 +145,7 @@ private:
         if (field.array && field.type == SchemaType::String && !flexible_) {
             const std::optional<std::int16_t> stored = cursor.readBe<std::int16_t>();
             if (!stored || *stored < 0) {
-                return fail(stored ? Kind::Null : Kind::Short, &field);
+                return fail(stored ? MessageFaultKind::Null : MessageFaultKind::Short, &field);
             }
             length = *stored;
         } else if (!takeLength(cursor, field, nullable, length)) {
@@ -156,11 +156,11 @@ private:
             return true;
         }
         if (field.type == SchemaType::String && length > kMostTextBytes) {
-            return fail(Kind::LongText, &field, length, cursor.left());
+            return fail(MessageFaultKind::LongText, &field, length, cursor.left());
         }
         const std::optional<Bytes> bytes = cursor.read(static_cast<std::size_t>(length));
         value.bytes = bytes.value_or(Bytes());
-        return bytes || fail(Kind::LongData, &field, length, cursor.left());
+        return bytes || fail(MessageFaultKind::LongData, &field, length, cursor.left());
     }
 
     template <std::integral T>
@@ -168,7 +168,7 @@ private:
     {
         const std::optional<T> number = cursor.readBe<T>();
         value.number = static_cast<std::int64_t>(number.value_or(0));
-        return number || fail(Kind::Short, &field);
+        return number || fail(MessageFaultKind::Short, &field);
     }
 
     bool readOne(ByteCursor& cursor, const SchemaField& field, PayloadValue& value)
@@ -189,7 +189,7 @@ private:
         case SchemaType::Uuid: {
             const std::optional<Bytes> uuid = cursor.read(fixedBytes(SchemaType::Uuid));
             value.bytes = uuid.value_or(Bytes());
-            return uuid || fail(Kind::Short, &field);
+            return uuid || fail(MessageFaultKind::Short, &field);
         }
         case SchemaType::String:
         case SchemaType::Data:
@@ -200,7 +200,7 @@ private:
         if (field.nullable) {
             const std::optional<bool> there = readMarker(cursor, field.tag != kNoTag);
             if (!there) {
-                return fail(Kind::Short, &field);
+                return fail(MessageFaultKind::Short, &field);
             }
             value.null = !*there;
             if (value.null) {
@@ -225,7 +225,7 @@ private:
     {
         const std::optional<std::uint32_t> count = cursor.readUnsignedVarint();
         if (!count) {
-            return fail(Kind::ShortTags);
+            return fail(MessageFaultKind::ShortTags);
         }
         std::int64_t last = -1;
         for (std::uint32_t i = 0; i < *count; ++i) {
@@ -234,7 +234,7 @@ private:
             const std::optional<std::uint32_t> size = tag ? cursor.readUnsignedVarint() : std::nullopt;
             const std::optional<Bytes> bytes = size ? cursor.read(*size) : std::nullopt;
             if (!bytes || std::int64_t{*tag} <= last) {
-                return fail(bytes ? Kind::Tags : Kind::ShortTags);
+                return fail(bytes ? MessageFaultKind::Tags : MessageFaultKind::ShortTags);
             }
             last = *tag;
             const auto field = std::ranges::find_if(
@@ -249,7 +249,7 @@ private:
             ByteCursor inner(*bytes);
             PayloadValue& value = into.of[static_cast<std::size_t>(field - fields.begin())];
             if (!readField(inner, *field, value) || !inner.atEnd()) {
-                return message_.fault.kind == Kind::TooManyFields ? false : fail(Kind::Tags);
+                return message_.fault.kind == MessageFaultKind::TooManyFields ? false : fail(MessageFaultKind::Tags);
             }
             value.stored = bytesBetween(start, cursor);
         }
@@ -324,17 +324,17 @@ Text PayloadMessage::why() const
 {
     const auto name = arg::name(schema->name);
     switch (fault.kind) {
-    case Kind::None:
+    case MessageFaultKind::None:
         return {{CORE_TEXT_N("core", "%n bytes are left over after a %1."), "%n byte is left over after a %1."},
                 {name},
                 static_cast<std::int64_t>(leftOver)};
-    case Kind::Version:
+    case MessageFaultKind::Version:
         return {{CORE_TEXT("core", "Version %1 of a %2 is not known; the newest known is %3.")},
                 {arg::number(version), name, arg::number(schema->newest)}};
-    case Kind::ShortTags:
-    case Kind::Tags:
+    case MessageFaultKind::ShortTags:
+    case MessageFaultKind::Tags:
         return {{CORE_TEXT("core", "The tagged fields of a %1 cannot be read.")}, {name}};
-    case Kind::TooManyFields:
+    case MessageFaultKind::TooManyFields:
         return {{CORE_TEXT("core", "%1 has more than %2 fields, too many to show.")},
                 {name, arg::count(static_cast<std::int64_t>(kMostPayloadValues))}};
     default:
@@ -346,7 +346,7 @@ PayloadMessage readMessage(const Schema& schema, std::int16_t version, Bytes byt
 {
     PayloadMessage message{&schema, version};
     if (version < 0 || version > schema.newest) {
-        message.fault.kind = Kind::Version;
+        message.fault.kind = MessageFaultKind::Version;
         return message;
     }
     ByteCursor cursor(bytes);

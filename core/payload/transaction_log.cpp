@@ -26,7 +26,15 @@ constexpr std::size_t kMaxTransactionBytes = std::size_t{16} << 20;
 constexpr std::size_t kMaxDecisions = 500'000;
 
 /// Kafka's numbers for the field TransactionStatus.
-enum State : std::uint8_t { Empty, Ongoing, PrepareCommit, PrepareAbort, CompleteCommit, CompleteAbort, Dead };
+enum CoordinatorState : std::uint8_t {
+    Empty,
+    Ongoing,
+    PrepareCommit,
+    PrepareAbort,
+    CompleteCommit,
+    CompleteAbort,
+    Dead
+};
 
 TransactionFate fateByStatus(const PayloadValue& value)
 {

@@ -233,7 +233,7 @@ Bytes BatchInside::bytesAt(std::uint64_t pos, std::uint64_t length) const
 BatchInside readInside(const PartitionDir& partition, const Brick& brick, std::uint64_t from, std::uint64_t to,
                        const RunContext& context)
 {
-    constexpr std::size_t kMostParts = 600;
+    constexpr std::size_t kMostCloseUpParts = 600;
     constexpr std::uint64_t kMostBytes = std::uint64_t{256} << 10;
     const BatchHeader& header = brick.batch.header;
     BatchInside inside{brick, std::clamp(from, brick.pos(), header.end())};
@@ -250,7 +250,7 @@ BatchInside readInside(const PartitionDir& partition, const Brick& brick, std::u
     }
 
     inside.computedCrc = computeBatchCrc(log.value().bytes(brick.pos(), header.size), header.magic);
-    inside.parts = storedParts(log.value(), header, inside.from, inside.to, kMostParts, context);
+    inside.parts = storedParts(log.value(), header, inside.from, inside.to, kMostCloseUpParts, context);
 
     // If the records are too many to list, the last part stands for the rest of them, and the fields end before it.
     const std::array starts = {static_cast<std::uint32_t>(brick.pos())};

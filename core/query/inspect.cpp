@@ -9,6 +9,7 @@
 #include <nlohmann/json.hpp>
 
 #include "core/base/checksum.h"
+#include "core/base/clock.h"
 #include "core/base/escape.h"
 #include "core/format/java_text.h"
 #include "core/format/uuid.h"
@@ -22,7 +23,7 @@ namespace {
 constexpr std::size_t kMaxNesting = 16;
 constexpr std::size_t kMaxInspectedBytes = std::size_t{16} << 20;
 
-bool isPrintable(Bytes bytes)
+bool isPrintableUtf8(Bytes bytes)
 {
     return isUtf8(textOf(bytes)) && std::ranges::none_of(textOf(bytes), [](unsigned char c) {
                return c < ' ' && c != '\n' && c != '\r' && c != '\t';
@@ -107,7 +108,7 @@ std::optional<std::string> wireMessage(Bytes bytes, std::size_t depth);
 std::string wireBytes(Bytes bytes, std::size_t depth)
 {
     // A line feed is also the tag of a string in field 1.
-    if (depth < kMaxNesting && (!isPrintable(bytes) || textOf(bytes).starts_with('\n'))) {
+    if (depth < kMaxNesting && (!isPrintableUtf8(bytes) || textOf(bytes).starts_with('\n'))) {
         if (const auto nested = wireMessage(bytes, depth + 1)) {
             return " {\n" + *nested + std::string(2 * depth, ' ') + "}";
         }
@@ -179,7 +180,7 @@ Bytes skipMessageIndexes(Bytes bytes)
 FormattedValue formatContent(Bytes bytes, bool afterSchemaId)
 {
     const std::string_view text = textOf(bytes);
-    const bool printable = isPrintable(bytes);
+    const bool printable = isPrintableUtf8(bytes);
     const bool parsable = bytes.size() <= kMaxInspectedBytes;
     if (printable && parsable && text.find_first_of("{[") != std::string_view::npos && nlohmann::json::accept(text)) {
         return {sentence("JSON"), indentJson(text)};
@@ -231,7 +232,6 @@ FormattedValue formatValue(Bytes bytes)
 
 std::vector<Interpretation> interpretBytes(Bytes bytes, std::size_t selected)
 {
-    constexpr std::int64_t kYear10000 = 253'402'300'800'000;
     std::vector<Interpretation> all;
     addInteger<std::int8_t>(all, bytes, "int8", "uint8");
     addInteger<std::int16_t>(all, bytes, "int16", "uint16");

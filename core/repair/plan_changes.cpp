@@ -566,15 +566,6 @@ private:
 
 } // namespace
 
-FileStamp stampOf(const std::string& path)
-{
-    const std::optional<PathStatus> status = statusOf(path);
-    if (!status) {
-        return {};
-    }
-    return {true, status->size, status->mtimeSeconds, status->mtimeNanoseconds, status->inode, status->device};
-}
-
 Result<RepairPlan> planChanges(const RepairOutcome& outcome, const std::string& verb, const std::string& command,
                                const RunContext& context)
 {

@@ -18,7 +18,7 @@ namespace {
 
 constexpr Sentence kRemove{CORE_TEXT("core", "Remove the leftover file")};
 
-struct OffsetRange {
+struct CoveredOffsets {
     Offset first;
     Offset next; // exclusive
 };
@@ -163,7 +163,7 @@ private:
         if (before == nullptr || !before->nextBase || hasLogUnderOtherName) {
             return false;
         }
-        const std::vector<OffsetRange>& live = liveRangesOf(*before);
+        const std::vector<CoveredOffsets>& live = liveRangesOf(*before);
         if (!live.empty() && live.back().next > base) {
             return false;
         }
@@ -187,20 +187,20 @@ private:
         if (!work_.exists(work_.in(log)) || !work_.overlay()->open(work_.in(log))) {
             return file.name.kind != FileKind::Log;
         }
-        return std::ranges::all_of(rangesOf(log), [this](const OffsetRange& range) { return isCovered(range); });
+        return std::ranges::all_of(rangesOf(log), [this](const CoveredOffsets& range) { return isCovered(range); });
     }
 
     /// What can be read of a log, without what is missing between; nothing when there are no batches, or no log.
-    std::vector<OffsetRange> rangesOf(const std::string& log) const
+    std::vector<CoveredOffsets> rangesOf(const std::string& log) const
     {
-        std::vector<OffsetRange> ranges;
+        std::vector<CoveredOffsets> ranges;
         const Result<FileContent> content = work_.overlay()->open(work_.in(log));
         if (!content) {
             return ranges;
         }
         orThrow(walkLog(content.value(), {}, work_.run(), [&](const WalkBlock& block) {
             for (const WalkedBatch& batch : block.batches) {
-                const OffsetRange range{batch.header.baseOffset, batch.header.nextOffset()};
+                const CoveredOffsets range{batch.header.baseOffset, batch.header.nextOffset()};
                 if (!ranges.empty() && (ranges.back().next == range.first || compacted_)) {
                     ranges.back().next = std::max(ranges.back().next, range.next);
                 } else {
@@ -212,7 +212,7 @@ private:
         return ranges;
     }
 
-    const std::vector<OffsetRange>& liveRangesOf(const Segment& segment)
+    const std::vector<CoveredOffsets>& liveRangesOf(const Segment& segment)
     {
         const auto [at, isNew] = liveRanges_.try_emplace(segment.base);
         if (isNew) {
@@ -228,7 +228,7 @@ private:
         if (segment == nullptr) {
             return from;
         }
-        for (const OffsetRange& range : liveRangesOf(*segment)) {
+        for (const CoveredOffsets& range : liveRangesOf(*segment)) {
             if (range.first <= from && from < range.next) {
                 return range.next;
             }
@@ -238,7 +238,7 @@ private:
         return gap ? *segment->nextBase : from;
     }
 
-    bool isCovered(const OffsetRange& range)
+    bool isCovered(const CoveredOffsets& range)
     {
         const std::optional<Offset> start = partition_.logStart();
         if (partition_.segments.empty() || !start) {
@@ -260,7 +260,7 @@ private:
     const PartitionDir partition_;
     const bool compacted_ = cleanupPolicyOf(partition_, request_.settings).everCompacted;
     std::optional<Offset> leastCleaned_;
-    std::map<Offset, std::vector<OffsetRange>> liveRanges_;
+    std::map<Offset, std::vector<CoveredOffsets>> liveRanges_;
 };
 
 } // namespace

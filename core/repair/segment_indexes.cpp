@@ -4,6 +4,7 @@
 #include <limits>
 
 #include "core/base/release_rules.h"
+#include "core/format/batch.h"
 #include "core/segment/batch_finder.h"
 #include "core/segment/walk.h"
 
@@ -11,9 +12,7 @@ namespace core {
 
 namespace {
 
-constexpr std::uint64_t kMostLogBytes = std::numeric_limits<std::int32_t>::max(); // what a broker can open
-
-constexpr IndexKindInfo kKinds[] = {
+constexpr IndexKindInfo kIndexKindInfos[] = {
     {IndexKind::OffsetIndex, ".index", kOffsetEntryBytes, {CORE_TEXT("core", "Rebuild the offset index from the log")}},
     {IndexKind::TimeIndex, ".timeindex", kTimeEntryBytes, {CORE_TEXT("core", "Rebuild the time index from the log")}},
     {IndexKind::TxnIndex,
@@ -73,7 +72,7 @@ std::optional<Text> obstacleIn(const Segment& segment, const FileContent& log, c
 
 const IndexKindInfo& infoOf(IndexKind kind)
 {
-    return kKinds[static_cast<std::size_t>(kind)];
+    return kIndexKindInfos[static_cast<std::size_t>(kind)];
 }
 
 bool hasIndexKind(IndexKind kind, const Release& release)

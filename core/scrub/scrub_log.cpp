@@ -29,7 +29,6 @@ namespace {
 
 constexpr std::uint64_t kMaxScrubbedBatch = std::uint64_t{128} << 20;
 constexpr std::size_t kSizeAt = at(kBatchV2, "batchLength");
-constexpr std::size_t kMagicAt = at(kBatchV2, "magic");
 constexpr std::size_t kAttributesAt = at(kBatchV2, "attributes");
 
 std::size_t crcAt(std::int8_t magic)

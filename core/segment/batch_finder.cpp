@@ -13,7 +13,6 @@ constexpr std::uint64_t kAskBytes = std::uint64_t{1} << 20; // between two quest
 constexpr std::uint64_t kHoleProbeBytes = std::uint64_t{64} << 10;
 constexpr std::uint64_t kWordBytes = 8;
 constexpr auto kSizeField = place<std::int32_t>(kBatchV2, "batchLength");
-constexpr std::uint64_t kMagicAt = at(kBatchV2, "magic");
 constexpr std::uint64_t kShortestEntry = kLogOverhead + kMinSizeField;
 constexpr std::uint8_t kMostMagic = 2;
 constexpr std::int16_t kUsedBitsV2 = 0x7f;

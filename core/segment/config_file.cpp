@@ -38,7 +38,6 @@ std::string narrowConfigText(std::string_view content)
 {
     const bool bigEndian = content.starts_with("\xfe\xff");
     if (!bigEndian && !content.starts_with("\xff\xfe")) {
-        constexpr std::string_view kUtf8Mark = "\xef\xbb\xbf";
         return std::string(content.substr(content.starts_with(kUtf8Mark) ? kUtf8Mark.size() : 0));
     }
 

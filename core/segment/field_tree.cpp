@@ -20,20 +20,20 @@ constexpr FieldSpec kFileSpec{
 constexpr std::size_t kSnapshotHeaderBytes = fixedBytes(kSnapshotHeader);
 constexpr std::size_t kSnapshotEntryBytes = fixedBytes(kSnapshotEntry);
 
-enum class Shape : std::uint8_t { Log, Index, Snapshot, Text, Opaque };
+enum class FileShape : std::uint8_t { Log, Index, Snapshot, Text, Opaque };
 
-Shape shapeOf(FileKind kind)
+FileShape shapeOf(FileKind kind)
 {
     switch (kind) {
     case FileKind::Log:
     case FileKind::KraftSnapshot:
-        return Shape::Log;
+        return FileShape::Log;
     case FileKind::OffsetIndex:
     case FileKind::TimeIndex:
     case FileKind::TxnIndex:
-        return Shape::Index;
+        return FileShape::Index;
     case FileKind::ProducerSnapshot:
-        return Shape::Snapshot;
+        return FileShape::Snapshot;
     case FileKind::LeaderEpochCheckpoint:
     case FileKind::PartitionMetadata:
     case FileKind::QuorumState:
@@ -43,12 +43,12 @@ Shape shapeOf(FileKind kind)
     case FileKind::CleanerCheckpoint:
     case FileKind::MetaProperties:
     case FileKind::CleanShutdown:
-        return Shape::Text;
+        return FileShape::Text;
     case FileKind::Lock:
     case FileKind::Foreign:
         break;
     }
-    return Shape::Opaque;
+    return FileShape::Opaque;
 }
 
 Field opaqueField(std::uint64_t bytes)
@@ -361,15 +361,15 @@ Result<Field> fieldsAt(const FieldsOf& of, std::uint64_t pos, const FieldLimits&
     }
     const std::uint64_t at = std::min(pos, bytes - 1);
     switch (shapeOf(of.name.kind)) {
-    case Shape::Log:
+    case FileShape::Log:
         return logTree(of, at, limits, context);
-    case Shape::Index:
+    case FileShape::Index:
         return indexTree(of, at, limits.entries);
-    case Shape::Snapshot:
+    case FileShape::Snapshot:
         return snapshotTree(of.file.bytes(), at, limits.entries);
-    case Shape::Text:
+    case FileShape::Text:
         return textTree(of, limits.textBytes);
-    case Shape::Opaque:
+    case FileShape::Opaque:
         break;
     }
     return opaqueField(bytes);

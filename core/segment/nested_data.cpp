@@ -107,7 +107,6 @@ void addEmptyLogDirs(const std::vector<BareRoot>& roots, FoundData& found)
 /// Other programs number their files too, as RocksDB does with 000003.log. Kafka writes 20 digits.
 bool mayBeOfAnotherProgram(const std::string& dir, const std::vector<DirEntry>& entries)
 {
-    constexpr std::size_t kOffsetDigits = 20;
     const auto isNamedByKafka = [](const DirEntry& entry) {
         return entry.name.find_first_not_of("0123456789") == kOffsetDigits;
     };

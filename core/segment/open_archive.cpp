@@ -16,7 +16,7 @@ namespace core {
 
 namespace {
 
-using Names = std::map<std::string, std::string>; // of partition dirs -> paths in the tree
+using PartitionPaths = std::map<std::string, std::string>; // of partition dirs -> paths in the tree
 
 std::string parentOf(const std::string& path)
 {
@@ -196,7 +196,7 @@ private:
             }
             return noKafkaFilesIn(tree_->name());
         }
-        return Opened{.directory = archiveDirectory(tree_, "", false, Names()),
+        return Opened{.directory = archiveDirectory(tree_, "", false, PartitionPaths()),
                       .match = Opened::Match::Nothing,
                       .takenAs = describeForeignLayout(found_.layout, tree_->name(), found_.layoutExample),
                       .layout = found_.layout};
@@ -210,7 +210,8 @@ private:
     Opened partitionDir(const std::string& dir) const
     {
         const std::string name = dir.empty() ? stem_ : lastPart(dir);
-        return {Opened::What::PartitionDir, archiveDirectory(tree_, parentOf(dir), false, Names{{name, dir}}), name};
+        return {Opened::What::PartitionDir, archiveDirectory(tree_, parentOf(dir), false, PartitionPaths{{name, dir}}),
+                name};
     }
 
     Opened oneFile(const std::string& path) const

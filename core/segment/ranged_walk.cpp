@@ -8,7 +8,8 @@ namespace core {
 namespace {
 
 constexpr std::uint64_t kRangeBytes = std::uint64_t{1} << 20;
-constexpr std::uint64_t kGiveBackBytes = std::uint64_t{4} << 20; // takes less time than the other threads can run ahead
+constexpr std::uint64_t kGiveBackWalkedBytes = std::uint64_t{4}
+                                               << 20; // takes less time than the other threads can run ahead
 
 } // namespace
 
@@ -168,7 +169,7 @@ bool RangedWalk::deliver(WalkedBlock& block, std::uint64_t pos, const WalkSink& 
     summary_.bytes = pos - from_;
     const bool goOn = block.empty() || sink({block.batches(), block.damage()});
     block.clear();
-    if (pos - givenBack_ >= kGiveBackBytes) {
+    if (pos - givenBack_ >= kGiveBackWalkedBytes) {
         log_.giveBack(givenBack_, pos);
         givenBack_ = pos;
     }

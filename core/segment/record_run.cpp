@@ -4,31 +4,33 @@ namespace core {
 
 RecordOpening recordOpeningAt(const RecordBytes& stream, std::uint64_t pos)
 {
-    using State = RecordOpening::State;
+    using OpeningState = RecordOpening::State;
     constexpr std::int32_t kShortestBody = 6;
     constexpr std::size_t kLongestVarint = 10;
 
     if (pos >= stream.intactEnd) {
-        return {State::Cut};
+        return {OpeningState::Cut};
     }
     ByteCursor cursor(stream.bytes.subspan(pos, stream.intactEnd - pos));
-    const auto unreadable = [&] { return RecordOpening{cursor.left() < kLongestVarint ? State::Cut : State::Invalid}; };
+    const auto unreadable = [&] {
+        return RecordOpening{cursor.left() < kLongestVarint ? OpeningState::Cut : OpeningState::Invalid};
+    };
 
     const std::optional<std::int32_t> length = cursor.readVarint();
     if (!length) {
         return unreadable();
     }
     if (*length < kShortestBody) {
-        return {State::Invalid};
+        return {OpeningState::Invalid};
     }
     const std::uint64_t end = pos + cursor.position() + static_cast<std::uint64_t>(*length);
 
     if (cursor.readBe<std::int8_t>().value_or(0) != 0) { // no bit of the attributes is in use
-        return {State::Invalid};
+        return {OpeningState::Invalid};
     }
     const bool hasTimestampDelta = cursor.readVarlong().has_value();
     const std::optional<std::int32_t> offsetDelta = hasTimestampDelta ? cursor.readVarint() : std::nullopt;
-    return offsetDelta ? RecordOpening{State::Valid, *offsetDelta, pos + cursor.position(), end} : unreadable();
+    return offsetDelta ? RecordOpening{OpeningState::Valid, *offsetDelta, pos + cursor.position(), end} : unreadable();
 }
 
 bool DeltaRule::admits(const RecordRun& run, std::int32_t delta) const

@@ -9,7 +9,7 @@ namespace core {
 
 namespace {
 
-constexpr std::string_view kNames[] = {
+constexpr std::string_view kKnownSettingNames[] = {
     "broker.id",
     "cleanup.policy",
     "compression.gzip.level",
@@ -113,7 +113,7 @@ std::size_t distance(std::string_view a, std::string_view b)
 
 bool isSettingName(std::string_view name)
 {
-    return std::ranges::find(kNames, name) != std::end(kNames);
+    return std::ranges::find(kKnownSettingNames, name) != std::end(kKnownSettingNames);
 }
 
 std::string closestSettingName(std::string_view name)
@@ -121,8 +121,8 @@ std::string closestSettingName(std::string_view name)
     if (name == "log.segment.ms") { // many articles teach it, and the closest by spelling is a size
         return "log.roll.ms";
     }
-    return std::string(
-        *std::ranges::min_element(kNames, {}, [&](std::string_view known) { return distance(name, known); }));
+    return std::string(*std::ranges::min_element(kKnownSettingNames, {},
+                                                 [&](std::string_view known) { return distance(name, known); }));
 }
 
 bool isBrokerSettingName(std::string_view name)

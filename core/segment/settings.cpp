@@ -6,6 +6,7 @@
 #include <optional>
 #include <string_view>
 
+#include "core/base/clock.h"
 #include "core/base/escape.h"
 #include "core/base/pieces.h"
 #include "core/segment/setting_value.h"
@@ -17,7 +18,6 @@ namespace {
 constexpr std::int64_t kMostInt = std::numeric_limits<std::int32_t>::max();
 constexpr std::int64_t kMostLong = std::numeric_limits<std::int64_t>::max();
 constexpr std::int64_t kMsPerMinute = 60'000;
-constexpr std::int64_t kMsPerHour = 3'600'000;
 constexpr const char* kRetention = "retention.ms";
 constexpr const char* kRetentionMinutes = "log.retention.minutes";
 constexpr const char* kRetentionHours = "log.retention.hours";

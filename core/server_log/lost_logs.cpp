@@ -27,7 +27,7 @@ struct SourcedEvent {
     const std::string* source = nullptr;
 };
 
-struct PartitionLoss {
+struct RecreatedPartition {
     SourcedEvent creation;      // where the partition was created anew
     std::int64_t endBefore = 0; // its log end offset before that; 0 if the log does not show it
     bool wholeLogDir = false;   // that run had loaded no partition at all
@@ -68,7 +68,7 @@ public:
 
     bool isLost() const { return isLost_; }
     /// Only meaningful while the partition is lost.
-    const PartitionLoss& loss() const { return loss_; }
+    const RecreatedPartition& loss() const { return loss_; }
     /// Returns the last log end offset that was logged since the partition was last created.
     std::int64_t end() const { return end_; }
     bool cameBack() const { return cameBack_; }
@@ -82,7 +82,8 @@ private:
         // A broker without a volume loses the partition at every start. The largest loss is reported.
         const bool isLargest = !isLost_ || end_ > loss_.endBefore;
         if (existedInEarlierRun && counts && isLargest) {
-            loss_ = PartitionLoss{.creation = creation, .endBefore = end_, .wholeLogDir = run.startedWithoutPartitions};
+            loss_ = RecreatedPartition{
+                .creation = creation, .endBefore = end_, .wholeLogDir = run.startedWithoutPartitions};
             isLost_ = true;
         }
         end_ = 0;
@@ -107,7 +108,7 @@ private:
 
     // With a std::optional here, GCC 12 warns of uninitialized values that are never read.
     bool isLost_ = false;
-    PartitionLoss loss_ = {};
+    RecreatedPartition loss_ = {};
     std::int64_t end_ = 0;
     bool cameBack_ = false;
     const BrokerRun* lastRun_ = nullptr; // the last one in which the partition existed
@@ -153,7 +154,7 @@ LogQuote quoteOfLoss(std::string_view dir, const PartitionLife& life, const Brok
     // - The partition was fetching from a leader, so its records are the leader's.
     // - The broker shut down cleanly, which logs each partition's end, at offset 20. So files that reach 100 were put
     //   back afterwards.
-    const PartitionLoss& loss = life.loss();
+    const RecreatedPartition& loss = life.loss();
     const bool stoppedBelowOldEnd = lastRun.shutDown && life.end() < loss.endBefore;
     const LostLog lost{.endOffset = Offset{loss.endBefore},
                        .oldEndProvesReturn = loss.refetching || stoppedBelowOldEnd};

@@ -101,12 +101,12 @@ void StartModel::requireWritable(const std::string& file) const
 
 void StartModel::takeRoom(const std::string& file, std::uint64_t bytes)
 {
-    constexpr std::uint64_t kBlock = 4096;
+    constexpr std::uint64_t kDiskBlockBytes = 4096;
     if (!context_.freeBytes || parseFileName(file).kind == FileKind::OffsetIndex ||
         parseFileName(file).kind == FileKind::TimeIndex) {
         return;
     }
-    const std::uint64_t needed = (bytes + kBlock - 1) / kBlock * kBlock;
+    const std::uint64_t needed = (bytes + kDiskBlockBytes - 1) / kDiskBlockBytes * kDiskBlockBytes;
     if (needed > *context_.freeBytes) {
         throw BrokerIo{{{CORE_TEXT("core", "The disk is full: %1 needs %2, and %3 are free.")},
                         {arg::name(escapeName(file)), arg::size(static_cast<std::int64_t>(needed)),

@@ -4,6 +4,7 @@
 #include <algorithm>
 
 #include "core/base/escape.h"
+#include "core/format/batch.h"
 #include "core/format/file_name.h"
 #include "core/start/start_load.h"
 
@@ -12,7 +13,6 @@ namespace core {
 namespace {
 
 constexpr const char* kSegmentsSection = "3.3";
-constexpr std::uint64_t kMostLogBytes = 0x7fffffff;
 
 /// An index that fails its check.
 struct RejectedIndex {

@@ -14,7 +14,7 @@ namespace {
 constexpr std::uint64_t kShortestRun = 128;
 constexpr std::size_t kMostRuns = 20'000;
 
-class Words { // the context of translations
+class ByteRangeWords { // the context of translations
     Q_DECLARE_TR_FUNCTIONS(ui::ByteRanges)
 };
 
@@ -23,7 +23,7 @@ FoundRange placed(const HexRange& range, const std::function<QString(const QStri
 {
     const auto title = [range, words] {
         //: what a range is, and the positions of its first and last byte
-        return Words::tr("%1 · %2 to %3")
+        return ByteRangeWords::tr("%1 · %2 to %3")
             .arg(words(formatCount(range.length)), formatCount(range.from), formatCount(range.end() - 1));
     };
     return {range, title};
@@ -53,10 +53,10 @@ void addDamage(std::vector<FoundRange>& found, const BatchIndex& index)
             if (part.kind == core::DamagePart::Kind::Broken && part.length > kShortestRun) {
                 // The header stays in sight: it tells what the batch was.
                 const std::uint64_t header = core::kMinBatchBytesV2;
-                found.push_back(placed({part.from + header, part.length - header, HexRangeKind::Unparsed},
-                                       [](const QString& bytes) {
-                                           return Words::tr("%1 bytes of records without a valid checksum").arg(bytes);
-                                       }));
+                found.push_back(placed(
+                    {part.from + header, part.length - header, HexRangeKind::Unparsed}, [](const QString& bytes) {
+                        return ByteRangeWords::tr("%1 bytes of records without a valid checksum").arg(bytes);
+                    }));
                 continue;
             }
             const bool skipped = part.kind == core::DamagePart::Kind::Skipped;
@@ -84,9 +84,9 @@ void addRuns(std::vector<FoundRange>& found, const std::vector<core::ByteRun>& r
         }
         const bool padding = padded && run.end() == end && run.value == std::byte{};
         const auto words = [padding, value = static_cast<unsigned>(run.value)](const QString& bytes) {
-            return padding      ? Words::tr("%1 bytes of zeros, preallocated").arg(bytes)
-                   : value == 0 ? Words::tr("%1 bytes of zeros").arg(bytes)
-                                : Words::tr("%1 bytes %2").arg(bytes, formatHex(value, 2));
+            return padding      ? ByteRangeWords::tr("%1 bytes of zeros, preallocated").arg(bytes)
+                   : value == 0 ? ByteRangeWords::tr("%1 bytes of zeros").arg(bytes)
+                                : ByteRangeWords::tr("%1 bytes %2").arg(bytes, formatHex(value, 2));
         };
         merged.push_back(placed({run.from, run.length, padding ? HexRangeKind::Unparsed : HexRangeKind::Equal}, words));
     }

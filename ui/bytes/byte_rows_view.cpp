@@ -25,7 +25,7 @@ constexpr int kScreensBefore = 3;
 constexpr int kScreensAfter = 5;
 constexpr int kLeastScreenRows = 30;
 constexpr int kRowsAboveFault = 3;
-constexpr int kScrollSteps = 1'000'000;
+constexpr int kByteScrollSteps = 1'000'000;
 /// A filter is searched for so far at first, so that the nearest matches appear before the rest of the log is read.
 constexpr std::uint64_t kFirstSearchedBytes = std::uint64_t{64} << 20;
 constexpr std::uint64_t kSearchGrowth = 4;
@@ -443,9 +443,9 @@ void ByteRowsView::updateScrollBar()
 
     const bool showsEnd = rows_->hasEnd && top_ == lastTop;
     const double share = showsEnd ? 1 : shareOfPlace(*partition_, spotOfLine(top_).block.place);
-    bar->setRange(0, kScrollSteps);
-    bar->setPageStep(kScrollSteps / 100);
-    bar->setValue(static_cast<int>(share * kScrollSteps));
+    bar->setRange(0, kByteScrollSteps);
+    bar->setPageStep(kByteScrollSteps / 100);
+    bar->setValue(static_cast<int>(share * kByteScrollSteps));
 }
 
 void ByteRowsView::followScrollBar(int action)
@@ -461,11 +461,12 @@ void ByteRowsView::followScrollBar(int action)
         scrollByRows(action == QAbstractSlider::SliderPageStepAdd ? rowsInView() : -rowsInView());
         break;
     default:
-        if (bar->maximum() != kScrollSteps) {
+        if (bar->maximum() != kByteScrollSteps) {
             scrollTo(bar->sliderPosition());
         } else if (partition_ != nullptr) {
             maxBytes_ = kFirstSearchedBytes;
-            ask(placeAtShare(*partition_, static_cast<double>(bar->sliderPosition()) / kScrollSteps), Arrival::Anchor);
+            ask(placeAtShare(*partition_, static_cast<double>(bar->sliderPosition()) / kByteScrollSteps),
+                Arrival::Anchor);
         }
     }
 }

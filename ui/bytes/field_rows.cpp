@@ -27,11 +27,11 @@ constexpr std::size_t kMostMembersInPreview = 6;
 constexpr std::size_t kMostChildrenOpenAtFirst = 20;
 constexpr int kDeepestOpenAtFirst = 3;
 
-class RowText {
+class FieldRowText {
     Q_DECLARE_TR_FUNCTIONS(ui::FieldRows)
 };
 
-QString cellText(std::string_view text)
+QString fieldCellText(std::string_view text)
 {
     const std::string_view start = text.substr(0, kLongestCellBytes);
     const QString shown = payloadText(std::as_bytes(std::span(start)), PayloadForm::Text, start.size() < text.size());
@@ -66,7 +66,7 @@ void addContentRows(FieldRow& parent, const core::ValueField& container, int dep
                      .content = &child,
                      .span = {child.pos, child.length},
                      .inStream = parent.inStream,
-                     .name = child.name.empty() ? QStringLiteral("\"\"") : cellText(child.name)};
+                     .name = child.name.empty() ? QStringLiteral("\"\"") : fieldCellText(child.name)};
         if (parent.named && child.name.size() <= kLongestNameInPath) {
             row.named = stepInto(*parent.named, child.name);
         }
@@ -80,7 +80,7 @@ void addContentRows(FieldRow& parent, const core::ValueField& container, int dep
     if (const std::size_t omitted = container.childCount - container.children.size(); omitted > 0) {
         parent.children.push_back({.role = RowRole::Omitted,
                                    .name = QStringLiteral("…"),
-                                   .summary = RowText::tr("%Ln more, not shown", nullptr, pluralCount(omitted))});
+                                   .summary = FieldRowText::tr("%Ln more, not shown", nullptr, pluralCount(omitted))});
     }
 }
 
@@ -94,7 +94,7 @@ FieldRow payloadRow(const RecordContent& record, const PayloadContent& payload, 
         return {.role = RowRole::Content,
                 .payload = &payload,
                 .name = QString::fromLatin1(name),
-                .summary = isValue && childNamed(record.record, "key") != nullptr ? RowText::tr("null (tombstone)")
+                .summary = isValue && childNamed(record.record, "key") != nullptr ? FieldRowText::tr("null (tombstone)")
                                                                                   : QStringLiteral("null")};
     }
 
@@ -113,8 +113,8 @@ FieldRow payloadRow(const RecordContent& record, const PayloadContent& payload, 
     }
     if (const std::optional<core::ValueField>& root = payload.tree.root; root && root->isContainer()) {
         //: the format of a key or value, and its size
-        row.summary =
-            RowText::tr("%1, %Ln byte(s)", nullptr, pluralCount(field->length)).arg(localized(payload.tree.format));
+        row.summary = FieldRowText::tr("%1, %Ln byte(s)", nullptr, pluralCount(field->length))
+                          .arg(localized(payload.tree.format));
         addContentRows(row, *root, 0);
         if (isConnectEnvelope(*root)) { // the schema is the same in every record, and would hide the payload
             row.children.front().isOpenAtFirst = false;
@@ -138,7 +138,7 @@ FieldRow headersRow(const core::Field& headers, std::uint64_t origin, bool inStr
         }
         const core::Field* const value = childNamed(*header.field, "headerValue");
         header.role = RowRole::Content;
-        header.name = cellText(*name);
+        header.name = fieldCellText(*name);
         header.summary = value != nullptr ? fieldValueText(*value) : QStringLiteral("null");
         header.named = core::RecordField{.part = core::RecordField::Part::Header, .path = {*name}};
     }
@@ -154,7 +154,7 @@ FieldRow recordHeaderRow(const Unit& unit)
         return kind == core::FieldKind::Key || kind == core::FieldKind::Value || kind == core::FieldKind::Headers;
     });
     row.role = RowRole::RecordHeader;
-    row.name = RowText::tr("Record header");
+    row.name = FieldRowText::tr("Record header");
     row.summary = unit.place.time ? formatTime(unit.place.time->value) : QString();
     return row;
 }
@@ -187,13 +187,13 @@ QString batchSummary(const Unit& unit, const core::BatchHeader& batch)
 {
     const QString first = formatOffset(batch.baseOffset.value);
     const QString offsets = batch.baseOffset == batch.lastOffset
-                                ? RowText::tr("offset %1").arg(first)
-                                : RowText::tr("%1 to %2").arg(first, formatOffset(batch.lastOffset.value));
+                                ? FieldRowText::tr("offset %1").arg(first)
+                                : FieldRowText::tr("%1 to %2").arg(first, formatOffset(batch.lastOffset.value));
     const std::string codec(core::codecName(batch.codec()));
-    const QString compression = unit.isCompressed() ? QString::fromStdString(codec) : RowText::tr("uncompressed");
-    const QString checksum = hasCrcMismatch(unit) ? RowText::tr("CRC mismatch") : RowText::tr("CRC valid");
+    const QString compression = unit.isCompressed() ? QString::fromStdString(codec) : FieldRowText::tr("uncompressed");
+    const QString checksum = hasCrcMismatch(unit) ? FieldRowText::tr("CRC mismatch") : FieldRowText::tr("CRC valid");
     //: of a batch: its offsets, its codec, and the state of its checksum
-    return RowText::tr("%1, %2, %3").arg(offsets, compression, checksum);
+    return FieldRowText::tr("%1, %2, %3").arg(offsets, compression, checksum);
 }
 
 FieldRow batchRow(const Unit& unit, const core::BatchHeader& batch, const Document& document)
@@ -203,7 +203,7 @@ FieldRow batchRow(const Unit& unit, const core::BatchHeader& batch, const Docume
                  .field = &stored,
                  .span = {stored.pos, stored.length},
                  .origin = stored.pos,
-                 .name = RowText::tr("Batch"),
+                 .name = FieldRowText::tr("Batch"),
                  .summary = batchSummary(unit, batch),
                  .look = faultOfStored(unit, document)};
     row.isOpenAtFirst = unit.content == nullptr;
@@ -343,13 +343,13 @@ std::optional<std::string> contentOfRow(const FieldRow& row)
 QString valueFieldText(const core::ValueField& field)
 {
     if (field.kind == ValueKind::String) {
-        return u'"' + cellText(field.text) + u'"';
+        return u'"' + fieldCellText(field.text) + u'"';
     }
     if (field.kind == ValueKind::Array) {
-        return RowText::tr("%Ln item(s)", nullptr, pluralCount(field.childCount));
+        return FieldRowText::tr("%Ln item(s)", nullptr, pluralCount(field.childCount));
     }
     if (field.kind != ValueKind::Object) {
-        return cellText(field.text);
+        return fieldCellText(field.text);
     }
     if (field.childCount == 0) {
         return QStringLiteral("{}");
@@ -359,7 +359,7 @@ QString valueFieldText(const core::ValueField& field)
     for (std::size_t i = 0; i < std::min(field.children.size(), kMostMembersInPreview); ++i) {
         const core::ValueField& member = field.children[i];
         const QString text = member.kind == ValueKind::Object ? QStringLiteral("{…}") : valueFieldText(member);
-        members << cellText(member.name) + QStringLiteral(": ") + text;
+        members << fieldCellText(member.name) + QStringLiteral(": ") + text;
     }
     if (std::cmp_less(members.size(), field.childCount)) {
         members << QStringLiteral("…");

@@ -19,7 +19,7 @@ namespace ui {
 
 namespace {
 
-using State = core::ChangeRecord::State;
+using ChangeState = core::ChangeRecord::State;
 
 class ChangeText {
     Q_DECLARE_TR_FUNCTIONS(ui::Change)
@@ -166,7 +166,7 @@ core::Result<std::optional<InterruptedChange>>
 findInterrupted(const std::vector<std::string>& paths, const std::string& backupRoot, const core::RunContext& context)
 {
     for (core::ChangeRecord& change : changesIn(paths, backupRoot)) {
-        if (change.state != State::Started && change.state != State::Undoing) {
+        if (change.state != ChangeState::Started && change.state != ChangeState::Undoing) {
             continue;
         }
         core::Result<core::ChangeOutlook> outlook = core::outlookOf(change.journal, context);
@@ -184,7 +184,7 @@ QString wordInterrupted(const InterruptedChange& interrupted, const QString& nam
 {
     const QString when = formatTime(interrupted.change.startedMs);
     const core::ChangeOutlook& outlook = interrupted.outlook;
-    const bool undoing = interrupted.change.state == State::Undoing;
+    const bool undoing = interrupted.change.state == ChangeState::Undoing;
     if (outlook.undo && outlook.resume) {
         return ChangeText::tr("The change to %1, started on %2, was interrupted and can't be resumed or undone now. %3")
             .arg(name, when, localized(*outlook.undo));

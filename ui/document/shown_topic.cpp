@@ -5,6 +5,7 @@
 
 #include <algorithm>
 
+#include "core/base/clock.h"
 #include "core/segment/lookup.h"
 #include "ui/document/document.h"
 #include "ui/document/names.h"
@@ -148,8 +149,7 @@ void TimeSpan::include(const TimeSpan& other)
 
 void includeTime(std::optional<TimeSpan>& span, std::optional<core::TimestampMs> time)
 {
-    constexpr std::int64_t kYear10000 = 253'402'300'800'000;
-    if (!time || time->value < 0 || time->value >= kYear10000) {
+    if (!time || time->value < 0 || time->value >= core::kYear10000) {
         return;
     }
     const TimeSpan moment{.first = time->value, .last = time->value};

@@ -15,7 +15,7 @@ namespace ui {
 
 namespace {
 
-constexpr std::uint64_t kListedBytes = std::uint64_t{256} << 20; // work on more is listed among the jobs
+constexpr std::uint64_t kListedStartupBytes = std::uint64_t{256} << 20; // work on more is listed among the jobs
 constexpr std::uint64_t kLargeBytes = std::uint64_t{1} << 30;
 constexpr int kMostRemembered = 50;
 
@@ -172,7 +172,7 @@ void Starts::predictCurrent()
         return;
     }
     const Key key{line(), isClean()};
-    const bool listed = document_.partition()->logBytes() > kListedBytes;
+    const bool listed = document_.partition()->logBytes() > kListedStartupBytes;
     document_.run<StartHandle>(
         this, QStringLiteral("start"), listed ? tr("Predicting the next startup") : QString(),
         [predictor = predictorFor(key), partition = document_.sharedPartition(),
@@ -240,7 +240,7 @@ void Starts::predictAll()
             }
         });
     };
-    const bool listed = document_.partition()->logBytes() > kListedBytes;
+    const bool listed = document_.partition()->logBytes() > kListedStartupBytes;
     document_.run<core::Done>(
         this, QStringLiteral("starts"), listed ? tr("Predicting startup for all Kafka versions") : QString(),
         [wanted = std::move(wanted), partition = document_.sharedPartition(), subject = document_.subject(),

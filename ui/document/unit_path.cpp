@@ -12,7 +12,7 @@ namespace ui {
 
 namespace {
 
-class Words { // the context of translations
+class UnitPathWords { // the context of translations
     Q_DECLARE_TR_FUNCTIONS(ui::UnitPath)
 public:
     //: the header of a batch, in a path of fields
@@ -62,10 +62,10 @@ QStringList fieldPath(const Unit& unit)
             continue; // only says that records follow
         }
         if (i == 1 && unit.batch && !place.decompressed && field.children.empty()) {
-            names.push_back(Words::header());
+            names.push_back(UnitPathWords::header());
         }
         if (isRecordField(field) && place.offset) {
-            names.push_back(Words::record(formatOffset(place.offset->value)));
+            names.push_back(UnitPathWords::record(formatOffset(place.offset->value)));
         } else {
             names.push_back(fieldNameText(field));
         }

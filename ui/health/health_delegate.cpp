@@ -17,13 +17,13 @@ namespace ui {
 namespace {
 
 constexpr int kLineSpacing = 14;
-constexpr int kRowHeight = 32;
+constexpr int kFindingRowHeight = 32;
 constexpr int kCaptionsHeight = 26;
 constexpr int kTextLeft = 44;
-constexpr int kGlyph = 16;
-constexpr int kGap = 14;
+constexpr int kFindingGlyph = 16;
+constexpr int kFindingGap = 14;
 constexpr int kFoldWidth = 40;
-constexpr int kEdge = 3; // bar in front of the current finding
+constexpr int kFindingEdge = 3; // bar in front of the current finding
 constexpr int kWidthForAllColumns = 1000;
 
 /// Problem, offsets, effect and fix. A narrow list has no room for the fix, which the detail has too.
@@ -34,8 +34,8 @@ std::array<QRect, 4> columnsOf(const QRect& row, int width)
     std::array<QRect, 4> columns;
     int left = scaled(kTextLeft);
     for (std::size_t i = 0; i < columns.size(); ++i) {
-        const int right = (width - scaled(kFoldWidth - kGap)) * percents[i] / 100;
-        columns[i] = {left, row.top(), std::max(0, right - left - scaled(kGap)), row.height()};
+        const int right = (width - scaled(kFoldWidth - kFindingGap)) * percents[i] / 100;
+        columns[i] = {left, row.top(), std::max(0, right - left - scaled(kFindingGap)), row.height()};
         left = right;
     }
     return columns;
@@ -64,7 +64,7 @@ void paintCell(QPainter* painter, const QRect& cell, const QString& text, const 
 
 int FindingDelegate::rowHeight()
 {
-    return scaled(kRowHeight);
+    return scaled(kFindingRowHeight);
 }
 
 QRect FindingDelegate::foldRect(const QRect& row)
@@ -82,7 +82,7 @@ void FindingDelegate::paint(QPainter* painter, const QStyleOptionViewItem& optio
     const bool hovered = option.state.testFlag(QStyle::State_MouseOver);
     painter->save();
     painter->fillRect(row, tints.color(selected ? Tint::Selected : hovered ? Tint::Hover : Tint::Base));
-    painter->fillRect(selected ? QRect(row.left(), row.top(), kEdge, row.height())
+    painter->fillRect(selected ? QRect(row.left(), row.top(), kFindingEdge, row.height())
                                : QRect(scaled(kTextLeft), row.bottom(), row.width(), 1),
                       tints.color(selected ? Tint::Accent : Tint::Line));
     const auto chevron = [&](int x) {
@@ -90,7 +90,7 @@ void FindingDelegate::paint(QPainter* painter, const QStyleOptionViewItem& optio
                     list->isExpanded(index) ? Qt::DownArrow : Qt::RightArrow, tints.color(Tint::Text2), scaled(4));
     };
     std::array<QRect, 4> columns = columnsOf(row, list->width());
-    const int side = scaled(kGlyph);
+    const int side = scaled(kFindingGlyph);
     QRect sign(scaled(kTextLeft - 11) - side, row.center().y() - side / 2 + 1, side, side);
     if (model->finding(index) == nullptr) {
         chevron(sign.center().x());

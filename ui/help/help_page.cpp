@@ -24,7 +24,7 @@ namespace ui {
 
 namespace {
 
-using State = core::Diagnosis::State;
+using DiagnosisState = core::Diagnosis::State;
 
 std::string inWindowLanguage(const core::Text& text)
 {
@@ -241,7 +241,7 @@ void HelpPage::check()
             if (result) {
                 diagnoses_ = result.value();
             }
-            const auto confirmed = std::ranges::find(diagnoses_, State::Confirmed, &core::Diagnosis::state);
+            const auto confirmed = std::ranges::find(diagnoses_, DiagnosisState::Confirmed, &core::Diagnosis::state);
             worst_ = confirmed == diagnoses_.end() ? 0 : static_cast<std::size_t>(confirmed - diagnoses_.begin());
             refresh();
             if (std::exchange(navigate_, false)) {
@@ -258,7 +258,7 @@ std::optional<RepairRequest> HelpPage::repairFor(const core::Diagnosis& diagnosi
     }
     const core::Finding& finding = diagnosis.findings.front();
     const auto preallocated = [](const core::Finding& each) { return each.has(core::Trait::Preallocated); };
-    if (diagnosis.state == State::Informational && diagnosis.place.segment &&
+    if (diagnosis.state == DiagnosisState::Informational && diagnosis.place.segment &&
         std::ranges::any_of(diagnosis.findings, preallocated)) {
         // The zeros are normal, but old brokers reject them, and a rebuild removes them.
         RepairRequest request;
@@ -267,7 +267,7 @@ std::optional<RepairRequest> HelpPage::repairFor(const core::Diagnosis& diagnosi
     }
 
     const bool inPartition = core::parsePartitionDirName(finding.dir) || context_->document.partition() != nullptr;
-    if (diagnosis.state != State::Confirmed || !inPartition || !canPlan(finding)) {
+    if (diagnosis.state != DiagnosisState::Confirmed || !inPartition || !canPlan(finding)) {
         return {};
     }
     return RepairRequest{.verb = RepairRequest::Verb::Findings, .ids = {finding.id}};

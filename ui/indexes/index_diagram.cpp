@@ -27,7 +27,7 @@ namespace ui {
 
 namespace {
 
-using Cell = IndexDiagram::Cell;
+using IndexCell = IndexDiagram::Cell;
 using Chip = IndexDiagram::Chip;
 
 constexpr int kGutter = 66;
@@ -41,17 +41,17 @@ double widthOf(const QString& text, const QFont& font)
     return QFontMetricsF(font).horizontalAdvance(text) + 1;
 }
 
-const Cell* cellOf(const std::vector<Cell>& cells, const std::optional<core::BatchHeader>& batch)
+const IndexCell* cellOf(const std::vector<IndexCell>& cells, const std::optional<core::BatchHeader>& batch)
 {
     const auto found = std::ranges::find_if(
-        cells, [&](const Cell& cell) { return batch && cell.batch && cell.batch->pos == batch->pos; });
+        cells, [&](const IndexCell& cell) { return batch && cell.batch && cell.batch->pos == batch->pos; });
     return found == cells.end() ? nullptr : &*found;
 }
 
 /// The x to which an entry points.
-double targetOf(const std::vector<Cell>& cells, const core::IndexRow& row)
+double targetOf(const std::vector<IndexCell>& cells, const core::IndexRow& row)
 {
-    if (const Cell* const cell = cellOf(cells, row.batch)) {
+    if (const IndexCell* const cell = cellOf(cells, row.batch)) {
         // A position inside a batch keeps away from its edges, so that it cannot be taken for the start of a batch.
         const double part = row.position ? static_cast<double>(*row.position - row.batch->pos.value) /
                                                static_cast<double>(row.batch->size)
@@ -61,7 +61,7 @@ double targetOf(const std::vector<Cell>& cells, const core::IndexRow& row)
 
     // The entry leads to no batch that is shown, so it points to the first cell that reaches beyond it.
     // Only an entry of the offset index has a position. The others are placed by their offset.
-    const auto behind = std::ranges::find_if(cells, [&row](const Cell& cell) {
+    const auto behind = std::ranges::find_if(cells, [&row](const IndexCell& cell) {
         return row.position ? static_cast<std::int64_t>(cell.end) > *row.position
                             : cell.batch && cell.batch->lastOffset >= row.offset;
     });
@@ -72,10 +72,10 @@ double targetOf(const std::vector<Cell>& cells, const core::IndexRow& row)
 }
 
 /// Sorts the batches by position, and adds a break wherever bytes of the log are left out. The boxes are still empty.
-std::vector<Cell> cellsWithBreaks(std::vector<core::BatchHeader> batches, std::uint64_t logBytes)
+std::vector<IndexCell> cellsWithBreaks(std::vector<core::BatchHeader> batches, std::uint64_t logBytes)
 {
     std::ranges::sort(batches, {}, &core::BatchHeader::pos);
-    std::vector<Cell> cells;
+    std::vector<IndexCell> cells;
     for (const core::BatchHeader& batch : batches) {
         const auto start = static_cast<std::uint64_t>(batch.pos.value);
         const std::uint64_t shownUpTo = cells.empty() ? 0 : cells.back().end;
@@ -327,7 +327,7 @@ QString IndexDiagram::recordNote(const core::RecordPlace& place) const
 }
 
 /// As many of the scene's batches as fit, with a break wherever others are left out.
-std::vector<Cell> IndexDiagram::cells(const QRectF& lane) const
+std::vector<IndexCell> IndexDiagram::cells(const QRectF& lane) const
 {
     const core::IndexScene& scene = content_.scene;
     double least = scaled(60);
@@ -337,13 +337,13 @@ std::vector<Cell> IndexDiagram::cells(const QRectF& lane) const
 
     // The scene lists the more important batches first, so the last one is dropped until the rest fit.
     for (std::vector<core::BatchHeader> batches = scene.batches;; batches.pop_back()) {
-        std::vector<Cell> cells = cellsWithBreaks(batches, scene.logBytes);
+        std::vector<IndexCell> cells = cellsWithBreaks(batches, scene.logBytes);
         const std::size_t breaks = cells.size() - batches.size();
         const double room = lane.width() - static_cast<double>(breaks) * scaled(kBreakWidth);
         const double each = std::min(2 * least, room / static_cast<double>(std::max<std::size_t>(1, batches.size())));
         if (each >= least || batches.size() <= 1) {
             double left = lane.left();
-            for (Cell& cell : cells) {
+            for (IndexCell& cell : cells) {
                 cell.box = {left, lane.top(), cell.batch ? each : scaled(kBreakWidth), lane.height()};
                 left = cell.box.right();
             }
@@ -353,7 +353,7 @@ std::vector<Cell> IndexDiagram::cells(const QRectF& lane) const
 }
 
 /// Puts each entry above the batch that it should point to, as far as its neighbours allow.
-std::vector<Chip> IndexDiagram::entries(const std::vector<Cell>& cells, const QRectF& lane) const
+std::vector<Chip> IndexDiagram::entries(const std::vector<IndexCell>& cells, const QRectF& lane) const
 {
     const core::IndexScene& scene = content_.scene;
     const double gap = scaled(24);
@@ -373,7 +373,7 @@ std::vector<Chip> IndexDiagram::entries(const std::vector<Cell>& cells, const QR
             QRectF box(0, lane.top(), widthOf(text, bold(secondaryFont())) + scaled(faultOf(row) != nullptr ? 30 : 10),
                        lane.height());
             // `row.right` is the correct batch of a wrong entry, and has nothing to do with the right-hand side.
-            const Cell* const right = cellOf(cells, row.right);
+            const IndexCell* const right = cellOf(cells, row.right);
             box.moveLeft((right != nullptr ? right->box.left() : targetOf(cells, row)) - box.width() / 2);
             chips.push_back({box, i, text});
             needed += box.width() + gap;
@@ -427,12 +427,12 @@ IndexDiagram::Layout IndexDiagram::arranged() const
 void IndexDiagram::drawCells(QPainter& painter, const Layout& layout) const
 {
     const core::IndexRow* const row = content_.scene.focused();
-    const Cell* const wrongTarget =
+    const IndexCell* const wrongTarget =
         row != nullptr && faultOf(*row) != nullptr ? cellOf(layout.cells, row->batch) : nullptr;
-    const Cell* const goal = wanted() ? cellOf(layout.cells, wanted()->batch) : nullptr;
+    const IndexCell* const goal = wanted() ? cellOf(layout.cells, wanted()->batch) : nullptr;
 
     std::uint64_t start = 0;
-    for (const Cell& cell : layout.cells) {
+    for (const IndexCell& cell : layout.cells) {
         const QRectF box = cell.box.adjusted(0.5, 0.5, -0.5, -0.5);
         const std::uint64_t pos = std::exchange(start, cell.end);
         const FileMark* const marked = markAt(content_.marks, pos, cell.end - std::min(pos, cell.end));
@@ -526,7 +526,7 @@ void IndexDiagram::drawEntries(QPainter& painter, const Layout& layout) const
         }
 
         // A dashed arrow shows where the focused entry should point, if that is another batch.
-        if (const Cell* const right = focused ? cellOf(layout.cells, row.right) : nullptr) {
+        if (const IndexCell* const right = focused ? cellOf(layout.cells, row.right) : nullptr) {
             const QColor green = tints.foreground(Look::Ok);
             const double due = right->box.left();
             drawArrow(painter, {chip.box.center().x(), chip.box.bottom()}, {due, log.top()},
@@ -603,14 +603,14 @@ void IndexDiagram::drawNotes(QPainter& painter, const Layout& layout) const
     const QStringList said = notes();
     if (!said.isEmpty()) {
         const double start = row != nullptr ? targetOf(layout.cells, *row) : log.left() - scaled(8);
-        const Cell* const right = row != nullptr ? cellOf(layout.cells, row->right) : nullptr;
+        const IndexCell* const right = row != nullptr ? cellOf(layout.cells, row->right) : nullptr;
         const bool before = right != nullptr && right->box.left() > start && start > width() / 4.0;
         const QPointF centre(start + scaled(before ? -16 : 16), log.top() - scaled(14));
         drawStep(painter, centre, 2, said[0], ink, before ? 0 : width());
     }
 
     // Step 3 is below the batch with the wanted record.
-    if (const Cell* const goal = said.size() > 1 ? cellOf(layout.cells, wanted()->batch) : nullptr) {
+    if (const IndexCell* const goal = said.size() > 1 ? cellOf(layout.cells, wanted()->batch) : nullptr) {
         const QPointF foot(goal->box.center().x(), log.bottom() + scaled(kTextLine + 10));
         painter.fillRect(QRectF(foot.x() - 0.5, log.bottom(), 1, foot.y() - log.bottom()), tints.color(Tint::Accent));
         drawStep(painter, foot, 3, said[1], tints.color(Tint::Accent), width());

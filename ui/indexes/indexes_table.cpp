@@ -17,7 +17,7 @@ namespace {
 
 constexpr int kPageRows = 64;
 constexpr int kPageJobs = 4;
-constexpr std::size_t kMostRows = 10'000'000;
+constexpr std::size_t kMostEntryRows = 10'000'000;
 
 } // namespace
 
@@ -69,7 +69,7 @@ void IndexEntriesModel::setFile(std::shared_ptr<const core::SegmentIndexHealth> 
 
 std::size_t IndexEntriesModel::rows() const
 {
-    return segment_ == nullptr ? 0 : std::min(segment_->of(file_).entries, kMostRows);
+    return segment_ == nullptr ? 0 : std::min(segment_->of(file_).entries, kMostEntryRows);
 }
 
 const core::IndexRow* IndexEntriesModel::rowAt(int row) const

@@ -25,7 +25,7 @@ namespace {
 constexpr int kDiagramMargin = 14;
 constexpr int kDiagramLine = 22;
 constexpr int kNarrowestDiagram = 460;
-constexpr int kStripHeight = 38;
+constexpr int kFileStripHeight = 38;
 constexpr int kFlagHeight = 17;
 constexpr int kMostGrowth = 56;
 
@@ -230,7 +230,7 @@ void FileDiagram::addStrip(const core::DiagramFile& log,
         }
     }
     const QRect room(cursor_, QSize(lineWidth() - 2 * cursor_.x(),
-                                    scaled(kStripHeight) + growth_ +
+                                    scaled(kFileStripHeight) + growth_ +
                                         static_cast<int>(lines - 1) * QFontMetrics(smallFont()).height()));
 
     items_.push_back({.shape = Item::Shape::Room, .rect = room});
@@ -410,7 +410,7 @@ void FileDiagram::paintCell(QPainter& painter, const Item& item) const
 
     // A batch has its label in the upper half, on the colour of its group, and its details below.
     QRect title = item.rect;
-    title.setHeight(batch ? scaled(kStripHeight / 2 + 1) + growth_ / 2 : title.height());
+    title.setHeight(batch ? scaled(kFileStripHeight / 2 + 1) + growth_ / 2 : title.height());
     if (cell.group) {
         drawRounded(&painter, QRectF(title).adjusted(2, 2, -2, 0), Qt::NoPen, groupColour(*cell.group),
                     kCornerRadius - 1);

@@ -29,9 +29,9 @@ namespace ui {
 
 namespace {
 
-using Columns = RecordListModel;
+using ListColumns = RecordListModel;
 
-constexpr std::array<const char*, Columns::ColumnCount> kColumnTitles = {
+constexpr std::array<const char*, ListColumns::ColumnCount> kColumnTitles = {
     "",
     QT_TRANSLATE_NOOP("ui::RecordListModel", "Partition"),
     QT_TRANSLATE_NOOP("ui::RecordListModel", "Offset"),
@@ -55,15 +55,15 @@ constexpr std::array<const char*, Columns::ColumnCount> kColumnTitles = {
 bool holdsNumbers(int column)
 {
     switch (column) {
-    case Columns::LogOffset:
-    case Columns::Producer:
-    case Columns::ValueSize:
-    case Columns::Segment:
-    case Columns::Position:
-    case Columns::Sequence:
-    case Columns::Epoch:
-    case Columns::Magic:
-    case Columns::Crc:
+    case ListColumns::LogOffset:
+    case ListColumns::Producer:
+    case ListColumns::ValueSize:
+    case ListColumns::Segment:
+    case ListColumns::Position:
+    case ListColumns::Sequence:
+    case ListColumns::Epoch:
+    case ListColumns::Magic:
+    case ListColumns::Crc:
         return true;
     default:
         return false;
@@ -72,9 +72,10 @@ bool holdsNumbers(int column)
 
 bool mayBeShortened(int column)
 {
-    constexpr std::array kShortened = {Columns::Time, Columns::Key, Columns::Value, Columns::Batch, Columns::Headers};
+    constexpr std::array kShortened = {ListColumns::Time, ListColumns::Key, ListColumns::Value, ListColumns::Batch,
+                                       ListColumns::Headers};
     // The columns from ColumnCount on are the fields that the user has added.
-    return column >= Columns::ColumnCount || std::ranges::count(kShortened, column) > 0;
+    return column >= ListColumns::ColumnCount || std::ranges::count(kShortened, column) > 0;
 }
 
 QString firstToLast(std::int64_t first, std::int64_t last)
@@ -91,25 +92,25 @@ QString batchCell(const ListRow& row, int column)
     }
 
     switch (column) {
-    case Columns::Transaction:
+    case ListColumns::Transaction:
         return batch.isControl() ? RecordListModel::tr("control") : localized(core::outcomeText(row.batch.transaction));
-    case Columns::Producer:
+    case ListColumns::Producer:
         return batch.producerId < 0 ? QString() : QString::number(batch.producerId);
-    case Columns::Batch:
+    case ListColumns::Batch:
         return batch.count <= 1
                    ? formatBytes(batch.size)
                    : RecordListModel::tr("%Ln record(s), %1", nullptr, batch.count).arg(formatBytes(batch.size));
-    case Columns::Codec:
+    case ListColumns::Codec:
         return QString::fromStdString(std::string(core::codecName(batch.codec())));
-    case Columns::Sequence:
+    case ListColumns::Sequence:
         return batch.baseSequence < 0 ? QString() : firstToLast(batch.baseSequence, batch.lastSequence());
-    case Columns::Epoch:
+    case ListColumns::Epoch:
         return batch.isLegacy() ? QString() : QString::number(batch.partitionLeaderEpoch);
-    case Columns::Magic:
+    case ListColumns::Magic:
         return QString::number(batch.magic);
-    case Columns::DeleteHorizon:
+    case ListColumns::DeleteHorizon:
         return batch.hasDeleteHorizon() ? formatTime(batch.baseTimestamp.value) : QString();
-    case Columns::Crc:
+    case ListColumns::Crc:
         return localized(core::arg::hex32(batch.crc));
     default:
         return {};
@@ -167,20 +168,20 @@ bool lacksBatchHeader(const ListRow& row)
 /// The cell holds words of ours, not the record's content.
 bool isRemark(const ListRow& row, int column)
 {
-    return (column == Columns::Key && !row.key) || (column == Columns::Value && !row.value) ||
-           (column == Columns::Time && lacksBatchHeader(row));
+    return (column == ListColumns::Key && !row.key) || (column == ListColumns::Value && !row.value) ||
+           (column == ListColumns::Time && lacksBatchHeader(row));
 }
 
 QFont fontOfCell(const ListRow& row, int column)
 {
-    const bool words = column == Columns::Transaction || column == Columns::Batch || isRemark(row, column);
+    const bool words = column == ListColumns::Transaction || column == ListColumns::Batch || isRemark(row, column);
     QFont font = words ? QFont() : fixedFont();
-    const bool problem = column == Columns::Value && !row.problem.empty();
+    const bool problem = column == ListColumns::Value && !row.problem.empty();
     const bool undelivered = isAborted(row) || row.batch.transaction == core::TxnOutcome::Open;
-    font.setBold(problem || (column == Columns::Batch && row.hasFlip) ||
-                 (column == Columns::Transaction && undelivered));
+    font.setBold(problem || (column == ListColumns::Batch && row.hasFlip) ||
+                 (column == ListColumns::Transaction && undelivered));
     font.setItalic(isRemark(row, column) && !problem);
-    font.setStrikeOut(column == Columns::Key && isAborted(row));
+    font.setStrikeOut(column == ListColumns::Key && isAborted(row));
     return font;
 }
 
@@ -189,12 +190,12 @@ QColor inkOfCell(const ListRow& row, int column)
     const Tints tints = Tints::current();
     const std::optional<Look> look = lookOfRow(row);
     const bool tellsProblem =
-        (column == Columns::Value && !row.problem.empty()) || (column == Columns::Batch && row.isCorrupt());
+        (column == ListColumns::Value && !row.problem.empty()) || (column == ListColumns::Batch && row.isCorrupt());
     if (look && tellsProblem) {
         return tints.foreground(*look);
     }
 
-    if (column == Columns::Transaction && !row.batch.header.isControl()) {
+    if (column == ListColumns::Transaction && !row.batch.header.isControl()) {
         switch (row.batch.transaction) {
         case core::TxnOutcome::Committed:
             return tints.foreground(Look::Ok);
@@ -208,7 +209,7 @@ QColor inkOfCell(const ListRow& row, int column)
     if (isAborted(row)) {
         return tints.color(Tint::Disabled);
     }
-    const bool isDetail = column > Columns::Value && column < Columns::ColumnCount;
+    const bool isDetail = column > ListColumns::Value && column < ListColumns::ColumnCount;
     const bool quiet = isDetail || isRemark(row, column) || row.batch.header.isControl();
     return tints.color(quiet ? Tint::Text2 : Tint::Text);
 }

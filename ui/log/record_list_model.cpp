@@ -22,18 +22,18 @@ namespace ui {
 
 namespace {
 
-// One read adds at most kPageRows rows, and ends earlier after kBytesPerRead. The next one starts when fewer than
+// One read adds at most kRecordsPerPage rows, and ends earlier after kBytesPerRead. The next one starts when fewer than
 // kRowsAhead rows are left beyond the view.
-constexpr std::size_t kPageRows = 400;
+constexpr std::size_t kRecordsPerPage = 400;
 constexpr int kRowsAhead = 200;
 constexpr std::uint64_t kBytesPerRead = std::uint64_t{8} << 20; // few enough to show rare matches at once
 constexpr std::size_t kSortedBytes = 100;                       // of a key or value
 constexpr std::size_t kNewestRows = 200;                        // of a topic that is followed
 
-using SortKey = std::pair<std::int64_t, std::string>; // the text decides between equal numbers
+using RecordSortKey = std::pair<std::int64_t, std::string>; // the text decides between equal numbers
 
 /// Numbers come before text, in their own order.
-SortKey sortKeyOfField(const core::ListEntry& entry, const core::RecordField& field)
+RecordSortKey sortKeyOfField(const core::ListEntry& entry, const core::RecordField& field)
 {
     const auto content = entry.record != nullptr ? core::contentOfField(field, entry.partition->decoder.schemas(),
                                                                         *entry.record, kSortedBytes)
@@ -51,15 +51,15 @@ SortKey sortKeyOfField(const core::ListEntry& entry, const core::RecordField& fi
     return {number < 0 ? -magnitude : magnitude, *content};
 }
 
-SortKey sortKeyOf(const core::ListEntry& entry, int column)
+RecordSortKey sortKeyOf(const core::ListEntry& entry, int column)
 {
     const core::BatchHeader& batch = entry.batch.header;
     const core::Record none;
     const core::Record& record = entry.record != nullptr ? *entry.record : none;
     const bool isRecord = entry.kind == ListRow::Kind::Record; // any other row sorts by its batch
-    const auto ofNumber = [](std::int64_t number) { return SortKey(number, std::string()); };
+    const auto ofNumber = [](std::int64_t number) { return RecordSortKey(number, std::string()); };
     const auto ofBytes = [](const std::optional<core::Bytes>& bytes) { // null comes before empty
-        return bytes ? SortKey(1, core::textOf(*bytes).substr(0, kSortedBytes)) : SortKey();
+        return bytes ? RecordSortKey(1, core::textOf(*bytes).substr(0, kSortedBytes)) : RecordSortKey();
     };
 
     using Model = RecordListModel;
@@ -130,7 +130,7 @@ public:
         }
     }
 
-    void after(const core::ListPlace& from) { read(from, list.end(), kPageRows, kBytesPerRead); }
+    void after(const core::ListPlace& from) { read(from, list.end(), kRecordsPerPage, kBytesPerRead); }
 
     /// Reads the whole list, and keeps the kMaxRows rows that sort first.
     void sorted() { keepFirst({Part{.to = list.end()}}, kMaxRows, listing.descending); }
@@ -164,7 +164,7 @@ private:
     void keepFirst(const std::vector<Part>& parts, std::size_t rows, bool descending)
     {
         const auto precedes = [descending](const auto& a, const auto& b) { return descending ? b < a : a < b; };
-        std::map<std::pair<SortKey, core::ListPlace>, ListRow, decltype(precedes)> first(precedes);
+        std::map<std::pair<RecordSortKey, core::ListPlace>, ListRow, decltype(precedes)> first(precedes);
         const auto take = [&](const core::ListEntry& entry) {
             const std::pair key(sortKey(entry), entry.place);
             if (first.size() < rows || precedes(key, first.rbegin()->first)) {
@@ -185,7 +185,7 @@ private:
         }
     }
 
-    SortKey sortKey(const core::ListEntry& entry) const
+    RecordSortKey sortKey(const core::ListEntry& entry) const
     {
         if (listing.sortColumn < ColumnCount) {
             return sortKeyOf(entry, listing.sortColumn);
@@ -480,7 +480,7 @@ void RecordListModel::readForward(std::size_t first, const core::ListPlace& from
 void RecordListModel::readBackward()
 {
     run(
-        {}, [to = front_.place](Reader& reader) { reader.before(to, kPageRows, kBytesPerRead); },
+        {}, [to = front_.place](Reader& reader) { reader.before(to, kRecordsPerPage, kBytesPerRead); },
         [this](ReadRows found) {
             found.back = front_;
             found.rows = withAbsent(found, ifListEnds(found.front, 0),

@@ -17,7 +17,7 @@ namespace ui {
 
 namespace {
 
-constexpr int kRowHeight = 22;
+constexpr int kTableRowHeight = 22;
 constexpr int kCellPadding = 11;
 
 } // namespace
@@ -39,7 +39,7 @@ RowTable::RowTable(QWidget* parent)
     verticalHeader()->hide();
     verticalHeader()->setSectionResizeMode(QHeaderView::Fixed);
     horizontalHeader()->setHighlightSections(false);
-    horizontalHeader()->setMinimumSectionSize(scaled(kRowHeight));
+    horizontalHeader()->setMinimumSectionSize(scaled(kTableRowHeight));
     horizontalHeader()->setSectionsMovable(true);
     connect(this, &QTableView::doubleClicked, this, &RowTable::rowEntered);
     connect(this, &QTableView::entered, this, &RowTable::rowHovered);
@@ -52,8 +52,8 @@ RowTable::RowTable(QWidget* parent)
 
 void RowTable::applyFonts()
 {
-    verticalHeader()->setMinimumSectionSize(scaled(kRowHeight));
-    verticalHeader()->setDefaultSectionSize(scaled(kRowHeight));
+    verticalHeader()->setMinimumSectionSize(scaled(kTableRowHeight));
+    verticalHeader()->setDefaultSectionSize(scaled(kTableRowHeight));
     setWidths(widths_);
 }
 
@@ -75,7 +75,7 @@ int RowTable::wantedWidth(int column) const
 {
     const int characters = widths_[static_cast<std::size_t>(column)];
     const QString title = model() == nullptr ? QString() : model()->headerData(column, Qt::Horizontal).toString();
-    const int arrow = column == sortColumn() ? scaled(kRowHeight) : 0;
+    const int arrow = column == sortColumn() ? scaled(kTableRowHeight) : 0;
     return kCellPadding +
            std::max(QFontMetrics(fixedFont())
                         .horizontalAdvance(QString(characters > 0 ? characters : stretchCharacters_, u'0')),

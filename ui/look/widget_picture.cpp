@@ -14,7 +14,7 @@ namespace ui {
 
 namespace {
 
-constexpr qreal kSlideWidth = 3000; // pixels that are sharp on a projector and in print
+constexpr qreal kSlidePictureWidth = 3000; // pixels that are sharp on a projector and in print
 constexpr qreal kMostEnlargement = 4;
 
 /// While it exists, the buttons of a widget are not painted. Hiding them would move the focus and the layout. A button
@@ -95,7 +95,7 @@ void WidgetPicture::paint(QPainter& painter) const
 
 QImage WidgetPicture::image() const
 {
-    const qreal forSlide = std::min(std::ceil(kSlideWidth / std::max(1, size().width())), kMostEnlargement);
+    const qreal forSlide = std::min(std::ceil(kSlidePictureWidth / std::max(1, size().width())), kMostEnlargement);
     const qreal ratio = std::max(forSlide, parts_.front()->devicePixelRatioF());
     QImage image(size() * ratio, QImage::Format_RGB32);
     image.setDevicePixelRatio(ratio);

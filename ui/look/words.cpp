@@ -9,6 +9,7 @@
 #include <algorithm>
 #include <array>
 
+#include "core/base/clock.h"
 #include "core/base/escape.h"
 #include "ui/look/language.h"
 
@@ -28,8 +29,7 @@ QDateTime dateTime(std::int64_t ms, bool local)
 bool hasDate(std::int64_t ms)
 {
     constexpr std::int64_t kYear1 = -62'135'596'800'000;
-    constexpr std::int64_t kYear10000 = 253'402'300'800'000;
-    return ms >= kYear1 && ms < kYear10000;
+    return ms >= kYear1 && ms < core::kYear10000;
 }
 
 //: a time that no calendar shows, as its number of milliseconds

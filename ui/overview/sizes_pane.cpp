@@ -24,7 +24,7 @@ namespace ui {
 
 namespace {
 
-constexpr int kCardMargin = 12;
+constexpr int kSizesMargin = 12;
 constexpr int kLeastTreemapHeight = 110;
 /// The card is at least as high as this, so that the treemap does not move from one topic to the next.
 constexpr int kReasonLines = 3;
@@ -82,7 +82,7 @@ QWidget* SizesPane::makeCard()
     auto* const title = new QWidget(card);
     setGround(title, Tint::Window, Qt::TopEdge | Qt::BottomEdge);
     layRow(title, {{name_ = new ElidedLabel(title), 1}, share_ = new QLabel(title)},
-           {scaled(kCardMargin), scaled(7), scaled(kCardMargin), scaled(7)}, scaled(8));
+           {scaled(kSizesMargin), scaled(7), scaled(kSizesMargin), scaled(7)}, scaled(8));
     name_->setWrapping();
 
     records_ = newButton(card, "overview.records", [this] { emit recordsRequested(); });
@@ -95,7 +95,7 @@ QWidget* SizesPane::makeCard()
     reasons_ = plainLabel({}, card);
     reasons_->setAlignment(Qt::AlignTop | Qt::AlignLeft);
     QBoxLayout* const body = layColumn(nullptr, {headline_ = plainLabel({}, card), reasons_, buttons_},
-                                       {scaled(kCardMargin), scaled(10), scaled(kCardMargin), scaled(12)}, scaled(7));
+                                       {scaled(kSizesMargin), scaled(10), scaled(kSizesMargin), scaled(12)}, scaled(7));
     layColumn(card, {title, body});
     return card;
 }
@@ -182,7 +182,7 @@ void SizesPane::refresh()
     name_->setText(topic->name);
     share_->setText(shareText(*topic, model));
     const int titleWidth = name_->fontMetrics().horizontalAdvance(topic->name) + share_->sizeHint().width();
-    share_->setVisible(titleWidth + scaled(2 * kCardMargin + 12) <= width());
+    share_->setVisible(titleWidth + scaled(2 * kSizesMargin + 12) <= width());
     headline_->setText(localized(summary.headline));
     reasons_->setText(paragraphOf(sentences));
     size_->setText(sizeButtonText(*topic));
@@ -191,7 +191,7 @@ void SizesPane::refresh()
 
 void SizesPane::fitButtons()
 {
-    const int needed = records_->sizeHint().width() + size_->sizeHint().width() + scaled(2 * kCardMargin + 6);
+    const int needed = records_->sizeHint().width() + size_->sizeHint().width() + scaled(2 * kSizesMargin + 6);
     buttons_->setDirection(needed <= width() ? QBoxLayout::LeftToRight : QBoxLayout::TopToBottom);
 }
 

@@ -24,8 +24,8 @@ namespace ui {
 namespace {
 
 constexpr int kTilePadding = 5;
-constexpr int kCaptionHeight = 18;
-constexpr int kGroupGap = 2;
+constexpr int kGroupCaptionHeight = 18;
+constexpr int kTileGroupGap = 2;
 
 /// Breaks a name after its dots, dashes and underscores. Returns nothing if a piece is wider than `width`.
 QStringList linesOfName(const QString& name, const QFontMetrics& metrics, int width)
@@ -108,8 +108,8 @@ void Treemap::layOutGroup(const TopicGroup& group, QRectF area, bool amongOthers
 {
     const QFontMetrics metrics(smallFont());
     const QFontMetrics boldMetrics(bold(smallFont()));
-    if (std::min(area.width(), area.height()) > 6 * kGroupGap) {
-        area.adjust(kGroupGap, kGroupGap, -kGroupGap, -kGroupGap);
+    if (std::min(area.width(), area.height()) > 6 * kTileGroupGap) {
+        area.adjust(kTileGroupGap, kTileGroupGap, -kTileGroupGap, -kTileGroupGap);
     }
 
     QString title = group.prefix.isEmpty() && amongOthers ? tr("Other topics") : group.prefix;
@@ -117,13 +117,14 @@ void Treemap::layOutGroup(const TopicGroup& group, QRectF area, bool amongOthers
         title = title.section(u'.', -1);
     }
     const int titleWidth = boldMetrics.horizontalAdvance(title);
-    const bool hasCaption = !title.isEmpty() && titleWidth < area.width() && area.height() > 2 * scaled(kCaptionHeight);
+    const bool hasCaption =
+        !title.isEmpty() && titleWidth < area.width() && area.height() > 2 * scaled(kGroupCaptionHeight);
     if (hasCaption) {
         const QString sum = formatBytes(static_cast<std::uint64_t>(group.bytes));
         const bool sumFits = titleWidth + scaled(6) + metrics.horizontalAdvance(sum) < area.width();
-        captions_.push_back({QRectF(area.topLeft(), QSizeF(area.width(), scaled(kCaptionHeight))).toRect(), title,
+        captions_.push_back({QRectF(area.topLeft(), QSizeF(area.width(), scaled(kGroupCaptionHeight))).toRect(), title,
                              sumFits ? sum : QString()});
-        area.setTop(area.top() + scaled(kCaptionHeight));
+        area.setTop(area.top() + scaled(kGroupCaptionHeight));
     }
 
     std::vector<double> sizes;

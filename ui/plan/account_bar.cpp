@@ -25,7 +25,7 @@ namespace {
 // These sizes in pixels go through scaled().
 constexpr int kBarTop = 6;
 constexpr int kBarTitleHeight = 20;
-constexpr int kBarHeight = 28;
+constexpr int kAccountBarHeight = 28;
 constexpr int kGapAboveSum = 5;
 constexpr int kDeletedWidth = 110; // of the box for the offsets below the log start offset
 constexpr int kNarrowestDamage = 7;
@@ -254,7 +254,7 @@ AccountBar::AccountBar(QWidget* parent)
 void AccountBar::setContent(Content content)
 {
     content_ = std::move(content);
-    layout()->setContentsMargins(0, barTop() + scaled(kBarHeight + kGapAboveSum), 0, 3);
+    layout()->setContentsMargins(0, barTop() + scaled(kAccountBarHeight + kGapAboveSum), 0, 3);
     sum_->setAccount(&content_.account);
     setAccessibleName(content_.caption + QStringLiteral(": ") + localized(core::sumPhrase(content_.account)));
     update();
@@ -282,7 +282,7 @@ void AccountBar::paintEvent(QPaintEvent*)
     const double top = barTop();
     drawElided(&painter, QRectF(scaled(12), 4, width() - scaled(24), top - 6), content_.title, bold(secondaryFont()),
                Tints::current().color(Tint::Text));
-    const double height = scaled(kBarHeight);
+    const double height = scaled(kAccountBarHeight);
     drawElided(&painter, QRectF(scaled(12), top, gutter - scaled(14), height), content_.caption, bold(smallFont()),
                Tints::current().color(Tint::Text));
 

@@ -17,20 +17,20 @@ namespace ui {
 
 namespace {
 
-using State = core::ChangeRecord::State;
+using ChangeState = core::ChangeRecord::State;
 
 QString wordState(const core::ChangeRecord& change)
 {
     switch (change.state) {
-    case State::Started:
+    case ChangeState::Started:
         return HistoryDialog::tr("interrupted");
-    case State::Done:
+    case ChangeState::Done:
         return HistoryDialog::tr("done");
-    case State::Undoing:
+    case ChangeState::Undoing:
         return HistoryDialog::tr("undo interrupted");
-    case State::Undone:
+    case ChangeState::Undone:
         return HistoryDialog::tr("undone");
-    case State::Unreadable:
+    case ChangeState::Unreadable:
         return HistoryDialog::tr("journal unreadable");
     }
     return {};
@@ -95,7 +95,7 @@ void HistoryDialog::fill(std::vector<core::ChangeRecord> changes, const QString&
                                                  formatCount(change.files.size()), formatBytes(change.backupBytes),
                                                  wordState(change)});
         for (const int column : {2, 3}) {
-            if (change.state == State::Unreadable) {
+            if (change.state == ChangeState::Unreadable) {
                 item->setText(column, {});
             }
             item->setTextAlignment(column, Qt::AlignRight | Qt::AlignVCenter);
@@ -111,7 +111,7 @@ void HistoryDialog::fill(std::vector<core::ChangeRecord> changes, const QString&
     }
     int first = 0; // the newest that can be taken back
     while (first < static_cast<int>(changes_.size()) &&
-           changes_[static_cast<std::size_t>(first)].state == State::Undone) {
+           changes_[static_cast<std::size_t>(first)].state == ChangeState::Undone) {
         ++first;
     }
     if (!changes_.empty()) {
@@ -185,10 +185,10 @@ QString HistoryDialog::sentence() const
     if (known == nullptr) {
         return tr("Checking whether the change can be undone");
     }
-    if (change->state == State::Undone) {
+    if (change->state == ChangeState::Undone) {
         return known->undo ? localized(*known->undo) : tr("The files were restored to their state before the change.");
     }
-    const bool started = change->state == State::Started;
+    const bool started = change->state == ChangeState::Started;
     if (started && known->undo && !known->resume) {
         return tr("The change was interrupted. Resume completes it. Undo is not possible: %1")
             .arg(localized(*known->undo));
@@ -203,7 +203,7 @@ QString HistoryDialog::sentence() const
         return tr("The change was interrupted. Undo reverts the completed steps. Resume is not possible: %1")
             .arg(localized(*known->resume));
     }
-    if (change->state == State::Undoing) {
+    if (change->state == ChangeState::Undoing) {
         return tr("The undo was interrupted. Choose Undo to continue.");
     }
     return tr("The change can be undone: its files have not been modified since, and its backup is intact.");

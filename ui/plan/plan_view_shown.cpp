@@ -37,7 +37,7 @@ namespace ui {
 
 namespace {
 
-constexpr int kMargin = 12;
+constexpr int kPlanMargin = 12;
 
 /// Skipped files are left out, because their names are not shortened and would take the room of the reasons.
 int widestFileOfSteps(const PlanStepsModel& model, const QFontMetrics& metrics)
@@ -46,7 +46,7 @@ int widestFileOfSteps(const PlanStepsModel& model, const QFontMetrics& metrics)
     int widest = scaled(200);
     for (int row = 0; row < kMostMeasured && model.isStep(row); ++row) {
         const QString name = model.index(row, PlanStepsModel::kFile).data().toString();
-        widest = std::max(widest, metrics.horizontalAdvance(name) + scaled(kMargin));
+        widest = std::max(widest, metrics.horizontalAdvance(name) + scaled(kPlanMargin));
     }
     return widest;
 }
@@ -71,7 +71,7 @@ void PlanView::build()
         wholeCase_ = number == 1;
         makePlan();
     });
-    layRow(head, {glyph_, answer_, boxGap(6), {detail_, 1}, level_, scope_}, {kMargin, 8, kMargin, 9}, 8);
+    layRow(head, {glyph_, answer_, boxGap(6), {detail_, 1}, level_, scope_}, {kPlanMargin, 8, kPlanMargin, 9}, 8);
 
     bars_ = new QWidget(this);
     setGround(bars_, Tint::Base, Qt::BottomEdge);
@@ -158,8 +158,8 @@ void PlanView::build()
                                         {layRow(nullptr, {outlookGlyph_, {outlookText_, 1}}, {4, 0, 0, 0}, 8),
                                          layRow(nullptr, {files_, {backup_, 1}}, {}, 4)},
                                         {}, 4);
-    layColumn(footer_, {losses_, checks_, note_, command_, layRow(nullptr, {{words, 1}, buttons}, {}, kMargin)},
-              {kMargin, 10, kMargin, 8}, 8);
+    layColumn(footer_, {losses_, checks_, note_, command_, layRow(nullptr, {{words, 1}, buttons}, {}, kPlanMargin)},
+              {kPlanMargin, 10, kPlanMargin, 8}, 8);
     const auto button = [&](const char* name, const char* iconName, const std::function<void()>& pressed) {
         QPushButton* made = newButton(footer_, name, pressed);
         made->setAutoDefault(true); // Enter presses the one that has the focus

@@ -16,7 +16,7 @@ namespace ui {
 
 namespace {
 
-constexpr int kRowHeight = 33;
+constexpr int kMatrixRowHeight = 33;
 constexpr int kReleaseWidth = 86;
 
 bool sameResult(const StartHandle& a, const StartHandle& b)
@@ -206,8 +206,8 @@ StartMatrix::StartMatrix(QWidget* parent)
 
 void StartMatrix::applyFonts()
 {
-    verticalHeader()->setMinimumSectionSize(scaled(kRowHeight));
-    verticalHeader()->setDefaultSectionSize(scaled(kRowHeight));
+    verticalHeader()->setMinimumSectionSize(scaled(kMatrixRowHeight));
+    verticalHeader()->setDefaultSectionSize(scaled(kMatrixRowHeight));
     horizontalHeader()->resizeSection(StartMatrixModel::kRelease, scaled(kReleaseWidth));
     updateGeometry();
 }

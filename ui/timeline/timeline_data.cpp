@@ -4,6 +4,7 @@
 #include <limits>
 #include <utility>
 
+#include "core/base/clock.h"
 #include "core/health/incident_text.h"
 #include "core/report/indexes/index_health.h"
 #include "core/segment/misnamed.h"
@@ -15,7 +16,6 @@ namespace ui {
 namespace {
 
 constexpr std::int64_t kMost = std::int64_t{1} << 62;
-constexpr std::int64_t kYear10000 = 253'402'300'800'000;
 constexpr std::int64_t kGapTimes = 20;  // medians that a gap must be long to be cut
 constexpr std::int64_t kCutShownAs = 2; // medians that a cut gap takes
 constexpr std::size_t kMostCuts = 16;   // lines that are drawn
@@ -32,7 +32,7 @@ IndexState stateOf(const std::optional<core::DirEntry>& file, std::size_t entrie
 
 std::optional<std::int64_t> calendarTime(const std::optional<core::TimestampMs>& time)
 {
-    return time && time->value >= 0 && time->value < kYear10000 ? std::optional(time->value) : std::nullopt;
+    return time && time->value >= 0 && time->value < core::kYear10000 ? std::optional(time->value) : std::nullopt;
 }
 
 std::int64_t saturated(std::uint64_t value)

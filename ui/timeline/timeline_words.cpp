@@ -12,7 +12,7 @@ namespace ui::timelineWords {
 
 namespace {
 
-class Words { // the context of translations
+class TimelineViewWords { // the context of translations
     Q_DECLARE_TR_FUNCTIONS(ui::TimelineView)
 };
 
@@ -23,25 +23,26 @@ QString markerName(TimelineMarkerKind kind, const MarkerGroup& place)
     group = group.size() > kLongestName ? group.left(kLongestName - 1) + u'…' : group;
     switch (kind) {
     case TimelineMarkerKind::Group:
-        return place.otherGroups == 0 ? Words::tr("group %1").arg(group)
-                                      : Words::tr("group %1 (+%2)").arg(group, formatCount(place.otherGroups));
+        return place.otherGroups == 0
+                   ? TimelineViewWords::tr("group %1").arg(group)
+                   : TimelineViewWords::tr("group %1 (+%2)").arg(group, formatCount(place.otherGroups));
     case TimelineMarkerKind::LogStart:
-        return Words::tr("log start offset");
+        return TimelineViewWords::tr("log start offset");
     case TimelineMarkerKind::LocalLogStart:
-        return Words::tr("local log start offset");
+        return TimelineViewWords::tr("local log start offset");
     case TimelineMarkerKind::CleanerPoint:
-        return Words::tr("cleaner checkpoint");
+        return TimelineViewWords::tr("cleaner checkpoint");
     case TimelineMarkerKind::RecoveryPoint:
-        return Words::tr("recovery point");
+        return TimelineViewWords::tr("recovery point");
     case TimelineMarkerKind::HighWatermark:
-        return Words::tr("high watermark");
+        return TimelineViewWords::tr("high watermark");
     case TimelineMarkerKind::LastStable:
-        return Words::tr("last stable offset");
+        return TimelineViewWords::tr("last stable offset");
     case TimelineMarkerKind::Cut:
         //: marker of the timeline: here the next start cuts the log
-        return Words::tr("startup truncates at");
+        return TimelineViewWords::tr("startup truncates at");
     case TimelineMarkerKind::End:
-        return Words::tr("end");
+        return TimelineViewWords::tr("end");
     }
     return {};
 }
@@ -50,10 +51,12 @@ QString markerName(TimelineMarkerKind kind, const MarkerGroup& place)
 
 QString laneName(TimelineLane lane)
 {
-    const QMap<TimelineLane, QString> names = {
-        {TimelineLane::Markers, Words::tr("Markers")},           {TimelineLane::Epochs, Words::tr("Epochs")},
-        {TimelineLane::Segments, Words::tr("Segments")},         {TimelineLane::Indexes, Words::tr("Indexes")},
-        {TimelineLane::Transactions, Words::tr("Transactions")}, {TimelineLane::Findings, Words::tr("Findings")}};
+    const QMap<TimelineLane, QString> names = {{TimelineLane::Markers, TimelineViewWords::tr("Markers")},
+                                               {TimelineLane::Epochs, TimelineViewWords::tr("Epochs")},
+                                               {TimelineLane::Segments, TimelineViewWords::tr("Segments")},
+                                               {TimelineLane::Indexes, TimelineViewWords::tr("Indexes")},
+                                               {TimelineLane::Transactions, TimelineViewWords::tr("Transactions")},
+                                               {TimelineLane::Findings, TimelineViewWords::tr("Findings")}};
     return names.value(lane);
 }
 
@@ -64,7 +67,7 @@ QString markerLabel(const MarkerGroup& group)
         names.push_back(markerName(kind, group));
     }
     //: markers of the timeline and their offset: "end = high watermark 2,301,878"
-    return Words::tr("%1 %2").arg(names.join(QStringLiteral(" = ")), formatOffset(group.offset));
+    return TimelineViewWords::tr("%1 %2").arg(names.join(QStringLiteral(" = ")), formatOffset(group.offset));
 }
 
 QString tick(TimelineAxisKind kind, std::int64_t value, std::int64_t distance, std::optional<std::int64_t> previous)
@@ -77,59 +80,60 @@ QString tick(TimelineAxisKind kind, std::int64_t value, std::int64_t distance, s
 QString summary(const TimelineData& data)
 {
     const int segments = static_cast<int>(data.segments.size()); // lupdate takes a plain name as the count, no cast
-    QStringList parts = {Words::tr("%Ln segment(s)", nullptr, segments), formatBytes(data.bytes)};
+    QStringList parts = {TimelineViewWords::tr("%Ln segment(s)", nullptr, segments), formatBytes(data.bytes)};
     if (data.account == nullptr) {
-        parts.push_back(Words::tr("%1 offsets").arg(formatCount(ValueRange{data.from, data.to}.span())));
+        parts.push_back(TimelineViewWords::tr("%1 offsets").arg(formatCount(ValueRange{data.from, data.to}.span())));
     } else if (!AccountLegend::isNeededFor(*data.account)) { // otherwise the legend counts them
         const std::int64_t offsets = data.account->end().value;
         const int number = pluralCount(static_cast<std::uint64_t>(offsets));
         const bool countsRecords = data.account->onlyRecords && number == offsets &&
                                    data.account->count(core::OffsetState::Readable) == offsets;
-        parts.push_back(countsRecords ? Words::tr("%Ln record(s)", nullptr, number)
-                                      : Words::tr("%1 offsets").arg(formatCount(offsets)));
+        parts.push_back(countsRecords ? TimelineViewWords::tr("%Ln record(s)", nullptr, number)
+                                      : TimelineViewWords::tr("%1 offsets").arg(formatCount(offsets)));
     }
     if (data.firstTime && data.lastTime) {
         const QString first = formatTimeShort(*data.firstTime);
         const QString last = formatTimeShort(*data.lastTime);
         //: two dates
-        parts.push_back(first == last ? first : Words::tr("%1 to %2").arg(first, last));
+        parts.push_back(first == last ? first : TimelineViewWords::tr("%1 to %2").arg(first, last));
     }
     return parts.join(QStringLiteral(" · "));
 }
 
 QString lookName(Look look)
 {
-    const QMap<Look, QString> names = {{Look::Block, Words::tr("prevents startup")},
-                                       {Look::Loss, Words::tr("data loss")},
-                                       {Look::Wrong, Words::tr("wrong results")},
-                                       {Look::Slow, Words::tr("degraded")},
-                                       {Look::Ok, Words::tr("normal")},
-                                       {Look::Info, Words::tr("for information")}};
+    const QMap<Look, QString> names = {{Look::Block, TimelineViewWords::tr("prevents startup")},
+                                       {Look::Loss, TimelineViewWords::tr("data loss")},
+                                       {Look::Wrong, TimelineViewWords::tr("wrong results")},
+                                       {Look::Slow, TimelineViewWords::tr("degraded")},
+                                       {Look::Ok, TimelineViewWords::tr("normal")},
+                                       {Look::Info, TimelineViewWords::tr("for information")}};
     return names.value(look);
 }
 
 QString segment(const TimelineSegment& segment)
 {
-    QString text =
-        segment.end > segment.base
-            ? Words::tr("Segment %1: last offset %2 · %3")
-                  .arg(formatSegment(segment.name()), formatOffset(segment.end - 1), formatBytes(segment.bytes))
-            : Words::tr("Segment %1: no offsets · %2").arg(formatSegment(segment.name()), formatBytes(segment.bytes));
+    QString text = segment.end > segment.base ? TimelineViewWords::tr("Segment %1: last offset %2 · %3")
+                                                    .arg(formatSegment(segment.name()), formatOffset(segment.end - 1),
+                                                         formatBytes(segment.bytes))
+                                              : TimelineViewWords::tr("Segment %1: no offsets · %2")
+                                                    .arg(formatSegment(segment.name()), formatBytes(segment.bytes));
     if (segment.firstTime && segment.lastTime && *segment.firstTime <= *segment.lastTime) {
-        text = Words::tr("%1 · %2 to %3").arg(text, formatTime(*segment.firstTime), formatTime(*segment.lastTime));
+        text = TimelineViewWords::tr("%1 · %2 to %3")
+                   .arg(text, formatTime(*segment.firstTime), formatTime(*segment.lastTime));
     }
     if (segment.active) {
-        text = Words::tr("%1 · active").arg(text);
+        text = TimelineViewWords::tr("%1 · active").arg(text);
     }
     if (segment.roll && !roll(*segment.roll).isEmpty()) {
         text = (segment.roll->reason == core::RollReason::Unknown
-                    ? Words::tr("%1 · rolled by %2, inferred from the other segments")
-                    : Words::tr("%1 · rolled by %2"))
+                    ? TimelineViewWords::tr("%1 · rolled by %2, inferred from the other segments")
+                    : TimelineViewWords::tr("%1 · rolled by %2"))
                    .arg(text, roll(*segment.roll));
     }
     if (segment.worst) {
         //: a segment, and what its worst finding does: "loses data"
-        text = Words::tr("%1 · %2").arg(text, lookName(*segment.worst));
+        text = TimelineViewWords::tr("%1 · %2").arg(text, lookName(*segment.worst));
     }
     return text;
 }
@@ -138,13 +142,13 @@ QString roll(const core::SegmentRoll& roll)
 {
     switch (roll.reason == core::RollReason::Unknown ? roll.likely : roll.reason) {
     case core::RollReason::Size:
-        return Words::tr("size");
+        return TimelineViewWords::tr("size");
     case core::RollReason::Time:
-        return Words::tr("time, %1").arg(formatDuration(roll.limitMs));
+        return TimelineViewWords::tr("time, %1").arg(formatDuration(roll.limitMs));
     case core::RollReason::IndexFull:
-        return Words::tr("full index");
+        return TimelineViewWords::tr("full index");
     case core::RollReason::Offsets:
-        return Words::tr("offset range");
+        return TimelineViewWords::tr("offset range");
     case core::RollReason::Unknown:
         break;
     }
@@ -163,57 +167,62 @@ QString brickSize(const core::Brick& brick)
 {
     const int records = brick.batch.header.count;
     const QString size = formatBytes(brick.batch.header.size);
-    return records < 0 ? size : Words::tr("%1 · %2").arg(Words::tr("%Ln record(s)", nullptr, records), size);
+    return records < 0
+               ? size
+               : TimelineViewWords::tr("%1 · %2").arg(TimelineViewWords::tr("%Ln record(s)", nullptr, records), size);
 }
 
 QString brick(const core::Brick& brick)
 {
     const core::BatchHeader& header = brick.batch.header;
-    QStringList parts = {brick.damage
-                             ? localized(core::damageTitle(*brick.damage))
-                             : Words::tr("Batch %1").arg(rangeText(header.baseOffset.value, header.nextOffset().value)),
-                         brickSize(brick),
-                         Words::tr("position %1").arg(formatCount(brick.pos())),
-                         header.isControl() ? Words::tr("control batch") : QString(),
-                         localized(core::outcomeText(brick.batch.transaction)),
-                         brick.indexed ? Words::tr("index entry") : QString(),
-                         brick.damage || brick.batch.crcValid ? QString() : Words::tr("CRC mismatch")};
+    QStringList parts = {
+        brick.damage
+            ? localized(core::damageTitle(*brick.damage))
+            : TimelineViewWords::tr("Batch %1").arg(rangeText(header.baseOffset.value, header.nextOffset().value)),
+        brickSize(brick),
+        TimelineViewWords::tr("position %1").arg(formatCount(brick.pos())),
+        header.isControl() ? TimelineViewWords::tr("control batch") : QString(),
+        localized(core::outcomeText(brick.batch.transaction)),
+        brick.indexed ? TimelineViewWords::tr("index entry") : QString(),
+        brick.damage || brick.batch.crcValid ? QString() : TimelineViewWords::tr("CRC mismatch")};
     parts.removeAll(QString());
     return parts.join(QStringLiteral(" · "));
 }
 
 QString epoch(const TimelineEpoch& epoch)
 {
-    return Words::tr("Leader epoch %1: offsets %2 to %3")
+    return TimelineViewWords::tr("Leader epoch %1: offsets %2 to %3")
         .arg(QString::number(epoch.epoch), formatOffset(epoch.from), formatOffset(epoch.to - 1));
 }
 
 QString index(const TimelineSegment& segment, std::size_t kind)
 {
     const IndexState& state = segment.indexes.at(kind);
-    const QString name =
-        std::array{Words::tr("Offset index"), Words::tr("Time index"), Words::tr("Transaction index")}.at(kind);
+    const QString name = std::array{TimelineViewWords::tr("Offset index"), TimelineViewWords::tr("Time index"),
+                                    TimelineViewWords::tr("Transaction index")}
+                             .at(kind);
     const QString base = formatSegment(segment.name());
     switch (state.form) {
     case IndexState::Form::Absent:
-        return kind == 2 ? Words::tr("%1 of segment %2: none; one is written only when a transaction was aborted")
-                               .arg(name, base)
-                         : Words::tr("%1 of segment %2: absent").arg(name, base);
+        return kind == 2
+                   ? TimelineViewWords::tr("%1 of segment %2: none; one is written only when a transaction was aborted")
+                         .arg(name, base)
+                   : TimelineViewWords::tr("%1 of segment %2: absent").arg(name, base);
     case IndexState::Form::Broken:
-        return Words::tr("%1 of segment %2: corrupt").arg(name, base);
+        return TimelineViewWords::tr("%1 of segment %2: corrupt").arg(name, base);
     case IndexState::Form::Fine:
         break;
     }
-    return state.hollow > 0 ? Words::tr("%1 of segment %2: %3 % trailing zeros")
+    return state.hollow > 0 ? TimelineViewWords::tr("%1 of segment %2: %3 % trailing zeros")
                                   .arg(name, base, QLocale().toString(state.hollow * 100, 'f', 1))
-                            : Words::tr("%1 of segment %2: OK").arg(name, base);
+                            : TimelineViewWords::tr("%1 of segment %2: OK").arg(name, base);
 }
 
 QString finding(const core::Text& text, std::uint64_t count)
 {
     const QString sentence = localized(text);
     //: a finding, and that others stand at the same place of the timeline
-    return count > 1 ? Words::tr("%1 (the worst of %2 here)").arg(sentence, formatCount(count)) : sentence;
+    return count > 1 ? TimelineViewWords::tr("%1 (the worst of %2 here)").arg(sentence, formatCount(count)) : sentence;
 }
 
 } // namespace ui::timelineWords

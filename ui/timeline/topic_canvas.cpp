@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <cmath>
 
+#include "core/base/clock.h"
 #include "ui/look/widgets.h"
 #include "ui/look/words.h"
 #include "ui/timeline/timeline_painter.h"
@@ -95,9 +96,8 @@ TopicLanes TopicCanvas::lanes() const
 /// The times of the segments come from their ends, and a record between them can have any timestamp.
 ValueRange TopicCanvas::wholeRange() const
 {
-    constexpr std::int64_t kYear10000 = 253'402'300'800'000;
     TimeSpan all = log_->times.value_or(TimeSpan());
-    if (log_->times && !matches_.empty() && matches_.back().time < kYear10000) {
+    if (log_->times && !matches_.empty() && matches_.back().time < core::kYear10000) {
         all.include({.first = matches_.front().time, .last = matches_.back().time});
     }
     return {.from = all.first, .to = all.last + 1};

@@ -49,10 +49,10 @@ JobsPanel::JobsPanel(Document& document, QWidget* parent)
 
 void JobsPanel::add(JobHandle* job)
 {
-    constexpr int kMostRows = 200;
+    constexpr int kMostJobRows = 200;
     rows_.emplace_front(Row{job}).clock.start();
     list_->insertTopLevelItem(0, new QTreeWidgetItem({job->title()}));
-    clear(kMostRows);
+    clear(kMostJobRows);
     connect(job, &JobHandle::progressed, this, &JobsPanel::refresh);
     refresh();
 }

@@ -21,7 +21,7 @@ namespace ui {
 namespace {
 
 constexpr int kRowHeight = 49;
-constexpr int kTextAt = 40;
+constexpr int kRecentTextAt = 40;
 
 struct Question {
     const char* text;
@@ -59,7 +59,7 @@ public:
         const QIcon sign = look.isValid() ? glyphIcon(static_cast<Look>(look.toInt()))
                                           : icon(QStringLiteral("log"), missing ? Tint::Disabled : Tint::Text2);
         sign.paint(painter, mark);
-        QRect line = row.adjusted(scaled(kTextAt), scaled(6), -scaled(30), -row.height() / 2);
+        QRect line = row.adjusted(scaled(kRecentTextAt), scaled(6), -scaled(30), -row.height() / 2);
         const auto draw = [&](int role, const QFont& font, Tint tint) {
             const QString text =
                 QFontMetrics(font).elidedText(index.data(role).toString(), Qt::ElideMiddle, line.width() - 1);

@@ -139,9 +139,9 @@ void WindowActions::connectAnalyseActions()
                                      {u"unclean"_s, Starts::Kind::Unclean},
                                      {u"clean"_s, Starts::Kind::Clean}}) {
         const QString id = u"analyse.startKind."_s + name;
-        onOpen(id, [kind = kind](Workspace& open) { open.document().starts().setKind(kind); });
-        checks_.emplace_back(
-            id, [this, kind = kind] { return workspace() && workspace()->document().starts().kind() == kind; });
+        onOpen(id, [kind](Workspace& open) { open.document().starts().setKind(kind); });
+        checks_.emplace_back(id,
+                             [this, kind] { return workspace() && workspace()->document().starts().kind() == kind; });
     }
 }
 
@@ -162,13 +162,12 @@ void WindowActions::connectFileActions()
     for (const auto& [id, demo] :
          {std::pair{u"file.demo"_s, Demo::Partition}, {u"file.demoCluster"_s, Demo::Cluster}}) {
         actions_.handle(
-            id, &window_, [this, demo = demo] { window_.openDemo(demo); },
-            [demo = demo] { return !demoSource(demo).isEmpty(); });
+            id, &window_, [this, demo] { window_.openDemo(demo); }, [demo] { return !demoSource(demo).isEmpty(); });
     }
     const Rule isReal = [](Workspace& open) { return open.document().hasGlance() && !open.document().isPrediction(); };
     for (const auto& [id, mode] :
          {std::pair{u"file.addFiles"_s, QFileDialog::ExistingFiles}, {u"file.addFolder"_s, QFileDialog::Directory}}) {
-        const auto ask = [this, mode = mode](Workspace&) {
+        const auto ask = [this, mode](Workspace&) {
             QFileDialog* dialog = newFileDialog(&window_, MainWindow::tr("Add to This Case"), mode);
             connect(dialog, &QFileDialog::filesSelected, &window_, &MainWindow::addPaths);
             dialog->open();
@@ -311,8 +310,8 @@ void WindowActions::connectGoActions()
                                        {u"highWatermark"_s, Marker::HighWatermark},
                                        {u"end"_s, Marker::End}}) {
         onOpen(
-            u"go.marker."_s + name, [marker = marker](Workspace& open) { open.navigator().goToMarker(marker); },
-            [marker = marker](Workspace& open) { return open.navigator().marker(marker).has_value(); });
+            u"go.marker."_s + name, [marker](Workspace& open) { open.navigator().goToMarker(marker); },
+            [marker](Workspace& open) { return open.navigator().marker(marker).has_value(); });
     }
 }
 

@@ -24,9 +24,9 @@ namespace {
 
 constexpr int kHeightForLanes = 1000;
 constexpr int kLeastWidthBesideFiles = 800;
-constexpr int kPercent = 100;
+constexpr int kWholeInPercent = 100;
 constexpr int kWidthForFilesAndHelp = 1800;
-constexpr int kSideWidth = 360;
+constexpr int kSidePaneWidth = 360;
 
 QString filesId()
 {
@@ -86,7 +86,7 @@ QSet<QString> defaultsOf(const QString& page)
 WindowLayout::WindowLayout(QMainWindow* window)
     : QObject(window)
     , window_(window)
-    , textSize_(scaled(kPercent))
+    , textSize_(scaled(kWholeInPercent))
 {
     window->installEventFilter(this);
     window->centralWidget()->installEventFilter(this);
@@ -299,7 +299,7 @@ void WindowLayout::applySizes()
     QList<int> widths = {folded ? FilesPanel::kStripWidth : filesWidth};
     if (side->isVisible() && !sized_.contains(sideId)) {
         sides.push_back(side);
-        widths.push_back(scaled(kSideWidth));
+        widths.push_back(scaled(kSidePaneWidth));
     }
     window_->resizeDocks(sides, widths, Qt::Horizontal);
     sized_.clear();
@@ -395,10 +395,10 @@ void WindowLayout::resized()
 
 void WindowLayout::fontsChanged()
 {
-    if (textSize_ == scaled(kPercent)) {
+    if (textSize_ == scaled(kWholeInPercent)) {
         return;
     }
-    textSize_ = scaled(kPercent);
+    textSize_ = scaled(kWholeInPercent);
     forgetSizes();
 }
 

@@ -78,7 +78,7 @@ RepairActions::RepairActions(MainWindow& window, Preferences& preferences)
          {std::pair{"repair.other.recover", Verb::Recover}, std::pair{"repair.other.salvage", Verb::Salvage},
           std::pair{"repair.other.clean", Verb::Clean}}) {
         actions_.handle(
-            QString::fromLatin1(action), &window_, [plan, verb = verb] { plan({.verb = verb}); }, onDisk);
+            QString::fromLatin1(action), &window_, [plan, verb] { plan({.verb = verb}); }, onDisk);
     }
     actions_.handle(
         QString::fromLatin1("repair.other.snapshots"), &window_,
@@ -93,12 +93,10 @@ RepairActions::RepairActions(MainWindow& window, Preferences& preferences)
                                        std::pair{"repair.other.checkpoints", core::RepairVerb::Checkpoint}}) {
         actions_.handle(
             QString::fromLatin1(action), &window_,
-            [this, plan, verb = verb] {
+            [this, plan, verb] {
                 plan({.verb = Verb::Findings, .ids = idsWith(workspace()->document().findings(), verb)});
             },
-            [this, onDisk, verb = verb] {
-                return onDisk() && !idsWith(workspace()->document().findings(), verb).empty();
-            });
+            [this, onDisk, verb] { return onDisk() && !idsWith(workspace()->document().findings(), verb).empty(); });
     }
     actions_.handle(
         QString::fromLatin1("repair.other.truncate"), &window_, [this] { askWhereToTruncate(); }, onDisk);

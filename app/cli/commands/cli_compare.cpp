@@ -8,11 +8,6 @@ namespace {
 
 constexpr std::uint64_t kMostEntriesShown = 20; // unless --limit says otherwise
 
-bool holdsBatches(const core::FileName& name)
-{
-    return name.kind == core::FileKind::Log || name.kind == core::FileKind::KraftSnapshot;
-}
-
 void printComparison(Session& session, core::Sheet sheet, const std::array<std::string, 2>& names,
                      const char* more = "")
 {
@@ -123,7 +118,7 @@ void runCompare(Session& session)
             return;
         }
         if (opened->opened.what == core::Opened::What::File &&
-            !holdsBatches(core::parseFileName(opened->opened.file))) {
+            !core::parseFileName(opened->opened.file).holdsBatches()) {
             small.push_back(*opened);
         }
     }

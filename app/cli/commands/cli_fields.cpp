@@ -123,7 +123,6 @@ struct FieldFile {
     core::FileName name;
     std::string shown;
     core::SchemaDecoder schemas;
-    bool holdsBatches() const { return name.kind == core::FileKind::Log || name.kind == core::FileKind::KraftSnapshot; }
 };
 
 /// The inside of one batch: its records, or one of them.
@@ -218,7 +217,7 @@ void runFields(Session& session)
     const FieldFile file{content.value(), core::parseFileName(path->opened.file), path->shown,
                          subject.schemasOf(partition)};
     const bool inside = session.arguments().record || session.arguments().decompressed;
-    if (inside && !file.holdsBatches()) {
+    if (inside && !file.name.holdsBatches()) {
         session.failUsage(CORE_TEXT("core", "--record and --decompressed apply only to .log and .checkpoint files"));
         return;
     }

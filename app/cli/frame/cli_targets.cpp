@@ -15,11 +15,6 @@ namespace {
 using core::FileKind;
 using core::Opened;
 
-bool holdsBatches(const core::FileName& name)
-{
-    return name.kind == FileKind::Log || name.kind == FileKind::KraftSnapshot;
-}
-
 /// A file of batches that is no live segment: a leftover or a snapshot of the metadata log.
 core::Segment loneSegment(const core::NamedFile& file)
 {
@@ -37,7 +32,7 @@ std::vector<core::Segment> segmentsOfFile(const core::PartitionDir& partition, c
         }
     }
     for (const core::NamedFile& named : partition.files) {
-        if (named.entry.name == file && holdsBatches(named.name)) {
+        if (named.entry.name == file && named.name.holdsBatches()) {
             return {loneSegment(named)};
         }
     }
@@ -229,7 +224,7 @@ private:
         target.partition = std::move(partition).value();
         target.segments = target.partition.segments;
         for (const core::DirEntry& entry : target.partition.oddEntries) {
-            if (opened.what != Opened::What::File && holdsBatches(core::parseFileName(entry.name))) {
+            if (opened.what != Opened::What::File && core::parseFileName(entry.name).holdsBatches()) {
                 session_.note(CORE_TEXT("core", "skipped %1: not a regular file"),
                               {core::arg::path(core::joinPath(dir, entry.name))});
             }

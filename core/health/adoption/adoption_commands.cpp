@@ -21,7 +21,7 @@ constexpr const char* kBootstrapVariable = "--bootstrap-server $server";
 /// With more topics or groups than this, raiseEpochsCommand() and commitAgainCommand() address all of the new cluster,
 /// which keeps the line short. An extra election moves no records, and an extra commit changes no offset. The commands
 /// that create topics or change their retention must name each topic.
-constexpr std::size_t kMostNamed = 10;
+constexpr std::size_t kMostNamedForAdoption = 10;
 
 std::set<std::string> topicsOf(const AdoptedPartitions& partitions)
 {
@@ -147,7 +147,7 @@ std::string raiseEpochsCommand(const AdoptedPartitions& partitions, std::int64_t
 
     const std::set<std::string> topics = topicsOf(partitions);
     std::string topicOption;
-    if (topics.size() <= kMostNamed) {
+    if (topics.size() <= kMostNamedForAdoption) {
         // --topic takes a regular expression, in which the tool reads a comma as "or".
         topicOption = " --topic " + shellWord(fmt::format("{}", fmt::join(topics, ",")));
     }
@@ -181,7 +181,7 @@ std::string skipProducerIdsCommand(std::int64_t highestOldId)
 std::string commitAgainCommand(const std::set<std::string>& groups)
 {
     std::string groupOptions;
-    if (groups.size() > kMostNamed) {
+    if (groups.size() > kMostNamedForAdoption) {
         groupOptions = " --all-groups";
     } else {
         for (const std::string& group : groups) {

@@ -16,7 +16,7 @@ constexpr FactSpec kClusterRate = {"rate", FactKind::Size};
 constexpr StepSpec kClusterVerify = {CORE_TEXT("core", "Verify that every partition has a leader and a full ISR."),
                                      "kafka-topics.sh --bootstrap-server HOST:PORT --describe --topic {topic}"};
 
-const CheckRow kClusterRows[] = {
+constexpr CheckRow kClusterRows[] = {
     {.info = {"described-unavailable", Depth::Glance,
               CORE_TEXT("core", "Partition without a leader or enough replicas"),
               CORE_TEXT(

@@ -27,7 +27,7 @@ constexpr Explains kOtherAccessFaults{
     Explains::SameLogDir,
     {.ids = "fs-unreadable fs-log-not-writable fs-index-not-writable fs-dir-not-writable lock-not-writable"}};
 
-const CheckRow kLeftoverRows[] = {
+constexpr CheckRow kLeftoverRows[] = {
     {.info = {"tmp-deleted", Depth::Glance, CORE_TEXT("core", "Leftover .deleted files"),
               CORE_TEXT("core", "Retention, compaction and log recovery rename files to .deleted and remove them after "
                                 "file.delete.delay.ms. Startup removes any that remain."),
@@ -191,10 +191,11 @@ const CheckRow kLeftoverRows[] = {
               .cause = CORE_TEXT("core", "A crash, or a file that was still open or mapped, which Windows refuses "
                                          "to rename (KAFKA-1194)."),
               .effect = BrokerEffect::Repairs,
-              .fix = fixByStart({.how = CORE_TEXT(
-                          "core",
-                          "Start the broker, which finishes the deletion. If it runs on Windows or on a Windows mount, "
-                          "move log.dirs to a Linux file system, or the next deletion will also fail.")}),
+              .fix = fixByStart(
+                  {.how = CORE_TEXT(
+                       "core",
+                       "Start the broker, which finishes the deletion. If it runs on Windows or on a Windows mount, "
+                       "move log.dirs to a Linux file system, or the next deletion will also fail.")}),
               .consequence = {CORE_TEXT(
                   "core", "The broker failed or was stopped while deleting segment {segment} of {dir}.")}}},
     {.info = {"disk-largest-topic", Depth::Glance, CORE_TEXT("core", "Largest topic in the log directory"),

@@ -93,7 +93,7 @@ constexpr FindingText kDamageDumpOutput{
     .cause = CORE_TEXT("core", "The output was saved under the name of a segment. If these files are a copy, get the "
                                "segment itself from the broker.")};
 
-const CheckRow kLogRows[] = {
+constexpr CheckRow kLogRows[] = {
     {.info = {"log-torn-tail", Depth::Walk, CORE_TEXT("core", "Incomplete last batch"),
               CORE_TEXT("core", "The last batch of a segment was only partly written. Log recovery truncates it. "
                                 "Without recovery it stays, and consumers cannot read past it."),
@@ -282,14 +282,22 @@ const CheckRow kLogRows[] = {
                                     "the end of the file. The next valid batch is at position {end}.")},
               .cause = CORE_TEXT("core", "Corrupt bytes in a batch header."),
               .fix = kDamageSalvage},
-     .variants = {kDamageIsText, kDamageQuotedText, kDamageDumpOutput,
+     .variants = {kDamageIsText,
+                  kDamageQuotedText,
+                  kDamageDumpOutput,
                   // No offset is missing.
                   {.variant = "only-text",
                    .fix = {RepairVerb::Salvage, false,
                            CORE_TEXT("core", "Remove only the text and keep the batches after it."),
                            CORE_TEXT("core", "Only the text.")}},
-                  kDamageNotRecovered, kDamageRecovered, kDamageTailRecovered, kDamageMaybeRecovered,
-                  kDamageTailMaybeRecovered, kDamageCutOff, kDamageNothingMissing, kDamageLengthOnly}},
+                  kDamageNotRecovered,
+                  kDamageRecovered,
+                  kDamageTailRecovered,
+                  kDamageMaybeRecovered,
+                  kDamageTailMaybeRecovered,
+                  kDamageCutOff,
+                  kDamageNothingMissing,
+                  kDamageLengthOnly}},
     {.info = {"batch-magic-invalid", Depth::Walk, CORE_TEXT("core", "Invalid magic byte"),
               CORE_TEXT("core", "The magic byte identifies the message format of a batch, and the CRC does not cover "
                                 "it. Clients reject a batch with a wrong magic byte."),
@@ -360,8 +368,15 @@ const CheckRow kLogRows[] = {
                                         "ones intact. If there is none, truncate the segment after its last valid "
                                         "batch."),
                       CORE_TEXT("core", "Any records in the unreadable bytes.")}},
-     .variants = {kDamageNotRecovered, kDamageRecovered, kDamageTailRecovered, kDamageMaybeRecovered,
-                  kDamageTailMaybeRecovered, kLogStopsStartup, kDamageGapFollows, kDamageIsText, kDamageQuotedText,
+     .variants = {kDamageNotRecovered,
+                  kDamageRecovered,
+                  kDamageTailRecovered,
+                  kDamageMaybeRecovered,
+                  kDamageTailMaybeRecovered,
+                  kLogStopsStartup,
+                  kDamageGapFollows,
+                  kDamageIsText,
+                  kDamageQuotedText,
                   kDamageDumpOutput,
                   // No offset is known to be missing.
                   {.variant = "only-text",
@@ -369,7 +384,8 @@ const CheckRow kLogRows[] = {
                            CORE_TEXT("core", "Remove the text from the end of the segment."),
                            CORE_TEXT("core", "Only the text.")},
                    .traits = Trait::CorruptTail,
-                   .consequence = {CORE_TEXT("core", "{dir} contains text that is no batch, and consumers cannot read past it.")}}}},
+                   .consequence = {CORE_TEXT(
+                       "core", "{dir} contains text that is no batch, and consumers cannot read past it.")}}}},
     {.info = {"batch-misdirected", Depth::Walk, CORE_TEXT("core", "Batches from another log"),
               CORE_TEXT("core",
                         "Some valid batches next to corrupt bytes are misplaced. Either they are exact copies of "
@@ -494,7 +510,7 @@ const CheckRow kLogRows[] = {
                                              "seglens compare, and move the unneeded one out of the directory.")}}}},
 };
 
-const CheckRow kReadingRows[] = {
+constexpr CheckRow kReadingRows[] = {
     {.info = {"file-changed-while-reading", Depth::Walk, CORE_TEXT("core", "File changed while it was read"),
               CORE_TEXT(
                   "core",

@@ -46,7 +46,7 @@ constexpr FindingText kGapUnlessCompacted{
     .traits = Trait::Unsettled};
 constexpr FactSpec kGapWitness{"witness", FactKind::LogOffset};
 
-const CheckRow kOffsetRows[] = {
+constexpr CheckRow kOffsetRows[] = {
     {.info = {"batch-offset-backwards", Depth::Walk, CORE_TEXT("core", "Out-of-order offsets"),
               CORE_TEXT("core", "Offsets in a log must increase. If they go backwards, two histories of the partition "
                                 "are mixed, and consumers read offsets twice or loop. If log recovery detects this at "
@@ -305,8 +305,11 @@ const CheckRow kOffsetRows[] = {
               .consequence = {CORE_TEXT("core",
                                         "This replica of {dir} lacks offsets {firstMissing} to {lastMissing}.")}},
      .variants = {{.variant = "unless",
-                   .message = {CORE_TEXT("core", "Offsets {firstMissing} to {lastMissing} are missing, unless the topic has ever been compacted. The broker's file list has no segment for them.")},
-                   .cause = CORE_TEXT("core", "Log compaction, or a segment that was deleted or truncated on the broker."),
+                   .message = {CORE_TEXT("core",
+                                         "Offsets {firstMissing} to {lastMissing} are missing, unless the topic has "
+                                         "ever been compacted. The broker's file list has no segment for them.")},
+                   .cause =
+                       CORE_TEXT("core", "Log compaction, or a segment that was deleted or truncated on the broker."),
                    .fix = kGapUnlessCompacted.fix,
                    .traits = Trait::Unsettled | Trait::OffsetGap}}},
     {.info = {"segments-needed", Depth::Glance, CORE_TEXT("core", "Segments to request"),
@@ -333,11 +336,16 @@ const CheckRow kOffsetRows[] = {
            .message = {CORE_TEXT("core", "The check needs {files}, because the other files suggest that offsets are "
                                          "missing before the following segment.")}},
           {.variant = "end",
-           .message = {CORE_TEXT("core", "The check needs {files}, because the broker's file list shows it shorter than its index or the checkpoints say.")}},
+           .message = {CORE_TEXT("core", "The check needs {files}, because the broker's file list shows it shorter "
+                                         "than its index or the checkpoints say.")}},
           {.variant = "again",
-           .message = {CORE_TEXT("core", "The check needs a second archive of {dir}, because its log is shorter than its index or the checkpoints say. Either records are missing, or the broker has truncated or compacted the log.")},
+           .message = {CORE_TEXT(
+               "core",
+               "The check needs a second archive of {dir}, because its log is shorter than its index or the "
+               "checkpoints say. Either records are missing, or the broker has truncated or compacted the log.")},
            .cause = CORE_TEXT("core", "The collector read those files before the log."),
-           .fix = {.how = CORE_TEXT("core", "Collect the partition again. If only this note returns, the index has entries left from a truncation, and no acknowledged record is missing.")}},
+           .fix = {.how = CORE_TEXT("core", "Collect the partition again. If only this note returns, the index has "
+                                            "entries left from a truncation, and no acknowledged record is missing.")}},
           {.variant = "sizes-differ",
            .message = {CORE_TEXT(
                "core",
@@ -364,7 +372,9 @@ const CheckRow kOffsetRows[] = {
                                             "extract the archive and run the check on the extracted folder.")}},
      .variants = {{.variant = "listed",
                    .message = {CORE_TEXT("core", "The broker has {kind} files that were not sent.")},
-                   .cause = CORE_TEXT("core", "The broker's file list or the archive names the files, but their contents are not here."),
+                   .cause = CORE_TEXT(
+                       "core",
+                       "The broker's file list or the archive names the files, but their contents are not here."),
                    .fix = {.how = CORE_TEXT("core", "Ask for these files too.")}}}},
     {.info = {"segments-not-sent", Depth::Glance, CORE_TEXT("core", "Segments were not included"),
               CORE_TEXT("core",
@@ -383,7 +393,8 @@ const CheckRow kOffsetRows[] = {
      .variants = {{.variant = "listed",
                    .message = {CORE_TEXT("core", "The broker has .log files that were not sent, so their records were "
                                                  "not checked.")},
-                   .cause = CORE_TEXT("core", "The broker's file list or the archive names the files, but the copy omits them or contains only their first part."),
+                   .cause = CORE_TEXT("core", "The broker's file list or the archive names the files, but the copy "
+                                              "omits them or contains only their first part."),
                    .fix = {.how = CORE_TEXT("core", "If the problem concerns a specific partition, ask for that "
                                                     "partition: {call}")}}}},
 };

@@ -40,7 +40,7 @@ constexpr StepList kOwnDirectorySteps{
     {CORE_TEXT("core", "In log.dirs, append /{subdirectory} to the path of this log directory.")},
     {.command = "{check}", .kind = StepSpec::Check}};
 
-const CheckRow kRootRows[] = {
+constexpr CheckRow kRootRows[] = {
     {.info = {"ck-malformed", Depth::Glance, CORE_TEXT("core", "Malformed checkpoint file"),
               CORE_TEXT("core", "A checkpoint file holds a version, an entry count and one entry per partition. Most "
                                 "parse errors take the log directory offline."),
@@ -188,9 +188,9 @@ const CheckRow kRootRows[] = {
               .inService = CORE_TEXT("core", "The node continues from the snapshot at offset {snapshotOffset}. Any "
                                              "later metadata has to come from the quorum."),
               .fix = {RepairVerb::Propose, false,
-                      CORE_TEXT(
-                          "core",
-                          "Keep the snapshot: never empty or reformat a single controller. This node must not start before the other controllers. If there are none, restore the missing segments from a backup if you have one.")}}},
+                      CORE_TEXT("core", "Keep the snapshot: never empty or reformat a single controller. This node "
+                                        "must not start before the other controllers. If there are none, restore the "
+                                        "missing segments from a backup if you have one.")}}},
     {.info = {"ck-cleaner-out-of-range", Depth::Glance, CORE_TEXT("core", "Cleaner checkpoint out of range"),
               CORE_TEXT("core", "The log cleaner resumes at its checkpointed offset, or at the log start offset if the "
                                 "checkpoint is out of range. Some Kafka versions before 2.5 loop forever instead."),

@@ -14,7 +14,7 @@ constexpr Sentence kNotUploaded{
 constexpr Sentence kNeitherLocalNorRemote{CORE_TEXT(
     "core", "Offsets {firstMissing} to {lastMissing} of {dir} are neither on this replica nor in tiered storage.")};
 
-const CheckRow kSegmentSetRows[] = {
+constexpr CheckRow kSegmentSetRows[] = {
     {.info = {"seg-first-missing", Depth::Glance, CORE_TEXT("core", "Log starts above offset 0"),
               CORE_TEXT("core",
                         "The first segment has a base offset above 0, which is normal once retention has deleted "
@@ -117,34 +117,37 @@ const CheckRow kSegmentSetRows[] = {
           .consequence = {CORE_TEXT_N("core", "The last %n records of {dir} are missing from this replica."),
                           "The last record of {dir} is missing from this replica."}},
      .variants =
-         // If the high watermark shows the loss, ck-hw-beyond-leo has Trait::MissingRecords. Otherwise this finding must.
-         {{.variant = "recovery-point",
-           .message =
-               {CORE_TEXT_N(
-                    "core",
-                    "%n records are missing: the log end offset is {logEnd}, but the recovery point is {expected}."),
-                "%n record is missing: the log end offset is {logEnd}, but the recovery point is {expected}."}, .traits = Trait::MissingRecords},
-          {.variant = "snapshot",
-           .message = {CORE_TEXT_N("core", "%n records are missing: the log end offset is {logEnd}, but a producer "
-                                           "snapshot was taken at offset {expected}."),
-                       "%n record is missing: the log end offset is {logEnd}, but a producer snapshot was taken at "
-                       "offset {expected}."}, .traits = Trait::MissingRecords},
-          {.variant = "indexes",
-           .message = {CORE_TEXT_N("core", "At least %n records are missing: the log end offset is {logEnd}, but the "
-                                           "indexes of the active segment show that the log had reached {expected}."),
-                       "At least %n record is missing: the log end offset is {logEnd}, but the indexes of the active "
-                       "segment show that the log had reached {expected}."},
-           .traits = Trait::BeyondLogEnd | Trait::ShownByIndexes,
-           .confirm = {CORE_TEXT("core", "Confirm that the broker was stopped when these files were copied, and that "
-                                         "the copy is complete.")}},
-          {.variant = "journal",
-           .message = {CORE_TEXT_N("core", "%n records are still missing: the log end offset is {logEnd}, but the journal "
-                                           "of an earlier repair shows that the log had reached {expected}."),
-                       "%n record is still missing: the log end offset is {logEnd}, but the journal of an earlier "
-                       "repair shows that the log had reached {expected}."},
-           .cause = kShownByJournal,
-           .traits = Trait::BeyondLogEnd},
-          kInferredByJournal}},
+         // If the high watermark shows the loss, ck-hw-beyond-leo has Trait::MissingRecords. Otherwise this finding
+         // must.
+     {{.variant = "recovery-point",
+       .message =
+           {CORE_TEXT_N(
+                "core",
+                "%n records are missing: the log end offset is {logEnd}, but the recovery point is {expected}."),
+            "%n record is missing: the log end offset is {logEnd}, but the recovery point is {expected}."},
+       .traits = Trait::MissingRecords},
+      {.variant = "snapshot",
+       .message = {CORE_TEXT_N("core", "%n records are missing: the log end offset is {logEnd}, but a producer "
+                                       "snapshot was taken at offset {expected}."),
+                   "%n record is missing: the log end offset is {logEnd}, but a producer snapshot was taken at "
+                   "offset {expected}."},
+       .traits = Trait::MissingRecords},
+      {.variant = "indexes",
+       .message = {CORE_TEXT_N("core", "At least %n records are missing: the log end offset is {logEnd}, but the "
+                                       "indexes of the active segment show that the log had reached {expected}."),
+                   "At least %n record is missing: the log end offset is {logEnd}, but the indexes of the active "
+                   "segment show that the log had reached {expected}."},
+       .traits = Trait::BeyondLogEnd | Trait::ShownByIndexes,
+       .confirm = {CORE_TEXT("core", "Confirm that the broker was stopped when these files were copied, and that "
+                                     "the copy is complete.")}},
+      {.variant = "journal",
+       .message = {CORE_TEXT_N("core", "%n records are still missing: the log end offset is {logEnd}, but the journal "
+                                       "of an earlier repair shows that the log had reached {expected}."),
+                   "%n record is still missing: the log end offset is {logEnd}, but the journal of an earlier "
+                   "repair shows that the log had reached {expected}."},
+       .cause = kShownByJournal,
+       .traits = Trait::BeyondLogEnd},
+      kInferredByJournal}},
     {.info = {"seg-empty-middle", Depth::Glance, CORE_TEXT("core", "Empty segment"),
               CORE_TEXT("core",
                         "A segment other than the active one is empty. Log compaction and forced rolls leave such "

@@ -22,7 +22,7 @@ constexpr FixSpec kXidxRebuild = {RepairVerb::RebuildTxnIndex, true,
 constexpr const char* kXidxTrusted = CORE_TEXT("core", "The broker uses the index to tell read_committed consumers "
                                                        "which records to skip, without comparing it with the log.");
 
-const CheckRow kTxnIndexRows[] = {
+constexpr CheckRow kTxnIndexRows[] = {
     {.info = {"xidx-size-not-multiple", Depth::Glance, CORE_TEXT("core", "Incomplete transaction index"),
               CORE_TEXT("core", "Transaction index entries are 34 bytes long. An incomplete entry hides an aborted "
                                 "transaction from consumers and misaligns any entries appended after it."),

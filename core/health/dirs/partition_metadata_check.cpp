@@ -57,7 +57,7 @@ void reportFault(CheckContext& context, const NamedFile& file, const TextFileFau
     context.report(std::move(finding));
 }
 
-std::int64_t bytesOf(const PartitionDir& partition)
+std::int64_t bytesOfLogs(const PartitionDir& partition)
 {
     std::uint64_t bytes = 0;
     for (const NamedFile& file : partition.files) {
@@ -74,7 +74,7 @@ void reportState(CheckContext& context, const char* id)
     if (partition.metadata && !partition.metadata->fault) {
         finding.fact("topicId", partition.metadata->topicId);
     }
-    finding.fact("allocated", bytesOf(partition));
+    finding.fact("allocated", bytesOfLogs(partition));
     if (const std::optional<Offset> end = glanceLogEnd(partition)) {
         finding.fact("logEnd", *end);
     }

@@ -10,7 +10,7 @@ namespace {
 
 constexpr auto kBaseOffset = place<std::int64_t>(kBatchV2, "baseOffset");
 constexpr auto kMagic = place<std::int8_t>(kBatchV2, "magic");
-constexpr auto kCrc = place<std::uint32_t>(kBatchV2, "crc");
+constexpr auto kBatchCrcField = place<std::uint32_t>(kBatchV2, "crc");
 constexpr auto kLastOffsetDelta = place<std::int32_t>(kBatchV2, "lastOffsetDelta");
 constexpr auto kLegacyCrc = place<std::uint32_t>(kMessageV1, "crc");
 
@@ -43,7 +43,7 @@ std::optional<WholeButLength> wholeButLength(Bytes log, const DamagedRange& rang
     const Bytes entry = log.subspan(from, range.bytes);
     const auto magic = load(entry.data(), kMagic);
     const std::optional<std::uint32_t> stored =
-        magic == 2 && range.bytes >= kMinBatchBytesV2 ? std::optional(load(entry.data(), kCrc))
+        magic == 2 && range.bytes >= kMinBatchBytesV2 ? std::optional(load(entry.data(), kBatchCrcField))
         : magic == 0 || magic == 1                    ? std::optional(load(entry.data(), kLegacyCrc))
                                                       : std::nullopt;
     if (!stored || computeBatchCrc(entry, magic) != *stored) {
@@ -72,7 +72,7 @@ bool isV2ButMagic(Bytes log, const BatchHeader& header)
         return false;
     }
     const Bytes entry = log.subspan(pos, header.size);
-    return computeBatchCrc(entry, 2) == load(entry.data(), kCrc);
+    return computeBatchCrc(entry, 2) == load(entry.data(), kBatchCrcField);
 }
 
 std::optional<std::int64_t> onlyFlipBetween(std::int32_t stored, std::int64_t low, std::int64_t high)

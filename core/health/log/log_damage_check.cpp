@@ -19,8 +19,7 @@ namespace core {
 
 namespace {
 
-constexpr std::size_t kKinds = 6;
-constexpr std::size_t kMagicAt = at(kBatchV2, "magic");
+constexpr std::size_t kDamageKindCount = 6;
 constexpr std::size_t kLengthAt = at(kBatchV2, "batchLength");
 constexpr std::size_t kSmallTail = 17; // bytes that the framing rules take for the end of the data
 
@@ -90,7 +89,7 @@ private:
     struct State {
         const Segment* segment = nullptr;
         std::optional<FileContent> log;          // opened when there is something to look at
-        std::array<RangeFault, kKinds> ranges{}; // by DamageKind
+        std::array<RangeFault, kDamageKindCount> ranges{}; // by DamageKind
         RangeFault lengthOnly;                   // a batch of which the length field alone is wrong
         RangeFault garbageAtEnd;
         RangeFault textAtEnd;

@@ -3,11 +3,11 @@
 #include <algorithm>
 #include <limits>
 
+#include "core/format/batch.h"
+
 namespace core {
 
 namespace {
-
-constexpr std::uint64_t kMostLogBytes = std::numeric_limits<std::int32_t>::max();
 
 void reportLimit(CheckContext& context, const Segment& segment)
 {

@@ -1,5 +1,6 @@
 #include "core/health/log/segment_age.h"
 
+#include "core/base/clock.h"
 #include "core/segment/decode.h"
 
 namespace core {
@@ -9,7 +10,6 @@ namespace {
 constexpr std::int64_t kSecondsBelow = 10'000'000'000;       // as ms: April 1970; as seconds: the year 2286
 constexpr std::int64_t kMicrosFrom = 100'000'000'000'000;    // as ms: the year 5138
 constexpr std::int64_t kNanosFrom = 100'000'000'000'000'000; // as us: the year 5138
-constexpr std::int64_t kMsPerDay = 86'400'000;
 
 } // namespace
 

@@ -67,7 +67,7 @@ void reportOrder(CheckContext& context, const Segment& segment, const TxnIndexVi
     reportIndexFault(context, segment, std::move(finding));
 }
 
-void glanceIndex(CheckContext& context, const Segment& segment)
+void glanceTxnIndexOf(CheckContext& context, const Segment& segment)
 {
     const std::optional<FileContent> content = context.open(segment.txnIndex->name);
     if (!content) {
@@ -196,7 +196,7 @@ void glanceTxnIndexes(CheckContext& context)
     }
     for (const Segment& segment : context.partition().segments) {
         if (segment.txnIndex && !context.isIndexReplaced(segment, FileKind::TxnIndex)) {
-            glanceIndex(context, segment);
+            glanceTxnIndexOf(context, segment);
         }
     }
 }

@@ -8,7 +8,7 @@ namespace core {
 
 namespace {
 
-constexpr std::size_t kMostPending = 1000;
+constexpr std::size_t kMostPendingAborts = 1000;
 
 } // namespace
 
@@ -130,7 +130,7 @@ void TxnIndexWalk::compareStable(const Slot& slot, const TxnEntry& expected)
     }
     // A follower takes the whole append first: then it is that of a transaction which began behind the marker.
     if (expected.lastStableOffset == expected.lastOffset + 1) {
-        if (at_.pending.size() < kMostPending) {
+        if (at_.pending.size() < kMostPendingAborts) {
             at_.pending.push_back({slot, expected.lastStableOffset});
         }
         return;

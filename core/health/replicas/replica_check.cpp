@@ -134,10 +134,10 @@ bool hasGotNoRecordSinceStartup(const PartitionDir& replica)
 }
 
 /// Checks the brokers of the case that have one cluster ID.
-class ClusterCheck {
+class ClusterReplicasCheck {
 public:
-    ClusterCheck(const Case& openedCase, std::vector<const Broker*> brokers, const ReplicaCheckOptions& options,
-                 const RunContext& context, const RootSink& sink)
+    ClusterReplicasCheck(const Case& openedCase, std::vector<const Broker*> brokers, const ReplicaCheckOptions& options,
+                         const RunContext& context, const RootSink& sink)
         : case_(openedCase)
         , options_(options)
         , context_(context)
@@ -303,7 +303,7 @@ std::vector<SurveyedPartition> checkReplicas(const Case& openedCase, const Repli
     for (auto& [clusterId, brokers] : brokersByClusterId) {
         if (isClusterWorthChecking(openedCase, brokers)) {
             std::vector<SurveyedPartition> ofCluster =
-                ClusterCheck(openedCase, std::move(brokers), options, quiet, sink).run();
+                ClusterReplicasCheck(openedCase, std::move(brokers), options, quiet, sink).run();
             std::ranges::move(ofCluster, std::back_inserter(troubled));
         }
     }

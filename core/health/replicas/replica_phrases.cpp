@@ -16,7 +16,7 @@ Text spanPhrase(OffsetSpan span)
 }
 
 /// Tells whether a topic or partition is named like Kafka's internal ones, such as __consumer_offsets.
-bool hasInternalTopicName(const std::string& name)
+bool beginsLikeInternalTopic(const std::string& name)
 {
     return name.starts_with("__");
 }
@@ -64,7 +64,7 @@ Text nodesPhrase(const std::vector<std::int32_t>& nodes)
 
 Text ownTopicsFirstPhrase(std::vector<std::string> names, std::size_t most)
 {
-    std::ranges::stable_sort(names, std::less(), hasInternalTopicName);
+    std::ranges::stable_sort(names, std::less(), beginsLikeInternalTopic);
 
     std::vector<Text> items;
     items.reserve(names.size());

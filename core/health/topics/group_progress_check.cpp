@@ -17,7 +17,7 @@ namespace {
 constexpr std::int64_t kNoticedMs = 10'000; // a shorter wait is not worth a note
 
 /// What follows the committed offset.
-struct Unread {
+struct UnreadByGroup {
     // Of the first record with data, and of its batch.
     std::optional<Offset> first = {};
     TimestampMs time = {};
@@ -27,9 +27,9 @@ struct Unread {
     bool onlyMarkers = false; // nothing but transaction markers follows
 };
 
-Unread unreadFrom(const TopicContext& topic, Offset committed)
+UnreadByGroup unreadFrom(const TopicContext& topic, Offset committed)
 {
-    Unread unread;
+    UnreadByGroup unread;
     const RangeRead read = readRecordRange(topic.partition, {committed, topic.sampleBytes}, topic.run,
                                            [&](const BatchHeader& batch, const Record& record) {
                                                unread.transactional = batch.isTransactional();
@@ -57,7 +57,7 @@ bool startsOpenTransaction(const std::vector<Finding>& found, Offset offset)
 
 /// Returns the first reason that explains why the group stays at its offset although a record follows.
 std::optional<FindingDraft> notAdvancing(const TopicContext& topic, const Group& group, const GroupOffset& at,
-                                         const Unread& unread, const std::vector<Finding>& found)
+                                         const UnreadByGroup& unread, const std::vector<Finding>& found)
 {
     // `reachedAt` is the time of the first commit of this offset, and `time` that of the latest.
     if (at.reachedAt.value < 0) {
@@ -118,7 +118,7 @@ void checkLag(const TopicContext& topic, const Group& group, const GroupOffset& 
     if (!topic.end || at.offset >= *topic.end) {
         return;
     }
-    const Unread unread = unreadFrom(topic, at.offset);
+    const UnreadByGroup unread = unreadFrom(topic, at.offset);
     std::optional<FindingDraft> finding = unread.first ? notAdvancing(topic, group, at, unread, found) : std::nullopt;
     if (unread.onlyMarkers) {
         finding = topic.draft("group-lag-is-markers", Severity::Info);

@@ -16,7 +16,7 @@ namespace core {
 
 namespace {
 
-constexpr std::size_t kMaxKeys = 10'000;
+constexpr std::size_t kMaxComparedKeys = 10'000;
 constexpr std::size_t kMaxPartitions = 4096;
 constexpr std::uint64_t kRecordsWithoutMove = 256; // the sample ends here if all keys are in place
 constexpr double kMinEvidenceBits = 10;            // keys fit by chance once in about a thousand partitions
@@ -39,7 +39,7 @@ struct KeyPlacement {
 
     void add(const Record& record)
     {
-        if (refuted || keys.size() == kMaxKeys) {
+        if (refuted || keys.size() == kMaxComparedKeys) {
             return;
         }
         const std::uint32_t value = hash(*record.key);
@@ -59,7 +59,7 @@ struct KeyPlacement {
         }
     }
 
-    bool wantsMoreKeys() const { return !refuted && keys.size() < kMaxKeys; }
+    bool wantsMoreKeys() const { return !refuted && keys.size() < kMaxComparedKeys; }
     bool isInPlace() const { return !refuted && moved.empty(); }
 
     bool showsMove(bool countKnown) const

@@ -72,7 +72,7 @@ void appendBatch(std::string& out, const BatchHeader& header, bool crcValid)
     out += line.view();
 }
 
-std::int64_t sizeOf(const std::optional<Bytes>& bytes)
+std::int64_t dumpedSizeOf(const std::optional<Bytes>& bytes)
 {
     return bytes ? static_cast<std::int64_t>(bytes->size()) : -1;
 }
@@ -110,8 +110,8 @@ bool appendRecordMetadata(std::string& out, const BatchHeader& header, const Rec
     line.text(" ");
     line.text(timestampLabel(header));
     line.number(": ", record.timestamp.value);
-    line.number(" keySize: ", sizeOf(record.key));
-    line.number(" valueSize: ", sizeOf(record.value));
+    line.number(" keySize: ", dumpedSizeOf(record.key));
+    line.number(" valueSize: ", dumpedSizeOf(record.value));
     if (header.isLegacy()) {
         out += line.view();
         appendMessageCrc(out, stream.subspan(record.pos, record.length));

@@ -58,7 +58,7 @@ void writePartitionUse(JsonWriter& json, const Storage& storage, const Partition
 
 /// Writes the member `name`: an array with an object for each item, whose members `write` adds.
 template <class Items, class Write>
-void writeObjects(JsonWriter& json, std::string_view name, const Items& items, Write write)
+void writeArrayOfObjects(JsonWriter& json, std::string_view name, const Items& items, Write write)
 {
     json.key(name).beginArray();
     for (const auto& item : items) {
@@ -112,7 +112,7 @@ void writeStorage(DocumentWriter& document, const Storage& storage, TimestampMs 
     document.members([&](JsonWriter& json) {
         json.member("sampledAt", sampledAt.value);
         auto dir = storage.logDirs.begin(); // byLogDir() has the same order
-        writeObjects(json, "logDirs", storage.byLogDir(), [&](const StorageUse& use) {
+        writeArrayOfObjects(json, "logDirs", storage.byLogDir(), [&](const StorageUse& use) {
             json.member("path", escapeName(dir->path));
             json.member("freeBytes", dir->freeBytes);
             json.member("capacityBytes", dir->capacityBytes);
@@ -120,7 +120,7 @@ void writeStorage(DocumentWriter& document, const Storage& storage, TimestampMs 
             writeUse(json, use);
             ++dir;
         });
-        writeObjects(json, "topics", storage.byTopic(), [&](const auto& topic) {
+        writeArrayOfObjects(json, "topics", storage.byTopic(), [&](const auto& topic) {
             const auto& [name, use] = topic;
             json.member("topic", escapeName(name));
             json.member("partitions", use.partitions);
@@ -154,7 +154,7 @@ void writeMoves(DocumentWriter& document, const Storage& storage, const MovePlan
         json.member("complete", plan.complete);
 
         std::size_t i = 0;
-        writeObjects(json, "logDirs", storage.logDirs, [&](const StorageDir& dir) {
+        writeArrayOfObjects(json, "logDirs", storage.logDirs, [&](const StorageDir& dir) {
             json.member("path", escapeName(dir.path));
             json.member("freeBytes", dir.freeBytes);
             json.member("bytes", plan.bytesBefore[i]);
@@ -187,7 +187,7 @@ void writeAdvice(DocumentWriter& document, const std::vector<TopicAdvice>& topic
         }
         json.endObject();
 
-        writeObjects(json, "advice", topic.advice, [&](const SettingAdvice& advice) {
+        writeArrayOfObjects(json, "advice", topic.advice, [&](const SettingAdvice& advice) {
             json.member("kind", advice.kind);
             json.member("setting", advice.setting);
             json.member("value", advice.value);
@@ -214,13 +214,14 @@ void writeScrub(DocumentWriter& document, const ScrubResult& result, const std::
         json.member("records", result.records);
         // A finding is a result of `check`. A changed one is found only in the original, or only in the copy.
         json.member("sameFindings", result.sameFindings);
-        writeObjects(json, "changedFindings", result.changedFindings, [&](const ScrubResult::ChangedFinding& finding) {
-            json.member("id", finding.id);
-            json.member("severity", severityName(finding.severity));
-            json.member("file", escapeName(finding.file));
-            json.member("onlyIn", finding.inCopy ? "copy" : "original");
-        });
-        writeObjects(json, "notPreserved", result.losses, [&](const auto& loss) {
+        writeArrayOfObjects(json, "changedFindings", result.changedFindings,
+                            [&](const ScrubResult::ChangedFinding& finding) {
+                                json.member("id", finding.id);
+                                json.member("severity", severityName(finding.severity));
+                                json.member("file", escapeName(finding.file));
+                                json.member("onlyIn", finding.inCopy ? "copy" : "original");
+                            });
+        writeArrayOfObjects(json, "notPreserved", result.losses, [&](const auto& loss) {
             const auto& [kind, tally] = loss;
             json.member("kind", scrubLossName(kind));
             json.member("count", tally.count);

@@ -33,7 +33,7 @@ constexpr std::size_t kValueWidth = 16;
 constexpr std::size_t kMostShownBytes = 64; // of a value on a line for people
 constexpr std::size_t kUuidBytes = 16;
 
-Bytes bytesOf(const Field& field, const FieldSource& source)
+Bytes bytesOfField(const Field& field, const FieldSource& source)
 {
     if (field.pos >= source.bytes.size()) {
         return {};
@@ -49,7 +49,7 @@ bool isPrivate(const Field& field)
 }
 
 /// A UUID in the usual groups of hexadecimal digits.
-std::string uuidText(std::string_view raw)
+std::string uuidFieldText(std::string_view raw)
 {
     static constexpr char kDigits[] = "0123456789abcdef";
     std::string out;
@@ -71,12 +71,12 @@ void writeValue(JsonWriter& json, const Field& field, const FieldSource& source)
         json.value(std::get<std::string>(field.value));
     } else if (isPrivate(field)) {
         std::string value;
-        appendPayloadJson(value, bytesOf(field, source), source.payload);
+        appendPayloadJson(value, bytesOfField(field, source), source.payload);
         json.raw(value);
     } else if (const auto* number = std::get_if<std::int64_t>(&field.value)) {
         json.value(*number);
     } else if (const auto* text = std::get_if<std::string>(&field.value)) {
-        json.value(field.spec->type == FieldType::Uuid ? uuidText(*text) : escapeName(*text));
+        json.value(field.spec->type == FieldType::Uuid ? uuidFieldText(*text) : escapeName(*text));
     } else {
         json.null();
     }
@@ -91,7 +91,7 @@ std::string shownValue(const Field& field, const FieldSource& source)
     if (isDecodedField(field)) {
         value = std::get<std::string>(field.value);
     } else if (isPrivate(field)) {
-        const Bytes bytes = bytesOf(field, source);
+        const Bytes bytes = bytesOfField(field, source);
         if (source.payload == PayloadForm::Hidden || bytes.size() <= kMostShownBytes) {
             appendPayloadText(value, bytes, source.payload);
         } else {
@@ -101,7 +101,7 @@ std::string shownValue(const Field& field, const FieldSource& source)
     } else if (const auto* number = std::get_if<std::int64_t>(&field.value)) {
         appendNumber(value, *number);
     } else if (const auto* text = std::get_if<std::string>(&field.value)) {
-        value = field.spec->type == FieldType::Uuid ? uuidText(*text) : escapeName(*text);
+        value = field.spec->type == FieldType::Uuid ? uuidFieldText(*text) : escapeName(*text);
     }
     return value;
 }

@@ -2,13 +2,13 @@
 
 #include <fmt/format.h>
 
+#include "core/base/clock.h"
 #include "core/base/text.h"
 
 namespace core {
 
 std::string dayName(std::int64_t day)
 {
-    constexpr std::int64_t kMsPerDay = 86'400'000;
     const std::string text = englishTime(day * kMsPerDay);
     return text.ends_with(" ms") ? text : text.substr(0, std::string_view("2023-11-14").size()); // years beyond 9999
 }

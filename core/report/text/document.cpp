@@ -5,7 +5,7 @@
 namespace core {
 
 namespace {
-constexpr std::size_t kPieceBytes = 64 * 1024;
+constexpr std::size_t kOutputPieceBytes = 64 * 1024;
 constexpr int kSchema = 1;
 } // namespace
 
@@ -88,7 +88,7 @@ void DocumentWriter::rows(std::string_view formatted)
         formatted.remove_prefix(1); // the comma before the first
         firstRow_ = false;
     }
-    if (formatted.size() >= kPieceBytes) { // not worth a copy
+    if (formatted.size() >= kOutputPieceBytes) { // not worth a copy
         flush();
         gone_ = gone_ || !write_(formatted);
         return;
@@ -142,7 +142,7 @@ void DocumentWriter::flush()
 JsonWriter DocumentWriter::streamedJson()
 {
     return JsonWriter(pending_, [this] {
-        if (pending_.size() >= kPieceBytes) {
+        if (pending_.size() >= kOutputPieceBytes) {
             flush();
         }
     });
@@ -151,7 +151,7 @@ JsonWriter DocumentWriter::streamedJson()
 void DocumentWriter::flushWhenLong()
 {
     // Lines are read by programs that wait for them, so each batch of them goes out at once.
-    if (pending_.size() >= kPieceBytes || format_ == OutputFormat::Jsonl) {
+    if (pending_.size() >= kOutputPieceBytes || format_ == OutputFormat::Jsonl) {
         flush();
     }
 }

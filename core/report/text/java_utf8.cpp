@@ -2,11 +2,11 @@
 
 #include <cstring>
 
+#include "core/base/escape.h"
+
 namespace core {
 
 namespace {
-
-constexpr std::string_view kReplacement = "\xef\xbf\xbd";
 
 bool follows(std::uint8_t byte)
 {
@@ -115,7 +115,7 @@ void appendJavaText(std::string& out, Bytes bytes)
         const Sequence sequence = sequenceAt(begin + at, bytes.size() - at);
         if (!sequence.valid) {
             append(copied, at);
-            out.append(kReplacement);
+            out.append(kReplacementCharacter);
             copied = at + sequence.length;
         }
         at += sequence.length;

@@ -6,8 +6,6 @@ namespace core {
 
 namespace {
 
-constexpr std::string_view kReplacement = "\xEF\xBF\xBD";
-
 bool isControl(char c)
 {
     return static_cast<unsigned char>(c) < 0x20 && c != '\n' && c != '\t';
@@ -22,7 +20,7 @@ std::string mapped(std::string_view text, const One& one)
     while (!text.empty()) {
         const std::size_t length = utf8SequenceLength(text);
         if (length == 0 || isControl(text.front())) {
-            out += kReplacement;
+            out += kReplacementCharacter;
             text.remove_prefix(1);
         } else if (length == 1) {
             one(out, text.front());

@@ -25,7 +25,7 @@ namespace core {
 namespace {
 
 constexpr std::size_t kListedItems = 20;
-constexpr std::size_t kListedRanges = 200;
+constexpr std::size_t kRangesOnPage = 200;
 
 /// Appends the blocks of a report in reading order; build() is the table of contents. The length of the report decides
 /// how much follows page 1: a short one has only repairs and bookmarks, a standard one cuts each list off after
@@ -54,7 +54,7 @@ public:
         heading(1, sentence(CORE_TEXT("core", "Evidence")));
         addIncidents();
         if (ReportBlock ranges =
-                allRangesTable(front.records, front.dated, full_ ? SIZE_MAX : kListedRanges, language_);
+                allRangesTable(front.records, front.dated, full_ ? SIZE_MAX : kRangesOnPage, language_);
             !ranges.rows.empty()) {
             section(CORE_TEXT("core", "All affected offsets"), Fold::Open);
             blocks_.push_back(std::move(ranges));

@@ -101,11 +101,11 @@ Text omittedVersionsText(const ReportLogDir& logDir, std::size_t omitted, std::s
                     "this report. The full report has no such limit."),
         "Startup by Kafka version for the only partition in %2, because there is too much data for this report. The "
         "full report has no such limit."};
-    constexpr Sentence kUnreadable{
+    constexpr Sentence kUnreadableByVersion{
         CORE_TEXT_N("core", "Startup by Kafka version for %1 of %n partitions in %2, because not all partitions could "
                             "be read."),
         "Startup by Kafka version for the only partition in %2, because it could not be read."};
-    return cell::counted(hasReachedLimit ? kOverLimit : kUnreadable, all,
+    return cell::counted(hasReachedLimit ? kOverLimit : kUnreadableByVersion, all,
                          {cell::count(omitted), arg::path(logDir.path)});
 }
 

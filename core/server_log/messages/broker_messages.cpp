@@ -38,7 +38,7 @@ bool tookMinutes(const LogValues& values)
     return values.numbers.at(Quantity::DurationMs) >= kTwoMinutesMs;
 }
 
-const LogMessage kBrokerMessages[] = {
+constexpr LogMessage kBrokerMessages[] = {
     // --- Joining the cluster ---
 
     {.id = "broker-id-in-use",

@@ -30,7 +30,7 @@ namespace core {
 
 namespace {
 
-const LogMessage kClientMessages[] = {
+constexpr LogMessage kClientMessages[] = {
     {.id = "undecodable-for-consumer",
      .patterns = {"Error deserializing key/value for partition {dir} at offset {offset}",
                   "RecordDeserializationException", "Unknown magic byte!",

@@ -32,7 +32,7 @@ constexpr const char* kFixLostLogDir =
 } // namespace
 
 // Concluded in run_failures.cpp.
-const LogMessage kKilledInRecovery = {
+constexpr LogMessage kKilledInRecovery = {
     .id = "killed-in-recovery",
     .versions = "0.8+",
     .title = CORE_TEXT("core", "Kafka is killed or stopped before log recovery can finish"),
@@ -45,7 +45,7 @@ const LogMessage kKilledInRecovery = {
     .impact = Impact::Problem};
 
 // Concluded in run_failures.cpp. The patterns are for lines that say so outright.
-const LogMessage kKilledInStartup = {
+constexpr LogMessage kKilledInStartup = {
     .id = "killed-in-startup",
     .patterns = {"Kafka server is still starting up, cannot shut down", "failed startup probe", "failed liveness probe",
                  "start operation timed out"},
@@ -60,7 +60,7 @@ const LogMessage kKilledInStartup = {
     .impact = Impact::Wrapper};
 
 // Concluded in restarts.cpp.
-const LogMessage kKilledWhileRunning = {
+constexpr LogMessage kKilledWhileRunning = {
     .id = "killed-while-running",
     .versions = "0.8+",
     .title = CORE_TEXT("core", "The broker was killed without a clean shutdown"),
@@ -74,7 +74,7 @@ const LogMessage kKilledWhileRunning = {
     .impact = Impact::Problem};
 
 // Concluded in restarts.cpp.
-const LogMessage kShutdownWithoutZooKeeper = {
+constexpr LogMessage kShutdownWithoutZooKeeper = {
     .id = "shutdown-without-zookeeper",
     .versions = "0.8–3.9",
     .title = CORE_TEXT("core", "The shutdown hung because ZooKeeper could not be reached"),
@@ -86,7 +86,7 @@ const LogMessage kShutdownWithoutZooKeeper = {
     .impact = Impact::Problem};
 
 // Concluded in restarts.cpp.
-const LogMessage kStoppedRepeatedly = {
+constexpr LogMessage kStoppedRepeatedly = {
     .id = "stopped-repeatedly",
     .versions = "0.8+",
     .title = CORE_TEXT("core", "The broker is repeatedly stopped from outside"),
@@ -97,16 +97,16 @@ const LogMessage kStoppedRepeatedly = {
     .impact = Impact::Problem};
 
 // Concluded in restarts.cpp.
-const LogMessage kStillRecovering = {.id = "still-recovering",
-                                     .versions = "0.8+",
-                                     .title = CORE_TEXT("core", "The broker is still loading its logs"),
-                                     .meaning = kSlowRecovery,
-                                     .fix = kFixRecovery,
-                                     .impact = Impact::Problem};
+constexpr LogMessage kStillRecovering = {.id = "still-recovering",
+                                         .versions = "0.8+",
+                                         .title = CORE_TEXT("core", "The broker is still loading its logs"),
+                                         .meaning = kSlowRecovery,
+                                         .fix = kFixRecovery,
+                                         .impact = Impact::Problem};
 
 // Concluded in lost_logs.cpp, or in empty_start.cpp if the log names no partition that was lost.
 // An earlier run had partitions, and a later one loaded none, so the loss is certain.
-const LogMessage kRestartedEmpty = {
+constexpr LogMessage kRestartedEmpty = {
     .id = "restarted-empty",
     .versions = "0.8+",
     .title = CORE_TEXT("core", "The broker restarted with an empty log directory"),
@@ -117,7 +117,7 @@ const LogMessage kRestartedEmpty = {
     .detail = endOfLostLog};
 
 // Concluded in lost_logs.cpp.
-const LogMessage kCreatedAnew = {
+constexpr LogMessage kCreatedAnew = {
     .id = "created-anew",
     .versions = "0.8+",
     .title = CORE_TEXT("core", "A partition's directory vanished while the broker was stopped"),
@@ -130,7 +130,7 @@ const LogMessage kCreatedAnew = {
 
 // Concluded in empty_start.cpp.
 // The broker loaded nothing, and at once created partitions of existing topics. No earlier run proves a loss.
-const LogMessage kCreatedAtStart = {
+constexpr LogMessage kCreatedAtStart = {
     .id = "created-at-start",
     .versions = "0.8+",
     .findings = {.ids = "setting-log-dir"},
@@ -146,7 +146,7 @@ const LogMessage kCreatedAtStart = {
 
 // Concluded in empty_start.cpp.
 // The broker had to create its log directory and has no partitions, as is also true of a new broker.
-const LogMessage kStartedEmpty = {
+constexpr LogMessage kStartedEmpty = {
     .id = "started-empty",
     .versions = "0.8+",
     .findings = {.ids = "setting-log-dir"},
@@ -158,7 +158,7 @@ const LogMessage kStartedEmpty = {
     .impact = Impact::Note};
 
 // Concluded in empty_start.cpp.
-const LogMessage kNewBrokerId = {
+constexpr LogMessage kNewBrokerId = {
     .id = "broker-id-generated",
     .versions = "0.9–3.9",
     .title = CORE_TEXT("core", "The broker came back under a new ID, without its partitions"),
@@ -174,7 +174,7 @@ const LogMessage kNewBrokerId = {
     .impact = Impact::Unavailable};
 
 // Concluded in run_failures.cpp.
-const LogMessage kVotersMissing = {
+constexpr LogMessage kVotersMissing = {
     .id = "voters-missing",
     .versions = "3.9+ (KRaft)",
     .findings = {.ids = "quorum-voters-missing"},
@@ -188,7 +188,7 @@ const LogMessage kVotersMissing = {
     .impact = Impact::Problem};
 
 // Concluded in empty_start.cpp.
-const LogMessage kMetadataLost = {
+constexpr LogMessage kMetadataLost = {
     .id = "metadata-lost",
     .versions = "0.8+",
     .findings = {.ids = "kraft-metadata-reset"},
@@ -204,7 +204,7 @@ const LogMessage kMetadataLost = {
     .impact = Impact::Loss};
 
 // Concluded in message_in_context.cpp.
-const LogMessage kDeletedForZeroTime = {
+constexpr LogMessage kDeletedForZeroTime = {
     .id = "deleted-for-zero-time",
     .versions = "2.4+",
     .title = CORE_TEXT("core", "Retention deleted new records, because a time index ended in zeros"),
@@ -219,7 +219,7 @@ const LogMessage kDeletedForZeroTime = {
     .impact = Impact::Loss};
 
 // Concluded from the data files, in core/health/files_on_log.cpp.
-const LogMessage kChangedOnTheWay = {
+constexpr LogMessage kChangedOnTheWay = {
     .id = "changed-on-the-way",
     .versions = "0.8+",
     .file = ".log",
@@ -233,7 +233,7 @@ const LogMessage kChangedOnTheWay = {
     .impact = Impact::Reads};
 
 // Concluded in run_failures.cpp. The patterns are for lines that only report the end of the process.
-const LogMessage kCauseMissing = {
+constexpr LogMessage kCauseMissing = {
     .id = "cause-missing",
     .patterns = {"kafka.service: Main process exited, code=exited, status=1/",
                  "kafka.service: main process exited, code=exited, status=1/", "kafka entered FATAL state",
@@ -246,7 +246,7 @@ const LogMessage kCauseMissing = {
     .impact = Impact::Wrapper};
 
 // MatchCounter counts each error that matches no row under this message.
-const LogMessage kUnknownError = {
+constexpr LogMessage kUnknownError = {
     .id = "unknown-error",
     .versions = "0.8+",
     .title = CORE_TEXT("core", "Seglens does not know this error"),

@@ -31,7 +31,7 @@ namespace core {
 
 namespace {
 
-const LogMessage kDirectoryMessages[] = {
+constexpr LogMessage kDirectoryMessages[] = {
     // --- The file system and the limits of the process ---
 
     // This row must come before disk-full, which matches the same words.

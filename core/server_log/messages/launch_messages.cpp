@@ -28,7 +28,7 @@ namespace core {
 
 namespace {
 
-const LogMessage kLaunchMessages[] = {
+constexpr LogMessage kLaunchMessages[] = {
     // --- The JVM, start scripts, signals and container images ---
 
     {.id = "host-out-of-memory",
