@@ -12,6 +12,7 @@
 #include "core/base/kafka_names.h"
 #include "core/change/step_work.h"
 #include "core/format/file_name.h"
+#include "core/io/new_owner.h"
 #include "core/io/path_status.h"
 #include "core/io/system.h"
 
@@ -180,6 +181,20 @@ void expectUntaken(ExpectedFiles& files, const JournalStep& step)
         }
         files.merge(own); // what earlier steps made of it counts
     }
+    }
+}
+
+/// The undo of a later step cannot restore the time of another user's file. That must not keep the file from getting
+/// its old name back, which loses no bytes. Its size is still compared.
+void acceptTimesOfOthersFiles(ExpectedFiles& files, const std::string& root)
+{
+    for (auto& [path, expected] : files) {
+        Untouched* const file = std::get_if<Untouched>(&expected);
+        const std::optional<PathStatus> now = file != nullptr ? statusOf(joinPath(root, path)) : std::nullopt;
+        if (now && !actsAsOwner(now->uid)) {
+            file->mtimeSeconds = now->mtimeSeconds;
+            file->mtimeNanoseconds = now->mtimeNanoseconds;
+        }
     }
 }
 
@@ -446,6 +461,7 @@ Objection objectionToUndo(const Journal& journal, const std::string& journalPath
             }
         }
     }
+    acceptTimesOfOthersFiles(files, journal.rootPath);
     const Result<std::optional<std::string>> other = looking.firstOther(files, before);
     if (!other || other.value()) {
         return other ? changedAgain(*other.value()) : Objection(other.error());

@@ -161,6 +161,14 @@ std::optional<PreflightLine> whyNotMovable(const PlanStep& step)
     return std::nullopt;
 }
 
+/// In a sticky directory, a file can be replaced, renamed or removed only by its owner or that of the directory.
+bool isHeldByStickyBit(const std::string& path, const PathStatus& file)
+{
+    constexpr std::uint32_t kSticky = 01000;
+    const std::optional<PathStatus> dir = actsAsOwner(file.uid) ? std::nullopt : statusOf(parentPath(path));
+    return dir && (dir->mode & kSticky) != 0 && !actsAsOwner(dir->uid);
+}
+
 /// What keeps the file of a step from being changed, its directory being writable.
 std::optional<PreflightLine> whyNotWritable(const RepairPlan& plan, const PlanStep& step)
 {
@@ -176,7 +184,8 @@ std::optional<PreflightLine> whyNotWritable(const RepairPlan& plan, const PlanSt
         return PreflightLine{false, {kImmutable, {arg::path(path)}}};
     }
     const bool inPlace = step.only || step.kind == StepKind::Truncate || step.kind == StepKind::Extend;
-    if (inPlace && !mayAccess(path, Access::Write)) {
+    const bool mayChange = inPlace ? mayAccess(path, Access::Write) : !isHeldByStickyBit(path, *status);
+    if (!mayChange) {
         return PreflightLine{false, {kNotWritable, {arg::path(path)}}};
     }
     if (step.kind == StepKind::Attributes && sys::userId() != 0) {
@@ -197,7 +206,19 @@ std::optional<FileAttributes> attributesToKeep(const RepairPlan& plan, const Pla
         return std::nullopt;
     }
     const Result<NewAttributes> wanted = attributesOfNew(step, plan.rootPath);
-    return wanted ? std::optional(wanted.value().attributes) : std::nullopt; // checkFiles() tells of one that has gone
+    if (!wanted) {
+        return std::nullopt; // checkFiles() tells of one that has gone
+    }
+
+    // A new file may take after a directory whose ACL is what lets the broker in.
+    FileAttributes attributes = wanted.value().attributes;
+    for (const std::string& dir : {joinPath(plan.rootPath, step.dir), plan.rootPath}) {
+        if (!attributes.extended) {
+            const Result<FileAttributes> ofDir = readAttributes(dir);
+            attributes.extended = ofDir ? ofDir.value().extended : std::nullopt;
+        }
+    }
+    return attributes;
 }
 
 /// A refusal if the broker could lose access to a file, or a caveat if it will have it only through the group.
@@ -220,7 +241,8 @@ std::optional<PreflightLine> checkOwners(const RepairPlan& plan)
             return PreflightLine{false, {kNotKeptOwner, {path, id(wanted->uid), id(wanted->gid)}}};
         }
         constexpr std::uint32_t kOthersWrite = 02;
-        if (possible->uid != wanted->uid && (wanted->mode & kOthersWrite) == 0) {
+        const bool getsNewOwner = step.kind == StepKind::Write && !step.only && possible->uid != wanted->uid;
+        if (getsNewOwner && (wanted->mode & kOthersWrite) == 0) {
             const Text text{kSharedByGroup, {id(possible->gid), id(possible->uid), id(wanted->uid)}};
             caveat = PreflightLine{.ok = true, .text = text, .unverified = true};
         }

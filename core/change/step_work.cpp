@@ -238,7 +238,7 @@ Status StepWork::resize(std::size_t step, std::uint64_t size) const
         return ioError("resize", path, errno);
     }
     // The group may write to a file, but only its owner may set its time.
-    const bool maySetTime = sys::userId() == 0 || sys::userId() == status->uid;
+    const bool maySetTime = actsAsOwner(status->uid);
     if (maySetTime && !sys::setModified(file.fd(), attributes.mtimeSeconds, attributes.mtimeNanoseconds, path)) {
         return ioError("set the modification time of", path, errno);
     }

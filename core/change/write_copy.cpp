@@ -126,6 +126,9 @@ Status takeStepsInCopy(const RepairPlan& plan, const std::string& original, cons
     for (const PlanStep& step : plan.steps) {
         if (names.has(step)) {
             steps.push_back(names.inCopy(step));
+            if (sys::userId() != 0) { // the copy stays ours
+                steps.back().ownerOfNew.reset();
+            }
         }
     }
     Journal journal;

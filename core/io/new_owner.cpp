@@ -14,16 +14,27 @@ bool hasAccessControlList(const FileAttributes& file)
     return file.extended && std::ranges::any_of(*file.extended, isList);
 }
 
-/// Whether the owner will still reach the file through its group. A pod gets that group from fsGroup, and its user ID
-/// often has no account. Between two accounts of a host, the group may be one of operators that the broker is not in.
+/// Whether the owner will still reach the file through its group. All user IDs of a pod get that group from fsGroup. On
+/// a host, it may be a group of operators that the broker's account is not in.
 bool mayOwnerRelyOnGroup(const FileAttributes& file)
 {
     const std::optional<std::uint32_t> groupOfOwner = sys::primaryGroupOf(file.uid);
-    const bool areBothAccounts = groupOfOwner && sys::primaryGroupOf(sys::userId());
-    return file.uid == 0 || !areBothAccounts || groupOfOwner == file.gid;
+    if (file.uid == 0 || !groupOfOwner || groupOfOwner == file.gid) {
+        return true;
+    }
+
+    // A missing account alone does not show a pod, because the static program cannot see those of a directory service.
+    const bool hasAccount = sys::primaryGroupOf(sys::userId()).has_value();
+    const bool hasGroupOfPod = sys::groupId() == 0 || sys::groupId() == file.gid;
+    return !hasAccount && hasGroupOfPod;
 }
 
 } // namespace
+
+bool actsAsOwner(std::uint32_t uid)
+{
+    return sys::userId() == 0 || sys::userId() == uid;
+}
 
 bool mayKeepOwner(std::uint32_t uid, std::uint32_t gid)
 {

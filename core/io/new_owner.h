@@ -11,6 +11,9 @@
 
 namespace core {
 
+/// Whether this process has an owner's rights on the files of `uid`, such as that to set their times.
+bool actsAsOwner(std::uint32_t uid);
+
 /// Whether this process may give a file exactly this owner and group.
 bool mayKeepOwner(std::uint32_t uid, std::uint32_t gid);
 

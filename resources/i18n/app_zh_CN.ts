@@ -2745,7 +2745,7 @@
     </message>
     <message>
         <source>The broker must be in group %1, because the files that are written will belong to user %2 instead of %3.</source>
-        <translation>Broker 必须属于组 %1，因为写入的文件将属于用户 %2，而不是用户 %3。</translation>
+        <translation>broker 必须属于组 %1，因为写入的文件将属于用户 %2，而不是用户 %3。</translation>
     </message>
     <message>
         <source>%1 has %2 free, and the change temporarily needs %3.</source>

@@ -27,7 +27,7 @@ constexpr const char* kGiveToBroker = "chown -R 54321:54321 case";
 // What fsGroup does to a volume, whose top directory stays root's.
 constexpr const char* kGiveToGroup = "chown -R 54321:54000 case && chmod -R g=u,o= case && "
                                      "find case -type d -exec chmod g+s {} + && "
-                                     "find case -name meta.properties -printf '%h\\n' | xargs chown 0";
+                                     "find case -name meta.properties -printf '%h\\n' | xargs -r chown 0";
 
 constexpr Deployment kAllRoot = {"root on root's files", "true", kAsRoot, kAsRoot};
 constexpr auto kDeployments = std::to_array<Deployment>({
@@ -81,11 +81,25 @@ void copyCase(const std::string& source, const std::string& damage)
 test::Json findingsAs(const char* runAs)
 {
     const test::Json answer = shell(seglens(runAs, "check case --json")).json();
-    test::Json found = {answer.at("verdict").at("start"), test::stepKinds(answer.at("steps"))};
+    test::Json found = test::Json::array();
     for (const test::Json& finding : answer.at("findings")) {
-        found.push_back({finding.at("id"), finding.at("severity"), finding.at("message")});
+        found.push_back(
+            {{"id", finding.at("id")}, {"severity", finding.at("severity")}, {"says", finding.at("sentence")}});
     }
-    return found;
+    return {{"start", answer.at("verdict").at("start")},
+            {"steps", test::stepKinds(answer.at("steps"))},
+            {"findings", found}};
+}
+
+/// Only its owner can restore the time of a file that is changed in place. So after a pod's repair, a note says rightly
+/// that a log is newer than the clean shutdown.
+test::Json withoutNotesOnFileTimes(const test::Json& findings)
+{
+    test::Json kept = findings;
+    std::erase_if(kept.at("findings").get_ref<test::Json::array_t&>(), [](const test::Json& finding) {
+        return finding.at("id") == "marker-present-but-dirty" && finding.at("severity") == "info";
+    });
+    return kept;
 }
 
 /// Checks, repairs and undoes a copy of the folder `damaged`, and returns all that must not depend on the deployment.
@@ -105,7 +119,7 @@ test::Json outcomeIn(const Deployment& deployment)
 
     run("repair case --accept-loss --yes");
     outcome["repaired files"] = checksums();
-    outcome["findings after"] = findingsAs(deployment.runAs);
+    outcome["findings after"] = withoutNotesOnFileTimes(findingsAs(deployment.runAs));
     outcome["denied to the broker"] =
         outputOf(fmt::format("setpriv {} find case ! -readable -o ! -writable", deployment.brokerAs));
 
@@ -186,10 +200,45 @@ private Q_SLOTS:
         QCOMPARE(answer.startOutcome(), "dir-offline");
         QCOMPARE(shell(seglens(kAsBroker, "repair case --lossless --yes")).exitCode, 4);
 
+        outputOf(seglens(kAsPod, "repair case --lossless --yes --output copy"));
+        QVERIFY(std::filesystem::exists("copy/orders-0/00000000000000000000.index"));
+
         // The new indexes take after their segments as these are when the repair has ended.
         outputOf(seglens(kAsRoot, "repair case --lossless --yes"));
         QVERIFY(std::filesystem::exists("case/orders-0/00000000000000000000.index"));
         QCOMPARE(outputOf("find case ! -uid 54321"), "");
+    }
+
+    void aStickyDirectoryIsRefusedBeforeAnyChange()
+    {
+        if (::geteuid() != 0) {
+            QSKIP("only root can give files away");
+        }
+        const test::StepBench bench;
+        copyCase(demo(), "truncate -s 5 orders-0/*.index");
+        outputOf(std::string(kGiveToGroup) + " && chmod +t case/orders-0");
+        const std::string before = checksums();
+
+        QCOMPARE(shell(seglens(kAsPod, "rebuild case/orders-0 --yes")).exitCode, 4);
+        QCOMPARE(checksums(), before);
+    }
+
+    void aPodUndoesARenameOfAFileWhoseTimeItCannotRestore()
+    {
+        if (::geteuid() != 0) {
+            QSKIP("only root can give files away");
+        }
+        const test::StepBench bench;
+        const std::string log = "orders-0/00000000000000000000.log";
+        copyCase(demo(), fmt::format("mv {0} {0}.swap", log));
+        outputOf(kGiveToGroup);
+        const std::string before = checksums();
+
+        outputOf(seglens(kAsPod, "recover case --yes"));
+        QVERIFY(std::filesystem::exists("case/" + log));
+        outputOf("touch -d 2001-01-01 case/" + log); // stands for a later truncation and its undo
+        outputOf(seglens(kAsPod, "undo case --yes"));
+        QCOMPARE(checksums(), before);
     }
 
     void aRepairThatCouldLockTheOwnerOutIsRefused_data()
@@ -201,6 +250,9 @@ private Q_SLOTS:
         QTest::newRow("the owner's account is not in the group")
             << std::string("chown -R daemon:54000 . && chmod -R g+w .")
             << std::string("--reuid=nobody --regid=54000 --clear-groups");
+        QTest::newRow("the operator's account is in a directory service")
+            << std::string("chown -R daemon:54000 . && chmod -R g+w .")
+            << std::string("--reuid=54322 --regid=54322 --groups=54000");
         QTest::newRow("a group would lose its access")
             << std::string("chown -R 54321:54000 . && chmod -R g+w .") << std::string(kAsBroker);
     }

@@ -92,6 +92,9 @@ private:
         options.onlyDir = job_.isForOnePartition() ? std::optional(job_.target.dirs.front()) : std::nullopt;
         options.checksIdentity = !job_.isForOnePartition(); // meta.properties belongs to the log dir as a whole
         options.predictsNext = false;                       // only the files after this startup are needed
+        if (!job_.request.output.empty()) {
+            options.brokerUid = 0; // the recovery is made in a copy, so the original may be write-protected
+        }
         return options;
     }
 
