@@ -346,7 +346,7 @@ private Q_SLOTS:
 
     void theReasonsExplainTheirOffsets()
     {
-        const auto reasons = [this](const std::string& name) {
+        const auto reasons = [](const std::string& name) {
             return run("check --json " + fixture("clusters/" + name)).out;
         };
         VERIFY_HAS(reasons("compacted-from-snapshot"), "not every offset has a record");

@@ -119,7 +119,7 @@ void TestFixtures::aCopyIsEqualAndSeparate()
     const std::vector<std::byte> before = test::readFile(original + "/meta.properties");
     test::writeFile(copy + "/meta.properties", {});
     QVERIFY(test::readFile(original + "/meta.properties") == before);
-    QVERIFY_EXCEPTION_THROWN(test::copyTree(original, copy), std::runtime_error);
+    QVERIFY_THROWS_EXCEPTION(std::runtime_error, test::copyTree(original, copy));
 }
 
 /// Many tests sweep over whatever a group holds, and would silently pass with fewer cases.
@@ -135,7 +135,7 @@ void TestFixtures::noFixtureIsMissingFromAGroup()
 
 void TestFixtures::anUnknownNameThrows()
 {
-    QVERIFY_EXCEPTION_THROWN(test::fixture("partitions/never-made"), std::runtime_error);
+    QVERIFY_THROWS_EXCEPTION(std::runtime_error, test::fixture("partitions/never-made"));
 }
 
 QTEST_APPLESS_MAIN(TestFixtures)

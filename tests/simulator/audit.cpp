@@ -10,8 +10,6 @@
 namespace sim {
 namespace {
 
-using Fate = ReadRecord::Fate;
-
 constexpr std::string_view kFetchFails = "a fetch fails";
 constexpr std::string_view kForeignRecord = "a foreign record is served";
 
@@ -329,8 +327,8 @@ private:
             }
             expected_.insert(time);
             if (compacted_ && each.current) {
-                std::erase_if(expected_, [&, &each = each, time = time](std::int64_t older) {
-                    return older < time && entry(older).key == each.key;
+                std::erase_if(expected_, [&, &key = each.key, newest = time](std::int64_t older) {
+                    return older < newest && entry(older).key == key;
                 });
             }
         }
@@ -362,7 +360,8 @@ private:
         std::set<std::int64_t> present;
         std::map<std::string, std::int64_t> newestOfKey;
         for (const ReadRecord& record : reading.records) {
-            if (record.fate == Fate::Marker) { // one that was written again has another time; only its effect counts
+            if (record.fate ==
+                ReadRecord::Fate::Marker) { // one that was written again has another time; only its effect counts
                 continue;
             }
             if (!isOwn(record.time, record.offset)) {
@@ -372,14 +371,14 @@ private:
             present.insert(record.time);
             const Entry& written = entry(record.time);
             const bool aborted = isDecided(written) && entry(written.decidedBy).aborts;
-            if (record.fate == Fate::Delivered && !aborted) {
+            if (record.fate == ReadRecord::Fate::Delivered && !aborted) {
                 newestOfKey[written.key] = record.time;
             }
             if (isDecided(written) && record.offset >= start_ &&
-                record.fate != (aborted ? Fate::Aborted : Fate::Delivered)) {
-                harms.push_back({record.fate == Fate::Open ? "a transaction hangs"
-                                 : aborted                 ? "an aborted record is served"
-                                                           : "a committed record is skipped",
+                record.fate != (aborted ? ReadRecord::Fate::Aborted : ReadRecord::Fate::Delivered)) {
+                harms.push_back({record.fate == ReadRecord::Fate::Open ? "a transaction hangs"
+                                 : aborted                             ? "an aborted record is served"
+                                                                       : "a committed record is skipped",
                                  record.offset, written.decidedBy, true});
             }
         }

@@ -643,9 +643,9 @@ private:
                 partition.remote = log.remote; // the topic may have been created again
                 log = loadLog(own, each.id, partition).log;
                 log.segmentBytes = segmentBytes;
-                std::erase_if(log.snapshots, [&log = log](const auto& snapshot) {
-                    return snapshot.first != log.end &&
-                           std::ranges::count(log.segments, snapshot.first, &Segment::base) == 0;
+                std::erase_if(log.snapshots, [&loaded = log](const auto& snapshot) {
+                    return snapshot.first != loaded.end &&
+                           std::ranges::count(loaded.segments, snapshot.first, &Segment::base) == 0;
                 });
             }
             if (metadata().active.contains(each.id)) {

@@ -201,7 +201,6 @@ void TestRepairActions::stoppedAnywhere()
     const Files planned = recoveredByCore(name);
     QVERIFY(!planned.empty());
     int before = 0;
-    int after = 0;
     for (const int at : {1, 20, 60, 90, 110, 118, 124, 130}) {
         Case broken(name);
         broken.trigger(u"repair.other.recover"_s);
@@ -222,7 +221,6 @@ void TestRepairActions::stoppedAnywhere()
         const bool done = broken.plan()->state() == State::Done;
         QCOMPARE(now == planned, done);
         before += done ? 0 : 1;
-        after += done ? 1 : 0;
         QTRY_VERIFY(broken.shown->window->banner()->text().isEmpty());
     }
     QVERIFY(before > 2);
