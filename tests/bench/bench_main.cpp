@@ -53,6 +53,7 @@ void run(const bench::Options& options, const std::string& parent, const std::se
     section("commands", bench::measureCommands, dir.path());
     section("filter", bench::measureFilter, dir.path());
     section("static", bench::measureStatic, workloads);
+    section("builds", bench::measureBuilds, dir.path());
     section("walk", bench::measureWalk, workloads);
     section("decode", bench::measureDecode, workloads);
     section("check", bench::measureCheck, workloads);
@@ -78,13 +79,14 @@ int main(int argc, char** argv)
     app.add_option("--dir", parent, "Where to write them")->capture_default_str();
     app.add_option("--seglens", options.seglens, "The command line program, for memory and for Kafka's tool");
     app.add_option("--static", options.staticSeglens, "The static build of it, for comparing the two");
+    app.add_option("--against", options.otherSeglens, "Another build of it, for finding code that is not optimized");
     app.add_option("--kafka", options.kafkaLibs,
                    "Directory with the jars of Kafka 4.x, for comparing with kafka-dump-log and a broker");
     app.add_option("--kafka-size", kafkaSize, "MiB of log for that")->capture_default_str()->check(CLI::Range(1, 4096));
     std::set<std::string> only;
     app.add_option("--only", only, "Sections to run")
         ->check(CLI::IsMember({"memory", "scale", "logs", "lessons", "merge", "restore", "static", "walk", "decode",
-                               "check", "recovery", "kafka", "commands", "rehearsal", "filter"}));
+                               "check", "recovery", "kafka", "commands", "rehearsal", "filter", "builds"}));
     CLI11_PARSE(app, argc, argv);
     options.bytes = size << 20U;
     options.kafkaBytes = kafkaSize << 20U;

@@ -2,44 +2,12 @@
 
 #include <filesystem>
 #include <fmt/format.h>
-#include <fstream>
 
 #include "tests/bench/measure.h"
 #include "tests/bench/reading.h"
 #include "tests/bench/sections.h"
 
 namespace bench {
-
-namespace {
-
-/// The usual lines of a busy broker, with a stack trace after every so many pairs of them.
-void writeServerLog(const std::string& path, std::uint64_t bytes, std::uint64_t pairs, int frames)
-{
-    std::ofstream out(path);
-    for (std::uint64_t i = 0, written = 0; written < bytes; ++i) {
-        const std::string time =
-            fmt::format("[2025-03-04 10:{:02}:{:02},{:03}]", i / 60'000 % 60, i / 1000 % 60, i % 1000);
-        std::string text = fmt::format(
-            "{0} INFO [LocalLog partition=orders-{1}, dir=/var/lib/kafka/data] Rolled new log segment at offset {2} in "
-            "1 ms. (kafka.log.LocalLog)\n"
-            "{0} INFO [GroupCoordinator 1]: Stabilized group billing generation {2} (__consumer_offsets-{1}) with 3 "
-            "members (kafka.coordinator.group.GroupCoordinator)\n",
-            time, i % 50, i);
-        if (i % pairs == 0) {
-            text += time + " ERROR [ReplicaManager broker=1] Error processing append operation on partition orders-1 "
-                           "(kafka.server.ReplicaManager)\norg.apache.kafka.common.errors.NotEnoughReplicasException: "
-                           "The size of the current ISR Set(1) is insufficient to satisfy the min.isr requirement of 2 "
-                           "for partition orders-1\n";
-            for (int frame = 0; frame < frames; ++frame) {
-                text += "\tat kafka.server.ReplicaManager.appendToLocalLog(ReplicaManager.scala:1277)\n";
-            }
-        }
-        out << text;
-        written += text.size();
-    }
-}
-
-} // namespace
 
 void measureLogs(const Options& options, const std::string& root)
 {

@@ -79,9 +79,10 @@ void compare(const Comparison& comparison, int repeats)
 {
     const Times times = inTurns(comparison, repeats);
     const double ours = median(times.ours);
-    print(fmt::format("{:<28} {:6.2f}   goal {:4.2f}   {:8.4f} s against {:8.4f} s   {:6.2f} GiB/s", comparison.name,
-                      median(times.ratios), comparison.goal, ours, median(times.theirs),
-                      static_cast<double>(comparison.bytes) / kGiB / ours));
+    const double gibPerSecond = static_cast<double>(comparison.bytes) / kGiB / ours;
+    const std::string speed = comparison.bytes > 0 ? fmt::format("   {:6.2f} GiB/s", gibPerSecond) : "";
+    print(fmt::format("{:<28} {:6.2f}   goal {:4.2f}   {:8.4f} s against {:8.4f} s{}", comparison.name,
+                      median(times.ratios), comparison.goal, ours, median(times.theirs), speed));
 }
 
 void compareSpeed(const Comparison& comparison, int repeats)

@@ -41,4 +41,16 @@ void walk(const Workload& workload, unsigned threads)
     expect(done && right == workload.batches, "the walk of " + workload.name + " lost batches");
 }
 
+std::vector<core::BatchHeader> headersOf(const core::FileContent& log)
+{
+    std::vector<core::BatchHeader> headers;
+    value(core::walkLog(log, {}, {.threads = 1}, [&](const core::WalkBlock& block) {
+        for (const core::WalkedBatch& batch : block.batches) {
+            headers.push_back(batch.header);
+        }
+        return true;
+    }));
+    return headers;
+}
+
 } // namespace bench

@@ -25,5 +25,6 @@ std::string mib(std::uint64_t bytes);
 core::PartitionDir opened(const Workload& workload);
 /// Opens and walks all of it, as a program would that was just started on it.
 void walk(const Workload& workload, unsigned threads);
+std::vector<core::BatchHeader> headersOf(const core::FileContent& log);
 
 } // namespace bench

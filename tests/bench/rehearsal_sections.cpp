@@ -14,31 +14,6 @@ namespace bench {
 
 namespace {
 
-/// Three brokers whose files are hard links to those of the log dir `source`.
-void linkBrokers(const std::string& source, const std::string& cluster)
-{
-    namespace fs = std::filesystem;
-    fs::create_directories(cluster);
-    for (const char* const node : {"1", "2", "3"}) {
-        const fs::path logDir = fs::path(cluster) / node;
-        fs::copy(source, logDir, fs::copy_options::recursive | fs::copy_options::create_hard_links);
-        fs::remove(logDir / "meta.properties");
-        std::ofstream(logDir / "meta.properties") << "version=1\ncluster.id=MkU3OEVBNTcwNTJENDM2Qg\nnode.id=" << node;
-        std::ofstream(logDir / ".kafka_cleanshutdown").flush();
-    }
-}
-
-/// The other links keep the intact file.
-void corruptCopyOf(const std::string& log)
-{
-    namespace fs = std::filesystem;
-    fs::copy(log, log + ".new");
-    fs::rename(log + ".new", log);
-    std::fstream(log, std::ios::in | std::ios::out | std::ios::binary)
-            .seekp(static_cast<std::streamoff>(fs::file_size(log) / 2))
-        << "corrupt!";
-}
-
 std::function<void()> checkOfCluster(const Options& options, const std::string& cluster, int exitCode)
 {
     return [&options, cluster, exitCode] {

@@ -13,18 +13,6 @@
 namespace bench {
 namespace {
 
-std::vector<core::BatchHeader> headersOf(const core::FileContent& log)
-{
-    std::vector<core::BatchHeader> headers;
-    value(core::walkLog(log, {}, {.threads = 1}, [&](const core::WalkBlock& block) {
-        for (const core::WalkedBatch& batch : block.batches) {
-            headers.push_back(batch.header);
-        }
-        return true;
-    }));
-    return headers;
-}
-
 std::uint64_t decodeAll(core::Bytes log, const std::vector<core::BatchHeader>& headers)
 {
     core::BatchDecoder decoder;

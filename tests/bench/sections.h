@@ -14,6 +14,7 @@ struct Options {
     int repeats = 5;
     std::string seglens;       // program; empty: what needs it is left out
     std::string staticSeglens; // likewise
+    std::string otherSeglens;  // likewise; another build to compare with
     std::string kafkaLibs;     // directory with a release's jars; empty: left out
     std::uint64_t kafkaBytes = std::uint64_t{64} << 20;
 };
@@ -53,6 +54,8 @@ void measureCommands(const Options& options, const std::string& root);
 void measureFilter(const Options& options, const std::string& root);
 /// The static program against the dynamic one.
 void measureStatic(const Options& options, const std::vector<Workload>& workloads);
+/// Whole commands, against those of another build.
+void measureBuilds(const Options& options, const std::string& root);
 /// The command line against kafka-dump-log.
 void measureKafka(const Options& options, const std::string& root);
 

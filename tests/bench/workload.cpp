@@ -5,6 +5,7 @@
 #include <cstdio>
 #include <filesystem>
 #include <fmt/format.h>
+#include <fstream>
 #include <memory>
 #include <stdexcept>
 
@@ -344,6 +345,55 @@ void writeTopics(const std::string& root, std::uint64_t topics, std::uint64_t pa
     for (const char* const file : {core::kRecoveryPointFile, core::kHighWatermarkFile}) {
         OutFile(root + "/" + file).write(core::writeOffsetCheckpoint(ends));
     }
+}
+
+void writeServerLog(const std::string& path, std::uint64_t bytes, std::uint64_t pairs, int frames)
+{
+    std::ofstream out(path);
+    for (std::uint64_t i = 0, written = 0; written < bytes; ++i) {
+        const std::string time =
+            fmt::format("[2025-03-04 10:{:02}:{:02},{:03}]", i / 60'000 % 60, i / 1000 % 60, i % 1000);
+        std::string text = fmt::format(
+            "{0} INFO [LocalLog partition=orders-{1}, dir=/var/lib/kafka/data] Rolled new log segment at offset {2} in "
+            "1 ms. (kafka.log.LocalLog)\n"
+            "{0} INFO [GroupCoordinator 1]: Stabilized group billing generation {2} (__consumer_offsets-{1}) with 3 "
+            "members (kafka.coordinator.group.GroupCoordinator)\n",
+            time, i % 50, i);
+        if (i % pairs == 0) {
+            text += time + " ERROR [ReplicaManager broker=1] Error processing append operation on partition orders-1 "
+                           "(kafka.server.ReplicaManager)\norg.apache.kafka.common.errors.NotEnoughReplicasException: "
+                           "The size of the current ISR Set(1) is insufficient to satisfy the min.isr requirement of 2 "
+                           "for partition orders-1\n";
+            for (int frame = 0; frame < frames; ++frame) {
+                text += "\tat kafka.server.ReplicaManager.appendToLocalLog(ReplicaManager.scala:1277)\n";
+            }
+        }
+        out << text;
+        written += text.size();
+    }
+}
+
+void linkBrokers(const std::string& source, const std::string& cluster)
+{
+    namespace fs = std::filesystem;
+    fs::create_directories(cluster);
+    for (const char* const node : {"1", "2", "3"}) {
+        const fs::path logDir = fs::path(cluster) / node;
+        fs::copy(source, logDir, fs::copy_options::recursive | fs::copy_options::create_hard_links);
+        fs::remove(logDir / "meta.properties");
+        std::ofstream(logDir / "meta.properties") << "version=1\ncluster.id=MkU3OEVBNTcwNTJENDM2Qg\nnode.id=" << node;
+        std::ofstream(logDir / ".kafka_cleanshutdown").flush();
+    }
+}
+
+void corruptCopyOf(const std::string& log)
+{
+    namespace fs = std::filesystem;
+    fs::copy(log, log + ".new");
+    fs::rename(log + ".new", log);
+    std::fstream(log, std::ios::in | std::ios::out | std::ios::binary)
+            .seekp(static_cast<std::streamoff>(fs::file_size(log) / 2))
+        << "corrupt!";
 }
 
 } // namespace bench

@@ -58,4 +58,13 @@ core::Offset writeLogDir(const std::string& root, std::uint64_t partitions);
 /// The same with the partitions spread over topics, whose names have twenty dotted prefixes.
 void writeTopics(const std::string& root, std::uint64_t topics, std::uint64_t partitionsInTopic);
 
+/// The usual lines of a busy broker, with a stack trace after every so many pairs of them.
+void writeServerLog(const std::string& path, std::uint64_t bytes, std::uint64_t pairs, int frames);
+
+/// Three brokers whose files are hard links to those of the log dir `source`.
+void linkBrokers(const std::string& source, const std::string& cluster);
+
+/// The other links keep the intact file.
+void corruptCopyOf(const std::string& log);
+
 } // namespace bench
