@@ -1,7 +1,7 @@
 cmake_minimum_required(VERSION 3.25)
 # A default in the cache must come before project(), which would fill in CMake's own (-O3).
 set(CMAKE_CXX_FLAGS_RELEASE "-O2 -DNDEBUG" CACHE STRING "Flags of the Release build")
-project(seglens VERSION 0.6.0 LANGUAGES CXX)
+project(seglens VERSION 0.7.0 LANGUAGES CXX)
 
 # Without a build type, CMake would not optimize at all.
 if(PROJECT_IS_TOP_LEVEL AND NOT CMAKE_BUILD_TYPE AND NOT CMAKE_CONFIGURATION_TYPES)
@@ -11,7 +11,8 @@ endif()
 option(SEGLENS_GUI "Build the desktop program (needs Qt 6)" ON)
 option(SEGLENS_TESTS "Build the tests (need Qt 6 Test)" ON)
 option(SEGLENS_FUZZ "Build the libFuzzer targets (needs clang)" OFF)
-option(SEGLENS_UNITY "Compile each folder as one translation unit" ON)
+option(SEGLENS_UNITY "Compile several sources as one translation unit" ON)
+option(SEGLENS_OPTIMIZE_ALL "Optimize all code of a Release build, not only its hot parts" OFF)
 option(SEGLENS_WERROR "Treat warnings as errors" OFF)
 set(SEGLENS_SANITIZE "" CACHE STRING "Sanitizers, as for -fsanitize=")
 set(SEGLENS_TEST_PREFIX "" CACHE STRING "What the names of all tests begin with")
@@ -28,19 +29,7 @@ if(SEGLENS_CCACHE)
     CCACHE_SLOPPINESS=pch_defines,time_macros,include_file_ctime,include_file_mtime ${SEGLENS_CCACHE})
 endif()
 
-# Compiles the sources of each folder as one translation unit. Headers and their templates cost more than our own
-# code, and this way they are compiled once per folder.
-function(seglens_unity target)
-  set_target_properties(${target} PROPERTIES UNITY_BUILD ${SEGLENS_UNITY} UNITY_BUILD_MODE GROUP)
-  get_target_property(sources ${target} SOURCES)
-  list(FILTER sources INCLUDE REGEX "\\.cpp$")
-  foreach(source IN LISTS sources)
-    cmake_path(ABSOLUTE_PATH source)
-    cmake_path(GET source PARENT_PATH folder)
-    cmake_path(GET folder FILENAME group)
-    set_source_files_properties(${source} PROPERTIES UNITY_GROUP ${group})
-  endforeach()
-endfunction()
+include(packaging/units.cmake)
 
 set(SEGLENS_STANDARD_HEADERS
   <algorithm> <array> <charconv> <chrono> <cmath> <deque> <filesystem> <functional> <map> <memory> <mutex> <numeric>
@@ -58,6 +47,12 @@ target_compile_options(seglens_options INTERFACE
   -ffile-prefix-map=${PROJECT_SOURCE_DIR}/=
   # GCC's garbage collection frees little in a large unit, so it begins later.
   $<$<CXX_COMPILER_ID:GNU>:--param=ggc-min-heapsize=524288>
+  # The manual and the translations are embedded as long strings.
+  $<$<CXX_COMPILER_ID:Clang>:-Wno-overlength-strings>
+  # Clang would blame us for the deprecated function that std::stable_sort of libstdc++ 12 calls.
+  $<$<CXX_COMPILER_ID:Clang>:-U__DEPRECATED>
+  # Otherwise a precompiled header from the compiler cache is rejected for the times of its files.
+  "$<$<CXX_COMPILER_ID:Clang>:SHELL:-Xclang -fno-pch-timestamp>"
   # In a unity build GCC takes every source file for a header.
   $<$<CXX_COMPILER_ID:GNU>:-Wno-subobject-linkage>)
 target_compile_definitions(seglens_options INTERFACE QT_NO_CAST_FROM_ASCII QT_NO_CAST_TO_ASCII QT_NO_FOREACH)

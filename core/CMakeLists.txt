@@ -14,14 +14,27 @@ find_library(RE2_LIBRARY re2 REQUIRED)
 execute_process(COMMAND ${PKG_CONFIG_EXECUTABLE} --libs-only-l re2 OUTPUT_VARIABLE re2_flags ERROR_QUIET)
 string(REGEX MATCHALL "-labsl_[a-z0-9_]+" ABSEIL_LIBRARIES "${re2_flags}")
 find_library(SIMDJSON_LIBRARY simdjson REQUIRED)
+find_library(NETTLE_LIBRARY nettle REQUIRED)
 
-file(GLOB_RECURSE SEGLENS_CORE_SOURCES CONFIGURE_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/*.cpp ${CMAKE_CURRENT_SOURCE_DIR}/*.h)
-add_library(seglens_core STATIC ${SEGLENS_CORE_SOURCES})
-seglens_unity(seglens_core)
-target_precompile_headers(seglens_core PRIVATE ${SEGLENS_STANDARD_HEADERS} <fmt/format.h>)
-target_link_libraries(seglens_core
+# The engine reads and writes Kafka's files. It knows nothing of checks, advice or reports.
+set(engine_folders base io format codec input schema segment payload compare query start insight change)
+list(TRANSFORM engine_folders APPEND /*.cpp OUTPUT_VARIABLE engine_patterns)
+file(GLOB_RECURSE engine_sources CONFIGURE_DEPENDS ${engine_patterns})
+add_library(seglens_engine STATIC ${engine_sources})
+seglens_units(engine <fmt/format.h>)
+target_link_libraries(seglens_engine
   PUBLIC seglens_options
-  PRIVATE PkgConfig::LZ4 PkgConfig::ZSTD PkgConfig::ISAL PkgConfig::ARCHIVE PkgConfig::PROTOBUF ${SNAPPY_LIBRARY} ${RE2_LIBRARY} ${ABSEIL_LIBRARIES} ZLIB::ZLIB fmt::fmt nlohmann_json::nlohmann_json ${SIMDJSON_LIBRARY} Threads::Threads)
+  PRIVATE PkgConfig::LZ4 PkgConfig::ZSTD PkgConfig::ISAL PkgConfig::ARCHIVE PkgConfig::PROTOBUF ZLIB::ZLIB
+    ${SNAPPY_LIBRARY} ${RE2_LIBRARY} ${ABSEIL_LIBRARIES} ${SIMDJSON_LIBRARY} ${NETTLE_LIBRARY}
+    fmt::fmt nlohmann_json::nlohmann_json Threads::Threads)
+
+file(GLOB_RECURSE core_sources CONFIGURE_DEPENDS *.cpp *.h)
+list(REMOVE_ITEM core_sources ${engine_sources})
+add_library(seglens_core STATIC ${core_sources})
+seglens_units(core <fmt/format.h>)
+target_link_libraries(seglens_core
+  PUBLIC seglens_engine
+  PRIVATE ${RE2_LIBRARY} ${SIMDJSON_LIBRARY} ${NETTLE_LIBRARY} fmt::fmt nlohmann_json::nlohmann_json)
 
 # A library of its own, so that a new commit recompiles nothing else.
 set(version ${CMAKE_CURRENT_BINARY_DIR}/version.cpp)
@@ -30,7 +43,7 @@ add_custom_target(seglens_write_version
     -P ${CMAKE_CURRENT_SOURCE_DIR}/base/write_version.cmake
   BYPRODUCTS ${version} COMMENT "Looking up the commit" VERBATIM)
 add_library(seglens_version STATIC ${version})
-target_link_libraries(seglens_core PRIVATE seglens_version)
+target_link_libraries(seglens_engine PRIVATE seglens_version)
 
 add_library(seglens_manual_pages STATIC)
 function(seglens_embed_pages folder function)
@@ -54,5 +67,4 @@ add_custom_command(OUTPUT ${embedded}
   COMMAND ${CMAKE_COMMAND} -DCATALOGUE=${catalogue} -DOUTPUT=${embedded} -P ${script}
   DEPENDS ${catalogue} ${script} VERBATIM)
 add_library(seglens_catalogue STATIC ${embedded})
-find_library(NETTLE_LIBRARY nettle REQUIRED)
-target_link_libraries(seglens_core PRIVATE seglens_catalogue ${NETTLE_LIBRARY})
+target_link_libraries(seglens_core PRIVATE seglens_catalogue)

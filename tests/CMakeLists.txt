@@ -14,23 +14,14 @@ target_compile_definitions(seglens_test_paths PRIVATE
 file(GLOB_RECURSE SUPPORT_SOURCES CONFIGURE_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/support/*.cpp)
 list(FILTER SUPPORT_SOURCES EXCLUDE REGEX "/paths\\.cpp$")
 add_library(seglens_test_support STATIC ${SUPPORT_SOURCES})
-seglens_unity(seglens_test_support)
-set_target_properties(seglens_test_support PROPERTIES SEGLENS_TEST_CODE ON)
+set_target_properties(seglens_test_support PROPERTIES
+  SEGLENS_TEST_CODE ON UNITY_BUILD ${SEGLENS_UNITY} UNITY_BUILD_BATCH_SIZE 0)
 target_link_libraries(seglens_test_support
   PUBLIC seglens_core seglens_test_paths Qt6::Core Qt6::Test fmt::fmt nlohmann_json::nlohmann_json
   PRIVATE PkgConfig::ARCHIVE)
 target_compile_options(seglens_test_support PUBLIC ${SEGLENS_QT_KEYWORDS} PRIVATE $<$<CONFIG:Release>:-O1>)
 
-# Each test has a home of its own: no test sees or changes settings, journals and caches of whoever runs it.
-function(seglens_test_environment name)
-  set(home ${PROJECT_BINARY_DIR}/tests/homes/${name})
-  file(MAKE_DIRECTORY ${home}/run)
-  file(CHMOD ${home}/run PERMISSIONS OWNER_READ OWNER_WRITE OWNER_EXECUTE)
-  set_tests_properties(${SEGLENS_TEST_PREFIX}${name} PROPERTIES
-    TIMEOUT 1800 SKIP_RETURN_CODE 77
-    ENVIRONMENT "HOME=${home};XDG_RUNTIME_DIR=${home}/run;QT_QPA_PLATFORM=offscreen;FONTCONFIG_FILE=${PROJECT_SOURCE_DIR}/tests/ui/fonts.conf;LC_ALL=C.UTF-8;TZ=UTC;QTEST_FUNCTION_TIMEOUT=1800000;UBSAN_OPTIONS=print_stacktrace=1;TSAN_OPTIONS=ignore_noninstrumented_modules=1"
-    ENVIRONMENT_MODIFICATION "XDG_CONFIG_HOME=unset:;XDG_CACHE_HOME=unset:;XDG_DATA_HOME=unset:;XDG_STATE_HOME=unset:;NO_COLOR=unset:")
-endfunction()
+include(test_kinds.cmake)
 
 # seglens_test_program(TARGET [LIBRARY...]): optimizing a test takes longer than it saves. All tests without a window
 # share one precompiled header.
@@ -39,12 +30,8 @@ function(seglens_test_program target)
   target_compile_options(${target} PRIVATE -O0 -g0)
   set_target_properties(${target} PROPERTIES SEGLENS_TEST_CODE ON)
 
-  # Of several copies of an inline function the linker keeps the first. That must be the product's, which is optimized
-  # and, in the asan build, sanitized.
-  if(CMAKE_BUILD_TYPE STREQUAL Release)
-    foreach(library IN ITEMS seglens_core ${ARGN} seglens_test_support)
-      target_link_options(${target} PRIVATE "SHELL:-Wl,--whole-archive \"$<TARGET_FILE:${library}>\" -Wl,--no-whole-archive")
-    endforeach()
+  if(CMAKE_BUILD_TYPE STREQUAL Release AND NOT SEGLENS_SANITIZE) # see seglens_units() for the order
+    target_link_options(${target} PRIVATE $<TARGET_OBJECTS:seglens_test_support>)
   endif()
 
   set(headers ${SEGLENS_STANDARD_HEADERS} <fstream> <fmt/format.h> <nlohmann/json.hpp> <QtTest>)
@@ -59,13 +46,22 @@ endfunction()
 add_library(seglens_suites_main OBJECT suites_main.cpp)
 seglens_test_program(seglens_suites_main)
 
+# Every object of the engine is linked, so the build fails if one of them needs a layer above.
+add_executable(engine_alone engine_alone_main.cpp)
+target_link_libraries(engine_alone PRIVATE seglens_engine)
+target_link_options(engine_alone PRIVATE $<FILTER:$<TARGET_OBJECTS:seglens_engine>,INCLUDE,[.]o$>)
+set_target_properties(engine_alone PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${PROJECT_BINARY_DIR}/tests)
+
+add_custom_target(suites) # all that the quick tests need
+add_dependencies(suites engine_alone)
 include(suites.cmake)
 seglens_suites(core)
 seglens_suites(cli seglens_cli)
 add_dependencies(cli_tests seglens)
-# The usual 100 seeds take two minutes, and several times as long under sanitizers.
+# The usual 100 seeds take two minutes, and would take several times as long under sanitizers.
 if(SEGLENS_SANITIZE AND TEST ${SEGLENS_TEST_PREFIX}cli.random_repairs)
-  set_property(TEST ${SEGLENS_TEST_PREFIX}cli.random_repairs APPEND PROPERTY ENVIRONMENT SEGLENS_ROUNDS=15)
+  set_property(TEST ${SEGLENS_TEST_PREFIX}cli.random_repairs APPEND PROPERTY ENVIRONMENT
+    SEGLENS_SEED=101 SEGLENS_ROUNDS=15)
 endif()
 if(NOT SEGLENS_SANITIZE)
   add_library(io_faults MODULE cli/faults/io_faults.cpp)
@@ -75,6 +71,7 @@ if(NOT SEGLENS_SANITIZE)
 endif()
 if(SEGLENS_GUI)
   seglens_suites(ui seglens_ui seglens_cli)
+  add_dependencies(ui_tests seglens-gui)
   if(SEGLENS_SANITIZE STREQUAL thread)
     target_sources(ui_tests PRIVATE qt_handoffs.cpp)
   endif()

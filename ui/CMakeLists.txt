@@ -1,7 +1,6 @@
 file(GLOB_RECURSE SEGLENS_UI_SOURCES CONFIGURE_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/*.cpp ${CMAKE_CURRENT_SOURCE_DIR}/*.h)
+list(FILTER SEGLENS_UI_SOURCES EXCLUDE REGEX "/document/demo\\.cpp$")
 qt_add_library(seglens_ui STATIC ${SEGLENS_UI_SOURCES})
-file(GLOB icons CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/resources/icons/*.svg)
-qt_add_resources(seglens_ui "icons" PREFIX "/" BASE ${PROJECT_SOURCE_DIR}/resources FILES ${icons})
 # AUTOMOC would have moc parse Qt's headers once for each of ours, which takes half a minute and adds nothing.
 file(GLOB_RECURSE headers CONFIGURE_DEPENDS RELATIVE ${CMAKE_CURRENT_SOURCE_DIR} *.h)
 foreach(header IN LISTS headers)
@@ -11,21 +10,26 @@ foreach(header IN LISTS headers)
   add_custom_command(OUTPUT ${moc}
     COMMAND Qt6::moc --no-notes -f ui/${header} ${CMAKE_CURRENT_SOURCE_DIR}/${header} -o ${moc}
     DEPENDS ${header} VERBATIM)
-  target_sources(seglens_ui PRIVATE ${moc})
+  list(APPEND mocs ${moc})
 endforeach()
-seglens_unity(seglens_ui)
+target_sources(seglens_ui PRIVATE ${mocs})
+add_custom_target(seglens_ui_mocs DEPENDS ${mocs}) # so that moc, and with it the compiler, need not wait for core
+add_dependencies(seglens_ui seglens_ui_mocs)
 target_link_libraries(seglens_ui PUBLIC seglens_core Qt6::Widgets Qt6::Concurrent Qt6::Charts Qt6::Svg)
-# Where the demo partition is when the program runs from its build tree.
-set_source_files_properties(document/demo.cpp PROPERTIES COMPILE_DEFINITIONS
-  SEGLENS_DEMO_SOURCE="${PROJECT_SOURCE_DIR}/resources/demo")
 target_compile_options(seglens_ui PUBLIC ${SEGLENS_QT_KEYWORDS})
-# The window's time is spent in Qt and in core, so -O2 would only slow the build down.
-target_compile_options(seglens_ui PRIVATE $<$<CONFIG:Release>:-O1>)
 # None of our own headers may be precompiled. The compiler cache can return the result of another checkout, and GCC then
 # takes that checkout's header and ours for two files.
-target_precompile_headers(seglens_ui PRIVATE ${SEGLENS_STANDARD_HEADERS}
+seglens_units(ui
   <QAccessible> <QApplication> <QBoxLayout> <QClipboard> <QFileDialog> <QHeaderView> <QKeyEvent> <QLabel> <QLineEdit>
   <QMenu> <QPainter> <QPushButton> <QScrollBar> <QStackedWidget> <QStyledItemDelegate> <QTableView> <QtConcurrent>)
+
+# Where the demo partition is when the program runs from its build tree. The file is compiled alone, because this path
+# would keep a whole unit out of the compiler cache of other checkouts.
+target_sources(seglens_ui PRIVATE document/demo.cpp)
+set_source_files_properties(document/demo.cpp PROPERTIES COMPILE_DEFINITIONS
+  SEGLENS_DEMO_SOURCE="${PROJECT_SOURCE_DIR}/resources/demo")
+file(GLOB icons CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/resources/icons/*.svg)
+qt_add_resources(seglens_ui "icons" PREFIX "/" BASE ${PROJECT_SOURCE_DIR}/resources FILES ${icons})
 
 # The catalogues. `cmake --build --preset dev --target translations` brings them up to date with the sources: all
 # sentences for Chinese; for English those of the window that have a count (core has its own forms for one and many).

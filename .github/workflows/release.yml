@@ -10,6 +10,8 @@ jobs:
   build:
     runs-on: ubuntu-24.04
     container: debian:12
+    env:
+      SEGLENS_OPTIMIZE_ALL: "ON"
     steps:
       - run: apt-get update && apt-get install -y --no-install-recommends git ca-certificates
       - uses: actions/checkout@v4

@@ -8,14 +8,13 @@ find_library(SIMDJSON_LIBRARY simdjson REQUIRED)
 file(GLOB BENCH_SOURCES CONFIGURE_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/*.cpp ${CMAKE_CURRENT_SOURCE_DIR}/*.h)
 add_executable(seglens_bench ${BENCH_SOURCES} ${PROJECT_SOURCE_DIR}/tests/support/batch_builder.cpp
   ${PROJECT_SOURCE_DIR}/tests/living/living_broker.cpp)
-seglens_unity(seglens_bench)
+seglens_unit_per_folder(seglens_bench)
 target_link_libraries(seglens_bench PRIVATE
   seglens_core seglens_test_paths CLI11::CLI11 fmt::fmt PkgConfig::BENCH_CODECS ${SNAPPY_LIBRARY} ${SIMDJSON_LIBRARY})
 
 if("bench" MATCHES "${SEGLENS_SUITES}" AND NOT SEGLENS_SANITIZE)
-  add_test(NAME ${SEGLENS_TEST_PREFIX}bench.runs
-    COMMAND seglens_bench --size 4 --repeats 1 --seglens $<TARGET_FILE:seglens> --kafka "")
-  seglens_test_environment(bench.runs)
+  seglens_add_test(bench.runs $<TARGET_FILE:seglens_bench> --size 4 --repeats 1
+    --seglens $<TARGET_FILE:seglens> --against $<TARGET_FILE:seglens>)
 else()
   set_target_properties(seglens_bench PROPERTIES EXCLUDE_FROM_ALL ON)
 endif()
@@ -25,8 +24,7 @@ if(SEGLENS_GUI)
   add_executable(seglens_window_bench window/window_bench.cpp measure.cpp reading.cpp workload.cpp)
   target_link_libraries(seglens_window_bench PRIVATE seglens_ui seglens_test_support CLI11::CLI11)
   if(TEST ${SEGLENS_TEST_PREFIX}bench.runs)
-    add_test(NAME ${SEGLENS_TEST_PREFIX}bench.window_runs COMMAND seglens_window_bench --size 4 --repeats 1)
-    seglens_test_environment(bench.window_runs)
+    seglens_add_test(bench.window_runs $<TARGET_FILE:seglens_window_bench> --size 4 --repeats 1)
   else()
     set_target_properties(seglens_window_bench PROPERTIES EXCLUDE_FROM_ALL ON)
   endif()

@@ -26,6 +26,8 @@ namespace {
 
 constexpr std::array<std::string_view, 3> kSuffixes = {".tar.zst", ".tar.xz", ".tar.gz"};
 
+const uid_t kUserAtStart = ::geteuid(); // a suite that enters a user namespace is user 0 there
+
 std::string withoutSuffix(const std::string& fileName)
 {
     for (const std::string_view suffix : kSuffixes) {
@@ -132,7 +134,8 @@ std::string fixture(std::string_view name)
         return found->second;
     }
     const fs::path archive = archiveOf(name);
-    const fs::path place = fs::path(test::buildDir() + "/tests/fixtures") /
+    // Copies keep the owner where they can, so each user unpacks for itself.
+    const fs::path place = fs::path(test::buildDir() + "/tests/fixtures") / std::to_string(kUserAtStart) /
                            fmt::format("{}-{}", name, hashOf(textOf(archive)).toStdString());
     if (!fs::exists(place)) {
         unpack(archive, place);

@@ -1,10 +1,23 @@
 #include "tests/support/paths.h"
 
+#include <cstdlib>
+
 namespace test {
+
+namespace {
+
+/// tests/ordinary_user names its copies of the two trees in the environment.
+std::string givenOr(const char* variable, const char* original)
+{
+    const char* const given = std::getenv(variable);
+    return given != nullptr ? given : original;
+}
+
+} // namespace
 
 std::string sourceDir()
 {
-    return SEGLENS_SOURCE_DIR;
+    return givenOr("SEGLENS_SOURCE_DIR", SEGLENS_SOURCE_DIR);
 }
 
 std::string dataDir()
@@ -14,7 +27,7 @@ std::string dataDir()
 
 std::string buildDir()
 {
-    return SEGLENS_BUILD_DIR;
+    return givenOr("SEGLENS_BUILD_DIR", SEGLENS_BUILD_DIR);
 }
 
 } // namespace test

@@ -58,10 +58,11 @@ void TestIoCopy::contentsTimesAndModesAreKept()
     fs::last_write_time(from_ + "/t-0/00000000000000000000.log", old);
     fs::last_write_time(from_ + "/t-0", old);
     QVERIFY(static_cast<bool>(copyTree(from_, to_, RunContext())));
+    const fs::perms toRepairIt = ::geteuid() == 0 ? fs::perms::none : fs::perms::owner_write;
     for (const char* const file : {"/meta.properties", "/t-0/00000000000000000000.log"}) {
         QVERIFY(test::readFile(from_ + file) == test::readFile(to_ + file));
         QVERIFY(fs::last_write_time(from_ + file) == fs::last_write_time(to_ + file));
-        QVERIFY(fs::status(from_ + file).permissions() == fs::status(to_ + file).permissions());
+        QVERIFY((fs::status(from_ + file).permissions() | toRepairIt) == fs::status(to_ + file).permissions());
     }
     QVERIFY(fs::last_write_time(from_ + "/t-0") == fs::last_write_time(to_ + "/t-0"));
 }

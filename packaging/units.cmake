@@ -1,0 +1,104 @@
+# How the product is divided into translation units, and how far each is optimized.
+#
+# Most of the compile time goes into the same templates in every unit, and into optimizing code that runs once per
+# answer. So a release build has a few large units, and optimizes only what runs for each record, line, file or frame.
+# `packaging/dev bench --against` shows a hot file that is missing here.
+#
+# Each row has a library, the unit's name, its level, and the beginnings of its sources' paths as regular expressions.
+# A source belongs to the first row that matches. core/merge needs a unit of its own, because its using-declarations
+# would hide functions of other folders.
+set(SEGLENS_UNITS
+  "engine scan    -O2 base/ codec/ format/ io/ segment/"
+  "engine records -O2 compare/ insight/ payload/ query/ schema/"
+  "engine rest    -O1 ."
+  "core   checks  -O2 inventory/ offsets/ replicas/ case/(evidence_kind|file_list)
+                      health/(dirs|frame|indexes|log|producers|topics)/ health/catalogue/(check_|finding_|marks)
+                      health/(broker_agreement|cached_|check|incident[.]|partition_view|start_|verdict[.])
+                      health/replicas/(batch_|record_|replica_vote|survey|uncompared_)"
+  "core   records -O2 bytes/ scrub/ server_log/ size/ operate/(batch_sample|storage)
+                      repair/(place_|plan_|record_|repair_|segment_|restore/(piece_|same_log|write_))
+                      report/(dump|indexes|text)/ report/tables/(batch|entry|field|find|record)"
+  "core   merge   -O1 merge/"
+  "core   report  -O0 lab/ report/ steps/"
+  "core   rest    -O0 ."
+  "ui     paint   -O2 bytes/ chart/ indexes/ log/ look/ overview/ partitions/ size/ timeline/
+                      document/(actions|scope|shown_)"
+  "ui     rest    -O0 ."
+  "cli    records -O1 cli/commands/cli_(batches|dump|fields|index|records|search)"
+  "cli    rest    -O0 .")
+
+if(SEGLENS_UNITY AND CMAKE_BUILD_TYPE STREQUAL Release AND NOT SEGLENS_OPTIMIZE_ALL)
+  set(SEGLENS_LARGE_UNITS ON)
+endif()
+
+# Compiles the sources of each folder as one translation unit, so that an edit is quick to build.
+function(seglens_unit_per_folder target)
+  set_target_properties(${target} PROPERTIES UNITY_BUILD ${SEGLENS_UNITY} UNITY_BUILD_MODE GROUP)
+  get_target_property(sources ${target} SOURCES)
+  list(FILTER sources INCLUDE REGEX "\\.cpp$")
+  foreach(source IN LISTS sources)
+    cmake_path(ABSOLUTE_PATH source)
+    cmake_path(GET source PARENT_PATH folder)
+    cmake_path(GET folder FILENAME group)
+    set_source_files_properties(${source} PROPERTIES UNITY_GROUP ${group})
+  endforeach()
+endfunction()
+
+# Moves the remaining sources of `target` that match `pattern` into one unit.
+function(seglens_large_unit target name level pattern)
+  get_target_property(sources ${target} SOURCES)
+  list(FILTER sources INCLUDE REGEX "\\.cpp$")
+  cmake_path(GET CMAKE_CURRENT_SOURCE_DIR FILENAME top)
+  set(includes "")
+  foreach(source IN LISTS sources)
+    # The paths are relative, so that all checkouts share the compiler cache.
+    string(REPLACE "${CMAKE_CURRENT_BINARY_DIR}/" "" path "${source}")
+    string(REPLACE "${CMAKE_CURRENT_SOURCE_DIR}/" "" path "${path}")
+    get_source_file_property(is_taken ${source} HEADER_FILE_ONLY)
+    if(NOT is_taken AND path MATCHES "^(${pattern})")
+      string(APPEND includes "#include \"${top}/${path}\"\n")
+      set_source_files_properties(${source} PROPERTIES HEADER_FILE_ONLY ON)
+    endif()
+  endforeach()
+
+  set(unit ${PROJECT_BINARY_DIR}/${target}_${name}${level}.cxx)
+  file(CONFIGURE OUTPUT ${unit} CONTENT "${includes}")
+  target_sources(${target} PRIVATE ${unit})
+  if(SEGLENS_SANITIZE AND level STREQUAL -O2)
+    set(level -O1)
+  endif()
+  set_source_files_properties(${unit} PROPERTIES COMPILE_OPTIONS ${level})
+endfunction()
+
+# seglens_units(LIBRARY HEADER...) divides the sources of seglens_LIBRARY. Small units get the headers precompiled.
+function(seglens_units library)
+  set(target seglens_${library})
+  if(SEGLENS_LARGE_UNITS)
+    set(rows ${SEGLENS_UNITS})
+    list(FILTER rows INCLUDE REGEX "^${library} ")
+    foreach(row IN LISTS rows)
+      string(REGEX MATCHALL "[^ \n]+" columns "${row}")
+      list(POP_FRONT columns _ name level)
+      list(JOIN columns "|" pattern)
+      seglens_large_unit(${target} ${name} ${level} "${pattern}")
+    endforeach()
+  else()
+    seglens_unit_per_folder(${target})
+    target_precompile_headers(${target} PRIVATE ${SEGLENS_STANDARD_HEADERS} ${ARGN})
+  endif()
+
+  # Of several copies of an inline function, the linker keeps the first. So programs name the optimized objects before
+  # all others, and the sanitized ones before those of the suites.
+  if(CMAKE_BUILD_TYPE STREQUAL Release)
+    set(objects $<FILTER:$<TARGET_OBJECTS:${target}>,INCLUDE,[.]o$>)
+    if(NOT SEGLENS_SANITIZE)
+      set(objects $<FILTER:${objects},EXCLUDE,-O0[.]cxx>)
+    endif()
+    target_link_options(${target} INTERFACE ${objects})
+  endif()
+
+  # If a program exported its unoptimized copies, shared libraries such as fmt would call them instead of their own.
+  if(SEGLENS_LARGE_UNITS AND LINUX)
+    target_link_options(${target} INTERFACE LINKER:--exclude-libs,lib${target}.a)
+  endif()
+endfunction()

@@ -1,0 +1,3 @@
+// The linker does the work of this test; see CMakeLists.txt.
+
+int main() {}
