@@ -31,6 +31,11 @@ function(seglens_suite_unit target unit)
     DEPENDS ${ARGN} ${mocs} ${script}
     VERBATIM)
   target_sources(${target} PRIVATE ${unit})
+
+  # Without a target of their own, these commands, and with them the compiler, would wait for all libraries.
+  cmake_path(GET unit STEM stem)
+  add_custom_target(${target}_${stem} DEPENDS ${unit})
+  add_dependencies(${target} ${target}_${stem})
 endfunction()
 
 function(seglens_suite_tests area name)

@@ -4,12 +4,15 @@
 # whose part of the product has a quick suite too. Each is a regular expression for a whole name.
 set(SEGLENS_SLOW_TESTS
   bench.* fuzz.* simulator.*
-  core.broker_agreement core.io_archive core.recovery_kills core.repair_kinds core.segment_lookup core.segment_split
-  cli.account cli.answer_screen cli.batches cli.cluster cli.cluster_membership cli.collector cli.copy_order cli.evidence
-  cli.faults cli.holds cli.one_answer cli.one_repair cli.origin_steps cli.plan_text cli.random_repairs
-  cli.rehearsed_steps cli.repair_order cli.replicas cli.report_account cli.visible_losses root.cli.owners
-  ui.account_view ui.case ui.explore ui.marks ui.one_loss ui.plan_view_repair ui.random_use ui.record_page
-  ui.repair_actions ui.shell_screenshot ui.window_layout ui.zoom)
+  core.broker_agreement core.check_cache core.io_archive core.recovery_cases core.recovery_kills core.recovery_start
+  core.repair_kinds core.segment_lookup core.segment_split
+  cli.account cli.answer_screen cli.batches cli.beginnings cli.cluster cli.cluster_membership cli.collector
+  cli.copy_order cli.evidence cli.explain cli.faults cli.harmless_steps cli.history cli.holds cli.live_copies
+  cli.log_answers cli.look cli.nothing_vanishes cli.one_answer cli.one_repair cli.origin_steps cli.plan_text
+  cli.random_repairs cli.rehearsed_steps cli.repair_order cli.replicas cli.report_account cli.visible_losses
+  root.cli.owners
+  ui.account_view ui.case ui.explore ui.first_screen ui.hex_files ui.marks ui.one_loss ui.plan_view_repair
+  ui.random_use ui.record_page ui.repair_actions ui.shell_screenshot ui.window_layout ui.zoom)
 
 # A slow test runs once: under the sanitizers, unless it is listed here. The sanitized build has no window, benchmark or
 # simulator. It cannot preload the library of cli.faults, and gives cli.random_repairs a few other seeds.
