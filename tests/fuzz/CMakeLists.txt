@@ -3,9 +3,12 @@
 # The other presets link a main that replays the corpus, with cuts and flips, as the test fuzz.NAME.
 file(GLOB FUZZ_SOURCES CONFIGURE_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/fuzz_*.cpp)
 add_custom_target(fuzzers)
+# The loops are in core. Linked after seglens_options, this level wins both in the programs and in their precompiled
+# header, which clang rejects if the two differ.
+add_library(seglens_unoptimized INTERFACE)
+target_compile_options(seglens_unoptimized INTERFACE -O0)
 add_library(seglens_fuzz_replay OBJECT EXCLUDE_FROM_ALL replay_main.cpp)
-target_link_libraries(seglens_fuzz_replay PRIVATE seglens_options fmt::fmt)
-target_compile_options(seglens_fuzz_replay PUBLIC -O0) # the loops are in core
+target_link_libraries(seglens_fuzz_replay PRIVATE seglens_options fmt::fmt PUBLIC seglens_unoptimized)
 target_precompile_headers(seglens_fuzz_replay PRIVATE ${SEGLENS_STANDARD_HEADERS} <fmt/format.h>)
 foreach(source IN LISTS FUZZ_SOURCES)
   get_filename_component(target ${source} NAME_WE)
