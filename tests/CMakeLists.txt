@@ -62,6 +62,7 @@ add_dependencies(cli_tests seglens)
 if(SEGLENS_SANITIZE AND TEST ${SEGLENS_TEST_PREFIX}cli.random_repairs)
   set_property(TEST ${SEGLENS_TEST_PREFIX}cli.random_repairs APPEND PROPERTY ENVIRONMENT
     SEGLENS_SEED=101 SEGLENS_ROUNDS=15)
+  set_property(TEST ${SEGLENS_TEST_PREFIX}cli.random_repairs PROPERTY LABELS ${SEGLENS_TEST_PREFIX}sanitized)
 endif()
 if(NOT SEGLENS_SANITIZE)
   add_library(io_faults MODULE cli/faults/io_faults.cpp)

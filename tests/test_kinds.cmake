@@ -15,8 +15,8 @@ set(SEGLENS_SLOW_TESTS
   ui.random_use ui.record_page ui.repair_actions ui.shell_screenshot ui.window_layout ui.zoom)
 
 # A slow test runs once: under the sanitizers, unless it is listed here. The sanitized build has no window, benchmark or
-# simulator. It cannot preload the library of cli.faults, and gives cli.random_repairs a few other seeds.
-set(SEGLENS_UNSANITIZED_TESTS ui.* bench.* simulator.* cli.faults cli.random_repairs)
+# simulator. The command line's sweeps take several times as long in it, so only `slow --full` runs them there too.
+set(SEGLENS_UNSANITIZED_TESTS ui.* bench.* simulator.* cli.* root.cli.*)
 
 # Each suite runs as an ordinary user. These functions give files away, mount or change their user, so they run again
 # as root, in the test root.AREA.NAME.
