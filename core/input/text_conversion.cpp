@@ -166,7 +166,7 @@ std::optional<TextConversion> conversionOfArchive(Bytes archive)
 std::size_t bannerBytes(Bytes file)
 {
     constexpr std::size_t kLongestBanner = 4'096;
-    const auto isBinary = [](char c) { return c >= '\0' && c < ' ' && c != '\t' && c != '\n' && c != '\r'; };
+    const auto isBinary = [](unsigned char c) { return c < ' ' && c != '\t' && c != '\n' && c != '\r'; };
     const std::string_view head = headText(file, kLongestBanner);
 
     // The banner ends with the last line feed before the first binary byte.

@@ -21,6 +21,7 @@
 
 #include <algorithm>
 
+#include "core/base/table_constant.h"
 #include "core/steps/identity_steps.h"
 #include "core/steps/room_steps.h"
 #include "core/steps/step_adjustments.h"
@@ -75,7 +76,7 @@ struct UnrepairedRule {
 constexpr UnrepairedRule::Effects kBarsLoss{.barsLoss = true};
 
 /// The catalogue's advice suits any deployment. The rules before it replace it where the case shows something better.
-constexpr StepRule kCaseRules[] = {
+CORE_TABLE StepRule kCaseRules[] = {
     // What can go from the disk depends on its files and on the other replicas. The list has its own ending.
     {"full disk", &If::isFullDisk, {give::makeRoom}, kFinal},
     // The incident goes with the repair of another, so it only shares those steps. The rule is final, because the
@@ -102,7 +103,7 @@ constexpr StepRule kCaseRules[] = {
 ///
 /// The rows are in three groups: incidents that need no command, obstacles to a command, and the repair. A new obstacle
 /// goes into the second group, before those that the user can only deal with after it.
-constexpr StepRule kFixRules[] = {
+CORE_TABLE StepRule kFixRules[] = {
     // These need no command, so no obstacle matters. A note is no problem, so the user is not asked to repair or check
     // it. Its finding may still have a repair, which the rehearsal would try without kBarsRepair. The others have no
     // repair to bar. Nobody may move the files of a running broker. A remedy that changes no file leaves the finding as

@@ -15,7 +15,7 @@ constexpr FixSpec kPrepareFirst{
 constexpr StepSpec kCheckAdoption{CORE_TEXT("core", "Check again to get the next steps."), "{check}"};
 constexpr StepSpec kStopNewCluster{CORE_TEXT("core", "Stop all brokers of the new cluster, or keep them stopped.")};
 
-constexpr std::initializer_list<FactSpec> kAdoptionFacts = {
+CORE_TABLE std::initializer_list<FactSpec> kAdoptionFacts = {
     {"partition", FactKind::Name, CORE_TEXT("core", "Partition")},
     {"partitions", FactKind::Count, CORE_TEXT("core", "Partitions affected")},
     {"epoch", FactKind::Number, CORE_TEXT("core", "Highest old leader epoch")},
@@ -37,12 +37,12 @@ constexpr std::initializer_list<FactSpec> kAdoptionFacts = {
     {"check", FactKind::Name}};
 
 /// They share their steps, which also resolve what the other checks say about files that were copied in.
-constexpr std::initializer_list<Explains> kOneAdoption = {
+CORE_TABLE std::initializer_list<Explains> kOneAdoption = {
     {Explains::SameLogDir,
      {Trait::ForeignTopicId, "adopt-topic adopt-producer-id adopt-retention adopt-leader-epoch kraft-metadata-reset "
                              "dir-stray startup-stray marker-present-but-dirty lepoch-mismatch-batches"}}};
 
-constexpr CheckRow kAdoptionRows[] = {
+CORE_TABLE CheckRow kAdoptionRows[] = {
     {.info = {"adopt-topic", Depth::Walk, CORE_TEXT("core", "Old partition is unknown to the new cluster"),
               CORE_TEXT("core", "A broker serves a partition only if its cluster has the topic under the same topic "
                                 "ID. Otherwise it renames the partition directory to -stray."),

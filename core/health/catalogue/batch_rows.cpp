@@ -21,7 +21,7 @@ constexpr const char* kBatchWrongOffsets =
 constexpr FixSpec kBatchNoRepair{
     .how = CORE_TEXT("core", "The stored batches cannot be repaired. Fix or upgrade the client that wrote them.")};
 
-constexpr CheckRow kBatchShapeRows[] = {
+CORE_TABLE CheckRow kBatchShapeRows[] = {
     {.info = {"batch-last-delta-invalid", Depth::Walk, CORE_TEXT("core", "Invalid last offset delta"),
               CORE_TEXT("core", "The last offset delta determines how many offsets a batch occupies. If it is negative "
                                 "or too small for the record count, different records share an offset."),
@@ -86,7 +86,7 @@ constexpr CheckRow kBatchShapeRows[] = {
                   "The first compaction after the delete horizon removes the tombstones or the transaction marker.")}},
 };
 
-constexpr CheckRow kRecordRows[] = {
+CORE_TABLE CheckRow kRecordRows[] = {
     {.info = {"batch-undecodable", Depth::Decode, CORE_TEXT("core", "Undecodable records"),
               CORE_TEXT("core",
                         "The CRC is valid, so the batch is stored as it was written, but its records cannot be "

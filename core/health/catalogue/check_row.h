@@ -6,6 +6,7 @@
 #include <initializer_list>
 #include <span>
 
+#include "core/base/table_constant.h"
 #include "core/health/catalogue/finding.h"
 
 namespace core {

@@ -16,7 +16,7 @@ constexpr FactSpec kClusterRate = {"rate", FactKind::Size};
 constexpr StepSpec kClusterVerify = {CORE_TEXT("core", "Verify that every partition has a leader and a full ISR."),
                                      "kafka-topics.sh --bootstrap-server HOST:PORT --describe --topic {topic}"};
 
-constexpr CheckRow kClusterRows[] = {
+CORE_TABLE CheckRow kClusterRows[] = {
     {.info = {"described-unavailable", Depth::Glance,
               CORE_TEXT("core", "Partition without a leader or enough replicas"),
               CORE_TEXT(
@@ -60,8 +60,8 @@ constexpr CheckRow kClusterRows[] = {
                                            "{minIsr}. In total, %n partitions have too few in-sync replicas."),
                        "{source} shows ISR [{isr}] for {partition}, but min.insync.replicas is {minIsr}."},
            .fix = fixByStart(
-               {.how = CORE_TEXT("core",
-                                 "Start broker {needed}, or check its server log to see why it is not catching up.")}),
+               {.how = CORE_TEXT(
+                    "core", "Start broker {needed}, or check its server log to see why it is not catching up.")}),
            .consequence = {CORE_TEXT("core", "Writes to {partition} with acks=all are rejected.")}},
           // Applied over "under-min-isr" if the ISR is incomplete, but large enough.
           {.variant = "under-replicated",

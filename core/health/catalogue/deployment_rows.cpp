@@ -7,7 +7,7 @@ namespace core {
 
 namespace {
 
-constexpr CheckRow kDeploymentRows[] = {
+CORE_TABLE CheckRow kDeploymentRows[] = {
     {.info = {"fs-nfs-leftover", Depth::Glance, CORE_TEXT("core", "Log directory on NFS"),
               CORE_TEXT("core", "NFS keeps a deleted file under a .nfs name while it is still open. Kafka deletes open "
                                 "files, and then cannot remove their directory."),

@@ -11,7 +11,7 @@ namespace {
 
 constexpr const char* kEvidenceSection = "health checks 13";
 
-constexpr std::initializer_list<FactSpec> kLoggedFacts = {
+CORE_TABLE std::initializer_list<FactSpec> kLoggedFacts = {
     {"message", FactKind::Name, CORE_TEXT("core", "Log message")},
     {"source", FactKind::Name, CORE_TEXT("core", "Log file")},
     {"line", FactKind::Number, CORE_TEXT("core", "Line")},
@@ -25,7 +25,7 @@ constexpr std::initializer_list<FactSpec> kLoggedFacts = {
     {"fix", FactKind::Words},
 };
 
-constexpr std::initializer_list<FactSpec> kSettingFacts = {
+CORE_TABLE std::initializer_list<FactSpec> kSettingFacts = {
     {"source", FactKind::Name},       {"topic", FactKind::Name},        {"name", FactKind::Name},
     {"value", FactKind::Name},        {"other", FactKind::Name},        {"otherValue", FactKind::Name},
     {"time", FactKind::Duration},     {"interval", FactKind::Duration}, {"bytes", FactKind::Size},
@@ -50,7 +50,7 @@ constexpr StepSpec kStartAndCheckStep =
     startingBroker({CORE_TEXT("core", "Start the broker, and check again with its new server log."),
                     "seglens check {inputs}", "", StepSpec::Recheck});
 
-constexpr CheckRow kEvidenceRows[] = {
+CORE_TABLE CheckRow kEvidenceRows[] = {
     {.info = {"logged-failure", Depth::Glance, CORE_TEXT("core", "The server log shows a failure"),
               CORE_TEXT("core", "In its last run, the broker failed, did not become ready or lost a log directory. The "
                                 "finding quotes the log line that shows why, along with the root cause."),

@@ -9,7 +9,7 @@ namespace {
 constexpr StepSpec kResumeChange{CORE_TEXT("core", "Complete the change as it was planned."),
                                  "seglens resume {journal}"};
 
-constexpr CheckRow kHistoryRows[] = {
+CORE_TABLE CheckRow kHistoryRows[] = {
     {.info = {"change-interrupted", Depth::Glance, CORE_TEXT("core", "A change by Seglens was interrupted"),
               CORE_TEXT("core", "Until you resume or undo the change, it remains applied to only some of the files or "
                                 "brokers. Seglens refuses other repairs on them."),

@@ -15,7 +15,7 @@ constexpr FixSpec kEpochRebuild{RepairVerb::LeaderEpochs, false, kEpochRebuildHo
 constexpr const char* kEpochDivergence =
     CORE_TEXT("core", "After a leader change, replicas can truncate to the wrong offset and diverge.");
 
-constexpr CheckRow kLeaderEpochRows[] = {
+CORE_TABLE CheckRow kLeaderEpochRows[] = {
     {.info = {"epoch-backwards", Depth::Walk, CORE_TEXT("core", "Out-of-order leader epochs"),
               CORE_TEXT("core",
                         "Leader epochs never decrease within a log. Here, records from an older leader follow those "

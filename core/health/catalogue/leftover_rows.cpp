@@ -27,7 +27,7 @@ constexpr Explains kOtherAccessFaults{
     Explains::SameLogDir,
     {.ids = "fs-unreadable fs-log-not-writable fs-index-not-writable fs-dir-not-writable lock-not-writable"}};
 
-constexpr CheckRow kLeftoverRows[] = {
+CORE_TABLE CheckRow kLeftoverRows[] = {
     {.info = {"tmp-deleted", Depth::Glance, CORE_TEXT("core", "Leftover .deleted files"),
               CORE_TEXT("core", "Retention, compaction and log recovery rename files to .deleted and remove them after "
                                 "file.delete.delay.ms. Startup removes any that remain."),

@@ -93,7 +93,7 @@ constexpr FindingText kDamageDumpOutput{
     .cause = CORE_TEXT("core", "The output was saved under the name of a segment. If these files are a copy, get the "
                                "segment itself from the broker.")};
 
-constexpr CheckRow kLogRows[] = {
+CORE_TABLE CheckRow kLogRows[] = {
     {.info = {"log-torn-tail", Depth::Walk, CORE_TEXT("core", "Incomplete last batch"),
               CORE_TEXT("core", "The last batch of a segment was only partly written. Log recovery truncates it. "
                                 "Without recovery it stays, and consumers cannot read past it."),
@@ -510,7 +510,7 @@ constexpr CheckRow kLogRows[] = {
                                              "seglens compare, and move the unneeded one out of the directory.")}}}},
 };
 
-constexpr CheckRow kReadingRows[] = {
+CORE_TABLE CheckRow kReadingRows[] = {
     {.info = {"file-changed-while-reading", Depth::Walk, CORE_TEXT("core", "File changed while it was read"),
               CORE_TEXT(
                   "core",

@@ -64,7 +64,7 @@ constexpr const char* kCheckVotersWithBrokers =
 constexpr const char* kCheckWithAllDisks = CORE_TEXT(
     "core", "Do not start {broker} yet. Check again, and add its server.properties and its other log directories.");
 
-constexpr CheckRow kMembershipRows[] = {
+CORE_TABLE CheckRow kMembershipRows[] = {
     {.info = {"cluster-id-wrong", Depth::Glance, CORE_TEXT("core", "Node has the wrong cluster ID"),
               CORE_TEXT("core", "All nodes of a cluster must have the same cluster.id in meta.properties. The cluster "
                                 "rejects a node that was formatted with another ID."),

@@ -37,7 +37,7 @@ constexpr const char* kIdxTrusted = CORE_TEXT("core", "Fetches use the index wit
 constexpr const char* kIdxReusesOffsets = CORE_TEXT(
     "core", "The log end offset is reset to {segment}, so the broker reuses this segment's offsets for new records.");
 
-constexpr CheckRow kOffsetIndexRows[] = {
+CORE_TABLE CheckRow kOffsetIndexRows[] = {
     {.info = {"idx-missing", Depth::Walk, CORE_TEXT("core", "Missing offset index"),
               CORE_TEXT(
                   "core",

@@ -46,7 +46,7 @@ constexpr FindingText kGapUnlessCompacted{
     .traits = Trait::Unsettled};
 constexpr FactSpec kGapWitness{"witness", FactKind::LogOffset};
 
-constexpr CheckRow kOffsetRows[] = {
+CORE_TABLE CheckRow kOffsetRows[] = {
     {.info = {"batch-offset-backwards", Depth::Walk, CORE_TEXT("core", "Out-of-order offsets"),
               CORE_TEXT("core", "Offsets in a log must increase. If they go backwards, two histories of the partition "
                                 "are mixed, and consumers read offsets twice or loop. If log recovery detects this at "

@@ -40,7 +40,7 @@ constexpr FindingText kTopicIdStray = {
     .inService = CORE_TEXT("core", "The broker renames the directory to -stray and no longer serves its records.")};
 constexpr FindingText kTopicIdFatal = {.variant = "fatal", .effect = BrokerEffect::WillNotStart};
 
-constexpr CheckRow kPartitionMetadataRows[] = {
+CORE_TABLE CheckRow kPartitionMetadataRows[] = {
     {.info = {"pmeta-missing", Depth::Glance, CORE_TEXT("core", "partition.metadata is missing"),
               CORE_TEXT("core", "This file holds the topic ID. Since Kafka 3.7.1, a KRaft broker renames a directory "
                                 "without it to -stray, and the replica starts empty."),

@@ -11,7 +11,7 @@ namespace {
 constexpr const char* kPredictionSection = "health checks 12";
 constexpr FactSpec kPredictedReason{"reason", FactKind::Words};
 
-constexpr CheckRow kPredictionRows[] = {
+CORE_TABLE CheckRow kPredictionRows[] = {
     {.info = {"startup-fails", Depth::Glance, CORE_TEXT("core", "Startup failure"),
               CORE_TEXT(
                   "core",

@@ -21,7 +21,7 @@ constexpr const char* kPidThirdParty = CORE_TEXT("core", "A third-party client o
 
 constexpr FindingText kPidRecovered = {.variant = "recovered", .effect = BrokerEffect::WillNotStart};
 
-constexpr CheckRow kProducerRows[] = {
+CORE_TABLE CheckRow kProducerRows[] = {
     {.info = {"pid-sequence-gap", Depth::Walk, CORE_TEXT("core", "Producer sequence gap"),
               CORE_TEXT("core", "A leader rejects batches with out-of-order sequence numbers. A gap in the log means "
                                 "that the leader had lost the producer's state, or that a batch is missing."),

@@ -164,7 +164,7 @@ constexpr const char* kCheckEmptyHost =
 
 constexpr Sentence kOneDiskEmpty{CORE_TEXT("core", "{folder} is empty, and one log directory of {broker} is missing.")};
 
-constexpr CheckRow kReplicaRows[] = {
+CORE_TABLE CheckRow kReplicaRows[] = {
     {.info = {"replica-incomplete", Depth::Walk, CORE_TEXT("core", "Replica lacks records"),
               CORE_TEXT("core", "Batches of this replica are corrupt or missing. Replication only appends, so it never "
                                 "repairs them, and the replica still counts as in sync."),

@@ -40,7 +40,7 @@ constexpr StepList kOwnDirectorySteps{
     {CORE_TEXT("core", "In log.dirs, append /{subdirectory} to the path of this log directory.")},
     {.command = "{check}", .kind = StepSpec::Check}};
 
-constexpr CheckRow kRootRows[] = {
+CORE_TABLE CheckRow kRootRows[] = {
     {.info = {"ck-malformed", Depth::Glance, CORE_TEXT("core", "Malformed checkpoint file"),
               CORE_TEXT("core", "A checkpoint file holds a version, an entry count and one entry per partition. Most "
                                 "parse errors take the log directory offline."),

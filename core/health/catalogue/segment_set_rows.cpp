@@ -14,7 +14,7 @@ constexpr Sentence kNotUploaded{
 constexpr Sentence kNeitherLocalNorRemote{CORE_TEXT(
     "core", "Offsets {firstMissing} to {lastMissing} of {dir} are neither on this replica nor in tiered storage.")};
 
-constexpr CheckRow kSegmentSetRows[] = {
+CORE_TABLE CheckRow kSegmentSetRows[] = {
     {.info = {"seg-first-missing", Depth::Glance, CORE_TEXT("core", "Log starts above offset 0"),
               CORE_TEXT("core",
                         "The first segment has a base offset above 0, which is normal once retention has deleted "

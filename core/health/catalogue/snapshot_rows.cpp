@@ -13,7 +13,7 @@ constexpr FactSpec kPsnapProducerId = {"producerId", FactKind::Number, CORE_TEXT
 constexpr FixSpec kPsnapRebuild = {RepairVerb::RebuildSnapshots, true,
                                    CORE_TEXT("core", "Rebuild the producer snapshot from the log.")};
 
-constexpr CheckRow kSnapshotRows[] = {
+CORE_TABLE CheckRow kSnapshotRows[] = {
     {.info = {"psnap-corrupt", Depth::Glance, CORE_TEXT("core", "Corrupt producer snapshot"),
               CORE_TEXT("core", "The broker cannot load producer state from a corrupt snapshot. It falls back to an "
                                 "older one and has to replay more of the log."),

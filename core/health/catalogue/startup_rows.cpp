@@ -45,7 +45,7 @@ constexpr const char* kOtherVotersFirst =
     CORE_TEXT("core", "Start the other voters first. Once they have elected a leader, start node {node}. If it still "
                       "exits with an IllegalStateException, start it again.");
 
-constexpr CheckRow kStartupRows[] = {
+CORE_TABLE CheckRow kStartupRows[] = {
     {.info = {"kraft-metadata-version", Depth::Glance, CORE_TEXT("core", "Unsupported metadata.version"),
               CORE_TEXT("core", "Each Kafka version supports a range of metadata.version levels. Once the level has "
                                 "been raised, older versions cannot run in the cluster."),

@@ -14,7 +14,7 @@ constexpr FactSpec kSymptomCommitted = {"committedOffset", FactKind::LogOffset, 
 constexpr FactSpec kSymptomOffset = {"offset", FactKind::LogOffset, CORE_TEXT("core", "Offset")};
 constexpr FactSpec kSymptomRecords = {"records", FactKind::Count};
 
-constexpr CheckRow kSymptomRows[] = {
+CORE_TABLE CheckRow kSymptomRows[] = {
     {.info = {"group-not-advancing", Depth::Walk, CORE_TEXT("core", "Group makes no progress"),
               CORE_TEXT("core", "The group's consumers are active and have records to read, but its committed offset "
                                 "stays the same. After each rebalance they start at that offset again."),

@@ -70,7 +70,7 @@ constexpr FindingText kTidxNoTimestamps = {
         "core",
         "Wrong time index: it ends at {entryTimestamp}, but no valid batch of segment {segment} has a timestamp.")}};
 
-constexpr CheckRow kTimeIndexRows[] = {
+CORE_TABLE CheckRow kTimeIndexRows[] = {
     {.info = {"tidx-missing", Depth::Walk, CORE_TEXT("core", "Missing time index"),
               CORE_TEXT(
                   "core",

@@ -30,7 +30,7 @@ constexpr FindingText kAgeExpiredUnlessCompacted{
     .inService = CORE_TEXT("core", "With retention.ms = {retention}, segment {segment} expired at {deletableFrom}. The "
                                    "next retention check deletes it, unless the topic's cleanup.policy is compact.")};
 
-constexpr CheckRow kTimestampRows[] = {
+CORE_TABLE CheckRow kTimestampRows[] = {
     {.info = {"ts-far-future", Depth::Walk, CORE_TEXT("core", "Timestamp in the future"),
               CORE_TEXT("core", "Time-based retention deletes the oldest segments first and stops at the first one "
                                 "that has not expired. A single future timestamp therefore keeps its segment and all "

@@ -54,7 +54,7 @@ constexpr FindingText kTopicDefaultRetention = {
     .cause = CORE_TEXT("core", "The topic sets no retention.ms, so the broker's setting applies. Seglens assumes "
                                "Kafka's default, but server.properties may set another value.")};
 
-constexpr CheckRow kTopicRows[] = {
+CORE_TABLE CheckRow kTopicRows[] = {
     {.info = {"group-offset-beyond-end", Depth::Walk, CORE_TEXT("core", "Committed offset beyond the log end"),
               CORE_TEXT("core", "The group's lag is negative. Its consumers reset their position or, once the log has "
                                 "grown past the offset, silently skip the records below it."),

@@ -22,7 +22,7 @@ constexpr FixSpec kXidxRebuild = {RepairVerb::RebuildTxnIndex, true,
 constexpr const char* kXidxTrusted = CORE_TEXT("core", "The broker uses the index to tell read_committed consumers "
                                                        "which records to skip, without comparing it with the log.");
 
-constexpr CheckRow kTxnIndexRows[] = {
+CORE_TABLE CheckRow kTxnIndexRows[] = {
     {.info = {"xidx-size-not-multiple", Depth::Glance, CORE_TEXT("core", "Incomplete transaction index"),
               CORE_TEXT("core", "Transaction index entries are 34 bytes long. An incomplete entry hides an aborted "
                                 "transaction from consumers and misaligns any entries appended after it."),
@@ -84,12 +84,12 @@ constexpr CheckRow kTxnIndexRows[] = {
                kXidxLastStableOffset,
                {"offsetBefore", FactKind::LogOffset},
                {"offsetAfter", FactKind::LogOffset}},
-     .text = {.message = {CORE_TEXT_N(
-                              "core",
-                              "Corrupt transaction index in segment {segment}: at entry {entry}, the last offsets go "
-                              "from {offsetBefore} to {offsetAfter} instead of increasing. %n entries are affected."),
-                          "Corrupt transaction index in segment {segment}: at entry {entry}, the last offsets go from "
-                          "{offsetBefore} to {offsetAfter} instead of increasing."},
+     .text = {.message =
+                  {CORE_TEXT_N("core",
+                               "Corrupt transaction index in segment {segment}: at entry {entry}, the last offsets go "
+                               "from {offsetBefore} to {offsetAfter} instead of increasing. %n entries are affected."),
+                   "Corrupt transaction index in segment {segment}: at entry {entry}, the last offsets go from "
+                   "{offsetBefore} to {offsetAfter} instead of increasing."},
               .cause = CORE_TEXT("core", "Interrupted log recovery, or disk corruption."),
               .effect = BrokerEffect::DoesNotNotice,
               .inService = kXidxTrusted,
@@ -99,16 +99,16 @@ constexpr CheckRow kTxnIndexRows[] = {
                                 "consumers can see aborted records."),
               kTxnIndexSection},
      .facts = {kXidxEntry, kXidxProducerId, kXidxFirstOffset, kXidxLastOffset, kXidxLastStableOffset},
-     .text = {.message = {CORE_TEXT_N(
-                              "core",
-                              "Corrupt transaction index in segment {segment}: entry {entry} starts at offset "
-                              "{firstOffset}, but ends at the lower offset {lastOffset}. %n entries are affected."),
-                          "Corrupt transaction index in segment {segment}: entry {entry} starts at offset "
-                          "{firstOffset}, but ends at the lower offset {lastOffset}."},
-              .cause = CORE_TEXT("core", "Disk corruption."),
-              .effect = BrokerEffect::DoesNotNotice,
-              .inService = kXidxTrusted,
-              .fix = kXidxRebuild}},
+     .text =
+         {.message = {CORE_TEXT_N("core",
+                                  "Corrupt transaction index in segment {segment}: entry {entry} starts at offset "
+                                  "{firstOffset}, but ends at the lower offset {lastOffset}. %n entries are affected."),
+                      "Corrupt transaction index in segment {segment}: entry {entry} starts at offset "
+                      "{firstOffset}, but ends at the lower offset {lastOffset}."},
+          .cause = CORE_TEXT("core", "Disk corruption."),
+          .effect = BrokerEffect::DoesNotNotice,
+          .inService = kXidxTrusted,
+          .fix = kXidxRebuild}},
     {.info = {"xidx-no-marker", Depth::Walk, CORE_TEXT("core", "Transaction index does not match the log"),
               CORE_TEXT("core", "read_committed consumers skip the records that the transaction index lists as "
                                 "aborted. A wrong entry can make them skip committed records."),

@@ -38,7 +38,7 @@ bool tookMinutes(const LogValues& values)
     return values.numbers.at(Quantity::DurationMs) >= kTwoMinutesMs;
 }
 
-constexpr LogMessage kBrokerMessages[] = {
+CORE_TABLE LogMessage kBrokerMessages[] = {
     // --- Joining the cluster ---
 
     {.id = "broker-id-in-use",

@@ -30,7 +30,7 @@ namespace core {
 
 namespace {
 
-constexpr LogMessage kClientMessages[] = {
+CORE_TABLE LogMessage kClientMessages[] = {
     {.id = "undecodable-for-consumer",
      .patterns = {"Error deserializing key/value for partition {dir} at offset {offset}",
                   "RecordDeserializationException", "Unknown magic byte!",

@@ -32,7 +32,7 @@ constexpr const char* kFixLostLogDir =
 } // namespace
 
 // Concluded in run_failures.cpp.
-constexpr LogMessage kKilledInRecovery = {
+CORE_TABLE LogMessage kKilledInRecovery = {
     .id = "killed-in-recovery",
     .versions = "0.8+",
     .title = CORE_TEXT("core", "Kafka is killed or stopped before log recovery can finish"),
@@ -45,7 +45,7 @@ constexpr LogMessage kKilledInRecovery = {
     .impact = Impact::Problem};
 
 // Concluded in run_failures.cpp. The patterns are for lines that say so outright.
-constexpr LogMessage kKilledInStartup = {
+CORE_TABLE LogMessage kKilledInStartup = {
     .id = "killed-in-startup",
     .patterns = {"Kafka server is still starting up, cannot shut down", "failed startup probe", "failed liveness probe",
                  "start operation timed out"},
@@ -60,7 +60,7 @@ constexpr LogMessage kKilledInStartup = {
     .impact = Impact::Wrapper};
 
 // Concluded in restarts.cpp.
-constexpr LogMessage kKilledWhileRunning = {
+CORE_TABLE LogMessage kKilledWhileRunning = {
     .id = "killed-while-running",
     .versions = "0.8+",
     .title = CORE_TEXT("core", "The broker was killed without a clean shutdown"),
@@ -74,7 +74,7 @@ constexpr LogMessage kKilledWhileRunning = {
     .impact = Impact::Problem};
 
 // Concluded in restarts.cpp.
-constexpr LogMessage kShutdownWithoutZooKeeper = {
+CORE_TABLE LogMessage kShutdownWithoutZooKeeper = {
     .id = "shutdown-without-zookeeper",
     .versions = "0.8–3.9",
     .title = CORE_TEXT("core", "The shutdown hung because ZooKeeper could not be reached"),
@@ -86,7 +86,7 @@ constexpr LogMessage kShutdownWithoutZooKeeper = {
     .impact = Impact::Problem};
 
 // Concluded in restarts.cpp.
-constexpr LogMessage kStoppedRepeatedly = {
+CORE_TABLE LogMessage kStoppedRepeatedly = {
     .id = "stopped-repeatedly",
     .versions = "0.8+",
     .title = CORE_TEXT("core", "The broker is repeatedly stopped from outside"),
@@ -97,16 +97,16 @@ constexpr LogMessage kStoppedRepeatedly = {
     .impact = Impact::Problem};
 
 // Concluded in restarts.cpp.
-constexpr LogMessage kStillRecovering = {.id = "still-recovering",
-                                         .versions = "0.8+",
-                                         .title = CORE_TEXT("core", "The broker is still loading its logs"),
-                                         .meaning = kSlowRecovery,
-                                         .fix = kFixRecovery,
-                                         .impact = Impact::Problem};
+CORE_TABLE LogMessage kStillRecovering = {.id = "still-recovering",
+                                          .versions = "0.8+",
+                                          .title = CORE_TEXT("core", "The broker is still loading its logs"),
+                                          .meaning = kSlowRecovery,
+                                          .fix = kFixRecovery,
+                                          .impact = Impact::Problem};
 
 // Concluded in lost_logs.cpp, or in empty_start.cpp if the log names no partition that was lost.
 // An earlier run had partitions, and a later one loaded none, so the loss is certain.
-constexpr LogMessage kRestartedEmpty = {
+CORE_TABLE LogMessage kRestartedEmpty = {
     .id = "restarted-empty",
     .versions = "0.8+",
     .title = CORE_TEXT("core", "The broker restarted with an empty log directory"),
@@ -117,7 +117,7 @@ constexpr LogMessage kRestartedEmpty = {
     .detail = endOfLostLog};
 
 // Concluded in lost_logs.cpp.
-constexpr LogMessage kCreatedAnew = {
+CORE_TABLE LogMessage kCreatedAnew = {
     .id = "created-anew",
     .versions = "0.8+",
     .title = CORE_TEXT("core", "A partition's directory vanished while the broker was stopped"),
@@ -130,7 +130,7 @@ constexpr LogMessage kCreatedAnew = {
 
 // Concluded in empty_start.cpp.
 // The broker loaded nothing, and at once created partitions of existing topics. No earlier run proves a loss.
-constexpr LogMessage kCreatedAtStart = {
+CORE_TABLE LogMessage kCreatedAtStart = {
     .id = "created-at-start",
     .versions = "0.8+",
     .findings = {.ids = "setting-log-dir"},
@@ -146,7 +146,7 @@ constexpr LogMessage kCreatedAtStart = {
 
 // Concluded in empty_start.cpp.
 // The broker had to create its log directory and has no partitions, as is also true of a new broker.
-constexpr LogMessage kStartedEmpty = {
+CORE_TABLE LogMessage kStartedEmpty = {
     .id = "started-empty",
     .versions = "0.8+",
     .findings = {.ids = "setting-log-dir"},
@@ -158,7 +158,7 @@ constexpr LogMessage kStartedEmpty = {
     .impact = Impact::Note};
 
 // Concluded in empty_start.cpp.
-constexpr LogMessage kNewBrokerId = {
+CORE_TABLE LogMessage kNewBrokerId = {
     .id = "broker-id-generated",
     .versions = "0.9–3.9",
     .title = CORE_TEXT("core", "The broker came back under a new ID, without its partitions"),
@@ -174,7 +174,7 @@ constexpr LogMessage kNewBrokerId = {
     .impact = Impact::Unavailable};
 
 // Concluded in run_failures.cpp.
-constexpr LogMessage kVotersMissing = {
+CORE_TABLE LogMessage kVotersMissing = {
     .id = "voters-missing",
     .versions = "3.9+ (KRaft)",
     .findings = {.ids = "quorum-voters-missing"},
@@ -188,7 +188,7 @@ constexpr LogMessage kVotersMissing = {
     .impact = Impact::Problem};
 
 // Concluded in empty_start.cpp.
-constexpr LogMessage kMetadataLost = {
+CORE_TABLE LogMessage kMetadataLost = {
     .id = "metadata-lost",
     .versions = "0.8+",
     .findings = {.ids = "kraft-metadata-reset"},
@@ -204,7 +204,7 @@ constexpr LogMessage kMetadataLost = {
     .impact = Impact::Loss};
 
 // Concluded in message_in_context.cpp.
-constexpr LogMessage kDeletedForZeroTime = {
+CORE_TABLE LogMessage kDeletedForZeroTime = {
     .id = "deleted-for-zero-time",
     .versions = "2.4+",
     .title = CORE_TEXT("core", "Retention deleted new records, because a time index ended in zeros"),
@@ -219,7 +219,7 @@ constexpr LogMessage kDeletedForZeroTime = {
     .impact = Impact::Loss};
 
 // Concluded from the data files, in core/health/files_on_log.cpp.
-constexpr LogMessage kChangedOnTheWay = {
+CORE_TABLE LogMessage kChangedOnTheWay = {
     .id = "changed-on-the-way",
     .versions = "0.8+",
     .file = ".log",
@@ -233,7 +233,7 @@ constexpr LogMessage kChangedOnTheWay = {
     .impact = Impact::Reads};
 
 // Concluded in run_failures.cpp. The patterns are for lines that only report the end of the process.
-constexpr LogMessage kCauseMissing = {
+CORE_TABLE LogMessage kCauseMissing = {
     .id = "cause-missing",
     .patterns = {"kafka.service: Main process exited, code=exited, status=1/",
                  "kafka.service: main process exited, code=exited, status=1/", "kafka entered FATAL state",
@@ -246,7 +246,7 @@ constexpr LogMessage kCauseMissing = {
     .impact = Impact::Wrapper};
 
 // MatchCounter counts each error that matches no row under this message.
-constexpr LogMessage kUnknownError = {
+CORE_TABLE LogMessage kUnknownError = {
     .id = "unknown-error",
     .versions = "0.8+",
     .title = CORE_TEXT("core", "Seglens does not know this error"),

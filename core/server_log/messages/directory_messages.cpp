@@ -31,7 +31,7 @@ namespace core {
 
 namespace {
 
-constexpr LogMessage kDirectoryMessages[] = {
+CORE_TABLE LogMessage kDirectoryMessages[] = {
     // --- The file system and the limits of the process ---
 
     // This row must come before disk-full, which matches the same words.

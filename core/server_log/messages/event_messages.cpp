@@ -11,7 +11,7 @@ namespace core {
 
 namespace {
 
-constexpr EventRow kEventRows[] = {
+CORE_TABLE EventRow kEventRows[] = {
     // Failures come first, so that they win over anything else in their line.
     // "writable] FAILED" here and "===> Launching" below are from the start script of Confluent's Docker image.
     // LogDirFailureChannel is the logger that reports a failed log directory.

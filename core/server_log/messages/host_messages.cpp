@@ -25,7 +25,7 @@ namespace core {
 
 namespace {
 
-constexpr LogMessage kHostMessages[] = {
+CORE_TABLE LogMessage kHostMessages[] = {
     // --- Disks and files ---
 
     // "/0000" is the start of a segment's name. Only the exception is known, so this is a Fallback like file-missing,

@@ -28,7 +28,7 @@ namespace core {
 
 namespace {
 
-constexpr LogMessage kLaunchMessages[] = {
+CORE_TABLE LogMessage kLaunchMessages[] = {
     // --- The JVM, start scripts, signals and container images ---
 
     {.id = "host-out-of-memory",

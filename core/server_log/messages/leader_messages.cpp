@@ -62,7 +62,7 @@ Text recordsAheadOfLeader(const LogValues& values)
                     {arg::offset(*leaderEnd), arg::offset(*followerEnd - 1), arg::count(*followerEnd - *leaderEnd)});
 }
 
-constexpr LogMessage kLeaderMessages[] = {
+CORE_TABLE LogMessage kLeaderMessages[] = {
     {.id = "truncation-refused",
      .patterns = {"log truncation is not allowed for partition {dir}, *latest offset {n:leaderEnd} is less than "
                   "*latest offset {n:followerEnd}",

@@ -1,6 +1,7 @@
 #pragma once
 // The tables of log messages, and the texts that their rows share.
 
+#include "core/base/table_constant.h"
 #include "core/server_log/messages/log_messages.h"
 #include "core/server_log/messages/run_event.h"
 

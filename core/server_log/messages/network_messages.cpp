@@ -53,7 +53,7 @@ bool isPlausibleSize(const LogValues& values)
     return size > 0 && size < kSmallestMisread;
 }
 
-constexpr LogMessage kNetworkMessages[] = {
+CORE_TABLE LogMessage kNetworkMessages[] = {
     // --- Host names, authentication and authorization ---
 
     // For its own host, Java repeats the name: "UnknownHostException: kafka-1: kafka-1: Name or service not known".

@@ -87,7 +87,7 @@ Text ageOnArrival(const LogValues& values)
                      arg::time(values.numbers.at(Quantity::LargestTimestamp))});
 }
 
-constexpr LogMessage kRetentionMessages[] = {
+CORE_TABLE LogMessage kRetentionMessages[] = {
     // --- What keeps retention, log compaction or a deletion from working ---
 
     {.id = "future-timestamp",
@@ -366,7 +366,7 @@ constexpr LogMessage kRetentionMessages[] = {
 // Nothing depends on whether a message without patterns is a constant or a row, such as topic-came-back. A row is less
 // work to add: logMessage() finds it by its id, whereas a constant must also be declared in message_rows.h and listed
 // in joinTables().
-constexpr LogMessage kDeletedWhenNew = {
+CORE_TABLE LogMessage kDeletedWhenNew = {
     .id = "deleted-when-new",
     .versions = "1.0+",
     .title = CORE_TEXT(

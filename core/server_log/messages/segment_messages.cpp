@@ -65,7 +65,7 @@ Text removedBelowHighWatermark(const LogValues& values)
 constexpr const char* kIndexWasRebuilt =
     CORE_TEXT("core", "The broker rebuilt the index from the records at startup. Do not delete index files.");
 
-constexpr LogMessage kSegmentMessages[] = {
+CORE_TABLE LogMessage kSegmentMessages[] = {
     // --- Indexes ---
 
     {.id = "corrupt-offset-index",

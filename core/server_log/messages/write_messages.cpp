@@ -36,7 +36,7 @@ Text requiredReplicas(const LogValues& values)
                             values.numbers.find(Quantity::MinIsr));
 }
 
-constexpr LogMessage kWriteMessages[] = {
+CORE_TABLE LogMessage kWriteMessages[] = {
     {.id = "not-enough-replicas",
      .patterns = {"is insufficient to satisfy the min.isr requirement of {n:minIsr}",
                   "Number of insync replicas for partition *below required minimum", "NotEnoughReplicas",
