@@ -27,7 +27,7 @@ set(SEGLENS_ROOT_TESTS
   "cli.origin_steps filesAreNotGivenBackToRoot"
   "cli.owners everyDeploymentGetsTheSameRepair aSegmentThatRootWroteIsFoundAndReturned
     aStickyDirectoryIsRefusedBeforeAnyChange aPodUndoesARenameOfAFileWhoseTimeItCannotRestore
-    aRepairThatCouldLockTheOwnerOutIsRefused"
+    aRepairThatCouldLockTheOwnerOutIsRefused aDirectoryRestoredWhereAllMayWriteIsOnlyTheBrokers"
   "cli.process aForbiddenFileIsNoProblemOfTheData"
   "cli.refusals aMountThatIsReadOnly aFileSystemInUserSpace theResultOfAForeignFileSystemGoesElsewhere
     noRoomForTheBackup noRoomForTheNewFiles aFileThatNobodyMayChange aDirectoryThatNobodyMayChange
@@ -41,7 +41,8 @@ set(SEGLENS_ROOT_TESTS
   "core.recovery_executor ownerModeAndTimeStay aReadOnlyPlace"
   "core.recovery_kills 'everyRepairSurvivesKillsAndFailures:repair by permissions'"
   "core.recovery_random rounds"
-  "core.repair_kinds filesOfAnotherUser aDirectoryOfAnotherUser theLockOfAnotherUser whoRunsTheBrokerIsNotGuessed")
+  "core.repair_kinds filesOfAnotherUser aDirectoryOfAnotherUser theLockOfAnotherUser whoRunsTheBrokerIsNotGuessed"
+  "ui.damage aRebuildThatChangesTheOwnerShowsItsPlanFirst")
 
 set(SEGLENS_ORDINARY_USER ${CMAKE_CURRENT_LIST_DIR}/ordinary_user ${PROJECT_BINARY_DIR})
 add_test(NAME ${SEGLENS_TEST_PREFIX}user.prepare COMMAND ${SEGLENS_ORDINARY_USER} prepare)

@@ -3,6 +3,7 @@
 #include <set>
 
 #include "core/base/escape.h"
+#include "core/base/kafka_names.h"
 #include "core/change/change_check.h"
 #include "core/format/file_name.h"
 
@@ -11,7 +12,27 @@ namespace core {
 namespace {
 
 constexpr std::uint32_t kDirMode = 0755;
-constexpr std::uint32_t kSharingBits = 02022; // setgid, and write permission for the group and others
+constexpr std::uint32_t kSetGroupId = 02000;
+constexpr std::uint32_t kWriteByGroup = 020;
+constexpr std::uint32_t kWriteByAll = 02;
+
+/// What something new in the log directory takes after: normally that directory. But if everyone may write to it, its
+/// owner says nothing about the broker, so one of the broker's own files is used. Without one, all keep access.
+Result<FileAttributes> modelInLogDir(const std::string& root)
+{
+    Result<FileAttributes> logDir = readAttributes(root);
+    if (!logDir || (logDir.value().mode & kWriteByAll) == 0) {
+        return logDir;
+    }
+    for (const char* const name : {kRecoveryPointFile, kMetaPropertiesFile}) {
+        if (const Result<FileAttributes> file = readAttributes(joinPath(root, name)); file && file.value().uid != 0) {
+            FileAttributes model = file.value();
+            model.mode |= logDir.value().mode & kSetGroupId;
+            return model;
+        }
+    }
+    return logDir;
+}
 
 class Describing {
 public:
@@ -138,12 +159,11 @@ private:
 
     Status newDirAttributes(JournalStep& out) const
     {
-        const Result<FileAttributes> root = readAttributes(root_);
-        if (!root) {
-            return root.error();
+        const Result<FileAttributes> attributes = attributesOfNewDir(root_);
+        if (!attributes) {
+            return attributes.error();
         }
-        // A broker that does not own its log directory writes to it through these bits.
-        out.attributes = {kDirMode | (root.value().mode & kSharingBits), root.value().uid, root.value().gid, 0, 0};
+        out.attributes = attributes.value();
         return Done{};
     }
 
@@ -239,6 +259,17 @@ FileAttributes attributesAfter(const PlanStep& step, const FileAttributes& befor
     return after;
 }
 
+Result<FileAttributes> attributesOfNewDir(const std::string& root)
+{
+    const Result<FileAttributes> model = modelInLogDir(root);
+    if (!model) {
+        return model.error();
+    }
+    // A broker that does not own its log directory writes to it through these bits.
+    const std::uint32_t sharing = model.value().mode & (kSetGroupId | kWriteByGroup | kWriteByAll);
+    return FileAttributes{kDirMode | sharing, model.value().uid, model.value().gid, 0, 0};
+}
+
 Result<NewAttributes> attributesOfNew(const PlanStep& step, const std::string& root)
 {
     if (step.before.exists) {
@@ -254,8 +285,9 @@ Result<NewAttributes> attributesOfNew(const PlanStep& step, const std::string& r
         made.attributes.extended = accessAttributesOf(log.value().extended.value_or(ExtendedAttributes()));
     } else {
         Result<FileAttributes> parent = readAttributes(dir);
-        if (!parent) { // it is new too
-            parent = readAttributes(root);
+        const bool isInNewDir = !parent;
+        if (isInNewDir || step.dir.empty()) {
+            parent = modelInLogDir(root);
         }
         if (!parent) {
             return parent.error();

@@ -25,4 +25,7 @@ struct NewAttributes {
 };
 Result<NewAttributes> attributesOfNew(const PlanStep& step, const std::string& root);
 
+/// What a MakeDir step gives to a partition directory in the log directory `root`.
+Result<FileAttributes> attributesOfNewDir(const std::string& root);
+
 } // namespace core

@@ -25,7 +25,7 @@ constexpr std::uint32_t kPrivateDir = 0700;
 
 std::string hashOfPath(const std::string& path)
 {
-    return fmt::format("{:08x}", crc32c({reinterpret_cast<const std::byte*>(path.data()), path.size()}));
+    return fmt::format("{:08x}", crc32c(std::as_bytes(std::span(path))));
 }
 
 std::string timeName(std::int64_t ms)

@@ -21,7 +21,7 @@ constexpr int kVersionWithoutPositions = 2; // which earlier programs can still 
 
 Bytes viewAsBytes(std::string_view text)
 {
-    return {reinterpret_cast<const std::byte*>(text.data()), text.size()};
+    return std::as_bytes(std::span(text));
 }
 
 std::string hex(std::uint32_t value)

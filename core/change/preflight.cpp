@@ -197,57 +197,38 @@ std::optional<PreflightLine> whyNotWritable(const RepairPlan& plan, const PlanSt
     return std::nullopt;
 }
 
-/// The owner and mode of the file that a step or its undo writes. Nothing if neither writes one.
-std::optional<FileAttributes> attributesToKeep(const RepairPlan& plan, const PlanStep& step)
+/// The owner and mode of what a step or its undo writes. Nothing if neither writes anything. Unreadable
+/// attributes are skipped, because the executor fails on them before its first step.
+std::optional<FileAttributes> attributesWrittenBy(const PlanStep& step, const std::string& root)
 {
-    const bool writes = step.kind == StepKind::Write || step.kind == StepKind::Unlink ||
-                        step.kind == StepKind::Truncate || step.kind == StepKind::Extend;
-    if (!writes) {
+    switch (step.kind) {
+    case StepKind::MakeDir: {
+        const Result<FileAttributes> dir = attributesOfNewDir(root);
+        return dir ? std::optional(dir.value()) : std::nullopt;
+    }
+    case StepKind::Write:
+    case StepKind::Unlink:
+    case StepKind::Truncate:
+    case StepKind::Extend: {
+        const Result<NewAttributes> file = attributesOfNew(step, root);
+        return file ? std::optional(file.value().attributes) : std::nullopt;
+    }
+    default:
         return std::nullopt;
     }
-    const Result<NewAttributes> wanted = attributesOfNew(step, plan.rootPath);
-    if (!wanted) {
-        return std::nullopt; // checkFiles() tells of one that has gone
-    }
+}
 
-    // A new file may take after a directory whose ACL is what lets the broker in.
-    FileAttributes attributes = wanted.value().attributes;
+/// The same, with the ACL of the directory that something new takes after. It may be what lets the broker in.
+std::optional<FileAttributes> attributesToKeep(const RepairPlan& plan, const PlanStep& step)
+{
+    std::optional<FileAttributes> attributes = attributesWrittenBy(step, plan.rootPath);
     for (const std::string& dir : {joinPath(plan.rootPath, step.dir), plan.rootPath}) {
-        if (!attributes.extended) {
+        if (attributes && !attributes->extended) {
             const Result<FileAttributes> ofDir = readAttributes(dir);
-            attributes.extended = ofDir ? ofDir.value().extended : std::nullopt;
+            attributes->extended = ofDir ? ofDir.value().extended : std::nullopt;
         }
     }
     return attributes;
-}
-
-/// A refusal if the broker could lose access to a file, or a caveat if it will have it only through the group.
-std::optional<PreflightLine> checkOwners(const RepairPlan& plan)
-{
-    if (sys::userId() == 0) {
-        return std::nullopt;
-    }
-
-    std::optional<PreflightLine> caveat;
-    for (const PlanStep& step : plan.steps) {
-        const std::optional<FileAttributes> wanted = attributesToKeep(plan, step);
-        if (!wanted) {
-            continue;
-        }
-        const auto id = [](std::uint32_t number) { return arg::name(std::to_string(number)); };
-        const std::optional<FileAttributes> possible = withPossibleOwner(*wanted);
-        if (!possible) {
-            const TextArg path = arg::path(joinPath(plan.rootPath, step.path()));
-            return PreflightLine{false, {kNotKeptOwner, {path, id(wanted->uid), id(wanted->gid)}}};
-        }
-        constexpr std::uint32_t kOthersWrite = 02;
-        const bool getsNewOwner = step.kind == StepKind::Write && !step.only && possible->uid != wanted->uid;
-        if (getsNewOwner && (wanted->mode & kOthersWrite) == 0) {
-            const Text text{kSharedByGroup, {id(possible->gid), id(possible->uid), id(wanted->uid)}};
-            caveat = PreflightLine{.ok = true, .text = text, .unverified = true};
-        }
-    }
-    return caveat;
 }
 
 /// Where new contents would stand for a while, and something does already: the first such place. The names are those of
@@ -415,6 +396,35 @@ PreflightLine checkPlaces(const RepairPlan& plan)
         }
     }
     return {true, {kPlain}};
+}
+
+std::optional<PreflightLine> checkOwners(const RepairPlan& plan)
+{
+    if (sys::userId() == 0) {
+        return std::nullopt;
+    }
+
+    std::optional<PreflightLine> caveat;
+    for (const PlanStep& step : plan.steps) {
+        const std::optional<FileAttributes> wanted = attributesToKeep(plan, step);
+        if (!wanted) {
+            continue;
+        }
+        const auto id = [](std::uint32_t number) { return arg::name(std::to_string(number)); };
+        const std::optional<FileAttributes> possible = withPossibleOwner(*wanted);
+        if (!possible) {
+            const TextArg path = arg::path(joinPath(plan.rootPath, step.path()));
+            return PreflightLine{false, {kNotKeptOwner, {path, id(wanted->uid), id(wanted->gid)}}};
+        }
+
+        constexpr std::uint32_t kOthersWrite = 02;
+        const bool creates = step.kind == StepKind::MakeDir || (step.kind == StepKind::Write && !step.only);
+        if (creates && possible->uid != wanted->uid && (wanted->mode & kOthersWrite) == 0) {
+            const Text text{kSharedByGroup, {id(possible->gid), id(possible->uid), id(wanted->uid)}};
+            caveat = PreflightLine{.ok = true, .text = text, .unverified = true};
+        }
+    }
+    return caveat;
 }
 
 PreflightLine checkWritable(const RepairPlan& plan)

@@ -12,6 +12,9 @@ PreflightLine checkFiles(const RepairPlan& plan);
 /// Plain files on one file system that renames atomically.
 PreflightLine checkPlaces(const RepairPlan& plan);
 PreflightLine checkWritable(const RepairPlan& plan);
+/// A part of checkWritable(): a refusal if the broker could lose access to a file, or a caveat if it will have access
+/// only through the group.
+std::optional<PreflightLine> checkOwners(const RepairPlan& plan);
 /// No earlier change there waits to be ended or taken back: another on top of it would bar both.
 PreflightLine checkInterrupted(const RepairPlan& plan, const std::string& backupRoot);
 /// The backup lies outside of what is repaired, and has room.

@@ -138,7 +138,7 @@ Status takeStepsInCopy(const RepairPlan& plan, const std::string& original, cons
         const std::string path = joinPath(journal.rootPath, step.basePath);
         if (step.kind == StepKind::MakeDir || (step.before.exists && step.kind != StepKind::RenameDir)) {
             Result<FileAttributes> attributes =
-                readAttributes(step.kind == StepKind::MakeDir ? journal.rootPath : path);
+                step.kind == StepKind::MakeDir ? attributesOfNewDir(journal.rootPath) : readAttributes(path);
             if (!attributes) {
                 return attributes.error();
             }

@@ -209,6 +209,22 @@ private Q_SLOTS:
         QCOMPARE(outputOf("find case ! -uid 54321"), "");
     }
 
+    void aDirectoryRestoredWhereAllMayWriteIsOnlyTheBrokers()
+    {
+        if (::geteuid() != 0) {
+            QSKIP("only root can give files away");
+        }
+        const test::StepBench bench;
+        copyCase(test::fixture("account/leader-dir-deleted"), "chown -R 54321:54321 .");
+        const std::string logDirs = "$(find case -name meta.properties -printf '%h ')";
+        outputOf(fmt::format("chown 0:0 {0} && chmod 1777 {0}", logDirs));
+        const std::string dirsBefore = outputOf("find case -type d | sort");
+
+        outputOf(seglens(kAsRoot, "repair case --accept-loss --yes"));
+        QVERIFY(outputOf("find case -type d | sort") != dirsBefore);
+        QCOMPARE(outputOf("find " + logDirs + " -mindepth 1 ! -name .lock '(' ! -uid 54321 -o -perm /022 ')'"), "");
+    }
+
     void aStickyDirectoryIsRefusedBeforeAnyChange()
     {
         if (::geteuid() != 0) {

@@ -3,6 +3,10 @@
 #include <QFileDialog>
 #include <QLabel>
 #include <QMenu>
+#include <QProcess>
+#include <QScopeGuard>
+
+#include <unistd.h>
 
 #include "tests/support/checked.h"
 #include "tests/support/walked.h"
@@ -288,6 +292,31 @@ private Q_SLOTS:
             QTRY_VERIFY(changed->text().contains(u"was undone") && shown.isReady());
             QCOMPARE(test::filesIn(copy.logDir()), before);
         }
+    }
+
+    void aRebuildThatChangesTheOwnerShowsItsPlanFirst()
+    {
+        if (::geteuid() != 0) {
+            QSKIP("only root can give files away");
+        }
+        const test::PartitionCopy copy;
+        copy.appendZeros(test::kTimeIndex, 120);
+        const QString shareByGroup = uR"(chown -R 54321:0 "$0" && chmod -R g=u,o= "$0")"_s;
+        QCOMPARE(QProcess::execute(u"sh"_s, {u"-c"_s, shareByGroup, copy.temporary.path()}), 0);
+        const test::Files before = test::filesIn(copy.logDir());
+        QCOMPARE(::seteuid(54322), 0);
+        const auto backToRoot = qScopeGuard([] { QCOMPARE(::seteuid(0), 0); });
+
+        const ShownWindow shown(copy.dir, copy.backups());
+        QTRY_VERIFY(shown.isReady());
+        clickButton(*shown.view<ui::HealthView>("health"), u"health.rebuild"_s);
+        QTRY_COMPARE(shown.workspace().page(), u"plan"_s);
+
+        const auto namesGroup = [](const QWidget* label) {
+            return label->isVisible() && label->accessibleName().contains(u"The broker must be in group 0");
+        };
+        QTRY_VERIFY(std::ranges::any_of(shown.window->findChildren<QWidget*>(), namesGroup));
+        QCOMPARE(test::filesIn(copy.logDir()), before);
     }
 };
 

@@ -11,6 +11,7 @@
 #include <algorithm>
 
 #include "core/base/kafka_names.h"
+#include "core/change/preflight.h"
 #include "ui/document/change_work.h"
 #include "ui/document/document.h"
 #include "ui/document/shown_account.h"
@@ -22,7 +23,12 @@ namespace ui {
 
 namespace {
 
-core::Result<ExecutedRepair> planAndExecute(const PlanSource& source, const RepairRequest& request,
+struct RebuildAttempt {
+    ExecutedRepair done = {};
+    bool needsConsent = false; // nothing was done, because the user has to see the plan first
+};
+
+core::Result<RebuildAttempt> planAndExecute(const PlanSource& source, const RepairRequest& request,
                                             const core::RunContext& context)
 {
     const core::Result<PlannedRepair> planned = makePlan(source, request, context);
@@ -40,7 +46,12 @@ core::Result<ExecutedRepair> planAndExecute(const PlanSource& source, const Repa
         return core::makeError(core::Errc::Refused,
                                CORE_TEXT("core", "a rebuild alone does not fix this; see the plan"));
     }
-    return carryOut(planned.value(), source.backupRoot, context);
+
+    // Only the user knows whether the broker can use files that get another owner.
+    if (const auto owners = core::checkOwners(plan); owners && owners->unverified) {
+        return RebuildAttempt{.needsConsent = true};
+    }
+    return RebuildAttempt{.done = carryOut(planned.value(), source.backupRoot, context)};
 }
 
 /// An entry about an offset without a readable record may be the only proof that the log has lost it.
@@ -141,13 +152,17 @@ void QuickRebuild::start(std::set<std::string> ids)
 
     path_ = pathOnDisk(document);
     const RepairRequest request{.verb = RepairRequest::Verb::Findings, .ids = std::move(ids), .lossless = true};
-    document.run<ExecutedRepair>(
+    document.run<RebuildAttempt>(
         &document, {QStringLiteral("write.rebuild"), JobSlot::Writing}, tr("Rebuilding indexes"),
         std::bind_front(planAndExecute, planSourceOf(document, backupRootOf(context_.preferences)), request),
-        [&document, self = QPointer<QuickRebuild>(this)](const core::Result<ExecutedRepair>& result) {
-            const ExecutedRepair done = result ? result.value() : ExecutedRepair{{}, {}, result.error()};
+        [&document, request, self = QPointer<QuickRebuild>(this)](const core::Result<RebuildAttempt>& result) {
+            const ExecutedRepair done = result ? result.value().done : ExecutedRepair{{}, {}, result.error()};
             // The job belongs to the document, so the page may be gone or show another partition.
-            if (self != nullptr && self->path_ == pathOnDisk(document)) {
+            const bool isShown = self != nullptr && self->path_ == pathOnDisk(document);
+            if (isShown && result && result.value().needsConsent) {
+                self->forget();
+                self->context_.pages.planRepair(request);
+            } else if (isShown) {
                 self->tell(done.change, rebuildOutcomeText(done), done.failure.has_value());
             }
             if (done.change) {

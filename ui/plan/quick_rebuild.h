@@ -20,7 +20,8 @@ public:
     void redirect(std::function<void()> rebuild) { redirected_ = std::move(rebuild); }
     /// Whether rebuilding indexes alone is expected to fix the finding, and the files can be changed now.
     bool allows(const core::Finding& finding) const;
-    /// Rebuilds the files of all findings with these ids.
+    /// Rebuilds the files of all findings with these ids. It opens the plan instead if the broker could then reach
+    /// them only through their group.
     void start(std::set<std::string> ids);
     bool canUndo() const { return rebuilt_.has_value(); }
     void undo();
