@@ -69,7 +69,7 @@ if(SEGLENS_SANITIZE)
   list(APPEND sanitizer_options $<$<CXX_COMPILER_ID:GNU>:-Wno-maybe-uninitialized>)
 
   # In a release build only the product gets sanitizers, assertions and line numbers. The suites are compiled as they
-  # are without sanitizers, which is much quicker.
+  # are without sanitizers, and so come from the compiler cache.
   if(CMAKE_BUILD_TYPE STREQUAL Release)
     set(is_suite $<BOOL:$<TARGET_PROPERTY:SEGLENS_TEST_CODE>>)
     set(sanitizer_options "$<$<NOT:${is_suite}>:-Og;-g1;-UNDEBUG;${sanitizer_options}>")

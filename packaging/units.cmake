@@ -17,7 +17,8 @@ set(SEGLENS_UNITS
                       health/replicas/(batch_|record_|replica_vote|survey|uncompared_)"
   "core   records -O2 bytes/ scrub/ server_log/ size/ operate/(batch_sample|storage)
                       repair/(place_|plan_|record_|repair_|segment_|restore/(piece_|same_log|write_))
-                      report/(dump|indexes|text)/ report/tables/(batch|entry|field|find|record)"
+                      report/(dump|indexes|text)/ report/tables/(batch|entry|field|find|record)
+                      report/ticket/report_language"
   "core   merge   -O1 merge/"
   "core   report  -O0 lab/ report/ steps/"
   "core   rest    -O0 ."

@@ -23,8 +23,7 @@ target_compile_options(seglens_test_support PUBLIC ${SEGLENS_QT_KEYWORDS} PRIVAT
 
 include(test_kinds.cmake)
 
-# seglens_test_program(TARGET [LIBRARY...]): optimizing a test takes longer than it saves. All tests without a window
-# share one precompiled header.
+# seglens_test_program(TARGET [LIBRARY...]): optimizing a test takes longer than it saves.
 function(seglens_test_program target)
   target_link_libraries(${target} PRIVATE seglens_test_support ${ARGN})
   target_compile_options(${target} PRIVATE -O0 -g0)
@@ -32,6 +31,12 @@ function(seglens_test_program target)
 
   if(CMAKE_BUILD_TYPE STREQUAL Release AND NOT SEGLENS_SANITIZE) # see seglens_units() for the order
     target_link_options(${target} PRIVATE $<TARGET_OBJECTS:seglens_test_support>)
+  endif()
+
+  # A large unit gains nothing from a precompiled header. Clang's also contains the path of the build tree, so the
+  # sanitized build could not take the suites from the compiler cache.
+  if(SEGLENS_LARGE_UNITS)
+    return()
   endif()
 
   set(headers ${SEGLENS_STANDARD_HEADERS} <fstream> <fmt/format.h> <nlohmann/json.hpp> <QtTest>)

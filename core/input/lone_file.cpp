@@ -22,7 +22,7 @@ namespace {
 constexpr std::size_t kBaseOffsetDigits = 20;
 constexpr std::size_t kSnapshotIdLength = 31; // OFFSET-EPOCH
 constexpr std::size_t kTextProbeBytes = 64;
-constexpr std::array kSegmentSuffixes{".log", ".index", ".timeindex", ".txnindex", ".snapshot"};
+constexpr std::array kLoneFileSuffixes{".log", ".index", ".timeindex", ".txnindex", ".snapshot"};
 
 /// The position of the first run of exactly 20 digits, or npos.
 std::size_t findBaseOffset(const std::string& name)
@@ -95,7 +95,7 @@ std::string embeddedKafkaName(const std::string& name)
         const bool fits = name.find(suffix, at) != std::string::npos && parseFileName(whole).kind != FileKind::Foreign;
         return fits ? whole : std::string();
     };
-    for (const char* const suffix : kSegmentSuffixes) {
+    for (const char* const suffix : kLoneFileSuffixes) {
         if (std::string found = candidate(kBaseOffsetDigits, suffix); !found.empty()) {
             return found;
         }
@@ -135,7 +135,7 @@ LoneFile::LoneFile(std::shared_ptr<const Directory> folder, const std::string& n
     if (!parsed.base || at == std::string::npos || !entries) {
         return;
     }
-    for (const char* const suffix : kSegmentSuffixes) {
+    for (const char* const suffix : kLoneFileSuffixes) {
         const std::string sibling = std::string(name).replace(at, ownSuffix.size(), suffix);
         if (std::ranges::count(entries.value(), sibling, &DirEntry::name) > 0) {
             savedNames_[joinPath(partitionDir_, segmentFileName(*parsed.base, suffix))] = sibling;

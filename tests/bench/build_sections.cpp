@@ -102,6 +102,8 @@ public:
         linkBrokers(home_ + "/replica", home_ + "/cluster");
         corruptCopyOf(home_ + "/cluster/1" + log.logs.at(3).substr((home_ + "/replica").size()));
         rows("three replicas", kLargeDataGoal, {"check cluster", "repair cluster -n"});
+        shell(R"(for n in 1 2 3; do "$0" check cluster/$n --jsonl >$n.result; [ $? -le 1 ] || exit 2; done)");
+        rows("their stored results", kManyFilesGoal, {"report --from *.result --lang zh_CN -o out.html"});
     }
 
     void serverLogs() const
@@ -137,7 +139,7 @@ private:
     {
         printHeading("This build over the other one: " + subject);
         for (const std::string& command : commands) {
-            const std::string script = "rm -rf out && \"$0\" " + command;
+            const std::string script = "rm -rf out out.html && \"$0\" " + command;
             compare({fmt::format("{:<48}", command), goal, 0, [&] { shell(script); },
                      [&] { shell(script, options_.otherSeglens); }},
                     options_.repeats);
