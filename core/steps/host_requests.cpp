@@ -168,10 +168,7 @@ Text collectAgainText(const Broker& broker, const CollectorCall& call, NextArchi
         text = withSentence(text, CORE_TEXT("core", "Use the seglens-collect of this Seglens version."));
     }
     if (purpose == NextArchive::BeforeStart) {
-        text = withSentence(text, CORE_TEXT("core", "Start no broker until we have checked it."));
-        // A report on sound files has no steps, so it could not lift this hold.
-        text = withSentence(
-            text, CORE_TEXT("core", "If our answer has no steps, start the stopped brokers and send another."));
+        text = withSentence(text, CORE_TEXT("core", "Start no broker until our answer says that it can be started."));
     }
     return text;
 }

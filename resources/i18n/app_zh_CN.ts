@@ -28587,6 +28587,10 @@
         <source>Preview the startup, because log recovery also reads segments that we have not seen. If it would fail or discard records, start nothing, and add the partitions that it names to the collector&apos;s command, before the &lt; sign.</source>
         <translation>预览启动过程，因为日志恢复还会读取我们没有见过的日志段。如果启动会失败或丢弃消息，请不要启动，并把它指出的分区加到收集脚本命令中的 &lt; 号之前。</translation>
     </message>
+    <message>
+        <source>Start no broker until our answer says that it can be started.</source>
+        <translation>在我们答复可以启动之前，不要启动任何 broker。</translation>
+    </message>
 </context>
 <context>
     <name>ui::AbsenceCover</name>
