@@ -251,10 +251,9 @@ private:
         return mayHaveCrashed && std::ranges::any_of(ofCase_.assessment().findings, showsUnsentSegments);
     }
 
-    /// Does nothing if the steps need no program on that host, since many customers may not run one.
     void addPreviewBeforeStart(std::size_t broker)
     {
-        const auto start = std::ranges::find_if(firstUseOfProgram(broker), steps_.end(), &Step::startsBroker);
+        const auto start = std::ranges::find_if(steps_, &Step::startsBroker);
         if (start == steps_.end()) {
             return;
         }
