@@ -7,6 +7,7 @@
 //   4. derives the verdict (verdict.h) and the incidents (incident.h). Their steps come from core/steps.
 
 #include "core/case/case.h"
+#include "core/health/permission/start_permission.h"
 #include "core/health/step.h"
 #include "core/health/verdict.h"
 #include "core/offsets/account.h"
@@ -17,6 +18,7 @@ struct EarlierReading;
 struct LogAnswer;
 struct RecentDeletions;
 struct SourceQuestion;
+struct StartFacts;
 struct SurveyedPartition;
 
 /// The place for which core/steps writes the commands. A broker's origin is the host that its files came from.
@@ -43,6 +45,9 @@ struct AssessOptions {
     const EarlierReading* earlier = nullptr; // of the same case before a repair
     bool showsKeys = true;                   // findings may quote a record's key
     StepsFor stepsFor = StepsFor::FilesAtHand;
+    /// Set by a caller that has simulated the startup itself, and tells whether that leaves a partition unharmed. A
+    /// glance then reads the other partitions, and so settles the startup.
+    std::function<bool(std::size_t logDir, const std::string& dir)> loadsUnharmed = {};
 
     /// A depth that the user asked for has no limit. Nothing: the default of all commands.
     static AssessOptions atDepth(std::optional<Depth> depth)
@@ -114,6 +119,8 @@ struct Assessment {
     std::vector<CaseIncident> incidents;
     std::vector<Step> steps = {}; // for all problems, in order, each once
     Verdict verdict;
+    StartPermission startPermission = {};
+    std::shared_ptr<const StartFacts> startFacts = {}; // what that was judged by, besides the findings
     Coverage coverage;
     StartOutlook outlook; // the predictions, added up
     CheckScanned scanned;

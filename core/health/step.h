@@ -9,7 +9,9 @@
 
 namespace core {
 
+struct Command;
 struct RepairRequest;
+enum class StepRole : std::uint8_t; // step_role.h
 
 struct Step {
     Text text = {};
@@ -37,6 +39,9 @@ struct Step {
     std::optional<std::size_t> hostOfBroker = {}; // the index of the broker whose files a step for the origin is about
     bool endsOutage = false;                      // the simulated startup fails before this step, and succeeds after it
     std::vector<LostRange> lost = {};             // of a rehearsed repair: the offsets that `loses` names
+
+    std::shared_ptr<const Command> runs = {}; // `command` as data; null if there is none
+    StepRole role = {};
 
     /// Whether the step belongs to the procedure as a whole, rather than to the advice of one incident.
     bool isShared() const
