@@ -3,8 +3,7 @@
 #include <algorithm>
 #include <filesystem>
 
-#include "core/base/shell_word.h"
-#include "core/base/whole_name.h"
+#include "core/base/escape.h"
 #include "core/io/read_failures.h"
 
 namespace core {
@@ -35,7 +34,7 @@ std::string logsOnHost(const Origin& origin)
     if (origin.hasNoLogs) {
         return "-";
     }
-    return origin.logsPath.empty() ? "LOGS" : shellWord(origin.logsPath);
+    return origin.logsPath.empty() ? "LOGS" : origin.logsPath;
 }
 
 std::string withoutDots(const std::string& path)
@@ -53,28 +52,13 @@ std::string userOnHost(const Origin& origin)
     return origin.user.empty() ? "KAFKA_USER" : origin.user;
 }
 
-std::string asBrokerUser(const Origin& origin, const std::string& command)
+Command atOrigin(const Origin& origin, Command command)
 {
-    const std::string user = userOnHost(origin);
-    const bool isNumeric = user.find_first_not_of("0123456789") == std::string::npos;
-    return "sudo -u " + shellWord(isNumeric ? '#' + user : user) + ' ' + command;
-}
-
-std::string inOwnShell(const std::string& script)
-{
-    // Double quotes are easier to read around a script that has single ones, if they change nothing in it.
-    const bool suitsDoubleQuotes = script.find_first_of("$`\"!") == std::string::npos &&
-                                   script.find("\\\\") == std::string::npos && !script.ends_with('\\');
-    if (suitsDoubleQuotes && script.find('\'') != std::string::npos) {
-        return "sh -c \"" + script + '"';
-    }
-
-    // shellWord() writes a name with control characters as $'...', whose quoting not every sh knows.
-    std::string command = script.find("$'") == std::string::npos ? "sh -c '" : "bash -c '";
-    for (const char c : script) {
-        command += c == '\'' ? std::string("'\\''") : std::string(1, c);
-    }
-    return command + '\'';
+    command.place = {.kind = CommandPlace::Kind::Host,
+                     .user = userOnHost(origin),
+                     .program = joinPath(workFolderOnHost(origin), "seglens"),
+                     .backupFolder = backupFolderOnHost(origin)};
+    return command;
 }
 
 std::string logDirOnHost(const Origin& origin, std::size_t logDir)
@@ -84,7 +68,7 @@ std::string logDirOnHost(const Origin& origin, std::size_t logDir)
 
 std::string settingsOnHost(const Origin& origin)
 {
-    return origin.settingsPath.empty() ? "SETTINGS" : shellWord(origin.settingsPath);
+    return origin.settingsPath.empty() ? "SETTINGS" : origin.settingsPath;
 }
 
 std::string workFolderOnHost(const Origin& origin)
@@ -103,46 +87,33 @@ std::string workFolderOnHost(const Origin& origin)
     return "/var/tmp/seglens";
 }
 
-std::string seglensOnHost(const Origin& origin, const std::string& command)
+Command collectorCommand(const Origin& origin, const CollectorManifest* manifest, const CollectorCall& call)
 {
-    std::string onHost = shellWord(joinPath(workFolderOnHost(origin), "seglens")) + command.substr(command.find(' '));
-    if (command.starts_with("seglens repair ")) {
-        onHost += " --backup " + shellWord(backupFolderOnHost(origin));
-    }
-    return asBrokerUser(origin, onHost);
-}
-
-std::string collectorCommand(const Origin& origin, const CollectorManifest* manifest, const CollectorCall& call)
-{
-    std::string words = call.metadataLog ? " -m" : "";
+    Command command(call.metadataLog ? "seglens-collect -m" : "seglens-collect");
     if (call.journals) {
-        words += " -j " + shellWord(backupFolderOnHost(origin));
+        command.add("-j %1", {word::path(backupFolderOnHost(origin))});
     } else if (manifest != nullptr && !manifest->journals.empty()) {
         // Each journal lies in a folder of its own below that of the backups.
-        const std::string folder = shellPath(parentPath(parentPath(manifest->journals.front())));
-        words += " -j " + (folder.starts_with('$') ? shellWord(backupFolderOnHost(origin)) : folder);
+        const std::string folder = parentPath(parentPath(manifest->journals.front()));
+        const bool suitsEveryShell = escapeName(folder) == folder;
+        command.add("-j %1", {word::path(suitsEveryShell ? folder : backupFolderOnHost(origin))});
     }
-    words += call.archive.empty() ? "" : " -o -";
-    words += ' ' + settingsOnHost(origin) + ' ' + (call.serverLogs ? logsOnHost(origin) : "-");
-    for (const std::string& name : call.names) {
-        words += ' ' + shellWord(name);
-    }
-    if (!origin.isKnown() && call.archive.empty()) {
-        return "sh seglens-collect" + words;
+    if (!call.archive.empty()) {
+        command.add("-o -").outputFile = call.archive;
     }
 
-    // The broker's user may have no access to the working directory, so the typist's shell opens both files.
-    const std::string output = call.archive.empty() ? "" : " > " + shellPath(call.archive);
-    return asBrokerUser(origin, "sh -s --" + words) + " < seglens-collect" + output;
+    command.add("%1 %2", {word::path(settingsOnHost(origin)), word::path(call.serverLogs ? logsOnHost(origin) : "-")});
+    if (!call.names.empty()) {
+        command.add("%1", {word::values(call.names)});
+    }
+    return origin.isKnown() || !call.archive.empty() ? atOrigin(origin, command) : command;
 }
 
-Text PlaceholderLegend::explained(const Text& text, const std::string& command)
+Text PlaceholderLegend::explained(const Text& text, const Command& command)
 {
     Text whole = text;
     for (const Placeholder& placeholder : kPlaceholdersOfOrigin) {
-        const bool isUsed = hasWholeName(command, placeholder.name) &&
-                            command.find('/' + std::string(placeholder.name)) == std::string::npos;
-        if (isUsed && explained_.insert(placeholder.name).second) {
+        if (command.leavesOpen(placeholder.name) && explained_.insert(placeholder.name).second) {
             whole = sentence(CORE_TEXT("core", "%1 %2"), {arg::text(whole), arg::text(sentence(placeholder.meaning))});
         }
     }

@@ -8,6 +8,7 @@
 #include "core/base/escape.h"
 #include "core/case/case_evidence.h"
 #include "core/case/listed_files.h"
+#include "core/case/origin_commands.h"
 #include "core/case/unsent_files.h"
 #include "core/case/unused_log_dirs.h"
 #include "core/health/cached_reads.h"
@@ -32,7 +33,6 @@
 #include "core/segment/without_topics.h"
 #include "core/start/start_node.h"
 #include "core/start/walked_recovery.h"
-#include "core/case/origin_commands.h"
 
 namespace core {
 
@@ -560,7 +560,8 @@ private:
             if (isListed) {
                 const Broker& broker = case_.brokerOf(logDir);
                 const CollectorCall call{.names = {"PARTITION"}};
-                note.variant("listed").fact("call", collectorCommand(originOf(case_, broker), broker.manifest.get(), call));
+                note.variant("listed").fact(
+                    "call", render(collectorCommand(originOf(case_, broker), broker.manifest.get(), call)));
             }
             tell(events_.finding, logDir, std::move(note).finish());
         }

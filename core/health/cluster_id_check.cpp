@@ -10,13 +10,12 @@
 
 #include <algorithm>
 #include <cctype>
-#include <fmt/format.h>
 
 #include "core/base/escape.h"
 #include "core/base/kafka_names.h"
-#include "core/base/shell_word.h"
 #include "core/case/expected_replicas.h"
 #include "core/case/wrong_cluster_id.h"
+#include "core/commands/command_fact.h"
 #include "core/health/adoption/adoption_paths.h"
 #include "core/health/adoption/log_dir_names.h"
 #include "core/health/adoption/old_replicas.h"
@@ -48,16 +47,17 @@ IdRemedy remedyOf(const WrongClusterId& wrong)
 }
 
 /// Returns the command that prepares one log dir for formatting, or edits its ID. Empty if there is nothing to do.
-std::string commandForLogDir(const Case& subject, const WrongClusterId& wrong, const Directory& logDir,
-                             const std::string& workingDir)
+Command commandForLogDir(const Case& subject, const WrongClusterId& wrong, const Directory& logDir,
+                         const std::string& workingDir)
 {
     if (!logDirContains(logDir, kMetaPropertiesFile)) {
         return {};
     }
     if (remedyOf(wrong) == IdRemedy::Edit) {
         const std::string id = isPlainClusterId(wrong.rightId) ? wrong.rightId : "CLUSTER_ID";
-        return fmt::format("sed -i.old 's/^cluster\\.id.*/cluster.id={}/' {}", id,
-                           shellPath(distinctPathInCommand(subject, logDir, workingDir, kMetaPropertiesFile)));
+        return Command(
+            "sed -i.old 's/^cluster\\.id.*/cluster.id=%1/' %2",
+            {word::value(id), word::path(distinctPathInCommand(subject, logDir, workingDir, kMetaPropertiesFile))});
     }
 
     std::vector<std::string> entries{kMetaPropertiesFile};
@@ -72,7 +72,7 @@ FindingDraft draftWithCommonSteps(const Case& subject, const WrongClusterId& wro
                                   const std::vector<WrongClusterId>& all, const std::string& workingDir)
 {
     std::vector<std::int32_t> nodes;
-    std::vector<std::string> commands;
+    Command commands;
     std::vector<const Directory*> changed;
     for (const WrongClusterId& each : all) {
         if (each.rightId != wrong.rightId || remedyOf(each) != remedyOf(wrong)) {
@@ -80,15 +80,15 @@ FindingDraft draftWithCommonSteps(const Case& subject, const WrongClusterId& wro
         }
         nodes.push_back(*each.node->nodeId);
         for (const std::shared_ptr<const Directory>& logDir : subject.directoriesOf(each.node->logDirs)) {
-            if (std::string command = commandForLogDir(subject, each, *logDir, workingDir); !command.empty()) {
-                commands.push_back(std::move(command));
+            if (Command command = commandForLogDir(subject, each, *logDir, workingDir); !command.empty()) {
+                commands.andThen(std::move(command));
                 changed.push_back(logDir.get());
             }
         }
     }
 
     FindingDraft finding = draftWrongClusterId(*wrong.node->nodeId, escapeName(wrong.node->clusterId),
-                                               escapeName(wrong.rightId), nodes, chainCommands(commands));
+                                               escapeName(wrong.rightId), nodes, commands);
     if (std::optional<Text> legend = legendOfPlaceholders(subject, changed)) {
         finding.phrase("placeholders", std::move(*legend));
     }
@@ -154,11 +154,11 @@ Text nodeIdsPhrase(const std::vector<std::int32_t>& nodes)
 }
 
 FindingDraft draftWrongClusterId(std::int32_t node, const std::string& storedId, const std::string& rightId,
-                                 const std::vector<std::int32_t>& nodes, const std::string& command)
+                                 const std::vector<std::int32_t>& nodes, const Command& command)
 {
     FindingDraft finding = draftOfLogDir("cluster-id-wrong", Severity::Fatal, /*dir=*/{}, kMetaPropertiesFile);
     finding.fact("node", node).fact("storedClusterId", storedId).fact("clusterId", rightId);
-    finding.phrase("nodes", nodeIdsPhrase(nodes)).fact("change", command);
+    finding.phrase("nodes", nodeIdsPhrase(nodes)).phrase("change", commandFact(command));
     return finding;
 }
 

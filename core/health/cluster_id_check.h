@@ -2,6 +2,7 @@
 // Reports the nodes that cannot join their cluster because of their cluster ID (core/case/wrong_cluster_id.h).
 
 #include "core/case/case.h"
+#include "core/commands/command.h"
 #include "core/health/catalogue/finding_draft.h"
 
 namespace core {
@@ -11,7 +12,7 @@ std::vector<Finding> checkClusterIds(const Case& subject, const std::string& wor
 
 /// Begins that finding. The IDs are escaped. `nodes` are all that its steps correct, and `command` is the first step.
 FindingDraft draftWrongClusterId(std::int32_t node, const std::string& storedId, const std::string& rightId,
-                                 const std::vector<std::int32_t>& nodes, const std::string& command);
+                                 const std::vector<std::int32_t>& nodes, const Command& command);
 
 /// Returns "node 7" or "nodes 7, 8 and 9", for nodes that can be controllers.
 Text nodeIdsPhrase(const std::vector<std::int32_t>& nodes);

@@ -19,6 +19,7 @@
 #include "core/case/unsent_files.h"
 #include "core/health/catalogue/finding_sets.h"
 #include "core/health/replicas/replica_phrases.h"
+#include "core/health/step_command.h"
 #include "core/offsets/partial_copy.h"
 
 namespace core {
@@ -184,11 +185,12 @@ public:
         std::vector<Step> all;
         PlaceholderLegend legend;
         for (const SharedRequest& request : sharedRequests()) {
-            all.push_back({.text = legend.explained(requestSentence(request.hosts, *request.wanted), request.command),
-                           .command = request.command,
-                           .kind = StepSpec::Fetch,
-                           .host = request.hostLabels,
-                           .hostOfBroker = request.firstBroker});
+            const Text text = legend.explained(requestSentence(request.hosts, *request.wanted), request.command);
+            all.push_back(withCommand({.text = text,
+                                       .kind = StepSpec::Fetch,
+                                       .host = request.hostLabels,
+                                       .hostOfBroker = request.firstBroker},
+                                      request.command));
         }
         return all;
     }
@@ -196,7 +198,7 @@ public:
 private:
     /// The brokers that are asked for the same files.
     struct SharedRequest {
-        std::string command;
+        Command command;
         const WantedFiles* wanted = nullptr;
         std::vector<Text> hosts = {};
         std::string hostLabels = {};
@@ -213,10 +215,11 @@ private:
         std::vector<SharedRequest> requests;
         for (const auto& [index, wanted] : byBroker_) {
             const Broker& broker = case_.brokers()[index];
-            std::string command = collectorCommand(origins[index], broker.manifest.get(),
-                                                   {.names = wanted.names(), .metadataLog = wanted.metadataLog});
+            Command command = collectorCommand(origins[index], broker.manifest.get(),
+                                               {.names = wanted.names(), .metadataLog = wanted.metadataLog});
             // Brokers without an ID have no names that one sentence could list.
-            const auto same = std::ranges::find(requests, command, &SharedRequest::command);
+            const auto same = std::ranges::find(requests, render(command),
+                                                [](const SharedRequest& each) { return render(each.command); });
             if (same != requests.end() && broker.nodeId) {
                 same->hosts.push_back(hostPhrase(broker));
                 same->hostLabels += ", " + hostLabelOf(origins, index);

@@ -160,7 +160,7 @@ Finding findingOfDenied(const DeniedEntries& denied, std::uint32_t user, const s
         .fix = {.how = CORE_TEXT("core",
                                  "On the broker's host, restore ownership and permissions for the broker's user.")},
         .steps = {{CORE_TEXT("core", "On the broker's host, as root, give the files back to the broker's user."),
-                   "chown -RH {user} {pathOnHost} && chmod -R u+rwX {pathOnHost}"}}};
+                   "sudo chown -RH {user} {pathOnHost} && chmod -R u+rwX {pathOnHost}"}}};
 
     const OwnedEntry& first = denied.first;
     FindingDraft finding = draftOfLogDir(denied.id, Severity::Offline, first.dir, first.file);

@@ -7,6 +7,7 @@
 #include "core/base/escape.h"
 #include "core/base/kafka_names.h"
 #include "core/base/shell_word.h"
+#include "core/commands/command_fact.h"
 #include "core/health/adoption/adoption_paths.h"
 #include "core/health/catalogue/finding_draft.h"
 #include "core/start/start_node.h"
@@ -74,11 +75,14 @@ void offerOwnDirectory(Finding& finding, const Case& subject, const std::string&
 
     const std::string path = pathInCommand(logDir, workingDir);
     FindingDraft draft(std::move(finding));
-    draft.fact("move", fmt::format("(cd {0} && mkdir {1}{2} && mv{3} {1})", shellPath(path), name, owner,
-                                   wordsOfKafkaEntries(entries.value(), listing.value())));
+    draft.phrase("move", commandFact(Command("(cd %1 && mkdir %2%3 && mv%4 %2)",
+                                             {word::path(path), word::value(name), word::quoted(owner),
+                                              word::quoted(wordsOfKafkaEntries(entries.value(), listing.value()))})));
     // The broker does not run in the user's working directory, so log.dirs takes the whole path.
     draft.fact("subdirectory", name).fact("newLogDir", escapeName(pathInCommand(logDir, /*workingDir=*/{}, name)));
-    finding = std::move(draft.fact("check", "seglens check " + shellPath(joinPath(path, name)))).finish();
+    finding =
+        std::move(draft.phrase("check", commandFact(Command("seglens check %1", {word::path(joinPath(path, name))}))))
+            .finish();
 }
 
 } // namespace core

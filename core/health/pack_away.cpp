@@ -2,13 +2,12 @@
 
 #include <fmt/format.h>
 
-#include "core/base/shell_word.h"
 #include "core/health/adoption/old_replicas.h"
 #include "core/io/path.h"
 
 namespace core {
 
-std::string packAwayCommand(const Directory* logDir, const std::string& path, const std::vector<std::string>& entries)
+Command packAwayCommand(const Directory* logDir, const std::string& path, const std::vector<std::string>& entries)
 {
     // The name is not that of an archive, which a check would open. An earlier backup must not be overwritten.
     std::string backup = "old-metadata.backup";
@@ -17,14 +16,13 @@ std::string packAwayCommand(const Directory* logDir, const std::string& path, co
     }
 
     // If the command is run again, tar would replace the backup, although the entries are gone or are new ones.
-    std::string pack =
-        fmt::format("test ! -e {0} && tar -czf {0} -C {1}", shellPath(joinPath(path, backup)), shellPath(path));
-    std::string remove = "rm -r";
+    Command pack("test ! -e %1 && tar -czf %1 -C %2 %3",
+                 {word::path(joinPath(path, backup)), word::path(path), word::values(entries)});
+    Command remove("rm -r");
     for (const std::string& entry : entries) {
-        pack += ' ' + shellPath(entry);
-        remove += ' ' + shellPath(joinPath(path, entry));
+        remove.add("%1", {word::path(joinPath(path, entry))});
     }
-    return pack + " && " + remove;
+    return pack.andThen(remove);
 }
 
 } // namespace core

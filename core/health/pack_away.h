@@ -4,6 +4,8 @@
 #include <string>
 #include <vector>
 
+#include "core/commands/command.h"
+
 namespace core {
 
 class Directory;
@@ -13,6 +15,6 @@ class Directory;
 ///
 /// Kafka ignores a file that it does not know, whereas an unknown directory stops it. A directory beside the log dir
 /// could be on another disk, and the next check would read it as a further node.
-std::string packAwayCommand(const Directory* logDir, const std::string& path, const std::vector<std::string>& entries);
+Command packAwayCommand(const Directory* logDir, const std::string& path, const std::vector<std::string>& entries);
 
 } // namespace core

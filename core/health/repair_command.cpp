@@ -6,6 +6,7 @@
 
 #include "core/base/shell_word.h"
 #include "core/case/option_words.h"
+#include "core/health/step_command.h"
 
 namespace core {
 
@@ -117,13 +118,18 @@ std::string commandName(RepairRequest::Verb verb)
     return {};
 }
 
+Command repairCommand(const RepairRequest& request, const std::vector<std::string>& paths)
+{
+    Command command("seglens repair");
+    for (const std::string& path : paths) {
+        command.add("%1", {word::path(path)});
+    }
+    return command.addOptions(findingWords(request) + settingWords(request.start.settings));
+}
+
 std::string commandLineOf(const RepairRequest& request, const std::vector<std::string>& paths)
 {
-    std::string command = "seglens repair";
-    for (const std::string& path : paths) {
-        command += ' ' + shellPath(path);
-    }
-    return command + findingWords(request) + settingWords(request.start.settings);
+    return render(repairCommand(request, paths));
 }
 
 std::string commandLineOf(const RepairRequest& request, const std::string& path)

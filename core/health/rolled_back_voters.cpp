@@ -10,11 +10,10 @@
 #include "core/health/rolled_back_voters.h"
 
 #include <algorithm>
-#include <fmt/format.h>
 
-#include "core/base/shell_word.h"
 #include "core/case/case_evidence.h"
 #include "core/case/unsent_files.h"
+#include "core/commands/command_fact.h"
 #include "core/health/adoption/adoption_paths.h"
 #include "core/health/adoption/log_dir_names.h"
 #include "core/health/adoption/old_replicas.h"
@@ -270,17 +269,17 @@ private:
         return *best;
     }
 
-    std::string restoreCommand(const std::string& source) const
+    Command restoreCommand(const std::string& source) const
     {
         // Nothing is removed unless its replacement is at hand.
-        std::vector<std::string> commands{"test -d " + shellPath(source)};
+        Command commands("test -d %1", {word::path(source)});
         for (const MetadataCopy* const voter : behind_) {
             const std::string logDir = distinctPathInCommand(case_, *voter->directory, workingDir_);
-            commands.push_back(packAwayCommand(voter->directory, logDir, {kClusterMetadataDir}));
-            commands.push_back(
-                fmt::format("cp -a {} {}", shellPath(source), shellPath(joinPath(logDir, kClusterMetadataDir))));
+            commands.andThen(packAwayCommand(voter->directory, logDir, {kClusterMetadataDir}));
+            commands.andThen(
+                Command("cp -a %1 %2", {word::path(source), word::path(joinPath(logDir, kClusterMetadataDir))}));
         }
-        return chainCommands(commands);
+        return commands;
     }
 
     /// Step 4.
@@ -295,7 +294,7 @@ private:
         finding.logDir = static_cast<std::uint32_t>(voter.logDir);
         finding.fact("logEnd", commonEnd_).fact("otherLogEnd", best.end()).fact("otherNode", best.nodeId());
         finding.phrase("nodes", nodeIdsPhrase(behind));
-        finding.fact("change", restoreCommand(source));
+        finding.phrase("change", commandFact(restoreCommand(source)));
 
         std::vector<const Directory*> inCommand{best.directory};
         std::ranges::transform(behind_, std::back_inserter(inCommand), &MetadataCopy::directory);

@@ -16,6 +16,7 @@
 #include "core/health/loss_words.h"
 #include "core/health/node_roles.h"
 #include "core/health/replicas/replica_phrases.h"
+#include "core/health/step_role.h"
 #include "core/io/path.h"
 
 namespace core {
@@ -270,9 +271,8 @@ private:
 
 bool mustWaitForAnswer(const Step& step)
 {
-    // Advice can name the option without being a command that loses something. No language translates an option.
-    const bool offersToAcceptLoss = english(step.text).find("--accept-loss") != std::string::npos;
-    return step.startsBroker || step.kind == StepSpec::Start || !step.loses.empty() || offersToAcceptLoss;
+    return step.startsBroker || step.kind == StepSpec::Start || !step.loses.empty() ||
+           step.role == StepRole::OffersLoss;
 }
 
 } // namespace

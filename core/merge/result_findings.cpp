@@ -18,6 +18,7 @@
 #include "core/health/incident.h"
 #include "core/io/path.h"
 #include "core/steps/fix_advice.h"
+#include "core/steps/stored_step.h"
 
 namespace core {
 
@@ -62,6 +63,7 @@ Step adviceOfHost(const JsonNode& json, const Finding& cause)
     if (isPresent(json["startsBroker"])) {
         advice.startsBroker = isTrue(json["startsBroker"]);
     }
+    recogniseStoredStep(advice);
     return advice;
 }
 

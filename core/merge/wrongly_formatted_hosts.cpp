@@ -44,18 +44,18 @@ std::string clusterThatMisses(std::int32_t node, const HostedLogDirs& logDirs)
     return ids.size() == 1 ? ids.front() : std::string();
 }
 
-std::string commandToUndoFormat(const HostedCluster& own, const HostedLogDirs& logDirs)
+Command commandToUndoFormat(const HostedCluster& own, const HostedLogDirs& logDirs)
 {
-    std::vector<std::string> commands;
+    Command commands;
     for (const std::uint32_t index : own.logDirs) {
         const HostedLogDir& logDir = logDirs.all[index];
         std::vector<std::string> entries{kMetaPropertiesFile};
         if (presentPartitionDirs(logDir).contains(kClusterMetadataDir)) {
             entries.emplace_back(kClusterMetadataDir);
         }
-        commands.push_back(packAwayCommand(/*logDir=*/nullptr, logDir.commandPath(), entries));
+        commands.andThen(packAwayCommand(/*logDir=*/nullptr, logDir.commandPath(), entries));
     }
-    return chainCommands(commands);
+    return commands;
 }
 
 } // namespace

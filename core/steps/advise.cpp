@@ -17,7 +17,6 @@
 #include <map>
 #include <set>
 
-#include "core/base/shell_word.h"
 #include "core/case/case_evidence.h"
 #include "core/case/configured_path.h"
 #include "core/health/adoption/adoption_paths.h"
@@ -31,7 +30,6 @@
 #include "core/steps/start_gate.h"
 #include "core/steps/step_limit.h"
 #include "core/steps/step_order.h"
-#include "core/steps/step_parts.h"
 #include "core/steps/step_rules.h"
 #include "core/steps/stop_warning.h"
 
@@ -100,15 +98,14 @@ bool inputsSurviveMove(const Case& subject, std::size_t logDir)
     return path && std::ranges::none_of(subject.inputs(), isInsideLogDir);
 }
 
-/// Returns the new subdirectory, quoted for a shell, of each log directory whose data the steps move.
-std::map<std::size_t, std::string> newPathsOfLogDirs(const CaseFacts& facts)
+/// Returns the new subdirectory of each log directory whose data the steps move.
+std::map<std::size_t, CommandWords> newPathsOfLogDirs(const CaseFacts& facts)
 {
-    constexpr std::string_view kCheckVerb = "seglens check ";
-    std::map<std::size_t, std::string> paths;
+    std::map<std::size_t, CommandWords> paths;
     for (const Finding* const fix : facts.manualChanges()) {
         // Other fixes, such as formatting, keep the path and have no such command.
-        if (const std::optional<std::string> check = checkOfNewLogDir(*fix)) {
-            paths[fix->logDir] = check->substr(kCheckVerb.size());
+        if (const std::optional<Command> check = checkOfNewLogDir(*fix)) {
+            paths[fix->logDir] = {check->words.back()};
         }
     }
     return paths;
@@ -116,10 +113,10 @@ std::map<std::size_t, std::string> newPathsOfLogDirs(const CaseFacts& facts)
 
 /// Returns the command of the check before the start. It covers the whole case, because only the broker's other log
 /// directories and the other replicas show what a moved log directory lacks.
-std::string closingCheck(const CaseFacts& facts, const std::string& workingDir)
+Command closingCheck(const CaseFacts& facts, const std::string& workingDir)
 {
     const Case& subject = facts.subject();
-    const std::map<std::size_t, std::string> newPaths = newPathsOfLogDirs(facts);
+    const std::map<std::size_t, CommandWords> newPaths = newPathsOfLogDirs(facts);
     const bool canRepeatInputs = std::ranges::all_of(newPaths, [&](const auto& moved) {
         const auto& [logDir, newPath] = moved;
         return inputsSurviveMove(subject, logDir);
@@ -128,13 +125,13 @@ std::string closingCheck(const CaseFacts& facts, const std::string& workingDir)
         return facts.commands().check();
     }
 
-    std::string command = "seglens check";
+    Command command("seglens check");
     for (std::size_t i = 0; i < subject.logDirs().size(); ++i) {
         const Directory& logDir = *subject.logDirs()[i].directory;
         if (newPaths.contains(i)) {
-            command += ' ' + newPaths.at(i);
+            command.add("%1", {newPaths.at(i)});
         } else if (subject.logDirs()[i].isInView() && logDir.diskPath()) {
-            command += ' ' + shellPath(pathInCommand(logDir, workingDir));
+            command.add("%1", {word::path(pathInCommand(logDir, workingDir))});
         }
     }
     return command;
@@ -217,15 +214,15 @@ void insertCheckBeforeRepairs(std::vector<Step>& procedure)
     }
     const Text text = sentence(
         CORE_TEXT("core", "If you have restored or changed any file, repeat this check and follow its steps instead."));
-    const Step check{.text = text, .incidents = firstRepair->incidents};
+    const Step check{.text = text, .incidents = firstRepair->incidents, .role = StepRole::AsksForCheck};
     procedure.insert(firstRepair, check);
 }
 
 /// Several problems in an archive share the step that says to extract it. That step stands behind the advice for the
 /// first of them, where it would seem not to concern the others, so it is moved behind theirs too.
-void moveExtractionBehindAdvice(std::vector<Step>& procedure, const CaseFacts& facts)
+void moveExtractionBehindAdvice(std::vector<Step>& procedure)
 {
-    const auto extraction = std::ranges::find(procedure, extractionText(facts), &Step::text);
+    const auto extraction = std::ranges::find(procedure, StepRole::Extraction, &Step::role);
     if (extraction == procedure.end()) {
         return;
     }
@@ -275,7 +272,7 @@ bool fillInSteps(Assessment& assessment, const CaseFacts& facts, ChosenRepairs r
     const std::vector<StepBroker> brokers = stepBrokersOf(facts.subject(), ofProblems);
     assessment.steps = orderSteps(ofProblems, std::move(repairs.steps), brokers, closingCheck(facts, workingDir));
     showStepsOfNotesWithFirstProblem(assessment.steps, problemCount);
-    moveExtractionBehindAdvice(assessment.steps, facts);
+    moveExtractionBehindAdvice(assessment.steps);
     if (mayChangeFilesByHand) {
         insertCheckBeforeRepairs(assessment.steps);
     }
@@ -324,7 +321,7 @@ Text noteOnChangedCopy(const Case& subject, const Assessment& assessment)
 {
     for (const Step& step : assessment.steps) {
         // Kafka's tools find the log directories through the broker's settings, and so never change a copy.
-        const bool runsKafkaTool = step.command.starts_with("kafka-");
+        const bool runsKafkaTool = commandOfStep(step).tool == Command::Tool::Kafka;
         if (step.command.empty() || runsKafkaTool || (step.repair == nullptr && !step.changesLogDir)) {
             continue;
         }
@@ -346,7 +343,7 @@ void mentionStoppedBrokers(Assessment& assessment, const Case& subject)
 {
     const auto isStopped = [](const Broker& broker) { return broker.source == BrokerSource::Stopped; };
     const auto decidesOnStart = [](const Step& step) { return step.startsBroker || step.kind != StepSpec::Own; };
-    const auto connects = [](const Step& step) { return step.command.find("--bootstrap-server") != std::string::npos; };
+    const auto connects = [](const Step& step) { return commandOfStep(step).has(kBootstrapServerPlaceholder); };
     const auto first = std::ranges::find_if(assessment.steps, connects);
     const bool isClusterDown = subject.hasData() && std::ranges::all_of(subject.brokers(), isStopped);
     const auto risksRecords = [](const Finding& finding) { return isAtLeast(finding.severity, Severity::Loss); };
@@ -356,11 +353,10 @@ void mentionStoppedBrokers(Assessment& assessment, const Case& subject)
         return;
     }
 
-    const Text plain = first->text;
-    first->text = sentence(CORE_TEXT("core", "%1 If no broker is running, start one first."), {arg::text(plain)});
+    first->text = sentence(CORE_TEXT("core", "%1 If no broker is running, start one first."), {arg::text(first->text)});
     for (const std::size_t incident : first->incidents) {
         for (Step& step : assessment.incidents[incident].steps) {
-            step.text = step.text == plain ? first->text : step.text;
+            step.text = step.runs == first->runs ? first->text : step.text;
         }
     }
 }
@@ -371,9 +367,9 @@ void suggestFurtherCheck(Assessment& assessment, const Case& subject, const Case
     if (!subject.hasData()) {
         assessment.further = collectionStep(subject);
     } else if (assessment.verdict.problem.rating == Rating::Healthy && subject.evidence().logs.empty()) {
-        assessment.further =
-            Step{.text = sentence(CORE_TEXT("core", "If something is still wrong, add the broker's server log:")),
-                 .command = commands.check() + " server.log"};
+        assessment.further = withCommand(
+            {.text = sentence(CORE_TEXT("core", "If something is still wrong, add the broker's server log:"))},
+            commands.check().add("server.log"));
     }
 }
 
@@ -411,7 +407,7 @@ void advise(const Case& subject, const AssessOptions& options, Assessment& asses
 Assessment assessAndAdvise(const Case& subject, const AssessOptions& options, const RunContext& context,
                            const AssessEvents& events)
 {
-    // A relative path in the command of a finding could not be told from its other words (host_paths.h).
+    // A relative path in the command of a finding would not tell its log directory (host_paths.h).
     AssessOptions ofFindings = options;
     if (areStepsForOrigin(subject, options)) {
         ofFindings.workingDir.clear();

@@ -11,10 +11,10 @@
 #include <algorithm>
 #include <charconv>
 
-#include "core/base/shell_word.h"
 #include "core/case/case_evidence.h"
 #include "core/case/option_words.h"
 #include "core/change/executor.h"
+#include "core/commands/command_fact.h"
 #include "core/health/adoption/log_dir_names.h"
 #include "core/health/incident_text.h"
 #include "core/steps/fix_advice.h"
@@ -27,41 +27,30 @@ namespace {
 /// A repeated check keeps it, and the user must pipe that input in again.
 constexpr std::string_view kStandardInputPath = "-";
 
-std::string wordsOfPaths(const std::vector<std::string>& paths)
-{
-    std::string words;
-    for (const std::string& path : paths) {
-        words += words.empty() ? "" : " ";
-        words += shellPath(path);
-    }
-    return words;
-}
-
-/// Returns the quoted value of a placeholder that stands for a path, or nothing for any other placeholder.
-std::optional<std::string> pathPlaceholder(std::string_view key, const Finding& finding, const RowPaths& paths)
+/// Returns the value of a placeholder that stands for a path, or nothing for any other placeholder.
+std::optional<CommandWords> pathPlaceholder(std::string_view key, const Finding& finding, const RowPaths& paths)
 {
     if (key == "inputs") {
-        return paths.inputs;
+        return word::paths(paths.inputs);
     }
     if (key == "logDir") {
-        return shellPath(paths.logDir);
+        return word::path(paths.logDir);
     }
     if (key == "dirPath") {
-        return shellPath(joinPath(paths.logDir, lastName(finding.partition())));
+        return word::path(joinPath(paths.logDir, lastName(finding.partition())));
     }
     if (key == "filePath") {
         const bool isRootFile = finding.dir.empty();
         const std::string dir = isRootFile ? paths.logDir : joinPath(paths.logDir, lastName(finding.dir));
-        return shellPath(joinPath(dir, lastName(finding.file)));
+        return word::path(joinPath(dir, lastName(finding.file)));
     }
     return std::nullopt;
 }
 
-/// Returns what replaces {key} in the command `pattern`, or nothing if the finding lacks that fact.
-std::optional<std::string> placeholderValue(std::string_view key, std::string_view pattern, const Finding& finding,
-                                            const RowPaths& paths)
+/// Returns what replaces {key} in a command, or nothing if the finding lacks that fact.
+std::optional<CommandWords> placeholderValue(std::string_view key, const Finding& finding, const RowPaths& paths)
 {
-    if (std::optional<std::string> path = pathPlaceholder(key, finding, paths)) {
+    if (std::optional<CommandWords> path = pathPlaceholder(key, finding, paths)) {
         return path;
     }
     const std::optional<TextArg> fact = factOf(finding, key);
@@ -69,31 +58,33 @@ std::optional<std::string> placeholderValue(std::string_view key, std::string_vi
         return std::nullopt;
     }
 
-    // A fact that is the whole command, as in "{move}", was quoted by the check that wrote it.
-    const bool isWholeCommand = pattern.size() == key.size() + std::string_view("{}").size();
-    if (isWholeCommand) {
-        return fact->text;
-    }
     const bool isText = fact->kind == FactKind::Name || fact->kind == FactKind::Words;
-    return isText ? shellWord(rawName(fact->text)) : std::to_string(fact->number);
+    return isText ? word::value(rawName(fact->text)) : word::number(fact->number);
 }
 
 /// Replaces each {placeholder} of a command from the catalogue. Returns nothing if one has no value.
-std::optional<std::string> commandOfRow(std::string_view pattern, const Finding& finding, const RowPaths& paths)
+std::optional<Command> commandOfRow(std::string_view pattern, const Finding& finding, const RowPaths& paths)
 {
-    std::string command;
-    std::string_view rest = pattern;
-    for (std::size_t open = rest.find('{'); open != std::string_view::npos; open = rest.find('{')) {
-        const std::size_t close = rest.find('}', open);
-        const std::string_view key = rest.substr(open + 1, close - open - 1);
-        const std::optional<std::string> value = placeholderValue(key, pattern, finding, paths);
+    // In "{move}", the fact is the whole command.
+    if (pattern.starts_with('{')) {
+        const std::optional<TextArg> fact = factOf(finding, pattern.substr(1, pattern.size() - 2));
+        return fact ? std::optional(commandOfFact(*fact)) : std::nullopt;
+    }
+
+    std::string numbered;
+    std::vector<CommandWords> arguments;
+    for (std::size_t open = pattern.find('{'); open != std::string_view::npos; open = pattern.find('{')) {
+        const std::size_t close = pattern.find('}', open);
+        std::optional<CommandWords> value =
+            placeholderValue(pattern.substr(open + 1, close - open - 1), finding, paths);
         if (!value) {
             return std::nullopt;
         }
-        command.append(rest.substr(0, open)).append(*value);
-        rest.remove_prefix(close + 1);
+        arguments.push_back(std::move(*value));
+        numbered.append(pattern.substr(0, open)).append('%' + std::to_string(arguments.size()));
+        pattern.remove_prefix(close + 1);
     }
-    return command.append(rest);
+    return Command(numbered.append(pattern), arguments);
 }
 
 /// The length of an escape such as \x1b.
@@ -158,7 +149,7 @@ std::optional<Step> stepOfRow(const StepSpec& spec, const Finding& finding, cons
 {
     const std::optional<Text> text = spec.text != nullptr ? boundText({spec.text}, finding) : std::nullopt;
     // A Recheck must repeat the options of this check too, which the catalogue's command does not know.
-    const std::optional<std::string> command =
+    const std::optional<Command> command =
         spec.kind == StepSpec::Recheck ? paths.check : commandOfRow(spec.command, finding, paths);
     // A step that loses nothing has an empty `loses`, which binds to an empty text and does not drop the step.
     const std::optional<Text> loses = boundText({spec.loses}, finding);
@@ -170,7 +161,7 @@ std::optional<Step> stepOfRow(const StepSpec& spec, const Finding& finding, cons
     const bool isFixItself = *text == finding.repair.how;
     Step step = isFixItself ? adviceOfFix(finding) : Step{};
     step.text = *text;
-    step.command = *command;
+    setCommand(step, *command);
     step.loses = *loses;
     step.kind = spec.kind;
     step.needsCluster = spec.kind == StepSpec::OnCluster;
@@ -236,14 +227,15 @@ std::string CaseCommands::backupWords() const
     return optionWords("backup", case_.backupRoot() == defaultBackupRoot() ? "" : case_.backupRoot());
 }
 
-std::string CaseCommands::check() const
+Command CaseCommands::check() const
 {
     const StartOptions& given = case_.given();
     const std::string now = given.now ? std::to_string(given.now->value) : "";
     // checkingWords() writes --depth and --start. `given.kind` is the kind of startup that the user has asked to
     // assume.
-    return "seglens check " + wordsOfPaths(paths()) + checkingWords(request().depth, given.kind) +
-           sourceWords(given.source) + optionWords("now", now) + settingWords(given.settings) + backupWords();
+    return Command("seglens check %1", {word::paths(paths())})
+        .addOptions(checkingWords(request().depth, given.kind) + sourceWords(given.source) + optionWords("now", now) +
+                    settingWords(given.settings) + backupWords());
 }
 
 RepairRequest CaseCommands::request() const
@@ -256,7 +248,7 @@ RepairRequest CaseCommands::request() const
             .start = {.kind = case_.given().kind, .settings = case_.given().settings}};
 }
 
-std::string CaseCommands::repair(const RepairRequest& request) const
+Command CaseCommands::repair(const RepairRequest& request) const
 {
     std::vector<std::string> all = paths();
     std::erase(all, kStandardInputPath);
@@ -275,15 +267,16 @@ std::string CaseCommands::repair(const RepairRequest& request) const
 
     std::set<std::string> named;
     std::erase_if(all, [&named](const std::string& path) { return !named.insert(path).second; });
-    return commandLineOf(request, all) + backupWords();
+    return repairCommand(request, all).addOptions(backupWords());
 }
 
-std::string CaseCommands::restoreFromCopy(const Finding& finding, const std::string& path) const
+Command CaseCommands::restoreFromCopy(const Finding& finding, const std::string& path) const
 {
     // No simulation has bounded a loss, and the evidence of the case is not on the host.
     if (isForOrigin()) {
-        return "seglens repair " + shellPath(joinPath(pathOfLogDir(finding.logDir), lastName(finding.partition()))) +
-               " --lossless --replica " + (path.empty() ? "COPY" : shellPath(path));
+        return Command("seglens repair %1 --lossless --replica %2",
+                       {word::path(joinPath(pathOfLogDir(finding.logDir), lastName(finding.partition()))),
+                        word::path(path.empty() ? "COPY" : path)});
     }
 
     const std::string logDir = case_.logDirs()[finding.logDir].directory->diskPath().value_or("");
@@ -293,8 +286,9 @@ std::string CaseCommands::restoreFromCopy(const Finding& finding, const std::str
     std::vector<std::string> all = case_.evidence().paths;
     std::erase(all, kStandardInputPath);
     all.insert(all.begin(), relativeToWorkingDir(target));
-    return "seglens repair " + wordsOfPaths(all) + settingWords(case_.given().settings) + backupWords() +
-           " --replica " + (path.empty() ? "COPY" : wordsOfPaths({relativeToWorkingDir(path)}));
+    return Command("seglens repair %1", {word::paths(all)})
+        .addOptions(settingWords(case_.given().settings) + backupWords())
+        .add("--replica %1", {word::path(path.empty() ? "COPY" : relativeToWorkingDir(path))});
 }
 
 std::string CaseCommands::pathOfLogDir(std::size_t logDir) const
@@ -321,7 +315,7 @@ std::optional<Step> CaseCommands::fromRow(const StepSpec& spec, const Finding& f
     }
 
     const std::string logDir = pathOfLogDir(finding.logDir);
-    return stepOfRow(spec, finding, {.logDir = logDir, .inputs = wordsOfPaths(paths()), .check = check()});
+    return stepOfRow(spec, finding, {.logDir = logDir, .inputs = paths(), .check = check()});
 }
 
 } // namespace core

@@ -5,14 +5,15 @@
 #include "core/case/origin.h"
 #include "core/health/assessment.h"
 #include "core/health/repair_command.h"
+#include "core/health/step_command.h"
 
 namespace core {
 
 /// What the command of a catalogue row can name besides the facts of its finding.
 struct RowPaths {
-    std::string logDir = {}; // the finding's log directory, for {logDir}, {dirPath} and {filePath}
-    std::string inputs = {}; // the paths of the case, quoted for a shell, for {inputs}
-    std::string check = {};  // the command that checks the case again, for a Recheck
+    std::string logDir = {};              // the finding's log directory, for {logDir}, {dirPath} and {filePath}
+    std::vector<std::string> inputs = {}; // the paths of the case, for {inputs}
+    Command check = {};                   // the command that checks the case again, for a Recheck
 };
 
 /// Fills in the placeholders of a step from the catalogue. Returns nothing for a mark (Stop, Repair or Check), which
@@ -42,14 +43,14 @@ public:
     const std::vector<Origin>& origins() const { return origins_; }
 
     /// Returns the `seglens check` that repeats this one.
-    std::string check() const;
+    Command check() const;
     /// Returns a request to repair all findings, with the options of the case. The caller narrows it down.
     RepairRequest request() const;
     /// Returns the `seglens repair` that makes this request.
-    std::string repair(const RepairRequest& request) const;
+    Command repair(const RepairRequest& request) const;
     /// Returns the `seglens repair` that restores the finding's partition from the copy at this path. Without one, the
     /// command has the placeholder COPY.
-    std::string restoreFromCopy(const Finding& finding, const std::string& path = {}) const;
+    Command restoreFromCopy(const Finding& finding, const std::string& path = {}) const;
     /// Returns the path of a log dir as a command names it, but not yet quoted.
     std::string pathOfLogDir(std::size_t logDir) const;
     /// Calls stepOfRow() with the paths of the case.

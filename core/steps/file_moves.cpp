@@ -9,7 +9,6 @@
 #include <algorithm>
 
 #include "core/base/kafka_names.h"
-#include "core/base/shell_word.h"
 #include "core/case/origin_commands.h"
 #include "core/case/unsent_files.h"
 #include "core/health/catalogue/manual_fixes.h"
@@ -188,11 +187,9 @@ Step moveStep(const CaseFacts& ofCase, const CaseDir& folder, const MovesInFolde
     const std::string logDir = logDirOnHost(origin, folder.logDir);
 
     // Each partition has files of the same names, so each command makes a folder of its own, which -v prints.
-    std::string script = "cd " + shellWord(folder.name.empty() ? logDir : joinPath(logDir, folder.name)) + " && mv -v";
-    for (const std::string& file : moves.files) {
-        script += ' ' + shellPath(file);
-    }
-    script += " \"$(mktemp -d)\"";
+    const Command move(R"sh(cd %1 && mv -v %2 "$(mktemp -d)")sh",
+                       {word::path(folder.name.empty() ? logDir : joinPath(logDir, folder.name)),
+                        word::paths({moves.files.begin(), moves.files.end()})});
 
     const Text text =
         folder.name.empty()
@@ -201,13 +198,13 @@ Step moveStep(const CaseFacts& ofCase, const CaseDir& folder, const MovesInFolde
             : sentence(CORE_TEXT("core", "Move these indexes of %1 away. The broker must be stopped, and rebuilds them "
                                          "at startup. No record is lost. Move no other file."),
                        {arg::path(folder.name)});
-    return {.text = text,
-            .command = asBrokerUser(origin, inOwnShell(script)),
-            .kind = StepSpec::Repair,
-            .rehearsed = true,
-            .brokers = {broker},
-            .incidents = {moves.incidents.begin(), moves.incidents.end()},
-            .hostOfBroker = broker};
+    return withCommand({.text = text,
+                        .kind = StepSpec::Repair,
+                        .rehearsed = true,
+                        .brokers = {broker},
+                        .incidents = {moves.incidents.begin(), moves.incidents.end()},
+                        .hostOfBroker = broker},
+                       atOrigin(origin, move));
 }
 
 } // namespace

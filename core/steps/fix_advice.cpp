@@ -1,6 +1,7 @@
 #include "core/steps/fix_advice.h"
 
 #include "core/health/incident_text.h"
+#include "core/health/step_role.h"
 #include "core/server_log/messages/log_messages.h"
 
 namespace core {
@@ -20,18 +21,19 @@ FixEffect effectOfLoggedFix(const Finding& finding)
     return FixEffect::StartsBroker;
 }
 
-bool isFixedByStart(const Finding& finding)
+/// Returns the row's text or variant that has the finding's fix, or null.
+const FindingText* textWithFixOf(const Finding& finding)
 {
     const CheckRow* const row = findRow(finding.id);
     if (row == nullptr) {
-        return false;
+        return nullptr;
     }
     if (finding.fixVariant == 0) {
-        return row->text.fix.startsBroker;
+        return &row->text;
     }
     // Variants are counted from 1. A higher number stands for a text of no row, and none of those starts a broker.
     const std::span<const FindingText> variants(row->variants);
-    return finding.fixVariant <= variants.size() && variants[finding.fixVariant - 1].fix.startsBroker;
+    return finding.fixVariant <= variants.size() ? &variants[finding.fixVariant - 1] : nullptr;
 }
 
 } // namespace
@@ -39,7 +41,11 @@ bool isFixedByStart(const Finding& finding)
 Step adviceOfFix(const Finding& finding)
 {
     if (!finding.has(Trait::Logged)) {
-        return {.text = finding.repair.how, .startsBroker = isFixedByStart(finding)};
+        const FindingText* const text = textWithFixOf(finding);
+        const bool offersLoss = text != nullptr && text->variant == std::string_view("ask-others");
+        return {.text = finding.repair.how,
+                .startsBroker = text != nullptr && text->fix.startsBroker,
+                .role = offersLoss ? StepRole::OffersLoss : StepRole::None};
     }
     const FixEffect effect = effectOfLoggedFix(finding);
     return {.text = finding.repair.how,

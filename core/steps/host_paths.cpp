@@ -1,57 +1,12 @@
-// Every path in a command was quoted by shellWord(), as one word. Such a word is read back, changed and quoted again,
-// so no character of either path ever reaches the shell unquoted. All else is copied as it is.
-
 #include "core/steps/host_paths.h"
 
 #include <algorithm>
 
 #include "core/base/escape.h"
-#include "core/base/shell_word.h"
 #include "core/case/case_evidence.h"
 #include "core/case/origin_commands.h"
 
 namespace core {
-
-namespace {
-
-constexpr std::string_view kBetweenWords = " ()\"|;<>&";
-constexpr std::string_view kChainLink = " && ";
-
-/// Takes the rest of a $'...', and returns its value.
-std::string takeEscapedQuote(std::string_view& rest)
-{
-    std::string escaped;
-    while (!rest.empty() && rest.front() != '\'') {
-        const std::string_view piece = rest.substr(0, rest.front() == '\\' ? 2 : 1);
-        escaped += piece == "\\'" ? "'" : piece;
-        rest.remove_prefix(piece.size());
-    }
-    rest.remove_prefix(std::min<std::size_t>(1, rest.size()));
-    return rawName(escaped);
-}
-
-/// Takes one word from the front of a command, and returns it without its quotes.
-std::string takeShellWord(std::string_view& rest)
-{
-    std::string value;
-    while (!rest.empty() && kBetweenWords.find(rest.front()) == std::string_view::npos) {
-        if (rest.starts_with("$'")) {
-            rest.remove_prefix(2);
-            value += takeEscapedQuote(rest);
-        } else if (rest.starts_with('\'')) {
-            const std::string_view quoted = rest.substr(1, rest.find('\'', 1) - 1);
-            value += quoted;
-            rest.remove_prefix(std::min(quoted.size() + 2, rest.size()));
-        } else {
-            const std::string_view piece = rest.substr(0, rest.front() == '\\' ? 2 : 1);
-            value += piece.back();
-            rest.remove_prefix(piece.size());
-        }
-    }
-    return value;
-}
-
-} // namespace
 
 HostPaths::HostPaths(const CaseCommands& commands)
 {
@@ -91,41 +46,29 @@ const HostPaths::Folder* HostPaths::folderOf(const std::string& path) const
     return nullptr;
 }
 
-/// Takes the chain up to its next link outside parentheses.
-std::optional<HostCommand> HostPaths::takeCommand(std::string_view& chain) const
+std::optional<HostCommand> HostPaths::linkOnHost(Command link) const
 {
-    HostCommand taken;
-    int depth = 0;
-    while (!chain.empty() && !(depth == 0 && chain.starts_with(kChainLink))) {
-        if (const char next = chain.front(); kBetweenWords.find(next) != std::string_view::npos) {
-            depth += static_cast<int>(next == '(') - static_cast<int>(next == ')');
-            taken.command += next;
-            chain.remove_prefix(1);
-            continue;
-        }
-
-        const std::string_view before = chain;
-        const std::string word = takeShellWord(chain);
-        const Folder* const folder = folderOf(word);
+    HostCommand moved{.command = std::move(link)};
+    for (CommandWord& each : moved.command.words) {
+        const Folder* const folder = each.kind == CommandWord::Kind::Path ? folderOf(each.text) : nullptr;
         if (folder == nullptr) {
-            taken.command += before.substr(0, before.size() - chain.size());
             continue;
         }
-        if (taken.broker && folder->broker != taken.broker) {
+        if (moved.broker && folder->broker != moved.broker) {
             return std::nullopt;
         }
-        taken.broker = folder->broker;
-        taken.command += shellWord(folder->onHost + word.substr(folder->atHand.size()));
+        moved.broker = folder->broker;
+        moved.namesFiles = true;
+        each.text.replace(0, folder->atHand.size(), folder->onHost);
     }
-    chain.remove_prefix(std::min(kChainLink.size(), chain.size()));
-    return taken;
+    return moved;
 }
 
-std::optional<std::vector<HostCommand>> HostPaths::commandsOnHosts(const std::string& chain) const
+std::optional<std::vector<HostCommand>> HostPaths::commandsOnHosts(const Command& chain) const
 {
     std::vector<HostCommand> parts;
-    for (std::string_view rest = chain; !rest.empty();) {
-        std::optional<HostCommand> next = takeCommand(rest);
+    for (const Command& link : chain.links()) {
+        std::optional<HostCommand> next = linkOnHost(link);
         if (!next) {
             return std::nullopt;
         }
@@ -133,7 +76,8 @@ std::optional<std::vector<HostCommand>> HostPaths::commandsOnHosts(const std::st
         if (parts.empty() || (next->broker && parts.back().broker && next->broker != parts.back().broker)) {
             parts.push_back(std::move(*next));
         } else {
-            parts.back().command.append(kChainLink).append(next->command);
+            parts.back().command.andThen(next->command);
+            parts.back().namesFiles = parts.back().namesFiles || next->namesFiles;
             parts.back().broker = next->broker ? next->broker : parts.back().broker;
         }
     }

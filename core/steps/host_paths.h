@@ -8,8 +8,9 @@ namespace core {
 
 /// A part of a command that runs on one host.
 struct HostCommand {
-    std::string command = {};
+    Command command = {};
     std::optional<std::size_t> broker = {}; // whose log dirs it names; nothing if it names none
+    bool namesFiles = false;                // also true for an empty folder, which has no broker
 };
 
 class HostPaths {
@@ -18,7 +19,7 @@ public:
 
     /// Divides a chain of commands by the brokers whose log dirs they name. Returns nothing if one of them needs the
     /// files of two hosts at once.
-    std::optional<std::vector<HostCommand>> commandsOnHosts(const std::string& chain) const;
+    std::optional<std::vector<HostCommand>> commandsOnHosts(const Command& chain) const;
     Text textOnHost(const Text& text) const;
 
 private:
@@ -29,7 +30,7 @@ private:
     };
 
     const Folder* folderOf(const std::string& path) const;
-    std::optional<HostCommand> takeCommand(std::string_view& chain) const;
+    std::optional<HostCommand> linkOnHost(Command link) const;
 
     std::vector<Folder> folders_; // the longest first
 };

@@ -9,10 +9,8 @@
 #include "core/steps/host_procedure.h"
 
 #include <algorithm>
-#include <array>
 
 #include "core/base/kafka_names.h"
-#include "core/base/shell_word.h"
 #include "core/case/origin_commands.h"
 #include "core/health/catalogue/origin_findings.h"
 #include "core/steps/host_paths.h"
@@ -25,27 +23,16 @@ namespace core {
 namespace {
 
 /// These use a journal on this machine, or the files of two clusters.
-bool runsOnlyHere(const std::string& command)
+bool runsOnlyHere(const Step& step)
 {
-    return command.starts_with("seglens resume ") || command.starts_with("seglens undo ") ||
-           command.find(" --adopt ") != std::string::npos;
+    const Command& command = commandOfStep(step);
+    return command.isSeglens("resume") || command.isSeglens("undo") || command.has("--adopt");
 }
 
-/// The catalogue's advice can ask for a check in passing, which nobody on the host can make.
-bool mentionsCheck(const Step& step)
+/// Nobody on the host can make a check.
+bool asksForCheck(const Step& step)
 {
-    const std::string words = english(step.text);
-    const auto isInWords = [&words](const char* phrase) { return words.find(phrase) != std::string::npos; };
-    return std::ranges::any_of(
-        std::array{"seglens check", "Check again", "check again", "repeat the check", "repeat this check"}, isInWords);
-}
-
-void fillInPlaceholder(std::string& command, const std::string& placeholder, const std::string& value)
-{
-    for (std::size_t at = command.find(placeholder); at != std::string::npos && !value.empty();
-         at = command.find(placeholder, at + value.size())) {
-        command.replace(at, placeholder.size(), value);
-    }
+    return step.role == StepRole::AsksForCheck || step.role == StepRole::WithheldAdvice;
 }
 
 class HostProcedure {
@@ -62,18 +49,19 @@ public:
     bool add(Step step)
     {
         step.text = paths_.textOnHost(step.text);
-        if (step.hostOfBroker || step.command.empty() || step.command.starts_with("seglens explain ")) {
+        Command command = commandOfStep(step);
+        if (step.hostOfBroker || command.empty() || command.isSeglens("explain")) {
             steps_.push_back(std::move(step));
             return true;
         }
-        if (step.command.starts_with("kafka-storage.sh ")) {
+        if (command.formatsStorage()) {
             addFormat(step);
             return true;
         }
 
-        fillInPlaceholder(step.command, "--bootstrap-server HOST:PORT", bootstrapOption());
-        const std::optional<std::vector<HostCommand>> parts = paths_.commandsOnHosts(step.command);
-        if (!parts || runsOnlyHere(step.command)) {
+        command.fillIn(kBootstrapServerPlaceholder, bootstrapServers());
+        const std::optional<std::vector<HostCommand>> parts = paths_.commandsOnHosts(command);
+        if (!parts || runsOnlyHere(step)) {
             return false;
         }
         for (const HostCommand& part : *parts) {
@@ -85,7 +73,7 @@ public:
     /// Adds what a check says besides checking.
     void addWordsOfCheck(Step check)
     {
-        check.command.clear();
+        setCommand(check, {});
         if (check.kind == StepSpec::Check) {
             if (check.startsBroker) {
                 addStart(check);
@@ -93,6 +81,7 @@ public:
             return;
         }
         check.kind = StepSpec::Own;
+        check.role = StepRole::AsksForCheck;
         steps_.push_back(std::move(check));
     }
 
@@ -113,21 +102,21 @@ public:
             bringProgramTo(broker);
         }
 
-        if (const auto first = std::ranges::find_if(steps_, mentionsCheck); first != steps_.end()) {
+        if (const auto first = std::ranges::find_if(steps_, asksForCheck); first != steps_.end()) {
             first->text = sentence(CORE_TEXT("core", "%1 For a check, send us the collector's archive of each broker."),
                                    {arg::text(first->text)});
         }
 
         PlaceholderLegend legend;
         for (Step& step : steps_) {
-            step.text = legend.explained(step.text, step.command);
+            step.text = legend.explained(step.text, commandOfStep(step));
         }
         return std::move(steps_);
     }
 
 private:
     /// Any one broker may be stopped when the command runs.
-    std::string bootstrapOption() const
+    std::string bootstrapServers() const
     {
         constexpr std::size_t kMostAddresses = 3;
         std::string addresses;
@@ -137,7 +126,7 @@ private:
                 addresses += (addresses.empty() ? "" : ",") + origin.address;
             }
         }
-        return addresses.empty() ? addresses : "--bootstrap-server " + addresses;
+        return addresses;
     }
 
     std::vector<const Finding*> causesOf(const Step& step) const
@@ -162,40 +151,31 @@ private:
             }
         }
 
-        // sudo has a search path of its own, without Kafka's scripts.
-        const std::string command = "env PATH=\"$PATH\" " + step.command;
         if (brokers.empty()) {
-            steps_.push_back(step);
-            steps_.back().command = asBrokerUser(Origin(), command);
+            steps_.push_back(withCommand(step, atOrigin(Origin(), commandOfStep(step))));
         }
         for (const std::size_t broker : brokers) {
-            Step& own = steps_.emplace_back(step);
-            own.command = command;
-            fillInPlaceholder(own.command, "SERVER_PROPERTIES", settingsOnHost(origins_[broker]));
-            own.command = asBrokerUser(origins_[broker], own.command);
-            own.hostOfBroker = broker;
+            Command format = atOrigin(origins_[broker], commandOfStep(step));
+            format.fillIn(kServerPropertiesPlaceholder, settingsOnHost(origins_[broker]));
+            steps_.push_back(withCommand(step, format));
+            steps_.back().hostOfBroker = broker;
         }
     }
 
     void addCommand(Step step, const HostCommand& part)
     {
-        const bool namesFiles = part.broker || part.command != step.command;
-        const Origin origin = part.broker ? origins_[*part.broker] : Origin();
         step.hostOfBroker = part.broker;
-
-        // Only root can give files away, read a whole disk, and pack the broker's files into the working directory.
-        // Kafka's tools run anywhere, as anyone.
-        if (part.command.starts_with("chown ") || part.command.starts_with("du ") || part.command.starts_with("tar ")) {
-            step.command = "sudo " + inOwnShell(part.command);
-            if (const std::vector<const Finding*> causes = causesOf(step); !part.broker && !causes.empty()) {
-                step.hostOfBroker = case_.logDirs()[causes.front()->logDir].broker;
-            }
-        } else if (part.command.starts_with("seglens ")) {
-            step.command = seglensOnHost(origin, part.command);
-        } else if (namesFiles) {
-            const bool isScript = part.command.find_first_of("&|;<>(*") != std::string::npos;
-            step.command = asBrokerUser(origin, isScript ? inOwnShell(part.command) : part.command);
+        const bool needsRoot = part.command.user == Command::User::Root;
+        if (const std::vector<const Finding*> causes = causesOf(step); needsRoot && !part.broker && !causes.empty()) {
+            step.hostOfBroker = case_.logDirs()[causes.front()->logDir].broker;
         }
+
+        // A command that touches no file of a broker runs anywhere, as anyone.
+        Command command = part.command;
+        if (!needsRoot && !part.namesFiles && command.tool != Command::Tool::Seglens) {
+            command.user = Command::User::Anyone;
+        }
+        setCommand(step, atOrigin(step.hostOfBroker ? origins_[*step.hostOfBroker] : Origin(), command));
         steps_.push_back(std::move(step));
     }
 
@@ -235,9 +215,11 @@ private:
 
     std::vector<Step>::iterator firstUseOfProgram(std::size_t broker)
     {
-        const std::string program = seglensOnHost(origins_[broker], "seglens ");
-        return std::ranges::find_if(
-            steps_, [&](const Step& step) { return step.hostOfBroker == broker && step.command.starts_with(program); });
+        return std::ranges::find_if(steps_, [broker](const Step& step) {
+            const Command& command = commandOfStep(step);
+            return step.hostOfBroker == broker && command.tool == Command::Tool::Seglens &&
+                   command.place.kind != CommandPlace::Kind::ThisMachine;
+        });
     }
 
     /// Whether the broker's next startup may run log recovery on segments that no simulation here has seen.
@@ -259,21 +241,19 @@ private:
         }
 
         const Origin& origin = origins_[broker];
-        std::string command = "seglens preview";
+        Command command("seglens preview");
         for (const std::size_t logDir : case_.brokers()[broker].logDirs) {
-            command += ' ' + shellWord(logDirOnHost(origin, logDir));
+            command.add("%1", {word::path(logDirOnHost(origin, logDir))});
         }
-        command += ' ' + settingsOnHost(origin);
+        command.add("%1", {word::path(settingsOnHost(origin))});
 
         const Text text = sentence(
             CORE_TEXT("core", "Preview the startup, because log recovery also reads segments that we have not seen. If "
                               "it would fail or discard records, start nothing, and add the partitions that it names "
                               "to the collector's command, before the < sign."));
-        steps_.insert(start, Step{.text = text,
-                                  .command = seglensOnHost(origin, command),
-                                  .incidents = start->incidents,
-                                  .host = hostLabelOf(origins_, broker),
-                                  .hostOfBroker = broker});
+        const Step preview{
+            .text = text, .incidents = start->incidents, .host = hostLabelOf(origins_, broker), .hostOfBroker = broker};
+        steps_.insert(start, withCommand(preview, atOrigin(origin, command)));
     }
 
     void bringProgramTo(std::size_t broker)
@@ -347,7 +327,7 @@ std::optional<std::vector<Step>> procedureOnHosts(const CaseFacts& ofCase, const
         std::ranges::any_of(procedure,
                             [](const Step& step) { return step.startsBroker && step.kind == StepSpec::Own; }) &&
         std::ranges::none_of(procedure, &Step::changesLogDir);
-    if (std::ranges::any_of(procedure, runsOnlyHere, &Step::command)) {
+    if (std::ranges::any_of(procedure, runsOnlyHere)) {
         return std::nullopt;
     }
 
@@ -383,7 +363,8 @@ std::vector<Step> noteOnHosts(const CaseFacts& ofCase, const CaseIncident& note)
     for (Step step : note.steps) {
         step.incidents = {note.index};
         if (runsCheck(step) || !onHosts.add(step)) {
-            step.command.clear();
+            step.role = runsCheck(step) ? StepRole::AsksForCheck : step.role;
+            setCommand(step, {});
             onHosts.add(step);
         }
     }

@@ -14,7 +14,6 @@
 #include <fmt/format.h>
 
 #include "core/base/kafka_names.h"
-#include "core/base/shell_word.h"
 #include "core/case/option_words.h"
 #include "core/case/origin_commands.h"
 #include "core/health/replicas/surveyed_partition.h"
@@ -212,14 +211,14 @@ public:
 
 private:
     /// The step is done on the host of the broker `where`, in the turn in which this broker is stopped.
-    Step stepOn(std::size_t where, StepSpec::Kind kind, Text text, std::string command = {}) const
+    Step stepOn(std::size_t where, StepSpec::Kind kind, Text text, Command command = {}) const
     {
-        return {.text = std::move(text),
-                .command = std::move(command),
-                .kind = kind,
-                .brokers = {index_},
-                .incidents = tried_.step.incidents,
-                .hostOfBroker = where};
+        return withCommand({.text = std::move(text),
+                            .kind = kind,
+                            .brokers = {index_},
+                            .incidents = tried_.step.incidents,
+                            .hostOfBroker = where},
+                           atOrigin(origins_[where], std::move(command)));
     }
 
     CommandNeeds needsOf(const CaseDir& replica, const Assessment& assessment, const RunContext& context) const
@@ -331,26 +330,24 @@ private:
 
     Step ownershipStep() const
     {
-        std::string logDirs;
+        std::vector<std::string> logDirs;
         for (const std::size_t logDir : broker_.logDirs) {
-            logDirs += ' ' + shellWord(logDirOnHost(origin_, logDir));
+            logDirs.push_back(logDirOnHost(origin_, logDir));
         }
 
         // The collector names the owner of most files. Root is denied nothing, so it cannot be this broker's user.
         const bool isUserKnown = userOnHost(origin_) != "root";
         const std::string user = userOnHost(isUserKnown ? origin_ : Origin());
-        const std::string script = fmt::format("chown -RH -- {0}{1} && chmod -R u+rwX{1}", shellWord(user), logDirs);
-        return stepOn(index_, StepSpec::Repair,
-                      sentence(CORE_TEXT("core", "Give the files back to the broker's user.")),
-                      "sudo " + inOwnShell(script));
+        return stepOn(
+            index_, StepSpec::Repair, sentence(CORE_TEXT("core", "Give the files back to the broker's user.")),
+            Command("sudo chown -RH -- %1 %2 && chmod -R u+rwX %2", {word::value(user), word::paths(logDirs)}));
     }
 
     Step unpackStep(std::size_t source) const
     {
-        const std::string script = fmt::format("cd {0} && rm -rf {1} && mkdir {1} && tar -xzf {1}.tgz -C {1}",
-                                               shellWord(workFolderOnHost(origin_)), nameOfCopyFrom(source));
         return stepOn(index_, StepSpec::Own, sentence(CORE_TEXT("core", "Unpack that archive.")),
-                      asBrokerUser(origin_, inOwnShell(script)));
+                      Command("cd %1 && rm -rf %2 && mkdir %2 && tar -xzf %2.tgz -C %2",
+                              {word::path(workFolderOnHost(origin_)), word::value(nameOfCopyFrom(source))}));
     }
 
     RepairPlan lossesIn(const std::set<std::string>& partitions) const
@@ -378,17 +375,17 @@ private:
             }
 
             const std::int64_t first = readable.offsets.from.value;
-            const std::string command =
-                fmt::format("seglens records {} --filter corrupt --from {} --to {} --payload base64 --jsonl > {}",
-                            shellWord(joinPath(logDirOnHost(origin_, logDir), dir)), first,
-                            readable.offsets.to.value - 1, shellPath(fmt::format("{}-{}.jsonl", dir, first)));
+            Command command("seglens records %1 --filter corrupt --from %2 --to %3 --payload base64 --jsonl",
+                            {word::path(joinPath(logDirOnHost(origin_, logDir), dir)), word::number(first),
+                             word::number(readable.offsets.to.value - 1)});
+            command.outputFile = fmt::format("{}-{}.jsonl", dir, first);
             const Text text{
                 {CORE_TEXT_N("core", "Export the %n records that are readable, but unverified. A warning about corrupt "
                                      "data is expected."),
                  "Export the %n record that is readable, but unverified. A warning about corrupt data is expected."},
                 {},
                 readable.records};
-            steps.push_back(stepOn(index_, StepSpec::Export, text, seglensOnHost(origin_, command)));
+            steps.push_back(stepOn(index_, StepSpec::Export, text, command));
         }
     }
 
@@ -476,15 +473,15 @@ private:
             boundLoss(request, step, partitions);
         }
 
-        std::string command = commandLineOf(request, paths(needs)) + needs.topicSettings;
+        Command command = repairCommand(request, paths(needs)).addOptions(needs.topicSettings);
         if (request.acceptLoss && request.onlyOffsets.empty()) {
             // Nobody has seen what this would lose, so nobody can have agreed to it.
             return stepOn(index_, StepSpec::Hold,
                           sentence(CORE_TEXT("core", "Send us the plan that this command prints. It changes nothing. "
                                                      "The repair can lose records, and could not be simulated.")),
-                          seglensOnHost(origin_, command + " --dry-run"));
+                          command.add("--dry-run"));
         }
-        step.command = seglensOnHost(origin_, command);
+        setCommand(step, atOrigin(origin_, command));
         step.repair = std::make_shared<const RepairRequest>(std::move(request));
         return step;
     }

@@ -93,10 +93,10 @@ std::vector<Step> requestsToUnseenBrokers(const CaseFacts& ofCase, const std::ve
     Step request{.text = sentence(CORE_TEXT("core", "Run the collector, and send us its archive. These replicas may "
                                                     "have the missing records. Adapt the paths if they differ there, "
                                                     "and leave out a partition that the broker does not have.")),
-                 .command = collectorCommand(ofCase.commands().origins()[model], /*manifest=*/nullptr,
-                                             {.names = {partitions.begin(), partitions.end()}}),
                  .kind = StepSpec::Fetch,
                  .hostOfBroker = model};
+    setCommand(request, collectorCommand(ofCase.commands().origins()[model], /*manifest=*/nullptr,
+                                         {.names = {partitions.begin(), partitions.end()}}));
     for (const std::int32_t node : nodes) {
         request.host += fmt::format("{}broker {}", request.host.empty() ? "" : ", ", node);
     }
@@ -139,11 +139,10 @@ std::vector<std::string> partitionsToCollect(const CaseFacts& ofCase, const Brok
 CollectorCall callAfter(const CaseFacts& ofCase, std::size_t index, const std::vector<Step>& done)
 {
     const Broker& broker = ofCase.subject().brokers()[index];
-    const std::string repairCommand = seglensOnHost(ofCase.commands().origins()[index], "seglens repair");
     CollectorCall call;
     std::set<std::string> repaired;
     for (const Step& step : done) {
-        if (step.hostOfBroker == index && step.command.starts_with(repairCommand)) {
+        if (step.hostOfBroker == index && commandOfStep(step).isSeglens("repair")) {
             call.journals = true;
         }
         if (step.hostOfBroker == index && step.repair != nullptr) {
@@ -184,7 +183,7 @@ std::vector<Step> requestsInsteadOf(const CaseFacts& ofCase, const std::vector<S
     }
     for (Step& request : requests) {
         request.text = sentence(CORE_TEXT("core", "Run the collector, and send us its archive."));
-        if (request.command.find(" -m ") != std::string::npos) {
+        if (commandOfStep(request).has("-m")) {
             request.text = withCredentialsWarning(request.text);
         }
     }
@@ -229,18 +228,18 @@ std::vector<Step> collectAgain(const CaseFacts& ofCase, const std::vector<Step>&
         }
 
         const CollectorCall call = callAfter(ofCase, i, done);
-        const std::string command = collectorCommand(origins[i], broker.manifest.get(), call);
-        if (const auto same = std::ranges::find(steps, command, &Step::command); same != steps.end()) {
+        const Command command = collectorCommand(origins[i], broker.manifest.get(), call);
+        if (const auto same = std::ranges::find(steps, render(command), &Step::command); same != steps.end()) {
             same->host += ", " + hostLabelOf(origins, i);
             continue;
         }
         steps.push_back({.text = collectAgainText(broker, call, purpose),
-                         .command = command,
                          .kind = StepSpec::Check,
                          .needsCluster = std::ranges::any_of(done, &Step::startsBroker),
                          .incidents = indexesOfProblems(ofCase.assessment()),
                          .host = hostLabelOf(origins, i),
                          .hostOfBroker = i});
+        setCommand(steps.back(), command);
     }
     return steps;
 }

@@ -11,7 +11,6 @@
 #include "core/base/kafka_names.h"
 #include "core/base/pieces.h"
 #include "core/base/release_rules.h"
-#include "core/base/shell_word.h"
 #include "core/case/case_evidence.h"
 #include "core/health/catalogue/origin_findings.h"
 #include "core/io/overlay.h"
@@ -135,13 +134,10 @@ Step writeMetaPropertiesStep(const CaseFacts& ofCase, const Finding& fix)
     }
 
     // A file that is there after all, as when the right volume has been mounted meanwhile, is kept.
-    const std::string file = shellPath(joinPath(ofCase.commands().pathOfLogDir(fix.logDir), kMetaPropertiesFile));
+    const CommandWords file = word::path(joinPath(ofCase.commands().pathOfLogDir(fix.logDir), kMetaPropertiesFile));
     const bool starts = ofCase.commands().isForOrigin() && startsWithMetaProperties(ofCase, fix.logDir, lines);
-    return {.text = text,
-            .command = fmt::format(R"(grep -qs ^version= {0} || printf '%s\n' {1} > {0})", file, fmt::join(lines, " ")),
-            .rehearsed = starts,
-            .changesLogDir = !starts,
-            .endsOutage = starts};
+    return withCommand({.text = text, .rehearsed = starts, .changesLogDir = !starts, .endsOutage = starts},
+                       Command(R"(grep -qs ^version= %1 || printf '%s\n' %2 > %1)", {file, word::values(lines)}));
 }
 
 } // namespace
@@ -190,7 +186,7 @@ std::vector<Step> give::writeMetaProperties(const IncidentFacts& incident)
     return steps;
 }
 
-std::string commandToFormatNewNode(const Case& subject, const Finding& finding)
+Command commandToFormatNewNode(const Case& subject, const Finding& finding)
 {
     const auto hasRun = [](const LogDigest& log) { return !log.readyTimes.empty(); };
     if (!kEmptyLogDirOfNode.contains(finding.id) || subject.hasData() || subject.evidence().hosts.size() != 1 ||
@@ -213,26 +209,26 @@ std::string commandToFormatNewNode(const Case& subject, const Finding& finding)
     const bool bootstrapsFromItself = ownAddresses.find("//" + bootstrap + ',') != std::string::npos;
     const bool isOnlyController = isController && (piecesOf(voters, ",").size() == 1 || bootstrapsFromItself);
 
-    std::string command =
-        fmt::format("kafka-storage.sh format --cluster-id {} --config {}",
-                    isOnlyController ? "\"$(kafka-storage.sh random-uuid)\"" : "CLUSTER_ID", "SERVER_PROPERTIES");
+    Command command("kafka-storage.sh format");
+    command.add(isOnlyController ? "--cluster-id \"$(kafka-storage.sh random-uuid)\"" : "--cluster-id CLUSTER_ID");
+    command.add("--config SERVER_PROPERTIES");
     if (isController && voters.empty()) {
-        command += isOnlyController ? " --standalone" : " --no-initial-controllers";
+        command.add(isOnlyController ? "--standalone" : "--no-initial-controllers");
     }
     return command;
 }
 
 void adjust::appendFormatOfNewNode(const IncidentFacts& incident, std::vector<Step>& steps)
 {
-    const std::string command = commandToFormatNewNode(incident.ofCase().subject(), incident.fix());
+    const Command command = commandToFormatNewNode(incident.ofCase().subject(), incident.fix());
     const char* const text =
-        command.find("CLUSTER_ID") == std::string::npos
+        !command.has("CLUSTER_ID")
             ? CORE_TEXT("core", "Only if this is a new cluster that has never held data, format the node as its user. "
                                 "It can then start. SERVER_PROPERTIES is its server.properties.")
             : CORE_TEXT("core", "Only if this is a new node that has never held data, format it as its user. It can "
                                 "then start. CLUSTER_ID is the cluster.id in the meta.properties of the other nodes, "
                                 "and SERVER_PROPERTIES is this node's server.properties.");
-    steps.push_back({.text = sentence(text), .command = command});
+    steps.push_back(withCommand({.text = sentence(text)}, command));
 }
 
 } // namespace core

@@ -11,7 +11,7 @@ std::vector<std::string> linesOfLostMetaProperties(const Case& subject, const Fi
 
 /// Returns the command that formats the node of an empty log directory as a new one. Empty if the case shows that the
 /// node has run before, or has the files of other nodes, whose check gives its own command.
-std::string commandToFormatNewNode(const Case& subject, const Finding& finding);
+Command commandToFormatNewNode(const Case& subject, const Finding& finding);
 
 namespace give {
 /// Write those lines, for each occurrence of the incident.

@@ -216,14 +216,14 @@ void RepairTrials::offer(const RepairRequest& request, const CandidateGroup& gro
     if (after) {
         effect.ended = creditEndedCandidates(before, incidents);
     }
-    Step step{.command = commands_.repair(request),
-              .loses = std::move(loss),
+    Step step{.loses = std::move(loss),
               .kind = StepSpec::Repair,
               .rehearsed = isRehearsed(),
               .repair = std::make_shared<const RepairRequest>(request),
               .brokers = brokersOf(members),
               .incidents = {incidents.begin(), incidents.end()},
               .lost = std::move(lost)};
+    setCommand(step, commands_.repair(request));
     for (const Incident& occurrence : assessment_.verdict.incidents) {
         if (occurrence.kind == Incident::Kind::Problem) {
             effect.partitionsWithProblems.insert(lastName(assessment_.findings[occurrence.cause].partition()));

@@ -13,10 +13,8 @@
 #include <fmt/ranges.h>
 #include <set>
 
-#include "core/base/kafka_commands.h"
-#include "core/base/shell_word.h"
 #include "core/case/configured_path.h"
-#include "core/health/adoption/adoption_paths.h"
+#include "core/commands/kafka_commands.h"
 #include "core/health/catalogue/named_facts.h"
 #include "core/health/dirs/disk_room.h"
 #include "core/health/full_disk.h"
@@ -38,10 +36,11 @@ void appendRoomSteps(std::vector<Step>& steps, std::vector<Step> more)
 
 Step listLargestFilesStep(const std::string& logDirPath)
 {
-    return {.text = sentence(
-                CORE_TEXT("core", "If you cannot enlarge the volume, delete old server logs or other files that are "
-                                  "not Kafka data. Do not delete segments. This command lists the largest files.")),
-            .command = "du -xah \"$(stat -c %m " + shellPath(logDirPath) + ")\" | sort -rh | head -20"};
+    const Text text =
+        sentence(CORE_TEXT("core", "If you cannot enlarge the volume, delete old server logs or other files that are "
+                                   "not Kafka data. Do not delete segments. This command lists the largest files."));
+    return withCommand({.text = text},
+                       Command("sudo du -xah \"$(stat -c %m %1)\" | sort -rh | head -20", {word::path(logDirPath)}));
 }
 
 /// The steps for one finding fs-disk-full, without the stop and the check around them.
@@ -119,32 +118,31 @@ private:
     std::optional<Step> deleteUnneededStep(const RoomPlan& plan) const
     {
         std::vector<Text> parts;
-        std::vector<std::string> commands;
+        Command commands;
         if (plan.pendingDeletionBytes > 0) {
             parts.push_back(sentence(CORE_TEXT("core", "segments that are pending deletion (%1)"),
                                      {arg::fileSize(plan.pendingDeletionBytes)}));
-            commands.push_back("find " + shellPath(path_ + '/') +
-                               " -maxdepth 2 \\( -type f -name '*.deleted' -o -type d -name '*-[0-9]*.*-delete' \\) "
-                               "-prune -exec rm -r {} +");
+            commands.andThen(Command("find %1 -maxdepth 2 \\( -type f -name '*.deleted' -o -type d -name "
+                                     "'*-[0-9]*.*-delete' \\) -prune -exec rm -r {} +",
+                                     {word::path(path_ + '/')}));
         }
         if (plan.rotatedLogs.bytes > 0) {
             parts.push_back(
                 sentence(CORE_TEXT("core", "the rotated server logs (%1)"), {arg::fileSize(plan.rotatedLogs.bytes)}));
-            commands.push_back(fmt::format("rm {}", fmt::join(plan.rotatedLogs.words, " ")));
+            commands.andThen(Command("rm %1", {wordsOfFiles(plan.rotatedLogs)}));
         }
         if (plan.currentLogs.bytes > 0) {
             parts.push_back(sentence(CORE_TEXT("core", "the contents of the current server logs (%1)"),
                                      {arg::fileSize(plan.currentLogs.bytes)}));
-            commands.push_back(fmt::format("truncate -s 0 {}", fmt::join(plan.currentLogs.words, " ")));
+            commands.andThen(Command("truncate -s 0 %1", {wordsOfFiles(plan.currentLogs)}));
         }
         if (commands.empty()) {
             return std::nullopt;
         }
-        return Step{.text =
-                        sentence(CORE_TEXT("core", "If you cannot enlarge the volume, delete %1. The broker does not "
-                                                   "need them. Copy what you want to keep to another disk first."),
-                                 {arg::text(listPhrase(parts))}),
-                    .command = chainCommands(commands)};
+        const Text text = sentence(CORE_TEXT("core", "If you cannot enlarge the volume, delete %1. The broker does not "
+                                                     "need them. Copy what you want to keep to another disk first."),
+                                   {arg::text(listPhrase(parts))});
+        return withCommand({.text = text}, commands);
     }
 
     static Text namesOfDirs(const std::vector<std::string>& dirs)
@@ -157,50 +155,55 @@ private:
         return listPhrase(names);
     }
 
-    static std::string wordsOfDirs(const std::string& parent, const std::vector<std::string>& dirs)
+    static CommandWords wordsOfFiles(const RemovableFiles& files)
     {
-        std::string words;
-        for (const std::string& dir : dirs) {
-            words += ' ' + shellPath(joinPath(parent, dir));
+        return word::quoted(fmt::format("{}", fmt::join(files.words, " ")));
+    }
+
+    static CommandWords wordsOfDirs(const std::string& parent, std::vector<std::string> dirs)
+    {
+        for (std::string& dir : dirs) {
+            dir = joinPath(parent, dir);
         }
-        return words;
+        return word::paths(dirs);
     }
 
     /// A start would fetch the replicas again and fill the disk. The next check has the command that prevents it.
     Step removeReplicasStep(const RemovableFiles& replicas) const
     {
-        return {.text = sentence(CORE_TEXT("core", "If you cannot enlarge the volume, remove this broker's whole copy "
-                                                   "of %1 (%2). It cannot become leader, and the in-sync replicas have "
-                                                   "all its records. Do not start the broker before the next check."),
-                                 {arg::text(namesOfDirs(replicas.words)), arg::fileSize(replicas.bytes)}),
-                .command = "rm -r" + wordsOfDirs(path_, replicas.words),
-                .kind = StepSpec::Hold};
+        const Text text =
+            sentence(CORE_TEXT("core", "If you cannot enlarge the volume, remove this broker's whole copy "
+                                       "of %1 (%2). It cannot become leader, and the in-sync replicas have "
+                                       "all its records. Do not start the broker before the next check."),
+                     {arg::text(namesOfDirs(replicas.words)), arg::fileSize(replicas.bytes)});
+        return withCommand({.text = text, .kind = StepSpec::Hold},
+                           Command("rm -r %1", {wordsOfDirs(path_, replicas.words)}));
     }
 
     /// The partitions stay in their log dir, so they keep their checkpoints and the clean shutdown file applies.
     Step moveReplicasStep(const RemovableFiles& replicas) const
     {
         // With "/." mv fails if the folder does not exist. Otherwise it would rename the partition to that name.
-        const std::string target = "OTHER_DISK";
-        return {.text = sentence(
-                    CORE_TEXT(
-                        "core",
-                        "If you cannot enlarge the volume, move %1 (%2) to another disk and leave a symlink. "
-                        "OTHER_DISK is the absolute path of a folder there, outside log.dirs. Do not delete segments."),
-                    {arg::text(namesOfDirs(replicas.words)), arg::fileSize(replicas.bytes)}),
-                .command =
-                    chainCommands({"mv" + wordsOfDirs(path_, replicas.words) + ' ' + target + "/.",
-                                   "ln -s" + wordsOfDirs(target, replicas.words) + ' ' + shellPath(path_ + '/')})};
+        const Command move(
+            "mv %1 OTHER_DISK/. && ln -s %2 %3",
+            {wordsOfDirs(path_, replicas.words), wordsOfDirs("OTHER_DISK", replicas.words), word::path(path_ + '/')});
+        const Text text = sentence(
+            CORE_TEXT("core",
+                      "If you cannot enlarge the volume, move %1 (%2) to another disk and leave a symlink. "
+                      "OTHER_DISK is the absolute path of a folder there, outside log.dirs. Do not delete segments."),
+            {arg::text(namesOfDirs(replicas.words)), arg::fileSize(replicas.bytes)});
+        return withCommand({.text = text}, move);
     }
 
     static Step lowerRetentionStep(const RoomPlan& plan)
     {
-        return {.text = sentence(CORE_TEXT("core", "If you cannot enlarge the volume, limit each partition of %1 to "
-                                                   "%2, and wait until the broker has deleted the older segments."),
-                                 {arg::path(plan.topic), arg::fileSize(plan.retentionBytes)}),
-                .command = alterTopicCommand(plan.topic, fmt::format("retention.bytes={}", plan.retentionBytes)),
-                .loses =
-                    sentence(CORE_TEXT("core", "The oldest records of %1, on all replicas."), {arg::path(plan.topic)})};
+        const Text text = sentence(CORE_TEXT("core", "If you cannot enlarge the volume, limit each partition of %1 to "
+                                                     "%2, and wait until the broker has deleted the older segments."),
+                                   {arg::path(plan.topic), arg::fileSize(plan.retentionBytes)});
+        return withCommand({.text = text,
+                            .loses = sentence(CORE_TEXT("core", "The oldest records of %1, on all replicas."),
+                                              {arg::path(plan.topic)})},
+                           alterTopicCommand(plan.topic, fmt::format("retention.bytes={}", plan.retentionBytes)));
     }
 
     /// Returns the partition's entry in a reassignment that leaves out this broker.
@@ -241,17 +244,17 @@ private:
 
         const TextArg node = arg::number(*broker_.nodeId);
         const std::string json = fmt::format("{{\"version\":1,\"partitions\":[{}]}}", fmt::join(entries, ","));
-        const Step reassign{
+        Step reassign{
             .text = sentence(
                 CORE_TEXT(
                     "core",
                     "If you cannot enlarge the volume, first reassign %1 away from broker %2. The other brokers must "
                     "be running; start them if they are not. Add the replica again on a broker with free space."),
                 {arg::text(namesOfDirs(dirs)), node}),
-            .command = chainCommands({"echo " + shellWord(json) + " > reassign.json",
-                                      "kafka-reassign-partitions.sh --bootstrap-server HOST:PORT "
-                                      "--reassignment-json-file reassign.json --execute"}),
             .kind = StepSpec::Start};
+        setCommand(reassign, Command("echo %1 > reassign.json && kafka-reassign-partitions.sh --bootstrap-server "
+                                     "HOST:PORT --reassignment-json-file reassign.json --execute",
+                                     {word::value(json)}));
         if (broker_.wasRunning()) {
             return {reassign};
         }
@@ -357,8 +360,8 @@ std::vector<Step> stepsForLoggedFullDisk(const IncidentFacts& incident)
         const std::string logDir = namesFilesAtHand ? ofCase.commands().pathOfLogDir(incident.cause().logDir) : path;
         work.push_back({.text = sentence(CORE_TEXT(
                             "core", "The disk has free space again. If nobody has freed space since the failure, the "
-                                    "broker ran out of inodes or quota. This command shows the free inodes.")),
-                        .command = "df -i " + shellPath(logDir)});
+                                    "broker ran out of inodes or quota. This command shows the free inodes."))});
+        setCommand(work.back(), Command("df -i %1", {word::path(logDir)}));
     } else {
         work.push_back(
             {.text =

@@ -10,6 +10,8 @@
 
 #include <algorithm>
 
+#include "core/health/step_role.h"
+
 namespace core {
 
 namespace {
@@ -43,7 +45,10 @@ void withholdUnsafeAdvice(std::vector<Step>& steps)
     };
     steps.erase(std::remove_if(firstUnsafe, steps.end(), isAdvice), steps.end());
 
-    steps.push_back({.text = withheldAdviceText(), .needsCluster = true});
+    const Text text =
+        sentence(CORE_TEXT("core", "Once the brokers run again, repeat the check with their current files "
+                                   "to see whether further steps are needed."));
+    steps.push_back({.text = text, .needsCluster = true, .role = StepRole::WithheldAdvice});
 }
 
 void addConditionToStarts(std::vector<Step>& steps)
@@ -74,12 +79,6 @@ Text withStartCondition(const Text& start)
 {
     return sentence(CORE_TEXT("core", "Only when the steps above and the last check allow a startup: %1"),
                     {arg::text(start)});
-}
-
-Text withheldAdviceText()
-{
-    return sentence(CORE_TEXT("core", "Once the brokers run again, repeat the check with their current files to see "
-                                      "whether further steps are needed."));
 }
 
 std::vector<std::vector<Step>> withoutForbiddenStarts(std::span<const std::vector<Step>> byIncident)

@@ -18,9 +18,6 @@ bool forbidsStart(const Step& step);
 /// Puts the condition before the words of a start that the steps above and the last check allow it.
 Text withStartCondition(const Text& start);
 
-/// Returns the words of the step that stands for the advice that was left to a later check.
-Text withheldAdviceText();
-
 /// Returns the lists of all incidents unchanged if no step forbids a start. Otherwise
 ///   - advice that starts a broker, and a server log's advice to change a log directory, are left to a later check;
 ///   - a step of the kind Start, which says how to start and is needed then, gets withStartCondition().

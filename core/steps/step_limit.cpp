@@ -1,5 +1,7 @@
 #include "core/steps/step_limit.h"
 
+#include "core/health/step_role.h"
+
 namespace core {
 
 namespace {
@@ -42,9 +44,11 @@ bool joinOnePair(std::vector<Step>& steps, bool (*suits)(const Step&, const Step
         // The other step gives the kind and the command.
         Text text = sentence(CORE_TEXT("core", "%1 %2"), {arg::text(first.text), arg::text(second.text)});
         const bool startsBroker = first.startsBroker || second.startsBroker;
+        const bool offersLoss = first.role == StepRole::OffersLoss || second.role == StepRole::OffersLoss;
         if (!isOnlyAdvice(second)) {
             first = second;
         }
+        first.role = offersLoss ? StepRole::OffersLoss : first.role;
         first.startsBroker = startsBroker;
         first.text = std::move(text);
         steps.erase(steps.begin() + static_cast<std::ptrdiff_t>(i));

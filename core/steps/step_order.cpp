@@ -174,10 +174,11 @@ std::vector<Step>::iterator addOnce(std::vector<Step>& steps, const Step& step, 
 
 class StepOrder {
 public:
-    StepOrder(std::span<const StepBroker> brokers, const std::string& checkCommand)
+    StepOrder(std::span<const StepBroker> brokers, const Command& checkCommand)
         : brokers_(brokers)
-        , check_{.text = sentence(CORE_TEXT("core", "Check again.")), .command = checkCommand, .kind = StepSpec::Check}
+        , check_{.text = sentence(CORE_TEXT("core", "Check again.")), .kind = StepSpec::Check}
     {
+        setCommand(check_, checkCommand);
     }
 
     /// Sorts the steps of one incident into the stages.
@@ -255,7 +256,7 @@ private:
     {
         // A Check is only a mark, and this one is not merged into the closing check, so it needs words and a command.
         if (step.kind == StepSpec::Check) {
-            step = Step{.text = check_.text, .command = check_.command, .kind = StepSpec::Check};
+            step = withCommand({.text = check_.text, .kind = StepSpec::Check}, commandOfStep(check_));
         }
         step.needsCluster = true;
         addOnce(stages_[Stage::Running], step, incident);
@@ -383,10 +384,8 @@ private:
         if (hasUncheckedChange()) {
             const Text text =
                 sentence(CORE_TEXT("core", "Check again before you start %1."), {arg::text(namesOf(turn))});
-            procedure_.push_back({.text = text,
-                                  .command = check_.command,
-                                  .kind = StepSpec::Recheck,
-                                  .incidents = incidentsOfTurn(turn)});
+            procedure_.push_back(withCommand(
+                {.text = text, .kind = StepSpec::Recheck, .incidents = incidentsOfTurn(turn)}, commandOfStep(check_)));
         }
         procedure_.push_back(startStep(turn));
     }
@@ -477,14 +476,14 @@ private:
                               [](const Step& step) { return step.kind != StepSpec::Check; });
         // What is left to a later check comes after all that can be done now.
         std::stable_partition(steps.begin(), steps.end(),
-                              [](const Step& step) { return step.text != withheldAdviceText(); });
+                              [](const Step& step) { return step.role != StepRole::WithheldAdvice; });
         std::ranges::move(steps, std::back_inserter(procedure_));
     }
 
     /// The reminder of withheld advice only asks for a check, so a check that ends the procedure serves for it.
     void dropReminderAfterCheck()
     {
-        if (procedure_.size() < 2 || procedure_.back().text != withheldAdviceText()) {
+        if (procedure_.size() < 2 || procedure_.back().role != StepRole::WithheldAdvice) {
             return;
         }
         Step& last = procedure_[procedure_.size() - 2];
@@ -528,11 +527,11 @@ private:
     {
         const Text text = sentence(CORE_TEXT("core", "Start %1, and wait until this command lists no partitions."),
                                    {arg::text(namesOf(turn))});
-        return {.text = isStartForbidden_ ? withStartCondition(text) : text,
-                .command = kAwaitIsr,
-                .kind = StepSpec::Start,
-                .startsBroker = true,
-                .incidents = incidentsOfTurn(turn)};
+        return withCommand({.text = isStartForbidden_ ? withStartCondition(text) : text,
+                            .kind = StepSpec::Start,
+                            .startsBroker = true,
+                            .incidents = incidentsOfTurn(turn)},
+                           Command(kAwaitIsr));
     }
 
     std::vector<std::size_t> incidentsOfTurn(const Turn& turn) const
@@ -585,7 +584,7 @@ private:
     bool isStartForbidden_ = false; // by some step of some incident
     bool hasHoldThatCheckLifts_ = false;
     std::set<std::size_t> heldForFinalLoss_; // the stopped brokers that `startDespiteLoss_` starts
-    Step startDespiteLoss_{.startsBroker = true};
+    Step startDespiteLoss_{.startsBroker = true, .role = StepRole::AsksForCheck};
     std::vector<Step> procedure_;
 };
 
@@ -594,11 +593,11 @@ private:
 bool runsCheck(const Step& step)
 {
     // A check with further paths is plain advice, because the kinds for checks repeat the command of the case.
-    return step.kind == StepSpec::Check || step.kind == StepSpec::Recheck || step.command.starts_with("seglens check ");
+    return step.kind == StepSpec::Check || step.kind == StepSpec::Recheck || commandOfStep(step).isSeglens("check");
 }
 
 std::vector<Step> orderSteps(std::span<const std::vector<Step>> byIncident, std::vector<Step> repairs,
-                             std::span<const StepBroker> brokers, const std::string& checkCommand)
+                             std::span<const StepBroker> brokers, const Command& checkCommand)
 {
     StepOrder order(brokers, checkCommand);
     const std::vector<std::vector<Step>> allowed = withoutForbiddenStarts(byIncident);

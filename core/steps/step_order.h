@@ -3,7 +3,7 @@
 
 #include <span>
 
-#include "core/health/step.h"
+#include "core/health/step_command.h"
 
 namespace core {
 
@@ -25,6 +25,6 @@ bool runsCheck(const Step& step);
 ///
 /// `repairs` are the `seglens repair` commands, which keep their order. Step::brokers are indexes into `brokers`.
 std::vector<Step> orderSteps(std::span<const std::vector<Step>> byIncident, std::vector<Step> repairs,
-                             std::span<const StepBroker> brokers, const std::string& checkCommand);
+                             std::span<const StepBroker> brokers, const Command& checkCommand);
 
 } // namespace core

@@ -90,13 +90,12 @@ Step stopMark(const std::set<std::size_t>& brokers)
 
 Step restoreFromFileStep(const CaseFacts& ofCase, const Finding& fix, const UncomparedFile& file)
 {
-    return {.text = sentence(
-                CORE_TEXT("core", "%2 is not part of a log, but has records that %1 lacks. Try to restore them from "
-                                  "it. If that is refused, move all such files out of the log directories, because "
-                                  "they may be the last copy and a startup can delete them."),
-                {arg::path(lastName(fix.partition())), arg::path(lastName(file.path))}),
-            .command = ofCase.commands().restoreFromCopy(fix, file.path),
-            .kind = StepSpec::Fetch};
+    const Text text =
+        sentence(CORE_TEXT("core", "%2 is not part of a log, but has records that %1 lacks. Try to restore them from "
+                                   "it. If that is refused, move all such files out of the log directories, because "
+                                   "they may be the last copy and a startup can delete them."),
+                 {arg::path(lastName(fix.partition())), arg::path(lastName(file.path))});
+    return withCommand({.text = text, .kind = StepSpec::Fetch}, ofCase.commands().restoreFromCopy(fix, file.path));
 }
 
 /// A replica on another broker comes first, because it is more likely than a leftover file to have all the records.
@@ -108,13 +107,12 @@ Step fetchCopyStep(const CaseFacts& ofCase, const Finding& fix)
     }
 
     const Text sources = nodesPhrase(facts.unseenReplicas());
-    return {.text = sentence(
-                CORE_TEXT("core", "Copy %1 from another replica (%2) to a folder outside the log directory, and pass "
-                                  "that folder as COPY. If the copy does not help, the plan says what to do next."),
-                {arg::path(lastName(fix.partition())), arg::text(sources)}),
-            .command = ofCase.commands().restoreFromCopy(fix),
-            .kind = StepSpec::Fetch,
-            .takesCopy = true};
+    const Text text =
+        sentence(CORE_TEXT("core", "Copy %1 from another replica (%2) to a folder outside the log directory, and pass "
+                                   "that folder as COPY. If the copy does not help, the plan says what to do next."),
+                 {arg::path(lastName(fix.partition())), arg::text(sources)});
+    return withCommand({.text = text, .kind = StepSpec::Fetch, .takesCopy = true},
+                       ofCase.commands().restoreFromCopy(fix));
 }
 
 /// Returns the fixes of those occurrences of which no replica has the records.
@@ -146,7 +144,7 @@ std::optional<std::string> commandToAcceptLoss(const IncidentFacts& incident, co
     if (!canRun || !canNamePartitions) {
         return std::nullopt;
     }
-    return ofCase.commands().repair(request);
+    return render(ofCase.commands().repair(request));
 }
 
 std::vector<Step> stepsToAcceptLossOnHosts(const IncidentFacts& incident, const std::set<std::string>& partitions,
@@ -188,6 +186,20 @@ std::string nameOfReadOnlyLogDir(const CaseFacts& ofCase)
     const std::string name = given.empty() ? std::string() : lastName(given.front());
     const bool isNoName = name == "-" || name == "." || name == "..";
     return isNoName ? std::string() : name;
+}
+
+Text extractionText(const CaseFacts& ofCase)
+{
+    // One archive withholds the commands of the whole case, so a problem in a plain directory can get this step too.
+    const std::string name = nameOfReadOnlyLogDir(ofCase);
+    if (name.empty()) {
+        return sentence(CORE_TEXT(
+            "core",
+            "To get the repair commands, extract or copy the whole partition into a directory and check that."));
+    }
+    return sentence(CORE_TEXT("core", "Seglens cannot change the files in %1. To get the repair commands, extract or "
+                                      "copy the whole partition into a directory, and check that directory instead."),
+                    {arg::path(name)});
 }
 
 /// A refusal is either a clause, as errors usually are, or whole sentences.
@@ -243,7 +255,7 @@ std::vector<Step> give::advice(const IncidentFacts& incident)
 {
     const Finding& fix = incident.fix();
     Step step = adviceOfFix(fix);
-    step.command = kafkaCommandOf(fix);
+    setCommand(step, kafkaCommandOf(fix));
     step.loses = fix.repair.loses;
     step.changesLogDir = step.changesLogDir || incident.mustChangeFilesByHand();
     return {std::move(step)};
@@ -304,13 +316,14 @@ std::vector<Step> give::acceptLoss(const IncidentFacts& incident)
         return {Step{.text = sentence(CORE_TEXT("core", "%1 If there is no backup of %2, run seglens repair with "
                                                         "--accept-loss and a --partition for each, so that later "
                                                         "checks do not report the loss as a problem."),
-                                      {arg::text(reason), names})}};
+                                      {arg::text(reason), names}),
+                     .role = StepRole::OffersLoss}};
     }
     const Text text = sentence(
         CORE_TEXT("core",
                   "%1 If there is no backup of %2, run %3 so that later checks do not report the loss as a problem."),
         {arg::text(reason), names, arg::name(escapeName(*command))});
-    return {Step{.text = text}};
+    return {Step{.text = text, .role = StepRole::OffersLoss}};
 }
 
 std::vector<Step> give::fetchCopy(const IncidentFacts& incident)
@@ -332,7 +345,7 @@ std::vector<Step> give::hintAtOtherReplica(const IncidentFacts& incident)
 
     // Unlike in fetchCopyStep(), there may be no other replica. So the command is only mentioned, and is not one to
     // run.
-    const std::string restore = incident.ofCase().commands().restoreFromCopy(incident.fix());
+    const std::string restore = render(incident.ofCase().commands().restoreFromCopy(incident.fix()));
     const Text text =
         sentence(CORE_TEXT("core", "Before you accept a loss, look for a replica of the partition on another broker. "
                                    "If there is one, copy it here and restore the records from it with %1."),
@@ -364,7 +377,7 @@ std::vector<Step> give::checkOriginal(const IncidentFacts& /*incident*/)
 
 std::vector<Step> give::extractFirst(const IncidentFacts& incident)
 {
-    return {Step{.text = extractionText(incident.ofCase())}};
+    return {Step{.text = extractionText(incident.ofCase()), .role = StepRole::Extraction}};
 }
 
 std::vector<Step> give::grantAccess(const IncidentFacts& /*incident*/)
@@ -378,7 +391,7 @@ std::vector<Step> give::fixFirstProblem(const IncidentFacts& /*incident*/)
 {
     const Text text =
         sentence(CORE_TEXT("core", "Fix the first problem and check again to get the repair for this one."));
-    return {Step{.text = text}};
+    return {Step{.text = text, .role = StepRole::AsksForCheck}};
 }
 
 std::vector<Step> give::startToRepair(const IncidentFacts& incident)
@@ -434,20 +447,6 @@ Step instead::fixByHand(const OccurrenceFacts& occurrence)
         {arg::text(fix.sentence), arg::text(fix.repair.how)});
     const bool isLossOrWorse = isAtLeast(fix.severity, Severity::Loss);
     return {.text = text, .kind = isLossOrWorse ? StepSpec::Hold : StepSpec::Own};
-}
-
-Text extractionText(const CaseFacts& ofCase)
-{
-    // One archive withholds the commands of the whole case, so a problem in a plain directory can get this step too.
-    const std::string name = nameOfReadOnlyLogDir(ofCase);
-    if (name.empty()) {
-        return sentence(CORE_TEXT(
-            "core",
-            "To get the repair commands, extract or copy the whole partition into a directory and check that."));
-    }
-    return sentence(CORE_TEXT("core", "Seglens cannot change the files in %1. To get the repair commands, extract or "
-                                      "copy the whole partition into a directory, and check that directory instead."),
-                    {arg::path(name)});
 }
 
 void appendCatalogueStep(std::vector<Step>& steps, const StepSpec& spec, const Finding& finding,

@@ -66,9 +66,6 @@ Step fixByHand(const OccurrenceFacts& occurrence);
 
 } // namespace instead
 
-/// Returns the words of give::extractFirst(), which are the same for all incidents of a case.
-Text extractionText(const CaseFacts& ofCase);
-
 /// Appends what one step of the catalogue comes to: nothing if `finding` lacks a fact that it names, and several steps
 /// for the kind Repair. `finding` is the one whose row has `spec`: the incident's fix, its cause for a confirmation, or
 /// an affected client. The kinds Stop, Repair and Check always concern the incident as a whole, and ignore `finding`.

@@ -25,7 +25,7 @@ std::vector<Step> give::rebuildZooKeeperData(const IncidentFacts& incident)
             "core", "Otherwise keep all brokers stopped, and check again with the server logs and log directories of "
                     "all of them, to get the commands that rebuild ZooKeeper's data. These files show that the cluster "
                     "has more brokers than were given. If their files are gone, see seglens explain adoption."));
-        return {std::move(stop), {.text = restore}, {.text = ask}};
+        return {std::move(stop), {.text = restore}, {.text = ask, .role = StepRole::AsksForCheck}};
     }
 
     const std::optional<ZooKeeperRebuild> rebuild = zooKeeperRebuildOf(ofCase.subject(), ofCase.context());
@@ -47,8 +47,8 @@ std::vector<Step> give::rebuildZooKeeperData(const IncidentFacts& incident)
                                    "the ACLs, quotas and users again. Until then, retention is turned off."));
     return {std::move(stop),
             {.text = restore},
-            {.text = write, .command = rebuild->write},
-            {.text = load, .command = rebuild->load},
+            withCommand({.text = write, .role = StepRole::AsksForCheck}, Command::script(rebuild->write)),
+            withCommand({.text = load}, rebuild->load),
             {.text = start, .kind = StepSpec::Start},
             {.text = settings, .needsCluster = true}};
 }

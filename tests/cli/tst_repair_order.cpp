@@ -480,7 +480,8 @@ private Q_SLOTS:
         const core::Step repair{.command = "seglens repair a b", .kind = Kind::Repair, .brokers = {0, 1}};
         std::vector<std::size_t> stopped;
         int repairs = 0;
-        for (const core::Step& step : core::orderSteps({&incident, 1}, {repair}, brokers, "seglens check a b")) {
+        for (const core::Step& step :
+             core::orderSteps({&incident, 1}, {repair}, brokers, core::Command("seglens check a b"))) {
             stopped = step.kind == Kind::Stop ? step.brokers : stopped;
             repairs += step.kind == Kind::Repair ? 1 : 0;
             QVERIFY(step.kind != Kind::Repair || step.brokers == stopped);
@@ -498,7 +499,8 @@ private Q_SLOTS:
         const auto texts = [&] {
             const core::Step repair{.text = core::sentence("Repair."), .kind = Kind::Repair, .brokers = {1}};
             std::string all;
-            for (const core::Step& step : core::orderSteps(incidents, {repair}, brokers, "seglens check a b")) {
+            for (const core::Step& step :
+                 core::orderSteps(incidents, {repair}, brokers, core::Command("seglens check a b"))) {
                 all += core::english(step.text) + '|';
             }
             return all;

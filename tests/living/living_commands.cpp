@@ -9,7 +9,7 @@
 #include <set>
 #include <vector>
 
-#include "core/base/kafka_commands.h"
+#include "core/commands/kafka_commands.h"
 #include "core/health/adoption/adoption_commands.h"
 #include "tests/living/living_broker.h"
 #include "tests/support/paths.h"
@@ -19,6 +19,7 @@ namespace {
 
 /// What Tools.java prepares. Any other placeholder stands for a number.
 const std::pair<const char*, const char*> kSampleValues[] = {{R"(\{topic\}|\bTOPIC\b)", "orders"},
+                                                             {R"(--topic %\d)", "--topic orders"},
                                                              {R"(\{group\}|\bGROUP\b)", "billing"},
                                                              {R"(\{node\})", "7"},
                                                              {R"(\{partition\w*\}|\bPARTITION\b)", "0"},
@@ -61,18 +62,18 @@ std::vector<std::string> rareAdoptionCommands()
     for (char name = 'a'; name <= 'z'; ++name) {
         groups.emplace(1, name);
     }
-    return {core::createTopicsCommand({&partition}, {}), core::commitAgainCommand(groups)};
+    return {core::createTopicsCommand({&partition}, {}), render(core::commitAgainCommand(groups))};
 }
 
 /// In the order in which they can succeed: the transaction is aborted before any record is deleted.
 std::vector<std::string> commandsFromCode()
 {
-    return {core::abortByOffsetCommand("orders", 0, {10}),
-            core::abortByProducerCommand("orders", 0, 4711, 0, 0),
-            core::resetGroupCommand("billing", false, "orders", 0, "--to-offset 3"),
-            core::resetGroupCommand("shop", true, "orders", 0, "--to-earliest"),
-            core::deleteRecordsCommand("orders", 0, {2}),
-            core::alterTopicCommand("orders", "retention.ms=-1,retention.bytes=-1,cleanup.policy=delete")};
+    return {render(core::abortByOffsetCommand("orders", 0, {10})),
+            render(core::abortByProducerCommand("orders", 0, 4711, 0, 0)),
+            render(core::resetGroupCommand("billing", false, "orders", 0, "--to-offset 3")),
+            render(core::resetGroupCommand("shop", true, "orders", 0, "--to-earliest")),
+            render(core::deleteRecordsCommand("orders", 0, {2})),
+            render(core::alterTopicCommand("orders", "retention.ms=-1,retention.bytes=-1,cleanup.policy=delete"))};
 }
 
 /// The string literals and the manual's lines of code that start with a tool and name a server or its settings.
@@ -131,7 +132,7 @@ bool isAccepted(const std::string& command, const std::string& answer)
 std::string runPrintedCommands(const std::string& release, const std::string& home)
 {
     std::vector<std::string> commands = commandsFromCode();
-    const std::string header = contentOf(sourceDir() + "/core/base/kafka_commands.h");
+    const std::string header = contentOf(sourceDir() + "/core/commands/kafka_commands.h");
     const std::regex function(R"(\w+Command\()");
     const std::string covered = contentOf(sourceDir() + "/tests/living/living_commands.cpp");
     for (std::sregex_iterator each(header.begin(), header.end(), function); each != std::sregex_iterator(); ++each) {

@@ -30,7 +30,7 @@ const std::vector<std::vector<std::string_view>> kLayers = {
     {"core/segment"},
     {"core/payload", "core/compare", "core/query"},
     {"core/start"},
-    {"core/insight", "core/change"},
+    {"core/insight", "core/change", "core/commands"},
     {"core/health/catalogue"},
     {"core/server_log/lines", "core/server_log/messages"},
     {"core/settings"},

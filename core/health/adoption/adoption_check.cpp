@@ -25,6 +25,7 @@
 #include <algorithm>
 
 #include "core/base/escape.h"
+#include "core/commands/command_fact.h"
 #include "core/health/adoption/adoption_findings.h"
 #include "core/health/adoption/adoption_paths.h"
 #include "core/health/adoption/adoption_warnings.h"
@@ -39,7 +40,7 @@ namespace {
 using Holds = AdoptedPartition::Target::Holds;
 
 /// Shell commands by the name of the {placeholder} that they fill in the steps (catalogue/adoption_rows.cpp).
-using StepCommands = std::map<std::string, std::string>;
+using StepCommands = std::map<std::string, Command>;
 
 /// A partition that is still to be created will begin with epoch 0.
 std::int32_t newLeaderEpochOf(const AdoptedPartition& partition)
@@ -146,8 +147,8 @@ private:
         addObstacle("adopt-pending", Severity::Loss, corrupt, [&](FindingDraft& finding, const AdoptedPartition& each) {
             const PartitionDir& files = each.best.files;
             finding.variant("corrupt").fact("source", escapeName(files.directory->displayPath(files.dir)));
-            finding.fact("checkOld", paths_.checkOldFilesCommand(adoption_.oldInputs));
-            finding.fact("check", paths_.checkCommand(adoption_.oldInputs));
+            finding.phrase("checkOld", commandFact(paths_.checkOldFilesCommand(adoption_.oldInputs)));
+            finding.phrase("check", commandFact(paths_.checkCommand(adoption_.oldInputs)));
         });
 
         // Placing the old files would overwrite these records.
@@ -181,7 +182,7 @@ private:
         if (!missing.empty()) {
             addObstacle("adopt-topic", Severity::Loss, missing,
                         [](FindingDraft& finding, const AdoptedPartition&) { finding.variant("missing"); });
-            preparation_["create"] = createTopicsCommand(missing, adoption_);
+            preparation_["create"] = Command::script(createTopicsCommand(missing, adoption_));
         }
 
         addObstacle("adopt-topic", Severity::Loss, partitionsWhere(hasCopyWithOldTopicId));
@@ -203,7 +204,7 @@ private:
 
         const auto highestIdOf = [](const AdoptedPartition* each) { return each->best.highestProducerId; };
         const AdoptedPartition* const furthestAhead = std::ranges::max(ahead, {}, highestIdOf);
-        preparation_["skipIds"] = skipProducerIdsCommand(furthestAhead->best.highestProducerId);
+        preparation_["skipIds"] = Command::script(skipProducerIdsCommand(furthestAhead->best.highestProducerId));
     }
 
     /// The old topic settings are lost, and the new topic's retention applies to the old records at the next start.
@@ -218,7 +219,7 @@ private:
                     [&](FindingDraft& finding, const AdoptedPartition& each) {
                         finding.fact("keptFrom", logStartAfterRetention(each).value_or(Offset{0}));
                     });
-        preparation_["keep"] = keepRecordsCommand(expired);
+        preparation_["keep"] = Command::script(keepRecordsCommand(expired));
     }
 
     /// Returns the first offset that the new topic's retention would keep, or nothing if it deletes no old record.
@@ -277,7 +278,7 @@ private:
         // batches do not share an epoch with old ones.
         const AdoptedPartition* const furthestAhead =
             std::ranges::max(ahead, {}, [](const AdoptedPartition* each) { return epochsAheadOf(*each); });
-        preparation_["raiseEpochs"] = raiseEpochsCommand(ahead, epochsAheadOf(*furthestAhead) + 1);
+        preparation_["raiseEpochs"] = Command::script(raiseEpochsCommand(ahead, epochsAheadOf(*furthestAhead) + 1));
     }
 
     /// A single replica has no follower to get stuck, and no other replica to elect. So its low epoch is no obstacle,
@@ -344,7 +345,7 @@ private:
                 finding.severity = Severity::Loss;
             }
             for (const auto& [placeholder, command] : commands) {
-                finding.fact(placeholder, command);
+                finding.phrase(placeholder, commandFact(command));
             }
         }
     }
@@ -398,7 +399,9 @@ void offerAdoption(Finding& finding, const Case& kafkaCase, const std::string& w
 
     FindingDraft draft(std::move(finding));
     draft.variant("adopt");
-    draft.fact("move", move.command).fact("newClusterId", escapeName(newClusterId)).fact("check", move.nextCheck);
+    draft.phrase("move", commandFact(move.command))
+        .fact("newClusterId", escapeName(newClusterId))
+        .phrase("check", commandFact(move.nextCheck));
     finding = std::move(draft).finish();
 }
 

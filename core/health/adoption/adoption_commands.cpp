@@ -178,18 +178,17 @@ std::string skipProducerIdsCommand(std::int64_t highestOldId)
         highestOldId);
 }
 
-std::string commitAgainCommand(const std::set<std::string>& groups)
+Command commitAgainCommand(const std::set<std::string>& groups)
 {
-    std::string groupOptions;
+    Command command("kafka-consumer-groups.sh --bootstrap-server HOST:PORT");
     if (groups.size() > kMostNamedForAdoption) {
-        groupOptions = " --all-groups";
+        command.add("--all-groups");
     } else {
         for (const std::string& group : groups) {
-            groupOptions += " --group " + shellWord(group);
+            command.add("--group %1", {word::value(group)});
         }
     }
-    return fmt::format("kafka-consumer-groups.sh {}{} --all-topics --reset-offsets --to-current --execute",
-                       kBootstrapPlaceholder, groupOptions);
+    return command.add("--all-topics --reset-offsets --to-current --execute");
 }
 
 } // namespace core

@@ -2,6 +2,7 @@
 // The calls of Kafka's tools that prepare a running new cluster for old partitions (adoption.md, section 2). Each
 // function returns one line that runs in a POSIX shell as it is, once the user has filled in HOST:PORT.
 
+#include "core/commands/command.h"
 #include "core/health/adoption/adoption.h"
 
 namespace core {
@@ -22,6 +23,6 @@ std::string raiseEpochsCommand(const AdoptedPartitions& partitions, std::int64_t
 /// Makes the cluster give out producer IDs until it is past `highestOldId`, so that no new producer gets an old one.
 std::string skipProducerIdsCommand(std::int64_t highestOldId);
 /// Commits the current offsets of these groups again, which replaces the old topic IDs in their commits.
-std::string commitAgainCommand(const std::set<std::string>& groups);
+Command commitAgainCommand(const std::set<std::string>& groups);
 
 } // namespace core

@@ -9,7 +9,6 @@
 
 #include <fmt/format.h>
 
-#include "core/base/shell_word.h"
 #include "core/case/option_words.h"
 #include "core/change/plan.h"
 #include "core/health/adoption/log_dir_names.h"
@@ -52,12 +51,7 @@ std::string asidePathOf(const Case& kafkaCase, std::size_t logDir, const std::st
     while (path && stampOf(*path + suffix).exists) {
         suffix += "-old";
     }
-    return shellPath(distinctPathInCommand(kafkaCase, directory, workingDir) + suffix);
-}
-
-std::string chainCommands(const std::vector<std::string>& commands)
-{
-    return fmt::format("{}", fmt::join(commands, " && "));
+    return distinctPathInCommand(kafkaCase, directory, workingDir) + suffix;
 }
 
 AdoptionPaths::AdoptionPaths(const Case& kafkaCase, std::vector<std::size_t> newLogDirs, std::string workingDir)
@@ -67,42 +61,42 @@ AdoptionPaths::AdoptionPaths(const Case& kafkaCase, std::vector<std::size_t> new
 {
 }
 
-std::string AdoptionPaths::checkCommand(const std::vector<CaseInput>& oldInputs) const
+Command AdoptionPaths::checkCommand(const std::vector<CaseInput>& oldInputs) const
 {
     // Without the user's settings, the next check could overlook that retention would delete the old records.
     // The other two commands do not get them: `place` follows a check that found no obstacle, and the old files are
     // only checked for damage.
-    return "seglens check" + arguments(oldInputs) + settingWords(case_.given().settings);
+    return withArguments(Command("seglens check"), oldInputs).addOptions(settingWords(case_.given().settings));
 }
 
-std::string AdoptionPaths::placeCommand(const std::vector<CaseInput>& oldInputs) const
+Command AdoptionPaths::placeCommand(const std::vector<CaseInput>& oldInputs) const
 {
-    return "seglens place" + arguments(oldInputs);
+    return withArguments(Command("seglens place"), oldInputs);
 }
 
-std::string AdoptionPaths::checkOldFilesCommand(const std::vector<CaseInput>& oldInputs) const
+Command AdoptionPaths::checkOldFilesCommand(const std::vector<CaseInput>& oldInputs) const
 {
-    std::string command = "seglens check";
+    Command command("seglens check");
     for (const CaseInput& input : oldInputs) {
-        command += ' ' + quotedPathOf(input);
+        command.add("%1", {word::path(pathOf(input))});
     }
     return command;
 }
 
 AdoptionPaths::Move AdoptionPaths::moveLogDirs() const
 {
-    std::vector<std::string> commands;
-    std::string nextCheck = checkCommand(); // this is the first step of an adoption, so there are no old inputs yet
+    Command commands;
+    Command nextCheck = checkCommand(); // this is the first step of an adoption, so there are no old inputs yet
     for (const std::size_t logDir : newLogDirs_) {
-        const std::string aside = asidePathOf(case_, logDir, workingDir_);
-        const std::string path = quotedPathOf(*case_.logDirs()[logDir].directory);
+        const CommandWords aside = word::path(asidePathOf(case_, logDir, workingDir_));
+        const std::string path = pathOf(*case_.logDirs()[logDir].directory);
         // The directory itself stays. It may be a mount point, even of the same device as its parent, or a link to
         // another disk. Unlike a shell pattern, find also sees hidden files such as .kafka_cleanshutdown.
-        commands.push_back("mkdir " + aside);
-        commands.push_back(fmt::format("find {}/ -mindepth 1 -maxdepth 1 -exec mv -t {} {{}} +", path, aside));
-        nextCheck += " --adopt " + aside;
+        commands.andThen(Command("mkdir %1", {aside}));
+        commands.andThen(Command("find %1/ -mindepth 1 -maxdepth 1 -exec mv -t %2 {} +", {word::path(path), aside}));
+        nextCheck.add("--adopt %1", {aside});
     }
-    return {.command = chainCommands(commands), .nextCheck = std::move(nextCheck)};
+    return {.command = commands, .nextCheck = std::move(nextCheck)};
 }
 
 AdoptionPaths::Move AdoptionPaths::moveOldPartitions(const Adoption& adoption) const
@@ -111,51 +105,50 @@ AdoptionPaths::Move AdoptionPaths::moveOldPartitions(const Adoption& adoption) c
     for (const AdoptedPartition& partition : adoption.partitions) {
         for (const AdoptedPartition::Target& target : partition.targets) {
             if (target.holds == AdoptedPartition::Target::Holds::OldRecords) {
-                pathsByLogDir[target.logDir].push_back(quotedPathOf(*target.files->directory, target.files->dir));
+                pathsByLogDir[target.logDir].push_back(pathOf(*target.files->directory, target.files->dir));
             }
         }
     }
 
-    std::vector<std::string> commands;
-    std::string nextCheck = checkCommand(adoption.oldInputs);
+    Command commands;
+    Command nextCheck = checkCommand(adoption.oldInputs);
     for (const auto& [logDir, paths] : pathsByLogDir) {
-        const std::string aside = asidePathOf(case_, logDir, workingDir_);
-        commands.push_back("mkdir " + aside);
-        commands.push_back(fmt::format("mv {} {}", fmt::join(paths, " "), aside));
+        const CommandWords aside = word::path(asidePathOf(case_, logDir, workingDir_));
+        commands.andThen(Command("mkdir %1", {aside}));
+        commands.andThen(Command("mv %1 %2", {word::paths(paths), aside}));
 
         // The broker forgets the log start offset of a partition that it does not find, so the checkpoint goes along.
         const Directory& directory = *case_.logDirs()[logDir].directory;
         if (logDirContains(directory, kLogStartFile)) {
-            commands.push_back(fmt::format("cp {} {}", quotedPathOf(directory, kLogStartFile), aside));
+            commands.andThen(Command("cp %1 %2", {word::path(pathOf(directory, kLogStartFile)), aside}));
         }
-        nextCheck += " --adopt " + aside;
+        nextCheck.add("--adopt %1", {aside});
     }
-    return {.command = chainCommands(commands), .nextCheck = std::move(nextCheck)};
+    return {.command = commands, .nextCheck = std::move(nextCheck)};
 }
 
-std::string AdoptionPaths::arguments(const std::vector<CaseInput>& oldInputs) const
+Command AdoptionPaths::withArguments(Command command, const std::vector<CaseInput>& oldInputs) const
 {
-    std::string words;
     for (const std::shared_ptr<const Directory>& logDir : case_.directoriesOf(newLogDirs_)) {
-        words += ' ' + quotedPathOf(*logDir);
+        command.add("%1", {word::path(pathOf(*logDir))});
     }
     for (const CaseInput& input : oldInputs) {
-        words += " --adopt " + quotedPathOf(input);
+        command.add("--adopt %1", {word::path(pathOf(input))});
     }
-    return words;
+    return command;
 }
 
-std::string AdoptionPaths::quotedPathOf(const CaseInput& input) const
+std::string AdoptionPaths::pathOf(const CaseInput& input) const
 {
     // An input has no path if the check itself has found the old log dir among those of the case (adoption.cpp).
     // Otherwise it has exactly one, since each path of --adopt is an input of its own.
     const bool wasNamedByUser = !input.paths.empty();
-    return wasNamedByUser ? shellPath(input.paths.front()) : quotedPathOf(*input.opened.directory);
+    return wasNamedByUser ? input.paths.front() : pathOf(*input.opened.directory);
 }
 
-std::string AdoptionPaths::quotedPathOf(const Directory& logDir, const std::string& entry) const
+std::string AdoptionPaths::pathOf(const Directory& logDir, const std::string& entry) const
 {
-    return shellPath(distinctPathInCommand(case_, logDir, workingDir_, entry));
+    return distinctPathInCommand(case_, logDir, workingDir_, entry);
 }
 
 } // namespace core

@@ -13,6 +13,7 @@
 #include <algorithm>
 
 #include "core/base/escape.h"
+#include "core/commands/command_fact.h"
 #include "core/health/adoption/adoption_findings.h"
 #include "core/insight/group_table.h"
 
@@ -117,7 +118,7 @@ private:
         addFindingPerLogDir(warnings_, "adopt-log-start", Severity::Wrong, affected,
                             [this](FindingDraft& finding, const AdoptedPartition& each) {
                                 finding.fact("logStart", each.best.files.logStartCheckpoint.value_or(Offset{0}));
-                                finding.fact("place", paths_.placeCommand(adoption_.oldInputs));
+                                finding.phrase("place", commandFact(paths_.placeCommand(adoption_.oldInputs)));
                             });
     }
 
@@ -133,8 +134,9 @@ private:
                                 finding.variant("inferred");
                                 finding.fact("logStart", inferredLogStartOf(each).value_or(Offset{0}));
                                 // The user adds one more --adopt, for the old log dir that still has the checkpoints.
-                                finding.fact("check",
-                                             paths_.checkCommand(adoption_.oldInputs) + " --adopt OLD_LOG_DIR");
+                                finding.phrase(
+                                    "check",
+                                    commandFact(paths_.checkCommand(adoption_.oldInputs).add("--adopt OLD_LOG_DIR")));
                             });
     }
 
@@ -194,7 +196,8 @@ private:
         finding.logDir = static_cast<std::uint32_t>(case_.indexOf(offsetsPartition->directory.get()));
         finding.dir = offsetsPartition->dir;
         finding.fact("group", escapeName(*groupIds.begin())).fact("groups", groupIds.size());
-        finding.fact("command", commitAgainCommand(groupIds)).fact("check", paths_.checkCommand());
+        finding.phrase("command", commandFact(commitAgainCommand(groupIds)))
+            .phrase("check", commandFact(paths_.checkCommand()));
     }
 
     bool hasCommitWithOldTopicId(const Group& group) const

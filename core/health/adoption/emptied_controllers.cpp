@@ -6,10 +6,9 @@
 // checkEmptiedControllers() is declared in lost_metadata.h.
 
 #include <algorithm>
-#include <fmt/format.h>
 
 #include "core/base/escape.h"
-#include "core/base/shell_word.h"
+#include "core/commands/command_fact.h"
 #include "core/health/adoption/adoption_paths.h"
 #include "core/health/adoption/log_dir_names.h"
 #include "core/health/adoption/lost_metadata.h"
@@ -129,22 +128,23 @@ const NodeWithMetadata& nodeWithBestCopy(const std::vector<NodeWithMetadata>& no
 }
 
 /// Returns the shell command that moves each new metadata log aside, and puts the one at `copyPath` in its place.
-std::string restoreControllersCommand(const Case& kafkaCase, const std::vector<NodeWithMetadata>& nodes,
-                                      const std::string& copyPath, const std::string& workingDir)
+Command restoreControllersCommand(const Case& kafkaCase, const std::vector<NodeWithMetadata>& nodes,
+                                  const std::string& copyPath, const std::string& workingDir)
 {
-    std::vector<std::string> commands;
+    Command commands;
     for (const NodeWithMetadata& each : nodes) {
         if (!each.isEmptiedController) {
             continue;
         }
-        const std::string newLog =
-            shellPath(distinctPathInCommand(kafkaCase, *each.metadataLogDir, workingDir, kClusterMetadataDir));
-        const std::string aside = asidePathOf(kafkaCase, kafkaCase.indexOf(each.metadataLogDir), workingDir);
-        commands.push_back("mkdir " + aside);
-        commands.push_back(fmt::format("mv {} {}", newLog, aside));
-        commands.push_back(fmt::format("cp -a {} {}", shellPath(copyPath), newLog));
+        const CommandWords newLog =
+            word::path(distinctPathInCommand(kafkaCase, *each.metadataLogDir, workingDir, kClusterMetadataDir));
+        const CommandWords aside =
+            word::path(asidePathOf(kafkaCase, kafkaCase.indexOf(each.metadataLogDir), workingDir));
+        commands.andThen(Command("mkdir %1", {aside}));
+        commands.andThen(Command("mv %1 %2", {newLog, aside}));
+        commands.andThen(Command("cp -a %1 %2", {word::path(copyPath), newLog}));
     }
-    return chainCommands(commands);
+    return commands;
 }
 
 } // namespace
@@ -169,7 +169,7 @@ std::vector<Finding> checkEmptiedControllers(const Case& kafkaCase, const std::s
     const NodeWithMetadata& source = nodeWithBestCopy(nodes, newLogCreated);
     const std::string copyPath =
         distinctPathInCommand(kafkaCase, *source.metadataLogDir, workingDir, kClusterMetadataDir);
-    const std::string command = restoreControllersCommand(kafkaCase, nodes, copyPath, workingDir);
+    const Command command = restoreControllersCommand(kafkaCase, nodes, copyPath, workingDir);
 
     const std::int64_t topicsInCopy = std::ssize(source.metadata().topics);
 
@@ -180,7 +180,9 @@ std::vector<Finding> checkEmptiedControllers(const Case& kafkaCase, const std::s
         }
         FindingDraft finding = draftMetadataReset(kafkaCase, *each.node, "controllers-empty", topicsInCopy);
         finding.dir = kClusterMetadataDir;
-        finding.fact("source", escapeName(copyPath)).fact("created", newLogCreated).fact("move", command);
+        finding.fact("source", escapeName(copyPath))
+            .fact("created", newLogCreated)
+            .phrase("move", commandFact(command));
         if (!canRestoreControllers(source.metadata(), newLogCreated)) {
             finding.variant("copy-unfit"); // has other advice instead of the command
         }

@@ -17,11 +17,10 @@
 // the cluster, such as a controller. It tells best which topics were migrated.
 
 #include <algorithm>
-#include <fmt/format.h>
 
 #include "core/base/escape.h"
-#include "core/base/shell_word.h"
 #include "core/case/case_evidence.h"
+#include "core/commands/command_fact.h"
 #include "core/health/adoption/adoption_paths.h"
 #include "core/health/adoption/log_dir_names.h"
 #include "core/health/adoption/lost_metadata.h"
@@ -121,14 +120,14 @@ std::vector<std::string> entriesCreatedByKraft(const Directory& logDir, const Re
 }
 
 /// Returns the shell command that makes the broker's log dirs fit for ZooKeeper mode again.
-std::string renameBackCommand(const Case& kafkaCase, const Broker& broker, const ReplicaTest& isOld,
-                              const std::string& workingDir)
+Command renameBackCommand(const Case& kafkaCase, const Broker& broker, const ReplicaTest& isOld,
+                          const std::string& workingDir)
 {
-    std::vector<std::string> commands;
+    Command commands;
     for (const std::size_t index : broker.logDirs) {
         const std::shared_ptr<const Directory>& logDir = kafkaCase.logDirs()[index].directory;
-        const auto quoted = [&](const std::string& entry) {
-            return shellPath(distinctPathInCommand(kafkaCase, *logDir, workingDir, entry));
+        const auto pathOf = [&](const std::string& entry) {
+            return distinctPathInCommand(kafkaCase, *logDir, workingDir, entry);
         };
 
         ReplicasByKey replicas = replicasIn(kafkaCase, {index}, PartitionDirState::Stray);
@@ -137,10 +136,10 @@ std::string renameBackCommand(const Case& kafkaCase, const Broker& broker, const
         // What KRaft has created goes aside first, because a new partition dir has the name that a -stray one needs.
         std::vector<std::string> created = entriesCreatedByKraft(*logDir, replicas, isOld);
         if (!created.empty()) {
-            std::ranges::transform(created, created.begin(), quoted);
-            const std::string aside = asidePathOf(kafkaCase, index, workingDir);
-            commands.push_back("mkdir " + aside);
-            commands.push_back(fmt::format("mv {} {}", fmt::join(created, " "), aside));
+            std::ranges::transform(created, created.begin(), pathOf);
+            const CommandWords aside = word::path(asidePathOf(kafkaCase, index, workingDir));
+            commands.andThen(Command("mkdir %1", {aside}));
+            commands.andThen(Command("mv %1 %2", {word::paths(created), aside}));
         }
 
         // A shell pattern that matches nothing would make the loop below fail.
@@ -152,13 +151,13 @@ std::string renameBackCommand(const Case& kafkaCase, const Broker& broker, const
             // A broker trims the preallocated index files of its logs when it shuts down, but not those of -stray
             // directories. With the clean shutdown file, the next start would trust these indexes. Without it, log
             // recovery rebuilds them.
-            commands.push_back("rm -f " + quoted(kCleanShutdownFile));
+            commands.andThen(Command("rm -f %1", {word::path(pathOf(kCleanShutdownFile))}));
             // ${dir%.*} turns TOPIC-N.UUID-stray back into TOPIC-N.
-            commands.push_back(fmt::format(R"(for dir in {}/*-stray; do mv -T "$dir" "${{dir%.*}}"; done)",
-                                           shellPath(distinctPathInCommand(kafkaCase, *logDir, workingDir))));
+            commands.andThen(
+                Command(R"(for dir in %1/*-stray; do mv -T "$dir" "${dir%.*}"; done)", {word::path(pathOf(""))}));
         }
     }
-    return chainCommands(commands);
+    return commands;
 }
 
 } // namespace
@@ -201,7 +200,7 @@ std::optional<Finding> checkSwitchToKraft(const Case& kafkaCase, const Broker& b
     const std::int64_t renamed = broker.cluster != nullptr ? countPartitionsWith(strays, isOld) : 0;
     if (renamed > 0) {
         FindingDraft finding = draftMetadataReset(kafkaCase, broker, "zookeeper-set-aside", renamed);
-        finding.fact("move", renameBackCommand(kafkaCase, broker, isOld, workingDir));
+        finding.phrase("move", commandFact(renameBackCommand(kafkaCase, broker, isOld, workingDir)));
         return std::move(finding).finish();
     }
 

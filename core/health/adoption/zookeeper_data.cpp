@@ -162,11 +162,11 @@ private:
 
 /// The same error is logged by a broker that was pointed at the ZooKeeper of another cluster, which the file would
 /// ruin. So the command first makes sure that both lists are empty.
-std::string commandToLoadZnodes()
+Command commandToLoadZnodes()
 {
-    return fmt::format(R"(zk=ZOOKEEPER_CONNECT; printf 'ls /brokers/%s\n' ids topics | zookeeper-shell.sh $zk | )"
-                       R"(grep -cxF '[]' | grep -qx 2 && zookeeper-shell.sh $zk < {})",
-                       kZnodeFile);
+    return Command(R"(zk=ZOOKEEPER_CONNECT; printf 'ls /brokers/%s\n' ids topics | zookeeper-shell.sh $zk | )"
+                   R"(grep -cxF '[]' | grep -qx 2 && zookeeper-shell.sh $zk < %1)",
+                   {word::value(kZnodeFile)});
 }
 
 /// Returns the number of a setting as the broker last printed it, or else as its settings file has it. Without either,

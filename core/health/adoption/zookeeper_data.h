@@ -3,6 +3,7 @@
 // its log directories as they are. This only writes the text of shell commands, and changes nothing.
 
 #include "core/case/case.h"
+#include "core/commands/command.h"
 
 namespace core {
 
@@ -10,7 +11,7 @@ namespace core {
 struct ZooKeeperRebuild {
     std::vector<std::int32_t> nodes; // the brokers whose files it is made from
     std::string write;               // writes commands for zookeeper-shell.sh into a file
-    std::string load;                // runs that file, unless ZooKeeper has any broker or topic
+    Command load;                    // runs that file, unless ZooKeeper has any broker or topic
 };
 
 /// Whether the case is the stopped brokers of one cluster in ZooKeeper mode, and all are in view.

@@ -170,7 +170,7 @@ CORE_TABLE CheckRow kLeftoverRows[] = {
                "which is owned by uid {logDirOwner}.")},
            .steps = {kStopStep,
                      {CORE_TEXT("core", "As root, make the broker's user the owner of the log directory."),
-                      "chown -R {user} {logDir} && chmod -R u+rwX {logDir}"},
+                      "sudo chown -R {user} {logDir} && chmod -R u+rwX {logDir}"},
                      kCheckStep}},
           {.variant = "empties-segment",
            .effect = BrokerEffect::MakesWorse,

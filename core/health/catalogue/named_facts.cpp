@@ -5,6 +5,7 @@
 
 #include "core/health/catalogue/named_facts.h"
 
+#include "core/commands/command_fact.h"
 #include "core/health/catalogue/check_row.h"
 
 namespace core {
@@ -98,19 +99,19 @@ std::optional<Offset> formerEndOfAbsentReplica(const Finding& finding)
     return std::nullopt;
 }
 
-std::string kafkaCommandOf(const Finding& finding)
+Command kafkaCommandOf(const Finding& finding)
 {
-    return finding.evidence.find("command").value_or(TextArg()).text;
+    return commandOfFact(finding.evidence.find("command").value_or(TextArg()));
 }
 
-std::optional<std::string> checkOfNewLogDir(const Finding& finding)
+std::optional<Command> checkOfNewLogDir(const Finding& finding)
 {
     // This fact has no label, so it is not among the evidence. The finding keeps it because a step names it.
     const std::optional<TextArg> command = finding.facts.find("check");
     if (!finding.has(Trait::ForeignDirectory) || !command) {
         return std::nullopt;
     }
-    return command->text;
+    return commandOfFact(*command);
 }
 
 bool saysDiskIsFull(const Finding& finding)

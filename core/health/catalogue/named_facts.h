@@ -3,6 +3,7 @@
 // misspelt key only finds nothing, so each key is written once, here. A trait holds for all findings of a row or
 // variant, whereas a fact can differ from one finding to the next.
 
+#include "core/commands/command.h"
 #include "core/health/catalogue/finding.h"
 
 namespace core {
@@ -45,12 +46,12 @@ std::optional<Offset> firstOffsetMissedByGroup(const Finding& finding);
 /// For a finding about an absent replica: returns how far it had come, by the server log or else by the checkpoint.
 std::optional<Offset> formerEndOfAbsentReplica(const Finding& finding);
 
-/// Returns the command of Kafka's tools that carries out the finding's fix, or an empty string if there is none.
-std::string kafkaCommandOf(const Finding& finding);
+/// Returns the command of Kafka's tools that carries out the finding's fix, or an empty one if there is none.
+Command kafkaCommandOf(const Finding& finding);
 
 /// For a finding whose steps move Kafka's data into a new subdirectory of the log directory: returns the command that
 /// checks this subdirectory. Returns nothing for all other findings.
-std::optional<std::string> checkOfNewLogDir(const Finding& finding);
+std::optional<Command> checkOfNewLogDir(const Finding& finding);
 
 /// Whether the finding says that a disk is full, by its free space or by a write that the broker logged as failed.
 bool saysDiskIsFull(const Finding& finding);

@@ -6,7 +6,8 @@
 
 #include <tuple>
 
-#include "core/base/kafka_commands.h"
+#include "core/commands/command_fact.h"
+#include "core/commands/kafka_commands.h"
 #include "core/segment/setting_value.h"
 
 namespace core {
@@ -68,7 +69,7 @@ void adviseAbort(const CheckContext& context, const ProducerEntry& producer, Fin
     }
     if (const std::optional<PartitionDirName>& name = context.partition().name) {
         // The command depends only on the rule that was asked for above.
-        finding.fact("command", abortCommand(*name, producer, context.settings().release));
+        finding.phrase("command", commandFact(abortCommand(*name, producer, context.settings().release)));
     }
 }
 
@@ -147,7 +148,7 @@ const char* fateName(TransactionFate fate)
     return "unknown";
 }
 
-std::string abortCommand(const PartitionDirName& name, const ProducerEntry& producer, const Release& release)
+Command abortCommand(const PartitionDirName& name, const ProducerEntry& producer, const Release& release)
 {
     if (rulesOf(release).describesProducers) {
         return abortByOffsetCommand(name.topic, name.partition, producer.currentTxnFirstOffset);

@@ -1,6 +1,7 @@
 #pragma once
 // Transactions that are still open at the log end: which of them hang, and which the coordinator ends by itself.
 
+#include "core/commands/command.h"
 #include "core/health/frame/check_context.h"
 #include "core/health/producers/producer_replay.h"
 #include "core/payload/transaction_log.h"
@@ -33,7 +34,7 @@ OpenTransactions findOpenTransactions(const PartitionDir& partition, const RunCo
 const char* fateName(TransactionFate fate);
 /// `idleMs`: how long a broker is known to have run after the last batch of the transaction.
 bool mayHang(TransactionFate fate, std::int64_t idleMs, const Settings& settings);
-std::string abortCommand(const PartitionDirName& name, const ProducerEntry& producer, const Release& release);
+Command abortCommand(const PartitionDirName& name, const ProducerEntry& producer, const Release& release);
 
 /// `replay` has reached the log end offset `end`, which is unknown after a corrupt tail.
 void reportOpenTransactions(CheckContext& context, const ProducerReplay& replay, std::optional<Offset> end);

@@ -11,6 +11,7 @@
 #include "core/base/escape.h"
 #include "core/base/kafka_names.h"
 #include "core/base/shell_word.h"
+#include "core/commands/command_fact.h"
 #include "core/health/catalogue/finding_draft.h"
 #include "core/health/catalogue/named_facts.h"
 #include "core/health/dirs/root_check.h"
@@ -86,14 +87,14 @@ bool isAwaitedByPartition(std::int32_t node, const ClusterState& cluster)
 
 /// ZooKeeper mode has no format tool. The broker writes meta.properties at its first start, which must not come before
 /// the restore. The command keeps a file that is there after all, as when the volume has been mounted meanwhile.
-std::string commandToCreateMetaProperties(const EmptyZooKeeperDir& dir)
+Command commandToCreateMetaProperties(const EmptyZooKeeperDir& dir)
 {
     std::string lines = fmt::format("version=0 broker.id={}", dir.node);
     if (!dir.clusterId.empty()) {
         lines += ' ' + shellWord("cluster.id=" + dir.clusterId);
     }
-    return fmt::format(R"(test -e {0} || printf '%s\n' {1} > {0})", shellPath(joinPath(dir.path, kMetaPropertiesFile)),
-                       lines);
+    return Command(R"(test -e %1 || printf '%s\n' %2 > %1)",
+                   {word::path(joinPath(dir.path, kMetaPropertiesFile)), word::quoted(lines)});
 }
 
 } // namespace
@@ -150,7 +151,7 @@ Finding withEmptyZooKeeperStart(Finding finding, const EmptyZooKeeperDir& dir, c
 
     FindingDraft draft(std::move(finding));
     draft.phrase("broker", nodesPhrase({dir.node}));
-    draft.variant("zookeeper-awaited").fact("create", commandToCreateMetaProperties(dir));
+    draft.variant("zookeeper-awaited").phrase("create", commandFact(commandToCreateMetaProperties(dir)));
     addErasedTopics(draft, dir.node, assignments);
     return std::move(draft).finish();
 }

@@ -7,7 +7,8 @@
 #include <algorithm>
 
 #include "core/base/escape.h"
-#include "core/base/kafka_commands.h"
+#include "core/commands/command_fact.h"
+#include "core/commands/kafka_commands.h"
 #include "core/health/topics/topic_context.h"
 #include "core/insight/distinct.h"
 #include "core/offsets/account_text.h"
@@ -83,7 +84,8 @@ void checkMinIsr(const TopicContext& topic)
     }
     FindingDraft finding = topic.draft("topic-min-isr-unreachable", Severity::Degraded);
     finding.fact("topic", escapeName(topic.key.topic)).fact("minIsr", minIsr).fact("replicas", *replicas);
-    finding.fact("command", alterTopicCommand(topic.key.topic, std::string(kMinIsr) + '=' + std::to_string(*replicas)));
+    finding.phrase("command", commandFact(alterTopicCommand(topic.key.topic,
+                                                            std::string(kMinIsr) + '=' + std::to_string(*replicas))));
     if (offsets) {
         finding.variant("offsets");
     }

@@ -5,8 +5,9 @@
 
 #include <algorithm>
 
-#include "core/base/kafka_commands.h"
 #include "core/base/kafka_names.h"
+#include "core/commands/command_fact.h"
+#include "core/commands/kafka_commands.h"
 #include "core/health/topics/group_findings.h"
 #include "core/offsets/log_beginning.h"
 
@@ -45,7 +46,7 @@ FindingDraft beyondEnd(const TopicContext& topic, const Group& group, const Grou
         return time && at.time.value >= 0 && *time - at.time > kClockSkewMs;
     };
     if (isOfEarlierTopic(topic, at) || isNewer(timestampAt(topic.partition, topic.start, topic.run))) {
-        finding.variant("recreated").fact("command", topic.resetCommand(group, "--to-earliest"));
+        finding.variant("recreated").phrase("command", commandFact(topic.resetCommand(group, "--to-earliest")));
     } else if (!isNewer(topic.lastRecordTime()) && !(at.fromConsumer && isFinalCopy(topic))) {
         finding.severity = Severity::Info;
         finding.variant(isFinalCopy(topic) ? "set-by-hand" : "may-lag");
@@ -66,7 +67,8 @@ FindingDraft belowStart(const TopicContext& topic, const Group& group, const Gro
 {
     FindingDraft finding = topic.draft("group-offset-below-start", Severity::Degraded);
     finding.fact("committedOffset", at.offset).fact("committedAt", at.time).fact("logStart", topic.start);
-    finding.fact("lastMissed", topic.start + -1).fact("command", topic.resetCommand(group, "--to-earliest"));
+    finding.fact("lastMissed", topic.start + -1)
+        .phrase("command", commandFact(topic.resetCommand(group, "--to-earliest")));
     if (mayBeInTieredStorage(topic, at.offset)) {
         finding.variant("maybe-tiered");
     }
@@ -113,8 +115,9 @@ void checkExpiry(const TopicContext& topic, const Group& group, GroupFindings& f
             finding.variant("started-over").fact("resumed", *at.expiry->resumed);
         }
         if (at.offset != at.expiry->offset) {
-            finding.fact("command", resetGroupCommand(group.id, group.type == "streams", key.topic, key.partition,
-                                                      "--to-offset " + std::to_string(at.expiry->offset.value)));
+            finding.phrase("command",
+                           commandFact(resetGroupCommand(group.id, group.type == "streams", key.topic, key.partition,
+                                                         "--to-offset " + std::to_string(at.expiry->offset.value))));
         }
         findings.add(group, std::move(finding));
         return;
@@ -233,7 +236,8 @@ void checkBlockedGroups(const TopicContext& topic, const std::vector<Finding>& f
             // With broken framing the broker cannot even find the next offset, so a reset would not help.
             if (damage.has(Trait::WrongCrc)) {
                 finding.variant("skip").fact("lastSkipped", *next + -1);
-                finding.fact("command", topic.resetCommand(*group, "--to-offset " + std::to_string(next->value)));
+                finding.phrase("command",
+                               commandFact(topic.resetCommand(*group, "--to-offset " + std::to_string(next->value))));
             }
             findings.add(*group, std::move(finding));
         }

@@ -10,7 +10,8 @@
 
 #include "core/base/byte_cursor.h"
 #include "core/base/escape.h"
-#include "core/base/kafka_commands.h"
+#include "core/commands/command_fact.h"
+#include "core/commands/kafka_commands.h"
 #include "core/health/topics/topic_context.h"
 #include "core/insight/compaction.h"
 #include "core/segment/setting_value.h"
@@ -184,7 +185,7 @@ void checkRepartitionPurged(const TopicContext& topic)
     }
     FindingDraft note = topic.draft("repartition-not-purged", Severity::Info);
     note.fact("group", escapeName(slowest.group->id)).fact("committedOffset", committed).fact("bytes", bytes);
-    note.fact("command", deleteRecordsCommand(topic.key.topic, topic.key.partition, committed));
+    note.phrase("command", commandFact(deleteRecordsCommand(topic.key.topic, topic.key.partition, committed)));
     topic.check.report(std::move(note));
 }
 

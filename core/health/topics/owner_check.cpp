@@ -3,7 +3,8 @@
 
 #include <algorithm>
 
-#include "core/base/kafka_commands.h"
+#include "core/commands/command_fact.h"
+#include "core/commands/kafka_commands.h"
 #include "core/health/topics/topic_context.h"
 #include "core/segment/setting_value.h"
 #include "core/segment/topic_owners.h"
@@ -131,7 +132,7 @@ void checkOwnerSettings(const TopicContext& topic, const TopicOwner& owner)
     }
     if (unmet != nullptr) {
         finding.fact("required", unmet);
-        finding.fact("command", alterTopicCommand(topic.key.topic, unmet));
+        finding.phrase("command", commandFact(alterTopicCommand(topic.key.topic, unmet)));
         if (knowsSettings && retentionHarms && hasLimitedRetentionTime(topic.policy)) {
             addRetentionDeadline(topic, finding);
         }

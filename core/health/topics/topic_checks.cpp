@@ -10,7 +10,7 @@
 
 #include <algorithm>
 
-#include "core/base/kafka_commands.h"
+#include "core/commands/kafka_commands.h"
 #include "core/health/topics/topic_context.h"
 #include "core/input/frozen_dir.h"
 #include "core/insight/stored_schemas.h"
@@ -79,7 +79,7 @@ RangeRead TopicContext::sample(Offset from, const RangeSink& sink) const
         [&sink](const BatchHeader& batch, const Record& record) { return batch.isControl() || sink(batch, record); });
 }
 
-std::string TopicContext::resetCommand(const Group& group, const std::string& target) const
+Command TopicContext::resetCommand(const Group& group, const std::string& target) const
 {
     return resetGroupCommand(group.id, group.type == "streams", key.topic, key.partition, target);
 }

@@ -1,6 +1,7 @@
 #pragma once
 // What the checks of this folder know about one partition.
 
+#include "core/commands/command.h"
 #include "core/health/frame/check_context.h"
 #include "core/health/topics/topic_checks.h"
 #include "core/insight/group_table.h"
@@ -30,7 +31,7 @@ struct TopicContext {
     /// Reads data records from `from` on, within `sampleBytes`.
     RangeRead sample(Offset from, const RangeSink& sink) const;
     /// `target`: "--to-earliest".
-    std::string resetCommand(const Group& group, const std::string& target) const;
+    Command resetCommand(const Group& group, const std::string& target) const;
 };
 
 void checkGroupOffsets(const TopicContext& topic);

@@ -9,6 +9,7 @@
 #include <set>
 
 #include "core/base/escape.h"
+#include "core/commands/command_fact.h"
 #include "core/health/topics/topic_context.h"
 #include "core/schema/value_format.h"
 
@@ -169,8 +170,9 @@ FindingDraft describeOutlier(const TopicContext& topic, const FormatRun& run, co
     }
     // A reset must not skip readable records, nor all that a reconfigured producer has written since.
     if (stuck->at->offset == run.first && run.records < kMinUsualRecords) {
-        finding.variant("skip").fact(
-            "command", topic.resetCommand(*stuck->group, "--to-offset " + std::to_string((run.last + 1).value)));
+        finding.variant("skip").phrase(
+            "command",
+            commandFact(topic.resetCommand(*stuck->group, "--to-offset " + std::to_string((run.last + 1).value))));
         if (proven) {
             finding.variant("proven-skip");
         }

@@ -222,11 +222,11 @@ Result<std::vector<RepairPlan>> planAdoption(const Case& newCluster, std::vector
     if (const std::optional<Text> obstacle =
             checkAdoption(newCluster, *adoption, /*workingDir=*/"", context).obstacle) {
         return makeError(Errc::Refused, CORE_TEXT("core", "nothing was changed. %1 For the steps, run: %2"),
-                         {arg::text(*obstacle), arg::name(paths.checkCommand(adoption->oldInputs))});
+                         {arg::text(*obstacle), arg::name(render(paths.checkCommand(adoption->oldInputs)))});
     }
 
     try {
-        const std::string command = paths.placeCommand(adoption->oldInputs);
+        const std::string command = render(paths.placeCommand(adoption->oldInputs));
         std::vector<RepairPlan> plans;
         for (const auto& [index, logDir] : changesFor(newCluster, *adoption)) {
             plans.push_back(orThrow(planChanges(logDir.outcome(), "place", command, context)));

@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "core/base/kafka_commands.h"
+#include "core/commands/kafka_commands.h"
 #include "core/insight/local_replicas.h"
 #include "core/payload/internal_topic.h"
 
@@ -55,7 +55,8 @@ void addOriginNote(Sheet& sheet, const std::string& topic, LimitOrigin origin, c
                       "%1 has no retention.ms of its own, so the broker's limit applies. Setting retention.ms in a "
                       "producer or a connector has no effect. To delete records sooner, set it on the topic:"),
             {arg::path(topic)});
-        sheet.notes.push_back({.paragraphs = {why}, .command = alterTopicCommand(topic, "retention.ms=MILLISECONDS")});
+        sheet.notes.push_back(
+            {.paragraphs = {why}, .command = render(alterTopicCommand(topic, "retention.ms=MILLISECONDS"))});
     } else if (origin == LimitOrigin::Assumed) {
         const Text why = sentence(CORE_TEXT("core", "These files do not show whether %1 has a retention.ms of its own. "
                                                     "Add the output of kafka-topics.sh --describe to the paths."),

@@ -8,8 +8,8 @@
 #include <algorithm>
 
 #include "core/base/escape.h"
-#include "core/base/kafka_commands.h"
 #include "core/base/release_rules.h"
+#include "core/commands/kafka_commands.h"
 #include "core/insight/local_replicas.h"
 #include "core/report/sheets/answers.h"
 #include "core/report/sheets/info_sheet.h"
@@ -377,7 +377,7 @@ private:
                          "Set retention.bytes, which ignores timestamps, or move the log start offset to %1 with the "
                          "following command. This permanently deletes all records below that offset on every replica."),
                      {cell::offset(next->segment)})},
-                 deleteRecordsCommand(key->topic, key->partition, next->segment)});
+                 render(deleteRecordsCommand(key->topic, key->partition, next->segment))});
         }
     }
 

@@ -167,7 +167,7 @@ std::vector<TransactionRow> transactionRows(const PartitionDir& partition, const
         // transaction. A client can stamp a record with a future time, hence the limit of `now`.
         const TimestampMs brokerRanUntil = std::min(now, open.newestRecord);
         if (live && mayHang(row.fate, brokerRanUntil - each.lastWrite, settings)) {
-            row.abortCommand = abortCommand(*partition.name, producer, settings.release);
+            row.abortCommand = render(abortCommand(*partition.name, producer, settings.release));
         }
         rows.push_back(std::move(row));
     }

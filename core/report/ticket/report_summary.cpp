@@ -12,6 +12,7 @@
 #include "core/health/first_minutes.h"
 #include "core/health/loss_words.h"
 #include "core/health/replicas/replica_phrases.h"
+#include "core/health/step_command.h"
 #include "core/io/path.h"
 #include "core/report/tables/log_answer_rows.h"
 #include "core/report/ticket/report_headline.h"
@@ -145,10 +146,10 @@ std::vector<Step> addressedToReader(std::vector<Step> requests)
     PlaceholderLegend legend;
     for (Step& request : requests) {
         Text text = sentence(CORE_TEXT("core", "Run the collector, and send us its archive."));
-        if (request.command.find(" -m ") != std::string::npos) {
+        if (commandOfStep(request).has("-m")) {
             text = sentencesAsOneText({text, sentence(CORE_TEXT("core", "With -m, it can contain credentials."))});
         }
-        request.text = legend.explained(text, request.command);
+        request.text = legend.explained(text, commandOfStep(request));
     }
     return requests;
 }

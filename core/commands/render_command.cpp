@@ -1,0 +1,116 @@
+// Writes a command for its place:
+//   1. Each link of the chain gets its program and its quoted words.
+//   2. On a host, sudo goes in front. A script gets a shell of its own, so that sudo covers all of it.
+//   3. Files in the working directory are opened by the typist's shell, because the broker's user may have no access
+//      to that directory.
+
+#include <algorithm>
+
+#include "core/base/shell_word.h"
+#include "core/commands/command.h"
+
+namespace core {
+
+namespace {
+
+std::string renderWord(const CommandWord& each)
+{
+    switch (each.kind) {
+    case CommandWord::Kind::Value:
+        return shellWord(each.text);
+    case CommandWord::Kind::Path:
+        return shellPath(each.text);
+    case CommandWord::Kind::Placeholder:
+        return each.filledWith.empty() ? each.text : shellWord(each.filledWith);
+    case CommandWord::Kind::KafkaTool:
+        return each.text + ".sh";
+    case CommandWord::Kind::Literal:
+    case CommandWord::Kind::Quoted:
+        break;
+    }
+    return each.text;
+}
+
+bool readsCollectorFromInput(const Command& link, const CommandPlace& place)
+{
+    return link.tool == Command::Tool::Collector && place.kind == CommandPlace::Kind::Host;
+}
+
+std::string renderLink(const Command& link, const CommandPlace& place)
+{
+    std::string line;
+    if (link.tool == Command::Tool::Seglens) {
+        line = shellWord(place.program) + ' ' + link.verb;
+    } else if (link.tool == Command::Tool::Collector) {
+        line = readsCollectorFromInput(link, place) ? "sh -s --" : "sh seglens-collect";
+    }
+
+    for (const CommandWord& each : link.words) {
+        line += renderWord(each);
+    }
+    if (link.isSeglens("repair") && !place.backupFolder.empty()) {
+        line += " --backup " + shellWord(place.backupFolder);
+    }
+    return line;
+}
+
+bool isScript(const Command& command)
+{
+    const auto isSyntax = [](const CommandWord& each) {
+        return each.kind == CommandWord::Kind::Literal && each.text.find_first_of("&|;<>(*") != std::string::npos;
+    };
+    const bool hasSyntax = command.user == Command::User::Root || std::ranges::any_of(command.words, isSyntax);
+    return !command.then.empty() || (command.tool == Command::Tool::Shell && hasSyntax);
+}
+
+std::string inOwnShell(const std::string& script)
+{
+    // Double quotes are easier to read around a script that has single ones, if they change nothing in it.
+    const bool suitsDoubleQuotes = script.find_first_of("$`\"!") == std::string::npos &&
+                                   script.find("\\\\") == std::string::npos && !script.ends_with('\\');
+    if (suitsDoubleQuotes && script.find('\'') != std::string::npos) {
+        return "sh -c \"" + script + '"';
+    }
+
+    // shellWord() writes a name with control characters as $'...', whose quoting not every sh knows.
+    std::string command = script.find("$'") == std::string::npos ? "sh -c '" : "bash -c '";
+    for (const char c : script) {
+        command += c == '\'' ? std::string("'\\''") : std::string(1, c);
+    }
+    return command + '\'';
+}
+
+/// Returns what makes the command run as its user on a host.
+std::string switchOfUser(const Command& command)
+{
+    if (command.user == Command::User::Root) {
+        return "sudo ";
+    }
+    const std::string& user = command.place.user;
+    const bool isNumeric = user.find_first_not_of("0123456789") == std::string::npos;
+    const std::string sudo = "sudo -u " + shellWord(isNumeric ? '#' + user : user) + ' ';
+
+    // sudo has a search path of its own, without Kafka's scripts.
+    return command.tool == Command::Tool::Kafka ? sudo + "env PATH=\"$PATH\" " : sudo;
+}
+
+} // namespace
+
+std::string render(const Command& command)
+{
+    std::string line = renderLink(command, command.place);
+    for (const Command& next : command.then) {
+        line += " && " + renderLink(next, command.place);
+    }
+
+    if (!command.empty() && command.place.kind == CommandPlace::Kind::Host && command.user != Command::User::Anyone) {
+        line = switchOfUser(command) + (isScript(command) ? inOwnShell(line) : line);
+    }
+
+    if (readsCollectorFromInput(command, command.place)) {
+        line += " < seglens-collect";
+    }
+    return command.outputFile.empty() ? line : line + " > " + shellPath(command.outputFile);
+}
+
+} // namespace core

@@ -1,0 +1,16 @@
+#pragma once
+// What a step is for, where other code must recognise it, and neither its kind nor its command tells.
+
+#include <cstdint>
+
+namespace core {
+
+enum class StepRole : std::uint8_t {
+    None,
+    Extraction,     // extract the archive to get the repair commands
+    WithheldAdvice, // stands for the advice that a hold has left to a later check
+    OffersLoss,     // says how to accept a loss, without being the command that does it
+    AsksForCheck    // asks for a check in passing, without the command
+};
+
+} // namespace core

@@ -1,0 +1,21 @@
+#pragma once
+// A stored result has its steps only as strings. This is the one place that reads their meaning back.
+
+#include "core/health/step_command.h"
+
+namespace core {
+
+/// Sets Step::runs and Step::role as far as a merge asks for them. It goes by the names of a command and an option,
+/// which no rewording changes.
+inline void recogniseStoredStep(Step& step)
+{
+    constexpr std::string_view kCheck = "seglens check ";
+    if (step.command.starts_with(kCheck)) {
+        setCommand(step, Command("seglens check %1", {word::quoted(step.command.substr(kCheck.size()))}));
+    }
+    if (english(step.text).find("--accept-loss") != std::string::npos) {
+        step.role = StepRole::OffersLoss;
+    }
+}
+
+} // namespace core
