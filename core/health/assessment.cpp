@@ -17,6 +17,7 @@
 #include "core/case/work_counts.h"
 #include "core/health/adoption/adoption_check.h"
 #include "core/health/adoption/lost_metadata.h"
+#include "core/health/adoption/only_voter.h"
 #include "core/health/answer_lines.h"
 #include "core/health/case_loss.h"
 #include "core/health/check_cache.h"
@@ -39,6 +40,7 @@
 #include "core/health/loss_if_running.h"
 #include "core/health/note_total.h"
 #include "core/health/own_directory.h"
+#include "core/health/permission/facts_of_case.h"
 #include "core/health/recent_deletions.h"
 #include "core/health/replicas/account_with_replicas.h"
 #include "core/health/replicas/metadata_findings.h"
@@ -145,7 +147,7 @@ public:
 
     Assessment run() &&
     {
-        if (options_.depth != Depth::Glance && !segmentsWereNotSent(case_)) {
+        if ((options_.depth != Depth::Glance || options_.loadsUnharmed) && !segmentsWereNotSent(case_)) {
             compareReplicasOfCase();
         }
         for (const Broker& broker : case_.brokers()) {
@@ -195,7 +197,8 @@ private:
             finding.logDir = static_cast<std::uint32_t>(logDir);
             findings.push_back(std::move(finding));
         };
-        const ReplicaCheckOptions compared{options_.followed, options_.showsKeys, options_.earlier};
+        const ReplicaCheckOptions compared{options_.followed, options_.showsKeys, options_.earlier,
+                                           options_.depth == Depth::Glance};
         result_.replicas = checkReplicas(case_, compared, context_, found);
 
         std::map<std::string, std::set<std::size_t>> questionedLogDirs; // by partition
@@ -394,6 +397,7 @@ private:
         blameFullDisk(finding, case_);
         takeCauseFromLog(finding, case_);
         offerAdoption(finding, case_, options_.workingDir);
+        adviseOnlyVoter(finding, case_, options_.workingDir);
         offerOwnDirectory(finding, case_, options_.workingDir);
         proposeTopicIdOfReplicas(finding, case_);
         notePartialMetadata(finding, case_);
@@ -520,6 +524,8 @@ private:
             }
         }
 
+        startupReadings_[case_.logDirs()[broker.logDirs.front()].broker] = {checked.coverage,
+                                                                            checked.hasSkippedStartup};
         checked.outlook.brokers = checked.outlook.known ? 1 : 0;
         outlook_.add(checked.outlook);
         result_.coverage.add(checked.coverage);
@@ -688,6 +694,9 @@ private:
         result_.verdict = verdictOf(result_.findings, outlook_, result_.coverage);
         writeSummary();
         result_.verdict.loss = lossOf(result_, case_);
+        result_.startFacts =
+            std::make_shared<const StartFacts>(startFactsOf(case_, result_, startupReadings_, context_));
+        result_.startPermission = judgeStart(*result_.startFacts, result_.findings);
         describeIncidents();
         nameLossInHeadline(result_);
         result_.requests = requestsFor(case_, result_.findings, unsentFilesOf(lines_));
@@ -703,9 +712,10 @@ private:
     const CaseView outside_; // stands for the disks of the broker that are only context
     ReadFailures failures_;
     std::map<std::pair<std::size_t, std::string>, ReplicaOutcome> outcomes_; // of the replicas that others can restore
-    ReplicaNames refetched_;        // the replicas that their brokers fetch again by themselves
-    bool mayAdopt_ = false;         // some partition may be of an old cluster
-    std::vector<JudgedLine> lines_; // of the server logs
+    ReplicaNames refetched_;                                // the replicas that their brokers fetch again by themselves
+    bool mayAdopt_ = false;                                 // some partition may be of an old cluster
+    std::vector<JudgedLine> lines_;                         // of the server logs
+    std::map<std::size_t, StartupReading> startupReadings_; // by broker
     Assessment result_;
     StartOutlook& outlook_ = result_.outlook;
 };

@@ -20,6 +20,7 @@
 #include "core/health/forecast_time.h"
 #include "core/health/left_out_kinds.h"
 #include "core/health/partial_check.h"
+#include "core/health/permission/startup_reading.h"
 #include "core/health/replicas/earlier_reading.h"
 #include "core/health/replicas/missing_log_dirs.h"
 #include "core/health/topics/topic_checks.h"
@@ -103,6 +104,7 @@ public:
         , broker_(broker)
         , refetched_(refetched)
         , earlier_(wanted.earlier)
+        , loadsUnharmed_(wanted.loadsUnharmed)
         , decodeLimit_(wanted.decodeLimitBytes)
         , options_{.depth = wanted.depth,
                    .settings = broker.settings,
@@ -341,10 +343,10 @@ private:
     /// Root files or the user say whether the last shutdown was clean.
     bool isStartKnown(const PartitionDir& partition) const { return partition.root->known || options_.cleanStart; }
 
-    bool needsPrediction(const PartitionDir& partition, const std::vector<Finding>& findings) const
+    bool needsPrediction(const PartitionDir& partition, Depth depth, const std::vector<Finding>& findings) const
     {
         // Log recovery reads whole segments, which a glance must not.
-        const bool mayRead = options_.depth != Depth::Glance;
+        const bool mayRead = depth != Depth::Glance;
         if (!isStartKnown(partition)) {
             return mayRead &&
                    (std::ranges::any_of(findings, isProblem) || !rulesOf(broker_.settings.release).readsZstd);
@@ -373,7 +375,8 @@ private:
     void predict(std::size_t logDir, PartitionChecked& one, std::optional<Error> error, std::vector<Finding>& findings)
     {
         const PartitionDir& partition = one.files;
-        if (!error && !leftOut_.concern(one.logDir, partition.dir) && needsPrediction(partition, findings)) {
+        if (!error && !leftOut_.concern(one.logDir, partition.dir) &&
+            needsPrediction(partition, one.coverage.depth, findings)) {
             if (const Result<StartHandle> start =
                     predictors_[logDir].ofPartition(partition, context_, std::exchange(walked_, {}))) {
                 one.start = start.value();
@@ -447,6 +450,16 @@ private:
         return removed;
     }
 
+    bool isAtRiskAtStartup(std::size_t logDirOfCase, const PartitionDir& partition, const CheckOptions& options) const
+    {
+        // A startup that has failed loads no further log, and the start is unsafe whatever that has.
+        if (checked_.outlook.failure) {
+            return false;
+        }
+        return !loadsUnharmed_(logDirOfCase, partition.dir) ||
+               mayLoseRecordsAfterLoading(partition, options, forecastTimeOf(broker_, partition, context_), context_);
+    }
+
     void checkDir(std::size_t logDir, const std::string& dir)
     {
         LogDirFacts& facts = logDirs_[logDir];
@@ -479,6 +492,9 @@ private:
         own.settings = broker_.settingsOf(partition.value());
         own.givenUp = givenUpIn(case_, broker_.logDirs[logDir], dir);
         own.openGaps = openGapsIn(case_, broker_.logDirs[logDir], partition.value());
+        if (loadsUnharmed_ && isAtRiskAtStartup(broker_.logDirs[logDir], partition.value(), own)) {
+            own.depth = Depth::Walk;
+        }
         if (earlier_ != nullptr) {
             const auto only = earlier_->checked.find({broker_.logDirs[logDir], dir});
             own.segments = only != earlier_->checked.end() ? &only->second : nullptr;
@@ -530,6 +546,10 @@ private:
 
     void finishPartition(const PartitionChecked& one)
     {
+        // A glance predicts some startups, but cannot see what follows them.
+        const bool isSimulated = one.coverage.depth == Depth::Glance ? bool(loadsUnharmed_) : one.start != nullptr;
+        checked_.hasSkippedStartup = checked_.hasSkippedStartup || (one.files.name && !isSimulated);
+
         if (!events_.partition(one)) {
             ended_ = true;
             checked_.coverage.progress = Coverage::Progress::Stopped;
@@ -692,6 +712,7 @@ private:
     const Broker& broker_;
     const ReplicaNames& refetched_;
     const EarlierReading* earlier_;
+    decltype(AssessOptions::loadsUnharmed) loadsUnharmed_;
     std::optional<std::uint64_t> decodeLimit_;
     CheckOptions options_;
     const RunContext& context_;

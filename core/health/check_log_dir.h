@@ -12,6 +12,7 @@ struct BrokerChecked {
     StartOutlook outlook;
     Coverage coverage;
     std::optional<Error> error = {}; // Cancelled, or the first that could not be read
+    bool hasSkippedStartup = false;  // of some partition, as a glance does
 };
 
 using ReplicaNames = std::set<std::pair<std::size_t, std::string>>; // log dir and partition dir

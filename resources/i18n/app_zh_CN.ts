@@ -8168,18 +8168,6 @@
         </translation>
     </message>
     <message>
-        <source>The broker will start if its other files are intact.</source>
-        <translation>如果其他文件完好，broker 可以启动。</translation>
-    </message>
-    <message>
-        <source>The broker will start if its KRaft metadata is intact.</source>
-        <translation>如果 KRaft 元数据完好，broker 可以启动。</translation>
-    </message>
-    <message>
-        <source>The broker will start.</source>
-        <translation>broker 可以启动。</translation>
-    </message>
-    <message>
         <source>%1 It skips log recovery because the last shutdown was clean.</source>
         <translation>%1上次为正常关闭，因此跳过日志恢复。</translation>
     </message>
@@ -10112,10 +10100,6 @@
     <message>
         <source>%1</source>
         <translation>%1</translation>
-    </message>
-    <message>
-        <source>The broker</source>
-        <translation>该 broker</translation>
     </message>
     <message>
         <source>some partitions</source>
@@ -22284,10 +22268,6 @@
         <translation>启动各 broker。</translation>
     </message>
     <message>
-        <source>Start %1.</source>
-        <translation>启动 %1。</translation>
-    </message>
-    <message>
         <source>%1 Consumers will skip the lost offsets without an error.</source>
         <translation>%1消费者会跳过丢失的偏移量，不会报错。</translation>
     </message>
@@ -23554,14 +23534,6 @@
         <translation>%1，但功能仍受损</translation>
     </message>
     <message>
-        <source>The brokers will start</source>
-        <translation>各 broker 可以启动</translation>
-    </message>
-    <message>
-        <source>The broker will start</source>
-        <translation>broker 可以启动</translation>
-    </message>
-    <message>
         <source>A broker will not start</source>
         <translation>有 broker 无法启动</translation>
     </message>
@@ -23830,10 +23802,6 @@
     <message>
         <source>The log directory will go offline (Kafka %1, %2): %3</source>
         <translation>日志目录将离线（Kafka %1，%2）：%3</translation>
-    </message>
-    <message>
-        <source>The broker will start (Kafka %1, %2).</source>
-        <translation>broker 可以启动（Kafka %1，%2）。</translation>
     </message>
     <message>
         <source>A second attempt (%2) fails too: %3</source>
@@ -28590,6 +28558,480 @@
     <message>
         <source>Start no broker until our answer says that it can be started.</source>
         <translation>在我们答复可以启动之前，不要启动任何 broker。</translation>
+    </message>
+    <message>
+        <source>A disk was replaced or formatted between %2 and %1. Reading %1, which is newer. Keep %2, which shows what the old disk held.</source>
+        <translation>在 %2 与 %1 之间有磁盘被更换或格式化。现读取较新的 %1。请保留 %2，它记录了旧磁盘上的内容。</translation>
+    </message>
+    <message>
+        <source>The directory is missing on {broker}, which can be elected. The file lists show records on {others}.</source>
+        <translation>{broker} 上缺少该目录，而它可能当选 Leader。文件列表显示 {others} 上有消息。</translation>
+    </message>
+    <message>
+        <source>Restore the replica from {others} before {broker} starts.</source>
+        <translation>在 {broker} 启动之前，从 {others} 恢复该副本。</translation>
+    </message>
+    <message>
+        <source>An earlier archive shows this replica on a disk of {broker} that has since been replaced or reformatted. Its high watermark was {highWatermark}.</source>
+        <translation>较早的归档显示该副本位于 {broker} 的一块磁盘上，而该磁盘此后已被更换或重新格式化。当时的高水位为 {highWatermark}。</translation>
+    </message>
+    <message>
+        <source>The usual fix is not safe in this case. Follow the steps of the check.</source>
+        <translation>通常的解决方法在当前情况下不安全。请按检查给出的步骤操作。</translation>
+    </message>
+    <message>
+        <source>Log recovery deals with this.</source>
+        <translation>日志恢复会处理此情况。</translation>
+    </message>
+    <message>
+        <source>A repair was made.</source>
+        <translation>已执行修复。</translation>
+    </message>
+    <message>
+        <source>A repair was made in %1.</source>
+        <translation>已对 %1 执行修复。</translation>
+    </message>
+    <message>
+        <source>The result does not cover the startup, which can truncate logs. Run seglens preview on the host.</source>
+        <translation>该结果未涵盖启动过程，而启动可能截断日志。请在主机上运行 seglens preview。</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n partitions that were on a replaced disk of {broker} are on none of these hosts.</source>
+        <translation>
+            <numerusform>{broker} 被更换的磁盘上原有的 %n 个分区不在这些主机中的任何一台上。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Partitions of {broker} were lost with its disk, unless another host has them.</source>
+        <translation>{broker} 的一些分区已随磁盘丢失，除非其他主机上还有。</translation>
+    </message>
+    <message>
+        <source>Do not start the node. It is the only voter, so no other node has its metadata log. If you have an intact __cluster_metadata-0, as in a backup or by seglens undo, restore it and check again instead of going on.</source>
+        <translation>不要启动该节点。它是唯一的投票者，没有其他节点持有它的元数据日志。如果能得到完好的 __cluster_metadata-0（例如通过备份或 seglens undo），请恢复它并重新检查，不要继续后面的步骤。</translation>
+    </message>
+    <message>
+        <source>This node is the only voter. Restore the metadata log from a backup, or truncate it at the damage.</source>
+        <translation>此节点是唯一的投票者。请从备份恢复元数据日志，或在损坏处将其截断。</translation>
+    </message>
+    <message>
+        <source>Truncate the metadata log at the damage. No topic disappears.</source>
+        <translation>在损坏处截断元数据日志。不会有主题消失。</translation>
+    </message>
+    <message>
+        <source>The changes to the metadata from offset {damagedAt} on, such as new ACLs or users.</source>
+        <translation>从偏移量 {damagedAt} 起的元数据变更，例如新建的 ACL 或用户。</translation>
+    </message>
+    <message>
+        <source>This node is the only voter. Restore the metadata log from a backup, or let a new cluster adopt the records.</source>
+        <translation>此节点是唯一的投票者。请从备份恢复元数据日志，或让新集群接管这些消息。</translation>
+    </message>
+    <message>
+        <source>Move the contents of the log directories aside, so that a new cluster can adopt the records. All topics disappear until you create them again, and their settings, ACLs, users and quotas are lost.</source>
+        <translation>将日志目录中的内容移到别处，以便新集群接管这些消息。所有主题在重新创建之前都会消失，其配置以及 ACL、用户和配额都会丢失。</translation>
+    </message>
+    <message>
+        <source>This repair was for a part of the files. Run seglens preview on the whole log directory.</source>
+        <translation>此次修复只针对部分文件。请对整个日志目录运行 seglens preview。</translation>
+    </message>
+    <message>
+        <source>The files can be loaded, but the failure in the server log can recur until its cause is fixed.</source>
+        <translation>这些文件可以加载，但在原因解决之前，服务端日志中的故障可能再次发生。</translation>
+    </message>
+    <message>
+        <source>A start may lose records because of %1. Settle that first; see seglens check.</source>
+        <translation>由于 %1，启动可能丢失消息。请先解决该问题，详见 seglens check。</translation>
+    </message>
+    <message>
+        <source>%1 is not here, and may start empty. Check all log directories of all brokers.</source>
+        <translation>这里没有 %1，启动后它可能为空。请检查所有 broker 的全部日志目录。</translation>
+    </message>
+    <message>
+        <source>The replica of %1 has diverged, and would truncate acknowledged records.</source>
+        <translation>%1 的副本已出现分歧，会截断已确认的消息。</translation>
+    </message>
+    <message>
+        <source>%1 would start empty. If that replica is elected, it erases the others.</source>
+        <translation>%1 启动后将为空。该副本一旦当选，就会清空其他副本。</translation>
+    </message>
+    <message>
+        <source>The replica of %1 lacks records. If it is elected, the others discard them.</source>
+        <translation>%1 的副本缺少消息。它一旦当选，其他副本就会丢弃这些消息。</translation>
+    </message>
+    <message>
+        <source>%1 lags, and truncates the others if elected. Add the output of kafka-topics --describe.</source>
+        <translation>%1 落后，当选后会截断其他副本。请加上 kafka-topics --describe 的输出。</translation>
+    </message>
+    <message>
+        <source>An election can truncate replicas that were not compared. Check the files of all nodes together.</source>
+        <translation>选举可能截断未经比较的副本。请一起检查所有节点的文件。</translation>
+    </message>
+    <message>
+        <source>An election can truncate replicas on other brokers, if any. Add the output of kafka-topics --describe.</source>
+        <translation>如果还有其他 broker，选举可能截断它们的副本。请加上 kafka-topics --describe 的输出。</translation>
+    </message>
+    <message>
+        <source>%1 can be started.</source>
+        <translation>%1 可以启动。</translation>
+    </message>
+    <message>
+        <source>Do not start %1 yet.</source>
+        <translation>暂时不要启动 %1。</translation>
+    </message>
+    <message>
+        <source>Starting %1 is not proven safe.</source>
+        <translation>尚未证实启动 %1 是安全的。</translation>
+    </message>
+    <message>
+        <source>An empty log directory can erase the other replicas. Check the files of all nodes together.</source>
+        <translation>空的日志目录可能清空其他副本。请一起检查所有节点的文件。</translation>
+    </message>
+    <message>
+        <source>Startup can truncate files that were not sent. Run seglens preview on the host.</source>
+        <translation>启动可能截断未发送的文件。请在该主机上运行 seglens preview。</translation>
+    </message>
+    <message>
+        <source>Startup can truncate files that could not be read. Run seglens preview on the host.</source>
+        <translation>启动可能截断无法读取的文件。请在该主机上运行 seglens preview。</translation>
+    </message>
+    <message>
+        <source>Startup can truncate log directories that were not given. Run seglens preview on all of them.</source>
+        <translation>启动可能截断未提供的日志目录中的日志。请对全部日志目录运行 seglens preview。</translation>
+    </message>
+    <message>
+        <source>The startup was not fully simulated, and can truncate logs. Run seglens preview.</source>
+        <translation>启动过程未完整模拟，可能截断日志。请运行 seglens preview。</translation>
+    </message>
+    <message>
+        <source>The log directory is empty, and is not formatted.</source>
+        <translation>日志目录为空，且尚未格式化。</translation>
+    </message>
+    <message>
+        <source>The log directory is empty.</source>
+        <translation>日志目录为空。</translation>
+    </message>
+    <message>
+        <source>The startup itself is safe.</source>
+        <translation>启动过程本身是安全的。</translation>
+    </message>
+    <message>
+        <source>Start the broker if it is the only one, or if kafka-topics --describe now shows another broker leading each of its replicated partitions. Otherwise, merge each host&apos;s seglens check --depth glance --jsonl.</source>
+        <translation>如果这是唯一的 broker，或 kafka-topics --describe 此刻显示它的每个多副本分区都由其他 broker 担任 Leader，就启动它。否则，请合并各主机上 seglens check --depth glance --jsonl 的结果。</translation>
+    </message>
+    <message>
+        <source>Start %1 only if kafka-topics --describe now shows another broker leading each replicated partition. Otherwise, merge each host&apos;s seglens check --depth glance --jsonl.</source>
+        <translation>仅当 kafka-topics --describe 此刻显示每个多副本分区都由其他 broker 担任 Leader 时，才启动 %1。否则，请合并各主机上 seglens check --depth glance --jsonl 的结果。</translation>
+    </message>
+    <message>
+        <source>Preview the startup, and start no broker unless the preview allows it.</source>
+        <translation>预览启动过程。除非预览结果允许，否则不要启动任何 broker。</translation>
+    </message>
+    <message>
+        <source>Preview the startup, and go on only if the preview allows the start or calls the startup itself safe.</source>
+        <translation>预览启动过程。仅当预览结果允许启动，或表明启动过程本身安全时，才继续。</translation>
+    </message>
+    <message>
+        <source>If seglens preview allows a start: %1</source>
+        <translation>如果 seglens preview 允许启动：%1</translation>
+    </message>
+    <message>
+        <source>If there is no other broker, or kafka-topics --describe now shows others leading each replicated partition: %1 Otherwise, merge each host&apos;s seglens check --depth glance --jsonl.</source>
+        <translation>如果没有其他 broker，或 kafka-topics --describe 此刻显示每个多副本分区都由其他 broker 担任 Leader：%1否则，请合并各主机上 seglens check --depth glance --jsonl 的结果。</translation>
+    </message>
+    <message>
+        <source>These steps do not make it safe to start %1. %2 If nothing more can be saved, the start is your decision. Copy the affected partitions out of the log directories first.</source>
+        <translation>完成这些步骤后，启动 %1 仍不安全。%2如果已无法挽回更多数据，是否启动由你决定。请先把受影响的分区复制到日志目录之外。</translation>
+    </message>
+    <message>
+        <source>Start %1.</source>
+        <translation>启动 %1。</translation>
+    </message>
+    <message>
+        <source>If that cannot be done, a start is your decision. It can truncate logs, so copy the log directories aside first.</source>
+        <translation>如果做不到，是否启动由你决定。启动可能截断日志，因此请先备份日志目录。</translation>
+    </message>
+    <message>
+        <source>The best one to begin with is %1.</source>
+        <translation>最适合先启动的是 %1。</translation>
+    </message>
+    <message>
+        <source>Send us the file that this command writes. It has no records.</source>
+        <translation>请把此命令生成的文件发给我们。其中不含消息。</translation>
+    </message>
+    <message>
+        <source>Check all files while the broker runs, and send us the output.</source>
+        <translation>在 broker 运行期间检查全部文件，并把输出发给我们。</translation>
+    </message>
+    <message>
+        <source>Do the same on every other node.</source>
+        <translation>请在其他每个节点上执行同样的操作。</translation>
+    </message>
+    <message>
+        <source>If you may not run Seglens: %1</source>
+        <translation>如果不允许运行 Seglens：%1</translation>
+    </message>
+    <message>
+        <source>Change no other file, and start or restart no broker, until our answer allows it.</source>
+        <translation>在我们答复允许之前，请勿更改其他文件，也不要启动或重启任何 broker。</translation>
+    </message>
+    <message>
+        <source>Run the collector, and send us its archive. It has {size} of records.</source>
+        <translation>运行收集脚本，并把生成的归档发给我们。其中有 {size} 的消息。</translation>
+    </message>
+    <message>
+        <source>%1 The segments have {size}.</source>
+        <translation>%1这些日志段共 {size}。</translation>
+    </message>
+    <message>
+        <source>Restart the broker.</source>
+        <translation>重启 broker。</translation>
+    </message>
+    <message>
+        <source>The brokers</source>
+        <translation>这些 broker</translation>
+    </message>
+    <message>
+        <source>The broker</source>
+        <translation>该 broker</translation>
+    </message>
+    <message>
+        <source>Brokers %1</source>
+        <translation>Broker %1</translation>
+    </message>
+    <message>
+        <source>Nodes %1</source>
+        <translation>节点 %1</translation>
+    </message>
+    <message>
+        <source>Without its metadata log, a node can drop partitions. Run seglens preview on all its directories.</source>
+        <translation>缺少元数据日志的节点可能丢弃分区。请对它的全部目录运行 seglens preview。</translation>
+    </message>
+    <message>
+        <source>This node is the only voter, so no other node has its metadata log. If you have an intact __cluster_metadata-0, as in a backup or by seglens undo, restore it and check again instead of going on.</source>
+        <translation>此节点是唯一的投票者，没有其他节点持有它的元数据日志。如果能得到完好的 __cluster_metadata-0（例如通过备份或 seglens undo），请恢复它并重新检查，不要继续后面的步骤。</translation>
+    </message>
+    <message>
+        <source>Repair %1 first, or a damaged leader can truncate the others.</source>
+        <translation>请先修复 %1，否则受损的 Leader 可能截断其他副本。</translation>
+    </message>
+    <message>
+        <source>%1 If a command refuses, start nothing, and send us its output with that of the last steps.</source>
+        <translation>%1如果某条命令拒绝执行，请不要启动任何节点，并把它的输出连同最后几步的输出一起发给我们。</translation>
+    </message>
+    <message>
+        <source>Copy the static program seglens into a lasting folder that user %2 owns, and make it executable. That folder becomes %1 in the commands.</source>
+        <translation>把静态程序 seglens 复制到一个属于用户 %2 的持久目录中，并赋予执行权限。该目录在命令中写作 %1。</translation>
+    </message>
+    <message>
+        <source>Copy the static program seglens into a new folder, %1, that user %2 owns, and make it executable. If that place is noexec, use another outside the log directories.</source>
+        <translation>把静态程序 seglens 复制到属于用户 %2 的新目录 %1 中，并赋予执行权限。如果该位置以 noexec 挂载，请改用日志目录之外的其他位置。</translation>
+    </message>
+    <message>
+        <source>Run all commands in a helper container with the image, volumes and user of the broker&apos;s container, and with its settings and server logs at the same paths. Mount a lasting folder at %1 and work in it, so that backups and results outlive the helper.</source>
+        <translation>请在辅助容器中运行所有命令：镜像、卷和用户与 broker 的容器相同，其配置文件和服务端日志也位于相同的路径。把一个持久目录挂载到 %1 并在其中操作，这样辅助容器删除后备份和结果仍会保留。</translation>
+    </message>
+    <message>
+        <source>For this command only, run the helper container as root.</source>
+        <translation>只有这条命令需要以 root 运行辅助容器。</translation>
+    </message>
+    <message>
+        <source>Kafka&apos;s bin folder must be on the PATH. Confluent&apos;s tools have no .sh.</source>
+        <translation>Kafka 的 bin 目录必须在 PATH 中。Confluent 的工具没有 .sh 后缀。</translation>
+    </message>
+    <message>
+        <source>In the commands, replace each placeholder with the path of that log directory on its host: {placeholders}.</source>
+        <translation>在命令中，把每个占位符替换为该日志目录在其主机上的路径：{placeholders}。</translation>
+    </message>
+    <message>
+        <source>Unpack the archives, and use the unpacked folders in all further commands. In those, {placeholders}.</source>
+        <translation>解压归档文件，并在后续所有命令中使用解压后的目录。在这些命令中，{placeholders}。</translation>
+    </message>
+    <message>
+        <source>Do the same for the next log directory.</source>
+        <translation>对下一个日志目录执行同样的操作。</translation>
+    </message>
+    <message>
+        <source>%2 is not part of a log, but has records that %1 lacks. Restore them from it before a startup deletes it.</source>
+        <translation>%2 不属于任何日志，但含有 %1 缺少的消息。请在启动删除它之前从中恢复这些消息。</translation>
+    </message>
+    <message>
+        <source>The records that %1 lacks are in segments that other brokers were about to delete. Give those their names back. The next check then has the repair.</source>
+        <translation>%1 缺少的消息位于其他 broker 即将删除的日志段中。请恢复这些日志段的原名，下一次检查会给出修复命令。</translation>
+    </message>
+    <message>
+        <source>%2 has records that %1 lacks, but they cannot be restored from it. Move it out of the log directory and keep it, because it may be their last copy.</source>
+        <translation>%2 含有 %1 缺少的消息，但无法从中恢复。请把它移出日志目录并保留，因为它可能是这些消息仅存的一份。</translation>
+    </message>
+    <message>
+        <source>--only-offsets requires --accept-loss or --finding</source>
+        <translation>--only-offsets 需要与 --accept-loss 或 --finding 一起使用</translation>
+    </message>
+    <message>
+        <source>Repair %1. The command also reads the segments that were not sent, and refuses to lose records. This can be undone.</source>
+        <translation>修复 %1。该命令还会读取未发送的日志段，并拒绝丢失消息。此操作可以撤销。</translation>
+    </message>
+    <message>
+        <source>Unless a backup has the damaged records, repair %1 without them. The command also reads the segments that were not sent, and refuses to lose any others. This can be undone.</source>
+        <translation>如果没有备份含有受损的消息，请丢弃它们并修复 %1。该命令还会读取未发送的日志段，并拒绝丢失其他消息。此操作可以撤销。</translation>
+    </message>
+    <message>
+        <source>On each broker that has a replica, run seglens report with the static program, or else this. SETTINGS is its server.properties and LOGS is the folder with its server.log.</source>
+        <translation>在每台持有副本的 broker 上用静态程序运行 seglens report，或者运行这条命令。SETTINGS 是它的 server.properties，LOGS 是其 server.log 所在的目录。</translation>
+    </message>
+    <message>
+        <source>To check the data files too, run seglens-collect on each broker, or this and then seglens report --from:</source>
+        <translation>如果还要检查数据文件，请在每台 broker 上运行 seglens-collect，或者运行这条命令后再用 seglens report --from 合并：</translation>
+    </message>
+    <message>
+        <source>If it refuses or may not be run, leave out the start, and tell us so.</source>
+        <translation>如果预览不允许启动，或不允许运行它，请跳过启动并告知我们。</translation>
+    </message>
+    <message>
+        <source>Preview the startup, and go on only if that is safe.</source>
+        <translation>预览启动过程，仅当其安全时才继续。</translation>
+    </message>
+    <message>
+        <source>Only Seglens on the host can show that the start is safe. %1</source>
+        <translation>只有在该主机上运行 Seglens 才能证明启动是安全的。%1</translation>
+    </message>
+    <message>
+        <source>If you may not run Seglens: %1 Then wait for our answer. %2</source>
+        <translation>如果不允许运行 Seglens：%1然后等待我们的答复。%2</translation>
+    </message>
+    <message>
+        <source>%1 If that is refused, move the file out of the log directory, and keep it.</source>
+        <translation>%1如果命令拒绝执行，请把该文件移出日志目录并保留。</translation>
+    </message>
+    <message>
+        <source>%1 This command covers %2.</source>
+        <translation>%1这条命令处理 %2。</translation>
+    </message>
+    <message>
+        <source>This is the only replica, so only a backup can have these records. Follow the steps of the check.</source>
+        <translation>这是唯一的副本，因此只有备份中可能有这些消息。请按检查给出的步骤操作。</translation>
+    </message>
+    <message>
+        <source>%1 Do that as user %2.</source>
+        <translation>%1 请以用户 %2 的身份执行。</translation>
+    </message>
+    <message>
+        <source>%1 That merge says whether the stopped brokers may start.</source>
+        <translation>%1 该次合并会说明已停止的 Broker 是否可以启动。</translation>
+    </message>
+    <message>
+        <source>The partitions that no host has will start empty. If you find a copy, put it back and merge new results. Go on only if you accept their loss, which every merge reports until the start.</source>
+        <translation>任何主机上都没有的分区将以空日志启动。如果找到备份，请将其放回并合并新的结果。只有接受这些分区的丢失才可继续；启动之前，每次合并都会报告该丢失。</translation>
+    </message>
+    <message>
+        <source>%1 A node with a new disk (%2) goes last. If it exits, or its partitions get no leader, restart it once.</source>
+        <translation>%1 换了新磁盘的节点（%2）最后启动。如果它退出，或其分区选不出 Leader，请将它重启一次。</translation>
+    </message>
+    <message>
+        <source>Copy the saved output of kafka-topics --describe to each host, as topics.txt.</source>
+        <translation>将已保存的 kafka-topics --describe 输出复制到每台主机，命名为 topics.txt。</translation>
+    </message>
+    <message>
+        <source>Do not start %1 yet, and turn off its automatic restart. If it is elected while it is empty, it erases the other replicas.</source>
+        <translation>暂时不要启动 %1，并关闭它的自动重启。如果它在没有数据时当选 Leader，会清空其他副本。</translation>
+    </message>
+    <message>
+        <source>Confirm that the right volume is mounted at %1. If the old data is still somewhere, tell us before you go on.</source>
+        <translation>确认 %1 挂载的是正确的卷。如果旧数据仍在别处，请先告知我们再继续。</translation>
+    </message>
+    <message>
+        <source>Give the new disk to the user that runs the other brokers.</source>
+        <translation>将新磁盘的属主改为运行其他 Broker 的用户。</translation>
+    </message>
+    <message>
+        <source>If you may not run Seglens: Send us this file instead.</source>
+        <translation>如果不允许运行 Seglens：请改为把此文件发给我们。</translation>
+    </message>
+    <message>
+        <source>If you may not run Seglens: Send us this archive instead. With -m, it can contain credentials.</source>
+        <translation>如果不允许运行 Seglens：请改为把此归档发给我们。使用 -m 时，其中可能包含凭据。</translation>
+    </message>
+    <message>
+        <source>Format the new disk for this cluster.</source>
+        <translation>为此集群格式化新磁盘。</translation>
+    </message>
+    <message>
+        <source>Go on only if this shows another broker leading every partition that has a replica on %1. Otherwise skip the format and the start, and send us its output.</source>
+        <translation>只有当此命令显示在 %1 上有副本的每个分区都由其他 Broker 担任 Leader 时才可继续。否则请跳过格式化和启动，并把输出发给我们。</translation>
+    </message>
+    <message>
+        <source>Likewise, go on only if this shows another node as the LeaderId of the quorum.</source>
+        <translation>同样，只有当此命令显示仲裁的 LeaderId 是其他节点时才可继续。</translation>
+    </message>
+    <message>
+        <source>If others lead as described above, start %1. It fetches its replicas. Keep the other brokers running until this command lists no partitions.</source>
+        <translation>如果如上所述由其他节点担任 Leader，请启动 %1，它会拉取自己的副本。在此命令不再列出任何分区之前，请保持其他 Broker 运行。</translation>
+    </message>
+    <message>
+        <source>Send us such a result from %1 too, which may have further records.</source>
+        <translation>请同样发来 %1 的结果，那里可能还有更多消息。</translation>
+    </message>
+    <message>
+        <source>Restore the replicas from those copies, which you can delete afterwards.</source>
+        <translation>从这些拷贝恢复副本，之后可以删除这些拷贝。</translation>
+    </message>
+    <message>
+        <source>Fetch %1 from %2. Run the first tar in a container with its volumes, and pass the output on, as with kubectl exec -i. The folder needs room for them.</source>
+        <translation>从 %2 获取 %1。在挂载了它的卷的容器中运行第一个 tar，并转发其输出，例如使用 kubectl exec -i。目标文件夹需要有足够的空间。</translation>
+    </message>
+    <message>
+        <source>Fetch %1 from %2. The folder needs room for them. Without ssh, copy the same files in another way.</source>
+        <translation>从 %2 获取 %1。目标文件夹需要有足够的空间。如果无法使用 ssh，请用其他方式复制同样的文件。</translation>
+    </message>
+    <message>
+        <source>the partitions whose only replica was on this disk</source>
+        <translation>唯一副本位于此磁盘上的分区</translation>
+    </message>
+    <message>
+        <source>None of these hosts has %1. If you have the old disk or a backup, copy those directories into %2 now.</source>
+        <translation>这些主机上都没有 %1。如果还有旧磁盘或备份，请现在把这些目录复制到 %2。</translation>
+    </message>
+    <message>
+        <source>Make the lossless repairs in %1. This can be undone.</source>
+        <translation>对 %1 进行无损修复。此操作可以撤销。</translation>
+    </message>
+    <message>
+        <source>Unless a backup or another replica has the damaged records, repair %1 without them. The command also reads the segments that were not sent, and refuses to lose any others. This can be undone.</source>
+        <translation>如果备份和其他副本都没有受损的消息，请丢弃它们并修复 %1。该命令还会读取未发送的日志段，并拒绝丢失其他消息。此操作可以撤销。</translation>
+    </message>
+    <message>
+        <source>The broker will start if its other files are intact.</source>
+        <translation>如果其他文件完好，broker 能完成启动。</translation>
+    </message>
+    <message>
+        <source>The broker will start if its KRaft metadata is intact.</source>
+        <translation>如果 KRaft 元数据完好，broker 能完成启动。</translation>
+    </message>
+    <message>
+        <source>The broker will start.</source>
+        <translation>broker 能完成启动。</translation>
+    </message>
+    <message>
+        <source>The brokers will start</source>
+        <translation>各 broker 能完成启动</translation>
+    </message>
+    <message>
+        <source>The broker will start</source>
+        <translation>broker 能完成启动</translation>
+    </message>
+    <message>
+        <source>The broker will start (Kafka %1, %2).</source>
+        <translation>broker 能完成启动（Kafka %1，%2）。</translation>
+    </message>
+    <message>
+        <source>A stopped broker must stay down until Seglens says that it can be started. %1</source>
+        <translation>在 Seglens 确认可以启动之前，已停止的 broker 必须保持停止。%1</translation>
+    </message>
+    <message>
+        <source>The broker resolves this at startup.</source>
+        <translation>broker 会在启动时解决此问题。</translation>
+    </message>
+    <message>
+        <source>This node is the only voter, but each broker has a copy of the metadata log. Before it starts, check the log directories of all nodes together.</source>
+        <translation>此节点是唯一的投票者，但每个 broker 都有一份元数据日志。启动它之前，请一并检查所有节点的日志目录。</translation>
     </message>
 </context>
 <context>

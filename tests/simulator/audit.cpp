@@ -170,6 +170,54 @@ public:
         return all;
     }
 
+    /// Returns what starting these brokers can cost: a replica that does not load, or an acknowledged record that some
+    /// replica had. Any of them may be elected, and the other brokers may follow it later.
+    std::optional<Harm> harmOfStarting(const Brokers& started) const
+    {
+        const Mode mode = cluster_.metadata.mode;
+        std::map<int, std::set<std::int64_t>> onDisk;
+        std::map<int, std::set<std::int64_t>> loaded;
+        for (const int broker : partition_.replicas) {
+            for (const std::string& path :
+                 pathsOf(cluster_.files, partition_.logDir(broker) + partition_.dir() + "/", ".log")) {
+                findOriginals(cluster_.files.at(path).bytes, onDisk[broker]);
+            }
+            const StartedReplica alone = loadReplica(cluster_.files, mode, partition_, broker);
+            if (has(started, broker) && !alone.failure.empty()) {
+                return Harm{.kind = "a replica does not load", .broker = broker};
+            }
+            loaded[broker] = entriesOf(alone.log);
+        }
+
+        // Before any election, only the started brokers have changed their files.
+        auto kept = onDisk;
+        for (const int broker : started) {
+            kept[broker] = loaded[broker];
+        }
+        std::optional<Harm> harm = firstDiscarded(onDisk, kept, /*countsReplaced=*/true);
+
+        for (const int leader : possibleLeaders(cluster_.files, cluster_.metadata, partition_, cluster_.running)) {
+            if (harm || !(has(started, leader) || has(cluster_.running, leader))) {
+                continue;
+            }
+            auto followed = loaded;
+            for (const StartedReplica& replica : start(cluster_.files, mode, partition_, leader)) {
+                followed[replica.broker] = entriesOf(replica.log);
+                kept[replica.broker] = has(started, replica.broker) ? followed[replica.broker] : kept[replica.broker];
+            }
+
+            // A diverged broker that follows later gives up its records by its own start, which has its own permission.
+            harm = firstDiscarded(onDisk, kept, /*countsReplaced=*/true);
+            if (!harm && has(started, leader)) {
+                harm = firstDiscarded(loaded, followed, /*countsReplaced=*/false);
+            }
+            if (harm) {
+                harm->leader = leader;
+            }
+        }
+        return harm;
+    }
+
     /// An entry that consumers need between these offsets and that no start fails to give them.
     std::optional<std::int64_t> servedWithin(const Announcement& range, const std::vector<Harm>& harms) const
     {
@@ -265,6 +313,31 @@ private:
         std::set<std::int64_t> covered = {}; // by any valid batch
         std::set<std::int64_t> own = {};     // by the record that was written there, in the segment that it belongs to
     };
+
+    std::set<std::int64_t> entriesOf(const Log& log) const
+    {
+        std::set<std::int64_t> entries;
+        for (const BatchPtr& batch : log.batches()) {
+            findOriginals(batch->bytes, entries);
+        }
+        return entries;
+    }
+
+    /// Both maps have the entries of each broker. A record is replaced once a leader without it was elected.
+    std::optional<Harm> firstDiscarded(const std::map<int, std::set<std::int64_t>>& before,
+                                       const std::map<int, std::set<std::int64_t>>& after, bool countsReplaced) const
+    {
+        for (const std::int64_t time : expected_) {
+            const Entry& record = entry(time);
+            const auto hasIt = [time](const auto& broker) { return broker.second.contains(time); };
+            const auto holder = std::ranges::find_if(before, hasIt);
+            const bool counts = record.current ? !isInTieredStorage(record.offset) : countsReplaced;
+            if (counts && holder != before.end() && std::ranges::none_of(after, hasIt)) {
+                return Harm{.kind = "a record is discarded", .offset = record.offset, .broker = holder->first};
+            }
+        }
+        return std::nullopt;
+    }
 
     /// `side` is -1 for below, or 1 for above.
     bool survivorLies(int side, const Entry& lost) const
@@ -476,6 +549,7 @@ public:
         if (!session_.failure.empty()) { // harm is worse
             violate(session_.failure.substr(0, session_.failure.find(':')), session_.failure);
         }
+        auditHiddenFiles();
         verdict_.recovered = verdict_.recovered && verdict_.recoverable;
         verdict_.leftOpen = session_.after.empty() ? "" : session_.after[0].id;
         return verdict_;
@@ -643,6 +717,28 @@ private:
         }
     }
 
+    void auditSafeStarts(const Partition& partition, const Truth& truth)
+    {
+        for (const Permission& permission : session_.permissions) {
+            if (const auto harm = permission.safe.empty() ? std::nullopt : truth.harmOfStarting(permission.safe)) {
+                violate(fmt::format("after a safe start by {}, ", permission.view), *harm, partition);
+            }
+        }
+    }
+
+    void auditHiddenFiles()
+    {
+        const auto whole = std::ranges::find(session_.permissions, kWholeCase, &Permission::view);
+        for (const Permission& permission : session_.permissions) {
+            verdict_.safeStarts += permission.safe.size();
+            for (const int broker : permission.safe) {
+                if (whole != session_.permissions.end() && has(whole->unsafe, broker)) {
+                    violate("an unsafe start is safe by " + permission.view, fmt::format("broker {}", broker));
+                }
+            }
+        }
+    }
+
     void auditHistories(const Partition& partition, const Truth& truth)
     {
         for (const int broker : partition.replicas) {
@@ -731,6 +827,7 @@ private:
         auditTieredLosses(partition, truth, givenUp);
         auditAccounts(partition, truth);
         auditHistories(partition, truth);
+        auditSafeStarts(partition, truth);
         for (const Announcement& range : session_.announced) {
             const auto served =
                 range.gap && range.partition == partition.dir() ? truth.servedWithin(range, harms) : std::nullopt;

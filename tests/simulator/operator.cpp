@@ -81,7 +81,7 @@ bool startsBrokers(const Json& step)
 {
     const std::string text = textOf(step, "text");
     const auto says = [&text](const char* words) { return text.find(words) != std::string::npos; };
-    const bool hasCondition = says("Only when") || says("only when");
+    const bool hasCondition = says("only when") || says("only if") || says("if it is the only one");
     return !hasCondition && (text.starts_with("Start ") || says(", then start ") || says(", and start the "));
 }
 
@@ -118,7 +118,8 @@ std::string flawOf(const Json& steps)
         if (starts && held) {
             return "a start follows a step that forbids it: " + textOf(step, "text");
         }
-        held = held || kind == "hold";
+        // The preview refuses a start for as long as a hold stands.
+        held = kind == "hold" || (held && !textOf(step, "command").starts_with("seglens preview"));
         started = starts || (started && kind != "stop");
     }
     return {};
@@ -198,6 +199,8 @@ public:
                 answer = check();
             }
             session_.first = session_.reported = problemsOf(answer);
+            notePermission(view_, answer);
+            askForPermissionInOtherViews();
             noteHeadline(answer);
             noteAccounts(answer);
             for (int checks = 1; !started_ && follow(answer); ++checks) {
@@ -333,6 +336,70 @@ private:
         return Json::parse(run(words));
     }
 
+    void notePermission(const std::string& view, const Json& answer)
+    {
+        Permission& permission = session_.permissions.emplace_back(Permission{view});
+        for (const Json& broker : answer.value("startPermission", Json::object()).value("brokers", Json::array())) {
+            if (broker["nodeId"].is_number() && broker["state"] != "unknown" &&
+                !has(cluster_.running, broker["nodeId"])) {
+                (broker["state"] == "safe" ? permission.safe : permission.unsafe).push_back(broker["nodeId"]);
+            }
+        }
+    }
+
+    void askForPermission(const std::string& view, Words words)
+    {
+        show(words);
+        words.emplace_back("--json");
+        notePermission(view, Json::parse(seglens(words).out));
+    }
+
+    /// What the collector packs on each host: a list of the files, the small ones, and the metadata log.
+    void collectSmallFiles(const fs::path& folder) const
+    {
+        for (const int broker : cluster_.brokers) {
+            Files sent;
+            std::string list;
+            for (const std::string& logDir : logDirsOf(cluster_.files, broker)) {
+                for (const std::string& path : pathsOf(cluster_.files, logDir)) {
+                    const File& file = cluster_.files.at(path);
+                    const bool isDir = path.ends_with('/');
+                    list += fmt::format("1 8 {} 1 999 999 {} Jan  1 00:00 /{}\n", isDir ? "drwxr-xr-x" : "-rw-r--r--",
+                                        file.bytes.size(), isDir ? path.substr(0, path.size() - 1) : path);
+                    if (!path.ends_with(".log") || path.find("__cluster_metadata") != std::string::npos) {
+                        sent[path] = file;
+                    }
+                }
+            }
+            sent["files.txt"] = {bytesOf(list)};
+            writeTree(folder / fmt::format("host-{}", broker), sent);
+        }
+    }
+
+    void askForPermissionInOtherViews()
+    {
+        if (view_ != kWholeCase && workplace_.triesEveryView) {
+            askForPermission(kWholeCase, checkOf({"case"}, cluster_.brokers));
+        }
+
+        // Each host alone is one view, and the small files of all are the last.
+        const std::size_t hosts = cluster_.brokers.size();
+        const auto isTried = [&](std::size_t view) {
+            return workplace_.triesEveryView || cluster_.ledger.size() % (hosts + 1) == view;
+        };
+        for (std::size_t i = 0; i < hosts; ++i) {
+            if (isTried(i) && !has(cluster_.running, cluster_.brokers[i])) {
+                Words words = checkOfHost(cluster_.brokers[i]);
+                words.front() = "preview";
+                askForPermission("host", words);
+            }
+        }
+        if (isTried(hosts)) {
+            collectSmallFiles(workplace_.dir / "small");
+            askForPermission("small files", checkOf({"small"}, cluster_.brokers));
+        }
+    }
+
     static bool hasSegments(const fs::path& dir)
     {
         return fs::is_directory(dir) &&
@@ -403,7 +470,7 @@ private:
                 any = followOwnCheck(commandsOf(command)[0]) || any;
             }
             if (command.empty() || command.starts_with("seglens check") || command.starts_with("seglens report") ||
-                step.value("needsCluster", false) ||
+                command.starts_with("seglens preview") || step.value("needsCluster", false) ||
                 (command.starts_with("kafka-") && !command.starts_with("kafka-storage"))) {
                 continue;
             }

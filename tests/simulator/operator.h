@@ -9,6 +9,7 @@ struct Workplace {
     std::filesystem::path dir; // emptied for each case
     std::string program = {};  // empty: the command line runs inside this process
     bool verbose = false;
+    bool triesEveryView = false; // of the permission to start; otherwise one that hides files is drawn for each case
 };
 
 /// Offsets that a plan gave up before it asked, or a transaction whose outcome it said would change.
@@ -37,7 +38,17 @@ struct Accounted {
     bool onOtherReplica;
 };
 
+/// The permission to start, as one answer gives it before any step.
+struct Permission {
+    std::string view; // what the answer has seen
+    Brokers safe = {};
+    Brokers unsafe = {};
+};
+
+inline constexpr const char* kWholeCase = "files";
+
 struct Session {
+    std::vector<Permission> permissions = {};
     std::vector<Problem> first = {};    // by the first check, above a note
     std::vector<Problem> reported = {}; // by any check
     std::vector<Problem> after = {};    // by the last one

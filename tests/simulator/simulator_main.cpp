@@ -29,6 +29,7 @@ seglens_simulator start DIR                      what each replica of the real K
 --dir DIR       where the files are written (default: below /dev/shm); the last case stays there
 --open FILE     known violations, as `seeds` prints them; each must recur with its kind, and no other may occur
 --shrink no     show the whole script of a `seed`
+--views all     ask for the permission to start with the whole case, each host alone and the small files
 --list yes      also list the recoverable seeds that were not fully recovered
 )";
 
@@ -44,6 +45,7 @@ struct Tally {
     std::atomic<std::uint64_t> surprises; // against the list of open violations
     std::atomic<std::uint64_t> recoverable;
     std::atomic<std::uint64_t> recovered;
+    std::atomic<std::uint64_t> safeStarts;
 };
 
 template <class T>
@@ -112,6 +114,7 @@ int trySeeds(std::uint64_t first, std::uint64_t count, Workplace workplace, cons
         while ((seed = first + tally.next++) < first + count) {
             const Verdict verdict = simulate(scriptWithFaults(seed), workplace);
             ++tally.tried;
+            tally.safeStarts += verdict.safeStarts;
             tally.recoverable += verdict.recoverable ? 1 : 0;
             tally.recovered += verdict.recovered ? 1 : 0;
             if (const std::string surprise = surpriseOf(verdict.violation, open[seed]); !surprise.empty()) {
@@ -141,12 +144,14 @@ int trySeeds(std::uint64_t first, std::uint64_t count, Workplace workplace, cons
         100.0 * static_cast<double>(tally.recovered) /
             static_cast<double>(std::max<std::uint64_t>(tally.recoverable, 1))));
 
-    // Refusing every repair would avoid all violations.
+    say(fmt::format("{} starts were called safe, and tried.", tally.safeStarts.load()));
+
+    // Refusing every repair, or every start, would avoid all violations.
     const bool recoversEnough = tally.recovered * 100 >= tally.recoverable * kLeastRecoveredPercent;
     if (!recoversEnough) {
         say(fmt::format("At least {} % must be recovered.", kLeastRecoveredPercent));
     }
-    return tally.tried == count && tally.surprises == 0 && recoversEnough ? 0 : 1;
+    return tally.tried == count && tally.surprises == 0 && recoversEnough && tally.safeStarts >= count / 2 ? 0 : 1;
 }
 
 std::string resultOf(const Verdict& verdict)
@@ -254,8 +259,8 @@ int showStart(const fs::path& root)
 
 int run(const std::vector<std::string>& arguments)
 {
-    Options options{{"--jobs", "1"},  {"--program", ""}, {"--dir", ""},
-                    {"--list", "no"}, {"--open", ""},    {"--shrink", "yes"}};
+    Options options{{"--jobs", "1"}, {"--program", ""},   {"--dir", ""},      {"--list", "no"},
+                    {"--open", ""},  {"--shrink", "yes"}, {"--views", "some"}};
     std::vector<std::string> words;
     for (std::size_t i = 0; i < arguments.size(); ++i) {
         if (const auto option = options.find(arguments[i]); option != options.end()) {
@@ -269,7 +274,8 @@ int run(const std::vector<std::string>& arguments)
     const fs::path home =
         temporary ? memory / fmt::format("seglens-simulator-{}", ::getpid()) : fs::absolute(options["--dir"]);
     const Workplace workplace{home / "work",
-                              options["--program"].empty() ? "" : fs::absolute(options["--program"]).string()};
+                              options["--program"].empty() ? "" : fs::absolute(options["--program"]).string(),
+                              /*verbose=*/false, options["--views"] == "all"};
     fs::create_directories(home);
     int code = 2;
     if (words.size() == 3 && words[0] == "seeds") {

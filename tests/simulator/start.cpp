@@ -15,6 +15,8 @@ Brokers where(Brokers brokers, const std::function<bool(int)>& holds)
     return brokers;
 }
 
+} // namespace
+
 StartedReplica loadReplica(const Files& files, Mode mode, const Partition& partition, int broker)
 {
     LoadedLog loaded = loadLog(files, broker, partition);
@@ -27,8 +29,6 @@ StartedReplica loadReplica(const Files& files, Mode mode, const Partition& parti
     }
     return {broker, std::move(loaded.log), loaded.failure, loaded.failure.empty()};
 }
-
-} // namespace
 
 Brokers possibleLeaders(const Files& files, const Metadata& metadata, const Partition& partition,
                         const Brokers& running)

@@ -17,6 +17,9 @@ struct StartedReplica {
     bool inSync = true;
 };
 
+/// A replica once its broker has loaded it, before any election.
+StartedReplica loadReplica(const Files& files, Mode mode, const Partition& partition, int broker);
+
 /// The replicas once the followers have truncated and fetched. Nobody follows a leader that does not load.
 std::vector<StartedReplica> start(const Files& files, Mode mode, const Partition& partition, int leader);
 

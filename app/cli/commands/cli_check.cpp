@@ -19,11 +19,13 @@
 #include "core/report/tables/answer_text.h"
 #include "core/report/tables/check_text.h"
 #include "core/report/tables/log_answer_rows.h"
+#include "core/report/tables/permission_json.h"
 #include "core/report/tables/setting_rows.h"
 #include "core/report/text/readable.h"
 #include "core/segment/open_input.h"
 #include "core/segment/without_topics.h"
 #include "core/steps/advise.h"
+#include "core/steps/follow_steps.h"
 
 namespace app {
 
@@ -108,8 +110,10 @@ public:
                 }
             }
         }
-        if (!isStreaming() && !showsIncidents()) {
-            std::ranges::for_each(result.findings, [this](const core::Finding& finding) { list(finding); });
+        if (!showsIncidents()) {
+            for (const core::Finding& finding : std::span(result.findings).subspan(listed_)) {
+                list(finding);
+            }
         }
         document_.endRows();
         writeMembers(result, judged, took.count());
@@ -210,7 +214,11 @@ private:
         if (isStreaming()) {
             events.finding = [this](const core::Finding& finding) {
                 replicas_.add(finding);
-                list(finding);
+                // The steps may withhold such a fix. Later findings wait with it, since incidents count on their order.
+                awaitsSteps_ = awaitsSteps_ || core::mayStepsChangeFix(finding);
+                if (!awaitsSteps_) {
+                    list(finding);
+                }
             };
         }
         events.failed = [this](const std::string&, const core::Error& error) { session_.fail(error); };
@@ -286,6 +294,7 @@ private:
             json.member("unsettled", result.coverage.isComplete() && !result.verdict.complete);
             core::writeScanned(json.key("scanned"), result.scanned, seconds);
             core::writeBrokers(json.key("brokers"), case_, result.sources);
+            core::writeStartPermission(json.key("startPermission"), result.startPermission);
             core::writeIncidents(json.key("incidents"), result, listed_);
             core::writeSteps(json.key("steps"), result.steps);
             if (!result.requests.empty()) {
@@ -297,7 +306,7 @@ private:
             core::writeLogAnswers(json, result.answers);
             writeAccounts(json.key("accounts"), result.accounts);
             if (isStreaming()) {
-                core::writeResultLogDirs(json.key("logDirs"), std::move(replicas_).finish(result.sources));
+                core::writeResultLogDirs(json.key("logDirs"), std::move(replicas_).finish(result));
             }
         });
         document_.member("settings", [&](core::JsonWriter& json) { writeSettings(json); });
@@ -402,6 +411,7 @@ private:
     const std::uint64_t limit_;
     const Session::Wording say_ = session_.wording(core::readable);
     std::uint64_t listed_ = 0;
+    bool awaitsSteps_ = false; // the stream of findings has paused
     core::ReplicaCollector replicas_{case_, session_.context()};
     std::vector<JudgedBy> settings_;
 };

@@ -19,6 +19,8 @@
 #include "core/health/first_minutes.h"
 #include "core/health/frame/check_context.h"
 #include "core/health/loss_words.h"
+#include "core/health/permission/permission_words.h"
+#include "core/health/permission/startup_reading.h"
 #include "core/health/source_question.h"
 #include "core/input/frozen_dir.h"
 #include "core/input/log_dir_set.h"
@@ -26,6 +28,7 @@
 #include "core/report/sheets/info_sheet.h"
 #include "core/report/sheets/startup_sheet.h"
 #include "core/report/tables/finding_rows.h"
+#include "core/report/tables/permission_json.h"
 #include "core/report/tables/setting_rows.h"
 #include "core/report/tables/start_rows.h"
 #include "core/start/start_node.h"
@@ -221,6 +224,34 @@ std::vector<core::Text> harmTo(const core::PartitionStart& partition, const core
     return sentences;
 }
 
+/// Ends the answer with the permission to start. An unsafe start counts as a loss for --fail-on.
+void concludeWithPermission(Session& session, const core::StartPermission& permission)
+{
+    session.document().member("startPermission",
+                              [&](core::JsonWriter& json) { core::writeStartPermission(json, permission); });
+    if (permission.brokers.empty()) {
+        return;
+    }
+
+    // A host alone can settle no more than this, and the steps ask for this sentence.
+    core::Sheet sheet{.answer = core::permissionSentences(permission)};
+    const auto hasSafeStartup = [](const core::BrokerPermission& each) {
+        return each.ownStartup.state == core::StartState::Safe;
+    };
+    if (permission.state() == core::StartState::Unknown && std::ranges::all_of(permission.brokers, hasSafeStartup)) {
+        sheet.answer.insert(sheet.answer.begin(), core::sentence(CORE_TEXT("core", "The startup itself is safe.")));
+    }
+
+    const bool isUnsafe = permission.state() == core::StartState::Unsafe;
+    sheet.tone = isUnsafe ? core::SheetTone::Loss : core::SheetTone::Info;
+    session.print(sheet);
+
+    const std::optional<core::Severity> failOn = core::parseSeverity(session.arguments().failOn);
+    if (isUnsafe && failOn && core::isAtLeast(core::Severity::Loss, *failOn)) {
+        session.setResult(kExitFindings);
+    }
+}
+
 class PreviewRun {
 public:
     PreviewRun(Session& session, const OpenedPath& path, core::Case subject)
@@ -263,6 +294,10 @@ public:
         }
         showOutcomes();
         showPartitions();
+        if (loss_.permission().state() == core::StartState::Unsafe) {
+            document_.line();
+        }
+        concludeWithPermission(session_, loss_.permission());
         const std::optional<core::Severity> failOn = core::parseSeverity(session_.arguments().failOn);
         const std::optional<core::Severity> worst =
             severityOf(previews_.front().prediction, previews_.front().straysAreDeleted);
@@ -327,6 +362,9 @@ private:
         preview.leaveOut([&](const core::PartitionStart& each) { return core::lacksSegments(case_, index, each.dir); });
         noteFilesNotSent(preview, index);
         for (const core::PartitionStart& partition : preview.prediction.partitions) {
+            if (core::loadsUnharmed(partition)) {
+                loss_.addUnharmed(preview.replicaOf(partition));
+            }
             const bool isWanted = !losesRecords(partition) || !isOfDeletedTopic(index, partition.dir);
             if (isWanted) {
                 loss_.add(*logDir.value(), partition, context);
@@ -825,13 +863,29 @@ void runPreview(Session& session)
     if (!options) {
         return;
     }
+    const core::OpenChoices choices{.open = [&session](const std::string& path) { return openOnce(session, path); },
+                                    .takesEvidence = false,
+                                    .asOneInput = true};
     core::SortedPaths sorted =
-        sortPaths(session, session.arguments().paths, {.takesEvidence = false, .asOneInput = true});
-    // Without one of its disks, the prediction for a broker would be wrong.
-    const auto isUnusable = [](const core::GivenPath& given) { return given.why.has_value(); };
-    if (std::ranges::any_of(sorted.evidence.given, isUnusable)) {
+        core::sortPaths(session.arguments().paths, choices, session.context(),
+                        session.namedEvidence() ? *session.namedEvidence() : core::CaseEvidence());
+
+    // Without one of its disks, the prediction for a broker would be wrong. An empty folder is a new disk.
+    for (const core::GivenPath& given : sorted.evidence.given) {
+        if (given.why && given.role != core::GivenPath::Role::EmptyFolder) {
+            session.fail(*given.why);
+        }
+    }
+    if (session.failed()) {
         return;
     }
+    if (sorted.inputs.empty()) {
+        const core::Case subject = openCase(session, std::move(sorted), std::move(*options));
+        session.print(CORE_TEXT("core", "The log directory is empty."));
+        concludeWithPermission(session, core::assess(subject, {}, session.context()).startPermission);
+        return;
+    }
+
     const OpenedPath path{core::escapeName(sorted.inputs.front().paths.front()), sorted.inputs.front().opened};
     if (path.opened.what == core::Opened::What::File) {
         session.fail(

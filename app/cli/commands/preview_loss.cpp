@@ -1,5 +1,5 @@
 // `preview` predicts a startup replica by replica. add() collects what each prediction discards, and how large the logs
-// are. count() then runs the checks of `seglens check` if that is affordable, and combines both into the figures.
+// are. count() then runs the checks of `seglens check` as far as affordable, and combines both into the figures.
 //
 // The case (`subject`) is everything that the user gave, and a broker is in view if the user asked about it. An
 // assessment is the result of the checks. Its incidents, worst first, group the findings that have one cause, and
@@ -19,7 +19,8 @@ namespace app {
 namespace {
 
 /// After a clean shutdown a prediction reads hardly anything, and `preview` must stay quick on large log dirs. So the
-/// logs are only checked up to a size.
+/// logs are only checked up to a size. Beyond it, only those are read that the start can harm, which is enough for
+/// the permission.
 struct CheckedSize {
     std::uint64_t bytes = 0;
     std::size_t replicas = 0;
@@ -98,15 +99,18 @@ core::Status PreviewLoss::count(const core::Case& subject, bool isAsOnDisk, cons
     const bool needsComparison = isCluster_ && !discards_.empty();
     hasReadLogs_ = isSmall || needsComparison;
 
-    core::Assessment assessment;
-    if (hasReadLogs_) {
-        assessment = core::assess(subject, core::AssessOptions::atDepth(core::Depth::Walk), context);
-        loggedFailure_ = loggedFailureIn(assessment);
-        worstProblem_ = worstProblemIn(assessment);
-    } else if (!subject.evidence().logs.empty()) {
-        // A glance reads no segment, so it is quick at any size.
-        loggedFailure_ =
-            loggedFailureIn(core::assess(subject, core::AssessOptions::atDepth(core::Depth::Glance), context));
+    core::AssessOptions options = core::AssessOptions::atDepth(core::Depth::Walk);
+    if (!hasReadLogs_) {
+        options.depth = core::Depth::Glance;
+        options.loadsUnharmed = [this](std::size_t logDir, const std::string& dir) {
+            return unharmed_.contains({logDir, dir});
+        };
+    }
+    core::Assessment assessment = core::assess(subject, options, context);
+    loggedFailure_ = loggedFailureIn(assessment);
+    worstProblem_ = worstProblemIn(assessment);
+    if (isAsOnDisk) {
+        permission_ = assessment.startPermission;
     }
     if (context.stopRequested()) {
         return core::Error{core::Errc::Cancelled, "preview stopped"};

@@ -25,10 +25,14 @@ public:
     /// Takes the prediction for one replica. `logDir` has the files on which it was made.
     void add(const core::Directory& logDir, const core::PartitionStart& partition, const core::RunContext& context);
 
+    /// Notes that the startup loads this replica, and discards nothing of it.
+    void addUnharmed(PreviewedReplica replica) { unharmed_.insert(std::move(replica)); }
+
     /// Call it once, after all replicas are added. `isAsOnDisk` is false if the prediction assumed other files than
     /// those of the case. Error: Cancelled.
     core::Status count(const core::Case& subject, bool isAsOnDisk, const core::RunContext& context);
 
+    const core::StartPermission& permission() const { return permission_; }
     const core::Loss& figures() const { return figures_; }
     /// Whether the replica lacks records that the figures count as lost, or has records that an election discards.
     bool concerns(const PreviewedReplica& replica) const { return concerned_.contains(replica); }
@@ -51,6 +55,8 @@ private:
     std::vector<core::StartupDiscard> discards_;
     std::uint64_t logBytes_ = 0;
     std::size_t replicas_ = 0;
+    std::set<PreviewedReplica> unharmed_;
+    core::StartPermission permission_;
     core::Loss figures_;
     std::set<PreviewedReplica> concerned_;
     std::set<PreviewedReplica> withProblem_;

@@ -360,8 +360,8 @@ CommandSpec previewSpec()
     return {.name = "preview",
             .help = CORE_TEXT("core", "Predict what the broker will do to the files at its next startup"),
             .positionalHelp = kDirHelp,
-            .options = joined(
-                {brokerStart(), own, startupTime(), failOn(), release(), source(), config(), output(), threads()})};
+            .options = joined({brokerStart(), own, startupTime(), failOn(), backup(), release(), source(), config(),
+                               output(), threads()})};
 }
 
 CommandSpec reportSpec()

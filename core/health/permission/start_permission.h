@@ -2,13 +2,13 @@
 // Whether each stopped broker may be started with its files as they are. A start needs proof, so whatever no rule shows
 // to be safe is unknown. judge_start.cpp has the rules, and permission_words.h the sentences of an answer.
 
-#include "core/base/text.h"
-
 #include <cstdint>
 #include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
+
+#include "core/base/text.h"
 
 namespace core {
 
@@ -35,7 +35,7 @@ struct BrokerPermission {
     /// is empty, and which is therefore no member of the case.
     std::optional<std::size_t> broker = {};
     std::optional<std::int32_t> node = {};
-    std::string host = {}; // escaped; set in merged results
+    std::string host = {};     // escaped; set in merged results
     bool isController = false; // a KRaft node that is no broker
 
     StartCondition ownStartup = {}; // its startup succeeds, and discards nothing of value

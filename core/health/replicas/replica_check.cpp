@@ -177,9 +177,12 @@ private:
             if (context_.stopRequested()) {
                 break;
             }
+            if (options_.readsOnlyMetadataLog && dir != kClusterMetadataDir) {
+                continue;
+            }
             SurveyedPartition surveyed = clusterSurvey.survey(dir, locations, options_.earlier);
             reportDifferences(surveyed);
-            if (hasReplicaThatDiffers(surveyed) || options_.kept.contains(dir)) {
+            if (hasReplicaThatDiffers(surveyed) || options_.kept.contains(dir) || options_.readsOnlyMetadataLog) {
                 troubled.push_back(std::move(surveyed));
             }
         }

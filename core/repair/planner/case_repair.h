@@ -67,6 +67,8 @@ public:
 
     /// The findings after the requests so far, with the names that they have in their log dirs.
     const std::vector<Finding>& findings() const { return findings_; }
+    /// The partitions whose replicas differ after the requests so far, or were repaired.
+    const std::vector<SurveyedPartition>& surveys() const { return surveys_; }
     /// The case with the changes so far.
     const Case& current() const { return current_; }
     /// The changes so far, by log dir.

@@ -1,0 +1,62 @@
+#include "core/health/permission/start_facts.h"
+
+#include <algorithm>
+
+#include "core/health/catalogue/finding_sets.h"
+#include "core/health/incident_text.h"
+#include "core/replicas/partition_outcome.h"
+
+namespace core {
+
+namespace {
+
+/// Checkpoints lag, so records above the high watermarks may have been acknowledged too. That is ruled out only for a
+/// log that its broker has closed whole, and without which no record could be acknowledged.
+bool mayLackRecordsAboveCheckpoints(const PartitionReplicas& partition, const ReplicaState& state)
+{
+    const std::optional<Assignment>& assignment = partition.assignment;
+    const bool isOutOfSync = assignment && std::ranges::count(assignment->state.isr, state.node) == 0 &&
+                             std::ranges::count(assignment->state.elr, state.node) == 0;
+    const bool checkpointsLag =
+        std::ranges::any_of(partition.replicas, [](const ReplicaState& each) { return !each.cleanShutdown; });
+    return state.absent || state.hasCrashed() || state.lostItsEnd() || (isOutOfSync && checkpointsLag);
+}
+
+} // namespace
+
+ReplicaAtStart comparedReplicaAtStart(const PartitionReplicas& partition, const ReplicaComparison& comparison,
+                                      std::size_t replica, bool hasAllBrokers)
+{
+    const ReplicaState& state = partition.replicas[replica];
+    ReplicaAtStart facts{.partition = partition.name, .isAbsent = state.absent};
+    facts.wasCompared = partition.assignment ? partition.hasAllReplicas() : hasAllBrokers;
+    if (comparison.needs.empty()) { // no replica has a log
+        return facts;
+    }
+
+    const ReplicaNeeds& needs = comparison.needs[replica];
+    if (needs.electable) {
+        facts.electable = *needs.electable ? Tri::Yes : Tri::No;
+    }
+    if (const std::optional<Offset> cut = outcomeOf(partition, comparison).cutIfElected(replica)) {
+        facts.lacksAcknowledged = *cut < comparison.committed || mayLackRecordsAboveCheckpoints(partition, state);
+    }
+
+    const auto fillsHole = [&state](const ReplicaFill& fill) { return fill.offsets.from < state.end; };
+    facts.hasRestorableHoles = !state.holes.empty() && std::ranges::any_of(needs.fills, fillsHole);
+
+    // Raft only ever replaces records that were not committed.
+    if (needs.divergedAt && !partition.isMetadataLog()) {
+        facts.hasDiverged = *needs.divergedAt < std::min(state.highWatermark.value_or(state.end), state.end);
+        facts.lacksAcknowledged = facts.lacksAcknowledged || *needs.divergedAt < comparison.committed;
+    }
+    return facts;
+}
+
+std::optional<std::int32_t> emptyNodeOf(const Finding& finding)
+{
+    const std::optional<TextArg> node = kEmptyLogDir.contains(finding.id) ? factOf(finding, "emptyNode") : std::nullopt;
+    return node ? std::optional(static_cast<std::int32_t>(node->number)) : std::nullopt;
+}
+
+} // namespace core

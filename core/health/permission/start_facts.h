@@ -1,0 +1,58 @@
+#pragma once
+// What the permission to start is judged by, besides the findings. A finding can only speak against a start. These
+// facts say what was seen, and so can speak for one. Nothing is decided here; the rules are in judge_start.cpp.
+
+#include "core/base/tri.h"
+#include "core/health/catalogue/finding.h"
+#include "core/health/permission/start_permission.h"
+#include "core/replicas/replica_model.h"
+
+namespace core {
+
+/// One replica that is assigned to a broker, or that it has on disk. The KRaft metadata log is one too.
+struct ReplicaAtStart {
+    std::string partition = {};
+    bool isAbsent = false; // the broker would create it empty
+    /// It is absent, and nothing shows where its records are. They may be in a log dir that was not given.
+    bool isUnaccountedFor = false;
+
+    bool isOnlyReplica = false;
+    Tri electable = Tri::Unknown;
+    /// The output of kafka-topics.sh --describe, from after this broker left the ISR, shows another leader.
+    bool hasOtherLeader = false;
+
+    bool wasCompared = false; // with all other replicas, by topic IDs, leader epochs, starts and ends
+    /// Another replica has records that were or may have been acknowledged, and would discard them to follow this one.
+    bool lacksAcknowledged = false;
+    /// Another replica has records that are corrupt or missing within this log. The broker can take such a place for
+    /// the end of its log.
+    bool hasRestorableHoles = false;
+    /// It has acknowledged records that it would discard to follow the others.
+    bool hasDiverged = false;
+};
+
+/// Returns the facts about one of the replicas that compareReplicas() has compared. Without an assignment,
+/// `hasAllBrokers` tells whether there can be another.
+ReplicaAtStart comparedReplicaAtStart(const PartitionReplicas& partition, const ReplicaComparison& comparison,
+                                      std::size_t replica, bool hasAllBrokers);
+
+struct BrokerAtStart {
+    BrokerPermission identity = {};        // without its conditions
+    std::vector<std::size_t> logDirs = {}; // as in Finding::logDir
+    bool isRunning = false;                // so it gets no permission, but steps may stop it
+
+    /// What is known of its startup apart from the findings. It is safe if all that the startup reads was read.
+    StartCondition startup = {};
+    /// Whether `replicas` is complete. Without the assignments, a broker can lack replicas of which nothing tells.
+    bool knowsAllReplicas = false;
+    std::vector<ReplicaAtStart> replicas = {};
+};
+
+/// Returns the node that a finding about an empty log directory is about, and nothing for any other finding.
+std::optional<std::int32_t> emptyNodeOf(const Finding& finding);
+
+struct StartFacts {
+    std::vector<BrokerAtStart> brokers = {};
+};
+
+} // namespace core

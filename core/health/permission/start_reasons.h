@@ -1,0 +1,17 @@
+#pragma once
+// Why a start is unsafe or unknown. A reason follows a sentence that names the brokers, and so names none itself. One
+// for an unknown start says what was not seen, what can follow and what settles it, in about a hundred characters.
+
+#include "core/health/catalogue/finding.h"
+#include "core/health/permission/start_facts.h"
+
+namespace core {
+
+Text reasonOfFinding(const Finding& finding);
+Text reasonOfDoubt(const Finding& finding);
+Text reasonOfAbsence(const ReplicaAtStart& replica);
+Text reasonOfDivergence(const ReplicaAtStart& replica);
+Text reasonOfUnprovenReplica(const ReplicaAtStart& replica, StartState state);
+Text reasonOfUnknownAssignments();
+
+} // namespace core
