@@ -1,7 +1,7 @@
 // A request is for records that a customer may not want to send, so it asks for as little as settles the answer:
 //   - the segments that a `segments-needed` finding names, or its whole partition if it names none,
 //   - the segments or partitions that a logged error is about,
-//   - the whole partition if it has a problem, also one that is only logged, because a repair needs all of it,
+//   - the whole partition if it is small, and has a problem whose repair the files at hand do not give,
 //   - the other replicas too if records are at stake, because only they can show whether those are lost,
 //   - the metadata log if a logged error is about it, or if the answer depends on a partition's replicas or settings.
 //     It can hold credentials, so in the second case only one node of a cluster is asked.
@@ -15,6 +15,7 @@
 #include "core/base/escape.h"
 #include "core/base/kafka_names.h"
 #include "core/case/case_evidence.h"
+#include "core/case/listed_files.h"
 #include "core/case/origin_commands.h"
 #include "core/case/unsent_files.h"
 #include "core/health/catalogue/finding_sets.h"
@@ -31,6 +32,20 @@ constexpr std::size_t kMostRequestedPartitions = 20;
 
 constexpr FindingSet kAsksForSegments{.ids = "segments-needed"};
 constexpr FindingSet kCorruptRecords{.traits = Trait::CorruptLog};
+
+constexpr std::uint64_t kMostBytesOfRequestedPartition = std::uint64_t{256} << 20;
+
+/// The size on the broker of one segment, or else of all. It is 0 for those that no file list has.
+std::uint64_t listedLogBytes(const Case& subject, const UnsentPlace& place)
+{
+    std::uint64_t bytes = 0;
+    if (const PartitionOnBroker* const listed = listedPartition(subject, place.logDir, place.dir)) {
+        for (const auto& [base, size] : listed->logs) {
+            bytes += !place.segment || place.segment == base ? std::min(size.value_or(0), kUnknownLogSize) : 0;
+        }
+    }
+    return bytes;
+}
 
 /// What is wanted of one broker.
 struct WantedFiles {
@@ -133,6 +148,10 @@ public:
         if (case_.logDirs()[place.logDir].isCutOff) {
             return;
         }
+        const bool isWholePartition = !place.segment && place.dir != kClusterMetadataDir;
+        if (isWholePartition && !mayAskForWholePartition(case_, place.logDir, place.dir)) {
+            return;
+        }
         WantedFiles& wanted = wantedOf(place.logDir);
         if (place.dir == kClusterMetadataDir) {
             wanted.metadataLog = true;
@@ -186,7 +205,7 @@ public:
         PlaceholderLegend legend;
         for (const SharedRequest& request : sharedRequests()) {
             const Text text = legend.explained(requestSentence(request.hosts, *request.wanted), request.command);
-            all.push_back(withCommand({.text = text,
+            all.push_back(withCommand({.text = withSize(text, request),
                                        .kind = StepSpec::Fetch,
                                        .host = request.hostLabels,
                                        .hostOfBroker = request.firstBroker},
@@ -204,6 +223,22 @@ private:
         std::string hostLabels = {};
         std::size_t firstBroker = 0;
     };
+
+    Text withSize(const Text& text, const SharedRequest& request) const
+    {
+        std::uint64_t bytes = 0;
+        for (const std::string& name : request.wanted->names()) {
+            const std::string dir = name.substr(0, name.find('/'));
+            const std::optional<Offset> segment = name == dir ? std::nullopt : parseFileName(lastName(name)).base;
+            for (const std::size_t logDir : case_.brokers()[request.firstBroker].logDirs) {
+                bytes += listedLogBytes(case_, {.logDir = logDir, .dir = dir, .segment = segment});
+            }
+        }
+
+        TextArg size = arg::fileSize(bytes);
+        size.key = kRequestedSize;
+        return bytes == 0 ? text : sentence(CORE_TEXT("core", "%1 The segments have {size}."), {arg::text(text), size});
+    }
 
     std::vector<SharedRequest> sharedRequests() const
     {
@@ -250,7 +285,8 @@ private:
             add(UnsentPlace{.logDir = finding.logDir, .dir = dir, .segment = place.offset});
         }
         if (finding.places.empty()) {
-            add(UnsentPlace{.logDir = finding.logDir, .dir = dir});
+            const bool isSmall = mayAskForWholePartition(case_, finding.logDir, dir);
+            add(UnsentPlace{.logDir = finding.logDir, .dir = dir, .segment = isSmall ? std::nullopt : finding.segment});
         }
         // Which of the replicas that differ can be elected, and so what a start discards, is in the metadata.
         if (finding.evidence.find("smaller")) {
@@ -276,7 +312,9 @@ private:
 
     void addForProblem(const Finding& finding, const std::string& dir)
     {
-        addIfNotSent(finding.logDir, dir);
+        if (finding.repair.verb == RepairVerb::None) {
+            addIfNotSent(finding.logDir, dir);
+        }
 
         const bool areRecordsAtStake = isAtLeast(finding.severity, Severity::Loss);
         if (areRecordsAtStake) {
@@ -354,6 +392,11 @@ std::vector<Step> requestsFor(const Case& subject, std::span<const UnsentPlace> 
         }
     }
     return requests.steps();
+}
+
+bool mayAskForWholePartition(const Case& subject, std::size_t logDir, const std::string& dir)
+{
+    return listedLogBytes(subject, {.logDir = logDir, .dir = dir}) < kMostBytesOfRequestedPartition;
 }
 
 } // namespace core

@@ -12,4 +12,10 @@ std::vector<Step> requestsFor(const Case& subject, std::span<const Finding> find
 /// The same for given places.
 std::vector<Step> requestsFor(const Case& subject, std::span<const UnsentPlace> places);
 
+/// The key of the argument in a request's text that has the size of its segments, if a file list gives that.
+inline constexpr const char* kRequestedSize = "size";
+
+/// Whether the partition is small enough to go by mail, or its size is unknown.
+bool mayAskForWholePartition(const Case& subject, std::size_t logDir, const std::string& dir);
+
 } // namespace core

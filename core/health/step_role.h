@@ -7,10 +7,14 @@ namespace core {
 
 enum class StepRole : std::uint8_t {
     None,
-    Extraction,     // extract the archive to get the repair commands
-    WithheldAdvice, // stands for the advice that a hold has left to a later check
-    OffersLoss,     // says how to accept a loss, without being the command that does it
-    AsksForCheck    // asks for a check in passing, without the command
+    Preview,             // `seglens preview`, as the gate of the start after it
+    PlainStart,          // a start without further advice, whose words follow from its proof
+    OwnDecision,         // says what a start costs that is not safe, and leaves it to the user
+    Extraction,          // extract the archive to get the repair commands
+    WithheldAdvice,      // stands for the advice that a hold has left to a later check
+    RepairOfPartialCopy, // was written from the damaged segments, and needs no further files
+    OffersLoss,          // says how to accept a loss, without being the command that does it
+    AsksForCheck         // asks for a check in passing, without the command
 };
 
 } // namespace core

@@ -6,7 +6,9 @@
 //   4. The lists of all problems and the commands become one procedure (step_order.h). A note needs no action, so its
 //      list stays apart. The procedure for a single problem is cut to five steps (step_limit.h).
 //      A procedure for the brokers' hosts is completed for that place instead (host_procedure.h).
+//      Last, each start gets its proof (start_steps.h).
 //   5. The problems that a copy of a running broker would explain become one question (source_question.h).
+//   6. All other advice in the assessment is made to agree with the steps (follow_steps.h).
 //
 // Two lists are called incidents. `verdict.incidents` has each occurrence, such as a corrupt batch in orders-0 and one
 // in orders-1. `Assessment::incidents` has one entry for all like occurrences, and gets the steps.
@@ -24,10 +26,16 @@
 #include "core/health/evidence_check.h"
 #include "core/health/replicas/replica_survey.h"
 #include "core/health/source_question.h"
+#include "core/steps/cluster_hosts.h"
 #include "core/steps/file_moves.h"
+#include "core/steps/follow_steps.h"
 #include "core/steps/host_procedure.h"
+#include "core/steps/partial_repairs.h"
 #include "core/steps/rehearsal.h"
+#include "core/steps/replaced_disks_of_case.h"
 #include "core/steps/start_gate.h"
+#include "core/steps/start_proofs.h"
+#include "core/steps/start_steps.h"
 #include "core/steps/step_limit.h"
 #include "core/steps/step_order.h"
 #include "core/steps/step_rules.h"
@@ -111,9 +119,9 @@ std::map<std::size_t, CommandWords> newPathsOfLogDirs(const CaseFacts& facts)
     return paths;
 }
 
-/// Returns the command of the check before the start. It covers the whole case, because only the broker's other log
+/// Returns the check or the preview before the start. It covers the whole case, because only the broker's other log
 /// directories and the other replicas show what a moved log directory lacks.
-Command closingCheck(const CaseFacts& facts, const std::string& workingDir)
+Command afterMoves(const Command& usual, const CaseFacts& facts, const std::string& workingDir)
 {
     const Case& subject = facts.subject();
     const std::map<std::size_t, CommandWords> newPaths = newPathsOfLogDirs(facts);
@@ -122,10 +130,10 @@ Command closingCheck(const CaseFacts& facts, const std::string& workingDir)
         return inputsSurviveMove(subject, logDir);
     });
     if (canRepeatInputs) {
-        return facts.commands().check();
+        return usual;
     }
 
-    Command command("seglens check");
+    Command command(usual.isSeglens("check") ? "seglens check" : "seglens preview");
     for (std::size_t i = 0; i < subject.logDirs().size(); ++i) {
         const Directory& logDir = *subject.logDirs()[i].directory;
         if (newPaths.contains(i)) {
@@ -269,23 +277,27 @@ bool fillInSteps(Assessment& assessment, const CaseFacts& facts, ChosenRepairs r
     reconcileWithNotes(ofProblems, ofNotes);
 
     // Each problem shows the steps of the common procedure that serve it.
-    const std::vector<StepBroker> brokers = stepBrokersOf(facts.subject(), ofProblems);
-    assessment.steps = orderSteps(ofProblems, std::move(repairs.steps), brokers, closingCheck(facts, workingDir));
+    std::vector<StepBroker> brokers = stepBrokersOf(facts.subject(), ofProblems);
+    addStartProofs(brokers, facts, repairs, afterMoves(facts.commands().preview(), facts, workingDir));
+    assessment.steps = orderSteps(ofProblems, std::move(repairs.steps), brokers,
+                                  afterMoves(facts.commands().check(), facts, workingDir));
     showStepsOfNotesWithFirstProblem(assessment.steps, problemCount);
     moveExtractionBehindAdvice(assessment.steps);
     if (mayChangeFilesByHand) {
         insertCheckBeforeRepairs(assessment.steps);
     }
     if (facts.commands().isForOrigin()) {
-        std::optional<std::vector<Step>> onHosts =
-            assessment.steps.empty() ? std::nullopt : procedureOnHosts(facts, assessment.steps);
+        std::optional<std::vector<Step>> onHosts = procedureOnHosts(facts, assessment.steps, brokers);
         if (!onHosts) {
             return false;
         }
         assessment.steps = std::move(*onHosts);
         assessment.stepsAreForOrigin = true;
-    } else if (ofProblems.size() == 1) {
-        joinAdviceToFit(assessment.steps);
+    } else {
+        proveStarts(assessment.steps, brokers);
+        if (ofProblems.size() == 1) {
+            joinAdviceToFit(assessment.steps);
+        }
     }
     for (const Step& step : assessment.steps) {
         for (const std::size_t i : step.incidents) {
@@ -300,6 +312,7 @@ bool fillInSteps(Assessment& assessment, const CaseFacts& facts, ChosenRepairs r
         if (assessment.stepsAreForOrigin) {
             note.steps = noteOnHosts(facts, note);
         }
+        proveStarts(note.steps, brokers);
     }
     return true;
 }
@@ -312,6 +325,7 @@ bool makeSteps(Assessment& assessment, const CaseFacts& facts, const AssessOptio
     std::optional<ChosenRepairs> repairs = repairByMovingFiles(facts, candidates);
     if (!repairs) {
         repairs = rehearseRepairs(facts.subject(), assessment, options, std::move(candidates), facts.context());
+        addRepairsOfPartialCopies(facts, *repairs);
     }
     return fillInSteps(assessment, facts, std::move(*repairs), options.workingDir);
 }
@@ -346,9 +360,8 @@ void mentionStoppedBrokers(Assessment& assessment, const Case& subject)
     const auto connects = [](const Step& step) { return commandOfStep(step).has(kBootstrapServerPlaceholder); };
     const auto first = std::ranges::find_if(assessment.steps, connects);
     const bool isClusterDown = subject.hasData() && std::ranges::all_of(subject.brokers(), isStopped);
-    const auto risksRecords = [](const Finding& finding) { return isAtLeast(finding.severity, Severity::Loss); };
     const bool mayStart = std::ranges::none_of(assessment.steps, decidesOnStart) &&
-                          std::ranges::none_of(assessment.findings, risksRecords);
+                          assessment.startPermission.state() == StartState::Safe;
     if (!isClusterDown || !mayStart || first == assessment.steps.end()) {
         return;
     }
@@ -359,6 +372,38 @@ void mentionStoppedBrokers(Assessment& assessment, const Case& subject)
             step.text = step.runs == first->runs ? first->text : step.text;
         }
     }
+}
+
+/// A step can forbid a start for a reason that no finding has, as when the planner refuses a repair.
+void holdBrokersOfHolds(Assessment& assessment, const Case& subject)
+{
+    const auto hold = std::ranges::find(assessment.steps, StepSpec::Hold, &Step::kind);
+    if (hold == assessment.steps.end() || hold->incidents.empty() ||
+        assessment.startPermission.state() == StartState::Unsafe) {
+        return;
+    }
+    const Finding& fix = assessment.findings[assessment.incidents[hold->incidents.front()].first.fix];
+    for (BrokerPermission& permission : assessment.startPermission.brokers) {
+        if (permission.broker == subject.logDirs()[fix.logDir].broker) {
+            permission.ownStartup = {.state = StartState::Unsafe, .reason = hold->text};
+        }
+    }
+}
+
+/// Whether someone waits to start a broker of which only some files were sent, although those show no problem. The
+/// reader of a report does, and so does whoever has a crashed broker, has made a repair, or is asked for more files.
+bool awaitsProofOnHost(const Case& subject, const Assessment& assessment, const AssessOptions& options)
+{
+    const auto wasRepaired = [](const CaseLogDir& logDir) { return !logDir.changes.empty(); };
+    const auto isKnownStopped = [&](const BrokerPermission& each) {
+        return each.state() != StartState::Safe && each.broker &&
+               assessment.sources[*each.broker] != BrokerSource::CrashedOrCopied;
+    };
+    const bool isWaiting = options.stepsFor == StepsFor::Origin || !assessment.requests.empty() ||
+                           std::ranges::count(assessment.sources, BrokerSource::Crashed) > 0 ||
+                           std::ranges::any_of(subject.logDirs(), wasRepaired);
+    return isWaiting && !assessment.verdict.complete &&
+           std::ranges::any_of(assessment.startPermission.brokers, isKnownStopped);
 }
 
 /// Says what else could be checked, if the case has no data files, or neither a problem nor a server log.
@@ -382,10 +427,14 @@ void advise(const Case& subject, const AssessOptions& options, Assessment& asses
     const std::vector<Repeats> incidents = repeatsOf(assessment.verdict.incidents, assessment.findings);
     const std::set<const Incident*> unrecoverable = settleForRemovingCorruption(subject, assessment);
 
-    if (std::ranges::any_of(assessment.findings, isProblem) && areStepsForOrigin(subject, options)) {
+    const bool needsSteps =
+        std::ranges::any_of(assessment.findings, isProblem) || awaitsProofOnHost(subject, assessment, options);
+    if (needsSteps && areStepsForOrigin(subject, options)) {
         std::vector<CaseIncident> withoutSteps = assessment.incidents;
-        if (!makeSteps(assessment, CaseFacts(subject, options, assessment, incidents, context), options,
-                       unrecoverable)) {
+        const CaseFacts facts(subject, options, assessment, incidents, context);
+        if (std::optional<std::vector<Step>> procedure = procedureForReplacedDisks(facts)) {
+            replaceProcedure(assessment, std::move(*procedure));
+        } else if (!makeSteps(assessment, facts, options, unrecoverable)) {
             assessment.incidents = std::move(withoutSteps);
         }
     }
@@ -398,10 +447,12 @@ void advise(const Case& subject, const AssessOptions& options, Assessment& asses
         assessment.onlyCopyNote = noteOnChangedCopy(subject, assessment);
     }
 
+    holdBrokersOfHolds(assessment, subject);
     mentionStoppedBrokers(assessment, subject);
     if (std::ranges::any_of(assessment.findings, &Finding::copyExplains)) {
         askForSource(assessment, brokerNamerOf(subject));
     }
+    followSteps(assessment);
 }
 
 Assessment assessAndAdvise(const Case& subject, const AssessOptions& options, const RunContext& context,

@@ -238,6 +238,35 @@ Command CaseCommands::check() const
                     settingWords(given.settings) + backupWords());
 }
 
+Command CaseCommands::preview() const
+{
+    if (!case_.hasData()) {
+        return {};
+    }
+
+    std::vector<std::string> all = paths();
+    const auto isWholeOnDisk = [](const CaseLogDir& each) {
+        return !each.isInView() || (!each.onlyDirs() && each.directory->diskPath());
+    };
+    if (!std::ranges::all_of(case_.logDirs(), isWholeOnDisk) ||
+        std::ranges::none_of(case_.brokers(), &Broker::rootFiles)) {
+        all.clear();
+        for (std::size_t i = 0; i < case_.logDirs().size(); ++i) {
+            const std::string path = case_.brokerOf(i).rootFiles ? pathOfLogDir(i) : "LOG_DIR";
+            if (std::ranges::count(all, path) == 0) {
+                all.push_back(path);
+            }
+        }
+        std::ranges::copy(case_.evidence().paths, std::back_inserter(all));
+    }
+    std::erase(all, kStandardInputPath);
+
+    const StartOptions& given = case_.given();
+    return Command("seglens preview %1", {word::paths(all)})
+        .addOptions(optionWords("now", given.now ? std::to_string(given.now->value) : "") +
+                    settingWords(given.settings) + backupWords());
+}
+
 RepairRequest CaseCommands::request() const
 {
     // Without --depth, records are decoded only up to a limit of bytes. Any --depth lifts that limit, even one that

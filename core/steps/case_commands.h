@@ -44,6 +44,8 @@ public:
 
     /// Returns the `seglens check` that repeats this one.
     Command check() const;
+    /// Returns the `seglens preview` of the same brokers. For a partition or a file, it is that of its log directory.
+    Command preview() const;
     /// Returns a request to repair all findings, with the options of the case. The caller narrows it down.
     RepairRequest request() const;
     /// Returns the `seglens repair` that makes this request.

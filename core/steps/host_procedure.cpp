@@ -1,9 +1,9 @@
 // The rules and the order are those for any place, and the repairs already have their final commands (host_repairs.h,
 // file_moves.h). What remains is this:
-//   1. If the files are too few to simulate the steps, the procedure only asks for the rest (host_requests.h).
+//   1. If the files are too few to simulate the steps, the procedure only asks for more (host_requests.h).
 //   2. The other commands get the host's paths (host_paths.h), settings and user.
-//   3. A check becomes a call of the collector. That takes a mail and an answer, so the start does not wait for it if
-//      every change was simulated. Otherwise the list ends there, and the next one goes on.
+//   3. A check here takes a mail and an answer. So the host decides on the start itself, by `seglens preview`, and
+//      the full check follows the start. The list ends before the start only if no single host can decide.
 //   4. Each host gets the program before its first use, and each placeholder is explained once.
 
 #include "core/steps/host_procedure.h"
@@ -12,10 +12,11 @@
 
 #include "core/base/kafka_names.h"
 #include "core/case/origin_commands.h"
-#include "core/health/catalogue/origin_findings.h"
+#include "core/steps/host_frame.h"
 #include "core/steps/host_paths.h"
 #include "core/steps/host_requests.h"
 #include "core/steps/start_gate.h"
+#include "core/steps/start_steps.h"
 #include "core/steps/step_order.h"
 
 namespace core {
@@ -71,23 +72,61 @@ public:
     }
 
     /// Adds what a check says besides checking.
-    void addWordsOfCheck(Step check)
+    void addWordsOfCheck(Step check, std::span<const StepBroker> brokers)
     {
-        setCommand(check, {});
-        if (check.kind == StepSpec::Check) {
-            if (check.startsBroker) {
-                addStart(check);
-            }
-            return;
+        if (check.startsBroker && (check.kind == StepSpec::Check || check.kind == StepSpec::Recheck)) {
+            addStart(check.incidents, brokers);
+        } else if (check.kind != StepSpec::Check) {
+            setCommand(check, {});
+            check.kind = StepSpec::Own;
+            check.role = StepRole::AsksForCheck;
+            steps_.push_back(std::move(check));
         }
-        check.kind = StepSpec::Own;
-        check.role = StepRole::AsksForCheck;
-        steps_.push_back(std::move(check));
     }
 
-    void addCollectorCalls(NextArchive purpose)
+    void addStart(const std::vector<std::size_t>& incidents, std::span<const StepBroker> brokers)
     {
-        std::ranges::move(collectAgain(ofCase_, steps_, purpose), std::back_inserter(steps_));
+        std::vector<std::size_t> started;
+        for (std::size_t i = 0; i < brokers.size(); ++i) {
+            if (!brokers[i].running && brokers[i].proof.isWanted) {
+                started.push_back(i);
+            }
+        }
+        const auto stop = std::ranges::find(steps_.rbegin(), steps_.rend(), StepSpec::Stop, &Step::kind);
+        if (stop != steps_.rend() && !isClusterDown()) {
+            started = stop->brokers;
+        }
+
+        steps_.push_back(started.empty()
+                             ? Step{.text = sentence(CORE_TEXT("core", "Restart the broker.")), .startsBroker = true}
+                             : plainStart(started, brokers));
+        steps_.back().incidents = incidents;
+    }
+
+    /// Ends the list before the start.
+    void addRequests(std::span<const StepBroker> brokers)
+    {
+        std::ranges::move(requestsBeforeStart(ofCase_, steps_, brokers), std::back_inserter(steps_));
+    }
+
+    void addProofsAndClosing(std::span<const StepBroker> brokers)
+    {
+        proveStarts(steps_, brokers);
+
+        // Whoever has left out the preview of earlier steps gets these, in which nothing else is left.
+        if (!steps_.empty() && steps_.front().role == StepRole::Preview) {
+            Step alternative = alternativeToPreview(ofCase_, brokers);
+            alternative.incidents = steps_.front().incidents;
+            steps_.insert(steps_.begin(), std::move(alternative));
+        }
+
+        std::vector<std::size_t> withProgram;
+        for (std::size_t broker = 0; broker < origins_.size(); ++broker) {
+            if (firstUseOfProgram(broker) != steps_.end()) {
+                withProgram.push_back(broker);
+            }
+        }
+        std::ranges::move(closingRequests(ofCase_, steps_, withProgram), std::back_inserter(steps_));
     }
 
     std::vector<Step> finish() &&
@@ -96,12 +135,8 @@ public:
             nameHost(step);
         }
         for (std::size_t broker = 0; broker < origins_.size(); ++broker) {
-            if (recoversUnsentSegments(broker)) {
-                addPreviewBeforeStart(broker);
-            }
             bringProgramTo(broker);
         }
-
         if (const auto first = std::ranges::find_if(steps_, asksForCheck); first != steps_.end()) {
             first->text = sentence(CORE_TEXT("core", "%1 For a check, send us the collector's archive of each broker."),
                                    {arg::text(first->text)});
@@ -179,19 +214,6 @@ private:
         steps_.push_back(std::move(step));
     }
 
-    void addStart(const Step& check)
-    {
-        Step start{.kind = StepSpec::Start, .startsBroker = true, .incidents = check.incidents};
-        const auto stop =
-            std::find_if(steps_.rbegin(), steps_.rend(), [](const Step& step) { return step.kind == StepSpec::Stop; });
-        if (stop != steps_.rend()) {
-            start.brokers = stop->brokers;
-        }
-        const bool isOne = origins_.size() == 1 || (start.brokers.size() == 1 && !isClusterDown());
-        start.text = sentence(isOne ? CORE_TEXT("core", "Start the broker.") : CORE_TEXT("core", "Start the brokers."));
-        steps_.push_back(std::move(start));
-    }
-
     bool isClusterDown() const { return std::ranges::none_of(case_.brokers(), &Broker::wasRunning); }
 
     void nameHost(Step& step)
@@ -217,48 +239,14 @@ private:
     {
         return std::ranges::find_if(steps_, [broker](const Step& step) {
             const Command& command = commandOfStep(step);
-            return step.hostOfBroker == broker && command.tool == Command::Tool::Seglens &&
+            const bool isSharedPreview = step.role == StepRole::Preview && std::ranges::count(step.brokers, broker) > 0;
+            return (step.hostOfBroker == broker || isSharedPreview) && command.tool == Command::Tool::Seglens &&
                    command.place.kind != CommandPlace::Kind::ThisMachine;
         });
     }
 
-    /// Whether the broker's next startup may run log recovery on segments that no simulation here has seen.
-    bool recoversUnsentSegments(std::size_t broker) const
-    {
-        const BrokerSource source = case_.brokers()[broker].source;
-        const bool mayHaveCrashed = source == BrokerSource::Crashed || source == BrokerSource::CrashedOrCopied;
-        const auto showsUnsentSegments = [&](const Finding& finding) {
-            return kLeftOutSegments.contains(finding.id) && case_.logDirs()[finding.logDir].broker == broker;
-        };
-        return mayHaveCrashed && std::ranges::any_of(ofCase_.assessment().findings, showsUnsentSegments);
-    }
-
-    void addPreviewBeforeStart(std::size_t broker)
-    {
-        const auto start = std::ranges::find_if(steps_, &Step::startsBroker);
-        if (start == steps_.end()) {
-            return;
-        }
-
-        const Origin& origin = origins_[broker];
-        Command command("seglens preview");
-        for (const std::size_t logDir : case_.brokers()[broker].logDirs) {
-            command.add("%1", {word::path(logDirOnHost(origin, logDir))});
-        }
-        command.add("%1", {word::path(settingsOnHost(origin))});
-
-        const Text text = sentence(
-            CORE_TEXT("core", "Preview the startup, because log recovery also reads segments that we have not seen. If "
-                              "it would fail or discard records, start nothing, and add the partitions that it names "
-                              "to the collector's command, before the < sign."));
-        const Step preview{
-            .text = text, .incidents = start->incidents, .host = hostLabelOf(origins_, broker), .hostOfBroker = broker};
-        steps_.insert(start, withCommand(preview, atOrigin(origin, command)));
-    }
-
     void bringProgramTo(std::size_t broker)
     {
-        const Origin& origin = origins_[broker];
         auto place = firstUseOfProgram(broker);
         if (place == steps_.end()) {
             return;
@@ -273,21 +261,17 @@ private:
             --place;
         }
 
-        const Text text = sentence(
-            CORE_TEXT(
-                "core",
-                "Copy the static program seglens into a new folder, %1, that user %2 owns, and make it executable. "
-                "If that place is noexec, use another outside the log directories. If a command refuses, start "
-                "nothing, and send us its output with the archive of the last step."),
-            {arg::path(workFolderOnHost(origin)), arg::path(userOnHost(origin))});
+        Step program = programStep(hostOfCase(ofCase_.commands(), broker));
+        program.incidents = incidents;
         Step* const previous = place == steps_.begin() ? nullptr : &*std::prev(place);
+        const auto alike = std::ranges::find(steps_.begin(), place, program.text, &Step::text);
         if (previous != nullptr && previous->kind == StepSpec::Stop && previous->hostOfBroker == broker) {
-            previous->text = sentence(CORE_TEXT("core", "%1 %2"), {arg::text(previous->text), arg::text(text)});
-            return;
+            previous->text = sentence(CORE_TEXT("core", "%1 %2"), {arg::text(previous->text), arg::text(program.text)});
+        } else if (alike != place) {
+            alike->host += ", " + program.host;
+        } else {
+            steps_.insert(place, std::move(program));
         }
-        steps_.insert(
-            place,
-            Step{.text = text, .incidents = incidents, .host = hostLabelOf(origins_, broker), .hostOfBroker = broker});
     }
 
     const CaseFacts& ofCase_;
@@ -298,62 +282,92 @@ private:
     std::vector<std::size_t> lastStopped_;
 };
 
-/// Whether the files must be checked again before a broker starts on them.
-bool needsCheckBeforeStart(const CaseFacts& ofCase, const Step& step)
+/// Whether we must see the files again before a start, because `seglens preview` on each host cannot decide it.
+bool needsAnswerBeforeStart(const CaseFacts& ofCase, const std::vector<Step>& procedure,
+                            std::span<const StepBroker> brokers)
 {
-    // No single host can see whether the repairs on several hosts have left the replicas in agreement.
+    // A loss that no check can lift ends with the user's own decision (step_order.cpp), and some holds have their own
+    // way to start.
+    const auto startsInOwnWay = [](const Step& step) { return step.startsBroker && step.kind == StepSpec::Own; };
+    const bool changesByHand = std::ranges::any_of(procedure, &Step::changesLogDir);
+    if (std::ranges::any_of(procedure, startsInOwnWay) && !changesByHand) {
+        return false;
+    }
+    if (std::ranges::count(procedure, StepSpec::Hold, &Step::kind) > 0) {
+        return true;
+    }
+
+    // All else is about the peers, which no single host can see. If all brokers are down, none of them leads either.
+    const bool isClusterDown = std::ranges::none_of(brokers, &StepBroker::running);
+    const bool starts = procedure.empty() || std::ranges::any_of(procedure, &Step::startsBroker);
+    const auto lacksProof = [&](const StepBroker& broker) {
+        const StartState peers = broker.proof.afterSteps.peers.state;
+        const bool isOpen =
+            peers == StartState::Unsafe || (peers == StartState::Unknown && isClusterDown && broker.hasPeers);
+        return broker.proof.isWanted && !broker.proof.hasNoPeers &&
+               ((starts && isOpen) || std::ranges::any_of(procedure, forbidsStart));
+    };
     const auto stopsAllReplicas = [](const Finding& finding) { return finding.has(Trait::StopsAllReplicas); };
-    const bool isJointRepair =
-        step.repair != nullptr && std::ranges::any_of(ofCase.assessment().findings, stopsAllReplicas);
-    const bool isUnsimulatedRepair = !step.rehearsed && (step.repair != nullptr || step.kind == StepSpec::Fetch) &&
-                                     ofCase.assessment().outlook.lostRecords > 0;
-    return forbidsStart(step) || isJointRepair || isUnsimulatedRepair;
+    return std::ranges::any_of(brokers, lacksProof) ||
+           std::ranges::any_of(ofCase.assessment().findings, stopsAllReplicas);
 }
 
 } // namespace
 
-std::optional<std::vector<Step>> procedureOnHosts(const CaseFacts& ofCase, const std::vector<Step>& procedure)
+std::optional<std::vector<Step>> procedureOnHosts(const CaseFacts& ofCase, const std::vector<Step>& procedure,
+                                                  std::span<const StepBroker> brokers)
 {
+    // Problems that end by themselves have no steps.
+    const Assessment& assessment = ofCase.assessment();
+    const bool hasProblem = std::ranges::any_of(assessment.findings, isProblem);
+    const bool isOnlyStartLeft = procedure.empty() && !assessment.startPermission.brokers.empty();
+    if (procedure.empty() && !isOnlyStartLeft) {
+        return std::nullopt;
+    }
+
     HostProcedure onHosts(ofCase);
-    if (const std::vector<Step> requests = requestsInsteadOf(ofCase, procedure); !requests.empty()) {
+    if (const std::vector<Step> requests =
+            hasProblem ? requestsInsteadOf(ofCase, procedure, brokers) : std::vector<Step>();
+        !requests.empty()) {
         for (const Step& request : requests) {
             onHosts.add(request);
         }
         return std::move(onHosts).finish();
     }
-
-    // A loss that no check can lift ends with a start on the user's own decision (step_order.cpp).
-    const bool endsWithOwnStart =
-        std::ranges::any_of(procedure,
-                            [](const Step& step) { return step.startsBroker && step.kind == StepSpec::Own; }) &&
-        std::ranges::none_of(procedure, &Step::changesLogDir);
     if (std::ranges::any_of(procedure, runsOnlyHere)) {
         return std::nullopt;
     }
 
-    bool isHeld = false;
+    const bool waitsForAnswer =
+        needsAnswerBeforeStart(ofCase, procedure, brokers) || (!hasProblem && !assessment.requests.empty());
     for (const Step& step : procedure) {
-        isHeld = isHeld || needsCheckBeforeStart(ofCase, step);
-        const bool startsTurn = step.kind == StepSpec::Start;
-        if (isHeld && !endsWithOwnStart && (runsCheck(step) || startsTurn)) {
+        const bool endsWorkOnFiles = runsCheck(step) || step.startsBroker;
+        if (waitsForAnswer && endsWorkOnFiles) {
             // Such advice names further files for the check.
-            if (step.kind == StepSpec::Own) {
-                onHosts.addWordsOfCheck(step);
+            if (step.kind == StepSpec::Own && !step.startsBroker) {
+                onHosts.addWordsOfCheck(step, brokers);
             }
             break;
         }
-
-        if (!runsCheck(step)) {
-            if (!onHosts.add(step)) {
-                return std::nullopt;
-            }
-        } else if (!isHeld || step.kind != StepSpec::Check) {
-            onHosts.addWordsOfCheck(step);
-        } else {
-            onHosts.addCollectorCalls(NextArchive::BeforeStart);
+        if (runsCheck(step)) {
+            onHosts.addWordsOfCheck(step, brokers);
+        } else if (!onHosts.add(step)) {
+            return std::nullopt;
         }
     }
-    onHosts.addCollectorCalls(isHeld && !endsWithOwnStart ? NextArchive::BeforeStart : NextArchive::AfterSteps);
+
+    if (waitsForAnswer) {
+        onHosts.addRequests(brokers);
+        return std::move(onHosts).finish();
+    }
+
+    // A fix by hand has no start of its own, and its broker would stay down for another two mails.
+    const bool isOutage =
+        std::ranges::any_of(assessment.findings, causesOutage) && !assessment.startPermission.brokers.empty();
+    if (isOnlyStartLeft || (isOutage && std::ranges::none_of(procedure, &Step::startsBroker))) {
+        onHosts.addStart(hasProblem ? std::vector<std::size_t>{0} : std::vector<std::size_t>(), brokers);
+    }
+    onHosts.addProofsAndClosing(brokers);
     return std::move(onHosts).finish();
 }
 

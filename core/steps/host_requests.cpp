@@ -6,9 +6,14 @@
 #include "core/base/kafka_names.h"
 #include "core/case/origin_commands.h"
 #include "core/health/adoption/old_replicas.h"
+#include "core/health/catalogue/finding_sets.h"
 #include "core/health/catalogue/origin_findings.h"
+#include "core/health/file_requests.h"
 #include "core/health/log_answer.h"
 #include "core/offsets/partial_copy.h"
+#include "core/steps/host_frame.h"
+#include "core/steps/partial_repairs.h"
+#include "core/steps/start_steps.h"
 
 namespace core {
 
@@ -33,11 +38,6 @@ Text withSentence(const Text& text, const char* next)
     return sentence(CORE_TEXT("core", "%1 %2"), {arg::text(text), arg::text(sentence(next))});
 }
 
-Text withCredentialsWarning(const Text& text)
-{
-    return withSentence(text, CORE_TEXT("core", "With -m, it can contain credentials."));
-}
-
 bool lacksFilesForSimulation(const CaseFacts& ofCase, const std::vector<Step>& procedure)
 {
     // These come before any repair, and need no records.
@@ -50,14 +50,16 @@ bool lacksFilesForSimulation(const CaseFacts& ofCase, const std::vector<Step>& p
     // Only the other replicas and the metadata show whether a loss is final.
     const auto acceptsLoss = [](const Step& step) {
         const bool asksForPlan = step.kind == StepSpec::Hold && step.hostOfBroker;
-        return asksForPlan || (step.repair != nullptr && step.repair->acceptLoss);
+        return asksForPlan ||
+               (step.repair != nullptr && step.repair->acceptLoss && step.role != StepRole::RepairOfPartialCopy);
     };
-    const auto needsUnsentFiles = [&ofCase](const Finding& finding) {
-        if (!isProblem(finding) || finding.has(Trait::Logged) || finding.partition().empty()) {
+    const auto needsUnsentFiles = [&](const Finding& finding) {
+        if (!isProblem(finding) || finding.has(Trait::Logged) || finding.partition().empty() ||
+            hasRepairOfPartialCopy(ofCase, procedure, finding)) {
             return false;
         }
-        return lacksSegments(ofCase.subject(), finding.logDir, lastName(finding.partition())) ||
-               (finding.has(Trait::MissingRecords) && !hasRepair(finding));
+        return !hasRepair(finding) && (finding.has(Trait::MissingRecords) ||
+                                       lacksSegments(ofCase.subject(), finding.logDir, lastName(finding.partition())));
     };
     const auto leavesFirstProblemOpen = [](const LogAnswer& answer) {
         return answer.kind == LogAnswer::Kind::NotSent && answer.incident == std::size_t{0};
@@ -110,7 +112,8 @@ std::vector<std::string> partitionsToCollect(const CaseFacts& ofCase, const Brok
 {
     std::set<std::string> wanted;
     for (const Finding& finding : ofCase.assessment().findings) {
-        if (isProblem(finding) || kLacksSegmentsToDecide.contains(finding.id)) {
+        if ((isProblem(finding) && !kDeniedAccess.contains(finding.id)) ||
+            kLacksSegmentsToDecide.contains(finding.id)) {
             wanted.insert(lastName(finding.partition()));
         }
     }
@@ -125,9 +128,13 @@ std::vector<std::string> partitionsToCollect(const CaseFacts& ofCase, const Brok
             names.insert(dir);
         }
     }
-    std::erase_if(names, [](const std::string& dir) {
+    std::erase_if(names, [&](const std::string& dir) {
+        const auto isTooLarge = [&](std::size_t logDir) {
+            return !mayAskForWholePartition(ofCase.subject(), logDir, dir);
+        };
         const std::optional<PartitionDirName> name = parsePartitionDirName(dir);
-        return !name || name->state != PartitionDirState::Live || dir == kClusterMetadataDir;
+        return !name || name->state != PartitionDirState::Live || dir == kClusterMetadataDir ||
+               std::ranges::any_of(broker.logDirs, isTooLarge);
     });
 
     std::vector<std::string> listed(names.begin(), names.end());
@@ -158,46 +165,109 @@ CollectorCall callAfter(const CaseFacts& ofCase, std::size_t index, const std::v
     return call;
 }
 
-Text collectAgainText(const Broker& broker, const CollectorCall& call, NextArchive purpose)
+Text collectAgainText(const Broker& broker, const CollectorCall& call)
 {
-    Text text = sentence(CORE_TEXT("core", "Run the collector again, and send us its archive."));
     if (broker.manifest == nullptr) {
-        text = sentence(CORE_TEXT("core", "Run the collector, and send us its archive."));
-    } else if (call.journals && broker.manifest->logDirs.empty()) { // that version had no -j
-        text = withSentence(text, CORE_TEXT("core", "Use the seglens-collect of this Seglens version."));
+        return sentence(CORE_TEXT("core", "Run the collector, and send us its archive."));
     }
-    if (purpose == NextArchive::BeforeStart) {
-        text = withSentence(text, CORE_TEXT("core", "Start no broker until our answer says that it can be started."));
+    const Text text = sentence(CORE_TEXT("core", "Run the collector again, and send us its archive."));
+    const bool lacksJournalOption = call.journals && broker.manifest->logDirs.empty();
+    return lacksJournalOption
+               ? withSentence(text, CORE_TEXT("core", "Use the seglens-collect of this Seglens version."))
+               : text;
+}
+
+std::vector<Step> collectAgain(const CaseFacts& ofCase, const std::vector<Step>& done, bool asksForRecords)
+{
+    const std::vector<Origin>& origins = ofCase.commands().origins();
+    std::vector<Step> steps;
+    for (std::size_t i = 0; i < origins.size(); ++i) {
+        const Broker& broker = ofCase.subject().brokers()[i];
+        if (!broker.inView || broker.successor || origins[i].sameHostAs) {
+            continue;
+        }
+
+        CollectorCall call = callAfter(ofCase, i, done);
+        if (!asksForRecords) {
+            call.names.clear();
+        }
+        const Step step{.text = collectAgainText(broker, call),
+                        .kind = StepSpec::Check,
+                        .host = hostLabelOf(origins, i),
+                        .hostOfBroker = i};
+        addForHost(steps, withCommand(step, collectorCommand(origins[i], broker.manifest.get(), call)));
     }
-    return text;
+    return steps;
+}
+
+/// Assessment::requests are worded for the engineer.
+std::vector<Step> requestsToCustomer(std::vector<Step> requests)
+{
+    for (Step& request : requests) {
+        const std::optional<TextArg> size = request.text.args.find(kRequestedSize);
+        request.text =
+            size ? sentence(CORE_TEXT("core", "Run the collector, and send us its archive. It has {size} of records."),
+                            {*size})
+                 : sentence(CORE_TEXT("core", "Run the collector, and send us its archive."));
+        if (commandOfStep(request).has("-m")) {
+            request.text = withSentence(request.text, CORE_TEXT("core", "With -m, it can contain credentials."));
+        }
+    }
+    return requests;
+}
+
+/// Seglens sees all files on the host, so its result settles everything in one mail. `collectorCalls` are for the
+/// customers who may not run it.
+std::vector<Step> resultsOrArchives(const CaseFacts& ofCase, std::vector<Step> collectorCalls,
+                                    std::span<const StepBroker> brokers)
+{
+    const bool isOfCluster =
+        std::ranges::any_of(brokers, &StepBroker::hasPeers) || ofCase.assessment().coverage.uncompared == Tri::Yes;
+    std::vector<Step> steps;
+    for (std::size_t i = 0; i < brokers.size(); ++i) {
+        if (brokers[i].proof.isWanted) {
+            steps.push_back(resultStep(hostOfCase(ofCase.commands(), i), isOfCluster));
+        }
+    }
+    if (isOfCluster && steps.size() == 1) {
+        steps.front().text = withSentence(steps.front().text, CORE_TEXT("core", "Do the same on every other node."));
+    }
+
+    for (Step& call : collectorCalls) {
+        call.text = sentence(CORE_TEXT("core", "If you may not run Seglens: %1"), {arg::text(call.text)});
+        steps.push_back(std::move(call));
+    }
+    const Text wait = sentence(
+        CORE_TEXT("core", "Change no other file, and start or restart no broker, until our answer allows it."));
+    steps.push_back(
+        {.text = sentence(CORE_TEXT("core", "%1 %2"), {arg::text(wait), arg::text(startWithoutProof(brokers))})});
+
+    for (Step& step : steps) {
+        step.incidents = indexesOfProblems(ofCase.assessment());
+    }
+    return steps;
 }
 
 } // namespace
 
-std::vector<Step> requestsInsteadOf(const CaseFacts& ofCase, const std::vector<Step>& procedure)
+std::vector<Step> requestsInsteadOf(const CaseFacts& ofCase, const std::vector<Step>& procedure,
+                                    std::span<const StepBroker> brokers)
 {
     const Assessment& assessment = ofCase.assessment();
-    std::vector<Step> requests;
-    if (lacksFilesForSimulation(ofCase, procedure)) {
-        requests = assessment.requests;
-    }
-    for (Step& request : requests) {
-        request.text = sentence(CORE_TEXT("core", "Run the collector, and send us its archive."));
-        if (commandOfStep(request).has("-m")) {
-            request.text = withCredentialsWarning(request.text);
-        }
-    }
+    const bool lacksFiles = lacksFilesForSimulation(ofCase, procedure);
+    std::vector<Step> requests = lacksFiles ? requestsToCustomer(assessment.requests) : std::vector<Step>();
     std::ranges::move(requestsToUnseenBrokers(ofCase, procedure), std::back_inserter(requests));
-    if (requests.empty()) {
+
+    // A partition that is too large to be asked for has no request.
+    const auto isOfUnsentPartition = [&ofCase](const Finding& each) {
+        return isProblem(each) && !each.has(Trait::Logged) && !kDeniedAccess.contains(each.id) &&
+               each.repair.verb == RepairVerb::None && !each.dir.empty() &&
+               lacksSegments(ofCase.subject(), each.logDir, lastName(each.dir));
+    };
+    if (requests.empty() && !(lacksFiles && std::ranges::any_of(assessment.findings, isOfUnsentPartition))) {
         return {};
     }
-
-    requests.front().text =
-        withSentence(requests.front().text, CORE_TEXT("core", "We need these files to simulate a repair. Until then, "
-                                                              "change no file, and start or restart no broker."));
-    for (Step& request : requests) {
-        request.incidents = indexesOfProblems(assessment);
-    }
+    requests = resultsOrArchives(ofCase, std::move(requests), brokers);
 
     // What keeps the damage from spreading cannot wait for the answer.
     const auto spreads = [](const Finding& finding) {
@@ -217,29 +287,58 @@ std::vector<Step> requestsInsteadOf(const CaseFacts& ofCase, const std::vector<S
     return steps;
 }
 
-std::vector<Step> collectAgain(const CaseFacts& ofCase, const std::vector<Step>& done, NextArchive purpose)
+std::vector<Step> requestsBeforeStart(const CaseFacts& ofCase, const std::vector<Step>& done,
+                                      std::span<const StepBroker> brokers)
 {
-    const std::vector<Origin>& origins = ofCase.commands().origins();
-    std::vector<Step> steps;
-    for (std::size_t i = 0; i < origins.size(); ++i) {
-        const Broker& broker = ofCase.subject().brokers()[i];
-        if (!broker.inView || broker.successor) {
-            continue;
-        }
+    // If nothing was done, the same call of the collector would bring the same answer.
+    return resultsOrArchives(ofCase,
+                             done.empty() ? requestsToCustomer(ofCase.assessment().requests)
+                                          : collectAgain(ofCase, done, /*asksForRecords=*/true),
+                             brokers);
+}
 
-        const CollectorCall call = callAfter(ofCase, i, done);
-        const Command command = collectorCommand(origins[i], broker.manifest.get(), call);
-        if (const auto same = std::ranges::find(steps, render(command), &Step::command); same != steps.end()) {
-            same->host += ", " + hostLabelOf(origins, i);
-            continue;
+Step alternativeToPreview(const CaseFacts& ofCase, std::span<const StepBroker> brokers)
+{
+    // A startup is only simulated on whole partitions. One request must do, or the same answer would come again.
+    const Case& subject = ofCase.subject();
+    std::vector<UnsentPlace> unsent;
+    for (std::size_t logDir = 0; logDir < subject.logDirs().size(); ++logDir) {
+        const Result<LogDirListing> listing = listLogDir(*subject.logDirs()[logDir].directory);
+        for (const std::string& dir : listing ? listing.value().partitionDirs : std::vector<std::string>()) {
+            if (unsent.size() <= kMostPartitionsCollectedAgain && lacksSegments(subject, logDir, dir)) {
+                unsent.push_back({.logDir = logDir, .dir = dir});
+            }
         }
-        steps.push_back({.text = collectAgainText(broker, call, purpose),
-                         .kind = StepSpec::Check,
-                         .needsCluster = std::ranges::any_of(done, &Step::startsBroker),
-                         .incidents = indexesOfProblems(ofCase.assessment()),
-                         .host = hostLabelOf(origins, i),
-                         .hostOfBroker = i});
-        setCommand(steps.back(), command);
+    }
+    const auto isSmall = [&subject](const UnsentPlace& each) {
+        return mayAskForWholePartition(subject, each.logDir, each.dir);
+    };
+    const bool canBeSent = unsent.size() <= kMostPartitionsCollectedAgain && std::ranges::all_of(unsent, isSmall);
+    const std::vector<Step> requests =
+        canBeSent ? requestsToCustomer(requestsFor(subject, unsent)) : std::vector<Step>();
+
+    if (requests.size() != 1) {
+        return {.text = sentence(CORE_TEXT("core", "Only Seglens on the host can show that the start is safe. %1"),
+                                 {arg::text(startWithoutProof(brokers))})};
+    }
+    Step request = requests.front();
+    request.text = sentence(CORE_TEXT("core", "If you may not run Seglens: %1 Then wait for our answer. %2"),
+                            {arg::text(request.text), arg::text(startWithoutProof(brokers))});
+    return request;
+}
+
+std::vector<Step> closingRequests(const CaseFacts& ofCase, const std::vector<Step>& done,
+                                  const std::vector<std::size_t>& withProgram)
+{
+    std::vector<Step> steps;
+    for (const std::size_t broker : withProgram) {
+        addForHost(steps, closingCheckStep(hostOfCase(ofCase.commands(), broker)));
+    }
+    std::ranges::move(collectAgain(ofCase, done, /*asksForRecords=*/false), std::back_inserter(steps));
+
+    for (Step& step : steps) {
+        step.needsCluster = std::ranges::any_of(done, &Step::startsBroker);
+        step.incidents = indexesOfProblems(ofCase.assessment());
     }
     return steps;
 }

@@ -1,19 +1,25 @@
 #pragma once
-// The calls of the collector in a procedure for the brokers' hosts. Their commands are final.
+// What a procedure for the brokers' hosts asks to be sent back. The commands are final.
 
 #include "core/steps/step_facts.h"
+#include "core/steps/step_order.h"
 
 namespace core {
 
-/// If the files at hand are too few for this procedure, returns the steps that ask for the rest. Otherwise empty.
-std::vector<Step> requestsInsteadOf(const CaseFacts& ofCase, const std::vector<Step>& procedure);
+/// If the files at hand are too few for this procedure, returns the steps that ask for more. Otherwise empty.
+std::vector<Step> requestsInsteadOf(const CaseFacts& ofCase, const std::vector<Step>& procedure,
+                                    std::span<const StepBroker> brokers);
 
-enum class NextArchive : std::uint8_t {
-    BeforeStart, // its check decides whether a broker may start
-    AfterSteps   // its check closes the ticket
-};
+/// Returns the steps that ask for what decides the start after the steps `done`.
+std::vector<Step> requestsBeforeStart(const CaseFacts& ofCase, const std::vector<Step>& done,
+                                      std::span<const StepBroker> brokers);
 
-/// Returns the steps that collect each broker's files after the steps `done`, with the journals of their repairs.
-std::vector<Step> collectAgain(const CaseFacts& ofCase, const std::vector<Step>& done, NextArchive purpose);
+/// Returns the step for a customer who may not run the preview that the start waits for.
+Step alternativeToPreview(const CaseFacts& ofCase, std::span<const StepBroker> brokers);
+
+/// Returns the steps that close a ticket: the full check on the hosts that have the program, and the collector's small
+/// files with the journals of the repairs.
+std::vector<Step> closingRequests(const CaseFacts& ofCase, const std::vector<Step>& done,
+                                  const std::vector<std::size_t>& withProgram);
 
 } // namespace core

@@ -4,6 +4,7 @@
 
 #include "core/base/result.h"
 #include "core/health/incident.h"
+#include "core/health/permission/start_permission.h"
 #include "core/health/step.h"
 
 namespace core {
@@ -23,13 +24,13 @@ struct RepairCandidate {
     // What the rehearsal found.
     bool resolved = false;             // the offered repairs end it
     std::optional<Error> refusal = {}; // why the planner refused the last repair that was tried for it
-    Text startLoses = {};              // it is resolved, but the start after the repairs would still lose this
 };
 
 /// The result of the rehearsal.
 struct ChosenRepairs {
     std::vector<Step> steps = {}; // the `seglens repair` commands, in the order in which they must run
     std::vector<RepairCandidate> candidates = {};
+    std::optional<StartPermission> permission = {}; // after these commands, if they were rehearsed
 };
 
 /// Whether `seglens repair` can repair this finding without further input.

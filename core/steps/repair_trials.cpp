@@ -20,10 +20,12 @@
 
 #include <algorithm>
 
+#include "core/health/permission/facts_of_case.h"
 #include "core/health/replicas/outdated_log.h"
 #include "core/repair/planner/case_dir.h"
 #include "core/steps/host_repairs.h"
 #include "core/steps/loss_text.h"
+#include "core/steps/repair_bounds.h"
 #include "core/steps/repair_step_text.h"
 
 namespace core {
@@ -35,26 +37,13 @@ namespace {
 Text lossOfRequest(const RepairRequest& request, const CaseRepair& before, const CaseRepair& after,
                    std::vector<LostRange>& lost)
 {
-    const RepairOutcome unchanged;
-    std::vector<ChangedTransaction> transactions;
-    for (const auto& [logDir, work] : after.work()) {
-        const auto earlierWork = before.work().find(logDir);
-        const RepairOutcome& earlier = earlierWork == before.work().end() ? unchanged : earlierWork->second.made();
-        const RepairOutcome& now = work.made();
+    const RepairPlan losses = lossesBetween(before, after);
+    const std::vector<ChangedTransaction>& transactions = losses.transactions;
 
-        for (const LostRange& range : now.lost) {
-            const bool isNew = std::ranges::count(earlier.lost, range) == 0;
-            // A range without offsets stands for bytes that hold no whole batch. A lossless repair removes those only
-            // where they cost nothing, as in a torn write. Any other repair may be giving up records in them.
-            const bool isNoLoss = request.lossless && range.from == range.to;
-            if (isNew && !isNoLoss) {
-                lost.push_back(range);
-            }
-        }
-        for (std::size_t i = earlier.transactions.size(); i < now.transactions.size(); ++i) {
-            transactions.push_back(now.transactions[i]);
-        }
-    }
+    // A range without offsets stands for bytes that hold no whole batch. A lossless repair removes those only where
+    // they cost nothing, as in a torn write. Any other repair may be giving up records in them.
+    std::ranges::copy_if(losses.lost, std::back_inserter(lost),
+                         [&request](const LostRange& range) { return !request.lossless || range.from != range.to; });
 
     // A step's loss completes a sentence, so it must begin with a thing that is lost.
     Text loss = lossText(lost, transactions);
@@ -223,7 +212,6 @@ void RepairTrials::offer(const RepairRequest& request, const CandidateGroup& gro
               .brokers = brokersOf(members),
               .incidents = {incidents.begin(), incidents.end()},
               .lost = std::move(lost)};
-    setCommand(step, commands_.repair(request));
     for (const Incident& occurrence : assessment_.verdict.incidents) {
         if (occurrence.kind == Incident::Kind::Problem) {
             effect.partitionsWithProblems.insert(lastName(assessment_.findings[occurrence.cause].partition()));
@@ -241,10 +229,6 @@ void RepairTrials::addStep(Step step, const std::set<ProblemKey>& before, const 
 {
     step.endsOutage = after && std::ranges::any_of(repaired_->findings(), causesOutage) &&
                       std::ranges::none_of(after->findings(), causesOutage);
-    if (!commands_.isForOrigin()) {
-        steps_.push_back(std::move(step));
-        return;
-    }
 
     TriedRepair tried{.step = step};
     for (const Finding& finding : assessment_.findings) {
@@ -256,7 +240,23 @@ void RepairTrials::addStep(Step step, const std::set<ProblemKey>& before, const 
         tried.before = &*repaired_;
         tried.after = &*after;
     }
-    std::ranges::move(repairOnHosts(tried, commands_, assessment_, context_), std::back_inserter(steps_));
+    if (!after && step.repair->acceptLoss) {
+        step.lost = lossByAccounts(assessment_, tried.problems);
+    }
+
+    if (commands_.isForOrigin()) {
+        std::ranges::move(repairOnHosts(tried, commands_, assessment_, context_), std::back_inserter(steps_));
+        return;
+    }
+
+    // The window plans Step::repair and shows what it loses, so only the command needs the bound.
+    RepairRequest bounded = *step.repair;
+    if (!bounded.lossless) {
+        RepairPlan losses = after ? lossesBetween(*repaired_, *after) : RepairPlan();
+        losses.lost = step.lost;
+        boundRequest(bounded, losses);
+    }
+    steps_.push_back(withCommand(std::move(step), commands_.repair(bounded)));
 }
 
 /// Returns the state after the request, or nothing if the planner refuses all of it. It also sets each candidate's
@@ -362,40 +362,6 @@ bool RepairTrials::findEasedRepairs()
     return isRehearsed() && !steps_.empty() && problems_.takeEasedRepairs(repaired_->findings());
 }
 
-/// Finds what a start of the brokers would still lose after the last command, and notes it in `startLoses` of a
-/// resolved candidate in that replica. The steps then hold the user back from starting a broker that seems to be
-/// repaired.
-///
-/// Only candidates can carry such a warning. The guard refuses a plan after which a start discards more than before,
-/// and any other new loss shows in the check that the steps put before the start.
-void RepairTrials::noteLossesAtStart()
-{
-    // A loss that the assessment already had, and that no command has ended, gets its advice from its own incident.
-    std::set<ProblemLocation> alreadyAdvised;
-    for (const Finding& finding : assessment_.findings) {
-        if (costsRecordsAtStartup(finding) && problems_.remains(finding)) {
-            alreadyAdvised.insert(ProblemLocation::of(finding));
-        }
-    }
-
-    std::map<ProblemLocation, const Finding*> newLosses;
-    for (const Finding& finding : repaired_->findings()) {
-        if (costsRecordsAtStartup(finding) && !alreadyAdvised.contains(ProblemLocation::of(finding))) {
-            newLosses.try_emplace(ProblemLocation::of(finding), &finding);
-        }
-    }
-
-    for (RepairCandidate* const candidate : repairable_) {
-        const auto loss = newLosses.find(ProblemLocation::of(problems_.fixOf(*candidate)));
-        // The steps do not call an unresolved candidate repaired. They hold the start back if its own findings cost
-        // records (IncidentFacts::startLosesWithoutRepair()).
-        if (candidate->resolved && loss != newLosses.end()) {
-            candidate->startLoses = loss->second->sentence;
-            newLosses.erase(loss); // each loss is told once
-        }
-    }
-}
-
 ChosenRepairs RepairTrials::finish() &&
 {
     for (RepairCandidate* const candidate : repairable_) {
@@ -405,10 +371,12 @@ ChosenRepairs RepairTrials::finish() &&
         // command has ended a part of it.
         candidate->resolved = problems_.countDecisive(*candidate) == 0;
     }
-    if (isRehearsed() && !steps_.empty()) {
-        noteLossesAtStart();
+    ChosenRepairs chosen{.steps = std::move(steps_), .candidates = std::move(candidates_)};
+    if (isRehearsed() && !chosen.steps.empty()) {
+        chosen.permission =
+            permissionAfter(assessment_, {repaired_->current(), repaired_->findings(), repaired_->surveys()}, context_);
     }
-    return {.steps = std::move(steps_), .candidates = std::move(candidates_)};
+    return chosen;
 }
 
 } // namespace core

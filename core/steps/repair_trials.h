@@ -60,7 +60,6 @@ private:
     std::vector<const Finding*> creditEndedCandidates(const std::set<ProblemKey>& before,
                                                       std::set<std::size_t>& incidents);
     void addStep(Step step, const std::set<ProblemKey>& before, const std::optional<CaseRepair>& after);
-    void noteLossesAtStart();
 
     const Case& case_;
     const Assessment& assessment_;

@@ -51,23 +51,6 @@ void withholdUnsafeAdvice(std::vector<Step>& steps)
     steps.push_back({.text = text, .needsCluster = true, .role = StepRole::WithheldAdvice});
 }
 
-void addConditionToStarts(std::vector<Step>& steps)
-{
-    for (Step& step : steps) {
-        if (step.kind == StepSpec::Start && !step.text.empty()) {
-            step.text = withStartCondition(step.text);
-        }
-    }
-}
-
-/// A list that opens with a hold was written with that hold in mind, as in "keep broker 2 stopped, and start the
-/// others". Its start needs no condition unless something else forbids it too.
-bool hasOnlyLeadingHold(const std::vector<Step>& steps)
-{
-    const auto isOtherObstacle = [](const Step& step) { return forbidsStart(step) && !step.leads; };
-    return hasStepThatForbidsStart(steps) && std::ranges::none_of(steps, isOtherObstacle);
-}
-
 } // namespace
 
 bool forbidsStart(const Step& step)
@@ -75,26 +58,11 @@ bool forbidsStart(const Step& step)
     return step.kind == StepSpec::Hold || (step.changesLogDir && !step.fromServerLog);
 }
 
-Text withStartCondition(const Text& start)
-{
-    return sentence(CORE_TEXT("core", "Only when the steps above and the last check allow a startup: %1"),
-                    {arg::text(start)});
-}
-
 std::vector<std::vector<Step>> withoutForbiddenStarts(std::span<const std::vector<Step>> byIncident)
 {
     std::vector<std::vector<Step>> allowed(byIncident.begin(), byIncident.end());
-    const auto forbidding = std::ranges::count_if(byIncident, hasStepThatForbidsStart);
-    if (forbidding == 0) {
-        return allowed;
-    }
-
-    for (std::vector<Step>& steps : allowed) {
-        const bool knowsEveryHold = forbidding == 1 && hasOnlyLeadingHold(steps);
-        if (!knowsEveryHold) {
-            addConditionToStarts(steps);
-        }
-        withholdUnsafeAdvice(steps);
+    if (std::ranges::any_of(byIncident, hasStepThatForbidsStart)) {
+        std::ranges::for_each(allowed, withholdUnsafeAdvice);
     }
     return allowed;
 }
@@ -115,7 +83,6 @@ void reconcileWithNotes(std::vector<std::vector<Step>>& ofProblems, std::span<st
     for (std::vector<Step>& note : ofNotes) {
         // orderSteps() deals with a note's own hold.
         if (isHeldByProblem || (isHeldByNote && !hasStepThatForbidsStart(note))) {
-            addConditionToStarts(note);
             withholdUnsafeAdvice(note);
         }
     }

@@ -15,12 +15,9 @@ namespace core {
 /// hand that the files call for, because only a check shows what the changed log directory lacks.
 bool forbidsStart(const Step& step);
 
-/// Puts the condition before the words of a start that the steps above and the last check allow it.
-Text withStartCondition(const Text& start);
-
-/// Returns the lists of all incidents unchanged if no step forbids a start. Otherwise
-///   - advice that starts a broker, and a server log's advice to change a log directory, are left to a later check;
-///   - a step of the kind Start, which says how to start and is needed then, gets withStartCondition().
+/// Returns the lists of all incidents unchanged if no step forbids a start. Otherwise advice that starts a broker, and
+/// a server log's advice to change a log directory, are left to a later check. A step of the kind Start stays, because
+/// it says how to start once its proof is there (start_steps.h).
 std::vector<std::vector<Step>> withoutForbiddenStarts(std::span<const std::vector<Step>> byIncident);
 
 /// The steps of a note stay outside the procedure of the problems, and must not contradict it:

@@ -109,19 +109,6 @@ void namePartition(const IncidentFacts& incident, std::vector<Step>& steps)
     }
 }
 
-void holdBeforeCheck(const IncidentFacts& incident, std::vector<Step>& steps)
-{
-    // The repairs were tried on an overlay, and a simulated start after them still lost records. The closing check
-    // would be followed by that start, so the Hold goes before it. `rehearsed` tells the reader of the JSON report that
-    // the loss was simulated, and is no generic warning.
-    const Text text = sentence(
-        CORE_TEXT("core",
-                  "Do not start a broker yet, because a simulated startup after these repairs still lost records. %1"),
-        {arg::text(incident.lossAfterRepairs())});
-    const auto checkOrEnd = std::ranges::find(steps, StepSpec::Check, &Step::kind);
-    steps.insert(checkOrEnd, Step{.text = text, .kind = StepSpec::Hold, .rehearsed = true});
-}
-
 void turnAdviceIntoHold(const IncidentFacts& incident, std::vector<Step>& steps)
 {
     if (std::ranges::any_of(steps, dealsWithLossAtStartup)) {

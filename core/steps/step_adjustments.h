@@ -30,10 +30,6 @@ void appendStepsForClient(const IncidentFacts& incident, std::vector<Step>& step
 /// Gives the incident's partition to each step that has none of its own.
 void namePartition(const IncidentFacts& incident, std::vector<Step>& steps);
 
-/// Forbids the start that would follow the check, and says what that start lost in the rehearsal.
-/// Only for an incident with such a loss.
-void holdBeforeCheck(const IncidentFacts& incident, std::vector<Step>& steps);
-
 /// Makes the last piece of advice a condition of the start, or adds a hold if there is no advice. Does nothing if a
 /// step already deals with what the start loses. Only for a problem that no repair ends, and that loses records when
 /// the broker starts.

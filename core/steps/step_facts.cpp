@@ -5,7 +5,7 @@
 //   Verdict::complete         the check has read all that it had to, and no question is open
 //   ReplicaNeeds              `fills` are the offsets that a replica can get from another, `lost` those that none has
 //   RepairCandidate           one occurrence of an incident, with what the rehearsal found: `resolved` if the offered
-//                             repairs end it, and `startLoses` if the start after them would still lose records
+//                             repairs end it
 //
 // The rules that ask for these facts are in step_rules.cpp. A name in quotes below is that of a rule there.
 
@@ -24,6 +24,7 @@
 #include "core/health/replicas/replica_peers.h"
 #include "core/repair/planner/case_repair.h"
 #include "core/steps/identity_steps.h"
+#include "core/steps/left_to_startup.h"
 
 namespace core {
 
@@ -392,11 +393,11 @@ bool IncidentFacts::isOnlyInLiveCopy() const
     });
 }
 
-/// The verdict says that the broker can simply be started, and its log recovery fixes this incident. The user is then
+/// The broker can simply be started, and its log recovery fixes this incident. The user is then
 /// told to start it, and gets no repair command.
 bool IncidentFacts::isRepairedByStartup() const
 {
-    return ofCase_.assessment().verdict.action.advice == Advice::LetTheBroker && fix().effect == BrokerEffect::Repairs;
+    return fix().effect == BrokerEffect::Repairs && isAllLeftToStartup(ofCase_.assessment());
 }
 
 /// No rehearsal covers a change that the user makes by hand, so the three facts about that work together:
@@ -507,16 +508,6 @@ bool IncidentFacts::losesWithoutKnowingReplicas() const
     const FindingFacts ofFix = ofCase_.factsOf(fix());
     const auto mayLose = [](const Step* step) { return step->repair != nullptr && !step->repair->lossless; };
     return ofFix.givesUpRecords() && std::ranges::any_of(repairs_, mayLose) && !ofFix.isAssignmentKnown();
-}
-
-Text IncidentFacts::lossAfterRepairs() const
-{
-    for (const RepairCandidate* const candidate : candidates_) {
-        if (!candidate->startLoses.empty()) {
-            return candidate->startLoses;
-        }
-    }
-    return {};
 }
 
 /// The steps must then keep the user from starting the broker, which mere advice would not do.

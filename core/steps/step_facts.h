@@ -198,10 +198,6 @@ public:
     bool isLoggedBesideRepairs() const;
     /// A repair gives up records, and it is unknown whether the partition has another replica.
     bool losesWithoutKnowingReplicas() const;
-    /// Returns what a start after the repairs would still lose in the incident's partitions, or an empty text.
-    Text lossAfterRepairs() const;
-    /// There is such a loss.
-    bool startLosesAfterRepairs() const { return !lossAfterRepairs().empty(); }
     /// An occurrence that no repair ends loses records when the broker starts.
     bool startLosesWithoutRepair() const;
 

@@ -6,8 +6,9 @@
 //      (joint_stop.h).
 //   3. The procedure is written: the leading holds; what must be confirmed; for each turn the stop, preparations,
 //      repairs, manual fixes and start; advice that starts a broker; and what needs the running cluster. The start of
-//      the last turn follows the closing check, and a check comes between a change by hand and any start.
-// Before that, start_gate.h takes out of the lists what a hold forbids.
+//      the last turn follows the closing check.
+// Before that, start_gate.h takes out of the lists what a hold forbids. Afterwards, start_steps.h gives each
+// start its proof.
 //
 // A step of the kind Own is advice, perhaps with a command. A Hold forbids starting any broker yet, and an Export saves
 // records. Stop, Repair and Check are marks without words. A list is expected to have at most one Stop, and a Check or
@@ -190,7 +191,6 @@ public:
             Step step = steps[i];
             const Stage stage = stageOf(steps, i);
             if (forbidsStart(step)) {
-                isStartForbidden_ = true;
                 hasHoldThatCheckLifts_ = hasHoldThatCheckLifts_ || !holdsForFinalLoss;
             }
 
@@ -238,7 +238,7 @@ public:
             appendWork(Stage::Repair, turn, /*takesUnassigned=*/isLast);
             appendWork(Stage::Manual, turn, /*takesUnassigned=*/isLast);
             if (!isLast) {
-                appendStartBetweenTurns(turn);
+                procedure_.push_back(startStep(turn));
             }
         }
 
@@ -354,53 +354,10 @@ private:
 
     Text checkAndStartText(const Turn& turn) const
     {
-        const bool isWholeCluster = isClusterDown(turn);
-        const Text brokers = isWholeCluster ? sentence(CORE_TEXT("core", "the brokers")) : namesOf(turn);
-        if (isStartForbidden_) {
-            return sentence(
-                CORE_TEXT("core", "Check again. Start %1 only when the steps above and that check allow it."),
-                {arg::text(brokers)});
-        }
-        if (isWholeCluster) {
+        if (isClusterDown(turn)) {
             return sentence(CORE_TEXT("core", "Check again, then start the brokers."));
         }
-        return sentence(CORE_TEXT("core", "Check again, then start %1."), {arg::text(brokers)});
-    }
-
-    /// Whether the procedure so far has the user change a log directory by hand, and no check since.
-    bool hasUncheckedChange() const
-    {
-        const auto isChangeOrCheck = [](const Step& step) {
-            const bool checksFiles =
-                step.kind == StepSpec::Check || (step.kind == StepSpec::Recheck && !step.startsBroker);
-            return step.changesLogDir || checksFiles;
-        };
-        const auto last = std::find_if(procedure_.rbegin(), procedure_.rend(), isChangeOrCheck);
-        return last != procedure_.rend() && last->changesLogDir;
-    }
-
-    void appendStartBetweenTurns(const Turn& turn)
-    {
-        if (hasUncheckedChange()) {
-            const Text text =
-                sentence(CORE_TEXT("core", "Check again before you start %1."), {arg::text(namesOf(turn))});
-            procedure_.push_back(withCommand(
-                {.text = text, .kind = StepSpec::Recheck, .incidents = incidentsOfTurn(turn)}, commandOfStep(check_)));
-        }
-        procedure_.push_back(startStep(turn));
-    }
-
-    /// Appends a start in the words of an incident. Only the other replicas show what a formatted or emptied log
-    /// directory lacks, and the case may have none of their files. So the check before it has no command.
-    void appendStartOfIncident(Step start)
-    {
-        if (hasUncheckedChange()) {
-            const Text text = sentence(CORE_TEXT(
-                "core", "If you have changed a log directory, run seglens check on the log directories of all brokers "
-                        "before the next startup. If it finds a problem in the files, follow its steps first."));
-            procedure_.push_back({.text = text, .kind = StepSpec::Recheck, .incidents = start.incidents});
-        }
-        procedure_.push_back(std::move(start));
+        return sentence(CORE_TEXT("core", "Check again, then start %1."), {arg::text(namesOf(turn))});
     }
 
     void appendStartsOfIncidents()
@@ -410,7 +367,7 @@ private:
             // left out. This one is the advice of its incident.
             step.kind = StepSpec::Own;
             step.startsBroker = true;
-            appendStartOfIncident(std::move(step));
+            procedure_.push_back(std::move(step));
         }
     }
 
@@ -429,7 +386,7 @@ private:
                 step.text = sentence(CORE_TEXT("core", "For a problem that remains after the startup: %1"),
                                      {arg::text(step.text)});
             }
-            appendStartOfIncident(std::move(step));
+            procedure_.push_back(std::move(step));
         }
     }
 
@@ -527,11 +484,9 @@ private:
     {
         const Text text = sentence(CORE_TEXT("core", "Start %1, and wait until this command lists no partitions."),
                                    {arg::text(namesOf(turn))});
-        return withCommand({.text = isStartForbidden_ ? withStartCondition(text) : text,
-                            .kind = StepSpec::Start,
-                            .startsBroker = true,
-                            .incidents = incidentsOfTurn(turn)},
-                           Command(kAwaitIsr));
+        return withCommand(
+            {.text = text, .kind = StepSpec::Start, .startsBroker = true, .incidents = incidentsOfTurn(turn)},
+            Command(kAwaitIsr));
     }
 
     std::vector<std::size_t> incidentsOfTurn(const Turn& turn) const
@@ -551,44 +506,44 @@ private:
         return brokers_[turn.front()].hasPeers && std::ranges::none_of(brokers_, &StepBroker::running);
     }
 
-    /// Names the brokers by their hosts if those are known, or else by their node IDs.
-    Text namesOf(const Turn& turn) const
-    {
-        const bool isOne = turn.size() == 1;
-        if (!brokers_[turn.front()].host.empty()) {
-            std::vector<Text> hosts;
-            for (const std::size_t broker : turn) {
-                hosts.push_back(sentence("%1", {arg::name(brokers_[broker].host)}));
-            }
-            return sentence(isOne ? CORE_TEXT("core", "the broker on %1") : CORE_TEXT("core", "the brokers on %1"),
-                            {arg::text(listPhrase(hosts, hosts.size()))});
-        }
-
-        std::vector<std::int32_t> nodes;
-        for (const std::size_t i : turn) {
-            const StepBroker& broker = brokers_[i];
-            // An ID only helps if there are other brokers to tell this one from.
-            if (!broker.node || !broker.hasPeers) {
-                return sentence(isOne ? CORE_TEXT("core", "the broker") : CORE_TEXT("core", "the brokers"));
-            }
-            nodes.push_back(*broker.node);
-        }
-        return nodesPhrase(nodes);
-    }
+    Text namesOf(const Turn& turn) const { return namesOfBrokers(turn, brokers_); }
 
     std::span<const StepBroker> brokers_;
     Step check_;                                                      // the closing check
     std::map<std::size_t, std::set<std::size_t>> incidentsOfStopped_; // for each broker that an incident stops
     std::map<Stage, std::vector<Step>> stages_;
     JointStop jointStop_;
-    bool isStartForbidden_ = false; // by some step of some incident
     bool hasHoldThatCheckLifts_ = false;
     std::set<std::size_t> heldForFinalLoss_; // the stopped brokers that `startDespiteLoss_` starts
-    Step startDespiteLoss_{.startsBroker = true, .role = StepRole::AsksForCheck};
+    Step startDespiteLoss_{.startsBroker = true, .role = StepRole::OwnDecision};
     std::vector<Step> procedure_;
 };
 
 } // namespace
+
+Text namesOfBrokers(const std::vector<std::size_t>& named, std::span<const StepBroker> brokers)
+{
+    const bool isOne = named.size() == 1;
+    if (!brokers[named.front()].host.empty()) {
+        std::vector<Text> hosts;
+        for (const std::size_t broker : named) {
+            hosts.push_back(sentence("%1", {arg::name(brokers[broker].host)}));
+        }
+        return sentence(isOne ? CORE_TEXT("core", "the broker on %1") : CORE_TEXT("core", "the brokers on %1"),
+                        {arg::text(listPhrase(hosts, hosts.size()))});
+    }
+
+    std::vector<std::int32_t> nodes;
+    for (const std::size_t i : named) {
+        const StepBroker& broker = brokers[i];
+        // An ID only helps if there are other brokers to tell this one from.
+        if (!broker.node || !broker.hasPeers) {
+            return sentence(isOne ? CORE_TEXT("core", "the broker") : CORE_TEXT("core", "the brokers"));
+        }
+        nodes.push_back(*broker.node);
+    }
+    return nodesPhrase(nodes);
+}
 
 bool runsCheck(const Step& step)
 {

@@ -3,9 +3,22 @@
 
 #include <span>
 
+#include "core/health/permission/start_permission.h"
 #include "core/health/step_command.h"
 
 namespace core {
+
+/// What is shown about the start of a broker at the end of the steps (start_steps.h).
+struct StartProof {
+    BrokerPermission afterSteps = {}; // by the simulated steps; unknown for a broker that still runs
+    bool hasNoPeers = false;          // so that no change of its files can affect another replica
+    bool isWanted = true;             // false for a broker that is only context, which no step starts
+    bool isBestToStart = false;
+
+    Step preview = {};                // its command and host; without a command if the broker's files are unknown
+    bool previewSeesPeers = false;    // so that its answer is the whole permission
+    bool previewsAfterRepair = false; // even if the simulated start is safe
+};
 
 /// What the procedure needs to know about a broker.
 struct StepBroker {
@@ -14,14 +27,18 @@ struct StepBroker {
     bool hasPeers = false; // the case has other brokers of its cluster
     Text warning = {};     // what stopping it takes offline
     std::string host = {}; // escaped; set in merged results, whose steps name a broker by its host
+    StartProof proof = {};
 };
+
+/// Names at least one broker: by its host if that is known, or else by its node ID.
+Text namesOfBrokers(const std::vector<std::size_t>& named, std::span<const StepBroker> brokers);
 
 /// Whether the step checks the files at hand.
 bool runsCheck(const Step& step);
 
 /// Returns the procedure. `byIncident` has the list of each incident, and Step::incidents of the result are indexes
 /// into it. In these lists, a step of the kind Stop, Repair or Check only marks a position, and a Stop has its brokers.
-/// A Start says in its own words how to start, and replaces the usual words.
+/// A Start says in its own words how to start, and replaces the usual words. No start has its proof yet.
 ///
 /// `repairs` are the `seglens repair` commands, which keep their order. Step::brokers are indexes into `brokers`.
 std::vector<Step> orderSteps(std::span<const std::vector<Step>> byIncident, std::vector<Step> repairs,

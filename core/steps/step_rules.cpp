@@ -171,10 +171,7 @@ const StepAdjustment kAdditions[] = {
 
 /// All that apply are made, in this order.
 const StepAdjustment kSafeguards[] = {
-    // A start can itself lose records, as when log recovery truncates a segment at a corrupt batch. The procedure ends
-    // with a start, so a hold must prevent it: if the start still lost records after the rehearsed repairs, or if no
-    // repair ends such a problem.
-    {"hold before a start that loses despite the repairs", &If::startLosesAfterRepairs, adjust::holdBeforeCheck},
+    // The advice for a problem that loses records at startup must be followed before any other advice starts a broker.
     {"hold before a start that loses without a repair", &If::startLosesWithoutRepair, adjust::turnAdviceIntoHold},
     // Without a backup, every later check would repeat that hold.
     {"start that gives up lost partitions", &If::lacksPartitionsForGood, adjust::appendStartDespiteLoss},

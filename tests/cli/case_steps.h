@@ -67,7 +67,11 @@ public:
         const std::string own = "seglens ";
         for (const Json& step : incident.at("steps")) {
             const std::string command = step.at("command").is_string() ? step.at("command").get<std::string>() : "";
-            const char* const yes = command.starts_with("seglens check") ? "" : " --yes";
+            if (command.starts_with("seglens preview LOG_DIR")) { // the partition has no log directory here
+                continue;
+            }
+            const bool onlyReads = command.starts_with("seglens check") || command.starts_with("seglens preview");
+            const char* const yes = onlyReads ? "" : " --yes";
             const CliRun done = command.starts_with(own) ? run(command.substr(own.size()).append(yes))
                                                          : CliRun{std::system(command.c_str()), {}, {}};
             if (done.exitCode != 0) {

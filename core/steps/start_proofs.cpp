@@ -1,0 +1,115 @@
+#include "core/steps/start_proofs.h"
+
+#include <algorithm>
+
+#include "core/health/catalogue/adoption_rows.h"
+#include "core/health/permission/judge_start.h"
+#include "core/steps/host_frame.h"
+
+namespace core {
+
+namespace {
+
+/// A repair that was rehearsed has the findings after it. Any other is taken to end its problems, and proveStarts()
+/// asks for a preview unless its step was simulated, as the move of a file is.
+StartPermission permissionAfterRepairs(const Assessment& assessment, const ChosenRepairs& repairs)
+{
+    if (repairs.permission) {
+        return *repairs.permission;
+    }
+
+    std::set<std::size_t> ended;
+    for (const RepairCandidate& candidate : repairs.candidates) {
+        if (candidate.resolved) {
+            ended.insert(candidate.occurrence->cause);
+            ended.insert(candidate.occurrence->related.begin(), candidate.occurrence->related.end());
+        }
+    }
+    std::vector<Finding> remaining;
+    for (std::size_t i = 0; i < assessment.findings.size(); ++i) {
+        if (!ended.contains(i) && !assessment.findings[i].harmless) {
+            remaining.push_back(assessment.findings[i]);
+        }
+    }
+    return judgeStart(*assessment.startFacts, remaining, LoggedFailures::Ignore);
+}
+
+/// The broker that lacks the fewest records, and among equals the one that ran longest.
+void markBestToStart(std::span<StepBroker> brokers, const Case& subject, const StartFacts& facts)
+{
+    std::optional<std::size_t> best;
+    std::pair<std::ptrdiff_t, std::optional<TimestampMs>> bestRank;
+    for (const BrokerAtStart& each : facts.brokers) {
+        const std::optional<std::size_t> index = each.identity.broker;
+        if (!index || each.isRunning || each.identity.isController ||
+            brokers[*index].proof.afterSteps.state() == StartState::Unsafe) {
+            continue;
+        }
+        const std::pair rank(-std::ranges::count_if(each.replicas, &ReplicaAtStart::lacksAcknowledged),
+                             subject.brokers()[*index].time);
+        if (!best || rank > bestRank) {
+            best = index;
+            bestRank = rank;
+        }
+    }
+    if (best) {
+        brokers[*best].proof.isBestToStart = true;
+    }
+}
+
+/// A host alone cannot see that a leader will supply what the startup truncates, and would refuse a start that the
+/// whole case shows to be safe.
+bool reliesOnLeader(const CaseFacts& ofCase, std::size_t broker)
+{
+    const auto isRefetchedByIt = [&](const Finding& finding) {
+        return finding.has(Trait::Refetched) && ofCase.subject().logDirs()[finding.logDir].broker == broker;
+    };
+    return std::ranges::any_of(ofCase.assessment().findings, isRefetchedByIt);
+}
+
+} // namespace
+
+void addStartProofs(std::span<StepBroker> brokers, const CaseFacts& ofCase, const ChosenRepairs& repairs,
+                    const Command& preview)
+{
+    const Case& subject = ofCase.subject();
+    const Assessment& assessment = ofCase.assessment();
+    const bool isForOrigin = ofCase.commands().isForOrigin();
+
+    // A cluster that is started to take over old files has no records yet, and no broker starts on the old ones.
+    const bool startsNewCluster =
+        std::ranges::count(assessment.findings, &kPrepareForAdoption, &Finding::stepsFrom) > 0;
+
+    for (std::size_t i = 0; i < brokers.size(); ++i) {
+        StartProof& proof = brokers[i].proof;
+        const bool isSecondCopy = isForOrigin && ofCase.commands().origins()[i].sameHostAs;
+        proof.isWanted =
+            subject.brokers()[i].inView && !subject.brokers()[i].successor && !isSecondCopy && !startsNewCluster;
+        proof.preview = isForOrigin ? previewStep(hostOfCase(ofCase.commands(), i)) : withCommand({}, preview);
+        proof.previewsAfterRepair = isForOrigin && !reliesOnLeader(ofCase, i);
+
+        // The steps for a lone partition end with the preview, which says what else it needs.
+        proof.previewSeesPeers = !isForOrigin;
+    }
+    if (assessment.startFacts == nullptr) {
+        return;
+    }
+
+    const StartPermission after = permissionAfterRepairs(assessment, repairs);
+    const bool isClusterDown = std::ranges::none_of(brokers, &StepBroker::running);
+    for (const BrokerAtStart& facts : assessment.startFacts->brokers) {
+        if (!facts.identity.broker) {
+            continue;
+        }
+        StepBroker& broker = brokers[*facts.identity.broker];
+        if (const BrokerPermission* const permission = after.of(*facts.identity.broker)) {
+            broker.proof.afterSteps = *permission;
+        }
+        broker.proof.hasNoPeers =
+            facts.knowsAllReplicas && std::ranges::all_of(facts.replicas, &ReplicaAtStart::isOnlyReplica);
+        broker.proof.previewSeesPeers = !isForOrigin && (broker.proof.hasNoPeers || (broker.hasPeers && isClusterDown));
+    }
+    markBestToStart(brokers, subject, *assessment.startFacts);
+}
+
+} // namespace core

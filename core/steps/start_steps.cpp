@@ -1,0 +1,325 @@
+#include "core/steps/start_steps.h"
+
+#include <algorithm>
+
+#include "core/health/repair_command.h"
+
+namespace core {
+
+namespace {
+
+using BrokerIndexes = std::vector<std::size_t>;
+
+Text followedBy(const Text& first, const Text& second)
+{
+    if (first.empty() || second.empty()) {
+        return first.empty() ? second : first;
+    }
+    return sentence(CORE_TEXT("core", "%1 %2"), {arg::text(first), arg::text(second)});
+}
+
+/// Whether the files can differ after this step from those on which the permission was judged.
+bool isUnsimulatedChange(const Step& step)
+{
+    const bool changesFiles = step.kind == StepSpec::Repair || step.kind == StepSpec::Fetch || step.changesLogDir;
+    return step.kind == StepSpec::Hold || (changesFiles && !step.rehearsed);
+}
+
+/// Advice may end a hold in a way that no simulation knows, as by putting a directory back.
+bool mayLiftHold(const Step& step)
+{
+    const bool onlyBacksUp = commandOfStep(step).verb == "tar";
+    const bool servesRepair = step.takesCopy || step.repair != nullptr;
+    return isUnsimulatedChange(step) || (step.kind == StepSpec::Own && !onlyBacksUp && !servesRepair);
+}
+
+/// After an adoption, only the new cluster starts. Its paths are those of `seglens place` before the old files.
+Command previewAfterAdoption(Command place)
+{
+    place.verb = "preview";
+    place.words.erase(std::ranges::find(place.words, "--adopt", &CommandWord::text), place.words.end());
+    while (!place.words.empty() && place.words.back().kind == CommandWord::Kind::Literal) {
+        place.words.pop_back();
+    }
+    return place;
+}
+
+/// The brokers of one start, by what they still need.
+struct StartNeeds {
+    BrokerIndexes held = {};        // unsafe, and no step can have changed that
+    BrokerIndexes previewed = {};   // case 2
+    BrokerIndexes conditional = {}; // case 3
+    BrokerIndexes free = {};        // neither held nor conditional
+};
+
+class StartProver {
+public:
+    explicit StartProver(std::span<const StepBroker> brokers)
+        : brokers_(brokers)
+    {
+    }
+
+    void add(Step step)
+    {
+        if (step.kind == StepSpec::Stop) {
+            lastStopped_ = step.brokers;
+            hasProvenStart_ = false;
+        }
+
+        // Further advice to start is about brokers that the first start has covered.
+        if (!step.startsBroker || step.role == StepRole::OwnDecision || std::exchange(hasProvenStart_, true)) {
+            steps_.push_back(std::move(step));
+            return;
+        }
+
+        const StartNeeds needs = needsOf(startedBrokers());
+        if (needs.held.empty() && needs.previewed.empty() && needs.conditional.empty()) {
+            steps_.push_back(std::move(step));
+        } else if (!needs.held.empty()) {
+            addHeldStart(std::move(step), needs);
+        } else if (step.kind == StepSpec::Check) {
+            addCheckAndStart(std::move(step), needs);
+        } else {
+            addPreviewsAndStart(std::move(step), needs);
+        }
+    }
+
+    std::vector<Step> take() && { return std::move(steps_); }
+
+private:
+    bool isClusterDown() const { return std::ranges::none_of(brokers_, &StepBroker::running); }
+
+    /// Empty for the restart of a broker that runs and whose files no step has touched.
+    BrokerIndexes startedBrokers() const
+    {
+        if (!isClusterDown() && !lastStopped_.empty()) {
+            return lastStopped_;
+        }
+        BrokerIndexes stopped;
+        for (std::size_t i = 0; i < brokers_.size(); ++i) {
+            if (!brokers_[i].running && brokers_[i].proof.isWanted) {
+                stopped.push_back(i);
+            }
+        }
+        return stopped;
+    }
+
+    StartNeeds needsOf(const BrokerIndexes& started) const
+    {
+        const bool isSimulated = std::ranges::none_of(steps_, isUnsimulatedChange);
+        const bool isFinal = std::ranges::none_of(steps_, mayLiftHold);
+
+        StartNeeds needs;
+        for (const std::size_t i : started) {
+            const StartProof& proof = brokers_[i].proof;
+            const BrokerPermission& permission = proof.afterSteps;
+            if (permission.state() == StartState::Unsafe && isFinal) {
+                needs.held.push_back(i);
+                continue;
+            }
+
+            // A host plans its repair again, so the simulation here does not show the result.
+            const auto repairsIt = [i](const Step& step) { return step.hostOfBroker == i && step.repair != nullptr; };
+            const bool isRepairedOnHost = proof.previewsAfterRepair && std::ranges::any_of(steps_, repairsIt);
+            const bool isCurrent = isSimulated && permission.state() != StartState::Unsafe;
+            const bool isPreviewed = !isCurrent || permission.ownStartup.state != StartState::Safe || isRepairedOnHost;
+            const bool arePeersShown = (isCurrent && permission.peers.state == StartState::Safe) || proof.hasNoPeers ||
+                                       (isPreviewed && proof.previewSeesPeers);
+            if (isPreviewed) {
+                needs.previewed.push_back(i);
+            }
+            (arePeersShown ? needs.free : needs.conditional).push_back(i);
+        }
+
+        // Brokers without names cannot be told apart in words.
+        const auto hasName = [this](std::size_t i) {
+            return !brokers_[i].host.empty() || (brokers_[i].node && brokers_[i].hasPeers);
+        };
+        if (!needs.conditional.empty() && !std::ranges::all_of(started, hasName)) {
+            needs.free.clear();
+        }
+        return needs;
+    }
+
+    TextArg namesOf(const BrokerIndexes& some) const { return arg::text(namesOfBrokers(some, brokers_)); }
+
+    /// Empty if no broker needs it.
+    Text conditionOnPeers(const StartNeeds& needs) const
+    {
+        if (needs.conditional.empty()) {
+            return {};
+        }
+        if (!brokers_[needs.conditional.front()].hasPeers) {
+            return sentence(CORE_TEXT("core", "Start the broker if it is the only one, or if kafka-topics --describe "
+                                              "now shows another broker leading each of its replicated partitions. "
+                                              "Otherwise, merge each host's seglens check --depth glance --jsonl."));
+        }
+        const Text condition = sentence(
+            CORE_TEXT("core",
+                      "Start %1 only if kafka-topics --describe now shows another broker leading each replicated "
+                      "partition. Otherwise, merge each host's seglens check --depth glance --jsonl."),
+            {namesOf(needs.conditional)});
+        return isClusterDown() && needs.free.empty() ? followedBy(condition, startWithoutProof(brokers_)) : condition;
+    }
+
+    Text commonStartText(const StartNeeds& needs) const
+    {
+        return followedBy(needs.free.empty() ? Text() : plainStart(needs.free, brokers_).text, conditionOnPeers(needs));
+    }
+
+    /// Hosts that are set up alike share one step.
+    void addPreviews(const Step& start, const BrokerIndexes& previewed)
+    {
+        const auto first = std::ssize(steps_);
+        for (const std::size_t i : previewed) {
+            const StartProof& proof = brokers_[i].proof;
+            const auto same =
+                std::ranges::find(steps_.begin() + first, steps_.end(), proof.preview.command, &Step::command);
+            if (same != steps_.end()) {
+                same->host += proof.preview.host.empty() ? "" : ", " + proof.preview.host;
+                same->brokers.push_back(i);
+                continue;
+            }
+
+            Step& preview = steps_.emplace_back(proof.preview);
+            preview.text = sentence(
+                proof.previewSeesPeers || proof.hasNoPeers
+                    ? CORE_TEXT("core", "Preview the startup, and start no broker unless the preview allows it.")
+                    : CORE_TEXT("core", "Preview the startup, and go on only if the preview allows the start or calls "
+                                        "the startup itself safe."));
+            preview.kind = StepSpec::Check;
+            preview.role = StepRole::Preview;
+            preview.brokers = {i};
+            preview.incidents = start.incidents;
+            if (preview.hostOfBroker) {
+                preview.text =
+                    followedBy(preview.text,
+                               sentence(CORE_TEXT(
+                                   "core", "If it refuses or may not be run, leave out the start, and tell us so.")));
+            }
+        }
+
+        const auto adopts = [](const Step& each) {
+            return commandOfStep(each).isSeglens("place") && commandOfStep(each).has("--adopt");
+        };
+        if (const auto place = std::ranges::find_if(steps_, adopts); place != steps_.end() && !previewed.empty()) {
+            setCommand(steps_.back(), previewAfterAdoption(commandOfStep(*place)));
+        }
+    }
+
+    void addCheckWithoutStart(Step check)
+    {
+        check.text = sentence(CORE_TEXT("core", "Check again."));
+        check.startsBroker = false;
+        steps_.push_back(std::move(check));
+    }
+
+    /// `step` is "Check again, then start the broker."
+    void addCheckAndStart(Step step, const StartNeeds& needs)
+    {
+        if (needs.previewed.empty()) {
+            step.text = followedBy(sentence(CORE_TEXT("core", "Check again.")), commonStartText(needs));
+            steps_.push_back(std::move(step));
+            return;
+        }
+
+        addCheckWithoutStart(step);
+        addPreviews(step, needs.previewed);
+
+        // One preview of the files at hand has the last word, so the start needs no step of its own.
+        Step& preview = steps_.back();
+        if (preview.hostOfBroker || !preview.host.empty()) {
+            steps_.push_back({.text = commonStartText(needs),
+                              .kind = StepSpec::Start,
+                              .startsBroker = true,
+                              .incidents = step.incidents});
+        } else if (!needs.conditional.empty()) {
+            preview.text =
+                followedBy(sentence(CORE_TEXT("core", "Preview the startup, and go on only if that is safe.")),
+                           commonStartText(needs));
+            preview.startsBroker = true;
+        }
+    }
+
+    void addPreviewsAndStart(Step start, const StartNeeds& needs)
+    {
+        // A server log alone names no files to preview.
+        const auto hasNoFiles = [this](std::size_t i) { return brokers_[i].proof.preview.command.empty(); };
+        if (std::ranges::any_of(needs.previewed, hasNoFiles)) {
+            start.text = sentence(CORE_TEXT("core", "If seglens preview allows a start: %1"), {arg::text(start.text)});
+            steps_.push_back(std::move(start));
+            return;
+        }
+
+        addPreviews(start, needs.previewed);
+        if (start.role == StepRole::PlainStart) {
+            start.text = commonStartText(needs);
+        } else if (!needs.conditional.empty()) {
+            start.text = sentence(
+                CORE_TEXT(
+                    "core",
+                    "If there is no other broker, or kafka-topics --describe now shows others leading each replicated "
+                    "partition: %1 Otherwise, merge each host's seglens check --depth glance --jsonl."),
+                {arg::text(start.text)});
+        }
+        steps_.push_back(std::move(start));
+    }
+
+    void addHeldStart(Step step, const StartNeeds& needs)
+    {
+        const std::vector<std::size_t> incidents = step.incidents;
+        if (step.kind == StepSpec::Check) {
+            addCheckWithoutStart(std::move(step));
+        }
+        const Text text = sentence(
+            CORE_TEXT("core", "These steps do not make it safe to start %1. %2 If nothing more can be saved, the start "
+                              "is your decision. Copy the affected partitions out of the log directories first."),
+            {namesOf(needs.held), arg::text(brokers_[needs.held.front()].proof.afterSteps.reason())});
+        steps_.push_back({.text = text,
+                          .kind = StepSpec::Hold,
+                          .rehearsed = true,
+                          .incidents = incidents,
+                          .role = StepRole::OwnDecision});
+    }
+
+    std::span<const StepBroker> brokers_;
+    std::vector<Step> steps_;
+    BrokerIndexes lastStopped_;
+    bool hasProvenStart_ = false; // since the last stop
+};
+
+} // namespace
+
+void proveStarts(std::vector<Step>& procedure, std::span<const StepBroker> brokers)
+{
+    StartProver prover(brokers);
+    for (Step& step : procedure) {
+        prover.add(std::move(step));
+    }
+    procedure = std::move(prover).take();
+}
+
+Step plainStart(const std::vector<std::size_t>& started, std::span<const StepBroker> brokers)
+{
+    const bool isWholeCluster = started.size() > 1 && started.size() == brokers.size();
+    const Text names = isWholeCluster ? sentence(CORE_TEXT("core", "the brokers")) : namesOfBrokers(started, brokers);
+    return {.text = sentence(CORE_TEXT("core", "Start %1."), {arg::text(names)}),
+            .kind = StepSpec::Start,
+            .startsBroker = true,
+            .brokers = started,
+            .role = StepRole::PlainStart};
+}
+
+Text startWithoutProof(std::span<const StepBroker> brokers)
+{
+    Text risk = sentence(CORE_TEXT("core", "If that cannot be done, a start is your decision. It can truncate logs, so "
+                                           "copy the log directories aside first."));
+    const auto best = std::ranges::find_if(brokers, [](const StepBroker& each) { return each.proof.isBestToStart; });
+    if (best == brokers.end() || !best->hasPeers) {
+        return risk;
+    }
+    const Text name = namesOfBrokers({static_cast<std::size_t>(best - brokers.begin())}, brokers);
+    return followedBy(risk, sentence(CORE_TEXT("core", "The best one to begin with is %1."), {arg::text(name)}));
+}
+
+} // namespace core

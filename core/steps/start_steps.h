@@ -1,0 +1,21 @@
+#pragma once
+// Gives every start in a finished procedure its proof. A step starts a broker in three cases only:
+//   1. The permission is safe in the simulation of the steps before it.
+//   2. It follows `seglens preview`, and the condition about the peers is shown.
+//   3. Only the peers are unknown, and the step has the condition that other brokers lead.
+// A start that stays unsafe after all steps is not advised. Its step says what it costs, and leaves it to the user.
+
+#include "core/steps/step_order.h"
+
+namespace core {
+
+/// Goes by StepBroker::proof. `procedure` comes from orderSteps().
+void proveStarts(std::vector<Step>& procedure, std::span<const StepBroker> brokers);
+
+/// Returns "Start broker 2.", still without its proof.
+Step plainStart(const std::vector<std::size_t>& started, std::span<const StepBroker> brokers);
+
+/// Says what is left if no proof can be had, as when a peer cannot return.
+Text startWithoutProof(std::span<const StepBroker> brokers);
+
+} // namespace core
