@@ -10,6 +10,7 @@ set(SEGLENS_SLOW_TESTS
   cli.copy_order cli.evidence cli.explain cli.faults cli.harmless_steps cli.history cli.holds cli.live_copies
   cli.log_answers cli.look cli.nothing_vanishes cli.one_answer cli.one_repair cli.origin_steps cli.plan_text
   cli.random_repairs cli.rehearsed_steps cli.repair_order cli.replicas cli.report_account cli.visible_losses
+  cli.host_commands
   root.cli.owners
   ui.account_view ui.case ui.explore ui.first_screen ui.hex_files ui.marks ui.one_loss ui.plan_view_repair
   ui.random_use ui.record_page ui.repair_actions ui.shell_screenshot ui.window_layout ui.zoom)
@@ -77,7 +78,7 @@ function(seglens_add_test name)
   set(home ${PROJECT_BINARY_DIR}/tests/homes/${name})
   file(MAKE_DIRECTORY ${home}/run)
   file(CHMOD ${home}/run PERMISSIONS OWNER_READ OWNER_WRITE OWNER_EXECUTE)
-  set(environment HOME=${home} XDG_RUNTIME_DIR=${home}/run LC_ALL=C.UTF-8 TZ=UTC
+  set(environment HOME=${home} XDG_RUNTIME_DIR=${home}/run LC_ALL=C.UTF-8 TZ=UTC SEGLENS_CONTAINER=no
     QT_QPA_PLATFORM=offscreen FONTCONFIG_FILE=${PROJECT_SOURCE_DIR}/tests/ui/fonts.conf QTEST_FUNCTION_TIMEOUT=1800000
     UBSAN_OPTIONS=print_stacktrace=1 TSAN_OPTIONS=ignore_noninstrumented_modules=1)
   set(removed XDG_CONFIG_HOME XDG_CACHE_HOME XDG_DATA_HOME XDG_STATE_HOME NO_COLOR KAFKA_DIST)

@@ -4,6 +4,8 @@
 //   started: 2026-03-05T22:10:04Z
 //   broker: running
 //   user: kafka
+//   container: no
+//   kafka-topics: /opt/kafka/bin/kafka-topics.sh
 //   settings: /etc/kafka/server.properties
 //   logs: /var/log/kafka
 //   log dir: /var/lib/kafka
@@ -88,6 +90,8 @@ void takeOriginPath(CollectorManifest& manifest, std::string_view name, std::str
 {
     if (name == "settings") {
         manifest.settingsPath = path;
+    } else if (name == "kafka-topics") {
+        manifest.kafkaTopicsTool = path;
     } else if (name == "logs") {
         manifest.logsPath = path;
     } else if (name == "log dir") {
@@ -115,6 +119,8 @@ void takeManifestLine(CollectorManifest& manifest, std::string_view name, std::s
         addDisk(manifest, value);
     } else if (name == "warning") {
         manifest.warnings.emplace_back(value);
+    } else if (name == "container") {
+        manifest.inContainer = value == "yes";
     } else if (name == "user") {
         manifest.user = value;
     } else if (value.starts_with('/')) { // these go into commands, where anything else could pass for an option

@@ -43,6 +43,9 @@ struct CollectorManifest {
     std::vector<std::string> logDirs = {};  // the log dirs there
     std::vector<std::string> journals = {}; // the paths there of the packed journals of repairs
 
+    std::optional<bool> inContainer = {}; // whether the collector ran in one; nothing: it was too old to tell
+    std::string kafkaTopicsTool = {};     // the path of kafka-topics or kafka-topics.sh there, if it was found
+
     /// For each log dir whose path leads through a link, its path without links. Journals name it by that.
     std::map<std::string, std::string> resolvedLogDirs = {};
 

@@ -7,6 +7,7 @@
 #include "core/base/kafka_names.h"
 #include "core/base/pieces.h"
 #include "core/case/case_evidence.h"
+#include "core/case/local_origin.h"
 #include "core/case/unsent_files.h"
 #include "core/case/unused_log_dirs.h"
 
@@ -58,11 +59,17 @@ void takeAdvertisedAddress(Origin& origin, std::string_view listeners)
     }
 }
 
+struct ListedOwner {
+    std::string user = {};
+    std::string group = {};
+};
+
 /// Older collectors do not name the user, but their file list has numeric owners. A mounted volume often belongs to
 /// root, so a file that the broker keeps rewriting tells more than the log dir itself.
-std::string ownerInFileList(const CollectedLogDir& collected)
+ListedOwner ownerInFileList(const CollectedLogDir& collected)
 {
     constexpr std::size_t kOwnerColumn = 4;
+    constexpr std::size_t kGroupColumn = 5;
     const std::string_view list = textOf(collected.fileList.bytes());
     for (const std::string& path : {joinPath(collected.pathOnHost, kHighWatermarkFile), collected.pathOnHost}) {
         const std::size_t end = list.find(' ' + path + '\n');
@@ -71,8 +78,9 @@ std::string ownerInFileList(const CollectedLogDir& collected)
         }
         const std::size_t start = list.rfind('\n', end) + 1; // 0 in the first line
         const std::vector<std::string_view> columns = piecesOf(list.substr(start, end - start), " ");
-        if (columns.size() > kOwnerColumn) {
-            return std::string(columns[kOwnerColumn]);
+        if (columns.size() > kGroupColumn) {
+            return {.user = ifFitForCommands(std::string(columns[kOwnerColumn])),
+                    .group = ifFitForCommands(std::string(columns[kGroupColumn]))};
         }
     }
     return {};
@@ -93,13 +101,33 @@ std::string folderOfPackedLogs(const Case& subject, const CollectorManifest& man
     return {};
 }
 
-void takeManifest(Origin& origin, const Case& subject, const Broker& broker)
+/// Older collectors do not say whether they ran in a container. Docker and Podman name its host after its ID.
+bool isNamedLikeContainer(std::string_view host)
 {
-    const CollectorManifest& manifest = *broker.manifest;
+    constexpr std::size_t kDigitsOfShortId = 12;
+    return host.size() == kDigitsOfShortId && host.find_first_not_of("0123456789abcdef") == std::string_view::npos;
+}
+
+/// `collected` is one of the host's log dirs, or null if they are empty.
+void takeManifest(Origin& origin, const Case& subject, const CollectorManifest& manifest,
+                  const CollectedLogDir* collected)
+{
     if (!manifest.host.empty()) {
         origin.host = manifest.host;
     }
-    origin.user = ifFitForCommands(manifest.user);
+    origin.inContainer = manifest.inContainer.value_or(isNamedLikeContainer(manifest.host));
+    origin.kafkaTopicsTool = usableHostPath(manifest.kafkaTopicsTool);
+
+    const ListedOwner owner = collected != nullptr ? ownerInFileList(*collected) : ListedOwner();
+    origin.user = manifest.user.empty() ? owner.user : ifFitForCommands(manifest.user);
+    origin.group = owner.group;
+
+    // Root also owns the files after a restore, or after one startup as root. Only a running broker shows its user.
+    const bool isRoot = origin.user == "root" || origin.user == "0";
+    if (isRoot && manifest.broker != CollectorManifest::BrokerState::Running) {
+        origin.user.clear();
+    }
+
     origin.settingsPath = usableHostPath(manifest.settingsPath);
 
     const bool recordsOrigin = !manifest.logDirs.empty();
@@ -114,9 +142,6 @@ void takeManifest(Origin& origin, const Case& subject, const Broker& broker)
     }
 
     origin.logsPath = usableHostPath(folderOfPackedLogs(subject, manifest));
-    if (const CollectedLogDir* const collected = collectedLogDirOf(subject, broker.logDirs.front())) {
-        origin.user = ifFitForCommands(ownerInFileList(*collected));
-    }
 }
 
 /// Counts the names at the end of both paths that are equal.
@@ -148,6 +173,69 @@ std::string configuredPathOfCopy(const Origin& origin, const Broker& broker, con
     return best;
 }
 
+Origin originFromSettings(std::optional<std::int32_t> nodeId,
+                          const std::function<std::string(const std::string&)>& settingOf)
+{
+    Origin origin{.nodeId = nodeId};
+    takeAdvertisedAddress(origin, settingOf("advertised.listeners"));
+
+    std::string listed = settingOf("log.dirs");
+    if (listed.empty()) {
+        listed = settingOf("log.dir");
+    }
+    listed += ',' + settingOf("metadata.log.dir");
+    for (const std::string_view path : piecesOf(listed, ",")) {
+        addLogDirOnHost(origin, withoutBlanks(path));
+    }
+    return origin;
+}
+
+/// Brokers of different clusters can have the same node ID. The settings that came with the files then decide.
+Origin originOfHost(const Case& subject, const Host& host)
+{
+    const std::vector<SettingsFile>& files = subject.evidence().settings;
+    const auto own = std::ranges::find(files, host.settingsWithId, &SettingsFile::text);
+    const bool isIdShared = std::ranges::count(files, std::optional(host.nodeId), &SettingsFile::nodeId) > 1;
+    if (!isIdShared || host.settingsWithId.empty() || own == files.end()) {
+        return originOfNode(subject, host.nodeId);
+    }
+    return originFromSettings(host.nodeId, [&own](const std::string& name) {
+        return own->properties.contains(name) ? own->properties.at(name) : std::string();
+    });
+}
+
+/// A disk that was cloned to another host has the same IDs too, but another host name.
+bool areCopiesOfOneBroker(const Broker& one, const Origin& ofOne, const Broker& other, const Origin& ofOther)
+{
+    const bool isSameNode = one.nodeId && one.nodeId == other.nodeId && one.clusterId == other.clusterId;
+    const bool mayBeSameHost = ofOne.host.empty() || ofOther.host.empty() || ofOne.host == ofOther.host;
+    const bool mayHaveSamePaths = ofOne.logDirs.empty() || ofOther.logDirs.empty() || ofOne.logDirs == ofOther.logDirs;
+    return isSameNode && mayBeSameHost && mayHaveSamePaths && !one.successor && !other.successor;
+}
+
+/// Gives all copies of a broker one origin, that with a manifest if there is one.
+void uniteCopiesOfOneBroker(std::vector<Origin>& origins, const std::vector<Broker>& brokers)
+{
+    for (std::size_t later = 1; later < origins.size(); ++later) {
+        for (std::size_t first = 0; first < later && !origins[later].sameHostAs; ++first) {
+            if (!areCopiesOfOneBroker(brokers[first], origins[first], brokers[later], origins[later])) {
+                continue;
+            }
+            if (brokers[later].manifest != nullptr || !origins[first].isKnown()) {
+                std::swap(origins[first], origins[later]);
+            }
+            origins[first].pathOfLogDir.merge(origins[later].pathOfLogDir);
+            if (origins[first].logDirs.size() == 1) {
+                for (const std::size_t copy : {first, later}) {
+                    origins[first].pathOfLogDir.emplace(brokers[copy].logDirs.front(), origins[first].logDirs.front());
+                }
+            }
+            origins[later] = origins[first];
+            origins[later].sameHostAs = first;
+        }
+    }
+}
+
 } // namespace
 
 std::string settingOfNode(const Case& subject, std::optional<std::int32_t> nodeId, const std::string& name)
@@ -171,16 +259,12 @@ std::string settingOfNode(const Case& subject, std::optional<std::int32_t> nodeI
 
 Origin originOfNode(const Case& subject, std::optional<std::int32_t> nodeId)
 {
-    Origin origin{.nodeId = nodeId};
-    takeAdvertisedAddress(origin, settingOfNode(subject, nodeId, "advertised.listeners"));
-
-    std::string listed = settingOfNode(subject, nodeId, "log.dirs");
-    if (listed.empty()) {
-        listed = settingOfNode(subject, nodeId, "log.dir");
-    }
-    listed += ',' + settingOfNode(subject, nodeId, "metadata.log.dir");
-    for (const std::string_view path : piecesOf(listed, ",")) {
-        addLogDirOnHost(origin, withoutBlanks(path));
+    Origin origin =
+        originFromSettings(nodeId, [&](const std::string& name) { return settingOfNode(subject, nodeId, name); });
+    for (const Host& host : subject.evidence().hosts) {
+        if (host.nodeId == nodeId && host.manifest != nullptr) {
+            takeManifest(origin, subject, *host.manifest, /*collected=*/nullptr);
+        }
     }
     return origin;
 }
@@ -194,15 +278,18 @@ Origin originOf(const Case& subject, const Broker& broker)
     // The settings beside the files tell whose host it is, even if meta.properties is lost or that of another node.
     std::optional<std::int32_t> nodeId = broker.nodeId ? broker.nodeId : configuredNodeId(broker.settings);
     const Directory& firstLogDir = *subject.logDirs()[broker.logDirs.front()].directory;
-    if (const Host* const host = hostOfLogDir(subject.evidence().hosts, firstLogDir)) {
+    const Host* const host = hostOfLogDir(subject.evidence().hosts, firstLogDir);
+    if (host != nullptr) {
         nodeId = host->nodeId;
     }
 
-    Origin origin = originOfNode(subject, nodeId);
+    Origin origin = host != nullptr ? originOfHost(subject, *host) : originOfNode(subject, nodeId);
     if (broker.manifest != nullptr) {
-        takeManifest(origin, subject, broker);
+        takeManifest(origin, subject, *broker.manifest, collectedLogDirOf(subject, broker.logDirs.front()));
     } else if (broker.successor || isUnusedLogDir(subject, broker)) {
         return origin; // the settings name the directory that has replaced this one
+    } else if (const std::optional<std::string> onDisk = firstLogDir.diskPath()) {
+        addFactsOfThisHost(origin, subject, *onDisk);
     }
 
     for (const std::size_t index : broker.logDirs) {
@@ -227,6 +314,7 @@ std::vector<Origin> originsOf(const Case& subject)
     for (const Broker& broker : subject.brokers()) {
         origins.push_back(originOf(subject, broker));
     }
+    uniteCopiesOfOneBroker(origins, subject.brokers());
     return origins;
 }
 

@@ -20,6 +20,12 @@ struct Origin {
     std::vector<std::string> logDirs = {};                // all of the broker, even those that were not sent
     std::map<std::size_t, std::string> pathOfLogDir = {}; // by index in Case::logDirs()
 
+    std::string group = {}; // the numeric ID of the files' group
+    bool inContainer = false;
+    std::string kafkaTopicsTool = {}; // as in the manifest
+    /// Set by originsOf() if the case has this broker's files twice: the index of the copy that stands for both.
+    std::optional<std::size_t> sameHostAs = {};
+
     bool isKnown() const { return !pathOfLogDir.empty(); }
 };
 

@@ -10,6 +10,8 @@ namespace core {
 
 namespace {
 
+constexpr const char* kWorkFolderInContainer = "/seglens";
+
 struct Placeholder {
     std::string_view name;
     const char* meaning;
@@ -54,10 +56,15 @@ std::string userOnHost(const Origin& origin)
 
 Command atOrigin(const Origin& origin, Command command)
 {
-    command.place = {.kind = CommandPlace::Kind::Host,
+    command.place = {.kind = origin.inContainer ? CommandPlace::Kind::Container : CommandPlace::Kind::Host,
                      .user = userOnHost(origin),
+                     .group = origin.group,
                      .program = joinPath(workFolderOnHost(origin), "seglens"),
                      .backupFolder = backupFolderOnHost(origin)};
+    if (!origin.kafkaTopicsTool.empty()) {
+        command.place.kafkaToolsFolder = parentPath(origin.kafkaTopicsTool);
+        command.place.kafkaToolsSuffix = origin.kafkaTopicsTool.ends_with(".sh") ? ".sh" : "";
+    }
     return command;
 }
 
@@ -73,6 +80,10 @@ std::string settingsOnHost(const Origin& origin)
 
 std::string workFolderOnHost(const Origin& origin)
 {
+    if (origin.inContainer) {
+        return kWorkFolderInContainer;
+    }
+
     // Beside a log dir there is usually room for a backup, and nothing that cleans up old files.
     for (const std::string& logDir : origin.logDirs) {
         const std::string parent = parentPath(withoutDots(logDir));
@@ -85,6 +96,20 @@ std::string workFolderOnHost(const Origin& origin)
         }
     }
     return "/var/tmp/seglens";
+}
+
+Text bringProgramText(const Origin& origin)
+{
+    const TextArgs folderAndUser{arg::path(workFolderOnHost(origin)), arg::path(userOnHost(origin))};
+    if (origin.inContainer) {
+        return sentence(CORE_TEXT("core", "Copy the static program seglens into a lasting folder that user %2 owns, "
+                                          "and make it executable. That folder becomes %1 in the commands."),
+                        folderAndUser);
+    }
+    return sentence(CORE_TEXT("core",
+                              "Copy the static program seglens into a new folder, %1, that user %2 owns, and make it "
+                              "executable. If that place is noexec, use another outside the log directories."),
+                    folderAndUser);
 }
 
 Command collectorCommand(const Origin& origin, const CollectorManifest* manifest, const CollectorCall& call)
@@ -100,22 +125,53 @@ Command collectorCommand(const Origin& origin, const CollectorManifest* manifest
     }
     if (!call.archive.empty()) {
         command.add("-o -").outputFile = call.archive;
+    } else if (origin.inContainer) { // its /tmp goes with it
+        command.add("-o -").outputFile = "broker-" + std::to_string(origin.nodeId.value_or(0)) + ".tgz";
     }
 
     command.add("%1 %2", {word::path(settingsOnHost(origin)), word::path(call.serverLogs ? logsOnHost(origin) : "-")});
     if (!call.names.empty()) {
         command.add("%1", {word::values(call.names)});
     }
-    return origin.isKnown() || !call.archive.empty() ? atOrigin(origin, command) : command;
+    return origin.isKnown() || !origin.settingsPath.empty() || !call.archive.empty() ? atOrigin(origin, command)
+                                                                                     : command;
+}
+
+std::vector<Text> PlaceholderLegend::notesOnPlace(const Command& command)
+{
+    const CommandPlace& place = command.place;
+    std::vector<Text> notes;
+    if (place.kind == CommandPlace::Kind::Container && explained_.insert("container").second) {
+        notes.push_back(sentence(
+            CORE_TEXT("core", "Run all commands in a helper container with the image, volumes and user of the broker's "
+                              "container, and with its settings and server logs at the same paths. Mount a lasting "
+                              "folder at %1 and work in it, so that backups and results outlive the helper."),
+            {arg::path(kWorkFolderInContainer)}));
+    }
+    if (place.kind == CommandPlace::Kind::Container && command.user == Command::User::Root) {
+        notes.push_back(sentence(CORE_TEXT("core", "For this command only, run the helper container as root.")));
+    }
+
+    const bool usesKafkaTool = std::ranges::count(command.words, CommandWord::Kind::KafkaTool, &CommandWord::kind) > 0;
+    if (usesKafkaTool && place.kafkaToolsFolder.empty() && explained_.insert("tools").second) {
+        notes.push_back(
+            sentence(CORE_TEXT("core", "Kafka's bin folder must be on the PATH. Confluent's tools have no .sh.")));
+    }
+    return notes;
 }
 
 Text PlaceholderLegend::explained(const Text& text, const Command& command)
 {
-    Text whole = text;
+    std::vector<Text> notes = notesOnPlace(command);
     for (const Placeholder& placeholder : kPlaceholdersOfOrigin) {
         if (command.leavesOpen(placeholder.name) && explained_.insert(placeholder.name).second) {
-            whole = sentence(CORE_TEXT("core", "%1 %2"), {arg::text(whole), arg::text(sentence(placeholder.meaning))});
+            notes.push_back(sentence(placeholder.meaning));
         }
+    }
+
+    Text whole = text;
+    for (const Text& note : notes) {
+        whole = sentence(CORE_TEXT("core", "%1 %2"), {arg::text(whole), arg::text(note)});
     }
     return whole;
 }

@@ -23,6 +23,9 @@ std::string settingsOnHost(const Origin& origin);
 /// Returns the folder for the program and its backups, not quoted. It lies outside every log dir.
 std::string workFolderOnHost(const Origin& origin);
 
+/// Tells the user to put the program into that folder.
+Text bringProgramText(const Origin& origin);
+
 struct CollectorCall {
     std::vector<std::string> names = {}; // of partitions and segments, not quoted
     bool metadataLog = false;
@@ -34,13 +37,15 @@ struct CollectorCall {
 /// `manifest` is that of the broker's last archive, or null. Once an archive has had journals, all later ones get them.
 Command collectorCommand(const Origin& origin, const CollectorManifest* manifest, const CollectorCall& call);
 
-/// Explains each placeholder once, in the first step that has it.
+/// Explains each placeholder once, in the first step that has it, and likewise a container and Kafka's tools.
 class PlaceholderLegend {
 public:
     /// Returns the text of a step, followed by what the new placeholders in its command stand for.
     Text explained(const Text& text, const Command& command);
 
 private:
+    std::vector<Text> notesOnPlace(const Command& command);
+
     std::set<std::string_view> explained_;
 };
 

@@ -132,6 +132,12 @@ Command& Command::andThen(Command next)
     return *this;
 }
 
+Command& Command::andThenApart(Command next)
+{
+    next.beginsAction = true;
+    return andThen(std::move(next));
+}
+
 Command& Command::fillIn(std::string_view placeholder, const std::string& value)
 {
     for (CommandWord& each : words) {
@@ -174,6 +180,18 @@ std::vector<Command> Command::links() const
     std::vector<Command> all{*this};
     all.front().then.clear();
     all.insert(all.end(), then.begin(), then.end());
+    return all;
+}
+
+std::vector<Command> Command::actions() const
+{
+    std::vector<Command> all;
+    for (Command& link : links()) {
+        if (all.empty() || link.beginsAction) {
+            all.emplace_back();
+        }
+        all.back().andThen(std::move(link));
+    }
     return all;
 }
 

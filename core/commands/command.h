@@ -51,12 +51,16 @@ inline constexpr const char* kServerPropertiesPlaceholder = "SERVER_PROPERTIES";
 struct CommandPlace {
     enum class Kind : std::uint8_t {
         ThisMachine, // as whoever has run Seglens
-        Host         // by an administrator with sudo
+        Host,        // by an administrator with sudo
+        Container    // in a helper container, which runs as the broker's user already
     };
     Kind kind = Kind::ThisMachine;
-    std::string user = {}; // the broker's: a name, a numeric ID or a placeholder
+    std::string user = {};  // the broker's: a name, a numeric ID or a placeholder
+    std::string group = {}; // the numeric ID that goes with a numeric user
     std::string program = "seglens";
-    std::string backupFolder = {}; // empty: the program's default
+    std::string backupFolder = {};        // empty: the program's default
+    std::string kafkaToolsFolder = {};    // empty: unknown, so they must be on the PATH
+    std::string kafkaToolsSuffix = ".sh"; // Confluent's have none
 };
 
 struct Command {
@@ -77,6 +81,8 @@ struct Command {
     Command& addOptions(std::string options);
     /// Appends a command that runs only if all before it have succeeded. An empty command becomes `next`.
     Command& andThen(Command next);
+    /// The same for a command that does the like in another log directory, and deserves a step of its own.
+    Command& andThenApart(Command next);
     /// Gives a placeholder its value, unless that is empty.
     Command& fillIn(std::string_view placeholder, const std::string& value);
 
@@ -89,6 +95,8 @@ struct Command {
     bool leavesOpen(std::string_view placeholder) const;
     /// Returns each command of the chain by itself.
     std::vector<Command> links() const;
+    /// Divides the chain where andThenApart() has joined it.
+    std::vector<Command> actions() const;
 
     Tool tool = Tool::None;
     std::string verb = {}; // of Seglens, such as "repair", or else the program: "kafka-topics" or "mv"
@@ -96,6 +104,7 @@ struct Command {
     CommandWords words = {};        // for Seglens and the collector, those after the verb; otherwise all
     std::string outputFile = {};    // gets the standard output, and is opened by whoever types the command
     std::vector<Command> then = {}; // the rest of a chain, which runs as this command's user and in its place
+    bool beginsAction = false;
     CommandPlace place = {};
 };
 

@@ -7,8 +7,8 @@ namespace core {
 
 namespace {
 
-template <class Enum>
-TextArg storedEnum(std::string_view key, Enum value)
+template <class Value>
+TextArg storedNumber(std::string_view key, Value value)
 {
     return {.number = static_cast<std::int64_t>(value), .key = key};
 }
@@ -26,6 +26,8 @@ void takeStoredMember(std::vector<Command>& links, const TextArg& member)
         links.back().verb = member.text;
     } else if (member.key == "user") {
         links.back().user = static_cast<Command::User>(member.number);
+    } else if (member.key == "beginsAction") {
+        links.back().beginsAction = member.number != 0;
     } else if (member.key == "wordKind") {
         links.back().words.push_back({static_cast<CommandWord::Kind>(member.number)});
     } else if (member.key == "word") {
@@ -39,11 +41,12 @@ Text commandFact(const Command& command)
 {
     std::vector<TextArg> members{arg::words(render(command))};
     for (const Command& link : command.links()) {
-        members.push_back(storedEnum("tool", link.tool));
+        members.push_back(storedNumber("tool", link.tool));
         members.push_back(storedString("verb", link.verb));
-        members.push_back(storedEnum("user", link.user));
+        members.push_back(storedNumber("user", link.user));
+        members.push_back(storedNumber("beginsAction", link.beginsAction));
         for (const CommandWord& each : link.words) {
-            members.push_back(storedEnum("wordKind", each.kind));
+            members.push_back(storedNumber("wordKind", each.kind));
             members.push_back(storedString("word", each.text));
         }
     }

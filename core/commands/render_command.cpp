@@ -8,12 +8,13 @@
 
 #include "core/base/shell_word.h"
 #include "core/commands/command.h"
+#include "core/io/path.h"
 
 namespace core {
 
 namespace {
 
-std::string renderWord(const CommandWord& each)
+std::string renderWord(const CommandWord& each, const CommandPlace& place)
 {
     switch (each.kind) {
     case CommandWord::Kind::Value:
@@ -23,7 +24,7 @@ std::string renderWord(const CommandWord& each)
     case CommandWord::Kind::Placeholder:
         return each.filledWith.empty() ? each.text : shellWord(each.filledWith);
     case CommandWord::Kind::KafkaTool:
-        return each.text + ".sh";
+        return shellWord(joinPath(place.kafkaToolsFolder, each.text + place.kafkaToolsSuffix));
     case CommandWord::Kind::Literal:
     case CommandWord::Kind::Quoted:
         break;
@@ -33,7 +34,7 @@ std::string renderWord(const CommandWord& each)
 
 bool readsCollectorFromInput(const Command& link, const CommandPlace& place)
 {
-    return link.tool == Command::Tool::Collector && place.kind == CommandPlace::Kind::Host;
+    return link.tool == Command::Tool::Collector && place.kind != CommandPlace::Kind::ThisMachine;
 }
 
 std::string renderLink(const Command& link, const CommandPlace& place)
@@ -46,9 +47,13 @@ std::string renderLink(const Command& link, const CommandPlace& place)
     }
 
     for (const CommandWord& each : link.words) {
-        line += renderWord(each);
+        line += renderWord(each, place);
     }
-    if (link.isSeglens("repair") && !place.backupFolder.empty()) {
+
+    // The journals in that folder tell the other commands which losses were accepted.
+    const bool usesJournals =
+        link.isSeglens("repair") || link.isSeglens("preview") || link.isSeglens("check") || link.isSeglens("report");
+    if (usesJournals && !place.backupFolder.empty()) {
         line += " --backup " + shellWord(place.backupFolder);
     }
     return line;
@@ -86,11 +91,15 @@ std::string switchOfUser(const Command& command)
     if (command.user == Command::User::Root) {
         return "sudo ";
     }
-    const std::string& user = command.place.user;
-    const bool isNumeric = user.find_first_not_of("0123456789") == std::string::npos;
-    const std::string sudo = "sudo -u " + shellWord(isNumeric ? '#' + user : user) + ' ';
 
-    // sudo has a search path of its own, without Kafka's scripts.
+    // sudo refuses a user without an account, such as that of a container whose volume is mounted on the host.
+    const CommandPlace& place = command.place;
+    const bool isNumeric = place.user.find_first_not_of("0123456789") == std::string::npos;
+    const std::string group = shellWord(place.group.empty() ? place.user : place.group);
+    const std::string sudo = isNumeric ? "sudo setpriv --reuid=" + place.user + " --regid=" + group + " --clear-groups "
+                                       : "sudo -u " + shellWord(place.user) + ' ';
+
+    // sudo has a search path of its own, without Kafka's scripts or their Java.
     return command.tool == Command::Tool::Kafka ? sudo + "env PATH=\"$PATH\" " : sudo;
 }
 
@@ -105,6 +114,8 @@ std::string render(const Command& command)
 
     if (!command.empty() && command.place.kind == CommandPlace::Kind::Host && command.user != Command::User::Anyone) {
         line = switchOfUser(command) + (isScript(command) ? inOwnShell(line) : line);
+    } else if (command.place.kind == CommandPlace::Kind::Container && isScript(command)) {
+        line = inOwnShell(line); // so that it can follow `docker run`, and leaves the working directory alone
     }
 
     if (readsCollectorFromInput(command, command.place)) {

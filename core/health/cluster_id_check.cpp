@@ -20,7 +20,7 @@
 #include "core/health/adoption/log_dir_names.h"
 #include "core/health/adoption/old_replicas.h"
 #include "core/health/dirs/root_check.h"
-#include "core/health/pack_away.h"
+#include "core/health/move_out.h"
 #include "core/health/replicas/replica_phrases.h"
 #include "core/payload/cluster_state.h"
 
@@ -64,7 +64,7 @@ Command commandForLogDir(const Case& subject, const WrongClusterId& wrong, const
     if (logDirContains(logDir, kClusterMetadataDir)) {
         entries.emplace_back(kClusterMetadataDir);
     }
-    return packAwayCommand(&logDir, distinctPathInCommand(subject, logDir, workingDir), entries);
+    return moveOutCommand(distinctPathInCommand(subject, logDir, workingDir), entries);
 }
 
 /// All such findings make one incident with the steps of the first, so these cover every node that needs the same.
@@ -81,7 +81,7 @@ FindingDraft draftWithCommonSteps(const Case& subject, const WrongClusterId& wro
         nodes.push_back(*each.node->nodeId);
         for (const std::shared_ptr<const Directory>& logDir : subject.directoriesOf(each.node->logDirs)) {
             if (Command command = commandForLogDir(subject, each, *logDir, workingDir); !command.empty()) {
-                commands.andThen(std::move(command));
+                commands.andThenApart(std::move(command));
                 changed.push_back(logDir.get());
             }
         }

@@ -1,7 +1,8 @@
 // Users often send only the small files of a partition and a few segments. `known.unsent` lists the segments that the
 // broker has and this copy lacks, and `whole` is the partition with them added. checkPartialCopy() reports the offsets
 // that the broker itself lacks, asks for the unsent segments that look suspicious, and then checks the small files and
-// each sent segment alone. No finding offers a repair, since that needs all files.
+// each sent segment alone. No finding offers a repair of this copy, since that needs all files. The steps for the
+// broker's host have one (core/steps/partial_repairs.h).
 //
 // The account says what became of every offset. A story is what the broker's server logs say, and a match is one
 // message in them with its occurrences. An orphan is an index or snapshot whose .log file is gone.
@@ -21,6 +22,8 @@
 namespace core {
 
 namespace {
+
+constexpr std::string_view kCorrectedOnHostFact = "correctedOnHost";
 
 /// The partition as if this were its only segment, without checkpoints, leader epochs or snapshots.
 PartitionDir withOnlySegment(const PartitionDir& partition, Segment segment)
@@ -45,6 +48,9 @@ Finding withoutRepair(Finding finding)
                                          "all files of this partition.")}};
     if (!isProblem(finding)) {
         return finding;
+    }
+    if (finding.repair.automatic) {
+        finding.facts.append({TextArg{.key = kCorrectedOnHostFact}});
     }
     FindingDraft draft(std::move(finding));
     draft.advise(kAskForAll);
@@ -219,6 +225,11 @@ void reportUnlistedSegments(const PartitionDir& partition, const GapCauses& know
 }
 
 } // namespace
+
+bool isCorrectedOnHost(const Finding& finding)
+{
+    return finding.facts.find(kCorrectedOnHostFact).has_value();
+}
 
 void reportNeededSegments(const PartitionDir& partition, const GapCauses& known, const LogStory* story,
                           const FindingSink& sink)

@@ -19,7 +19,7 @@
 #include "core/health/adoption/old_replicas.h"
 #include "core/health/cluster_id_check.h"
 #include "core/health/dirs/root_check.h"
-#include "core/health/pack_away.h"
+#include "core/health/move_out.h"
 #include "core/health/replicas/replica_phrases.h"
 #include "core/payload/cluster_state.h"
 
@@ -271,13 +271,14 @@ private:
 
     Command restoreCommand(const std::string& source) const
     {
-        // Nothing is removed unless its replacement is at hand.
-        Command commands("test -d %1", {word::path(source)});
+        Command commands;
         for (const MetadataCopy* const voter : behind_) {
             const std::string logDir = distinctPathInCommand(case_, *voter->directory, workingDir_);
-            commands.andThen(packAwayCommand(voter->directory, logDir, {kClusterMetadataDir}));
-            commands.andThen(
-                Command("cp -a %1 %2", {word::path(source), word::path(joinPath(logDir, kClusterMetadataDir))}));
+
+            // Nothing is moved unless its replacement is at hand.
+            commands.andThenApart(Command("test -d %1", {word::path(source)}));
+            commands.andThen(moveOutCommand(logDir, {kClusterMetadataDir}));
+            commands.andThen(Command("cp -a %1 %2/", {word::path(source), word::path(logDir)}));
         }
         return commands;
     }

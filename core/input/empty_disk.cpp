@@ -34,7 +34,7 @@ bool mayHoldLogDirContents(const DirEntry& entry)
     return isOfPartition || isNamedLikeArchive(entry.name);
 }
 
-/// The backups are those of packAwayCommand().
+/// The backups are those that the steps of Seglens 0.6 made.
 bool isRemainderOfEmptying(const DirEntry& entry)
 {
     const bool isOwnBackup = entry.name.starts_with("old-metadata") && entry.name.ends_with(".backup");

@@ -104,7 +104,9 @@ bool isSystemDir(std::string_view name)
 {
     constexpr auto kNames = std::to_array<std::string_view>(
         {"__MACOSX", kLostAndFoundDir, "System Volume Information", "$RECYCLE.BIN", ".snapshot", ".zfs", ".git"});
-    return std::ranges::count(kNames, name) > 0 || name.starts_with(".Trash");
+    // What a step has moved out of a log dir (moveOutCommand()) would be read as a further node.
+    const bool wasMovedOut = name.find("-old.seglens.") != std::string_view::npos;
+    return std::ranges::count(kNames, name) > 0 || name.starts_with(".Trash") || wasMovedOut;
 }
 
 } // namespace core

@@ -15,6 +15,7 @@
 
 #include "core/health/catalogue/finding_sets.h"
 #include "core/health/catalogue/manual_fixes.h"
+#include "core/health/catalogue/stored_wording.h"
 #include "core/health/incident.h"
 #include "core/io/path.h"
 #include "core/steps/fix_advice.h"
@@ -34,22 +35,6 @@ using untrusted::textOf;
 /// These bound what a hostile result can put into the report. What exceeds them is dropped without a word.
 constexpr std::size_t kMaxReasonsOfIncident = 20;
 constexpr std::size_t kMaxAdviceOfIncident = 20;
-
-/// A result does not name the variant of the catalogue's row that made a finding, but its title tells. The variant can
-/// add traits, by which findings are grouped.
-Traits traitsOfVariant(const std::string& id, const std::string& title)
-{
-    const CheckRow* const row = findRow(id);
-    if (row == nullptr) {
-        return {};
-    }
-    for (const FindingText& variant : row->variants) {
-        if (variant.title != nullptr && variant.title == title) {
-            return variant.traits;
-        }
-    }
-    return {};
-}
 
 /// Returns a step of the host as advice. Results before Seglens 0.6 do not say which steps start a broker, but for the
 /// step that is the fix of `cause`, the tables of this version tell.
@@ -136,7 +121,7 @@ void ResultFindings::add(const JsonNode& json, Severity severity)
     finding.sentence = storedTextOf(json["sentence"]);
     finding.cause = storedTextOf(json["cause"]);
     finding.repair.how = storedTextOf(json["repair"]["how"]);
-    finding.variantTraits = traitsOfVariant(finding.id, title);
+    finding.variantTraits = traitsOfStoredTitle(finding.id, title);
     finding.copyExplains = isTrue(json["copyExplains"]);
 
     // Of an absent replica, only its finding has the high watermark, which is the only measure of what it held.

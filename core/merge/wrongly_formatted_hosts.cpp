@@ -8,7 +8,7 @@
 #include "core/base/kafka_names.h"
 #include "core/health/adoption/adoption_paths.h"
 #include "core/health/cluster_id_check.h"
-#include "core/health/pack_away.h"
+#include "core/health/move_out.h"
 
 namespace core {
 
@@ -53,7 +53,7 @@ Command commandToUndoFormat(const HostedCluster& own, const HostedLogDirs& logDi
         if (presentPartitionDirs(logDir).contains(kClusterMetadataDir)) {
             entries.emplace_back(kClusterMetadataDir);
         }
-        commands.andThen(packAwayCommand(/*logDir=*/nullptr, logDir.commandPath(), entries));
+        commands.andThen(moveOutCommand(logDir.commandPath(), entries));
     }
     return commands;
 }

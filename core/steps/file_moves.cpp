@@ -187,9 +187,10 @@ Step moveStep(const CaseFacts& ofCase, const CaseDir& folder, const MovesInFolde
     const std::string logDir = logDirOnHost(origin, folder.logDir);
 
     // Each partition has files of the same names, so each command makes a folder of its own, which -v prints.
-    const Command move(R"sh(cd %1 && mv -v %2 "$(mktemp -d)")sh",
-                       {word::path(folder.name.empty() ? logDir : joinPath(logDir, folder.name)),
-                        word::paths({moves.files.begin(), moves.files.end()})});
+    Command move("cd %1 && mv -v %2", {word::path(folder.name.empty() ? logDir : joinPath(logDir, folder.name)),
+                                       word::paths({moves.files.begin(), moves.files.end()})});
+    move.add(origin.inContainer ? R"sh("$(mktemp -d -p %1)")sh" : R"sh("$(mktemp -d)")sh",
+             {word::path(workFolderOnHost(origin))});
 
     const Text text =
         folder.name.empty()

@@ -13,9 +13,13 @@ HostPaths::HostPaths(const CaseCommands& commands)
     const Case& subject = commands.subject();
     for (std::size_t i = 0; i < subject.logDirs().size(); ++i) {
         const CaseLogDir& logDir = subject.logDirs()[i];
-        const std::string onHost = logDirOnHost(commands.origins()[logDir.broker], i);
-        folders_.push_back({commands.pathOfLogDir(i), onHost, logDir.broker});
-        folders_.push_back({logDir.directory->displayPath(""), onHost, logDir.broker});
+        const Origin& origin = commands.origins()[logDir.broker];
+        const std::string onHost = logDirOnHost(origin, i);
+        // What lies beside a volume goes with the container.
+        const std::string aside =
+            origin.inContainer ? joinPath(workFolderOnHost(origin), "log-dir-" + std::to_string(i + 1)) : "";
+        folders_.push_back({commands.pathOfLogDir(i), onHost, logDir.broker, aside});
+        folders_.push_back({logDir.directory->displayPath(""), onHost, logDir.broker, aside});
     }
 
     for (const Host& host : subject.evidence().hosts) {
@@ -59,7 +63,8 @@ std::optional<HostCommand> HostPaths::linkOnHost(Command link) const
         }
         moved.broker = folder->broker;
         moved.namesFiles = true;
-        each.text.replace(0, folder->atHand.size(), folder->onHost);
+        const bool isAside = !folder->aside.empty() && each.text.starts_with(folder->atHand + "-old");
+        each.text.replace(0, folder->atHand.size(), isAside ? folder->aside : folder->onHost);
     }
     return moved;
 }

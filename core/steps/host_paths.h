@@ -27,6 +27,7 @@ private:
         std::string atHand; // an absolute path, or the placeholder of a log dir in an archive
         std::string onHost;
         std::optional<std::size_t> broker = {}; // nothing for an empty folder, which is no log dir of the case
+        std::string aside = {}; // replaces `onHost` in the name of a folder beside it; empty: nothing does
     };
 
     const Folder* folderOf(const std::string& path) const;

@@ -16,10 +16,12 @@
 #include "core/base/kafka_names.h"
 #include "core/case/option_words.h"
 #include "core/case/origin_commands.h"
+#include "core/health/replicas/replica_phrases.h"
 #include "core/health/replicas/surveyed_partition.h"
 #include "core/repair/planner/loss_bound.h"
 #include "core/repair/planner/readable_records.h"
 #include "core/steps/loss_text.h"
+#include "core/steps/repair_bounds.h"
 #include "core/steps/repair_candidate.h"
 
 namespace core {
@@ -43,6 +45,13 @@ struct CommandNeeds {
     // NOLINTNEXTLINE(modernize-use-nullptr): it mistakes the 0 of the generated comparison for a pointer
     friend auto operator<=>(const CommandNeeds&, const CommandNeeds&) = default;
 };
+
+/// Returns the broker whose host has this log dir. Two copies of one broker get one command.
+std::size_t brokerOnHost(const CaseCommands& commands, std::size_t logDir)
+{
+    const std::size_t broker = commands.subject().logDirs()[logDir].broker;
+    return commands.origins()[broker].sameHostAs.value_or(broker);
+}
 
 void addChangesOfLogDir(HostChanges& changes, std::size_t logDir, const RepairOutcome& earlier,
                         const RepairOutcome& now)
@@ -68,7 +77,7 @@ void addChangesOfLogDir(HostChanges& changes, std::size_t logDir, const RepairOu
     }
 }
 
-std::map<std::size_t, HostChanges> rehearsedChanges(const TriedRepair& tried, const Case& subject)
+std::map<std::size_t, HostChanges> rehearsedChanges(const TriedRepair& tried, const CaseCommands& commands)
 {
     const RepairOutcome unchanged;
     std::map<std::size_t, HostChanges> byBroker;
@@ -76,17 +85,18 @@ std::map<std::size_t, HostChanges> rehearsedChanges(const TriedRepair& tried, co
         const auto& workBefore = tried.before->work();
         const RepairOutcome& earlier = workBefore.contains(logDir) ? workBefore.at(logDir).made() : unchanged;
         if (work.made().notes.size() > earlier.notes.size() || work.made().lost != earlier.lost) {
-            addChangesOfLogDir(byBroker[subject.logDirs()[logDir].broker], logDir, earlier, work.made());
+            addChangesOfLogDir(byBroker[brokerOnHost(commands, logDir)], logDir, earlier, work.made());
         }
     }
     return byBroker;
 }
 
-std::map<std::size_t, HostChanges> assumedChanges(const TriedRepair& tried, const Case& subject)
+std::map<std::size_t, HostChanges> assumedChanges(const TriedRepair& tried, const CaseCommands& commands)
 {
     std::map<std::size_t, HostChanges> byBroker;
     for (const Finding* const problem : tried.problems) {
-        HostChanges& changes = byBroker[subject.logDirs()[problem->logDir].broker];
+        HostChanges& changes = byBroker[brokerOnHost(commands, problem->logDir)];
+        changes.losses.lost = tried.step.lost;
         const std::string dir = rawName(lastName(problem->dir));
         if (parsePartitionDirName(dir)) {
             changes.partitions[dir] = problem->logDir;
@@ -98,16 +108,16 @@ std::map<std::size_t, HostChanges> assumedChanges(const TriedRepair& tried, cons
     return byBroker;
 }
 
-std::map<std::size_t, HostChanges> changesByBroker(const TriedRepair& tried, const Case& subject)
+std::map<std::size_t, HostChanges> changesByBroker(const TriedRepair& tried, const CaseCommands& commands)
 {
-    auto byBroker = tried.after != nullptr ? rehearsedChanges(tried, subject) : assumedChanges(tried, subject);
+    auto byBroker = tried.after != nullptr ? rehearsedChanges(tried, commands) : assumedChanges(tried, commands);
     for (auto& [broker, changes] : byBroker) {
         changes.repairsRootFile = changes.partitions.empty();
         for (const Finding* const problem : tried.problems) {
             // The repair of a log corrects its lines in the checkpoints too.
             const bool isOutsidePartitions = !parsePartitionDirName(lastName(problem->dir)) &&
                                              !changes.withChangedLog.contains(lastName(problem->lineOf));
-            if (isOutsidePartitions && subject.logDirs()[problem->logDir].broker == broker) {
+            if (isOutsidePartitions && brokerOnHost(commands, problem->logDir) == broker) {
                 changes.repairsRootFile = true;
             }
         }
@@ -160,6 +170,7 @@ class HostRepair {
 public:
     HostRepair(const TriedRepair& tried, const CaseCommands& commands, std::size_t broker, const HostChanges& changes)
         : tried_(tried)
+        , commands_(commands)
         , case_(commands.subject())
         , origins_(commands.origins())
         , index_(broker)
@@ -173,7 +184,7 @@ public:
     {
         // The broker's user cannot take files back from root.
         const auto isOnThisBroker = [this](const Finding* each) {
-            return case_.logDirs()[each->logDir].broker == index_;
+            return brokerOnHost(commands_, each->logDir) == index_;
         };
         const auto hasWrongOwner = [&](const Finding* each) {
             return isOnThisBroker(each) && each->repair.verb == RepairVerb::Permissions;
@@ -224,6 +235,11 @@ private:
     CommandNeeds needsOf(const CaseDir& replica, const Assessment& assessment, const RunContext& context) const
     {
         CommandNeeds needs{.topicSettings = topicSettingWords(replica.name)};
+        if (tried_.source) {
+            needs.sources = {*tried_.source};
+            needs.logDir = replica.logDir;
+            return needs;
+        }
         const bool usesOwnFiles = tried_.after != nullptr && tried_.after->onlyCorrectedLogs();
         if (usesOwnFiles) {
             return needs;
@@ -362,14 +378,15 @@ private:
     void appendExports(std::vector<Step>& steps, const std::set<std::string>& partitions,
                        const RunContext& context) const
     {
-        if (!tried_.step.repair->acceptLoss || tried_.before == nullptr) {
+        if (!tried_.step.repair->acceptLoss) {
             return;
         }
+        const Case& files = tried_.before != nullptr ? tried_.before->current() : case_;
         const RepairPlan losses = lossesIn(partitions);
         for (const auto& [dir, offsets] : offsetsLostBy({&losses, 1})) {
             const std::size_t logDir = changes_.partitions.at(dir);
             const ReadableRecords readable =
-                readableRecordsAmong(offsets, tried_.before->current().logDirs()[logDir].directory, dir, context);
+                readableRecordsAmong(offsets, files.logDirs()[logDir].directory, dir, context);
             if (readable.records == 0) {
                 continue;
             }
@@ -439,7 +456,7 @@ private:
         std::set<std::string> ids;
         bool areAllAutomatic = request.lossless;
         for (const Finding* const problem : tried_.problems) {
-            if (request.ids.contains(problem->id) && case_.logDirs()[problem->logDir].broker == index_) {
+            if (request.ids.contains(problem->id) && brokerOnHost(commands_, problem->logDir) == index_) {
                 ids.insert(problem->id);
                 areAllAutomatic = areAllAutomatic && hasAutomaticRepair(*problem);
             }
@@ -450,6 +467,25 @@ private:
         return ids.empty() ? request.ids : ids;
     }
 
+    /// The words of the tried step are about the whole case, of which this command may be only a part.
+    Text textForPartitions(const CommandNeeds& needs, const std::set<std::string>& partitions) const
+    {
+        const auto isInOtherCommand = [&partitions](const Finding* each) {
+            return !each->dir.empty() && !partitions.contains(lastName(each->dir));
+        };
+        if (std::ranges::none_of(tried_.problems, isInOtherCommand)) {
+            return tried_.step.text;
+        }
+
+        const TextArg names = arg::text(partitionDirsPhrase(partitions));
+        const bool isInPassing = tried_.step.repair->lossless && needs.sources.empty() &&
+                                 std::ranges::all_of(tried_.problems, isInOtherCommand);
+        if (isInPassing) {
+            return sentence(CORE_TEXT("core", "Make the lossless repairs in %1. This can be undone."), {names});
+        }
+        return sentence(CORE_TEXT("core", "%1 This command covers %2."), {arg::text(tried_.step.text), names});
+    }
+
     Step repairStep(const CommandNeeds& needs, const std::set<std::string>& partitions, bool namesPartitions) const
     {
         Step step = tried_.step;
@@ -458,19 +494,25 @@ private:
         step.endsOutage = false;
         step.changesLogDir = needs.comparesReplicas; // nothing on the host shows whether it has worked, so a check must
 
+        if (namesPartitions) {
+            step.text = textForPartitions(needs, partitions);
+        }
+
         RepairRequest request = requestFor(needs);
         request.partitions = namesPartitions ? partitions : std::set<std::string>();
         request.ids = findingIdsFor(request);
 
-        // --finding takes no bound, and --accept-loss removes the same corrupt bytes.
+        // --accept-loss removes the same corrupt bytes as --finding, whatever the host calls them.
         const auto isCorruption = [](const Finding* each) { return each->has(Trait::CorruptLog | Trait::CorruptTail); };
         if (!request.lossless && namesPartitions && !lossesIn(partitions).lost.empty() &&
             std::ranges::any_of(tried_.problems, isCorruption)) {
             request.ids.clear();
             request.acceptLoss = true;
         }
-        if (request.acceptLoss && step.rehearsed) {
+        if (request.acceptLoss && (step.rehearsed || !step.lost.empty())) {
             boundLoss(request, step, partitions);
+        } else if (!request.lossless) {
+            boundRequest(request, lossesIn(partitions));
         }
 
         Command command = repairCommand(request, paths(needs)).addOptions(needs.topicSettings);
@@ -489,28 +531,22 @@ private:
     void boundLoss(RepairRequest& request, Step& step, const std::set<std::string>& partitions) const
     {
         const RepairPlan losses = lossesIn(partitions);
-        const OffsetsByPartition lost = offsetsLostBy({&losses, 1});
         step.lost = losses.lost;
-        if (lost.empty()) { // the loss is on another broker, or in another group
+        if (offsetsLostBy({&losses, 1}).empty()) { // the loss is on another broker, or in another group
             request.acceptLoss = false;
             request.lossless = true;
             step.loses = {};
             return;
         }
 
-        // A range without a name would cover any partition that the command reaches.
-        request.onlyOffsets = boundsAllowing(lost);
-        for (LossBound& bound : request.onlyOffsets) {
-            if (bound.partition.empty() && request.partitions.size() != 1) {
-                bound.partition = lost.begin()->first;
-            }
-        }
+        boundRequest(request, losses);
         if (!lossText(losses.lost, {}).empty()) {
             step.loses = lossText(losses.lost, losses.transactions);
         }
     }
 
     const TriedRepair& tried_;
+    const CaseCommands& commands_;
     const Case& case_;
     const std::vector<Origin>& origins_;
     std::size_t index_;
@@ -525,7 +561,7 @@ std::vector<Step> repairOnHosts(const TriedRepair& tried, const CaseCommands& co
                                 const RunContext& context)
 {
     std::vector<Step> steps;
-    const std::map<std::size_t, HostChanges> byBroker = changesByBroker(tried, commands.subject());
+    const std::map<std::size_t, HostChanges> byBroker = changesByBroker(tried, commands);
 
     // A broker that has only adopted a wrong log start offset goes first, while the damaged replica still proves that.
     for (const bool changesLogs : {false, true}) {
@@ -548,19 +584,22 @@ std::vector<Step> acceptLossOnHosts(const std::set<std::string>& partitions, con
     request.acceptLoss = true;
     request.partitions = partitions;
 
-    const RunContext quiet = context.withoutProgress();
-    const RepairEvents noEvents;
-    const CaseRepair before(commands.subject(), assessment, CaseRepair::Scope::Rehearsal, quiet, noEvents);
-    CaseRepair after = before;
-    if (!after.apply(request)) {
-        return {};
-    }
-
     const Step step{.text = sentence(CORE_TEXT("core", "If there is no backup, accept the loss. Later checks then do "
                                                        "not report it as a problem.")),
                     .rehearsed = true,
                     .repair = std::make_shared<const RepairRequest>(request)};
-    return repairOnHosts({.step = step, .before = &before, .after = &after}, commands, assessment, quiet);
+    std::vector<Step> steps;
+    const auto writeSteps = [&](const CaseRepair& before, const CaseRepair& after) {
+        steps = repairOnHosts({.step = step, .before = &before, .after = &after}, commands, assessment,
+                              context.withoutProgress());
+    };
+    rehearseAcceptedLoss(request, commands.subject(), assessment, context, writeSteps);
+
+    // A broker that has nothing to accept is not stopped for this.
+    std::erase_if(steps, [](const Step& each) {
+        return each.repair != nullptr && each.repair->lossless && each.repair->replicas.empty();
+    });
+    return steps;
 }
 
 } // namespace core

@@ -210,7 +210,7 @@ Command commandToFormatNewNode(const Case& subject, const Finding& finding)
     const bool isOnlyController = isController && (piecesOf(voters, ",").size() == 1 || bootstrapsFromItself);
 
     Command command("kafka-storage.sh format");
-    command.add(isOnlyController ? "--cluster-id \"$(kafka-storage.sh random-uuid)\"" : "--cluster-id CLUSTER_ID");
+    command.add(isOnlyController ? "--cluster-id=\"$(kafka-storage.sh random-uuid)\"" : "--cluster-id=CLUSTER_ID");
     command.add("--config SERVER_PROPERTIES");
     if (isController && voters.empty()) {
         command.add(isOnlyController ? "--standalone" : "--no-initial-controllers");

@@ -10,6 +10,7 @@
 #include <algorithm>
 #include <new>
 
+#include "core/steps/joint_repair.h"
 #include "core/steps/repair_attempts.h"
 
 namespace core {
@@ -149,7 +150,18 @@ ChosenRepairs rehearseRepairs(const Case& subject, const Assessment& assessment,
             RepairTrials trials(subject, assessment, options, candidates);
             trials.beginRehearsal(withoutProgress, noEvents);
             attemptRepairs(trials);
-            return std::move(trials).finish();
+            const RepairRequest ofCase = trials.commands().request();
+            ChosenRepairs separate = std::move(trials).finish();
+            const std::optional<RepairRequest> request = jointRequestFor(separate, ofCase);
+            if (!request) {
+                return separate;
+            }
+
+            RepairTrials again(subject, assessment, options, candidates);
+            again.beginRehearsal(withoutProgress, noEvents);
+            attemptJointRepair(again, *request);
+            ChosenRepairs joint = std::move(again).finish();
+            return isJointRepairAsGood(joint, separate) ? std::move(joint) : std::move(separate);
         } catch (const Error& error) { // such as no room for a temporary file
             decision.whyNot = sentence(CORE_TEXT("core", "the simulation failed (%1)"), {arg::error(error)});
         } catch (const std::bad_alloc&) {

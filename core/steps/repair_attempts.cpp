@@ -366,12 +366,50 @@ void attemptNamedWithLoss(RepairTrials& trials)
     }
 }
 
+/// Offers one command that names the findings of the root files. With `WithLoss`, it also takes those that cost what
+/// the file said.
+void offerRepairOfRootFiles(RepairTrials& trials, NamedRepairs kind)
+{
+    // On a host, ownership is restored by chown.
+    const auto needsOtherCommand = [kind](const Finding& problem) {
+        // A line about one partition can be the proof of its loss, and is then left to that partition's repair.
+        const bool isAllowed =
+            hasAutomaticRepair(problem) || (kind == NamedRepairs::WithLoss && problem.lineOf.empty());
+        return !isAllowed || !problem.dir.empty() || problem.repair.verb == RepairVerb::Permissions;
+    };
+
+    RepairRequest request = trials.commands().request();
+    request.lossless = true;
+    CandidateGroup group;
+    for (RepairCandidate* const candidate : trials.repairable()) {
+        const std::vector<const Finding*> open = trials.problems().of(*candidate);
+        if (open.empty() || anyProblemIs(open, needsOtherCommand)) {
+            continue;
+        }
+        group.push_back(candidate);
+        for (const Finding* const problem : open) {
+            request.ids.insert(problem->id);
+            request.lossless = request.lossless && problem->repair.loses.empty();
+        }
+    }
+    trials.offer(request, group);
+}
+
+/// On a host, a command with neither --finding nor --partition would also change partitions that nobody has seen.
+void attemptRootFilesOnHosts(RepairTrials& trials)
+{
+    if (trials.commands().isForOrigin()) {
+        offerRepairOfRootFiles(trials, NamedRepairs::WithoutLoss);
+    }
+}
+
 using RepairAttempt = void (*)(RepairTrials&);
 
 /// They are made in this order, each on what the earlier ones have left. The two that replace files with a loss go
 /// back: if one adds a step while a refusal stands, it repeats the lossless attempt, and the last also that with
 /// --accept-loss.
 constexpr RepairAttempt kRepairAttempts[] = {
+    attemptRootFilesOnHosts,    // --lossless --finding ID, so that the later commands can name their partitions
     attemptLossless,            // --lossless: corrections, rebuilds and copies from other replicas
     attemptBitsInsteadOfCopies, // --lossless --restore-bits, where a copy was refused
     attemptNamedWithoutLoss,    // --lossless --finding ID: repairs that are not automatic
@@ -388,6 +426,17 @@ void attemptRepairs(RepairTrials& trials)
     for (const RepairAttempt attempt : kRepairAttempts) {
         attempt(trials);
     }
+}
+
+void attemptJointRepair(RepairTrials& trials, const RepairRequest& request)
+{
+    offerRepairOfRootFiles(trials, NamedRepairs::WithLoss);
+
+    CandidateGroup group;
+    std::ranges::copy_if(trials.repairable(), std::back_inserter(group), [&](const RepairCandidate* candidate) {
+        return request.partitions.contains(lastName(trials.problems().fixOf(*candidate).partition()));
+    });
+    trials.offer(request, group);
 }
 
 } // namespace core

@@ -40,7 +40,8 @@ Step listLargestFilesStep(const std::string& logDirPath)
         sentence(CORE_TEXT("core", "If you cannot enlarge the volume, delete old server logs or other files that are "
                                    "not Kafka data. Do not delete segments. This command lists the largest files."));
     return withCommand({.text = text},
-                       Command("sudo du -xah \"$(stat -c %m %1)\" | sort -rh | head -20", {word::path(logDirPath)}));
+                       Command("sudo du -xak \"$(df -P %1 | sed -n \"2s/.*% *//p\")\" | sort -rn | head -n 20",
+                               {word::path(logDirPath)}));
 }
 
 /// The steps for one finding fs-disk-full, without the stop and the check around them.

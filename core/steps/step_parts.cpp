@@ -19,6 +19,8 @@
 #include "core/steps/fix_advice.h"
 #include "core/steps/host_repairs.h"
 #include "core/steps/joint_stop.h"
+#include "core/steps/leftover_steps.h"
+#include "core/steps/repair_bounds.h"
 #include "core/steps/step_limit.h"
 #include "core/steps/step_rules.h"
 
@@ -88,22 +90,12 @@ Step stopMark(const std::set<std::size_t>& brokers)
     return {.kind = StepSpec::Stop, .brokers = {brokers.begin(), brokers.end()}};
 }
 
-Step restoreFromFileStep(const CaseFacts& ofCase, const Finding& fix, const UncomparedFile& file)
-{
-    const Text text =
-        sentence(CORE_TEXT("core", "%2 is not part of a log, but has records that %1 lacks. Try to restore them from "
-                                   "it. If that is refused, move all such files out of the log directories, because "
-                                   "they may be the last copy and a startup can delete them."),
-                 {arg::path(lastName(fix.partition())), arg::path(lastName(file.path))});
-    return withCommand({.text = text, .kind = StepSpec::Fetch}, ofCase.commands().restoreFromCopy(fix, file.path));
-}
-
 /// A replica on another broker comes first, because it is more likely than a leftover file to have all the records.
 Step fetchCopyStep(const CaseFacts& ofCase, const Finding& fix)
 {
     const FindingFacts facts = ofCase.factsOf(fix);
     if (const auto file = facts.unseenReplicas().empty() ? facts.uncomparedFile() : std::nullopt) {
-        return restoreFromFileStep(ofCase, fix, *file);
+        return stepForLeftoverFile(ofCase, fix, *file);
     }
 
     const Text sources = nodesPhrase(facts.unseenReplicas());
@@ -144,6 +136,13 @@ std::optional<std::string> commandToAcceptLoss(const IncidentFacts& incident, co
     if (!canRun || !canNamePartitions) {
         return std::nullopt;
     }
+
+    RepairPlan losses;
+    losses.lost = lossByAccounts(ofCase.assessment(), fixesOfFinalLosses(incident));
+    rehearseAcceptedLoss(
+        request, ofCase.subject(), ofCase.assessment(), ofCase.context(),
+        [&](const CaseRepair& before, const CaseRepair& after) { losses = lossesBetween(before, after); });
+    boundRequest(request, losses);
     return render(ofCase.commands().repair(request));
 }
 
@@ -200,6 +199,19 @@ Text extractionText(const CaseFacts& ofCase)
     return sentence(CORE_TEXT("core", "Seglens cannot change the files in %1. To get the repair commands, extract or "
                                       "copy the whole partition into a directory, and check that directory instead."),
                     {arg::path(name)});
+}
+
+void appendOneStepPerAction(std::vector<Step>& steps, Step step)
+{
+    const std::vector<Command> actions = commandOfStep(step).actions();
+    if (actions.empty()) {
+        steps.push_back(step);
+    }
+    for (const Command& action : actions) {
+        steps.push_back(withCommand(step, action));
+        step.text = sentence(CORE_TEXT("core", "Do the same for the next log directory."));
+        step.loses = {};
+    }
 }
 
 /// A refusal is either a clause, as errors usually are, or whole sentences.
@@ -470,7 +482,7 @@ void appendCatalogueStep(std::vector<Step>& steps, const StepSpec& spec, const F
         break;
     default:
         if (std::optional<Step> step = incident.ofCase().commands().fromRow(spec, finding)) {
-            steps.push_back(std::move(*step));
+            appendOneStepPerAction(steps, *step);
         }
         break;
     }

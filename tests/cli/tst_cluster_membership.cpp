@@ -106,7 +106,7 @@ private Q_SLOTS:
         QVERIFY(causeOf(incident, wrong.json()).at("id") == "cluster-id-wrong");
         QVERIFY(incident.at("severity") == "fatal" && (incident.at("certainty") == "inferred") == inferred);
         QVERIFY(wrong.evidence("cluster-id-wrong").at("clusterId") == kRightId);
-        QVERIFY(mentions(wrong.steps().dump(), std::string("format --cluster-id ") + kRightId));
+        QVERIFY(mentions(wrong.steps().dump(), std::string("format --cluster-id=") + kRightId));
         QVERIFY(mentions(stepKinds(wrong.steps()), "hold") && !mentions(stepKinds(wrong.steps()), "start"));
 
         QCOMPARE(followShellCommands(wrong.steps()), "");
@@ -129,9 +129,8 @@ private Q_SLOTS:
         QVERIFY(check().finding("replica-log-dir-empty").at("severity") == "loss");
 
         // Running the command again must not replace the backup.
-        const std::vector<std::byte> backup = readFile("case/kafka-2/data/old-metadata.backup");
         QVERIFY(!followShellCommands(steps).empty());
-        QVERIFY(readFile("case/kafka-2/data/old-metadata.backup") == backup);
+        QCOMPARE(std::system("grep -q node.id=2 case/kafka-2/data-old.seglens.*/meta.properties"), 0);
 
         for (const std::string disk : {"case/kafka-2/data", "case/kafka-2/data2"}) {
             fs::remove_all(disk);
@@ -155,9 +154,9 @@ private Q_SLOTS:
         take("new-cluster-id");
         const Json steps = check(packEachHost()).steps();
         QCOMPARE(steps.at(1).at("host"), "broker 2");
-        QVERIFY(mentions(steps.at(1).dump(), "/srv/kafka/d08/kafka-2/data2"));
+        QVERIFY(mentions(steps.at(2).dump(), "/srv/kafka/d08/kafka-2/data2"));
         const Json filled =
-            filledIn(Json::array({steps.at(1)}), {{"sudo -u KAFKA_USER ", ""}, {"/srv/kafka/d08/", "case/"}});
+            filledIn(Json::array({steps.at(1), steps.at(2)}), {{"sudo ", ""}, {"/srv/kafka/d08/", "case/"}});
         QVERIFY(!mentions(filled.dump(), "/srv/"));
         QCOMPARE(followShellCommands(filled), "");
         QVERIFY(!fs::exists("case/kafka-2/data/meta.properties") && !fs::exists("case/kafka-2/data2/meta.properties"));
@@ -232,7 +231,7 @@ private Q_SLOTS:
             results += ' ' + host + ".jsonl";
         }
         const CliRun merged = run("report --json --from" + results);
-        QVERIFY2(mentions(merged.out, std::string("format --cluster-id ") + kRightId), merged.err.c_str());
+        QVERIFY2(mentions(merged.out, std::string("format --cluster-id=") + kRightId), merged.err.c_str());
     }
 
     void controllersFromSnapshotGetTheLongestCopy()
@@ -249,6 +248,13 @@ private Q_SLOTS:
             QVERIFY(mentions(stepKinds(answer.steps()), "hold"));
             // Broker 2 stopped last, and named its last producer snapshot after offset 151.
             QVERIFY(answer.evidence("kraft-voters-behind").at("otherLogEnd") == 151);
+
+            // Each of the three controllers has a step of its own, and nothing is removed.
+            const Json steps = answer.steps();
+            QCOMPARE(std::count_if(steps.begin(), steps.end(),
+                                   [](const Json& each) { return mentions(each.dump(), "cp -a"); }),
+                     3);
+            QVERIFY(!mentions(steps.dump(), "rm -r"));
 
             QCOMPARE(followShellCommands(answer.steps()), "");
             for (const char* const voter : {"controller-7", "controller-8", "controller-9"}) {

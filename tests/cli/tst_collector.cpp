@@ -195,6 +195,19 @@ private Q_SLOTS:
         QVERIFY(odd && odd->settingsPath.empty() && odd->logDirs.empty() && odd->resolvedLogDirs.empty());
     }
 
+    void theManifestHasTheContainerAndKafkasTools()
+    {
+        qunsetenv("SEGLENS_CONTAINER");
+        mock("kafka-topics", "");
+        mock("readlink", R"(case $1 in /proc/*) echo 'pid:[4026532200]' ;; *) exec "$real" "$@" ;; esac)");
+        for (const std::string firstProcess : {"java", "systemd"}) {
+            mock("cat", R"([ "${1-}" = /proc/1/comm ] || exec "$real" "$@"; echo )" + firstProcess);
+            QVERIFY(collect().exitCode == 0 && extract());
+            QVERIFY(extractedManifest().inContainer == (firstProcess == "java"));
+            QCOMPARE(extractedManifest().kafkaTopicsTool, at("mocks/kafka-topics"));
+        }
+    }
+
     void rootRecordsTheOwnerOfTheFiles()
     {
         if (shell("chown -R 54321 data/* && chown 0 data/meta.properties").exitCode != 0) {

@@ -165,7 +165,8 @@ private Q_SLOTS:
                             fs::last_write_time(archive.at(kHighWatermarks)) + std::chrono::seconds(1));
         const test::CliRun run = archive.check("emptied-0");
         QCOMPARE(problemIdsOf(run), "");
-        QCOMPARE(requestedCallsOf(run), "sudo -u '#65534' sh -s -- SETTINGS LOGS emptied-0 < seglens-collect\n");
+        QCOMPARE(requestedCallsOf(run), "sudo setpriv --reuid=65534 --regid=65534 --clear-groups sh -s -- SETTINGS "
+                                        "LOGS emptied-0 < seglens-collect\n");
     }
 
     void aSegmentThatVanishedExplainsTheCheckpoint()
@@ -201,7 +202,8 @@ private Q_SLOTS:
     {
         const test::CliRun run = checkAsJson({ticketFile("emptied-while-running", "small.tgz")});
         QCOMPARE(run.exitCode, 0);
-        QCOMPARE(requestedCallsOf(run), "sudo -u '#65534' sh -s -- SETTINGS LOGS emptied-0/00000000000000000000.log "
+        QCOMPARE(requestedCallsOf(run), "sudo setpriv --reuid=65534 --regid=65534 --clear-groups sh -s -- SETTINGS "
+                                        "LOGS emptied-0/00000000000000000000.log "
                                         "halved-0/00000000000000000000.log < seglens-collect\n");
     }
 

@@ -270,7 +270,7 @@ private Q_SLOTS:
         QCOMPARE(run.exitCode, 1);
         QCOMPARE(walked(drillOf("i-wiped-disk")).evidence("replica-log-dir-empty").value("folder", ""), "kafka-3");
         QVERIFY2(mentions(run.out, "11 replicas of broker 3") &&
-                     mentions(run.out, "--cluster-id c2VnbGVucy1kcmlsbHMtMQ"),
+                     mentions(run.out, "--cluster-id=c2VnbGVucy1kcmlsbHMtMQ"),
                  run.out.c_str());
     }
 
@@ -279,7 +279,7 @@ private Q_SLOTS:
         const DrillCopy copy("i-wiped-disk", {"orders-0", "payments-0"});
         const Json wiped = mergedResultsOf(copy).at("causes").at(0);
         QVERIFY(wiped.at("id") == "replica-log-dir-empty" && wiped.at("hosts").at(0).at("host") == "host3");
-        QVERIFY(mentions(wiped.at("steps").dump(), "--cluster-id c2VnbGVucy1kcmlsbHMtMQ"));
+        QVERIFY(mentions(wiped.at("steps").dump(), "--cluster-id=c2VnbGVucy1kcmlsbHMtMQ"));
 
         test::writeFile(copy.node(3) + "/meta.properties",
                         test::ofText("version=1\nnode.id=3\ncluster.id=c2VnbGVucy1kcmlsbHMtMQ\n"));

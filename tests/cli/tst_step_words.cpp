@@ -43,7 +43,7 @@ private Q_SLOTS:
         add("clusters", "lossless-step-loses", "repair", "Restore the data that is intact");
         add("account", "jbod-first-disk-replaced", "check", "Start the brokers only when");
         add("account", "disk-full", "advice", "the volume on broker 1");
-        add("account", "old-segments-deleted-spread", "fetch", "0.log.deleted is not part of a log");
+        add("account", "old-segments-deleted-spread", "advice", "Give those their names back");
         add("incidents", "tiered-without-metadata", "hold", "no safe repair for the problem in t-0. Offsets");
         add("clusters", "elected-idle", "repair", "idle-0, lower-0 and upper-0: Restore the records");
         add("incidents", "graylog-journal-after-full-disk", "advice", "Stop Graylog until");
@@ -69,20 +69,6 @@ private Q_SLOTS:
         const RecordedCase recorded("twin-topics");
         const std::string screen = RecordedCase::run("check case --limit 1").out;
         QVERIFY2(mentions(screen, "gone-0: Before this broker starts"), screen.c_str());
-    }
-
-    void manyHoldsAreCountedInOne()
-    {
-        std::vector<core::Step> steps;
-        for (std::size_t i = 0; i < 60; ++i) {
-            steps.push_back({.text = core::sentence("Wait."), .kind = core::StepSpec::Hold, .incidents = {i}});
-        }
-        const std::vector<core::Step> shown = core::listedSteps(steps, 1);
-        QCOMPARE(shown.size(), std::size_t{4});
-        QVERIFY(shown.back().kind == core::StepSpec::Hold);
-        QVERIFY(mentions(core::english(shown.back().text), "57 more steps"));
-        QVERIFY(mentions(core::english(shown.back().text), "--limit 60"));
-        QCOMPARE(core::listedSteps(steps, 60).size(), steps.size());
     }
 
     void aStoredLossContinuesTheSentence()

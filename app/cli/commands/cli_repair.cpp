@@ -40,8 +40,8 @@ std::optional<OpenedPath> openDirectory(Session& session)
 bool hasValidLossBounds(Session& session)
 {
     const Arguments& arguments = session.arguments();
-    if (!arguments.onlyOffsets.empty() && !arguments.acceptLoss) {
-        session.failUsage(CORE_TEXT("core", "--only-offsets requires --accept-loss"));
+    if (!arguments.onlyOffsets.empty() && !arguments.acceptLoss && arguments.findings.empty()) {
+        session.failUsage(CORE_TEXT("core", "--only-offsets requires --accept-loss or --finding"));
         return false;
     }
     for (const std::string& value : arguments.onlyOffsets) {
@@ -128,6 +128,7 @@ void addRequestedPlan(Session& session, const core::Case& subject, const core::R
     core::RepairEvents events = eventsFor(session, reported);
     core::PlanNotes notes;
     notes.listenTo(events, request, session.context());
+    plans.listenTo(events, request);
     core::Result<core::RequestedPlan> planned = core::planRepair(subject, target, request, session.context(), events);
     if (!planned) {
         if (planned.error().detail != reported) {
@@ -253,6 +254,7 @@ void repairCase(Session& session)
     core::RepairEvents events = eventsFor(session, reported);
     core::PlanNotes notes;
     notes.listenTo(events, request, session.context());
+    plans.listenTo(events, request);
     core::Result<std::vector<core::RepairPlan>> planned =
         core::planCaseRepair(*subject, request, session.context(), events);
     if (!planned) {

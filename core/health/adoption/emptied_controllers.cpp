@@ -140,7 +140,7 @@ Command restoreControllersCommand(const Case& kafkaCase, const std::vector<NodeW
             word::path(distinctPathInCommand(kafkaCase, *each.metadataLogDir, workingDir, kClusterMetadataDir));
         const CommandWords aside =
             word::path(asidePathOf(kafkaCase, kafkaCase.indexOf(each.metadataLogDir), workingDir));
-        commands.andThen(Command("mkdir %1", {aside}));
+        commands.andThenApart(Command("mkdir %1", {aside}));
         commands.andThen(Command("mv %1 %2", {newLog, aside}));
         commands.andThen(Command("cp -a %1 %2", {word::path(copyPath), newLog}));
     }

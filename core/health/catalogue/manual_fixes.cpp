@@ -5,6 +5,7 @@
 
 #include "core/health/catalogue/check_row.h"
 #include "core/health/catalogue/named_facts.h"
+#include "core/health/catalogue/stored_wording.h"
 
 namespace core {
 
@@ -45,7 +46,7 @@ bool needsNoAction(const Finding& finding)
         return true;
     }
     // A finding from a host's result does not tell its variant, so the fix is recognised by its sentence.
-    return kEndsByItself.contains(finding.id) && english(finding.repair.how) == checkRow(finding.id).text.fix.how;
+    return kEndsByItself.contains(finding.id) && isStoredFixByFetching(english(finding.repair.how));
 }
 
 bool requiresChangeByHand(const Finding& finding)

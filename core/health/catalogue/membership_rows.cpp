@@ -17,8 +17,8 @@ constexpr StepSpec kHoldNodeWithWrongId{
 // A step that names {placeholders} is only given for log dirs in archives.
 constexpr StepSpec kFillInPathsOnHost{CORE_TEXT(
     "core",
-    "In the next command, replace each placeholder with the path of that log directory on its host: {placeholders}.")};
-constexpr StepSpec kPackAwayWrongFormat = replacingLogDir(
+    "In the commands, replace each placeholder with the path of that log directory on its host: {placeholders}.")};
+constexpr StepSpec kMoveOutWrongFormat = replacingLogDir(
     {CORE_TEXT("core", "On {nodes}, move the files with the wrong cluster ID into a backup. They hold no partitions."),
      "{change}"});
 constexpr const char* kFormatWithRightId =
@@ -42,8 +42,7 @@ constexpr const char* kReplaceInTheseFolders =
     CORE_TEXT("core", "Move the metadata log of {nodes} into a backup, and put a copy of that of node {otherNode} in "
                       "its place. The command changes the folders that it names, so run it where all of them are.");
 constexpr StepSpec kFillInUnpackedPaths{CORE_TEXT(
-    "core",
-    "Unpack the archives, and use the unpacked folders in all further commands. In the next one, {placeholders}.")};
+    "core", "Unpack the archives, and use the unpacked folders in all further commands. In those, {placeholders}.")};
 constexpr StepSpec kReturnMetadataLogs = replacingLogDir({CORE_TEXT(
     "core",
     "If those folders are copies, move __cluster_metadata-0 out of the log directory on the host of each of these "
@@ -86,8 +85,8 @@ CORE_TABLE CheckRow kMembershipRows[] = {
                                     "any node starts.")},
           .consequence = {CORE_TEXT("core", "Node {node} cannot join its cluster, because it does not have the "
                                             "cluster ID {clusterId}.")},
-          .steps = {kHoldNodeWithWrongId, kFillInPathsOnHost, kPackAwayWrongFormat,
-                    replacingLogDir({kFormatWithRightId, "kafka-storage.sh format --cluster-id {clusterId} --config "
+          .steps = {kHoldNodeWithWrongId, kFillInPathsOnHost, kMoveOutWrongFormat,
+                    replacingLogDir({kFormatWithRightId, "kafka-storage.sh format --cluster-id={clusterId} --config "
                                                          "SERVER_PROPERTIES --ignore-formatted"}),
                     kCheckWithRightId}},
      .variants =
@@ -98,9 +97,9 @@ CORE_TABLE CheckRow kMembershipRows[] = {
            .confirm = {CORE_TEXT("core", "Confirm that node {node} is meant to join the cluster {clusterId}, or check "
                                          "again with the server.properties of the nodes.")}},
           {.variant = "dynamic-quorum",
-           .steps = {kHoldNodeWithWrongId, kFillInPathsOnHost, kPackAwayWrongFormat,
+           .steps = {kHoldNodeWithWrongId, kFillInPathsOnHost, kMoveOutWrongFormat,
                      replacingLogDir({kFormatWithRightId,
-                                      "kafka-storage.sh format --cluster-id {clusterId} --config SERVER_PROPERTIES "
+                                      "kafka-storage.sh format --cluster-id={clusterId} --config SERVER_PROPERTIES "
                                       "--ignore-formatted --no-initial-controllers"}),
                      kCheckWithRightId}},
           // The node has the cluster's data, or is a ZooKeeper broker.

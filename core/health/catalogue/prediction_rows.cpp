@@ -65,7 +65,7 @@ CORE_TABLE CheckRow kPredictionRows[] = {
                                         "directory before the broker starts.")},
               .consequence = {CORE_TEXT("core", "The broker will stop serving the records of {dir}.")},
               .steps = {{CORE_TEXT("core", "If you need these records, back them up before the broker starts."),
-                         "sudo tar -cSf ./{dir}.tar {dirPath}"},
+                         "sudo tar -cf ./{dir}.tar {dirPath}"},
                         {CORE_TEXT("core", "Start the broker."), "", CORE_TEXT("core", "This replica of {dir}."),
                          StepSpec::Start}}}},
 };
