@@ -135,24 +135,25 @@ bool mayBelongInLogDir(const std::string& dir, const RootState& root, const Brok
     return assignment && assignment->state.hasReplica(broker.nodeId.value_or(-1));
 }
 
-/// Returns the partition dirs that the log dir lacks and that these copies may bring.
+/// Returns the partition dirs that the log dir lacks and that these copies may bring. `named` are those of --partition.
 std::set<std::string> absentDirsToCreate(const Case& files, std::size_t logDir, const RootState& root,
-                                         const ReplicaCopies& copies)
+                                         const ReplicaCopies& copies, std::set<std::string> named)
 {
     const Broker& broker = files.brokerOf(logDir);
     std::map<std::string, std::size_t> logDirByPartition = absentReplicas(files, broker, broker.cluster.get()).logDirs;
 
-    // By naming the copy of just one partition, the user says that it belongs here. That does not overrule what the
-    // broker's files say: emplace() keeps an entry for another of its log dirs, where this would make a duplicate.
+    // By naming a partition, or the copy of just one, the user says that it belongs here. That does not overrule what
+    // the broker's files say: a directory or an entry in another of its log dirs stays, or this would make a duplicate.
     if (copies.size() == 1) {
-        // No checkpoint lists the metadata log, so mayBelongInLogDir() cannot judge it. A copy of that log is accepted
-        // only as the sole copy, because the log may belong in a separate metadata.log.dir. Adding the entry whatever
-        // the copy is does no harm: only partitions that have a copy are restored.
-        if (broker.kraft) {
-            logDirByPartition.emplace(kClusterMetadataDir, logDir);
-        }
         const auto& [partition, copiesOfPartition] = *copies.begin();
-        if (mayBelongInLogDir(partition, root, broker)) {
+        named.insert(partition);
+    }
+    const Listings listings = listingsOf(files, broker.logDirs);
+    for (const std::string& partition : named) {
+        // No checkpoint lists the metadata log, so only the user can tell that it has no metadata.log.dir of its own.
+        const bool mayBelong =
+            partition == kClusterMetadataDir ? broker.kraft : mayBelongInLogDir(partition, root, broker);
+        if (mayBelong && !hasPartition(broker, listings, partition)) {
             logDirByPartition.emplace(partition, logDir);
         }
     }
@@ -187,7 +188,7 @@ Result<Case> caseWithCopies(const Case& original, const RepairTarget& target, co
 
     std::set<std::string> dirsOfTarget(target.dirs.begin(), target.dirs.end());
     if (dirsOfTarget.empty()) { // the target is the whole log dir
-        dirsOfTarget = absentDirsToCreate(original, logDir, *root.value(), found.value());
+        dirsOfTarget = absentDirsToCreate(original, logDir, *root.value(), found.value(), request.partitions);
         dirsOfTarget.insert(listing.value().partitionDirs.begin(), listing.value().partitionDirs.end());
     }
 
