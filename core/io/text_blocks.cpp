@@ -119,7 +119,21 @@ std::string firstBytesOf(int fd, const RunContext& context)
 
 bool continuesWithText(int fd, const RunContext& context)
 {
-    const std::string head = firstBytesOf(fd, context);
+    // kafka-topics.sh writes its first line in pieces. Without events, poll() returns early only if the writer is gone.
+    constexpr int kMostWaitMs = 5'000;
+    constexpr int kStepMs = 10;
+    const auto isUndecided = [](const std::string& bytes) {
+        return !bytes.empty() && bytes.size() < kArchiveHeadBytes &&
+               bytes.find_first_of(std::string_view("\n\0", 2)) == std::string::npos;
+    };
+    std::string head = firstBytesOf(fd, context);
+    bool mayGrow = ::lseek(fd, 0, SEEK_CUR) < 0;
+    for (int waited = 0; mayGrow && isUndecided(head) && waited < kMostWaitMs; waited += kStepMs) {
+        pollfd hangUp{fd, 0, 0};
+        mayGrow = ::poll(&hangUp, 1, kStepMs) == 0 && !context.stopRequested();
+        head = firstBytesOf(fd, context);
+    }
+
     const Bytes start = std::as_bytes(std::span(head));
     // A whole line tells it from the first bytes of an archive, which may come alone.
     return std::ranges::count(start, std::byte{0}) == 0 && archiveKind(start) == ArchiveKind::None &&
