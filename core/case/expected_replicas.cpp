@@ -4,6 +4,7 @@
 //      a disk that was not given is not lost, and restoring it elsewhere would give the broker a duplicate.
 //   3. Without metadata, the partitions in the high watermark checkpoints are looked for too.
 //   4. So are those that the broker's server log names, since a log dir from a backup has old checkpoints.
+// An earlier archive of a replaced disk takes the place of the checkpoints that went with it.
 //
 // Most decisions rest on `disks_`, which compares the given log dirs with the broker's settings and registration:
 //   - `disks_.unseen` counts the broker's log dirs that were not given. It has no value if nothing lists them.
@@ -18,6 +19,7 @@
 #include "core/case/case_evidence.h"
 #include "core/case/unsent_files.h"
 #include "core/input/lone_file.h"
+#include "core/segment/repeated_archives.h"
 #include "core/settings/broker_settings.h"
 
 namespace core {
@@ -128,6 +130,11 @@ public:
                 addAssigned(dir, state);
             }
         });
+        for (const std::size_t logDir : broker_.logDirs) {
+            for (const Directory* const oldDisk : replacedDisksOf(*case_.logDirs()[logDir].directory)) {
+                addOfReplacedDisk(logDir, listingOf(*oldDisk));
+            }
+        }
         if (cluster_ == nullptr) {
             for (const std::size_t logDir : broker_.logDirs) {
                 addCheckpointed(logDir);
@@ -285,6 +292,28 @@ private:
             std::erase(absence->others, node);
             absence->isBeingAdded = isStillBeingAdded(state, node);
             found_.all.emplace(dir, std::move(*absence));
+        }
+    }
+
+    void addOfReplacedDisk(std::size_t logDir, const ListedLogDir& oldDisk)
+    {
+        // A broker that has run on the new disk has created all replicas that it is still assigned.
+        if (oldDisk.root == nullptr || hasHighWatermarks(listings_.at(logDir))) {
+            return;
+        }
+
+        const bool knowsTopics = cluster_ != nullptr && !cluster_->topics.empty();
+        for (const PartitionOffset& entry : oldDisk.root->highWatermarks.entries) {
+            const std::string dir = entry.topic + '-' + std::to_string(entry.partition);
+            const bool isAssignmentKnown = knowsTopics || case_.evidence().partitions.contains(dir);
+            if (found_.all.contains(dir)) {
+                found_.all.at(dir).highWatermark = entry.offset;
+            } else if (!isAssignmentKnown && entry.offset > Offset{0} && oldDisk.has(dir) && isAbsent(dir)) {
+                found_.all.emplace(dir, Absence{.kind = Kind::WithItsDisk,
+                                                .logDir = logDir,
+                                                .highWatermark = entry.offset,
+                                                .isOnlyInEarlierArchive = true});
+            }
         }
     }
 

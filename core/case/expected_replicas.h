@@ -43,6 +43,7 @@ struct Absence {
     std::vector<std::int32_t> others = {};    // the other brokers that it is assigned to
     bool isBeingAdded = false;                // by a reassignment, so it may not exist yet
     bool isOnlyInServerLog = false;
+    bool isOnlyInEarlierArchive = false; // of the replaced disk, so `others` are unknown
 };
 
 /// The replicas of one broker that have no directory.

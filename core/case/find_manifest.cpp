@@ -59,21 +59,6 @@ bool listNamesLogDir(const FileContent& list, const std::string& pathOnHost)
     return textOf(list.bytes()).find(' ' + pathOnHost + '/') != std::string_view::npos;
 }
 
-std::shared_ptr<const CollectorManifest> readManifestIn(const Directory& top, const std::string& folder)
-{
-    const Result<FileContent> content = top.open(joinPath(folder, kManifestFile));
-    if (!content) {
-        return nullptr;
-    }
-    std::optional<CollectorManifest> manifest =
-        parseCollectorManifest(textOf(content.value().bytes(0, kMostManifestBytes)));
-    if (!manifest) {
-        return nullptr;
-    }
-    manifest->folder = top.displayPath(folder);
-    return std::make_shared<const CollectorManifest>(std::move(*manifest));
-}
-
 /// Tries the folders above the log dir, the nearest first.
 std::optional<CollectedLogDir> findManifestAbove(const PlaceBelow& place)
 {
@@ -151,6 +136,21 @@ void listOtherUncollectedFiles(CaseEvidence& evidence, const CollectorManifest& 
 }
 
 } // namespace
+
+std::shared_ptr<const CollectorManifest> readManifestIn(const Directory& top, const std::string& folder)
+{
+    const Result<FileContent> content = top.open(joinPath(folder, kManifestFile));
+    if (!content) {
+        return nullptr;
+    }
+    std::optional<CollectorManifest> manifest =
+        parseCollectorManifest(textOf(content.value().bytes(0, kMostManifestBytes)));
+    if (!manifest) {
+        return nullptr;
+    }
+    manifest->folder = top.displayPath(folder);
+    return std::make_shared<const CollectorManifest>(std::move(*manifest));
+}
 
 void addManifestsOf(CaseEvidence& evidence, const Opened& input)
 {

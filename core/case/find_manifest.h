@@ -9,4 +9,7 @@ namespace core {
 /// Adds an entry to `evidence.collected` for each log dir of the input that came in an archive of the collector.
 void addManifestsOf(CaseEvidence& evidence, const Opened& input);
 
+/// Returns the manifest in this folder of `top`, or null.
+std::shared_ptr<const CollectorManifest> readManifestIn(const Directory& top, const std::string& folder);
+
 } // namespace core

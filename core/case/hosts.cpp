@@ -15,6 +15,7 @@
 
 #include "core/base/kafka_names.h"
 #include "core/base/pieces.h"
+#include "core/case/find_manifest.h"
 #include "core/format/text_files.h"
 #include "core/input/empty_disk.h"
 #include "core/io/directory.h"
@@ -326,6 +327,9 @@ private:
         const bool isIdUndisputed = shown.empty() ? !mayBeSample(file) : shown == std::set{host.nodeId};
         if (isIdUndisputed) {
             attributeLogs(folder, host.nodeId);
+        }
+        if (host.logDirs.empty()) {
+            host.manifest = readManifestIn(top_, folderAbove(file.source));
         }
         hostFolders_.push_back(folder);
         hosts_.push_back(std::move(host));

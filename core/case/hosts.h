@@ -4,6 +4,7 @@
 // names a broker, gets its owner, and a volume that is mounted on the wrong host is noticed.
 
 #include <cstdint>
+#include <memory>
 #include <span>
 #include <string>
 #include <vector>
@@ -11,6 +12,7 @@
 namespace core {
 
 class Directory;
+struct CollectorManifest;
 struct LogDigest;
 struct SettingsFile;
 
@@ -27,6 +29,8 @@ struct Host {
     std::vector<std::string> logDirs = {};        // those of them that have Kafka's files
     std::vector<std::string> emptyDirs = {};      // those that are empty. The rest were not sent.
     std::vector<std::string> otherEmptyDirs = {}; // which the settings do not name, though a copy may be renamed
+    /// Only for a host without log dirs that came in an archive of the collector. Others have Broker::manifest.
+    std::shared_ptr<const CollectorManifest> manifest = {};
 };
 
 /// What a search has seen in a folder or an archive. The paths are relative to its top, as are the sources of files.

@@ -86,6 +86,10 @@ private:
                               {arg::path(path)})};
         }
         if (opened.match == Opened::Match::Nothing) {
+            if (choices_.takesEvidence && isArchiveWithFileList(opened)) {
+                archivesWithoutData_.push_back({.opened = opened, .paths = {path}});
+                return {path, Role::Evidence};
+            }
             return takeFolderWithoutData(path, opened);
         }
         sorted_.inputs.push_back({.opened = std::move(input).value(), .paths = {path}});
@@ -182,15 +186,38 @@ private:
     /// The later archive of a broker stands for both. The earlier one stays among the paths, for commands.
     void leaveOutEarlierArchives()
     {
+        std::vector<CaseInput> inputs = std::exchange(sorted_.inputs, {});
+        std::ranges::move(archivesWithoutData_, std::back_inserter(inputs));
         std::vector<Opened*> all;
-        for (CaseInput& input : sorted_.inputs) {
+        all.reserve(inputs.size());
+        for (CaseInput& input : inputs) {
             all.push_back(&input.opened);
         }
         const std::vector<std::size_t> earlier = joinRepeatedArchives(all);
-        for (auto index = earlier.rbegin(); index != earlier.rend(); ++index) {
-            const auto input = sorted_.inputs.begin() + static_cast<std::ptrdiff_t>(*index);
-            sorted_.evidence.paths.push_back(input->paths.front());
-            sorted_.inputs.erase(input);
+
+        for (std::size_t i = 0; i < inputs.size(); ++i) {
+            if (std::ranges::binary_search(earlier, i)) {
+                sorted_.evidence.paths.push_back(inputs[i].paths.front());
+            } else if (inputs[i].opened.match == Opened::Match::Nothing) {
+                takeArchiveWithoutData(inputs[i]);
+            } else {
+                sorted_.inputs.push_back(std::move(inputs[i]));
+            }
+        }
+    }
+
+    /// Such an archive is read only once it is known to be the latest of its host.
+    void takeArchiveWithoutData(const CaseInput& archive)
+    {
+        const std::string& path = archive.paths.front();
+        const GivenPath taken = takeFolderWithoutData(path, archive.opened);
+        *std::ranges::find(sorted_.evidence.given, path, &GivenPath::path) = taken;
+
+        if (!sorted_.inputs.empty()) {
+            Text& takenAs = sorted_.inputs.front().opened.takenAs;
+            for (const Text& note : archive.opened.archive->notes) {
+                takenAs = followedBy(takenAs, note);
+            }
         }
     }
 
@@ -211,6 +238,7 @@ private:
     const OpenChoices& choices_;
     const RunContext& context_;
     SortedPaths sorted_;
+    std::vector<CaseInput> archivesWithoutData_;
     std::map<std::string, const char*> skippable_; // by path, the sentence that says why
 };
 

@@ -95,6 +95,7 @@ void checkEmptyHosts(const Case& subject, std::span<const Finding> ofFiles, std:
         FindingDraft finding = draftOfLogDir("replica-log-dir-empty", Severity::Degraded, /*dir=*/{}, file);
         finding.variant("by-settings").phrase("broker", nodesPhrase({host.nodeId}));
         finding.fact("folder", folder).fact("source", escapeName(host.source)).fact("node", host.nodeId);
+        finding.fact("emptyNode", host.nodeId);
         if (lacksAssignmentsOfZooKeeper(subject)) {
             finding.advise(kDescribeWithoutEmptyBroker);
         }

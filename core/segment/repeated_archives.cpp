@@ -3,10 +3,12 @@
 //   - A .log file that the later one lacks, if its indexes have not changed between the two. If the broker has appended
 //     to it since, the file list shows a larger size, and it counts as sent in part.
 //   - The metadata log, if the later one has none. The file list shows whether that has grown, too.
+// Nothing is added to a disk that was replaced between the two, because its broker no longer has those files.
 
 #include "core/segment/repeated_archives.h"
 
 #include <algorithm>
+#include <array>
 #include <map>
 #include <set>
 
@@ -36,13 +38,61 @@ bool isSameInBoth(const Directory& a, const Directory& b, const std::string& pat
     return ofA && ofB && haveSameBytes(ofA.value(), ofB.value());
 }
 
+/// Returns the first line of a small file that begins with `start`. It is empty if there is none, or no such file.
+std::string lineOfFileStarting(const Directory& folder, const std::string& file, std::string_view start)
+{
+    constexpr std::size_t kMostBytes = 4096;
+    const Result<FileContent> content = folder.open(file);
+    if (!content) {
+        return {};
+    }
+    for (const std::string_view line : piecesOf(textOf(content.value().bytes(0, kMostBytes)), "\r\n")) {
+        if (line.starts_with(start)) {
+            return std::string(line);
+        }
+    }
+    return {};
+}
+
+/// Whether the disk was replaced, emptied or formatted between the two archives. A meta.properties that was only
+/// corrected or written again does not show that.
+bool wasDiskReplaced(const Directory& later, const Directory& earlier)
+{
+    const auto hasChanged = [&](std::string_view key) {
+        const std::string before = lineOfFileStarting(earlier, kMetaPropertiesFile, key);
+        const std::string after = lineOfFileStarting(later, kMetaPropertiesFile, key);
+        return !before.empty() && !after.empty() && before != after;
+    };
+    if (hasChanged("directory.id=")) {
+        return true;
+    }
+
+    bool hadPartitions = false;
+    for (const DirEntry& entry : entriesOrNone(earlier, "")) {
+        if (entry.kind != EntryKind::Directory || entry.name == kClusterMetadataDir) {
+            continue;
+        }
+        if (later.names(entry.name)) {
+            return false;
+        }
+        hadPartitions = true;
+    }
+
+    const bool hasDiskId = !lineOfFileStarting(earlier, kMetaPropertiesFile, "directory.id=").empty();
+    return hadPartitions || (!hasDiskId && hasChanged("cluster.id="));
+}
+
 /// A log dir of the later archive, with what the earlier one adds.
 class LogDirOfTwoArchives : public Directory {
 public:
     LogDirOfTwoArchives(std::shared_ptr<const Directory> later, std::shared_ptr<const Directory> earlier)
         : later_(std::move(later))
         , earlier_(std::move(earlier))
+        , wasReplaced_(wasDiskReplaced(*later_, *earlier_))
     {
+        if (wasReplaced_) {
+            return;
+        }
         for (const DirEntry& entry : entriesOrNone(*earlier_, "")) {
             if (entry.name == kClusterMetadataDir && !later_->names(entry.name)) {
                 addMetadataLog(entry);
@@ -70,6 +120,17 @@ public:
     bool hasRootFiles() const override { return later_->hasRootFiles(); }
 
     bool addsNothing() const { return added_.empty(); }
+    bool wasReplaced() const { return wasReplaced_; }
+
+    /// With three archives, `later_` already joins the newer two.
+    std::vector<const Directory*> replacedDisks() const
+    {
+        std::vector<const Directory*> disks = replacedDisksOf(*later_);
+        if (wasReplaced_) {
+            disks.push_back(earlier_.get());
+        }
+        return disks;
+    }
 
 private:
     const Directory& holderOf(const std::string& path) const
@@ -117,6 +178,7 @@ private:
 
     std::shared_ptr<const Directory> later_;
     std::shared_ptr<const Directory> earlier_;
+    bool wasReplaced_;
     std::map<std::string, std::vector<DirEntry>> added_; // by directory; "" is the root
     std::set<std::string> addedPaths_;
 };
@@ -124,88 +186,100 @@ private:
 /// When the archive's file list was made. Nothing if the input is no intact archive of whole log dirs with such a list.
 std::optional<std::int64_t> timeOfFileList(const Opened& input)
 {
-    if (input.archive == nullptr || input.archive->damage || input.surroundings == nullptr ||
-        input.what != Opened::What::LogDir || input.match == Opened::Match::Nothing) {
+    const bool hasWholeLogDirs = input.what == Opened::What::LogDir || input.match == Opened::Match::Nothing;
+    if (input.archive == nullptr || input.archive->damage || input.surroundings == nullptr || !hasWholeLogDirs) {
         return std::nullopt;
     }
     const Result<std::optional<DirEntry>> list = input.surroundings->find(kListOfArchive);
     return list && list.value() ? std::optional(list.value()->mtimeMs) : std::nullopt;
 }
 
-/// Returns the first line of a small file that begins with `start`. It is empty if there is none, or no such file.
-std::string lineOfFileStarting(const Directory& folder, const std::string& file, std::string_view start)
-{
-    constexpr std::size_t kMostBytes = 4096;
-    const Result<FileContent> content = folder.open(file);
-    if (!content) {
-        return {};
-    }
-    for (const std::string_view line : piecesOf(textOf(content.value().bytes(0, kMostBytes)), "\r\n")) {
-        if (line.starts_with(start)) {
-            return std::string(line);
-        }
-    }
-    return {};
-}
-
-bool haveSameHostAndSettings(const Opened& a, const Opened& b)
+/// A host can run several nodes, and hosts of two clusters can have one name, so the settings must agree too.
+bool areOfSameHostAndPaths(const Opened& a, const Opened& b)
 {
     const auto hostOf = [](const Opened& input) {
         return lineOfFileStarting(*input.surroundings, "manifest.txt", "host: ");
     };
-    return !hostOf(a).empty() && hostOf(a) == hostOf(b) &&
-           isSameInBoth(*a.surroundings, *b.surroundings, "server.properties");
+    const auto isSetAlike = [&](const char* key) {
+        return lineOfFileStarting(*a.surroundings, "server.properties", key) ==
+               lineOfFileStarting(*b.surroundings, "server.properties", key);
+    };
+    constexpr std::array kIdentifyingSettings{
+        "node.id=",           "broker.id=",        "log.dirs=", "log.dir=", "advertised.listeners=",
+        "zookeeper.connect=", "controller.quorum."};
+    return !hostOf(a).empty() && hostOf(a) == hostOf(b) && std::ranges::all_of(kIdentifyingSettings, isSetAlike);
 }
 
-/// The steps of a ticket can write a lost meta.properties again, or correct an ID in it. A disk that was formatted anew
-/// has another directory.id, and the earlier archive may then be all that is left of the old one.
-bool mayHaveCorrectedIdentity(const Directory& later, const Directory& earlier)
+/// The archive of a host with empty disks has none.
+std::vector<LogDirSet::Member> packedLogDirsOf(const Opened& input)
 {
-    const bool wasLost = lineOfFileStarting(earlier, kMetaPropertiesFile, "version=").empty();
-    const std::string diskId = lineOfFileStarting(earlier, kMetaPropertiesFile, "directory.id=");
-    return wasLost || (!diskId.empty() && diskId == lineOfFileStarting(later, kMetaPropertiesFile, "directory.id="));
+    return input.match == Opened::Match::Nothing ? std::vector<LogDirSet::Member>() : logDirsIn(input.directory);
 }
 
 /// meta.properties names the cluster and the node, and since Kafka 3.7 the disk.
 bool haveSameLogDirs(const Opened& later, const Opened& earlier)
 {
-    const auto isSameLogDir = [&](const LogDirSet::Member& ofLater, const LogDirSet::Member& ofEarlier) {
-        if (ofLater.path != ofEarlier.path) {
-            return false;
-        }
-        return isSameInBoth(*ofLater.directory, *ofEarlier.directory, kMetaPropertiesFile) ||
-               (mayHaveCorrectedIdentity(*ofLater.directory, *ofEarlier.directory) &&
-                haveSameHostAndSettings(later, earlier));
+    const auto isSameLogDir = [](const LogDirSet::Member& ofLater, const LogDirSet::Member& ofEarlier) {
+        return ofLater.path == ofEarlier.path &&
+               isSameInBoth(*ofLater.directory, *ofEarlier.directory, kMetaPropertiesFile);
     };
-    return std::ranges::equal(logDirsIn(later.directory), logDirsIn(earlier.directory), isSameLogDir);
+    const std::vector<LogDirSet::Member> ofLater = packedLogDirsOf(later);
+    return !ofLater.empty() && std::ranges::equal(ofLater, packedLogDirsOf(earlier), isSameLogDir);
+}
+
+std::string pathWithinArchive(const Opened& input, const Directory& logDir)
+{
+    const std::string path = logDir.displayPath("");
+    return path.substr(std::min(path.size(), input.surroundings->displayPath("").size()));
+}
+
+const char* noteOnEarlierArchive(bool wasReplaced, bool addsFiles)
+{
+    if (wasReplaced) {
+        return CORE_TEXT("core", "A disk was replaced or formatted between %2 and %1. Reading %1, which is newer. Keep "
+                                 "%2, which shows what the old disk held.");
+    }
+    return addsFiles ? CORE_TEXT("core", "%1 and %2 are archives of the same broker. Reading %1, which is newer, "
+                                         "together with the segments that are only in %2.")
+                     : CORE_TEXT("core", "%2 is left out, because %1 is a later archive of the same broker.");
 }
 
 void addEarlierArchive(Opened& later, const Opened& earlier)
 {
-    std::vector<LogDirSet::Member> members = logDirsIn(later.directory);
-    const std::vector<LogDirSet::Member> ofEarlier = logDirsIn(earlier.directory);
+    std::vector<LogDirSet::Member> members = packedLogDirsOf(later);
+    const std::vector<LogDirSet::Member> ofEarlier = packedLogDirsOf(earlier);
+    const bool haveOneEach = members.size() == 1 && haveSameLogDirs(later, earlier);
+
     bool addsFiles = false;
-    for (std::size_t i = 0; i < members.size(); ++i) {
-        const auto both = std::make_shared<const LogDirOfTwoArchives>(members[i].directory, ofEarlier[i].directory);
-        if (!both->addsNothing()) {
-            members[i].directory = both;
-            addsFiles = true;
+    bool wasReplaced = false;
+    for (const LogDirSet::Member& old : ofEarlier) {
+        const auto current = std::ranges::find_if(members, [&](const LogDirSet::Member& each) {
+            return haveOneEach ||
+                   pathWithinArchive(later, *each.directory) == pathWithinArchive(earlier, *old.directory);
+        });
+        if (current == members.end()) { // that disk is empty now
+            wasReplaced = true;
+            continue;
+        }
+
+        const auto both = std::make_shared<const LogDirOfTwoArchives>(current->directory, old.directory);
+        addsFiles = addsFiles || !both->addsNothing();
+        wasReplaced = wasReplaced || both->wasReplaced();
+        if (!both->addsNothing() || both->wasReplaced()) {
+            current->directory = both;
         }
     }
 
     // An archive with one log dir has no LogDirSet, and is that log dir itself.
-    if (later.logDirs == nullptr) {
+    if (later.logDirs == nullptr && !members.empty()) {
         later.directory = members.front().directory;
-    } else if (addsFiles) {
+    } else if (!members.empty() && (addsFiles || wasReplaced)) {
         later.logDirs = openLogDirs(later.logDirs, members, later.logDirs->unsearched()).logDirs;
         later.directory = later.logDirs;
     }
 
-    const Text note =
-        sentence(addsFiles ? CORE_TEXT("core", "%1 and %2 are archives of the same broker. Reading %1, which is newer, "
-                                               "together with the segments that are only in %2.")
-                           : CORE_TEXT("core", "%2 is left out, because %1 is a later archive of the same broker."),
-                 {arg::path(later.archive->name), arg::path(earlier.archive->name)});
+    const Text note = sentence(noteOnEarlierArchive(wasReplaced, addsFiles),
+                               {arg::path(later.archive->name), arg::path(earlier.archive->name)});
     later.takenAs = followedBy(later.takenAs, note);
 
     // Of an archive that was found in a folder, only the notes are shown.
@@ -215,6 +289,17 @@ void addEarlierArchive(Opened& later, const Opened& earlier)
 }
 
 } // namespace
+
+std::vector<const Directory*> replacedDisksOf(const Directory& logDir)
+{
+    const auto* const joined = dynamic_cast<const LogDirOfTwoArchives*>(&logDir);
+    return joined != nullptr ? joined->replacedDisks() : std::vector<const Directory*>();
+}
+
+bool isArchiveWithFileList(const Opened& input)
+{
+    return timeOfFileList(input).has_value();
+}
 
 std::vector<std::size_t> joinRepeatedArchives(const std::vector<Opened*>& inputs)
 {
@@ -230,8 +315,9 @@ std::vector<std::size_t> joinRepeatedArchives(const std::vector<Opened*>& inputs
     std::vector<std::size_t> earlier;
     for (const auto& [time, index] : newestFirst) {
         Opened* const input = inputs[index];
-        const auto later =
-            std::ranges::find_if(latest, [input](const Opened* each) { return haveSameLogDirs(*each, *input); });
+        const auto later = std::ranges::find_if(latest, [input](const Opened* each) {
+            return haveSameLogDirs(*each, *input) || areOfSameHostAndPaths(*each, *input);
+        });
         if (later == latest.end()) {
             latest.push_back(input);
         } else {

@@ -6,9 +6,16 @@
 
 namespace core {
 
-/// Finds the archives that have a file list and the same log dirs as a later one. That one is changed: it gets the
-/// segments that only the earlier one has, and a note. Returns the indexes of the earlier ones in ascending order,
-/// which the caller leaves out. `inputs` may have other inputs too.
+/// Finds the archives that have a file list and the same log dirs, or the same host and paths, as a later one. That one
+/// is changed: it gets the segments that only the earlier one has, and a note. Returns the indexes of the earlier ones
+/// in ascending order, which the caller leaves out. `inputs` may have other inputs too.
 std::vector<std::size_t> joinRepeatedArchives(const std::vector<Opened*>& inputs);
+
+/// Whether joinRepeatedArchives() considers this input. The archive of a host with empty disks counts too.
+bool isArchiveWithFileList(const Opened& input);
+
+/// Returns what earlier archives had in the place of this log dir, before its disk was replaced. They live as long as
+/// `logDir`.
+std::vector<const Directory*> replacedDisksOf(const Directory& logDir);
 
 } // namespace core

@@ -146,7 +146,7 @@ constexpr StepSpec kCompareClocks{
 constexpr const char* kFormatEmptyDir =
     CORE_TEXT("core", "If the data is gone, format the log directory with that broker's settings.");
 constexpr StepSpec kFormatForDynamicQuorum =
-    replacingLogDir({kFormatEmptyDir, "kafka-storage.sh format --cluster-id {clusterId} --config SERVER_PROPERTIES "
+    replacingLogDir({kFormatEmptyDir, "kafka-storage.sh format --cluster-id={clusterId} --config SERVER_PROPERTIES "
                                       "--ignore-formatted --no-initial-controllers"});
 constexpr StepSpec kCheckFormatted{.text =
                                        CORE_TEXT("core", "Check again to get the command that restores the replicas of "
@@ -458,6 +458,35 @@ CORE_TABLE CheckRow kReplicaRows[] = {
                   {.variant = "everywhere-checkpointed",
                    .message = {CORE_TEXT("core", "The directory is missing on all brokers that it is assigned to. A "
                                                  "checkpoint shows that its log had reached offset {highWatermark}.")}},
+                  // The replica can be elected, and only the file lists of the other brokers show their records.
+                  {.variant = "others-not-sent",
+                   .message = {CORE_TEXT("core", "The directory is missing on {broker}, which can be elected. The file "
+                                                 "lists show records on {others}.")},
+                   .inService = kIfElected,
+                   .fix = {.how = CORE_TEXT("core", "Restore the replica from {others} before {broker} starts.")},
+                   .traits = Trait::DiscardsIfElected,
+                   .consequence = {CORE_TEXT("core", "Starting {broker} can empty {dir} on all replicas.")}},
+                  // In a merge, which knows only how many they are.
+                  {
+                      .variant = "on-no-host",
+                      .message =
+                          {CORE_TEXT_N(
+                               "core",
+                               "%n partitions that were on a replaced disk of {broker} are on none of these hosts."),
+                           "%n partition that was on a replaced disk of {broker} is on none of these hosts."},
+                      .cause = "",
+                      .inService = kStartsEmpty,
+                      .fix = kPutItBack,
+                      .consequence = {CORE_TEXT(
+                          "core", "Partitions of {broker} were lost with its disk, unless another host has them.")}},
+                  {.variant = "earlier-archive",
+                   .message = {CORE_TEXT("core",
+                                         "An earlier archive shows this replica on a disk of {broker} that has since "
+                                         "been replaced or reformatted. Its high watermark was {highWatermark}.")},
+                   .cause = "",
+                   .inService = kStartsEmpty,
+                   .fix = kPutItBack,
+                   .consequence = {kAllRecordsMissing}},
                   // No given broker has the partition, but one that was not given may have it.
                   {.variant = "alone",
                    .message = {CORE_TEXT("core",
@@ -554,6 +583,7 @@ CORE_TABLE CheckRow kReplicaRows[] = {
                {"folder", FactKind::Name, CORE_TEXT("core", "Empty folder")},
                {"source", FactKind::Name},
                {"node", FactKind::Number, CORE_TEXT("core", "Node ID")},
+               {"emptyNode", FactKind::Number, CORE_TEXT("core", "Broker")},
                {"erased", FactKind::Words},
                {"erasingNode", FactKind::Number, CORE_TEXT("core", "Last in-sync broker")},
                {"partitions", FactKind::Words},
@@ -576,7 +606,7 @@ CORE_TABLE CheckRow kReplicaRows[] = {
               .confirm = {CORE_TEXT(
                   "core", "Confirm on {broker} itself that the volume is mounted and the log directory is empty.")},
               .steps = {kHoldEmptyBroker,
-                        replacingLogDir({kFormatEmptyDir, "kafka-storage.sh format --cluster-id {clusterId} --config "
+                        replacingLogDir({kFormatEmptyDir, "kafka-storage.sh format --cluster-id={clusterId} --config "
                                                           "SERVER_PROPERTIES --ignore-formatted"}),
                         kCheckFormatted}},
      // The controller quorum is dynamic, which changes the format command.

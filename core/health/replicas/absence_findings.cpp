@@ -2,7 +2,8 @@
 // which. So each absent replica gets one of three answers:
 //   - nothing, if its broker may not have created it yet,
 //   - a loss (replica-absent), if no broker in the case has the partition, and either its disk was replaced or it is
-//     one of a few that had records and are missing from a stopped broker,
+//     one of a few that had records and are missing from a stopped broker.
+//     It is also one if the replica can be elected, and the file list of another broker shows records,
 //   - otherwise a question (replica-not-here), which asks for the fact that would decide. Many partitions can be left
 //     out of a copy, so all that raise the same question share one finding.
 // The question is left out if the user asked only about some partitions, or if questionAbout() has nothing to ask.
@@ -23,8 +24,11 @@
 
 #include <algorithm>
 
+#include "core/case/listed_files.h"
+#include "core/health/replicas/replica_peers.h"
 #include "core/health/replicas/replica_phrases.h"
 #include "core/offsets/partial_copy.h"
+#include "core/replicas/elections.h"
 
 namespace core {
 
@@ -39,6 +43,9 @@ public:
         , alreadyReported_(alreadyReported)
         , sink_(sink)
     {
+        if (cluster.metadata != nullptr) {
+            electionRules_ = std::make_shared<const ElectionRules>(electionRulesOf(*cluster.metadata));
+        }
     }
 
     void run()
@@ -91,6 +98,10 @@ private:
             // the absence of the others means nothing.
             if (isGoneFromBroker && broker.nodeId && !cluster_.hasPartitionDir(dir)) {
                 reportLoss(*broker.nodeId, dir, absence, logged);
+            } else if (const auto holders =
+                           logDirInView ? nodesErasedBy(broker, dir, absence) : std::vector<std::int32_t>();
+                       !holders.empty()) {
+                reportErasure(*broker.nodeId, dir, absence, holders);
             } else if (logDirInView) {
                 addToQuestion(broker, *logDirInView, dir, absence);
             }
@@ -133,7 +144,8 @@ private:
         LoggedLoss loss;
         std::set<std::string> dirs;
         for (const auto& [dir, absence] : cluster_.absent.at(&broker).all) {
-            const bool wasOnlyReplica = absence.others.empty() && !cluster_.hasPartitionDir(dir);
+            const bool wasOnlyReplica =
+                !absence.isOnlyInEarlierArchive && absence.others.empty() && !cluster_.hasPartitionDir(dir);
             if (absence.kind != Kind::WithItsDisk || !wasOnlyReplica) {
                 continue;
             }
@@ -168,7 +180,9 @@ private:
 
         const bool hasNewDisk = absence.kind == Kind::WithItsDisk;
         const auto lacksItToo = [&](std::int32_t other) { return isKnownToLack(other, dir); };
-        if (absence.others.empty()) {
+        if (absence.isOnlyInEarlierArchive) {
+            draft.variant("earlier-archive");
+        } else if (absence.others.empty()) {
             draft.variant(hasNewDisk ? "only-replica-new-disk" : "only-replica");
         } else if (std::ranges::all_of(absence.others, lacksItToo)) {
             draft.variant("everywhere");
@@ -200,6 +214,59 @@ private:
             const auto& [logDir, listed] = entry;
             return lacksSegments(case_, logDir, dir);
         });
+    }
+
+    bool showsUnsentRecords(std::size_t logDir, const std::string& dir) const
+    {
+        const PartitionOnBroker* const listed = listedPartition(case_, logDir, dir);
+        const auto hasBytes = [](const auto& log) {
+            const auto& [base, size] = log;
+            return size != std::uint64_t{0};
+        };
+        return listed != nullptr && lacksSegments(case_, logDir, dir) && std::ranges::any_of(listed->logs, hasBytes);
+    }
+
+    /// Returns the brokers whose unsent records an election of the absent replica would erase. There are none if it
+    /// cannot be elected, or if that is unknown.
+    std::vector<std::int32_t> nodesErasedBy(const Broker& broker, const std::string& dir, const Absence& absence) const
+    {
+        const bool belongsHere = absence.kind == Kind::Assigned || absence.kind == Kind::WithItsDisk;
+        if (!belongsHere || broker.wasRunning()) {
+            return {};
+        }
+
+        const auto stateOf = [this](std::size_t logDir) {
+            return brokerStateOf(case_, logDir, *cluster_.listings.at(logDir).root);
+        };
+        PartitionReplicas partition{.name = dir, .rules = electionRules_};
+        std::vector<std::int32_t> holders;
+        for (const auto& [logDir, listed] : cluster_.listings) {
+            if (!listed.has(dir)) {
+                continue;
+            }
+            ReplicaState& peer = partition.replicas.emplace_back(stateOf(logDir));
+            peer.running = case_.brokerOf(logDir).wasRunning();
+            if (peer.node && showsUnsentRecords(logDir, dir)) {
+                holders.push_back(*peer.node);
+            }
+        }
+        if (holders.empty()) {
+            return {};
+        }
+
+        const std::string topic = parsePartitionDirName(dir).value_or(PartitionDirName()).topic;
+        partition.assignment = assignmentIn(case_, cluster_.metadata.get(), dir, broker.settingsOf(topic));
+        partition.replicas.emplace_back(stateOf(absence.logDir)).absent = true;
+        return isElectable(partition, partition.replicas.back()).value_or(false) ? holders
+                                                                                 : std::vector<std::int32_t>();
+    }
+
+    void reportErasure(std::int32_t node, const std::string& dir, const Absence& absence,
+                       const std::vector<std::int32_t>& holders) const
+    {
+        FindingDraft draft = draftOfLogDir("replica-absent", Severity::Loss, dir, /*file=*/{});
+        draft.variant("others-not-sent").phrase("broker", nodesPhrase({node})).phrase("others", nodesPhrase(holders));
+        sink_(absence.logDir, std::move(draft).finish());
     }
 
     /// Returns the variant of replica-not-here that asks for the unknown fact, or nothing if there is nothing to ask.
@@ -269,6 +336,7 @@ private:
     const ListedCluster& cluster_;
     const std::set<ReplicaKey>& alreadyReported_;
     const RootSink& sink_;
+    std::shared_ptr<const ElectionRules> electionRules_;
     std::map<std::string_view, OpenQuestion> questionsByVariant_;
 };
 

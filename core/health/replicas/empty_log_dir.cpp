@@ -85,8 +85,8 @@ bool isAwaitedByPartition(std::int32_t node, const ClusterState& cluster)
     return false;
 }
 
-/// ZooKeeper mode has no format tool. The broker writes meta.properties at its first start, which must not come before
-/// the restore. The command keeps a file that is there after all, as when the volume has been mounted meanwhile.
+} // namespace
+
 Command commandToCreateMetaProperties(const EmptyZooKeeperDir& dir)
 {
     std::string lines = fmt::format("version=0 broker.id={}", dir.node);
@@ -97,8 +97,6 @@ Command commandToCreateMetaProperties(const EmptyZooKeeperDir& dir)
                    {word::path(joinPath(dir.path, kMetaPropertiesFile)), word::quoted(lines)});
 }
 
-} // namespace
-
 Finding emptyLogDirFinding(std::int32_t node, const std::string& folder, const std::string& clusterId,
                            std::int64_t replicas)
 {
@@ -106,7 +104,7 @@ Finding emptyLogDirFinding(std::int32_t node, const std::string& folder, const s
     // those log dirs, so its file is "../name", as if it lay beside one. The fact "folder" has the real path.
     const std::string file = "../" + lastName(folder);
     FindingDraft draft = draftOfLogDir("replica-log-dir-empty", Severity::Degraded, /*dir=*/{}, file);
-    draft.phrase("broker", nodesPhrase({node})).fact("folder", folder).plural(replicas);
+    draft.phrase("broker", nodesPhrase({node})).fact("folder", folder).fact("emptyNode", node).plural(replicas);
 
     const bool isZooKeeperBroker = clusterId.empty(); // a KRaft node's meta.properties always has the cluster ID
     if (isZooKeeperBroker) {

@@ -2,6 +2,7 @@
 // The finding about a broker whose log dir is empty, as when its volume is not mounted or its disk was replaced. The
 // check of a case (missing_log_dirs.h) and the merge of results both make it.
 
+#include "core/commands/command.h"
 #include "core/health/catalogue/finding.h"
 #include "core/payload/cluster_state.h"
 
@@ -38,5 +39,9 @@ bool erasesOtherReplicas(const ClusterPartition& state, std::int32_t node);
 
 /// Tells whether the voters are listed in the metadata log. A new disk is then formatted with --no-initial-controllers.
 bool hasDynamicQuorum(const ClusterState& cluster);
+
+/// ZooKeeper mode has no format tool. The broker writes meta.properties at its first start, which must not come before
+/// the restore. The command keeps a file that is there after all, as when the volume has been mounted meanwhile.
+Command commandToCreateMetaProperties(const EmptyZooKeeperDir& dir);
 
 } // namespace core
