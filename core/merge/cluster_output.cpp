@@ -6,7 +6,7 @@
 //   cluster    the verdict, the counts and the notes
 //   steps      the steps for all problems, in order
 //
-// It also has "recentDeletions" if a host reports any.
+// It also has "startPermission", and "recentDeletions" if a host reports any.
 
 #include "core/merge/cluster_output.h"
 
@@ -14,7 +14,9 @@
 #include <iterator>
 #include <set>
 
+#include "core/health/permission/permission_words.h"
 #include "core/report/tables/answer_text.h"
+#include "core/report/tables/permission_json.h"
 
 namespace core {
 
@@ -214,6 +216,15 @@ void writeClusterText(DocumentWriter& document, const ClusterReport& report, std
         document.line(line.text, line.tone);
     }
 
+    // A check that finds nothing is silent about the start, but whoever merges again after a repair waits for it.
+    if (!assessment.verdict.problem.severity && shownPermission(assessment).empty()) {
+        for (const Text& permission : permissionSentences(assessment.startPermission)) {
+            for (const std::string& line : wrapped(say(permission), columns)) {
+                document.line(line, Tone::Plain);
+            }
+        }
+    }
+
     // Incidents that are no problem follow the notes, one line each, with the first host that has them.
     std::vector<Text> notes = replicaNotes(report);
     for (const CaseIncident& incident : assessment.incidents) {
@@ -253,6 +264,8 @@ void writeClusterReport(DocumentWriter& document, const ClusterReport& report, s
 
     // member() ends the open rows.
     document.member("cluster", [&](JsonWriter& json) { writeClusterSummary(json, report); });
+    document.member("startPermission",
+                    [&](JsonWriter& json) { writeStartPermission(json, report.assessment.startPermission); });
     document.member("steps", [&](JsonWriter& json) { writeSteps(json, report.assessment.steps); });
     if (const RecentDeletions* const deletions = report.assessment.deletions.get()) {
         document.member("recentDeletions", [&](JsonWriter& json) { writeRecentDeletions(json, *deletions); });

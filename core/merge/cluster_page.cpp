@@ -6,6 +6,7 @@
 
 #include <algorithm>
 
+#include "core/health/permission/permission_words.h"
 #include "core/report/ticket/report_question.h"
 #include "core/report/ticket/report_words.h"
 
@@ -44,22 +45,6 @@ void addProblems(FrontPage& page, const ClusterReport& report)
     }
 }
 
-void addSteps(FrontPage& page, const Assessment& assessment)
-{
-    // The page has room for only the first incidents. listedSteps() would refer to `seglens check` for the holds of the
-    // others, but no single check lists the steps of several hosts.
-    //
-    // A step that belongs to no incident is always shown. So every step is detached from its incidents here, except for
-    // plain advice, which may be left out together with its incident.
-    page.steps = assessment.steps;
-    for (Step& step : page.steps) {
-        const bool isPlainAdvice = step.kind == StepSpec::Own;
-        if (!isPlainAdvice) {
-            step.incidents.clear();
-        }
-    }
-}
-
 /// Returns the style of the headline, as in ReportBlock.
 std::string_view headlineStyle(const Verdict& verdict)
 {
@@ -82,7 +67,7 @@ void addAnswer(FrontPage& page, const ClusterReport& report)
 {
     addProblems(page, report);
     addRecordsAtRisk(page, report);
-    addSteps(page, report.assessment);
+    page.steps = report.assessment.steps;
     addCoverage(page, report);
     page.deletions = report.assessment.deletions;
 
@@ -90,6 +75,8 @@ void addAnswer(FrontPage& page, const ClusterReport& report)
     page.headline = page.incidents.empty() ? sentence(CORE_TEXT("core", "%1."), {arg::text(verdict.problem.title)})
                                            : page.incidents.front().title;
     page.style = headlineStyle(verdict);
+    page.outlook = verdict.problem.severity ? shownPermission(report.assessment)
+                                            : permissionSentences(report.assessment.startPermission);
     addSourceQuestion(page, report.assessment);
 }
 

@@ -218,6 +218,9 @@ private:
         const bool expectsMetadataLog = isMetadataLog && isKeptBesidePartitions(partition);
 
         for (const std::int32_t node : assignment.state.replicas) {
+            if (!isMetadataLog) {
+                --cluster_.unlistedReplicas[node];
+            }
             if (std::ranges::count(partition.replicas, std::optional(node), &ReplicaState::node) > 0) {
                 continue;
             }

@@ -16,6 +16,7 @@
 
 #include "core/base/hash.h"
 #include "core/base/shell_word.h"
+#include "core/case/origin_commands.h"
 #include "core/health/replicas/replica_findings.h"
 #include "core/io/path.h"
 #include "core/steps/case_commands.h"
@@ -327,6 +328,11 @@ private:
                                           "do not start any broker yet.")
                       : CORE_TEXT("core", "Check %1 and follow the steps shown, but do not start any broker yet."),
             {arg::text(checked)});
+
+        if (!ownLogDirs_.empty() && ownLogDirs_.front()->info.origin) {
+            text = sentence(CORE_TEXT("core", "%1 Do that as user %2."),
+                            {arg::text(text), arg::name(userOnHost(*ownLogDirs_.front()->info.origin))});
+        }
 
         // Nothing was fetched from a host without a usable result, so the check may call records lost that it has.
         std::vector<std::string> uncheckedHosts;

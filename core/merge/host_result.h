@@ -2,6 +2,7 @@
 // The result of one host (the output of its `check --jsonl`), as the merge uses it. All strings are safe to print.
 
 #include "core/health/assessment.h"
+#include "core/health/permission/start_permission.h"
 #include "core/health/recent_deletions.h"
 #include "core/merge/packed_replicas.h"
 
@@ -25,6 +26,8 @@ struct HostSummary {
     std::string action = {};
     std::vector<std::string> notes = {}; // what was not checked
     bool unsettled = false;              // the host has read everything, but one of the notes is an open question
+
+    StartPermission startPermission = {}; // by the host's own files; empty in a result before Seglens 0.7
 };
 
 /// One cause that a host has found in one partition or log dir. Its texts are in English, as the result has them.

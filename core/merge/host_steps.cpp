@@ -17,6 +17,7 @@
 #include "core/steps/case_commands.h"
 #include "core/steps/fix_advice.h"
 #include "core/steps/start_gate.h"
+#include "core/steps/start_steps.h"
 #include "core/steps/step_limit.h"
 
 namespace core {
@@ -44,28 +45,15 @@ void addCatalogueStep(HostProcedure& steps, const StepSpec& spec, const Finding&
     steps.push_back(std::move(*step));
 }
 
-/// Whether the procedure says itself how to start the brokers, or that they must not start yet. The final check then
-/// does not offer a start, which would contradict it.
-///
-/// A Hold with a command is the step of checkOnHost(): "check these copies, but start no broker yet". It only holds the
-/// brokers until the repairs that this check prints are done. No other step would start them afterwards, so that Hold
-/// must not keep the final check from offering the start.
-bool decidesAboutStart(const HostProcedure& procedure)
-{
-    return std::ranges::any_of(procedure, [](const Step& step) {
-        return step.kind == StepSpec::Start || (step.kind == StepSpec::Hold && step.command.empty());
-    });
-}
-
-Text finalCheckText(bool thenStartBrokers)
+/// The repairs are chosen on the hosts, so only the next merge can allow a start.
+Text finalCheckText(bool areBrokersStopped)
 {
     Text mergeAgain =
         sentence(CORE_TEXT("core", "Delete any fetched copies, then collect and merge the results again."));
-    if (!thenStartBrokers) {
+    if (!areBrokersStopped) {
         return mergeAgain;
     }
-    return sentence(CORE_TEXT("core", "%1 Start the stopped brokers if the merge shows no new problem and the last "
-                                      "check on each host allowed you to start them."),
+    return sentence(CORE_TEXT("core", "%1 That merge says whether the stopped brokers may start."),
                     {arg::text(mergeAgain)});
 }
 
@@ -75,7 +63,6 @@ std::vector<Step> orderedSteps(std::span<const HostProcedure> procedures,
 {
     std::vector<Step> steps = orderSteps(procedures, /*repairs=*/{}, hosts, /*checkCommand=*/{});
     const bool stopsBrokers = std::ranges::count(steps, StepSpec::Stop, &Step::kind) > 0;
-    const bool mustOfferStart = stopsBrokers && std::ranges::none_of(procedures, decidesAboutStart);
 
     for (Step& step : steps) {
         // orderSteps() takes each procedure for an incident, but here an incident has one for each host or partition.
@@ -87,10 +74,11 @@ std::vector<Step> orderedSteps(std::span<const HostProcedure> procedures,
 
         // A check with `needsCluster` is made when the brokers run again, so there is no start left to offer.
         if (step.kind == StepSpec::Check) {
-            step.startsBroker = mustOfferStart && !step.needsCluster;
-            step.text = finalCheckText(step.startsBroker);
+            step.startsBroker = false;
+            step.text = finalCheckText(stopsBrokers && !step.needsCluster);
         }
     }
+    proveStarts(steps, hosts);
     return steps;
 }
 

@@ -34,6 +34,10 @@ void HostedLogDirs::addToCluster(const LogDirInfo& info, std::size_t index)
 {
     HostedCluster& cluster = clusters[info.clusterId];
     cluster.logDirs.push_back(static_cast<std::uint32_t>(index));
+    if (!info.replicaCounts.empty() && info.metadata.progress >= cluster.newestMetadata.progress) {
+        cluster.unlistedReplicas = info.replicaCounts;
+    }
+
     // Progress is the leader epoch and then the offset that a copy of the metadata log has reached.
     if (info.metadata.progress > cluster.newestMetadata.progress) {
         cluster.newestMetadata = info.metadata;

@@ -38,6 +38,9 @@ struct HostedCluster {
     /// By the ID of each node that has no result, how many replicas are assigned to it. Counted while the replicas are
     /// gathered.
     std::map<std::int32_t, std::int64_t> replicasOfUnseenNodes;
+    /// By node ID, how many of its replicas belong to partitions that no result lists. It starts as the number of all
+    /// its replicas, and is counted down while they are gathered.
+    std::map<std::int32_t, std::int64_t> unlistedReplicas;
 };
 
 class HostedLogDirs {

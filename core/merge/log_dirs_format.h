@@ -11,6 +11,7 @@
 //   damage.tail               HoleColumns; exactly one record
 //   damage.markers            offset of a transaction marker
 //   metadata.brokerEpochs     BrokerEpochColumns
+//   replicaCounts             ReplicaCountColumns
 //
 // A replica is in one of three conditions:
 //
@@ -35,6 +36,13 @@ struct EpochColumns {
 struct BrokerEpochColumns {
     static constexpr std::size_t kNode = 0;
     static constexpr std::size_t kEpoch = 1;
+    static constexpr std::size_t kCount = 2;
+};
+
+/// The positions of the numbers of one node with replicas.
+struct ReplicaCountColumns {
+    static constexpr std::size_t kNode = 0;
+    static constexpr std::size_t kReplicas = 1;
     static constexpr std::size_t kCount = 2;
 };
 

@@ -255,6 +255,36 @@ HostMetadata readMetadata(const JsonNode& json)
             .lastElection = lastElection};
 }
 
+/// These values go into commands, so an escaped one counts as unknown.
+Origin readOriginOfResult(const JsonNode& json, const LogDirInfo& info)
+{
+    const auto plain = [&json](const char* key) {
+        const std::string value = textOf(json[key]);
+        return value.find('\\') == std::string::npos && !value.starts_with('-') ? value : std::string();
+    };
+    Origin origin{.nodeId = info.broker.node,
+                  .address = plain("address"),
+                  .user = plain("user"),
+                  .settingsPath = plain("settings")};
+    origin.group = plain("group");
+    origin.inContainer = isTrue(json["container"]);
+    return origin;
+}
+
+void readFactsForStart(const JsonNode& json, LogDirInfo& info)
+{
+    for (const JsonNode& doubt : elementsOf(json["startupDoubts"])) {
+        info.startupDoubts.push_back({.partition = textOf(doubt["dir"]), .findingId = textOf(doubt["finding"])});
+    }
+
+    const std::vector<JsonNode> numbers = elementsOf(json["replicaCounts"]);
+    for (std::size_t i = 0; i < numbers.size() / ReplicaCountColumns::kCount; ++i) {
+        const std::span<const JsonNode> record = std::span(numbers).subspan(i * ReplicaCountColumns::kCount);
+        info.replicaCounts[int32Of(record[ReplicaCountColumns::kNode])] =
+            int32Of(record[ReplicaCountColumns::kReplicas]);
+    }
+}
+
 LogDirInfo readLogDirInfo(const JsonNode& json)
 {
     // The keys `unused` and `empty` are the format's names for a new disk and for one that is not formatted.
@@ -280,6 +310,10 @@ LogDirInfo readLogDirInfo(const JsonNode& json)
     if (!untrusted::isOverlongCommand(json["checkedWith"])) {
         info.checkedWith = textOf(json["checkedWith"], untrusted::kMaxCommandBytes);
     }
+    if (const JsonNode origin = json["origin"]; origin.is_object()) {
+        info.origin = readOriginOfResult(origin, info);
+    }
+    readFactsForStart(json, info);
     return info;
 }
 

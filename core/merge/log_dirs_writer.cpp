@@ -5,6 +5,7 @@
 
 #include <algorithm>
 
+#include "core/base/escape.h"
 #include "core/merge/log_dirs_format.h"
 
 namespace core {
@@ -244,6 +245,42 @@ void writeMetadata(JsonWriter& json, const HostMetadata& metadata)
     json.endObject();
 }
 
+void writeOriginOfResult(JsonWriter& json, const Origin& origin)
+{
+    json.key("origin").beginObject();
+    json.member("user", escapeName(origin.user));
+    json.member("settings", escapeName(origin.settingsPath));
+    json.member("group", origin.group);
+    json.member("container", origin.inContainer);
+    json.member("address", origin.address);
+    json.endObject();
+}
+
+void writeFactsForStart(JsonWriter& json, const LogDirInfo& info)
+{
+    if (!info.startupDoubts.empty()) {
+        json.key("startupDoubts").beginArray();
+        for (const StartupDoubt& doubt : info.startupDoubts) {
+            json.beginObject();
+            json.member("dir", doubt.partition);
+            json.member("finding", viewUnlessEmpty(doubt.findingId));
+            json.endObject();
+        }
+        json.endArray();
+    }
+
+    if (!info.replicaCounts.empty()) {
+        json.key("replicaCounts").beginArray();
+        for (const auto& [node, replicas] : info.replicaCounts) {
+            std::array<std::int64_t, ReplicaCountColumns::kCount> record{};
+            record[ReplicaCountColumns::kNode] = node;
+            record[ReplicaCountColumns::kReplicas] = replicas;
+            writeNumbers(json, record);
+        }
+        json.endArray();
+    }
+}
+
 void writeLogDir(JsonWriter& json, const ResultLogDir& logDir)
 {
     const LogDirInfo& info = logDir.info;
@@ -271,6 +308,10 @@ void writeLogDir(JsonWriter& json, const ResultLogDir& logDir)
     if (!info.checkedWith.empty()) {
         json.member("checkedWith", info.checkedWith);
     }
+    if (info.origin) {
+        writeOriginOfResult(json, *info.origin);
+    }
+    writeFactsForStart(json, info);
     if (info.metadata.exists()) {
         writeMetadata(json, info.metadata);
     }

@@ -11,6 +11,8 @@
 //   5. Each cause is listed once (merged_causes.h). Its steps are advice (host_steps.h), or lead to a check on each
 //      affected host (host_check.h): the merge has no partition files, so it never chooses a repair.
 //   6. The verdict says how bad the worst incident is, and which hosts were not fully checked.
+//   7. Each stopped broker gets its permission to start (merged_permission.h), and perhaps steps for that
+//      (steps_on_origins.h).
 
 #include "core/merge/merge_results.h"
 
@@ -22,11 +24,15 @@
 #include "core/io/path.h"
 #include "core/merge/compare_gathered.h"
 #include "core/merge/forgotten_elections.h"
+#include "core/merge/merged_permission.h"
 #include "core/merge/outdated_voters.h"
 #include "core/merge/partition_incidents.h"
 #include "core/merge/result_reader.h"
+#include "core/merge/steps_on_origins.h"
 #include "core/merge/wiped_hosts.h"
 #include "core/merge/wrongly_formatted_hosts.h"
+#include "core/steps/fix_advice.h"
+#include "core/steps/follow_steps.h"
 
 namespace core {
 
@@ -178,6 +184,23 @@ QuestionedBrokers brokersOnHostsOf(const std::vector<const Finding*>& findings, 
     return {.names = sentence(pattern, {arg::text(hostsPhrase(names))}), .count = names.size(), .areHosts = true};
 }
 
+/// Each host has worded its advice without knowing of the holds on the others.
+void withholdAdviceOfHosts(ClusterReport& report)
+{
+    const AdviceGate gate = gateOf(report.assessment);
+    for (Finding& finding : report.assessment.findings) {
+        if (const Step advice = adviceOfFix(finding); isGated(advice)) {
+            finding.repair.how = adviceBehind(gate, advice);
+        }
+    }
+    for (const BrokerPermission& broker : report.assessment.startPermission.brokers) {
+        HostSummary& host = report.hosts[*broker.broker];
+        if (broker.state() == StartState::Unsafe && host.startPermission.state() != StartState::Unsafe) {
+            host.action.clear();
+        }
+    }
+}
+
 class ClusterMerge {
 public:
     /// Adds the next host.
@@ -210,29 +233,51 @@ public:
     ClusterReport finish() &&
     {
         MergedCauses causes(report_, logDirs_);
-        const auto compareAndReport = [&](GatheredPartition& partition) {
-            if (const std::optional<ReplicaComparison> comparison = compareGathered(partition, logDirs_, report_)) {
-                reportPartition(partition, *comparison, logDirs_, localIncidents_, causes, report_);
-            }
-        };
+        MergedPermission permission(logDirs_, report_.hosts);
         report_.counts.clusters = logDirs_.clusters.size();
         for (auto& [id, cluster] : logDirs_.clusters) {
-            gatherPartitions(cluster, logDirs_, localIncidents_, report_.counts, compareAndReport);
+            compareCluster(cluster, causes, permission);
         }
 
+        const std::vector<Finding>& findings = report_.assessment.findings;
+        std::size_t passedOn = findings.size();
+        reportUnlistedReplicas(logDirs_, causes);
         reportWipedHosts(logDirs_, localIncidents_, causes);
         reportWronglyFormattedHosts(logDirs_, causes);
         reportForgottenElections(logDirs_, localIncidents_, causes);
         reportOutdatedVoters(logDirs_, causes, report_.hosts);
+        for (; passedOn < findings.size(); ++passedOn) {
+            permission.addFindingOfMerge(findings[passedOn]);
+        }
+
         std::move(localIncidents_).reportRemaining(causes, report_.hosts);
+        for (; passedOn < findings.size(); ++passedOn) {
+            permission.addFindingOfHost(findings[passedOn]);
+        }
+
+        report_.assessment.startPermission = permission.judge();
         std::move(causes).finish();
         report_.assessment.deletions = mergedDeletions(std::move(deletions_));
         addVerdict(report_);
+        completeClusterSteps(report_, logDirs_, permission);
+        withholdAdviceOfHosts(report_);
         askForSource(report_.assessment, [this](const auto& findings) { return brokersOnHostsOf(findings, report_); });
         return std::move(report_);
     }
 
 private:
+    void compareCluster(HostedCluster& cluster, MergedCauses& causes, MergedPermission& permission)
+    {
+        gatherPartitions(cluster, logDirs_, localIncidents_, report_.counts, [&](GatheredPartition& partition) {
+            const std::optional<ReplicaComparison> comparison = compareGathered(partition, logDirs_, report_);
+            std::vector<Finding> findings;
+            if (comparison) {
+                findings = reportPartition(partition, *comparison, logDirs_, localIncidents_, causes, report_);
+            }
+            permission.addPartition(cluster, partition, comparison ? &*comparison : nullptr, findings);
+        });
+    }
+
     ClusterReport report_;
     HostedLogDirs logDirs_;
     LocalIncidents localIncidents_{logDirs_};

@@ -213,7 +213,8 @@ void MergedCauses::finish() &&
         assessment.incidents.push_back(std::move(cause->incident));
         proceduresByIncident.push_back(std::move(cause->procedures));
     }
-    orderOnHosts(assessment, proceduresByIncident, stepBrokersOf(report_.hosts, logDirs_.all, stoppedHosts_));
+    orderOnHosts(assessment, proceduresByIncident,
+                 stepBrokersOf(report_.hosts, logDirs_.all, stoppedHosts_, assessment.startPermission));
 }
 
 std::vector<MergedCause*> MergedCauses::inReportOrder()

@@ -67,7 +67,7 @@ public:
     {
     }
 
-    void run(ClusterReport& report)
+    std::vector<Finding> run(ClusterReport& report)
     {
         addComparedFindings();
         noteLossIfRunning(report.assessment);
@@ -91,6 +91,9 @@ public:
                 reportCompared(incident);
             }
         }
+
+        findings_.resize(comparedCount_);
+        return std::move(findings_);
     }
 
 private:
@@ -369,11 +372,11 @@ private:
 
 } // namespace
 
-void reportPartition(const GatheredPartition& partition, const ReplicaComparison& comparison,
-                     const HostedLogDirs& logDirs, LocalIncidents& localIncidents, MergedCauses& causes,
-                     ClusterReport& report)
+std::vector<Finding> reportPartition(const GatheredPartition& partition, const ReplicaComparison& comparison,
+                                     const HostedLogDirs& logDirs, LocalIncidents& localIncidents, MergedCauses& causes,
+                                     ClusterReport& report)
 {
-    PartitionReporter(partition, comparison, logDirs, localIncidents, causes).run(report);
+    return PartitionReporter(partition, comparison, logDirs, localIncidents, causes).run(report);
 }
 
 } // namespace core

@@ -7,8 +7,9 @@ namespace core {
 
 /// Adds the incidents of the comparison to `causes`, and a timeline to `report` if there is a problem. The hosts' own
 /// incidents on the partition are superseded or rated again, but not reported yet.
-void reportPartition(const GatheredPartition& partition, const ReplicaComparison& comparison,
-                     const HostedLogDirs& logDirs, LocalIncidents& localIncidents, MergedCauses& causes,
-                     ClusterReport& report);
+/// Returns the findings of the comparison.
+std::vector<Finding> reportPartition(const GatheredPartition& partition, const ReplicaComparison& comparison,
+                                     const HostedLogDirs& logDirs, LocalIncidents& localIncidents, MergedCauses& causes,
+                                     ClusterReport& report);
 
 } // namespace core

@@ -15,12 +15,14 @@
 #include "core/case/broker_disks.h"
 #include "core/case/case_evidence.h"
 #include "core/case/option_words.h"
+#include "core/change/executor.h"
 #include "core/health/log/renamed_logs.h"
 #include "core/health/replicas/copied_replica.h"
 #include "core/health/replicas/empty_log_dir.h"
 #include "core/health/replicas/replica_check.h"
 #include "core/input/log_dir_set.h"
 #include "core/io/path.h"
+#include "core/merge/result_startup.h"
 #include "core/offsets/gap_causes.h"
 #include "core/offsets/journaled_gaps.h"
 #include "core/segment/cleanup_policy.h"
@@ -176,6 +178,9 @@ std::string evidenceArguments(const Case& checkedCase)
             arguments += ' ' + shellPath(*real);
         }
     }
+    if (checkedCase.backupRoot() != defaultBackupRoot() && checkedCase.backupRoot().starts_with('/')) {
+        arguments += optionWords("backup", checkedCase.backupRoot());
+    }
     return arguments + settingWords(checkedCase.given().settings);
 }
 
@@ -204,6 +209,16 @@ std::string hostSettingsArguments(const Case& checkedCase, const ResultLogDir& l
         }
     }
     return arguments;
+}
+
+ResultLogDir entryOfEmptyFolder(const Case& checkedCase, const std::string& path)
+{
+    LogDirInfo info{.path = escapeName(path), .isUnformatted = true, .origin = originOfCheckedPath(checkedCase, path)};
+    if (info.origin) {
+        info.path = escapeName(realPath(path).value_or(path));
+        info.broker.node = info.origin->nodeId;
+    }
+    return {.info = std::move(info)};
 }
 
 HostMetadata hostMetadataOf(const ClusterState& cluster)
@@ -276,8 +291,9 @@ void ReplicaCollector::add(const PartitionChecked& checked)
     entryOf(checked.logDir, *partition.root).replicas.push_back(std::move(replica));
 }
 
-std::vector<ResultLogDir> ReplicaCollector::finish(std::span<const BrokerSource> sources) &&
+std::vector<ResultLogDir> ReplicaCollector::finish(const Assessment& assessment) &&
 {
+    const std::vector<BrokerSource>& sources = assessment.sources;
     for (const Broker& broker : case_.brokers()) {
         // Only a check of whole log dirs can tell what a broker lacks. onlyDirs() is set if the user named single
         // partition directories. The broker's first log dir is taken to speak for all of them.
@@ -297,17 +313,18 @@ std::vector<ResultLogDir> ReplicaCollector::finish(std::span<const BrokerSource>
     for (auto& [index, logDir] : logDirs_) {
         logDir.info.source = sources.empty() ? case_.brokerOf(index).source : sources[case_.logDirs()[index].broker];
         logDir.info.checkedWith += hostSettingsArguments(case_, logDir);
+        logDir.info.startupDoubts = startupDoubtsOf(assessment, case_.logDirs()[index].broker);
         all.push_back(std::move(logDir));
     }
     // An empty folder may be the wiped log dir of a broker that the other hosts miss.
     for (const Unread& unread : case_.unread()) {
         if (unread.kind == Unread::Kind::EmptyFolder) {
-            all.push_back({.info = {.path = escapeName(unread.path), .isUnformatted = true}});
+            all.push_back(entryOfEmptyFolder(case_, unread.path));
         }
     }
     for (const Host& host : case_.evidence().hosts) {
         if (host.logDirs.empty() && !host.emptyDirs.empty()) {
-            all.push_back({.info = {.path = escapeName(host.emptyDirs.front()), .isUnformatted = true}});
+            all.push_back(entryOfEmptyFolder(case_, host.emptyDirs.front()));
         }
     }
     return all;
@@ -334,6 +351,8 @@ ResultLogDir& ReplicaCollector::entryOf(std::size_t logDir, const RootState& roo
     info.path = escapeName(case_.logDirs()[logDir].directory->diskPath().value_or(""));
     info.broker = brokerStateOf(case_, logDir, root);
     info.checkedWith = evidenceArguments(case_);
+    info.origin = originOfCheckedPath(case_, case_.logDirs()[logDir].directory->diskPath().value_or(""));
+    info.replicaCounts = replicaCounts(case_, case_.brokerOf(logDir).cluster.get());
     if (const Broker& broker = case_.brokerOf(logDir); broker.cluster != nullptr) {
         info.metadata = hostMetadataOf(*broker.cluster);
         info.metadata.lastElection = lastElectionOfVoter(case_, broker);

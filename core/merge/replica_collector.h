@@ -24,8 +24,7 @@ public:
     /// Lists the replica that was checked, unless its directory is a deleted, future or stray one.
     void add(const PartitionChecked& checked);
     /// Returns the log dirs, with the replicas that are absent and the given folders that are empty.
-    /// `sources` is Assessment::sources. Without it, those of the case count.
-    std::vector<ResultLogDir> finish(std::span<const BrokerSource> sources = {}) &&;
+    std::vector<ResultLogDir> finish(const Assessment& assessment) &&;
 
 private:
     bool hasSuspectFinding(const PartitionChecked& checked) const;

@@ -6,6 +6,7 @@
 #include <compare>
 
 #include "core/case/broker_source.h"
+#include "core/case/origin.h"
 #include "core/health/last_quorum_leader.h"
 #include "core/replicas/replica_model.h"
 
@@ -52,6 +53,12 @@ struct HostMetadata {
     bool exists() const { return rules != nullptr; }
 };
 
+/// An objection to a broker's own startup that the other replicas of a partition may refute.
+struct StartupDoubt {
+    std::string partition = {}; // escaped
+    std::string findingId = {}; // empty: the replica is absent
+};
+
 /// What a result says about a log dir, apart from its replicas.
 struct LogDirInfo {
     std::string clusterId = {}; // escaped; empty if unknown
@@ -64,6 +71,13 @@ struct LogDirInfo {
     /// The server logs, tool output and settings that the check was given, as the end of a command line.
     std::string checkedWith = {};
     std::optional<BrokerSource> source = {}; // nothing in the result of an older version, and for an empty folder
+
+    /// Its broker's own startup is safe except for these. Empty if it is safe, or if anything else speaks against it.
+    std::vector<StartupDoubt> startupDoubts = {};
+    /// Set if the check ran on the broker's host, and was given its settings. `host` and `pathOfLogDir` are empty.
+    std::optional<Origin> origin = {};
+    /// How many replicas each node of the cluster is assigned, as far as this host knows.
+    std::map<std::int32_t, std::int64_t> replicaCounts = {};
 };
 
 /// One log dir in a result.

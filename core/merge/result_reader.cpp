@@ -36,6 +36,7 @@ constexpr std::size_t kMaxResultLineBytes = std::size_t{32} << 20;
 constexpr std::ptrdiff_t kMaxContainersInLine = 500'000;
 constexpr std::size_t kMaxFindings = 100'000;
 constexpr std::size_t kMaxNotes = 20;
+constexpr std::size_t kMaxBrokersOfResult = 1'000;
 /// A file with more lines of other text before a header is taken for something else than a result.
 constexpr std::uint64_t kMaxLinesBeforeHeader = 100;
 
@@ -211,6 +212,9 @@ private:
         if (const JsonNode verdict = json["verdict"]; verdict.is_object()) {
             readVerdict(verdict);
         }
+        for (const JsonNode& broker : elementsOf(json["startPermission"]["brokers"])) {
+            readPermission(broker);
+        }
         if (isTrue(json["unsettled"])) {
             result_.summary.unsettled = true;
         }
@@ -227,6 +231,26 @@ private:
         }
         if (isPresent(json["settings"])) {
             sawEnd_ = true;
+        }
+    }
+
+    void readPermission(const JsonNode& json)
+    {
+        std::vector<BrokerPermission>& brokers = result_.summary.startPermission.brokers;
+        if (brokers.size() == kMaxBrokersOfResult) {
+            return;
+        }
+
+        BrokerPermission& broker = brokers.emplace_back();
+        if (const std::int32_t node = untrusted::int32Of(json["nodeId"]); node >= 0) {
+            broker.node = node;
+        }
+        broker.ownStartup.state = parseStartState(textOf(json["ownStartup"]));
+        broker.peers.state = parseStartState(textOf(json["peers"]));
+
+        // A result has only the reason of the condition that decides.
+        if (broker.ownStartup.state == broker.state()) {
+            broker.ownStartup.reason = untrusted::storedTextOf(json["reason"]);
         }
     }
 

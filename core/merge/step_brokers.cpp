@@ -7,6 +7,7 @@
 
 #include "core/merge/step_brokers.h"
 
+#include "core/steps/case_commands.h"
 #include "core/steps/stop_warning.h"
 
 namespace core {
@@ -44,10 +45,42 @@ Text stopWarningOf(const std::string& clusterId, std::int32_t node, std::span<co
     return stopWarning(cluster, node, nodesDown, [&minIsr](const std::string& topic) { return minIsr[topic]; });
 }
 
+/// A merge simulates no step, so the permission is that for the files as they are.
+void addProofsOfHosts(std::vector<StepBroker>& brokers, std::span<const HostedLogDir> logDirs,
+                      const StartPermission& permission)
+{
+    std::map<std::size_t, std::vector<const HostedLogDir*>> byHost;
+    for (const HostedLogDir& logDir : logDirs) {
+        byHost[logDir.host].push_back(&logDir);
+    }
+    for (StepBroker& broker : brokers) {
+        broker.proof.isWanted = false;
+    }
+
+    for (const auto& [host, own] : byHost) {
+        Command preview("seglens preview");
+        for (const HostedLogDir* const logDir : own) {
+            preview.add("%1", {word::path(logDir->commandPath())});
+        }
+        preview.addOptions(own.front()->info.checkedWith);
+        StartProof& proof = brokers[host].proof;
+        proof.preview = withCommand({.host = rawName(own.front()->hostName)}, std::move(preview));
+        proof.isWanted = !own.front()->info.isUnformatted;
+    }
+
+    // One result can cover several brokers, and the worst speaks for their host.
+    for (const BrokerPermission& each : permission.brokers) {
+        BrokerPermission& ofHost = brokers[*each.broker].proof.afterSteps;
+        if (!ofHost.broker || worseOf(ofHost.state(), each.state()) != ofHost.state()) {
+            ofHost = each;
+        }
+    }
+}
+
 } // namespace
 
 std::vector<StepBroker> stepBrokersOf(std::span<const HostSummary> hosts, std::span<const HostedLogDir> logDirs,
-                                      const std::set<std::size_t>& stoppedBySteps)
+                                      const std::set<std::size_t>& stoppedBySteps, const StartPermission& permission)
 {
     std::vector<StepBroker> brokers;
     brokers.reserve(hosts.size());
@@ -70,6 +103,7 @@ std::vector<StepBroker> stepBrokersOf(std::span<const HostSummary> hosts, std::s
             broker.warning = stopWarningOf(logDir.info.clusterId, *broker.node, logDirs, stoppedBySteps);
         }
     }
+    addProofsOfHosts(brokers, logDirs, permission);
     return brokers;
 }
 

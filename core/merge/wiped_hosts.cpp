@@ -14,6 +14,7 @@
 
 #include "core/health/replicas/empty_log_dir.h"
 #include "core/health/replicas/replica_findings.h"
+#include "core/health/replicas/replica_phrases.h"
 
 namespace core {
 
@@ -33,9 +34,14 @@ std::vector<const HostedLogDir*> foldersOfWipedHosts(const HostedLogDirs& logDir
     return folders;
 }
 
-/// Returns the missing node that the host was. Of several, only a host name such as kafka-2 tells which.
-std::optional<std::int32_t> nodeOfWipedHost(const std::string& hostName, const HostedCluster& cluster)
+/// Returns the missing node that the host was. Of several, its settings or a name such as kafka-2 tell which.
+std::optional<std::int32_t> nodeOfWipedHost(const HostedLogDir& folder, const HostedCluster& cluster)
 {
+    if (const std::optional<std::int32_t> configured = folder.info.broker.node) {
+        return cluster.replicasOfUnseenNodes.contains(*configured) ? configured : std::nullopt;
+    }
+
+    const std::string& hostName = folder.hostName;
     const bool isOnlyOne = cluster.replicasOfUnseenNodes.size() == 1;
     // For a name of digits only, npos + 1 is 0.
     const std::string trailingDigits = hostName.substr(hostName.find_last_not_of("0123456789") + 1);
@@ -47,7 +53,8 @@ std::optional<std::int32_t> nodeOfWipedHost(const std::string& hostName, const H
     return std::nullopt;
 }
 
-/// Rebuilds the assignments of the whole cluster. The newest metadata is added last, so it decides on each partition.
+} // namespace
+
 ClusterState assignmentsOf(const HostedCluster& cluster, const HostedLogDirs& logDirs)
 {
     std::vector<std::uint32_t> oldestFirst = cluster.logDirs;
@@ -61,7 +68,27 @@ ClusterState assignmentsOf(const HostedCluster& cluster, const HostedLogDirs& lo
     return state;
 }
 
-} // namespace
+void reportUnlistedReplicas(const HostedLogDirs& logDirs, MergedCauses& causes)
+{
+    for (const auto& [clusterId, cluster] : logDirs.clusters) {
+        for (const auto& [node, count] : cluster.unlistedReplicas) {
+            if (count <= 0 || !cluster.logDirOfNode.contains(node)) {
+                continue;
+            }
+            const HostedLogDir& logDir = logDirs.all[cluster.logDirOfNode.at(node)];
+            if (!logDir.info.isNewDisk) {
+                continue;
+            }
+
+            FindingDraft draft = draftOfLogDir("replica-absent", Severity::Loss, /*dir=*/{}, /*file=*/{});
+            draft.variant("on-no-host").phrase("broker", nodesPhrase({node})).plural(count);
+            draft.input = static_cast<std::uint32_t>(logDir.host);
+            const std::vector findings{std::move(draft).finish()};
+            MergedCause& cause = causes.addCompared(findings, incidentsOf(findings).front(), findings.size());
+            causes.addProcedure(cause, adviceFor(findings.front(), logDir));
+        }
+    }
+}
 
 void reportWipedHosts(const HostedLogDirs& logDirs, LocalIncidents& localIncidents, MergedCauses& causes)
 {
@@ -77,7 +104,7 @@ void reportWipedHosts(const HostedLogDirs& logDirs, LocalIncidents& localInciden
 
     std::map<std::optional<std::int32_t>, int> hostsByNode;
     for (const HostedLogDir* const folder : folders) {
-        ++hostsByNode[nodeOfWipedHost(folder->hostName, cluster)];
+        ++hostsByNode[nodeOfWipedHost(*folder, cluster)];
     }
 
     // A KRaft log dir must be formatted with the cluster ID. A ZooKeeper broker starts without that.
@@ -85,7 +112,7 @@ void reportWipedHosts(const HostedLogDirs& logDirs, LocalIncidents& localInciden
     const std::string idToFormatWith = isKraft ? clusterId : "";
     const ClusterState assignments = assignmentsOf(cluster, logDirs);
     for (const HostedLogDir* const folder : folders) {
-        const std::optional<std::int32_t> node = nodeOfWipedHost(folder->hostName, cluster);
+        const std::optional<std::int32_t> node = nodeOfWipedHost(*folder, cluster);
         if (!node || hostsByNode.at(node) > 1) {
             continue;
         }

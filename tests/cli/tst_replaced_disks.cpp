@@ -1,0 +1,259 @@
+// The steps for a replaced disk end, from archives and from merged results, and a merge gives the permission to start.
+//
+// All clusters are real. In no-steps-means-start and zk-empty-last-isr, starting the empty broker 2 erased every
+// replicated partition. tests/living/ticket follows the same steps on running brokers.
+
+#include <QRegularExpression>
+#include <QTest>
+
+#include "core/io/text_blocks.h"
+#include "tests/cli/ticket_cluster.h"
+
+using namespace test;
+namespace fs = std::filesystem;
+
+namespace {
+
+/// A cluster whose settings name its copy, so that a check takes itself to be on each broker's host.
+class ClusterInPlace : public TicketCluster {
+public:
+    static inline const std::vector<std::string> kHosts{"kafka-1", "kafka-2", "kafka-3"};
+
+    static void takeDrill(const std::string& name)
+    {
+        for (const std::string& host : kHosts) {
+            fs::create_directories("case/" + host);
+            copyTree(fs::path(fixture("drills/" + name)) / host, "case/" + host + "/data");
+        }
+        writeSettings("process.roles=broker,controller\nnode.id=");
+    }
+
+    static void writeSettings(const std::string& beforeId)
+    {
+        for (const std::string& host : kHosts) {
+            const fs::path folder = fs::absolute("case/" + host);
+            writeFile(folder / "server.properties",
+                      ofText(fmt::format("{}{}\nlog.dirs={}/data\n", beforeId, host.back(), folder.string())));
+            fs::create_directories(folder / "seglens");
+        }
+    }
+
+    static void checkHosts(const std::string& further = "")
+    {
+        qputenv("SEGLENS_CONTAINER", "no");
+        for (const std::string& host : kHosts) {
+            const std::string folder = fs::absolute("case/" + host);
+            writeFile(
+                host + ".jsonl",
+                ofText(run(fmt::format("check --jsonl {0}/data {0}/server.properties --backup {0}/seglens/backup {1}",
+                                       folder, further))
+                           .out));
+        }
+    }
+
+    static Json merged(const std::string& results = "kafka-1.jsonl kafka-2.jsonl kafka-3.jsonl")
+    {
+        return run("report --json --from " + results).json();
+    }
+
+    /// Runs the commands that change files, as this user and without Kafka's tools. Returns those that fail.
+    static std::string restoreAsPrinted(const Json& steps)
+    {
+        std::string failures;
+        for (const Json& step : steps) {
+            QString command = QString::fromStdString(step.at("command").is_string() ? step.at("command") : "");
+            command.remove(QRegularExpression(QStringLiteral(R"(sudo (-u \S+|setpriv( --\S+)+) )")));
+            command.replace(QRegularExpression(QStringLiteral(R"(^ssh \S+)")), QStringLiteral("sh -c"));
+            const std::string line = command.toStdString();
+            if (step.at("kind") == "repair") {
+                const CliRun repair = run(line.substr(line.find(' ') + 1) + " --yes");
+                failures += repair.exitCode <= 1 ? "" : repair.out + repair.err;
+            } else if (line.starts_with("sh -c") && std::system(line.c_str()) != 0) {
+                failures += line;
+            }
+        }
+        return failures;
+    }
+};
+
+/// Returns "1:safe 2:unsafe".
+std::string statesByNode(const Json& answer, const char* member = "state")
+{
+    std::string states;
+    for (const Json& broker : answer.at("startPermission").at("brokers")) {
+        states += fmt::format("{}{}:{}", states.empty() ? "" : " ", broker.at("nodeId").dump(),
+                              broker.at(member).get<std::string>());
+    }
+    return states;
+}
+
+bool hasStartStep(const Json& steps)
+{
+    return std::ranges::any_of(steps, [](const Json& step) { return step.value("startsBroker", false); });
+}
+
+bool dumpHas(const Json& json, const std::string& part)
+{
+    return json.dump().find(part) != std::string::npos;
+}
+
+} // namespace
+
+class TestReplacedDisks : public QObject {
+    Q_OBJECT
+
+private Q_SLOTS:
+    void fileListsProveThatFormattedBrokerErases()
+    {
+        const TicketCluster bench;
+        TicketCluster::take("no-steps-means-start");
+        const CheckAnswer answer = TicketCluster::check("case/b1.tgz case/b2.tgz case/b3.tgz case/b7.tgz");
+        QCOMPARE(answer.findings("replica-absent").size(), 8U);
+        QVERIFY(dumpHas(statesByNode(answer.json()), "2:unsafe"));
+        QVERIFY(dumpHas(stepKinds(answer.steps()), "fetch fetch repair check"));
+        QVERIFY(!hasStartStep(answer.steps()));
+        QVERIFY(!dumpHas(answer.steps(), "seglens-collect") && answer.json().value("requests", Json()).empty());
+    }
+
+    void emptyHostGetsPathsOfItsManifest()
+    {
+        const TicketCluster bench;
+        TicketCluster::take("empty-host-loop");
+        const Json steps = TicketCluster::check("case/a2.tgz case/c1.tgz case/c3.tgz case/topics.txt").steps();
+        QVERIFY(!dumpHas(steps, "LOG_DIR") && !dumpHas(steps, "KAFKA_USER") && !hasStartStep(steps));
+        QVERIFY(dumpHas(steps, "> /srv/kafka/data/meta.properties"));
+        QVERIFY(dumpHas(steps, "ssh kafka-3 'sudo -u kafkasvc tar "));
+        QVERIFY(dumpHas(steps, "> kafka-2.jsonl"));
+    }
+
+    void emptyFollowerOnlyStarts()
+    {
+        const TicketCluster bench;
+        TicketCluster::take("empty-host-loop");
+        writeFile("led.txt", ofText("Topic: orders\tPartitionCount: 1\tReplicationFactor: 3\tConfigs: \n\tTopic: "
+                                    "orders\tPartition: 0\tLeader: 1\tReplicas: 2,3,1\tIsr: 3,1\n"));
+        const Json steps = TicketCluster::check("case/a2.tgz case/c1.tgz case/c3.tgz led.txt").steps();
+        QVERIFY(stepKinds(steps).starts_with("hold advice advice start"));
+        QVERIFY(dumpHas(steps.at(2).at("command"), "--describe"));
+    }
+
+    void restoresEachNamedPartition()
+    {
+        const TicketCluster bench;
+        TicketCluster::take("restore-refused");
+        QCOMPARE(StepBench::run("repair case/data --partition __consumer_offsets-0 --partition prices-0 --replica "
+                                "case/broker-1-for-2.tgz --lossless --release 2.8.2 --yes")
+                     .exitCode,
+                 0);
+        QCOMPARE(TicketCluster::logBytes("data", "__consumer_offsets-0"), 223U);
+        QVERIFY(fs::exists("case/data/prices-0/00000000000000004040.log"));
+    }
+
+    void newerArchiveOfHostCounts()
+    {
+        const TicketCluster bench;
+        TicketCluster::take("two-archives-two-disks");
+        const std::string newer = "case/b1.tgz case/b2.tgz case/b3.tgz case/b7.tgz";
+        for (const std::string& paths : {"case/a2.tgz " + newer, newer + " case/a2.tgz", std::string("case")}) {
+            const CheckAnswer answer = TicketCluster::check(paths);
+            QVERIFY(!answer.has("meta-mismatch"));
+            QCOMPARE(answer.steps(), TicketCluster::check(newer).steps());
+        }
+    }
+
+    void olderArchiveShowsWhatWasLost()
+    {
+        const TicketCluster bench;
+        TicketCluster::take("two-archives-two-disks");
+        QCOMPARE(std::system("mkdir new && cd new && tar -xzf ../case/b1.tgz && rm -r srv/kafka/logs "
+                             "srv/kafka/data/*-* srv/kafka/data/.[a-z]* && "
+                             "sed -i '/data.*-/d' files.txt && touch -r manifest.txt -d '+1 hour' files.txt && tar "
+                             "-czf ../formatted.tgz * && rm srv/kafka/data/* && tar -czf ../empty.tgz *"),
+                 0);
+
+        const CheckAnswer formatted = TicketCluster::check("case/b1.tgz formatted.tgz");
+        QCOMPARE(formatted.findings("replica-absent").size(), 8U);
+        QCOMPARE(statesByNode(formatted.json()), "1:unsafe");
+        QVERIFY(TicketCluster::check("case/b1.tgz empty.tgz").has("replica-log-dir-empty"));
+    }
+
+    void mergedStepsRestoreZooKeeperBroker()
+    {
+        const ClusterInPlace bench;
+        ClusterInPlace::take("zk-empty-last-isr");
+        ClusterInPlace::writeSettings("zookeeper.connect=zk:2181\nbroker.id=");
+        ClusterInPlace::checkHosts("case/topics.txt");
+        const Json first = ClusterInPlace::merged();
+        QVERIFY(dumpHas(statesByNode(first), "2:unsafe") && !hasStartStep(first.at("steps")));
+        QCOMPARE(ClusterInPlace::restoreAsPrinted(first.at("steps")), "");
+        for (const char* const partition : {"orders-0", "pay-0", "prices-0"}) {
+            QCOMPARE(ClusterInPlace::logBytes("kafka-2/data", partition),
+                     ClusterInPlace::logBytes("kafka-1", partition));
+        }
+
+        // single-0 had no other replica, so the hold stays, and the start is the user's decision.
+        ClusterInPlace::checkHosts("case/topics.txt");
+        const Json second = ClusterInPlace::merged();
+        QVERIFY(dumpHas(statesByNode(second), "2:unsafe"));
+        QVERIFY2(dumpHas(second.at("steps").at(0), "accept their loss") && hasStartStep(second.at("steps")),
+                 second.dump().c_str());
+    }
+
+    void mergedStepsRestoreVoter()
+    {
+        const ClusterInPlace bench;
+        ClusterInPlace::takeDrill("healthy");
+        fs::rename("case/kafka-1/data", "old");
+        fs::create_directory("case/kafka-1/data");
+        ClusterInPlace::checkHosts("--depth glance");
+        const Json steps = ClusterInPlace::merged().at("steps");
+        QVERIFY(dumpHas(steps, "format --cluster-id=") && dumpHas(steps, "--partition __cluster_metadata-0"));
+
+        fs::copy("old/meta.properties", "case/kafka-1/data");
+        QCOMPARE(ClusterInPlace::restoreAsPrinted(steps), "");
+        ClusterInPlace::checkHosts();
+        const Json after = ClusterInPlace::merged();
+        QVERIFY2(statesByNode(after) == "1:safe 2:safe 3:safe", after.dump().c_str());
+    }
+
+    void mergeAgreesWithFilesOnPermission()
+    {
+        for (const char* const drill :
+             {"healthy", "d-torn-tails", "f2-metadata-two", "h-unclean-election", "i-wiped-disk"}) {
+            const ClusterInPlace bench;
+            ClusterInPlace::takeDrill(drill);
+            ClusterInPlace::checkHosts();
+            QCOMPARE(drill + statesByNode(ClusterInPlace::merged()),
+                     drill + statesByNode(ClusterInPlace::check().json()));
+        }
+    }
+
+    void pipedDescribeMayComeInPieces()
+    {
+        FILE* const tool = ::popen("printf 'Topic: orders'; sleep 0.2; echo", "r");
+        const bool isText = core::continuesWithText(::fileno(tool), {});
+        ::pclose(tool);
+        QVERIFY(isText);
+    }
+
+    void mergeNeedsEveryProof()
+    {
+        const ClusterInPlace bench;
+        ClusterInPlace::takeDrill("healthy");
+        ClusterInPlace::checkHosts("--depth glance");
+        QCOMPARE(statesByNode(ClusterInPlace::merged(), "peers"), "1:safe 2:safe 3:safe");
+        QVERIFY(dumpHas(ClusterInPlace::merged().at("steps"), "seglens preview"));
+
+        ClusterInPlace::checkHosts();
+        QVERIFY(dumpHas(StepBench::run("report --from kafka-1.jsonl kafka-2.jsonl kafka-3.jsonl").out,
+                        "Brokers 1, 2 and 3 can be started."));
+        QCOMPARE(statesByNode(ClusterInPlace::merged("kafka-1.jsonl kafka-2.jsonl")), "1:unknown 2:unknown");
+
+        // As a result of Seglens 0.6.
+        QCOMPARE(std::system("sed -i s/startPermission/other/ kafka-3.jsonl"), 0);
+        QCOMPARE(statesByNode(ClusterInPlace::merged()), "1:safe 2:safe 3:unknown");
+    }
+};
+
+QTEST_GUILESS_MAIN(TestReplacedDisks)
+#include "tst_replaced_disks.moc"
