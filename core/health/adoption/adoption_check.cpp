@@ -362,7 +362,8 @@ private:
     StepCommands preparation_; // a step of kPrepareForAdoption whose command is not here is left out
 };
 
-/// Proposes an ID for the new cluster. It differs from the old one, which keeps a forgotten old node out.
+} // namespace
+
 std::string proposeClusterId(std::string oldId)
 {
     constexpr std::size_t kUuidLength = 22; // in Kafka's base64 form
@@ -372,8 +373,6 @@ std::string proposeClusterId(std::string oldId)
     const std::string prefix = oldId.starts_with("new") ? "NEW" : "new";
     return oldId.replace(0, prefix.size(), prefix);
 }
-
-} // namespace
 
 AdoptionChecked checkAdoption(const Case& kafkaCase, const Adoption& adoption, const std::string& workingDir,
                               const RunContext& context)

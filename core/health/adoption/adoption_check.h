@@ -15,6 +15,9 @@ struct AdoptionChecked {
 AdoptionChecked checkAdoption(const Case& kafkaCase, const Adoption& adoption, const std::string& workingDir,
                               const RunContext& context);
 
+/// Proposes an ID for the new cluster. It differs from the old one, which keeps a forgotten old node out.
+std::string proposeClusterId(std::string oldId);
+
 /// Gives a finding about lost metadata the first steps of an adoption, for which no new cluster exists yet. Changes
 /// nothing if the finding is of another kind, or if a node of the case still has the metadata.
 void offerAdoption(Finding& finding, const Case& kafkaCase, const std::string& workingDir);

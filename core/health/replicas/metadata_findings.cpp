@@ -11,6 +11,7 @@
 
 #include "core/health/catalogue/partial_metadata.h"
 #include "core/health/replicas/replica_phrases.h"
+#include "core/offsets/partial_copy.h"
 #include "core/replicas/partition_outcome.h"
 #include "core/segment/bit_flip.h"
 
@@ -92,7 +93,8 @@ std::set<std::string> forgottenTopics(const Case& openedCase, const ListedCluste
             // Without partition.metadata there is no ID to look up, and an empty log has nothing to lose.
             const Result<PartitionDir> files =
                 glancePartition(openedCase.logDirs()[logDir].directory, dir, listed.root);
-            if (!files || !files.value().metadata || files.value().logBytes() == 0) {
+            if (!files || !files.value().metadata ||
+                (files.value().logBytes() == 0 && !lacksSegments(openedCase, logDir, dir))) {
                 continue;
             }
 

@@ -1,0 +1,157 @@
+// A node cannot skip a record of the metadata log, so without another copy the log ends at the damage. The first of
+// these ways out that applies is advised:
+//   1. Other brokers are registered. They have a copy of the log, although they do not vote.
+//   2. One bit has flipped, and can be flipped back.
+//   3. The log after the damage changes nothing that protects records, so it is truncated. This is the usual case,
+//      because an idle controller writes two empty records each second.
+//   4. A new cluster adopts the partitions.
+
+#include "core/health/adoption/only_voter.h"
+
+#include "core/commands/command_fact.h"
+#include "core/health/adoption/adoption_check.h"
+#include "core/health/adoption/adoption_paths.h"
+#include "core/health/catalogue/adoption_rows.h"
+#include "core/health/catalogue/finding_draft.h"
+#include "core/health/catalogue/finding_sets.h"
+#include "core/payload/cluster_state.h"
+#include "core/segment/partition.h"
+
+namespace core {
+
+namespace {
+
+constexpr FindingText kTakeMetadataFromBrokers{
+    .fix = {RepairVerb::Propose, false,
+            CORE_TEXT("core", "This node is the only voter, but each broker has a copy of the metadata log. Before it "
+                              "starts, check the log directories of all nodes together.")}};
+
+constexpr FindingText kRestoreBitOfOnlyVoter{
+    .fix = {RepairVerb::Propose, false,
+            CORE_TEXT("core", "Do not start any node. A single flipped bit explains the corruption, and seglens repair "
+                              "with --restore-bits flips it back.")},
+    .steps = {kStopStep,
+              {CORE_TEXT("core", "A single flipped bit explains the corruption. Flip it back."),
+               "seglens repair {dirPath} --restore-bits"},
+              kCheckStep}};
+
+constexpr StepSpec kLookForMetadataBackup{
+    .text = CORE_TEXT(
+        "core",
+        "This node is the only voter, so no other node has its metadata log. If you have an intact "
+        "__cluster_metadata-0, as in a backup or by seglens undo, restore it and check again instead of going on.")};
+
+constexpr FindingText kTruncateLogOfOnlyVoter{
+    .fix = {RepairVerb::Propose, false,
+            CORE_TEXT(
+                "core",
+                "This node is the only voter. Restore the metadata log from a backup, or truncate it at the damage.")},
+    .steps = {kStopStep,
+              kLookForMetadataBackup,
+              {CORE_TEXT("core", "Truncate the metadata log at the damage. No topic disappears."),
+               "seglens truncate {dirPath} --to-offset {damagedAt}",
+               CORE_TEXT("core", "The changes to the metadata from offset {damagedAt} on, such as new ACLs or users.")},
+              kCheckStep}};
+
+constexpr FindingText kAdoptFromOnlyVoter{
+    .fix = {RepairVerb::Propose, false,
+            CORE_TEXT("core", "This node is the only voter. Restore the metadata log from a backup, or let a new "
+                              "cluster adopt the records.")},
+    .steps = {
+        kStopStep, kLookForMetadataBackup,
+        replacingLogDir(
+            {CORE_TEXT(
+                 "core",
+                 "Move the contents of the log directories aside, so that a new cluster can adopt the records. All "
+                 "topics disappear until you create them again, and their settings, ACLs, users and quotas are lost."),
+             "{move}"}),
+        kFormatNewCluster, kCheckNewCluster}};
+
+bool knowsAllPartitionDirs(const ClusterState& metadata, const Directory& logDir)
+{
+    const auto isKnown = [&metadata](const std::string& dir) {
+        const std::optional<PartitionDirName> name = parsePartitionDirName(dir);
+        if (!name || name->state != PartitionDirState::Live || dir == kClusterMetadataDir) {
+            return true;
+        }
+        const ClusterTopic* const topic = metadata.topicNamed(name->topic);
+        return topic != nullptr && topic->partitions.contains(name->partition);
+    };
+    const Result<LogDirListing> listing = listLogDir(logDir);
+    return listing && std::ranges::all_of(listing.value().partitionDirs, isKnown);
+}
+
+/// A forgotten partition becomes a stray, an older retention setting deletes records, and a producer whose ID is given
+/// out twice has its batches dropped as duplicates.
+bool keepsRecordsIfTruncated(const Case& kafkaCase, std::size_t logDir, Offset end)
+{
+    const Result<std::optional<ClusterState>> read =
+        readClusterState(*kafkaCase.logDirs()[logDir].directory, RunContext(), end);
+    if (!read || !read.value()) {
+        return false;
+    }
+    const Broker& node = kafkaCase.brokerOf(logDir);
+    const ClusterState& kept = *read.value();
+    const ClusterState& newest = *node.cluster;
+    const bool hasSameSettings = kept.topicConfigs == newest.topicConfigs && kept.brokerConfigs == newest.brokerConfigs;
+    const bool hasSameIds = kept.topicIdByName == newest.topicIdByName && kept.nextProducerId == newest.nextProducerId;
+
+    // The damaged batch itself may have created a partition, which only its directory still shows.
+    const auto isKnown = [&kept](const auto& directory) { return knowsAllPartitionDirs(kept, *directory); };
+    return hasSameSettings && hasSameIds && std::ranges::all_of(kafkaCase.directoriesOf(node.logDirs), isKnown);
+}
+
+/// Only the steps above name these facts, so the rows do not declare them.
+void addFactOfStep(Finding& finding, const char* key, TextArg value)
+{
+    value.key = key;
+    finding.facts.append({std::move(value)});
+}
+
+std::optional<Offset> firstDamagedOffset(const QuorumFacts& quorum)
+{
+    if (quorum.gap && quorum.corruptAt) {
+        return std::min(quorum.gap, quorum.corruptAt);
+    }
+    return quorum.gap ? quorum.gap : quorum.corruptAt;
+}
+
+} // namespace
+
+void adviseOnlyVoter(Finding& finding, const Case& kafkaCase, const std::string& workingDir)
+{
+    // With several nodes in the case, the comparison of their copies gives the advice.
+    const bool losesTopics = kTopicsVanish.contains(finding.id) && finding.fixVariant == 0;
+    if (kafkaCase.brokers().size() != 1 || !(finding.has(Trait::HealedByQuorum) || losesTopics)) {
+        return;
+    }
+    const Broker& node = kafkaCase.brokers().front();
+    if (node.cluster == nullptr || !node.nodeId) {
+        return;
+    }
+    const QuorumFacts& quorum = node.cluster->quorum;
+    if (quorum.voters.size() != 1 || !quorum.voters.contains(*node.nodeId)) {
+        return;
+    }
+
+    const bool hasOtherBrokers = quorum.brokers.size() > quorum.brokers.count(*node.nodeId);
+    const std::optional<Offset> damagedAt = firstDamagedOffset(quorum);
+    FindingDraft draft(std::move(finding));
+    if (hasOtherBrokers) {
+        draft.advise(kTakeMetadataFromBrokers);
+    } else if (draft.count == 1 && draft.evidence.find("flippedBit")) {
+        draft.advise(kRestoreBitOfOnlyVoter);
+    } else if (!losesTopics && damagedAt && keepsRecordsIfTruncated(kafkaCase, draft.logDir, *damagedAt)) {
+        draft.advise(kTruncateLogOfOnlyVoter);
+        addFactOfStep(draft, "damagedAt", arg::offset(damagedAt->value));
+    } else {
+        const AdoptionPaths::Move move = AdoptionPaths(kafkaCase, node.logDirs, workingDir).moveLogDirs();
+        draft.advise(kAdoptFromOnlyVoter);
+        addFactOfStep(draft, "move", arg::text(commandFact(move.command)));
+        addFactOfStep(draft, "newClusterId", arg::path(proposeClusterId(node.clusterId)));
+        addFactOfStep(draft, "check", arg::text(commandFact(move.nextCheck)));
+    }
+    finding = std::move(draft).finish();
+}
+
+} // namespace core
