@@ -18,7 +18,6 @@
 #include "core/base/escape.h"
 #include "core/base/kafka_names.h"
 #include "core/base/pieces.h"
-#include "core/base/shell_word.h"
 #include "core/case/case_evidence.h"
 #include "core/case/configured_path.h"
 #include "core/case/read_evidence.h"
@@ -34,7 +33,9 @@
 #include "core/health/host_check.h"
 #include "core/health/incident.h"
 #include "core/health/line_in_case.h"
+#include "core/health/removed_cause.h"
 #include "core/health/settings_check.h"
+#include "core/health/step_command.h"
 #include "core/health/stored_identity.h"
 #include "core/segment/setting_value.h"
 #include "core/server_log/messages/message_rows.h"
@@ -215,6 +216,7 @@ public:
         : case_(subject)
         , evidence_(subject.evidence())
         , ofFiles_(ofFiles)
+        , coverage_(coverage)
         , judge_(subject, ofFiles, coverage)
         , complete_(coverage.isComplete() && coverage.otherPartitions == 0)
         , isOnlyBroker_(subject.brokers().size() == 1)
@@ -430,8 +432,10 @@ private:
     }
 
     /// The log ends with a failure that these files would show and no longer do, so it was repaired since.
-    bool isRepaired(const LogMatch& match, const Broker* broker) const
+    bool isRepaired(const LoggedLine& line) const
     {
+        const LogMatch& match = line.match;
+        const Broker* const broker = line.broker;
         const LogMessage& message = *match.message;
         // A copy has other owners and another disk than the files that the broker failed on.
         const auto isNamed = [&](std::size_t logDir) {
@@ -445,8 +449,10 @@ private:
             const std::string named = mayHaveMoved ? path->substr(0, path->rfind('/') + 1) : *path;
             return (match.last.text + match.last.cause).find(named) != std::string::npos;
         };
-        return (message.impact == Impact::Problem || message.impact == Impact::Note) && isIntact(broker) &&
-               std::ranges::any_of(broker->logDirs, isNamed) && isRepairable(message);
+        const bool isAboutFiles =
+            (message.impact == Impact::Problem || message.impact == Impact::Note) && isRepairable(message);
+        const bool areAllFilesSound = isIntact(broker) && std::ranges::any_of(broker->logDirs, isNamed);
+        return isAboutFiles && (areAllFilesSound || wouldCauseShow(line, case_, coverage_));
     }
 
     Text whatTheFilesAdd(const LogMatch& match, const Broker* broker, const Finding* counterpart) const
@@ -555,7 +561,8 @@ private:
         if (history && hasRoomAgain(match, broker, case_)) {
             return CORE_TEXT("core", "The disk has free space and free inodes again.");
         }
-        const bool needsNoRepair = line.outcome.state == LineOutcome::State::Over || isIntact(broker);
+        const bool needsNoRepair =
+            line.outcome.state == LineOutcome::State::Over || isIntact(broker) || isRepaired(line.logged);
         if (history && needsNoRepair && isRepairable(*match.message) &&
             match.message->fix != std::string_view(kFixRescue)) {
             return CORE_TEXT(
@@ -565,9 +572,11 @@ private:
     }
 
     /// Whether the cause of the message has gone since it was logged.
-    bool isOutdated(const LogMatch& match, const Broker* broker, const Finding* counterpart, bool confirmed) const
+    bool isOutdated(const LoggedLine& line, const Finding* counterpart, bool confirmed) const
     {
-        if (keptBrokerDown(match.role) && counterpart == nullptr && broker != nullptr && isRepaired(match, broker)) {
+        const LogMatch& match = line.match;
+        const Broker* const broker = line.broker;
+        if (keptBrokerDown(match.role) && counterpart == nullptr && broker != nullptr && isRepaired(line)) {
             return true;
         }
         return !confirmed && (precedesRepair(match, broker, case_) || hasRoomAgain(match, broker, case_));
@@ -650,7 +659,7 @@ private:
             match = heldAgainstFiles(heldAgainstCase(logged.match, *logged.story, case_), case_, logged.broker);
             line.outcome = outcomeInCase(line.logged);
         }
-        line.predatesFix = isOutdated(match, logged.broker, counterpart, confirmed);
+        line.predatesFix = isOutdated(line.logged, counterpart, confirmed);
         return line;
     }
 
@@ -763,6 +772,7 @@ private:
     const Case& case_;
     const CaseEvidence& evidence_;
     std::span<const Finding> ofFiles_;
+    const Coverage& coverage_;
     LineJudge judge_;
     bool complete_;
     bool isOnlyBroker_;
@@ -806,23 +816,23 @@ Step collectionStep(const Case& subject)
                            [](const LogStory& each) { return &each.printed; });
     std::ranges::transform(evidence.settings, std::back_inserter(sources),
                            [](const SettingsFile& each) { return &each.properties; });
-    std::string words;
+    std::vector<std::string> logDirs;
     for (const auto* const settings : sources) {
         for (const char* const name : {"log.dirs", "log.dir"}) {
             const auto found = settings->find(name);
-            if (!words.empty() || found == settings->end() || found->second == "null") {
+            if (!logDirs.empty() || found == settings->end() || found->second == "null") {
                 continue;
             }
             for (const std::string_view dir : piecesOf(bareValue(found->second), ",")) {
-                words += ' ' + shellPath(std::string(withoutBlanks(dir)));
+                logDirs.emplace_back(withoutBlanks(dir));
             }
         }
     }
-    return {
-        sentence(CORE_TEXT(
-            "core",
-            "To check the data files too, run this on each broker and merge the results with seglens report --from:")),
-        "seglens check" + (words.empty() ? " LOG_DIR" : words) + " --jsonl > \"$(hostname).jsonl\""};
+    const Text text = sentence(CORE_TEXT(
+        "core",
+        "To check the data files too, run seglens-collect on each broker, or this and then seglens report --from:"));
+    return withCommand({.text = text}, Command("seglens check %1 --jsonl > \"$(hostname).jsonl\"",
+                                               {logDirs.empty() ? word::path("LOG_DIR") : word::paths(logDirs)}));
 }
 
 } // namespace core

@@ -205,6 +205,13 @@ std::vector<Finding> checkOwnersInList(const CollectedLogDir& collected, std::op
 
 } // namespace
 
+bool listGrantsAllAccess(const CollectedLogDir& collected, std::optional<std::uint32_t> givenUser)
+{
+    constexpr std::uint32_t kRoot = 0;
+    const std::uint32_t owner = listedBrokerUser(collected).value_or(kRoot);
+    return owner != kRoot && givenUser.value_or(owner) == owner && checkOwnersInList(collected, owner).empty();
+}
+
 std::vector<Finding> checkListedOwners(const Case& subject, std::span<const Finding> earlier)
 {
     std::vector<Finding> findings;
