@@ -53,11 +53,12 @@ KnownChange changeOfPacked(Journal journal, const std::string& pathOnHost, std::
             .verb = journal.verb,
             .logDir = journal.logDirPath.empty() ? journal.rootPath : journal.logDirPath,
             .dirs = recordOf(pathOnHost, journal).dirs,
-            .gaps = std::move(journal.gaps),
-            .openGaps = std::move(journal.openGaps),
+            .gaps = journal.gaps,
+            .openGaps = journal.openGaps,
             .startedMs = boundedJournalTime(journal.startedMs),
             .endedMs = boundedJournalTime(writtenMs) + kTarResolutionMs,
-            .isPacked = true};
+            .isPacked = true,
+            .packedJournal = std::make_shared<const Journal>(journal)};
 }
 
 } // namespace

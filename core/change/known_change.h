@@ -1,6 +1,7 @@
 #pragma once
 // What a case needs to know of the changes that Seglens has made, or is about to make, to its log dirs.
 
+#include <memory>
 #include <string>
 #include <vector>
 
@@ -10,6 +11,7 @@
 
 namespace core {
 
+struct Journal;
 struct RepairPlan;
 
 struct KnownChange {
@@ -28,6 +30,7 @@ struct KnownChange {
     /// It was made on the broker's host, before the collector copied the files (core/case/packed_journals.h).
     /// `journal` and `logDir` are paths on that host.
     bool isPacked = false;
+    std::shared_ptr<const Journal> packedJournal = {}; // set if `isPacked`, since no path here leads to it
 };
 
 /// The changes to these log dirs that are not undone, oldest first. A journal that cannot be read is left out.

@@ -67,6 +67,11 @@ std::vector<std::string> absolutePaths(std::vector<std::string> paths)
     return paths;
 }
 
+bool isEmptyLogDir(const core::GivenPath& given)
+{
+    return given.role == core::GivenPath::Role::EmptyFolder;
+}
+
 } // namespace
 
 void runReport(Session& session)
@@ -83,9 +88,11 @@ void runReport(Session& session)
         return;
     }
     const std::vector<std::string>& paths = session.arguments().paths;
-    const core::SortedPaths sorted =
-        sortPaths(session, form == Form::Json ? paths : absolutePaths(paths), {.asOneInput = true});
-    if (sorted.inputs.empty() && (sorted.evidence.empty() || session.failed())) {
+    core::SortedPaths sorted = sortPaths(session, form == Form::Json ? paths : absolutePaths(paths),
+                                         {.asOneInput = true}, EmptyFolders::Accept);
+    const bool hasEmptyLogDir = std::ranges::any_of(sorted.evidence.given, isEmptyLogDir);
+    const bool hasOtherSubject = !sorted.evidence.empty() || hasEmptyLogDir;
+    if (sorted.inputs.empty() && (!hasOtherSubject || session.failed())) {
         return;
     }
     if (file != "-" && !sorted.inputs.empty() && core::liesIn(file, sorted.inputs.front().opened)) {
@@ -102,6 +109,9 @@ void runReport(Session& session)
     if (!addLogDirs(session, *given)) {
         return;
     }
+    if (sorted.inputs.empty() && sorted.evidence.empty()) { // a report is about one input, so an empty one stands in
+        sorted.inputs.push_back({.opened = {.directory = core::memoryDirectory({})}, .paths = paths});
+    }
     const core::Case subject = openCase(session, sorted, *given);
     const core::Result<core::Report> report =
         core::makeReport(subject, optionsOf(session.arguments(), *form), session.context());
@@ -111,7 +121,10 @@ void runReport(Session& session)
     }
     // The report says what it lacks. Only data that it lacks is a failure too.
     std::vector<core::Unread> data = subject.unread();
-    std::erase_if(data, [](const core::Unread& each) { return each.kind == core::Unread::Kind::Evidence; });
+    std::erase_if(data, [&report](const core::Unread& each) {
+        return each.kind == core::Unread::Kind::Evidence ||
+               (each.kind == core::Unread::Kind::EmptyFolder && report.value().isOfEmptyLogDir);
+    });
     for (const core::Error& error : core::unexplained(data, report.value().assessment->findings)) {
         session.fail(error);
     }

@@ -136,14 +136,16 @@ bool addLogDirs(Session& session, core::StartOptions& options)
     return true;
 }
 
-core::SortedPaths sortPaths(Session& session, const std::vector<std::string>& paths, core::OpenChoices choices)
+core::SortedPaths sortPaths(Session& session, const std::vector<std::string>& paths, core::OpenChoices choices,
+                            EmptyFolders emptyFolders)
 {
     choices.open = [&session](const std::string& path) { return openOnce(session, path); };
     choices.standardInput = session.streams().inIsTerminal ? -1 : session.streams().in;
     core::SortedPaths sorted = core::sortPaths(paths, choices, session.context(), namedEvidenceOf(session));
     for (const core::GivenPath& given : sorted.evidence.given) {
         const bool mayBeWiped =
-            given.role == core::GivenPath::Role::EmptyFolder && choices.takesEvidence && !sorted.inputs.empty();
+            given.role == core::GivenPath::Role::EmptyFolder &&
+            (emptyFolders == EmptyFolders::Accept || (choices.takesEvidence && !sorted.inputs.empty()));
         if (given.why && !mayBeWiped) {
             session.fail(*given.why);
         }

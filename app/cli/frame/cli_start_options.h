@@ -18,9 +18,13 @@ core::Case caseToStart(Session& session, const core::Case& subject);
 /// Adds the further disks of --log-dir. False after a failure, which has been told.
 bool addLogDirs(Session& session, core::StartOptions& options);
 
+/// What an empty folder is if no other path has data: a mistake, or a replaced disk.
+enum class EmptyFolders : std::uint8_t { Refuse, Accept };
+
 /// core::sortPaths() with standard input. A path that cannot be used is told as a failure, except an empty folder
 /// beside data, about which the assessment decides.
-core::SortedPaths sortPaths(Session& session, const std::vector<std::string>& paths, core::OpenChoices choices = {});
+core::SortedPaths sortPaths(Session& session, const std::vector<std::string>& paths, core::OpenChoices choices = {},
+                            EmptyFolders emptyFolders = EmptyFolders::Refuse);
 /// Paths that must all hold data. Nothing after a failure, which has been told.
 std::optional<std::vector<core::CaseInput>> openInputs(Session& session, const std::vector<std::string>& paths);
 

@@ -155,6 +155,7 @@ struct Report {
     std::string note = {};
     std::vector<ReportBookmark> bookmarks = {};
     bool hasLogs = false; // of the broker as an application
+    bool isOfEmptyLogDir = false; // an empty folder was given, and no partition
     bool showsPaths = false;
     std::vector<LocalPath> localPaths = {};
     std::size_t brokers = 1; // of the case, in view or not

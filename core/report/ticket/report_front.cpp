@@ -202,7 +202,7 @@ private:
 
     void addStory()
     {
-        if (page_.incidents.empty() && !page_.story.empty()) {
+        if (!page_.story.empty()) {
             section(CORE_TEXT("core", "What was wrong"));
             blocks_.push_back({.kind = Kind::Incident, .rows = linesOf({page_.story})});
             addEvents(page_.happened);

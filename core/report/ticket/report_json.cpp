@@ -2,6 +2,7 @@
 #include "core/report/tables/finding_rows.h"
 #include "core/report/tables/info_rows.h"
 #include "core/report/tables/log_answer_rows.h"
+#include "core/report/tables/permission_json.h"
 #include "core/report/tables/setting_rows.h"
 #include "core/report/tables/start_rows.h"
 #include "core/report/text/document.h"
@@ -223,6 +224,7 @@ void writeReport(JsonWriter& json, const Report& report, const std::function<boo
     writeSettings(json, settingValues(settingsOf(report)));
     json.key("verdict");
     writeVerdict(json, report.verdict);
+    writeStartPermission(json.key("startPermission"), report.assessment->startPermission);
     json.key("scanned").beginObject();
     json.member("bytes", report.scanned.bytes);
     json.member("batches", report.scanned.batches);

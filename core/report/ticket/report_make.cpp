@@ -22,21 +22,6 @@ namespace {
 
 constexpr std::size_t kDetailedPartitions = 20;
 
-bool holdsPayloads(FileKind kind)
-{
-    switch (kind) {
-    case FileKind::OffsetIndex:
-    case FileKind::TimeIndex:
-    case FileKind::TxnIndex:
-    case FileKind::ProducerSnapshot:
-    case FileKind::LeaderEpochCheckpoint:
-    case FileKind::PartitionMetadata:
-        return false;
-    default:
-        return true;
-    }
-}
-
 class ReportMaker {
 public:
     ReportMaker(const Case& subject, const ReportOptions& options, const RunContext& context)
@@ -64,12 +49,12 @@ public:
         if (const Status done = readPartitions(); !done) {
             return done.error();
         }
+        report_.isOfEmptyLogDir = report_.partitions.empty() &&
+                                  std::ranges::count(case_.unread(), Unread::Kind::EmptyFolder, &Unread::kind) > 0;
         if (const Status done = predict(); !done) {
             return done.error();
         }
-        if (!options_.backupRoot.empty()) {
-            addRepairHistory(report_, input_);
-        }
+        addRepairHistory(report_, input_);
         if (options_.forPages) {
             report_.summary = readSummary(report_, input_);
         }
@@ -326,14 +311,11 @@ private:
 
     bool hasAppendix() const { return !options_.forPages || options_.length == ReportLength::Full; }
 
-    bool hidesBytesOf(const Finding& finding) const
-    {
-        return holdsPayloads(parseFileName(finding.file).kind) && options_.payload == PayloadForm::Hidden;
-    }
-
+    /// A stray write can put a record into any file, so even the bytes of an index need --payload.
     bool hasExcerpt(const Finding& finding) const
     {
-        return !options_.forPages && !finding.places.empty() && !finding.file.empty() && !hidesBytesOf(finding);
+        return !options_.forPages && !finding.places.empty() && !finding.file.empty() &&
+               options_.payload != PayloadForm::Hidden;
     }
 
     std::optional<ReportExcerpt> excerptOf(const Result<FileContent>& content, const Finding& finding) const

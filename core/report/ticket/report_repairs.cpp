@@ -122,9 +122,21 @@ std::vector<ChangeRecord> changesIn(const Report& report, const ReportInput& inp
     return changes;
 }
 
-} // namespace
+/// The journals that the collector has packed tell of repairs on the broker's host.
+void addPackedRepairs(Report& report, const Case& subject)
+{
+    for (const ReportLogDir& logDir : report.logDirs) {
+        for (const KnownChange& change : subject.logDirs()[logDir.index].changes) {
+            if (change.packedJournal != nullptr) {
+                // Several hosts can use the same path, so the journal gets the name that its log dir has here.
+                report.repairs.emplace_back(*change.packedJournal).rootPath = logDir.path;
+            }
+        }
+    }
+    std::ranges::stable_sort(report.repairs, std::greater<>(), &Journal::startedMs);
+}
 
-void addRepairHistory(Report& report, const ReportInput& input)
+void addLocalRepairs(Report& report, const ReportInput& input)
 {
     const std::vector<ChangeRecord> changes = changesIn(report, input);
     for (const ChangeRecord& change : changes) {
@@ -152,6 +164,16 @@ void addRepairHistory(Report& report, const ReportInput& input)
             sentence(CORE_TEXT("core", "The result of checking the files as they were before the last repair, because "
                                        "that state cannot be reconstructed.")));
     }
+}
+
+} // namespace
+
+void addRepairHistory(Report& report, const ReportInput& input)
+{
+    if (!input.options.backupRoot.empty()) {
+        addLocalRepairs(report, input);
+    }
+    addPackedRepairs(report, input.subject);
 }
 
 } // namespace core

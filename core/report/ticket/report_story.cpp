@@ -15,7 +15,9 @@
 #include <tuple>
 
 #include "core/health/catalogue/check_row.h"
+#include "core/health/catalogue/manual_fixes.h"
 #include "core/health/replicas/replica_findings.h"
+#include "core/health/replicas/replica_phrases.h"
 #include "core/io/path_status.h"
 #include "core/report/plan/damage_phrases.h"
 #include "core/report/plan/journaled_account.h"
@@ -57,7 +59,10 @@ public:
     {
         // `beforeRepair` is the verdict on the files before the last repair, and has a severity if they had a problem.
         // It shows the repairs that change no records, such as a rebuilt index.
-        const bool repaired = !replicas_.empty() || (report_.beforeRepair && report_.beforeRepair->severity);
+        // Of a repair on another host there is only the journal.
+        const bool wasRepairedElsewhere = files_ > 0 && !report_.input->diskPath();
+        const bool repaired =
+            !replicas_.empty() || wasRepairedElsewhere || (report_.beforeRepair && report_.beforeRepair->severity);
         addRecords();
         if (!repaired) {
             return;
@@ -65,11 +70,13 @@ public:
         addDone();
 
         // A problem that is still there remains the subject of the page.
-        if (report_.verdict.problem.severity) {
+        if (needsFurtherWork()) {
             return;
         }
         if (report_.verdict.problem.rating == Rating::Healthy) {
             addHeadline();
+        } else {
+            addHeadlineWithoutAllClear();
         }
         addHappened(translate);
         addPicture();
@@ -91,6 +98,13 @@ private:
 
     static TextArg records(std::span<const DamagedRecords> ranges) { return arg::text(recordsPhrase(countOf(ranges))); }
 
+    /// A repair can leave a problem that ends by itself, such as a high watermark that the leader sets again.
+    bool needsFurtherWork() const
+    {
+        return std::ranges::any_of(report_.assessment->findings,
+                                   [](const Finding& each) { return isProblem(each) && !needsNoAction(each); });
+    }
+
     /// Finds or adds the entry of a replica. Null if the replica is not in the report.
     RepairedReplica* replicaOf(const ReportLogDir& logDir, const std::string& dir)
     {
@@ -111,7 +125,7 @@ private:
     void read(const Journal& repair)
     {
         const auto logDir = std::ranges::find_if(report_.logDirs, [&](const ReportLogDir& each) {
-            return realPath(each.directory->diskPath().value_or("")) == repair.rootPath;
+            return each.path == repair.rootPath || realPath(each.directory->diskPath().value_or("")) == repair.rootPath;
         });
         if (logDir == report_.logDirs.end()) {
             return;
@@ -247,7 +261,7 @@ private:
         }
 
         // The figure of the headline belongs to the problem, while there is one.
-        if (report_.verdict.problem.severity) {
+        if (needsFurtherWork()) {
             page_.outlook.push_back(sentence(
                 CORE_TEXT("core", "In addition, an earlier repair recorded the loss of %1."), {records(givenUp_)}));
         } else {
@@ -277,6 +291,18 @@ private:
             names.insert(report_.partitions.front().localDir);
         }
         return names;
+    }
+
+    /// The archive that closes a ticket rarely has all segments. The journals still show that a repair was made.
+    void addHeadlineWithoutAllClear()
+    {
+        page_.outlook.insert(page_.outlook.begin(), page_.headline);
+        page_.headline = sentence(CORE_TEXT("core", "A repair was made."));
+        if (const std::set<std::string> names = partitions(); !names.empty()) {
+            page_.headline =
+                sentence(CORE_TEXT("core", "A repair was made in %1."),
+                         {arg::text(ownTopicsFirstPhrase({names.begin(), names.end()}, kMostDrawnPartitions))});
+        }
     }
 
     void addHeadline()
@@ -482,10 +508,8 @@ private:
     void addStartStep()
     {
         const auto isStopped = [](const RepairedReplica& each) { return !each.logDir->broker.running; };
-        const NextStartup& startup = report_.verdict.startup;
-        const bool starts = startup.rating == Rating::Healthy && startup.outcome != NextStartup::Outcome::Unknown;
-        if (starts &&
-            std::ranges::none_of(report_.logDirs, [](const ReportLogDir& each) { return each.broker.running; })) {
+        const StartPermission& permission = report_.assessment->startPermission;
+        if (permission.state() == StartState::Safe && permission.brokers.size() == report_.brokers) {
             const Text start = report_.brokers > 1
                                    ? sentence(CORE_TEXT("core", "Start the brokers."))
                                    : sentence(CORE_TEXT("core", "Start %1."), {arg::text(brokersWhere(isStopped))});

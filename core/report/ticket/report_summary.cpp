@@ -11,6 +11,7 @@
 #include "core/case/origin_commands.h"
 #include "core/health/first_minutes.h"
 #include "core/health/loss_words.h"
+#include "core/health/permission/permission_words.h"
 #include "core/health/replicas/replica_phrases.h"
 #include "core/health/step_command.h"
 #include "core/io/path.h"
@@ -67,7 +68,9 @@ void addOrigin(FrontPage& page, const Report& report)
 void addWhatWasNotChecked(FrontPage& page, const Report& report)
 {
     // An open question that decides the next startup already stands below the headline.
-    page.openQuestions = report.verdict.notChecked;
+    if (!report.isOfEmptyLogDir) {
+        page.openQuestions = report.verdict.notChecked;
+    }
     std::erase_if(page.openQuestions, [&page](const Text& each) { return std::ranges::count(page.outlook, each) > 0; });
 
     if (!report.hasLogs) {
@@ -177,6 +180,13 @@ void addStepsOfCase(FrontPage& page, const Report& report)
     }
 }
 
+/// Unlike `check`, the page also tells it for a healthy case, since its reader may be waiting for leave to start.
+std::vector<Text> permissionOnPage(const Assessment& assessment)
+{
+    return assessment.verdict.problem.severity ? shownPermission(assessment)
+                                               : permissionSentences(assessment.startPermission);
+}
+
 /// Adds the sentences below the headline, which say what it leaves open.
 void addOutlook(FrontPage& page, const NextStartup& startup, const Assessment& assessment)
 {
@@ -193,7 +203,9 @@ void addOutlook(FrontPage& page, const NextStartup& startup, const Assessment& a
 
     // That a broker starts is no comfort if it then loses records.
     const bool isMilderThanLoss = !isAtLeast(worst, Severity::Loss);
-    if (startup.outcome != NextStartup::Outcome::Unknown && isMilderThanLoss) {
+    const std::vector<Text> permission = permissionOnPage(assessment);
+    std::ranges::copy(permission, std::back_inserter(page.outlook));
+    if (permission.empty() && startup.outcome != NextStartup::Outcome::Unknown && isMilderThanLoss) {
         page.outlook.push_back(startup.sentence);
     }
 
@@ -227,6 +239,9 @@ FrontPage frontPageOf(const Report& report, const Translate& translate)
 
     if (report.summary != nullptr) {
         page.records = report.summary->partitions;
+    }
+    if (report.isOfEmptyLogDir) {
+        page.headline = sentence(CORE_TEXT("core", "The log directory is empty."));
     }
     page.deletions = report.assessment->deletions;
     page.answers = answersOnFrontPage(*report.assessment);
