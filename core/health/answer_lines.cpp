@@ -13,13 +13,13 @@
 
 #include "core/base/escape.h"
 #include "core/base/pieces.h"
-#include "core/base/shell_word.h"
 #include "core/case/case_evidence.h"
 #include "core/health/deleted_offsets.h"
 #include "core/health/file_requests.h"
 #include "core/health/incident.h"
 #include "core/health/node_roles.h"
 #include "core/health/replicas/replica_phrases.h"
+#include "core/health/step_command.h"
 #include "core/server_log/messages/message_rows.h"
 #include "core/server_log/messages/patterns.h"
 #include "core/server_log/quote_text.h"
@@ -250,14 +250,11 @@ std::optional<Step> requestToAnyBroker(const std::vector<std::string>& partition
     if (partitions.empty()) {
         return std::nullopt;
     }
-    std::string call = "sh seglens-collect SETTINGS LOGS";
-    for (const std::string& dir : partitions) {
-        call.append(" ").append(shellWord(dir));
-    }
-    return Step{.text = sentence(CORE_TEXT("core", "Run this on each broker that has a replica. SETTINGS is its "
-                                                   "server.properties and LOGS is the folder with its server.log.")),
-                .command = std::move(call),
-                .kind = StepSpec::Fetch};
+    const Text text = sentence(
+        CORE_TEXT("core", "On each broker that has a replica, run seglens report with the static program, or else "
+                          "this. SETTINGS is its server.properties and LOGS is the folder with its server.log."));
+    return withCommand({.text = text, .kind = StepSpec::Fetch},
+                       Command("seglens-collect SETTINGS LOGS %1", {word::values(partitions)}));
 }
 
 /// The pasted lines come first, but leave the last place on the screen to a loss that was not asked about.
@@ -494,7 +491,7 @@ private:
             if (!deciding.outcome.isOver() && !doubts.empty() && !doubts.front().empty()) {
                 answer.verdict = sentencesAsOneText({answer.verdict, doubts.front()});
             }
-            reasons = answer.incident ? reasonsOfProblem(deciding) : reasonsOfNote(deciding);
+            reasons = answer.incident ? reasonsOfProblem(deciding) : reasonsOfNote(deciding, answer.advice);
         }
 
         if (cause != nullptr) {
@@ -502,6 +499,8 @@ private:
             reasons.insert(reasons.begin(),
                            sentence(CORE_TEXT("core", "The error that matters is another one: %1."), {title}));
         }
+        answer.beforeAdvice = sentencesAsOneText(reasons);
+        reasons.push_back(answer.advice);
         answer.explanation = sentencesAsOneText(reasons);
         return answer;
     }
@@ -518,8 +517,9 @@ private:
         return {meaningOf(match), detailOf(match, match.last), rescueOfEarlyDeletion(line.logged, case_)};
     }
 
-    /// No steps follow a note, so wherever a doubt remains, this says how to settle it.
-    std::vector<Text> reasonsOfNote(const JudgedLine& line) const
+    /// No steps follow a note, so wherever a doubt remains, this says how to settle it. If that is the
+    /// general fix of the message, it goes to `advice`.
+    std::vector<Text> reasonsOfNote(const JudgedLine& line, Text& advice) const
     {
         const LogMatch& match = line.logged.match;
         const bool isHarmless = match.message->impact == Impact::Note;
@@ -549,7 +549,7 @@ private:
                 "core",
                 "It needs no step of its own. If it is still logged after the problems are fixed, check again.")));
         } else if (match.role != MessageRole::Past) {
-            reasons.push_back(adviceFor(line));
+            advice = adviceFor(line);
         } else if (!isHarmless) {
             reasons.push_back(
                 sentence(CORE_TEXT("core", "To find out whether it has ended, check again with a newer server log.")));

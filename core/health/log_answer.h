@@ -41,6 +41,10 @@ struct LogAnswer {
     std::optional<Step> request = {};         // for NotSent: the collector's call, if one can be given
     std::optional<std::size_t> finding = {};  // the line's own, in Assessment::findings
     std::optional<std::size_t> incident = {}; // in Assessment::incidents; only a problem
+
+    // A note has no steps, so its explanation can end with the line's general advice. These are then its two parts.
+    Text beforeAdvice = {};
+    Text advice = {};
 };
 
 /// In your log: "LINE" (ORIGIN)

@@ -6,40 +6,11 @@
 #include <tuple>
 
 #include "core/base/stable_order.h"
+#include "core/health/recommendation.h"
 
 namespace core {
 
 namespace {
-
-/// Problems that only the running cluster or its clients can fix.
-constexpr Traits kOfRunningCluster = Trait::Topic | Trait::OpenTransaction;
-
-struct AdviceRow {
-    Advice advice;
-    const char* name;
-    Sentence headline;
-    const char* explanation = "";
-};
-
-constexpr auto kAdviceRows = std::to_array<AdviceRow>({
-    {Advice::FetchFirst,
-     "fetch-from-replica",
-     {CORE_TEXT("core", "Copy from another replica first")},
-     CORE_TEXT("core", "Acknowledged records are missing or corrupt here. Before this broker starts, restore them with "
-                       "seglens repair. Pass the log directories of all brokers, or use --replica.")},
-    {Advice::LookOnly, "do-not-modify", {CORE_TEXT("core", "Broker is running: do not modify files")}},
-    {Advice::RepairFirst, "repair", {CORE_TEXT("core", "Repair before the broker starts")}},
-    {Advice::Rebuild,
-     "rebuild",
-     {CORE_TEXT_N("core", "Rebuild %n index files, no loss"), "Rebuild %n index file, no loss"}},
-    {Advice::LetTheBroker, "start-broker", {CORE_TEXT("core", "Let startup repair it")}},
-    {Advice::Review, "review", {CORE_TEXT("core", "No file repair applies")}},
-    {Advice::NothingUrgent, "not-urgent", {CORE_TEXT("core", "Nothing urgent")}},
-    {Advice::NothingToDo, "none", {CORE_TEXT("core", "Nothing to do")}},
-    {Advice::CheckAgain, "check-again", {CORE_TEXT("core", "Run a complete check")}},
-    {Advice::OpenAnother, "open-another", {CORE_TEXT("core", "Open a log directory or a partition")}},
-    {Advice::Wait, "wait", {CORE_TEXT("core", "Wait for the check to finish")}},
-});
 
 std::vector<Text> notCheckedOf(const Coverage& coverage)
 {
@@ -98,16 +69,9 @@ std::vector<Text> scopeOf(const Coverage& coverage)
     return scope;
 }
 
-/// Only single files were given, and they were read completely.
-bool coversItsFiles(Coverage coverage)
-{
-    coverage.filtered = !coverage.singleFiles || coverage.indexWithoutLog;
-    return coverage.isComplete();
-}
-
 const char* titleWithoutFindings(const Coverage& coverage)
 {
-    if (coversItsFiles(coverage)) {
+    if (coverage.coversItsFiles()) {
         return CORE_TEXT("core", "No problems found in the selected files");
     }
     if (coverage.progress == Coverage::Progress::Reading) {
@@ -218,166 +182,6 @@ Problem problemOf(std::span<const Finding> findings, const Verdict& verdict, con
     return problem;
 }
 
-bool isOnlyAdvice(const Finding& finding)
-{
-    return finding.repair.verb == RepairVerb::None || finding.repair.verb == RepairVerb::Propose;
-}
-
-/// What the fixes of all findings add up to. Serious: wrong results or worse.
-struct NeededFixes {
-    std::set<std::string> indexFiles;
-    bool any = false;
-    bool plannable = false;
-    bool beyondIndexes = false;  // a serious problem needs another repair than a rebuild
-    bool urgent = false;         // data is lost or the broker fails unless it is fixed before startup
-    bool seriousRemains = false; // and has a fix other than a rebuild
-    bool unfixable = false;
-    bool indexRemains = false;
-    bool startupRepairs = false; // a serious problem
-    bool startupCosts = false;   // it removes bytes, or can
-    bool recordsMissing = false;
-    bool restorable = false; // from the replicas of the case
-
-    void add(const Finding& finding)
-    {
-        recordsMissing |= provesMissingRecords(finding);
-        restorable |= isProblem(finding) && finding.repair.verb == RepairVerb::Restore;
-        if (finding.has(Trait::HealedByQuorum) && finding.effect > BrokerEffect::DirOffline) {
-            any = unfixable = true; // what startup truncates comes back from the other voters
-            return;
-        }
-        startupCosts |= finding.cost.truncates || finding.cost.avoidable;
-        startupRepairs |= finding.cost.truncates;
-        urgent |= finding.cost.avoidable || (!finding.harmless && finding.effect <= BrokerEffect::DirOffline);
-        if (isProblem(finding)) {
-            addProblem(finding);
-        }
-    }
-
-    void addProblem(const Finding& finding)
-    {
-        const RepairVerb verb = finding.repair.verb;
-        const bool rebuild = verb == RepairVerb::RebuildIndexes && finding.repair.automatic;
-        const bool hasFix = verb != RepairVerb::None;
-        const bool hasPlan = !isOnlyAdvice(finding);
-        const bool serious = finding.severity <= Severity::Wrong;
-        any = true;
-        plannable |= hasPlan;
-        beyondIndexes |= serious && hasPlan && !rebuild;
-        if (rebuild) {
-            indexFiles.insert(finding.dir + '/' + finding.file);
-        }
-        if (finding.effect == BrokerEffect::Repairs) {
-            startupRepairs |= serious && (!rebuild || finding.severity == Severity::Loss);
-            return;
-        }
-        urgent |= hasFix && finding.severity <= Severity::Loss;
-        seriousRemains |= serious && hasFix && !rebuild;
-        unfixable |= (serious && !hasFix) || finding.has(kOfRunningCluster);
-        indexRemains |= rebuild;
-    }
-};
-
-/// The first rule that applies wins.
-Advice localAdvice(const NeededFixes& fixes, const Coverage& coverage)
-{
-    using Progress = Coverage::Progress;
-    const std::initializer_list<std::pair<bool, Advice>> rules = {
-        // Changing the files of a running broker corrupts them.
-        {coverage.live, Advice::LookOnly},
-        // Reading more cannot undo this, and a startup in the meantime would do the harm.
-        {fixes.urgent, Advice::RepairFirst},
-        // Whatever follows could be overturned by the files that are not read yet.
-        {coverage.progress == Progress::Reading, Advice::Wait},
-        {coverage.progress == Progress::Stopped || !coverage.unreadable.empty(), Advice::CheckAgain},
-        {coverage.lacksPartitions(), Advice::OpenAnother},
-        // Consumers get wrong results until someone repairs it.
-        {fixes.seriousRemains, Advice::RepairFirst},
-        // A rebuild loses nothing. It is only needless if log recovery rewrites the segment anyway.
-        {fixes.indexRemains || (!fixes.indexFiles.empty() && !fixes.startupRepairs), Advice::Rebuild},
-        // The fix is outside the files.
-        {fixes.unfixable, Advice::Review},
-        // No all-clear for what was not read.
-        {coversItsFiles(coverage), Advice::OpenAnother},
-        {!coverage.isComplete(), Advice::CheckAgain},
-        // Only an unclean shutdown makes the broker repair it, so its kind must be known.
-        {fixes.startupRepairs, coverage.startKnown ? Advice::LetTheBroker : Advice::RepairFirst},
-        {fixes.any, Advice::NothingUrgent},
-    };
-    const auto* const rule = std::ranges::find(rules, true, &std::pair<bool, Advice>::first);
-    return rule == rules.end() ? Advice::NothingToDo : rule->second;
-}
-
-/// The fix that the recommendation must quote, because no plan will show it; null if there is none.
-const Finding* manualFixOf(std::span<const Finding> findings, std::span<const Incident> incidents, Advice advice)
-{
-    const auto manual = std::ranges::find_if(incidents, [&](const Incident& incident) {
-        return incident.kind == Incident::Kind::Problem && isOnlyAdvice(findings[incident.fix]);
-    });
-    if (manual == incidents.end()) {
-        return nullptr;
-    }
-    const Finding& fix = findings[manual->fix];
-    const bool leads = manual == incidents.begin() && fix.repair.verb == RepairVerb::Propose;
-    const bool wanted =
-        advice == Advice::Review || (leads && (advice == Advice::NothingUrgent || advice == Advice::RepairFirst));
-    return wanted ? &fix : nullptr;
-}
-
-/// Null where the headline of the advice's row fits.
-const char* specialHeadline(const Recommendation& action, const NeededFixes& fixes, const Finding* manual,
-                            const Coverage& coverage)
-{
-    if (action.advice == Advice::OpenAnother && coversItsFiles(coverage)) {
-        return fixes.any ? CORE_TEXT("core", "Nothing urgent") : CORE_TEXT("core", "Nothing to do for these files");
-    }
-    if (action.advice == Advice::Review && manual != nullptr) {
-        return manual->has(kOfRunningCluster) ? CORE_TEXT("core", "Act on the running cluster or its clients")
-               : action.repairable            ? CORE_TEXT("core", "A repair fixes only some of the problems")
-                                              : nullptr;
-    }
-    const bool byHand =
-        action.advice == Advice::RepairFirst && !action.repairable && coverage.progress != Coverage::Progress::Reading;
-    return byHand ? CORE_TEXT("core", "Fix it manually before the broker starts") : nullptr;
-}
-
-Recommendation recommend(std::span<const Finding> findings, const Verdict& verdict, const Coverage& coverage)
-{
-    NeededFixes fixes;
-    std::ranges::for_each(findings, [&fixes](const Finding& finding) { fixes.add(finding); });
-
-    Recommendation action;
-    const Advice local = action.withoutReplica = localAdvice(fixes, coverage);
-    // No local repair brings acknowledged records back, and some would make their loss final.
-    action.advice = (fixes.recordsMissing && coverage.otherReplicas) || fixes.restorable ? Advice::FetchFirst : local;
-    const Finding* manual = manualFixOf(findings, verdict.incidents, action.advice);
-    if (const auto open = std::ranges::find_if(findings, isUnsettled); open != findings.end() && !fixes.any) {
-        action.advice = action.withoutReplica = coverage.live ? Advice::LookOnly : Advice::CheckAgain;
-        manual = &*open;
-    }
-    // A plan for the lesser problems would look like the fix of the worst, unless it also saves bytes from startup.
-    const bool manualFirst = manual != nullptr && action.advice != Advice::Review;
-    action.repairable = !coverage.live && coverage.progress != Coverage::Progress::Reading &&
-                        (fixes.startupCosts || (fixes.plannable && !manualFirst));
-    if (action.repairable && (local == Advice::Rebuild || (local == Advice::RepairFirst && !fixes.beyondIndexes))) {
-        action.filesToRebuild = std::ssize(fixes.indexFiles);
-    }
-
-    const AdviceRow& row = *std::ranges::find(kAdviceRows, action.advice, &AdviceRow::advice);
-    const char* const special = specialHeadline(action, fixes, manual, coverage);
-    action.name = row.name;
-    action.headline = special != nullptr ? sentence(special) : Text{row.headline};
-    if (action.advice == Advice::Rebuild) {
-        action.headline.count = action.filesToRebuild;
-    }
-    action.explanation =
-        manual != nullptr ? manual->repair.how
-        : action.advice == Advice::OpenAnother && coversItsFiles(coverage)
-            ? sentence(CORE_TEXT("core", "To predict the next startup, check the whole log directory."))
-            : sentence(row.explanation);
-    return action;
-}
-
 } // namespace
 
 void Coverage::add(const Coverage& other)
@@ -411,6 +215,13 @@ bool Coverage::isComplete() const
 {
     return progress == Progress::Done && depth != Depth::Glance && !lacksPartitions() && !filtered &&
            unreadable.empty();
+}
+
+bool Coverage::coversItsFiles() const
+{
+    Coverage ofFiles = *this;
+    ofFiles.filtered = !singleFiles || indexWithoutLog;
+    return ofFiles.isComplete();
 }
 
 Rating ratingOf(Severity severity)
@@ -452,7 +263,7 @@ Verdict verdictOf(std::span<const Finding> findings, const StartOutlook& outlook
             sentence(CORE_TEXT("core", "These files do not show whether the open transactions are hanging.")));
     }
     verdict.problem = problemOf(findings, verdict, coverage);
-    verdict.action = recommend(findings, verdict, coverage);
+    verdict.action = recommendationBeforeSteps(findings, coverage);
 
     const Finding* const notice = leadingNotice(findings, verdict);
     const Finding* const lead = verdict.problem.id.empty() ? notice : &findings[verdict.incidents.front().cause];

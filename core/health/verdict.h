@@ -1,7 +1,7 @@
 #pragma once
-// The verdict: the worst problem, the recommended action and what was not checked. These follow from the findings and
-// the coverage alone, so headline, colour and exit code cannot disagree. The description of the next startup adds the
-// numbers of the prediction, and is never rated worse than the findings.
+// The verdict: the worst problem and what was not checked. These follow from the findings and the coverage alone, so
+// headline, colour and exit code cannot disagree. The description of the next startup adds the numbers of the
+// prediction, and is never rated worse than the findings. The recommended action sums up the steps.
 
 #include <span>
 
@@ -42,6 +42,8 @@ struct Coverage {
     void addUnreadable(const Error& error);
     /// Every batch was read and its checksum verified.
     bool isComplete() const;
+    /// Only single files were given, and they were read completely.
+    bool coversItsFiles() const;
 };
 
 /// Worst first. Healthy requires that everything was read and no problem is left.
@@ -98,14 +100,12 @@ enum class Advice : std::uint8_t {
     Wait
 };
 
+/// The steps in a word (recommendation.h).
 struct Recommendation {
     Advice advice = Advice::Wait;
-    Advice withoutReplica = Advice::Wait; // differs only from FetchFirst
-    const char* name = "";                // in JSON
+    const char* name = ""; // in JSON
     Text headline = {};
-    Text explanation = {};           // may be empty
-    std::int64_t filesToRebuild = 0; // above 0: rebuilding these indexes is the next step
-    bool repairable = false;         // a repair can be planned now, and nothing manual has to come first
+    Text explanation = {}; // may be empty
 };
 
 struct Verdict {

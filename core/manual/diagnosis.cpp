@@ -20,6 +20,7 @@
 #include "core/report/ticket/markup.h"
 #include "core/server_log/messages/message_rows.h"
 #include "core/server_log/quote_text.h"
+#include "core/steps/fix_advice.h"
 
 namespace core {
 
@@ -524,7 +525,7 @@ std::string diagnosisMarkdown(const Diagnosis& diagnosis, const Translate& trans
 
 std::string matchesMarkdown(std::span<const LogMatch> matches, std::span<const Diagnosis> diagnoses,
                             const Translate& translate, const std::function<std::string(std::size_t)>& nextStep,
-                            std::span<const LogAnswer> answers)
+                            std::span<const LogAnswer> answers, AdviceGate gate)
 {
     const bool failed = std::ranges::any_of(matches, [](const LogMatch& each) { return failureSentence(each.role); });
     const bool alone = matches.size() == 1;
@@ -551,8 +552,9 @@ std::string matchesMarkdown(std::span<const LogMatch> matches, std::span<const D
 
         out += fmt::format("## {}\n\n", title) + occurrenceMarkdown(match, alone, translate);
         const bool answerHasMeaning = answer != answers.end() && answer->kind == LogAnswer::Kind::NotInFiles;
-        out += answerHasMeaning ? withoutFirstParagraph(messageMarkdown(*match.message, translate))
-                                : messageMarkdown(*match.message, translate);
+        const std::string entry =
+            messageMarkdown(*match.message, adviceBehind(gate, adviceOfFix(*match.message)), translate);
+        out += answerHasMeaning ? withoutFirstParagraph(entry) : entry;
         for (std::size_t i = 0; i < diagnoses.size() && match.byPartition.empty(); ++i) {
             if (diagnoses[i].message == match.message) {
                 out += diagnosisMarkdown(diagnoses[i], translate) + nextStep(i);

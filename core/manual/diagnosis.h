@@ -4,6 +4,7 @@
 #include "core/health/assessment.h"
 #include "core/health/log_answer.h"
 #include "core/server_log/log_story.h"
+#include "core/steps/follow_steps.h"
 
 namespace core {
 
@@ -49,6 +50,6 @@ std::string diagnosisMarkdown(const Diagnosis& diagnosis, const Translate& trans
 /// `answers` come first, and a message that is over gets no advice.
 std::string matchesMarkdown(std::span<const LogMatch> matches, std::span<const Diagnosis> diagnoses,
                             const Translate& translate, const std::function<std::string(std::size_t)>& nextStep,
-                            std::span<const LogAnswer> answers = {});
+                            std::span<const LogAnswer> answers = {}, AdviceGate gate = AdviceGate::Open);
 
 } // namespace core

@@ -133,7 +133,7 @@ std::string messagesMarkdown(const Translate& translate)
         for (const std::string_view pattern : message->patterns) {
             out += fmt::format("- {}\n", markdownEscaped(withoutLabels(pattern)));
         }
-        out += "\n" + messageMarkdown(*message, translate);
+        out += "\n" + messageMarkdown(*message, sentence(message->fix), translate);
     }
     return out;
 }
@@ -263,11 +263,11 @@ std::string labelled(std::string_view label, std::string_view markdown)
     return chinese ? fmt::format("**{}**：{}\n\n", label, markdown) : fmt::format("**{}:** {}\n\n", label, markdown);
 }
 
-std::string messageMarkdown(const LogMessage& message, const Translate& translate)
+std::string messageMarkdown(const LogMessage& message, const Text& fix, const Translate& translate)
 {
     return catalogueText(message.meaning, translate) + "\n\n" +
            labelled(catalogueText(CORE_TEXT("core", "Kafka versions"), translate), message.versions) +
-           catalogueParagraph(CORE_TEXT("core", "Fix"), message.fix, translate);
+           labelled(catalogueText(CORE_TEXT("core", "Fix"), translate), markdownEscaped(translate(fix)));
 }
 
 std::string withReference(std::string_view markdown, const Translate& translate)

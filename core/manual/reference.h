@@ -19,7 +19,7 @@ std::string labelled(std::string_view label, std::string_view markdown);
 /// The page as the program shows it: each directive is replaced by its text.
 std::string withReference(std::string_view markdown, const Translate& translate);
 /// The meaning, the versions and the fix, without a heading.
-std::string messageMarkdown(const LogMessage& message, const Translate& translate);
+std::string messageMarkdown(const LogMessage& message, const Text& fix, const Translate& translate);
 
 /// The page as it is kept in the repository: each directive is followed by its table in English, for readers without
 /// the program. withReference() leaves those out.

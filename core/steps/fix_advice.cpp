@@ -21,6 +21,14 @@ FixEffect effectOfLoggedFix(const Finding& finding)
     return FixEffect::StartsBroker;
 }
 
+Step adviceFromServerLog(const Text& text, FixEffect effect)
+{
+    return {.text = text,
+            .startsBroker = effect == FixEffect::StartsBroker,
+            .changesLogDir = effect == FixEffect::ChangesLogDir,
+            .fromServerLog = true};
+}
+
 /// Returns the row's text or variant that has the finding's fix, or null.
 const FindingText* textWithFixOf(const Finding& finding)
 {
@@ -47,11 +55,12 @@ Step adviceOfFix(const Finding& finding)
                 .startsBroker = text != nullptr && text->fix.startsBroker,
                 .role = offersLoss ? StepRole::OffersLoss : StepRole::None};
     }
-    const FixEffect effect = effectOfLoggedFix(finding);
-    return {.text = finding.repair.how,
-            .startsBroker = effect == FixEffect::StartsBroker,
-            .changesLogDir = effect == FixEffect::ChangesLogDir,
-            .fromServerLog = true};
+    return adviceFromServerLog(finding.repair.how, effectOfLoggedFix(finding));
+}
+
+Step adviceOfFix(const LogMessage& message)
+{
+    return adviceFromServerLog(sentence(message.fix), message.fixEffect);
 }
 
 } // namespace core

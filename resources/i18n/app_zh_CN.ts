@@ -29033,6 +29033,14 @@
         <source>This node is the only voter, but each broker has a copy of the metadata log. Before it starts, check the log directories of all nodes together.</source>
         <translation>此节点是唯一的投票者，但每个 broker 都有一份元数据日志。启动它之前，请一并检查所有节点的日志目录。</translation>
     </message>
+    <message>
+        <source>Only a running broker can tell the replica assignment. If one of the others has lost records too, its election can truncate the rest, so this is your decision, best after a copy of their log directories: %1</source>
+        <translation>只有运行中的 broker 才能给出副本分配。如果其他 broker 中也有丢失消息的，它当选后可能截断其余副本，因此是否这样做由你决定，最好先复制它们的日志目录：%1</translation>
+    </message>
+    <message>
+        <source>Remove any checkpoint entries that are beyond the log end offset, so that log recovery validates the log.</source>
+        <translation>删除超出日志末端偏移量的检查点条目，使日志恢复对日志进行校验。</translation>
+    </message>
 </context>
 <context>
     <name>ui::AbsenceCover</name>

@@ -87,7 +87,12 @@ private Q_SLOTS:
     {
         QFETCH(QString, name);
         const auto restore = workIn(fixture(name.toStdString()));
-        const QStringList lines = answerOn({shortPath()}, kAnswerColumns);
+        QStringList lines = answerOn({shortPath()}, kAnswerColumns);
+        if (labelledLines(lines).size() == 1) { // the permission comes on top, in at most two lines
+            static const QRegularExpression permission(
+                u"\n(Do not start .* yet\\.|.* can be started\\.|Starting .* is not proven safe.*(\n\\S.*)?)(?=\n)"_s);
+            lines = lines.join(u'\n').remove(permission).split(u'\n');
+        }
         const qsizetype problems = labelledLines(lines).size();
         const bool healthy = problems == 0 && !lines.contains(u"Not fully checked."_s); // which asks a question
         const qsizetype firstNote = lines.indexOf(QRegularExpression(u"NOTE .*"_s));    // notes come on top
@@ -179,13 +184,15 @@ private Q_SLOTS:
     {
         FileMap files = threeSegments().files(); // 20 records each
         flipBit(files.at("orders-0/" + segmentName(20, ".log")), 65);
-        QCOMPARE(answerOnFiles(files).at(2), u"WRONG RESULTS  Consumers of orders-0 cannot get past offset 20."_s);
+        QCOMPARE(labelledLines(answerOnFiles(files)).at(0),
+                 u"WRONG RESULTS  Consumers of orders-0 cannot get past offset 20."_s);
 
         files = threeSegments().cleanMarker(false).recoveryPoint(0).files();
         flipBit(files.at("orders-0/" + segmentName(20, ".log")), 65);
-        QCOMPARE(answerOnFiles(files).at(2), u"DATA LOSS  The next startup discards 40 records of orders-0."_s);
+        QCOMPARE(labelledLines(answerOnFiles(files)).at(0),
+                 u"DATA LOSS  The next startup discards 40 records of orders-0."_s);
 
-        QCOMPARE(answerOnFiles(threeSegments().highWatermark(63).files()).at(2),
+        QCOMPARE(labelledLines(answerOnFiles(threeSegments().highWatermark(63).files())).at(0),
                  u"DATA LOSS  3 acknowledged records of orders-0 are missing from this replica."_s);
     }
 

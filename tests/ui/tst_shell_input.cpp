@@ -82,7 +82,7 @@ private Q_SLOTS:
         bench.open(downloads.filePath(name));
         QCOMPARE(bench.document().partition()->files.size(), std::size_t{1});
         QVERIFY(!bench.document().verdict().problem.severity);
-        QVERIFY(!bench.document().verdict().action.repairable);
+        QVERIFY(bench.document().verdict().action.advice != core::Advice::RepairFirst);
         bench.open(downloads.filePath(u"invoice.pdf"_s));
         QVERIFY(bench.document().failure().contains(u"not a Kafka file"_s));
     }

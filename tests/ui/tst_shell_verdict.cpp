@@ -2,6 +2,7 @@
 
 #include <QtTest>
 
+#include "core/health/recommendation.h"
 #include "core/health/repair_command.h"
 #include "ui/document/verdict_words.h"
 #include "ui/look/language.h"
@@ -57,7 +58,12 @@ VerdictWords words(const std::vector<core::Finding>& findings, bool checking = f
 /// What JSON calls the action.
 core::Recommendation actionOf(const std::vector<core::Finding>& findings, bool live = false)
 {
-    return core::verdictOf(findings, {.known = true}, coverageOf(false, live)).action;
+    core::Assessment assessment;
+    assessment.findings = findings;
+    assessment.coverage = coverageOf(false, live);
+    assessment.steps = {{.kind = core::StepSpec::Start}};
+    assessment.startPermission.brokers = {{.ownStartup = {core::StartState::Safe}, .peers = {core::StartState::Safe}}};
+    return core::recommendationOf(assessment);
 }
 
 } // namespace
@@ -158,7 +164,7 @@ void TestShellVerdict::rebuildCountsFiles()
     // Two findings in one file, one in another: two files.
     const auto action = actionOf({rebuildable("a.index"), rebuildable("a.index"), rebuildable("a.timeindex")});
     QCOMPARE(action.advice, Advice::Rebuild);
-    QCOMPARE(action.filesToRebuild, 2);
+    QCOMPARE(action.headline.count.value(), 2);
 }
 
 void TestShellVerdict::theButtonFollowsTheSteps()

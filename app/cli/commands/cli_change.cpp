@@ -9,12 +9,15 @@
 #include "core/base/shell_word.h"
 #include "core/change/executor.h"
 #include "core/change/write_copy.h"
+#include "core/health/permission/permission_words.h"
 #include "core/io/copy_tree.h"
 #include "core/io/path.h"
+#include "core/report/plan/permission_after_plan.h"
 #include "core/report/plan/plan_stages.h"
 #include "core/report/plan/summarize_plans.h"
 #include "core/report/tables/change_rows.h"
 #include "core/report/tables/file_change_lines.h"
+#include "core/report/tables/permission_json.h"
 #include "core/report/text/readable.h"
 
 namespace app {
@@ -355,6 +358,9 @@ void PlanRun::end()
     }
     if (empty) {
         tellWhyNothingChanges();
+        if (!foundNoProblem_) {
+            tellPermission();
+        }
     }
     // Whoever asked for a copy goes on with it, also if it needed no change.
     if ((!empty || !outputDir_.empty()) && mayExecute() && mayChange(session_, question(count))) {
@@ -470,6 +476,30 @@ void PlanRun::executeAll()
     }
     if (listing) {
         document_.endRows();
+    }
+    if (!executed.failure) {
+        tellPermission();
+    }
+}
+
+void PlanRun::listenTo(core::RepairEvents& events, const core::RepairRequest& request)
+{
+    // With --output, the broker's own files stay as they are.
+    if (outputDir_.empty()) {
+        core::listenForPermission(permission_, events, request, session_.context());
+    }
+}
+
+/// The worst state comes last, so that a hold is the last line.
+void PlanRun::tellPermission()
+{
+    if (permission_.brokers.empty()) {
+        return;
+    }
+    document_.member("startPermission", [&](core::JsonWriter& json) { core::writeStartPermission(json, permission_); });
+    const std::vector<core::Text> worstFirst = core::permissionSentences(permission_);
+    for (auto each = worstFirst.rbegin(); each != worstFirst.rend(); ++each) {
+        document_.line(session_.wording(core::readable)(*each), core::Tone::Strong);
     }
 }
 

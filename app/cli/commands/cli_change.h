@@ -11,6 +11,7 @@
 #include "app/cli/frame/cli_start_options.h"
 #include "app/cli/frame/cli_targets.h"
 #include "core/change/plan.h"
+#include "core/health/permission/start_permission.h"
 #include "core/report/tables/omission_list.h"
 
 namespace core {
@@ -18,6 +19,8 @@ class Case;
 struct LeadingProblem;
 struct PlanNotes;
 struct PlanSummary;
+struct RepairEvents;
+struct RepairRequest;
 } // namespace core
 
 namespace app {
@@ -58,6 +61,8 @@ public:
 
     /// False: the path is an archive, or --output cannot be used, which has been told.
     bool begin();
+    /// Learns from the planner whether the brokers can be started after the repair, which end() then tells.
+    void listenTo(core::RepairEvents& events, const core::RepairRequest& request);
     /// Shows a plan. `dir`: the partition dir's name, escaped, where the path is a log dir and the plan is of one.
     void add(core::RepairPlan plan, const std::string& dir = {});
     /// Shows the plans of one request, after what they do to the records of `subject`.
@@ -85,6 +90,7 @@ private:
     bool mayExecute();
     void executeAll();
     void writeCopy();
+    void tellPermission();
 
     Session& session_;
     core::DocumentWriter& document_;
@@ -92,6 +98,7 @@ private:
     std::string backupRoot_;
     std::string outputDir_;
     std::vector<core::RepairPlan> plans_;
+    core::StartPermission permission_; // after the plans
     bool foundNoProblem_ = false; // in the check before the plans
     bool hasAdvised_ = false;     // the text above the files says what stays wrong, and what helps
 

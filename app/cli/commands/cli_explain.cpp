@@ -15,13 +15,16 @@
 #include "core/base/escape.h"
 #include "core/base/pieces.h"
 #include "core/case/read_evidence.h"
+#include "core/health/permission/startup_reading.h"
 #include "core/health/repair_command.h"
 #include "core/io/path_status.h"
+#include "core/manual/advice_in_case.h"
 #include "core/manual/diagnosis.h"
 #include "core/manual/manual.h"
 #include "core/manual/setting_lookup.h"
 #include "core/report/tables/finding_rows.h"
 #include "core/report/tables/log_answer_rows.h"
+#include "core/report/tables/permission_json.h"
 #include "core/report/tables/setting_rows.h"
 #include "core/report/ticket/markup.h"
 #include "core/server_log/quote_text.h"
@@ -59,6 +62,7 @@ public:
         writeSettings();
         writeMessages();
         writeDiagnoses();
+        writePermission();
         if (!recognised) {
             writeNotRecognised();
         }
@@ -203,6 +207,28 @@ private:
         } else {
             session_.fail(checked.error());
         }
+        holdAdviceAgainst(subject);
+    }
+
+    void holdAdviceAgainst(const core::Case& subject)
+    {
+        if (!core::needsPermission(matches_, diagnoses_)) {
+            return;
+        }
+        inCase_ = core::AdviceInCase(core::assessForStart(subject, session_.context()));
+        diagnoses_ = inCase_.appliedTo(std::move(diagnoses_));
+        for (core::LogAnswer& answer : answers_) {
+            core::applyGate(inCase_.gate, answer);
+        }
+    }
+
+    void writePermission()
+    {
+        if (!inCase_.permission.brokers.empty()) {
+            print(inCase_.permissionMarkdown(say_));
+            document_.member("startPermission",
+                             [&](core::JsonWriter& json) { core::writeStartPermission(json, inCase_.permission); });
+        }
     }
 
     void print(const std::string& markdown)
@@ -280,7 +306,7 @@ private:
         }
 
         const auto nextStep = [this](std::size_t index) { return repairHint(diagnoses_[index]); };
-        print(core::matchesMarkdown(asked, diagnoses_, say_, nextStep, core::shownAnswers(answers_)));
+        print(core::matchesMarkdown(asked, diagnoses_, say_, nextStep, core::shownAnswers(answers_), inCase_.gate));
         document_.beginRows("messages");
         for (const core::LogMatch& match : matches_) {
             if (!core::isKnown(match)) {
@@ -291,7 +317,7 @@ private:
                 json.member("title", match.message->title);
                 json.member("meaning", match.message->meaning);
                 json.member("versions", match.message->versions);
-                json.member("fix", match.message->fix);
+                json.member("fix", core::english(inCase_.fixOf(*match.message)));
                 json.member("count", match.count);
                 json.member("firstLine", match.firstLine);
                 json.member("morePlaces", match.morePlaces);
@@ -401,6 +427,7 @@ private:
     std::vector<core::LogMatch> matches_;
     std::vector<core::Diagnosis> diagnoses_;
     std::vector<core::LogAnswer> answers_;
+    core::AdviceInCase inCase_;
     std::vector<core::EffectiveSetting> settings_;
 };
 

@@ -312,7 +312,7 @@ CORE_TABLE CheckRow kLeftoverRows[] = {
                                     "and {zeroTailed} of {partitions} partitions have preallocated indexes.")},
               .cause = CORE_TEXT("core", "A crash, or a snapshot or copy of a running broker's disk."),
               .effect = BrokerEffect::Repairs,
-              .fix = {RepairVerb::HandOver, true, CORE_TEXT("core", "Let the broker run log recovery.")}},
+              .fix = {RepairVerb::HandOver, true, CORE_TEXT("core", "Log recovery deals with this.")}},
      .variants = {{.variant = "checkpoints-ahead",
                    .message = {CORE_TEXT(
                        "core", "Checkpoints or producer snapshots are ahead of the log in {aheadOfLog} of {partitions} "
@@ -321,8 +321,8 @@ CORE_TABLE CheckRow kLeftoverRows[] = {
                    .inService = CORE_TEXT(
                        "core", "The broker serves the segments below the recovery points without validating them."),
                    .fix = {RepairVerb::HandOver, true,
-                           CORE_TEXT("core", "Remove any checkpoint entries that are beyond the log end offset, and "
-                                             "then let the broker run log recovery.")},
+                           CORE_TEXT("core", "Remove any checkpoint entries that are beyond the log end offset, so "
+                                             "that log recovery validates the log.")},
                    .consequence = {CORE_TEXT("core",
                                              "The broker's checkpoints refer to records that are not in its logs.")}},
                   {.variant = "known",

@@ -254,7 +254,7 @@ CORE_TABLE CheckRow kSegmentSetRows[] = {
                   "core", "Interrupted swap of segment {segment}: {file} has not replaced the .log file yet.")},
               .cause = CORE_TEXT("core", "The broker stopped during log compaction or a segment split."),
               .effect = BrokerEffect::Repairs,
-              .fix = {RepairVerb::None, true, CORE_TEXT("core", "Let the broker resolve this at startup.")}}},
+              .fix = {RepairVerb::None, true, CORE_TEXT("core", "The broker resolves this at startup.")}}},
     {.info = {"log-start-beyond-leo", Depth::Walk, CORE_TEXT("core", "Log start offset beyond the log end offset"),
               CORE_TEXT("core", "The offset in log-start-offset-checkpoint is greater than the log end offset. The "
                                 "broker then deletes all segments of the partition."),

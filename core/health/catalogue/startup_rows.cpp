@@ -415,9 +415,10 @@ CORE_TABLE CheckRow kStartupRows[] = {
                                          "started with KRaft metadata that contains none of its topics.")},
            .cause = kSwitchedToKraft,
            .inService = CORE_TEXT("core", "The broker keeps these directories, but does not serve them."),
-           .fix = {RepairVerb::Propose, false,
-                   CORE_TEXT("core", "Keep the -stray directories, rename them back, and start the broker in ZooKeeper "
-                                     "mode again.")},
+           .fix = fixByStart(
+               {RepairVerb::Propose, false,
+                CORE_TEXT("core", "Keep the -stray directories, rename them back, and start the broker in ZooKeeper "
+                                  "mode again.")}),
            .traits = Trait::ComesFirst,
            .consequence = {CORE_TEXT_N("core", "All topics disappeared when the broker started in KRaft mode. The "
                                                "records of %n partitions are still in -stray directories."),

@@ -196,6 +196,9 @@ Result<std::vector<RepairPlan>> planAmongBrokers(const Case& files, Assessment a
     if (const Status applied = repair.apply(request); !applied) {
         return applied.error();
     }
+    if (events.applied) {
+        events.applied(repair);
+    }
 
     std::vector<RepairPlan> plans;
     const std::string command = commandLineOf(request, files.paths());

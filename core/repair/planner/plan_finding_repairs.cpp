@@ -140,6 +140,9 @@ Result<RequestedPlan> planFindingRepairs(TargetedRequest job)
     if (const Status applied = repair.apply(job.request); !applied) {
         return applied.error();
     }
+    if (job.events.applied) {
+        job.events.applied(repair);
+    }
 
     if (std::optional<Error> unused = repair.refusalOfUnusedCopies()) {
         return std::move(*unused);

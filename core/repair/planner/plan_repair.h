@@ -16,6 +16,8 @@
 
 namespace core {
 
+class CaseRepair;
+
 struct Assessment;
 struct SurveyedPartition;
 
@@ -44,6 +46,8 @@ struct RepairEvents {
     std::function<void(const SurveyedPartition&, std::size_t replica)> restored = {};
     /// Receives the check before the repair, unless the caller has supplied one.
     std::function<void(const Assessment&)> assessed = {};
+    /// Receives the planner once it has worked off the request.
+    std::function<void(const CaseRepair&)> applied = {};
 };
 
 struct RequestedPlan {

@@ -1,7 +1,7 @@
 // The answer is built as a list of paragraphs, shortened until it fits, and only then wrapped into lines. There are
 // three kinds of screen:
-//   - withProblems(): what was read, the question about a copy if there is one, each incident with its reason, place
-//     and steps, and an ending. Incidents that do not fit in kScreenLines get only their title;
+//   - withProblems(): what was read, the question about a copy if there is one, each incident with its reason and
+//     place, all steps, and an ending. Incidents that do not fit in kScreenLines get only their title;
 //   - withoutProblems(): the all-clear in kHealthyLines, or in kIncidentLines if notes explain what the user sees;
 //   - withOpenQuestions(): no problem was found, but something may be lost.
 // Each paragraph says how easily it can be spared. fitted() leaves out one class of paragraphs after the other, until
@@ -26,6 +26,7 @@
 #include "core/health/loss_words.h"
 #include "core/health/note_interest.h"
 #include "core/health/note_total.h"
+#include "core/health/permission/permission_words.h"
 #include "core/health/recent_deletions.h"
 #include "core/health/replicas/replica_findings.h"
 #include "core/health/replicas/replica_phrases.h"
@@ -167,6 +168,9 @@ public:
         std::vector<TonedLine> out;
         const bool isAllClear = problems_.empty() && question_ == nullptr;
         Paragraphs screen = isAllClear ? withInventoryHint(withoutProblems()) : withProblems();
+        if (isAllClear) { // a start that needs proof has steps without any problem
+            addSteps(screen);
+        }
         addRecentDeletions(screen);
         insertLogAnswers(screen);
         for (const Paragraph& paragraph : screen) {
@@ -407,13 +411,15 @@ private:
             return;
         }
 
-        // Without a heading, the steps of the incident would look like part of the last answer.
         const auto following = next->text.empty() ? next + 1 : next;
         block.push_back({});
-        if (following != screen.end() && following->lead == "  1. ") {
-            block.push_back({say(CORE_TEXT("core", "What to do")), Tone::Strong});
-        }
         screen.insert(screen.erase(next, following), block.begin(), block.end());
+
+        // Without a heading, the steps of the incident would look like part of the last answer.
+        const auto firstStep = std::ranges::find(screen, "  1. ", &Paragraph::lead);
+        if (firstStep != screen.end() && !haveStepsOwnSection()) {
+            screen.insert(firstStep, {say(CORE_TEXT("core", "What to do")), Tone::Strong});
+        }
     }
 
     void addRequests(Paragraphs& out) const
@@ -781,35 +787,10 @@ private:
         }
     }
 
-    /// Steps that stop or repair a broker serve several incidents, so all steps then follow them as one list. So they
-    /// do if a step forbids a start, or if separate lists would ask for one too early.
-    bool hasOneStepList() const
+    /// The steps of a single problem stand right below it. Otherwise they follow all incidents, under a heading.
+    bool haveStepsOwnSection() const
     {
-        const auto joinsIncidents = [](const Step& step) {
-            return step.kind == StepSpec::Stop || step.kind == StepSpec::Repair || step.kind == StepSpec::Hold;
-        };
-        if (assessment_.stepsAreForOrigin) {
-            return !steps_.empty();
-        }
-        return problems_.size() > 1 && (std::ranges::any_of(steps_, joinsIncidents) || wouldStartTooEarly());
-    }
-
-    /// Whether a step that starts a broker, if shown with its incident, would come before a step that it must follow.
-    bool wouldStartTooEarly() const
-    {
-        std::size_t lastIncident = 0; // with which a step so far is shown
-        bool hasChecked = false;      // the closing check is shown after all incidents
-        for (const Step& step : steps_) {
-            if (step.kind == StepSpec::Check) {
-                hasChecked = true;
-                continue;
-            }
-            if (step.startsBroker && (hasChecked || step.incidents.front() < lastIncident)) {
-                return true;
-            }
-            lastIncident = std::max(lastIncident, step.incidents.front());
-        }
-        return false;
+        return assessment_.stepsAreForOrigin || problems_.size() != 1 || layout_.limit == std::uint64_t{0};
     }
 
     void addQuestion(Paragraphs& out) const
@@ -824,20 +805,26 @@ private:
         }
     }
 
-    void addSteps(Paragraphs& out, std::span<const Step> steps) const
+    /// It stands above the steps, because it is about the files as they are before them.
+    void addPermission(Paragraphs& out) const
     {
-        std::size_t number = 0;
-        for (const Step& step : steps) {
-            out.push_back(stepParagraph(step, ++number, hasOneStepList()));
-            if (!step.command.empty()) {
-                out.push_back(commandParagraph(commandOf(step), "       "));
-            }
+        if (const std::vector<Text> sentences = shownPermission(assessment_); !sentences.empty()) {
+            const bool isHeld = assessment_.startPermission.state() == StartState::Unsafe;
+            out.push_back({joinedSentences(sentences), isHeld ? Tone::Warning : Tone::Plain});
         }
     }
 
-    /// A customer gets no other list, so none is left out.
-    void addStepsByHost(Paragraphs& out) const
+    /// Only the details of incidents give way on a small screen. The steps are all listed, with the same numbers.
+    void addSteps(Paragraphs& out) const
     {
+        if (!steps_.empty()) {
+            out.push_back({});
+        }
+        addPermission(out);
+        if (!steps_.empty() && haveStepsOwnSection()) {
+            out.push_back({say(titleOfSteps(steps_)), Tone::Strong});
+        }
+
         for (std::size_t i = 0; i < steps_.size(); ++i) {
             if (const Text heading = hostHeadingAt(steps_, i); !heading.empty()) {
                 out.push_back({.text = say(heading), .lead = " "});
@@ -878,19 +865,6 @@ private:
         out.push_back(
             {.text = placeOf(incident), .tone = Tone::Dim, .lead = "  ", .wraps = false, .spare = Spare::Place});
         addOtherPlaces(out, incident);
-
-        // With several problems, the step that checks again comes once, in the ending.
-        Paragraphs steps{{}}; // starts with a blank line
-        // A step that serves several incidents is shown with the first of them.
-        std::vector<Step> own;
-        std::ranges::copy_if(steps_, std::back_inserter(own), [&](const Step& step) {
-            return !hasOneStepList() && step.incidents.front() == incident.index &&
-                   (problems_.size() == 1 || step.kind != StepSpec::Check);
-        });
-        addSteps(steps, own);
-        if (steps.size() > 1) {
-            out.insert(out.end(), steps.begin(), steps.end());
-        }
     }
 
     /// What the predicted startup adds to the titles.
@@ -914,30 +888,10 @@ private:
         }
     }
 
-    /// Where each of several incidents has its own steps, the step that checks again follows them all.
-    void addFinalCheck(Paragraphs& out) const
-    {
-        const auto check = std::ranges::find(steps_, StepSpec::Check, &Step::kind);
-        if (problems_.size() <= 1 || hasOneStepList() || check == steps_.end()) {
-            return;
-        }
-
-        std::string text = say(check->text);
-        text.front() = static_cast<char>(std::tolower(static_cast<unsigned char>(text.front())));
-        if (!check->command.empty()) {
-            endWithColon(text);
-        }
-        out.push_back({say(CORE_TEXT("core", "After these steps, %1"), {arg::words(text)})});
-        if (!check->command.empty()) {
-            out.push_back(commandParagraph(commandOf(*check)));
-        }
-    }
-
     /// What follows the incidents and their steps.
     Paragraphs ending() const
     {
         Paragraphs out{{}}; // starts with a blank line
-        addFinalCheck(out);
         const bool printsCommand = !std::ranges::all_of(steps_, [](const Step& step) { return step.command.empty(); });
         if (!assessment_.onlyCopyNote.empty() && printsCommand) {
             out.push_back({say(assessment_.onlyCopyNote), Tone::Warning});
@@ -987,14 +941,7 @@ private:
         // The whole screen, if only the first `listed` incidents are shown in full.
         const auto completed = [&](Paragraphs screen, std::size_t listed) {
             std::ranges::copy(remainingTitles(listed), std::back_inserter(screen));
-            if (hasOneStepList() && assessment_.stepsAreForOrigin) {
-                screen.insert(screen.end(), {{}, {say(titleOfSteps(steps_)), Tone::Strong}});
-                addStepsByHost(screen);
-            } else if (hasOneStepList()) {
-                screen.insert(screen.end(), {{}, {say(CORE_TEXT("core", "What to do")), Tone::Strong}});
-                const std::size_t firstUnlisted = listed < problems_.size() ? problems_[listed]->index : SIZE_MAX;
-                addSteps(screen, listedSteps(steps_, firstUnlisted));
-            }
+            addSteps(screen);
             std::ranges::copy(end, std::back_inserter(screen));
             return screen;
         };
@@ -1013,7 +960,12 @@ private:
         }
 
         out = completed(std::move(out), listed);
-        return problems_.size() == 1 && question_ == nullptr ? fitted(std::move(out), kIncidentLines) : out;
+
+        // The permission is never left out, and takes no room from the proof of the problem.
+        Paragraphs permission;
+        addPermission(permission);
+        const std::size_t rows = kIncidentLines + heightOf(permission);
+        return problems_.size() == 1 && question_ == nullptr ? fitted(std::move(out), rows) : out;
     }
 
     const Assessment& assessment_;

@@ -20,7 +20,8 @@ struct AnswerLayout {
     std::function<std::vector<Text>(std::size_t logDir, const std::string& namedTopic)> diskUseOf = {};
 };
 
-/// A case without a problem takes at most five rows, and one with one incident at most twenty.
+/// A case without a problem takes at most five rows, and one with one incident at most twenty. The permission to
+/// start comes on top, and so do steps that need more.
 std::vector<TonedLine> answerLines(const Assessment& assessment, const AnswerLayout& layout);
 
 /// Breaks `text` at spaces and between Chinese characters. The first line starts with `lead`, and the others with

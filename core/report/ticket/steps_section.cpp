@@ -4,6 +4,7 @@
 
 #include "core/base/whole_name.h"
 #include "core/health/listed_steps.h"
+#include "core/health/step_command.h"
 #include "core/steps/case_commands.h"
 
 namespace core {
@@ -52,12 +53,9 @@ ReportBlock blockOfStep(const Step& step, const FrontPage& page, const ReportLan
             .aside = step.endsOutage ? language.text(sentence(CORE_TEXT("core", "Ends the outage"))) : ""};
 }
 
-/// A step of kind Own is advice, perhaps with a command of Kafka's. But `further` has that kind too, and can run
-/// `seglens check`.
-bool runsSeglensHere(const Step& step, const FrontPage& page)
+bool runsSeglensHere(const Step& step)
 {
-    return !step.hostOfBroker && step.kind != StepSpec::Start && !step.command.empty() &&
-           (step.kind != StepSpec::Own || page.further);
+    return !step.hostOfBroker && commandOfStep(step).tool == Command::Tool::Seglens;
 }
 
 } // namespace
@@ -66,10 +64,7 @@ std::vector<ReportBlock> stepsBlocks(const FrontPage& page, const ReportLanguage
 {
     using Kind = ReportBlock::Kind;
 
-    // The customer cannot run a check to see further steps, so those for the origin are all printed.
-    std::vector<Step> steps = page.stepsAreForOrigin
-                                  ? page.steps
-                                  : listedSteps(page.steps, std::min(page.incidents.size(), FrontPage::kMaxIncidents));
+    std::vector<Step> steps = page.steps;
     if (page.further) {
         steps.push_back(*page.further);
     }
@@ -90,8 +85,7 @@ std::vector<ReportBlock> stepsBlocks(const FrontPage& page, const ReportLanguage
         blocks.back().badge = std::to_string(i + 1);
     }
 
-    if (!page.whereToRun.empty() &&
-        std::ranges::any_of(steps, [&page](const Step& each) { return runsSeglensHere(each, page); })) {
+    if (!page.whereToRun.empty() && std::ranges::any_of(steps, runsSeglensHere)) {
         blocks.push_back({Kind::Aside, language.text(page.whereToRun)});
     }
     return blocks;

@@ -14,6 +14,7 @@
 #include "tests/support/damage.h"
 #include "tests/support/fixtures.h"
 #include "tests/support/owned_directory.h"
+#include "tests/support/recommended.h"
 #include "tests/support/walked.h"
 
 namespace fs = std::filesystem;
@@ -101,7 +102,7 @@ void compareVerdict(const CheckedBroker& result, std::vector<std::string>& lines
     using core::Rating;
     const core::Verdict verdict = core::verdictOf(result.findings, result.outlook);
     const core::NextStartup& startup = verdict.startup;
-    const Advice advice = verdict.action.advice;
+    const Advice advice = test::recommendedFor(result.findings).advice;
     const auto expect = [&](bool holds, const std::string& what) {
         if (!holds) {
             lines.push_back("verdict: " + what);

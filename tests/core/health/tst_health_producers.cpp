@@ -8,6 +8,7 @@
 #include "tests/support/cases/real_transactions.h"
 #include "tests/support/damage.h"
 #include "tests/support/fixtures.h"
+#include "tests/support/recommended.h"
 #include "tests/support/walked.h"
 
 using namespace test;
@@ -117,7 +118,7 @@ void TestHealthProducers::sequenceGapBesideMissingOffsets()
     QCOMPARE(text(evidence(unknownPolicy.only("pid-sequence-gap"), "missingRecords")), text("4"));
     QCOMPARE(text(english(unknownPolicy.verdict().problem.details.at(0))),
              text("Lost records: segment 0 has an offset gap from 3 to 6."));
-    QCOMPARE(unknownPolicy.verdict().action.advice, core::Advice::FetchFirst);
+    QCOMPARE(test::recommendedFor(unknownPolicy.findings).advice, core::Advice::FetchFirst);
     putText(files["cleaner-offset-checkpoint"] = {}, "0\n1\norders 0 12\n");
     QVERIFY(!checked(files, partition.dir()).has("pid-sequence-gap"));
 }

@@ -13,6 +13,7 @@
 #include "tests/support/checked.h"
 #include "tests/support/fixtures.h"
 #include "tests/support/log_dirs.h"
+#include "tests/support/recommended.h"
 
 using namespace test;
 using core::Severity;
@@ -126,8 +127,9 @@ private Q_SLOTS:
         const core::Finding& missed = behind.only("group-offset-below-start");
         QCOMPARE(valueIn(missed.sentence, "committedOffset"), "5");
         QCOMPARE(valueIn(missed.sentence, "lastMissed"), "19");
-        QCOMPARE(behind.verdict().action.advice, core::Advice::Review);
-        QVERIFY(behind.verdict().action.explanation == missed.repair.how);
+        const core::Recommendation action = test::recommendedFor(behind.findings, {{.text = missed.repair.how}});
+        QCOMPARE(action.advice, core::Advice::Review);
+        QVERIFY(action.explanation == missed.repair.how);
     }
 
     void aCorruptLaterCommitProvesNothing()

@@ -13,6 +13,7 @@
 #include "tests/support/fixtures.h"
 #include "tests/support/log_dirs.h"
 #include "tests/support/paths.h"
+#include "tests/support/recommended.h"
 #include "tests/support/start_bench.h"
 
 using core::Severity;
@@ -317,8 +318,8 @@ private Q_SLOTS:
         const auto enable = [](core::ClusterState& state) { state.features["share.version"] = 1; };
         const Node old(files, "4.0", enable);
         QVERIFY(old.failsOn("kraft-metadata-version") && says(old.verdict.startup.reason, "share.version 1"));
-        QVERIFY(says(old.verdict.action.explanation, "Kafka 4.1"));
-        QVERIFY(!old.verdict.action.repairable && says(old.verdict.action.headline, "manually"));
+        QVERIFY(says(old.check.only("kraft-metadata-version").repair.how, "Kafka 4.1"));
+        QVERIFY(says(test::recommendedFor(old.check.findings).headline, "manually"));
         const Node fitting(files, "4.1.0", enable);
         const core::Text& downgrade = fitting.check.outlook.downgrade;
         QVERIFY(fitting.starts() && says(downgrade, "share.version 1") && says(downgrade, "Kafka 4.1"));

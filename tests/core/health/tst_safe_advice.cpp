@@ -12,6 +12,7 @@
 #include "tests/support/damage.h"
 #include "tests/support/fixtures.h"
 #include "tests/support/paths.h"
+#include "tests/support/recommended.h"
 
 using core::Offset;
 using core::Severity;
@@ -241,7 +242,8 @@ void TestSafeAdvice::acknowledgedRecordsAreFetchedFirst()
                 test::flipBit(log, log.size() - 3);
             }
             const auto result = test::checkedBroker(files);
-            const core::Verdict verdict = core::verdictOf(result.findings, result.outlook);
+            core::Verdict verdict = core::verdictOf(result.findings, result.outlook);
+            verdict.action = test::recommendedFor(result.findings);
             QCOMPARE(verdict.action.advice == core::Advice::FetchFirst, highWatermark == 6);
             QVERIFY(english(core::verdictSentences(verdict).back()).starts_with(english(verdict.action.headline)));
         }

@@ -1,0 +1,52 @@
+#include "core/report/plan/permission_after_plan.h"
+
+#include "core/health/permission/facts_of_case.h"
+#include "core/repair/planner/case_repair.h"
+
+namespace core {
+
+namespace {
+
+void withdrawProofOfStartup(StartPermission& permission)
+{
+    for (BrokerPermission& broker : permission.brokers) {
+        if (broker.ownStartup.state != StartState::Unsafe) {
+            broker.ownStartup = {
+                .state = StartState::Unknown,
+                .reason = sentence(CORE_TEXT(
+                    "core",
+                    "This repair was for a part of the files. Run seglens preview on the whole log directory."))};
+        }
+    }
+}
+
+} // namespace
+
+void listenForPermission(StartPermission& permission, RepairEvents& events, const RepairRequest& request,
+                         const RunContext& context)
+{
+    // An assessment can be very large, and only these two members are needed later.
+    const auto before = std::make_shared<Assessment>();
+    events.assessed = [before, next = events.assessed](const Assessment& assessment) {
+        before->startFacts = assessment.startFacts;
+        before->coverage = assessment.coverage;
+        if (next) {
+            next(assessment);
+        }
+    };
+
+    // The copies of --replica take the place of the other brokers, and may be older than those.
+    const bool isPartial = !request.partitions.empty() || !request.replicas.empty();
+    events.applied = [&permission, before, isPartial, quiet = context.withoutProgress()](const CaseRepair& repair) {
+        // The first objection gives the reason. A failed startup shows by itself, but discarded records do not.
+        std::vector<Finding> findings = repair.findings();
+        std::stable_partition(findings.begin(), findings.end(),
+                              [](const Finding& each) { return each.cost.records > 0; });
+        permission = permissionAfter(*before, {repair.current(), findings, repair.surveys()}, quiet);
+        if (isPartial) {
+            withdrawProofOfStartup(permission);
+        }
+    };
+}
+
+} // namespace core

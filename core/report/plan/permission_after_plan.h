@@ -1,0 +1,15 @@
+#pragma once
+// The permission to start with which `repair` ends. The planner checks the files before and after its changes anyway,
+// so no segment is read for it.
+
+#include "core/health/permission/start_permission.h"
+#include "core/repair/planner/plan_repair.h"
+
+namespace core {
+
+/// Adds handlers to those in `events` that set `permission` to what holds once the plan is executed. It must outlive
+/// `events`.
+void listenForPermission(StartPermission& permission, RepairEvents& events, const RepairRequest& request,
+                         const RunContext& context);
+
+} // namespace core

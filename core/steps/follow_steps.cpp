@@ -1,0 +1,114 @@
+#include "core/steps/follow_steps.h"
+
+#include <algorithm>
+
+#include "core/health/log_answer.h"
+#include "core/health/recommendation.h"
+#include "core/io/path.h"
+#include "core/server_log/messages/log_messages.h"
+#include "core/server_log/quote_text.h"
+#include "core/steps/fix_advice.h"
+#include "core/steps/start_gate.h"
+
+namespace core {
+
+namespace {
+
+constexpr FindingSet kLostLastSegment{.ids = "seg-active-missing"};
+
+bool canStartCostRecords(const Assessment& assessment)
+{
+    const auto harmsPeers = [](const BrokerPermission& each) { return each.peers.state == StartState::Unsafe; };
+    return std::ranges::any_of(assessment.startPermission.brokers, harmsPeers) ||
+           std::ranges::count(assessment.findings, Severity::Loss, &Finding::severity) > 0 ||
+           assessment.verdict.loss.total(&PartitionLoss::discarded) > 0;
+}
+
+bool advisesCopyOfReplica(const Finding& finding)
+{
+    const bool lacksRecords =
+        provesMissingRecords(finding) || (isProblem(finding) && kLostLastSegment.contains(finding.id));
+    return finding.repair.verb == RepairVerb::Propose && lacksRecords;
+}
+
+/// The catalogue says to copy missing records from another replica. If there is none, the steps accept their loss.
+void withdrawAdviceToCopy(Assessment& assessment)
+{
+    for (Finding& finding : assessment.findings) {
+        if (!advisesCopyOfReplica(finding)) {
+            continue;
+        }
+        const PartitionLoss* const loss = assessment.verdict.loss.find(lastName(finding.partition()));
+        if (loss != nullptr && loss->isFinal && assessment.sources.size() == 1) {
+            finding.repair.how = sentence(CORE_TEXT(
+                "core",
+                "This is the only replica, so only a backup can have these records. Follow the steps of the check."));
+        }
+    }
+}
+
+} // namespace
+
+AdviceGate gateOf(const Assessment& assessment)
+{
+    const StartPermission& permission = assessment.startPermission;
+    const bool isUnsafe = permission.state() == StartState::Unsafe;
+    if (std::ranges::any_of(assessment.steps, forbidsStart) || (isUnsafe && canStartCostRecords(assessment))) {
+        return AdviceGate::Closed;
+    }
+    const bool needsNoProof = permission.brokers.empty() || permission.state() == StartState::Safe;
+    return needsNoProof ? AdviceGate::Open : AdviceGate::Conditional;
+}
+
+bool isGated(const Step& advice)
+{
+    // A server log's advice to format could wipe replicas that the steps restore.
+    return advice.startsBroker || (advice.changesLogDir && advice.fromServerLog);
+}
+
+Text adviceBehind(AdviceGate gate, const Step& advice)
+{
+    if (gate == AdviceGate::Closed && isGated(advice)) {
+        return sentence(CORE_TEXT("core", "The usual fix is not safe in this case. Follow the steps of the check."));
+    }
+    if (gate == AdviceGate::Conditional && advice.startsBroker) {
+        return sentence(
+            CORE_TEXT("core", "A stopped broker must stay down until Seglens says that it can be started. %1"),
+            {arg::text(advice.text)});
+    }
+    return advice.text;
+}
+
+void applyGate(AdviceGate gate, LogAnswer& answer)
+{
+    if (!answer.advice.empty()) {
+        Step advice = adviceOfFix(logMessage(answer.message));
+        advice.text = answer.advice;
+        answer.explanation = sentencesAsOneText({answer.beforeAdvice, adviceBehind(gate, advice)});
+    }
+}
+
+bool mayStepsChangeFix(const Finding& finding)
+{
+    return isGated(adviceOfFix(finding)) || advisesCopyOfReplica(finding);
+}
+
+void followSteps(Assessment& assessment)
+{
+    const AdviceGate gate = gateOf(assessment);
+    if (gate != AdviceGate::Open) {
+        for (Finding& finding : assessment.findings) {
+            // The verdict quotes the fix of a note that leads the answer.
+            const Text allowed = adviceBehind(gate, adviceOfFix(finding));
+            std::ranges::replace(assessment.verdict.problem.details, finding.repair.how, allowed);
+            finding.repair.how = allowed;
+        }
+        for (LogAnswer& answer : assessment.answers) {
+            applyGate(gate, answer);
+        }
+    }
+    withdrawAdviceToCopy(assessment);
+    assessment.verdict.action = recommendationOf(assessment);
+}
+
+} // namespace core
