@@ -1,6 +1,7 @@
 // The help page: F1, search, and the way from a pasted log line to a rebuilt index.
 
 #include <QClipboard>
+#include <QLabel>
 #include <QListWidget>
 #include <QMessageBox>
 #include <QPushButton>
@@ -10,13 +11,16 @@
 #include <QTextBrowser>
 #include <QTextFrame>
 
+#include "tests/support/paths.h"
 #include "tests/support/shown_window.h"
 #include "ui/health/health_list.h"
 #include "ui/health/health_view.h"
 #include "ui/help/help_page.h"
+#include "ui/look/elided_label.h"
 #include "ui/plan/plan_view.h"
 #include "ui/startup/startup_actions.h"
 #include "ui/window/go_field.h"
+#include "ui/window/verdict_bar.h"
 
 using namespace Qt::StringLiterals;
 using test::ShownWindow;
@@ -60,6 +64,29 @@ private Q_SLOTS:
         ShownWindow::key(Qt::Key_A, Qt::ControlModifier);
         ShownWindow::key(Qt::Key_C, Qt::ControlModifier);
         QVERIFY(QApplication::clipboard()->text().contains(u"retention.ms"_s));
+    }
+
+    /// Broker 2 was the last in-sync replica, and has an empty disk.
+    void aHeldStartIsNotAdvised()
+    {
+        const test::PartitionCopy copy;
+        const std::string cluster = test::fixture("ticket/zk-empty-last-isr") + "/zk-empty-last-isr";
+        const ShownWindow shown(cluster, copy.backups());
+        const auto* const banner = shown.window->verdictBar()->findChild<ui::ElidedLabel*>();
+        QTRY_VERIFY_WITH_TIMEOUT(shown.isReady() && banner->text().startsWith(u"Do not start broker 2 yet"), 30'000);
+
+        shown.window->explain(u"LEADER_NOT_AVAILABLE"_s);
+        QTRY_VERIFY_WITH_TIMEOUT(helpShows(shown, u"Do not start broker 2 yet."_s), 30'000);
+        QVERIFY(!helpShows(shown, u"start a broker listed"_s));
+    }
+
+    void theOverviewShowsThePermission()
+    {
+        const test::PartitionCopy copy;
+        const ShownWindow shown(test::fixture("ticket/repair-exits-zero") + "/repair-exits-zero/data", copy.backups());
+        const auto permission = [&shown] { return shown.window->findChild<QLabel*>(u"overview.permission"_s); };
+        QTRY_VERIFY_WITH_TIMEOUT(shown.isReady() && permission() != nullptr, 30'000);
+        QCOMPARE(permission()->text(), u"Do not start broker 1 yet."_s);
     }
 
     void pagesFitANarrowDock()

@@ -58,6 +58,13 @@ void dropRequestsOfRepairs(core::Assessment& assessment)
     }
 }
 
+/// The steps can withhold the fix of a finding (core/steps/follow_steps.h).
+bool haveOtherFixes(std::span<const core::Finding> before, std::span<const core::Finding> after)
+{
+    const auto fixOf = [](const core::Finding& finding) -> const core::Text& { return finding.repair.how; };
+    return !std::ranges::equal(before, after, {}, fixOf, fixOf);
+}
+
 } // namespace
 
 void Document::check(core::Depth depth)
@@ -176,6 +183,11 @@ void Document::advise(Check& check, const JobSlot& slot)
             }
             if (filtered_ && &check == &whole_) {
                 filterCase();
+            }
+            const bool isOwnAdvised = result && (filtered_ || &check == &own_) && own_.assessment != nullptr;
+            if (isOwnAdvised && haveOtherFixes(findings_, own_.assessment->findings)) {
+                findings_ = own_.assessment->findings;
+                publishFindings();
             }
             publishCheck();
         });

@@ -12,6 +12,7 @@
 #include <QTextBrowser>
 #include <QTextTable>
 
+#include "core/health/permission/startup_reading.h"
 #include "core/manual/setting_lookup.h"
 #include "core/report/ticket/markup.h"
 #include "ui/document/navigator.h"
@@ -85,6 +86,26 @@ void applyManualStyle(QTextDocument& document)
         }
     }
     edit.endEditBlock();
+}
+
+struct CheckedLines {
+    std::vector<core::Diagnosis> diagnoses;
+    core::AdviceInCase inCase;
+};
+
+core::Result<CheckedLines> checkLines(std::span<const core::LogMatch> matches,
+                                      const std::vector<core::Diagnosis>& unchecked, const core::Case& subject,
+                                      const core::RunContext& context)
+{
+    const auto diagnoses = core::diagnose(unchecked, subject, context);
+    if (!diagnoses) {
+        return diagnoses.error();
+    }
+    core::AdviceInCase inCase;
+    if (core::needsPermission(matches, diagnoses.value())) {
+        inCase = core::AdviceInCase(core::assessForStart(subject, context));
+    }
+    return CheckedLines{inCase.appliedTo(diagnoses.value()), inCase};
 }
 
 } // namespace
@@ -208,6 +229,7 @@ void HelpPage::setMatches(std::vector<core::LogMatch> matches, bool navigate)
     ++generation_;
     matches_ = std::move(matches);
     diagnoses_ = core::diagnosesOf(matches_);
+    inCase_ = {};
     navigate_ = navigate;
     worst_ = 0;
     status_.clear();
@@ -228,18 +250,21 @@ void HelpPage::check()
     }
 
     status_ = tr("Checking the files…");
-    document.run<std::vector<core::Diagnosis>>(
+    inCase_.gate = core::AdviceGate::Conditional; // until the files have told
+    document.run<CheckedLines>(
         this, QStringLiteral("diagnosis"), status_,
-        [diagnoses = diagnoses_, input, widens, subject = document.subject()](const core::RunContext& context) {
-            return core::diagnose(diagnoses, widens ? subject->showing(input) : *subject, context);
+        [matches = matches_, diagnoses = diagnoses_, input, widens,
+         subject = document.subject()](const core::RunContext& context) {
+            return checkLines(matches, diagnoses, widens ? subject->showing(input) : *subject, context);
         },
-        [this, generation = generation_](const core::Result<std::vector<core::Diagnosis>>& result) {
+        [this, generation = generation_](const core::Result<CheckedLines>& result) {
             if (generation != generation_) {
                 return;
             }
             status_ = result ? QString() : localized(result.error().message());
             if (result) {
-                diagnoses_ = result.value();
+                diagnoses_ = result.value().diagnoses;
+                inCase_ = result.value().inCase;
             }
             const auto confirmed = std::ranges::find(diagnoses_, DiagnosisState::Confirmed, &core::Diagnosis::state);
             worst_ = confirmed == diagnoses_.end() ? 0 : static_cast<std::size_t>(confirmed - diagnoses_.begin());
@@ -359,7 +384,7 @@ std::string HelpPage::topicMarkdown() const
 
 void HelpPage::refresh()
 {
-    std::string markdown = core::matchesMarkdown(matches_, diagnoses_, inWindowLanguage, [this](std::size_t index) {
+    const auto linksOf = [this](std::size_t index) {
         QString links;
         if (destinationOf(diagnoses_[index])) {
             links = QStringLiteral("[%1](go:%2)").arg(tr("Go to the file")).arg(index);
@@ -369,7 +394,9 @@ void HelpPage::refresh()
             links += QStringLiteral(" · [%1](plan:%2)").arg(tr("Plan repair…")).arg(index);
         }
         return links.toStdString() + "\n\n";
-    });
+    };
+    std::string markdown = core::matchesMarkdown(matches_, diagnoses_, inWindowLanguage, linksOf, {}, inCase_.gate);
+    markdown += inCase_.permissionMarkdown(inWindowLanguage);
     markdown += core::markdownEscaped(status_.toStdString());
     if (markdown.empty()) {
         markdown = topicMarkdown();

@@ -6,6 +6,7 @@
 
 #include <memory>
 
+#include "core/manual/advice_in_case.h"
 #include "core/manual/diagnosis.h"
 #include "core/manual/manual.h"
 #include "ui/document/document.h"
@@ -65,6 +66,7 @@ private:
     std::unique_ptr<Job<std::vector<core::LogMatch>>> scan_;
     std::vector<core::LogMatch> matches_;
     std::vector<core::Diagnosis> diagnoses_;
+    core::AdviceInCase inCase_;
     int generation_ = 0;    // results of older checks are dropped
     bool navigate_ = false; // go to the file when the check ends
     std::size_t worst_ = 0; // in diagnoses_: the first that the files confirm

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "core/health/log_answer.h"
+#include "core/health/permission/permission_words.h"
 #include "ui/document/document.h"
 #include "ui/document/start_words.h"
 #include "ui/document/verdict_words.h"
@@ -59,6 +60,15 @@ QString startupWarning(const Document& document)
         return {};
     }
     const core::Verdict& verdict = assessment->verdict;
+
+    // Beside a hold, "The brokers will start" would read as leave to start them.
+    const bool showsHarm = verdict.startup.outcome == core::NextStartup::Outcome::WillNotStart ||
+                           verdict.startup.outcome == core::NextStartup::Outcome::DirOffline ||
+                           verdict.startup.lostRecords > 0;
+    if (!showsHarm && assessment->startPermission.state() == core::StartState::Unsafe) {
+        return localizedAll(core::shownPermission(*assessment)).value(0);
+    }
+
     const Look look = lookOf(verdict.startup.rating);
     const bool goesWrong = verdict.problem.severity && look != Look::Ok && look != Look::Info;
     return goesWrong ? predictedStartup(*assessment) : QString();

@@ -11,6 +11,7 @@
 
 #include "core/health/listed_steps.h"
 #include "core/health/note_interest.h"
+#include "core/health/permission/permission_words.h"
 #include "ui/document/document.h"
 #include "ui/document/offered_steps.h"
 #include "ui/document/verdict_words.h"
@@ -20,6 +21,7 @@
 #include "ui/look/widgets.h"
 #include "ui/look/words.h"
 #include "ui/partitions/answer_section.h"
+#include "ui/partitions/caveat_list.h"
 #include "ui/partitions/deletion_section.h"
 #include "ui/partitions/incident_card.h"
 #include "ui/partitions/log_events.h"
@@ -45,6 +47,14 @@ bool showsThatNothingIsLost(const core::Assessment& assessment)
     return assessment.verdict.complete && assessment.verdict.loss.partitions.empty() &&
            assessment.deletions == nullptr && std::ranges::all_of(assessment.incidents, isMild) &&
            std::ranges::none_of(assessment.findings, missesRecords);
+}
+
+Look lookOfPermission(core::StartState state)
+{
+    if (state == core::StartState::Unsafe) {
+        return Look::Block;
+    }
+    return state == core::StartState::Safe ? Look::Ok : Look::Info;
 }
 
 } // namespace
@@ -136,6 +146,27 @@ void IncidentList::refresh(bool aboveSizes)
     content_->show();
 }
 
+void IncidentList::addPermission()
+{
+    // The steps can still ask to keep a broker stopped, or put a question in the place of a hold.
+    const std::vector<core::Text> sentences = core::shownPermission(*assessment_);
+    if (sentences.empty() || !context_.document.isAssessed()) {
+        return;
+    }
+
+    if (localized(sentences.front()) == startupWarning(context_.document)) { // the bar has it
+        return;
+    }
+
+    const core::StartState state = assessment_->startPermission.state();
+    auto* const sign = new QLabel(content_);
+    sign->setPixmap(glyph(lookOfPermission(state), scaled(16), devicePixelRatioF()));
+    QLabel* const text = plainLabel(localizedAll(sentences).join(u'\n'), content_);
+    text->setObjectName(QStringLiteral("overview.permission"));
+    text->setFont(state == core::StartState::Unsafe ? bold(bodyFont()) : bodyFont());
+    addSection()->addLayout(layRow(nullptr, {sign, {text, 1}}, {}, scaled(8)));
+}
+
 void IncidentList::addAnswers()
 {
     bool isFirst = true;
@@ -186,10 +217,12 @@ void IncidentList::addProblems(const Incidents& problems, const Incidents& notes
     }
     const core::Text count{{CORE_TEXT_N("core", "%n incidents"), "%n incident"}, {}, std::ssize(problems)};
     addHeader(localized(count), remark);
+    addPermission();
 
-    // Stopping a broker or running a repair serves several problems at once, so their steps are then listed together.
+    // A stop, a repair, a hold or a start concerns several problems at once, so their steps are then listed together.
     oneList_ = problems.size() > 1 && std::ranges::any_of(steps_, [](const core::Step& step) {
-                   return step.kind == core::StepSpec::Stop || step.kind == core::StepSpec::Repair;
+                   return step.kind == core::StepSpec::Stop || step.kind == core::StepSpec::Repair ||
+                          step.kind == core::StepSpec::Hold || step.startsBroker;
                });
     oneList_ = oneList_ || (!steps_.empty() && assessment_->stepsAreForOrigin);
     const std::span<const core::CaseIncident* const> shown = addFirstCards(problems);
@@ -217,6 +250,10 @@ void IncidentList::addNotes(const Incidents& notes)
 
     addHeader(tr("Result of the check"), {});
     addState(verdict, notes);
+    addPermission();
+    if (!verdict.problem.severity && !steps_.empty()) { // a start that needs proof has steps without any problem
+        addProcedure({});
+    }
     addFirstCards(notes);
 
     // No problem is there to hold the events of the server logs.
@@ -333,11 +370,10 @@ void IncidentList::reveal(std::size_t incident)
 /// Steps that stop or repair a broker serve several incidents, so all of them are one list.
 void IncidentList::addProcedure(std::span<const core::CaseIncident* const> incidents)
 {
-    // A step is listed if it serves one of these incidents. A shared step (stop, repair, start or check) is also listed
-    // whenever the scope is the whole case.
+    // The whole case has all steps. A narrower scope has those that serve one of its incidents.
     std::vector<core::Step> steps;
     std::ranges::copy_if(steps_, std::back_inserter(steps), [&](const core::Step& step) {
-        return assessment_->stepsAreForOrigin || (step.isShared() && context_.document.scope() == Scope{}) ||
+        return assessment_->stepsAreForOrigin || step.incidents.empty() || context_.document.scope() == Scope{} ||
                std::ranges::find_first_of(step.incidents, incidents, {}, {}, &core::CaseIncident::index) !=
                    step.incidents.end();
     });

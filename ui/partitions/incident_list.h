@@ -33,6 +33,7 @@ private:
 
     void takeAssessment();
     void replaceContent();
+    void addPermission();
     void addAnswers();
     void addLeadingNote(const Incidents& notes);
     void addProblems(const Incidents& problems, const Incidents& notes);

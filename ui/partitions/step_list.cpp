@@ -285,12 +285,16 @@ QPushButton* StepList::helperButton(const core::Step& step)
         return made("step.groups", tr("Show groups"), trigger("view.groups"));
     }
 
+    if (step.kind != core::StepSpec::Export) {
+        return nullptr;
+    }
+
     // The records that a step exports can be shown, if their replica is among the open files.
     const core::CaseIncident& incident =
         incident_ != nullptr ? *incident_ : assessment_->incidents.at(step.incidents.at(0));
     const core::Finding& fix = assessment_->findings[incident.first.fix];
     const std::optional<core::TextArg> from = core::factOf(fix, "offset");
-    if (step.kind != core::StepSpec::Export || !from || context_.document.caseMap().find(fix.partition()) == nullptr) {
+    if (!from || context_.document.caseMap().find(fix.partition()) == nullptr) {
         return nullptr;
     }
     return made("step.records", tr("Show records"), [this, dir = fix.partition(), offset = from->number] {

@@ -332,7 +332,10 @@ private Q_SLOTS:
                 readyPlan()->ladder().giveUpBox().click();
                 QTRY_VERIFY_WITH_TIMEOUT(readyPlan() != nullptr, 20'000);
             }
-            QCOMPARE(readyPlan()->plan()->command, step.command.substr(0, step.command.find(" --backup")));
+            // The window shows the loss of its plan for consent, so only the printed command needs a bound.
+            const QString printed = QString::fromStdString(step.command.substr(0, step.command.find(" --backup")));
+            QCOMPARE(QString::fromStdString(readyPlan()->plan()->command),
+                     QString(printed).remove(QRegularExpression(u" --only-offsets \\S+"_s)));
             QCOMPARE(step.loses.empty(), number == 0);
             QCOMPARE(readyPlan()->losses().isEmpty(), number == 0);
             QVERIFY(readyPlan()->losses().endsWith(ui::localized(step.loses)));
