@@ -45,7 +45,9 @@ public:
     {
         std::uintmax_t bytes = 0;
         for (const auto& file : std::filesystem::recursive_directory_iterator("case/" + host)) {
-            if (file.path().parent_path().filename() == partition && file.path().extension() == ".log") {
+            const bool wasMovedOut = mentions(file.path().string(), "-old.seglens.");
+            if (!wasMovedOut && file.path().parent_path().filename() == partition &&
+                file.path().extension() == ".log") {
                 bytes += file.file_size();
             }
         }

@@ -235,7 +235,7 @@ private Q_SLOTS:
         QCOMPARE(problemIdsOf(run), "fs-index-not-writable fs-log-not-writable ");
         QCOMPARE(requestedCallsOf(run), "");
         QVERIFY(test::mentions(test::CheckAnswer(run).steps().dump(), "chown -RH 65534 /srv/kafka/data "));
-        QCOMPARE(test::CheckAnswer(run).steps().size(), 2U); // and one call of the collector
+        QVERIFY(!test::mentions(test::CheckAnswer(run).steps().dump(), "-0 < seglens-collect")); // needs no partition
     }
 
     void readsTheWarningsOfBothToolSets()

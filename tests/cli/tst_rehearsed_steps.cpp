@@ -599,7 +599,8 @@ private Q_SLOTS:
         QCOMPARE(test::differences(before, test::deepTreeOf("data")), "");
 
         const Json repair = ClusterBench::onlyRepair("data");
-        QCOMPARE(repair.value("command", ""), "seglens repair data --partition log-0 --accept-loss");
+        QCOMPARE(repair.value("command", ""),
+                 "seglens repair data --partition log-0 --accept-loss --only-offsets 23-23");
         VERIFY_SAYS(repair.value("loses", ""), "offset 23 of log-0");
         QCOMPARE(ClusterBench::followAll("data"), "");
         QVERIFY(logBytes("data/log-0") == std::string(whole).erase(whole.find(whole.substr(300, 100)), 100));

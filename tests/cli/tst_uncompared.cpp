@@ -60,7 +60,7 @@ private Q_SLOTS:
 
         const test::CheckAnswer answer = check("case/kafka-1");
         const std::string commands = commandsOf(answer);
-        QVERIFY2(test::mentions(commands, "--partition solo-0 --accept-loss\n"), commands.c_str());
+        QVERIFY2(test::mentions(commands, "--partition solo-0 --accept-loss --only-offsets "), commands.c_str());
         QVERIFY2(test::mentions(commands, "case/kafka-1/d1/pair-1 --replica COPY\n"), commands.c_str());
 
         QCOMPARE(test::StepBench::followRepairs(answer.steps()), "");
