@@ -85,7 +85,7 @@ public:
         }
         if (isStartHeld()) {
             return underHeadline(CORE_TEXT("core", "Fix it manually before the broker starts"),
-                                 recommending(Advice::RepairFirst, firstAdvice()));
+                                 recommending(Advice::RepairFirst, firstFix()));
         }
         if (hasCheckBrokenOff(coverage_)) {
             return recommending(Advice::CheckAgain);
@@ -134,10 +134,11 @@ private:
                });
     }
 
-    Text firstAdvice() const
+    /// The words of a step depend on where it runs, and the verdict must not. This fix agrees with the steps by now.
+    Text firstFix() const
     {
-        const auto first = std::ranges::find_if_not(assessment_.steps, &Step::isShared);
-        return first == assessment_.steps.end() ? Text() : first->text;
+        const std::vector<Incident>& incidents = assessment_.verdict.incidents;
+        return incidents.empty() ? Text() : assessment_.findings[incidents.front().fix].repair.how;
     }
 
     Recommendation ofRepairs() const
@@ -170,7 +171,7 @@ private:
     {
         if (hasProblem([](const Finding& each) { return each.has(kOfRunningCluster); })) {
             return underHeadline(CORE_TEXT("core", "Act on the running cluster or its clients"),
-                                 recommending(Advice::Review, firstAdvice()));
+                                 recommending(Advice::Review, firstFix()));
         }
 
         const auto isEndedByStartup = [](const Finding& each) { return each.effect == BrokerEffect::Repairs; };
@@ -183,13 +184,13 @@ private:
         // The steps have no command for files that cannot be changed here, as in an archive.
         if (hasProblem([](const Finding& each) { return isSerious(each) && each.repair.verb != RepairVerb::None; })) {
             Recommendation repair = ofRepairs();
-            repair.explanation = firstAdvice();
+            repair.explanation = firstFix();
             return repair;
         }
         if (hasProblem(isSerious)) {
-            return recommending(Advice::Review, firstAdvice());
+            return recommending(Advice::Review, firstFix());
         }
-        return recommending(coverage_.isComplete() ? Advice::NothingUrgent : Advice::CheckAgain, firstAdvice());
+        return recommending(coverage_.isComplete() ? Advice::NothingUrgent : Advice::CheckAgain, firstFix());
     }
 
     const Assessment& assessment_;

@@ -1,15 +1,15 @@
 #pragma once
-// The recommended action for findings and steps that a test has made without a case.
+// The recommended action for findings that a test has made without a case.
 
 #include "core/health/recommendation.h"
 
 namespace test {
 
-inline core::Recommendation recommendedFor(std::vector<core::Finding> findings, std::vector<core::Step> steps = {})
+inline core::Recommendation recommendedFor(std::vector<core::Finding> findings)
 {
     core::Assessment assessment;
     assessment.findings = std::move(findings);
-    assessment.steps = std::move(steps);
+    assessment.verdict = core::verdictOf(assessment.findings);
     return core::recommendationOf(assessment);
 }
 

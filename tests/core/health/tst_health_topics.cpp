@@ -127,7 +127,7 @@ private Q_SLOTS:
         const core::Finding& missed = behind.only("group-offset-below-start");
         QCOMPARE(valueIn(missed.sentence, "committedOffset"), "5");
         QCOMPARE(valueIn(missed.sentence, "lastMissed"), "19");
-        const core::Recommendation action = test::recommendedFor(behind.findings, {{.text = missed.repair.how}});
+        const core::Recommendation action = test::recommendedFor(behind.findings);
         QCOMPARE(action.advice, core::Advice::Review);
         QVERIFY(action.explanation == missed.repair.how);
     }

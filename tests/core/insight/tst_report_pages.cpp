@@ -282,7 +282,7 @@ void TestReportPages::stepsOfSeveralIncidentsAreOneSafeList()
     for (const core::ReportBlock& block : core::frontBlocks(page, {}, {})) {
         steps += block.kind == core::ReportBlock::Kind::Step ? block.badge + block.text + block.rows[0][2] + " " : "";
     }
-    QCOMPARE(steps, "1stop 2onea-0 3two 4check ");
+    QCOMPARE(steps, "1stop 2onea-0 3unlisteda-0 4two 5check ");
 }
 
 QTEST_APPLESS_MAIN(TestReportPages)
