@@ -62,16 +62,9 @@ Step resultStep(const StepHost& host, bool isOfCluster)
                                  : host.origin.host;
     command.add(isOfCluster ? "--jsonl" : "-o -").outputFile = isOfCluster ? lastName(name) + ".jsonl" : "report.md";
 
-    step.text = sentence(CORE_TEXT("core", "Send us the file that this command writes. It has no records."));
+    step.text =
+        sentence(CORE_TEXT("core", "Check all files. Send us the file that this command writes. It has no records."));
     return withCommand(std::move(step), std::move(command));
-}
-
-Step closingCheckStep(const StepHost& host)
-{
-    Step step = stepOnWholeHost(host, Command("seglens check"));
-    step.text = sentence(CORE_TEXT("core", "Check all files while the broker runs, and send us the output."));
-    step.needsCluster = true;
-    return step;
 }
 
 void addForHost(std::vector<Step>& steps, Step step)

@@ -23,8 +23,6 @@ Step programStep(const StepHost& host);
 Step previewStep(const StepHost& host);
 /// Asks for what Seglens finds on the host: its report, or for a cluster a result to merge. Neither has records.
 Step resultStep(const StepHost& host, bool isOfCluster);
-/// The full check, which reads every segment and therefore follows the start.
-Step closingCheckStep(const StepHost& host);
 
 /// Appends the step, or adds its host to one in `steps` that has the same words and command.
 void addForHost(std::vector<Step>& steps, Step step);

@@ -120,13 +120,7 @@ public:
             steps_.insert(steps_.begin(), std::move(alternative));
         }
 
-        std::vector<std::size_t> withProgram;
-        for (std::size_t broker = 0; broker < origins_.size(); ++broker) {
-            if (firstUseOfProgram(broker) != steps_.end()) {
-                withProgram.push_back(broker);
-            }
-        }
-        std::ranges::move(closingRequests(ofCase_, steps_, withProgram), std::back_inserter(steps_));
+        std::ranges::move(closingRequests(ofCase_, steps_, brokers), std::back_inserter(steps_));
     }
 
     std::vector<Step> finish() &&

@@ -218,8 +218,8 @@ std::vector<Step> requestsToCustomer(std::vector<Step> requests)
 
 /// Seglens sees all files on the host, so its result settles everything in one mail. `collectorCalls` are for the
 /// customers who may not run it.
-std::vector<Step> resultsOrArchives(const CaseFacts& ofCase, std::vector<Step> collectorCalls,
-                                    std::span<const StepBroker> brokers)
+std::vector<Step> resultsOfHosts(const CaseFacts& ofCase, std::vector<Step> collectorCalls,
+                                 std::span<const StepBroker> brokers)
 {
     const bool isOfCluster =
         std::ranges::any_of(brokers, &StepBroker::hasPeers) || ofCase.assessment().coverage.uncompared == Tri::Yes;
@@ -237,6 +237,14 @@ std::vector<Step> resultsOrArchives(const CaseFacts& ofCase, std::vector<Step> c
         call.text = sentence(CORE_TEXT("core", "If you may not run Seglens: %1"), {arg::text(call.text)});
         steps.push_back(std::move(call));
     }
+    return steps;
+}
+
+/// The same, for a procedure that waits for our answer.
+std::vector<Step> resultsAndWait(const CaseFacts& ofCase, std::vector<Step> collectorCalls,
+                                 std::span<const StepBroker> brokers)
+{
+    std::vector<Step> steps = resultsOfHosts(ofCase, std::move(collectorCalls), brokers);
     const Text wait = sentence(
         CORE_TEXT("core", "Change no other file, and start or restart no broker, until our answer allows it."));
     steps.push_back(
@@ -267,7 +275,7 @@ std::vector<Step> requestsInsteadOf(const CaseFacts& ofCase, const std::vector<S
     if (requests.empty() && !(lacksFiles && std::ranges::any_of(assessment.findings, isOfUnsentPartition))) {
         return {};
     }
-    requests = resultsOrArchives(ofCase, std::move(requests), brokers);
+    requests = resultsAndWait(ofCase, std::move(requests), brokers);
 
     // What keeps the damage from spreading cannot wait for the answer.
     const auto spreads = [](const Finding& finding) {
@@ -291,10 +299,10 @@ std::vector<Step> requestsBeforeStart(const CaseFacts& ofCase, const std::vector
                                       std::span<const StepBroker> brokers)
 {
     // If nothing was done, the same call of the collector would bring the same answer.
-    return resultsOrArchives(ofCase,
-                             done.empty() ? requestsToCustomer(ofCase.assessment().requests)
-                                          : collectAgain(ofCase, done, /*asksForRecords=*/true),
-                             brokers);
+    return resultsAndWait(ofCase,
+                          done.empty() ? requestsToCustomer(ofCase.assessment().requests)
+                                       : collectAgain(ofCase, done, /*asksForRecords=*/true),
+                          brokers);
 }
 
 Step alternativeToPreview(const CaseFacts& ofCase, std::span<const StepBroker> brokers)
@@ -328,13 +336,18 @@ Step alternativeToPreview(const CaseFacts& ofCase, std::span<const StepBroker> b
 }
 
 std::vector<Step> closingRequests(const CaseFacts& ofCase, const std::vector<Step>& done,
-                                  const std::vector<std::size_t>& withProgram)
+                                  std::span<const StepBroker> brokers)
 {
-    std::vector<Step> steps;
-    for (const std::size_t broker : withProgram) {
-        addForHost(steps, closingCheckStep(hostOfCase(ofCase.commands(), broker)));
+    // The result closes the ticket, or else has the next steps, as when the preview has refused the start.
+    const auto runsProgram = [](const Step& step) {
+        return step.hostOfBroker && commandOfStep(step).tool == Command::Tool::Seglens;
+    };
+    const auto runsRepair = [](const Step& step) { return commandOfStep(step).isSeglens("repair"); };
+    std::vector<Step> steps = collectAgain(ofCase, done, /*asksForRecords=*/false);
+    if (std::ranges::any_of(done, runsProgram)) {
+        const bool hasProgram = std::ranges::any_of(done, runsRepair);
+        steps = resultsOfHosts(ofCase, hasProgram ? std::vector<Step>() : std::move(steps), brokers);
     }
-    std::ranges::move(collectAgain(ofCase, done, /*asksForRecords=*/false), std::back_inserter(steps));
 
     for (Step& step : steps) {
         step.needsCluster = std::ranges::any_of(done, &Step::startsBroker);

@@ -17,9 +17,9 @@ std::vector<Step> requestsBeforeStart(const CaseFacts& ofCase, const std::vector
 /// Returns the step for a customer who may not run the preview that the start waits for.
 Step alternativeToPreview(const CaseFacts& ofCase, std::span<const StepBroker> brokers);
 
-/// Returns the steps that close a ticket: the full check on the hosts that have the program, and the collector's small
-/// files with the journals of the repairs.
+/// Returns the steps that close a ticket: the full check on each host if the steps use the program, and otherwise the
+/// collector's small files.
 std::vector<Step> closingRequests(const CaseFacts& ofCase, const std::vector<Step>& done,
-                                  const std::vector<std::size_t>& withProgram);
+                                  std::span<const StepBroker> brokers);
 
 } // namespace core

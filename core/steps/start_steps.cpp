@@ -22,7 +22,8 @@ Text followedBy(const Text& first, const Text& second)
 bool isUnsimulatedChange(const Step& step)
 {
     const bool changesFiles = step.kind == StepSpec::Repair || step.kind == StepSpec::Fetch || step.changesLogDir;
-    return step.kind == StepSpec::Hold || (changesFiles && !step.rehearsed);
+    const bool awaitsFixByHand = step.kind == StepSpec::Hold && !step.leads;
+    return awaitsFixByHand || (changesFiles && !step.rehearsed);
 }
 
 /// Advice may end a hold in a way that no simulation knows, as by putting a directory back.
@@ -72,7 +73,7 @@ public:
             return;
         }
 
-        const StartNeeds needs = needsOf(startedBrokers());
+        const StartNeeds needs = needsOf(withoutSpared(startedBrokers(), step));
         if (needs.held.empty() && needs.previewed.empty() && needs.conditional.empty()) {
             steps_.push_back(std::move(step));
         } else if (!needs.held.empty()) {
@@ -102,6 +103,21 @@ private:
             }
         }
         return stopped;
+    }
+
+    /// A list that opens with a hold and changes no file was written with that hold in mind, as in "keep broker 2
+    /// stopped, and start the others".
+    BrokerIndexes withoutSpared(BrokerIndexes started, const Step& start) const
+    {
+        const auto isUnsafe = [this](std::size_t i) {
+            return brokers_[i].proof.afterSteps.state() == StartState::Unsafe;
+        };
+        const bool sparesHeld = start.kind == StepSpec::Own && std::ranges::any_of(steps_, &Step::leads) &&
+                                std::ranges::none_of(steps_, isUnsimulatedChange);
+        if (sparesHeld && !std::ranges::all_of(started, isUnsafe)) {
+            std::erase_if(started, isUnsafe);
+        }
+        return started;
     }
 
     StartNeeds needsOf(const BrokerIndexes& started) const
@@ -233,7 +249,7 @@ private:
                               .kind = StepSpec::Start,
                               .startsBroker = true,
                               .incidents = step.incidents});
-        } else if (!needs.conditional.empty()) {
+        } else if (!needs.conditional.empty() && std::ranges::count(steps_, StepSpec::Hold, &Step::kind) == 0) {
             preview.text =
                 followedBy(sentence(CORE_TEXT("core", "Preview the startup, and go on only if that is safe.")),
                            commonStartText(needs));
@@ -254,6 +270,8 @@ private:
         addPreviews(start, needs.previewed);
         if (start.role == StepRole::PlainStart) {
             start.text = commonStartText(needs);
+        } else if (!needs.conditional.empty() && isClusterDown() && brokers_[needs.conditional.front()].hasPeers) {
+            start.text = followedBy(start.text, conditionOnPeers(needs));
         } else if (!needs.conditional.empty()) {
             start.text = sentence(
                 CORE_TEXT(

@@ -28564,10 +28564,6 @@
         <translation>在 %2 与 %1 之间有磁盘被更换或格式化。现读取较新的 %1。请保留 %2，它记录了旧磁盘上的内容。</translation>
     </message>
     <message>
-        <source>The directory is missing on {broker}, which can be elected. The file lists show records on {others}.</source>
-        <translation>{broker} 上缺少该目录，而它可能当选 Leader。文件列表显示 {others} 上有消息。</translation>
-    </message>
-    <message>
         <source>Restore the replica from {others} before {broker} starts.</source>
         <translation>在 {broker} 启动之前，从 {others} 恢复该副本。</translation>
     </message>
@@ -28914,32 +28910,16 @@
         <translation>%1 请以用户 %2 的身份执行。</translation>
     </message>
     <message>
-        <source>%1 That merge says whether the stopped brokers may start.</source>
-        <translation>%1 该次合并会说明已停止的 Broker 是否可以启动。</translation>
-    </message>
-    <message>
         <source>The partitions that no host has will start empty. If you find a copy, put it back and merge new results. Go on only if you accept their loss, which every merge reports until the start.</source>
         <translation>任何主机上都没有的分区将以空日志启动。如果找到备份，请将其放回并合并新的结果。只有接受这些分区的丢失才可继续；启动之前，每次合并都会报告该丢失。</translation>
-    </message>
-    <message>
-        <source>%1 A node with a new disk (%2) goes last. If it exits, or its partitions get no leader, restart it once.</source>
-        <translation>%1 换了新磁盘的节点（%2）最后启动。如果它退出，或其分区选不出 Leader，请将它重启一次。</translation>
     </message>
     <message>
         <source>Copy the saved output of kafka-topics --describe to each host, as topics.txt.</source>
         <translation>将已保存的 kafka-topics --describe 输出复制到每台主机，命名为 topics.txt。</translation>
     </message>
     <message>
-        <source>Do not start %1 yet, and turn off its automatic restart. If it is elected while it is empty, it erases the other replicas.</source>
-        <translation>暂时不要启动 %1，并关闭它的自动重启。如果它在没有数据时当选 Leader，会清空其他副本。</translation>
-    </message>
-    <message>
         <source>Confirm that the right volume is mounted at %1. If the old data is still somewhere, tell us before you go on.</source>
         <translation>确认 %1 挂载的是正确的卷。如果旧数据仍在别处，请先告知我们再继续。</translation>
-    </message>
-    <message>
-        <source>Give the new disk to the user that runs the other brokers.</source>
-        <translation>将新磁盘的属主改为运行其他 Broker 的用户。</translation>
     </message>
     <message>
         <source>If you may not run Seglens: Send us this file instead.</source>
@@ -28954,16 +28934,8 @@
         <translation>为此集群格式化新磁盘。</translation>
     </message>
     <message>
-        <source>Go on only if this shows another broker leading every partition that has a replica on %1. Otherwise skip the format and the start, and send us its output.</source>
-        <translation>只有当此命令显示在 %1 上有副本的每个分区都由其他 Broker 担任 Leader 时才可继续。否则请跳过格式化和启动，并把输出发给我们。</translation>
-    </message>
-    <message>
         <source>Likewise, go on only if this shows another node as the LeaderId of the quorum.</source>
         <translation>同样，只有当此命令显示仲裁的 LeaderId 是其他节点时才可继续。</translation>
-    </message>
-    <message>
-        <source>If others lead as described above, start %1. It fetches its replicas. Keep the other brokers running until this command lists no partitions.</source>
-        <translation>如果如上所述由其他节点担任 Leader，请启动 %1，它会拉取自己的副本。在此命令不再列出任何分区之前，请保持其他 Broker 运行。</translation>
     </message>
     <message>
         <source>Send us such a result from %1 too, which may have further records.</source>
@@ -29040,6 +29012,46 @@
     <message>
         <source>Remove any checkpoint entries that are beyond the log end offset, so that log recovery validates the log.</source>
         <translation>删除超出日志末端偏移量的检查点条目，使日志恢复对日志进行校验。</translation>
+    </message>
+    <message>
+        <source>%1 Do that as user %2, with the program&apos;s folder on the PATH.</source>
+        <translation>%1 请以用户 %2 的身份执行，并把程序所在的目录加入 PATH。</translation>
+    </message>
+    <message>
+        <source>The directory is missing on {broker}, which can be elected. The file lists show records on {others}.</source>
+        <translation>{broker} 上缺少该目录，而它可能当选 leader。文件列表显示 {others} 上有消息。</translation>
+    </message>
+    <message>
+        <source>%1 That merge says whether the stopped brokers may start.</source>
+        <translation>%1 该次合并会说明已停止的 broker 是否可以启动。</translation>
+    </message>
+    <message>
+        <source>%1 A node with a new disk (%2) goes last. If it exits, or its partitions get no leader, restart it once.</source>
+        <translation>%1 换了新磁盘的节点（%2）最后启动。如果它退出，或其分区选不出 leader，请将它重启一次。</translation>
+    </message>
+    <message>
+        <source>Do not start %1 yet, and turn off its automatic restart. If it is elected while it is empty, it erases the other replicas.</source>
+        <translation>暂时不要启动 %1，并关闭它的自动重启。如果它在没有数据时当选 leader，会清空其他副本。</translation>
+    </message>
+    <message>
+        <source>Give the new disk to the user that runs the other brokers.</source>
+        <translation>将新磁盘的属主改为运行其他 broker 的用户。</translation>
+    </message>
+    <message>
+        <source>Go on only if this shows another broker leading every partition that has a replica on %1. Otherwise skip the format and the start, and send us its output.</source>
+        <translation>只有当此命令显示在 %1 上有副本的每个分区都由其他 broker 担任 leader 时才可继续。否则请跳过格式化和启动，并把输出发给我们。</translation>
+    </message>
+    <message>
+        <source>If others lead as described above, start %1. It fetches its replicas. Keep the other brokers running until this command lists no partitions.</source>
+        <translation>如果如上所述由其他节点担任 leader，请启动 %1，它会拉取自己的副本。在此命令不再列出任何分区之前，请保持其他 broker 运行。</translation>
+    </message>
+    <message>
+        <source>Check all files. Send us the file that this command writes. It has no records.</source>
+        <translation>检查全部文件。请把此命令生成的文件发给我们，其中不含消息。</translation>
+    </message>
+    <message>
+        <source>First settle what seglens check finds, which can cost records: %1.</source>
+        <translation>请先解决 seglens check 发现的、可能导致消息丢失的问题：%1。</translation>
     </message>
 </context>
 <context>

@@ -59,7 +59,8 @@ private Q_SLOTS:
         // Two of the 50 partitions of __consumer_offsets have a record.
         const std::string dir = test::fixture("situations/31-one-damage-among-fifty-empty-partitions");
         for (const char* const command : {"retention", "preview", "stats", "producers"}) {
-            const std::string out = output({command, dir});
+            const std::string whole = output({command, dir});
+            const std::string out = whole.substr(0, whole.find("Starting broker 1")); // the permission follows the list
             const std::string lastLine = out.substr(out.rfind('\n', out.size() - 2) + 1);
             QVERIFY2(holds(lastLine, "48 empty partitions") && holds(lastLine, "--json"), out.c_str());
             QVERIFY2(!holds(out, "__consumer_offsets-1\n"), out.c_str());

@@ -46,8 +46,9 @@ bool asksForStart(const std::string& text)
     constexpr const char* kImperative =
         R"((^|[.:] )(Start|Restart) |\b(and|or|[Tt]hen|Otherwise|,) (re)?start |, (re)?start )";
     constexpr const char* kOtherThing =
-        R"(Start no broker|start ZooKeeper|Start the other servers|start (from|again at) )";
-    constexpr const char* kCondition = R"([Oo]nly when|if the merge shows no new problem)";
+        R"([Ss]tart no broker|start ZooKeeper|Start the other servers|start (from|again at) )";
+    constexpr const char* kCondition =
+        R"([Oo]nly when|only if|^If (seglens preview|there is no other broker)|if the merge shows no new problem)";
     return matches(text, kImperative) && !matches(text, kOtherThing) && !matches(text, kCondition);
 }
 
@@ -353,13 +354,14 @@ private Q_SLOTS:
         QCOMPARE(breachOfCheck("case"), "");
     }
 
-    void aCheckComesBetweenALoggedChangeAndTheStart()
+    void aPreviewComesBetweenALoggedChangeAndTheStart()
     {
         const StepBench bench;
         takeTicket("new-cluster-id-after-start");
         const Json steps = RecordedCase::steps("case/kafka-2/logs/server.log");
-        QCOMPARE(stepKinds(steps), "advice check check");
-        QVERIFY(steps.at(1).at("startsBroker") == false && steps.at(2).at("startsBroker") == true);
+        QCOMPARE(stepKinds(steps), "advice check");
+        QVERIFY(steps.at(0).at("startsBroker") == false && steps.at(1).at("startsBroker") == true);
+        QVERIFY(wordsOfStep(steps.at(1)).starts_with("If seglens preview allows a start"));
     }
 
     void noRecordedCaseStartsAHeldBroker()

@@ -21,6 +21,11 @@ class TestOriginSteps : public QObject {
 
     static constexpr const char* kHostileName = "it's $(touch injected) `touch injected`; \"a\" && b";
 
+    /// Bring the program, and send its result or else the collector's archive. Then wait.
+    static constexpr const char* kRequest = "advice check fetch advice";
+    /// Bring the program, preview, start, and send the result of the full check or else the small files.
+    static constexpr const char* kPreviewedStart = " advice check start check check";
+
     std::unique_ptr<test::StepBench> bench_;
 
     static bool contains(const std::string& text, const std::string& part)
@@ -128,17 +133,21 @@ private Q_SLOTS:
         setUpZeroPage(kHostileName);
         collect(kHostileName, "-m -o first.tgz", "payments-0");
         const Json steps = stepsOf("first.tgz");
-        QCOMPARE(test::stepKinds(steps), "stop repair export repair start check");
-        QCOMPARE(steps[1]["endsOutage"], true);
-        QCOMPARE(steps[3]["endsOutage"], false);
-        QVERIFY(contains(steps[3]["command"], "--partition payments-0 --accept-loss --only-offsets 14235-14279"));
+        QCOMPARE(test::stepKinds(steps), "stop export repair check start check");
+        QCOMPARE(steps[2]["endsOutage"], true);
+        QVERIFY(contains(steps[2]["command"], "--partition payments-0 --accept-loss --only-offsets 14235-14279"));
+        QCOMPARE(runStep(steps[3]), 1); // the preview, before the repair
         QVERIFY(!contains(commandsOf(steps), "first.tgz"));
 
         QCOMPARE(follow(steps), "");
         QVERIFY(!fs::exists("injected"));
         QCOMPARE(shell("test $(grep -c '\"offset\":142' payments-0-14235.jsonl) = 22"), 0);
+        QVERIFY(contains(steps[1]["text"], "warning"));
+        QVERIFY2(contains(fileText("report.md"), "is repaired. 45 records are permanently lost."),
+                 fileText("report.md").c_str());
+
+        collect(kHostileName, "-m -j " + core::shellWord(fs::absolute(kHostileName) / "seglens/backup"), "payments-0");
         QCOMPARE(test::StepBench::run("check tmp").exitCode, 0);
-        QVERIFY(contains(steps[2]["text"], "warning"));
         QVERIFY(contains(reportOn("tmp"), "**No problems found in the partitions that were read (payments-0). 45 "));
         QVERIFY(contains(test::StepBench::run("check tmp").out, "in the partitions that were read (payments-0)."));
     }
@@ -188,7 +197,7 @@ private Q_SLOTS:
         collect("host", "-m -o first.tgz", "payments-0");
         const Json steps = stepsOf("first.tgz");
         zero("host/data/payments-0/00000000000000000000.log", 70, 30);
-        QCOMPARE(runStep(steps.at(3)), 4);
+        QCOMPARE(runStep(steps.at(2)), 4);
     }
 
     void tooFewFilesGetOnlyARequestForTheRest()
@@ -196,7 +205,7 @@ private Q_SLOTS:
         setUpZeroPage("host");
         collect("host", "-o first.tgz", "payments-0");
         const Json steps = stepsOf("first.tgz");
-        QCOMPARE(test::stepKinds(steps), "fetch");
+        QCOMPARE(test::stepKinds(steps), kRequest);
         QVERIFY(!contains(commandsOf(steps), "payments-0"));
 
         QCOMPARE(follow(steps), "");
@@ -208,7 +217,7 @@ private Q_SLOTS:
     {
         const std::string ticket = test::fixture("ticket/no-request") + "/no-request/";
         const Json steps = stepsOf(ticket + "first.tgz " + ticket + "pasted.txt");
-        QCOMPARE(test::stepKinds(steps), "fetch");
+        QCOMPARE(test::stepKinds(steps), kRequest);
         QVERIFY2(contains(commandsOf(steps), " -m ") && contains(commandsOf(steps), " payments-0 <"),
                  steps.dump().c_str());
     }
@@ -274,10 +283,10 @@ private Q_SLOTS:
             collect(fmt::format("kafka-{}", node), fmt::format("-m -o {}.tgz", node), "orders-1");
         }
 
-        // Without the other replicas' files, the only step asks for them.
+        // Without the other replicas' files, the steps only ask for them.
         const Json request = stepsOf("2.tgz --source crashed");
-        QCOMPARE(test::stepKinds(request), "fetch");
-        QCOMPARE(request[0]["host"], "broker 1, broker 3");
+        QCOMPARE(test::stepKinds(request), kRequest);
+        QCOMPARE(request[2]["host"], "broker 1, broker 3");
 
         for (const Json& step : stepsOf("1.tgz 2.tgz 3.tgz --source crashed")) {
             if (step["kind"] == "repair") {
@@ -345,7 +354,9 @@ private Q_SLOTS:
 
         QVERIFY2(contains(commandsOf(steps), " mv ") == !moved.isEmpty(), steps.dump().c_str());
         if (!moved.isEmpty()) {
-            QCOMPARE(test::stepKinds(steps), "stop repair start check");
+            const bool wasAllSent = sent.contains(u"__transaction_state");
+            QCOMPARE(test::stepKinds(steps),
+                     std::string("stop repair") + (wasAllSent ? " start check" : kPreviewedStart));
             QCOMPARE(runStep(steps[1]), 0);
             QCOMPARE(shell("test \"$(ls tmp/* | xargs)\" = '" + moved.toStdString() + "'"), 0);
         }
@@ -354,16 +365,17 @@ private Q_SLOTS:
     void aReleasedArchiveTellsItsOrigin()
     {
         const Json steps = stepsOf(test::fixture("ticket/no-way-back") + "/no-way-back/first.tgz");
-        QCOMPARE(test::stepKinds(steps), "stop repair start check");
+        QCOMPARE(test::stepKinds(steps), std::string("stop repair") + kPreviewedStart);
         QCOMPARE(steps[1]["host"], "vm");
         QVERIFY(contains(steps[1]["command"], "cd /var/lib/kafka/data && mv -v replication-offset-checkpoint"));
-        QVERIFY(contains(steps[3]["command"], " SETTINGS /var/log/kafka ") && contains(steps[3]["text"], "SETTINGS"));
+        QVERIFY(contains(steps.back()["command"], " SETTINGS /var/log/kafka ") &&
+                contains(steps[3]["text"], "SETTINGS"));
     }
 
     void metaPropertiesGetsTheIdsFromTheServerLog()
     {
         const Json steps = stepsOf(test::fixture("ticket/meta-empty") + "/meta-empty/first.tgz");
-        QCOMPARE(test::stepKinds(steps), "stop advice start check");
+        QCOMPARE(test::stepKinds(steps), "stop advice check start check check");
         QVERIFY(contains(steps[1]["command"],
                          "version=1 node.id=1 cluster.id=q1Sh-9_ISia_zwGINzRvyQ directory.id=fGccjw-XA-iUu4K2GD4S7g > "
                          "/var/lib/kafka/data/meta.properties"));

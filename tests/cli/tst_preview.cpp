@@ -110,7 +110,8 @@ void TestPreview::onlyWhatFailsOrDiscardsIsPrinted()
     QCOMPARE(preview({logDir("base-plain-clean")}).out.find("Grow"), std::string::npos);
     const std::string healthy = test::fixture("drills/healthy") + "/kafka-1";
     const std::string quiet = runCli({"preview", healthy}).out;
-    QVERIFY2(std::ranges::count(quiet, '\n') == 1, quiet.c_str());
+    QVERIFY2(quiet.find("The startup itself is safe.") == quiet.find('\n') + 1, quiet.c_str());
+    QCOMPARE(std::ranges::count(quiet, '\n'), 3); // the last says that the other replicas were not compared
     QVERIFY(runCli({"preview", healthy, "--verbose"}).out.find("an older version fails") != std::string::npos);
     QCOMPARE(runCli({"preview", healthy, "--json"}).out, runCli({"preview", healthy, "--json", "--verbose"}).out);
 

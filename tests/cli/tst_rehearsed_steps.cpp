@@ -254,7 +254,7 @@ private Q_SLOTS:
     {
         const ClusterBench bench("lossless-step-loses", {"plain-0", "rf2-2"});
         const Json steps = bench.steps();
-        QCOMPARE(steps.size(), 4U);
+        QCOMPARE(steps.size(), 5U); // with a preview, because the other partitions are not here
         QVERIFY(steps[1].at("loses").is_null() && steps[1].at("rehearsed") == true);
         VERIFY_SAYS(steps[2].value("loses", ""), "300 to 319 of rf2-2");
         QVERIFY(!mentions(steps[2].value("loses", ""), "plain-0"));
@@ -531,13 +531,15 @@ private Q_SLOTS:
         for (const Json& step : steps) {
             kinds += step.at("needsCluster") == true ? "" : step.at("kind").get<std::string>() + ' ';
         }
-        QVERIFY2(mentions(kinds, "stop repair start stop repair ") && kinds.ends_with("check "), steps.dump(1).c_str());
+        QVERIFY2(mentions(kinds, "stop repair check start stop repair ") && kinds.ends_with("check "),
+                 steps.dump(1).c_str());
         const auto stop =
             std::ranges::find(steps, "stop", [](const Json& each) { return each.at("kind").get<std::string>(); });
         VERIFY_SAYS(stop[0].value("text", ""), "broker 2. While this"); // the warning about availability
         QVERIFY(stop[1].at("rehearsed") == false);
         VERIFY_SAYS(stop[1].value("text", ""), "running");
-        VERIFY_SAYS(stop[2].value("command", ""), "--under-replicated-partitions");
+        VERIFY_SAYS(stop[2].value("command", ""), "seglens preview");
+        VERIFY_SAYS(stop[3].value("command", ""), "--under-replicated-partitions");
         QCOMPARE(bench.follow({{"steps", {stop[1]}}}), "");
         QVERIFY(logBytes(replicaOf(2, "plain-0")) == healthyBytes(2, "plain-0"));
         QVERIFY(logBytes(replicaOf(3, "plain-2")) != healthyBytes(3, "plain-2"));

@@ -8,7 +8,7 @@
 #include "core/base/checksum.h"
 #include "core/format/batch.h"
 #include "core/format/file_name.h"
-#include "core/steps/step_order.h"
+#include "core/steps/start_steps.h"
 #include "tests/cli/check_answer.h"
 #include "tests/cli/recorded_case.h"
 #include "tests/support/paths.h"
@@ -492,15 +492,19 @@ private Q_SLOTS:
     void aStartInAnIncidentsOwnWordsComesAfterAllRepairs()
     {
         using Kind = core::StepSpec;
-        const std::vector<core::StepBroker> brokers{{1, false, true}, {2, true, true}};
+        const core::StartCondition safe{core::StartState::Safe};
+        const core::StartProof proof{.afterSteps = {.ownStartup = safe, .peers = safe}};
+        const std::vector<core::StepBroker> brokers{{1, false, true, {}, {}, proof}, {2, true, true, {}, {}, proof}};
         std::vector<std::vector<core::Step>> incidents{
             {{.text = core::sentence("Start it."), .kind = Kind::Start}},
             {{.kind = Kind::Stop, .brokers = {0, 1}}, {.kind = Kind::Repair}, {.kind = Kind::Check}}};
         const auto texts = [&] {
-            const core::Step repair{.text = core::sentence("Repair."), .kind = Kind::Repair, .brokers = {1}};
+            const core::Step repair{
+                .text = core::sentence("Repair."), .kind = Kind::Repair, .rehearsed = true, .brokers = {1}};
             std::string all;
-            for (const core::Step& step :
-                 core::orderSteps(incidents, {repair}, brokers, core::Command("seglens check a b"))) {
+            auto steps = core::orderSteps(incidents, {repair}, brokers, core::Command("seglens check a b"));
+            core::proveStarts(steps, brokers);
+            for (const core::Step& step : steps) {
                 all += core::english(step.text) + '|';
             }
             return all;
@@ -551,9 +555,9 @@ private Q_SLOTS:
         fs::create_directory("case/kafka-1/d2/lost+found");
 
         const Json move = RecordedCase::steps();
-        QCOMPARE(stepKinds(move), "stop hold advice advice check");
-        QVERIFY(mentions(move.back().value("text", ""), "only when")); // the start depends on that check
-        QCOMPARE(move.back().value("command", ""), "seglens check case");
+        QCOMPARE(stepKinds(move), "stop hold advice advice check check");
+        QCOMPARE(move.back().value("command", ""), "seglens preview case"); // the start depends on that
+        QCOMPARE(move.at(4).value("command", ""), "seglens check case");
         QCOMPARE(RecordedCase::follow({{"steps", Json::array({move.at(2)})}}), "");
 
         QCOMPARE(RecordedCase::follow({{"steps", RecordedCase::steps()}}), "");
@@ -569,7 +573,7 @@ private Q_SLOTS:
         test::writeFile("case/kafka-1/d2/analytics/000003.log", test::ofText("a write-ahead log"));
 
         const Json move = RecordedCase::steps();
-        QCOMPARE(move.back().value("command", ""), "seglens check case");
+        QCOMPARE(move.at(4).value("command", ""), "seglens check case");
         QCOMPARE(RecordedCase::follow({{"steps", Json::array({move.at(2)})}}), "");
 
         const std::string answer = RecordedCase::run("check --json case").out;
@@ -593,11 +597,11 @@ private Q_SLOTS:
             const DemoCase bench;
             fs::create_directory("case/lost+found");
             const Json steps = RecordedCase::steps(input);
-            QCOMPARE(stepKinds(steps), "stop hold advice advice check");
+            QCOMPARE(stepKinds(steps), "stop hold advice advice check check");
             QCOMPARE(RecordedCase::follow({{"steps", Json::array({steps.at(2)})}}), "");
 
             // The demo has a corrupt index, whose repair had to wait.
-            const std::string paths = steps.back().value("command", "").substr(std::strlen("seglens check "));
+            const std::string paths = steps.at(4).value("command", "").substr(std::strlen("seglens check "));
             QCOMPARE(stepKinds(RecordedCase::steps(paths)), "stop repair check");
         }
     }

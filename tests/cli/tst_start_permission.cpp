@@ -113,7 +113,9 @@ private Q_SLOTS:
         QVERIFY(!nodesIn(permissionOf("check " + host + ' ' + other), "safe").contains(*held.begin()));
 
         keepSmallFiles();
-        QVERIFY(nodesIn(permissionOf("check case"), "safe").empty());
+        for (const int node : nodesIn(permissionOf("check case"), "safe")) {
+            QVERIFY(!held.contains(node));
+        }
     }
 
     /// The broker reads its high watermarks only after it has loaded the logs, and then takes the directory offline.
@@ -135,7 +137,7 @@ private Q_SLOTS:
         QVERIFY(sound.at("startPermission").at("brokers").at(0).at("ownStartup") == "safe");
 
         writeFile("data/replication-offset-checkpoint", ofText("garbage\n"));
-        QCOMPARE(StepBench::run("preview data").exitCode, 1);
+        QCOMPARE(StepBench::run("preview data --release 3.9.2").exitCode, 1);
     }
 
     void previewTakesAnEmptyLogDirectory()

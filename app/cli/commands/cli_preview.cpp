@@ -227,8 +227,6 @@ std::vector<core::Text> harmTo(const core::PartitionStart& partition, const core
 /// Ends the answer with the permission to start. An unsafe start counts as a loss for --fail-on.
 void concludeWithPermission(Session& session, const core::StartPermission& permission)
 {
-    session.document().member("startPermission",
-                              [&](core::JsonWriter& json) { core::writeStartPermission(json, permission); });
     if (permission.brokers.empty()) {
         return;
     }
@@ -444,6 +442,7 @@ private:
     void writeOutcomes(core::JsonWriter& json) const
     {
         previews_.front().write(json);
+        core::writeStartPermission(json.key("startPermission"), loss_.permission());
         json.key("loss").beginObject();
         core::writeLoss(json, loss_.figures());
         json.member("logsRead", loss_.hasReadLogs());
@@ -882,7 +881,10 @@ void runPreview(Session& session)
     if (sorted.inputs.empty()) {
         const core::Case subject = openCase(session, std::move(sorted), std::move(*options));
         session.print(CORE_TEXT("core", "The log directory is empty."));
-        concludeWithPermission(session, core::assess(subject, {}, session.context()).startPermission);
+        const core::StartPermission permission = core::assess(subject, {}, session.context()).startPermission;
+        session.document().member("startPermission",
+                                  [&](core::JsonWriter& json) { core::writeStartPermission(json, permission); });
+        concludeWithPermission(session, permission);
         return;
     }
 

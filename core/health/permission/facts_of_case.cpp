@@ -135,9 +135,9 @@ StartFacts startFactsOf(const Case& subject, const Assessment& assessment,
         }
     }
 
+    addBrokersWithoutFiles(facts, subject, assessment.findings);
     addReplicasAtStart(facts, subject,
                        {.differing = assessment.replicas, .depth = depthOfComparison(assessment.coverage)}, context);
-    addBrokersWithoutFiles(facts, subject, assessment.findings);
     return facts;
 }
 

@@ -103,19 +103,18 @@ std::vector<Text> shownPermission(const Assessment& assessment)
         return {};
     }
 
-    // The steps say when each broker starts, and a repair may need an intact one stopped too. The reason of a hold is
-    // in the titles of the problems.
-    if (isUnsafe && hasProblem) {
-        return {sentenceOfState(permission, StartState::Unsafe, /*givesReason=*/false)};
-    }
+    // Steps that keep brokers stopped say when each starts and what settles that, and a repair may need an intact one
+    // stopped too. The reason of a hold is in the titles of the problems.
     const auto keepsBrokersStopped = [](const Step& step) {
         return step.kind == StepSpec::Stop || step.kind == StepSpec::Hold;
     };
-    std::vector<Text> sentences = permissionSentences(permission);
-    if (std::ranges::any_of(assessment.steps, keepsBrokersStopped)) {
-        std::erase(sentences, sentenceOfState(permission, StartState::Safe));
+    if (!(isUnsafe && hasProblem) && std::ranges::none_of(assessment.steps, keepsBrokersStopped)) {
+        return permissionSentences(permission);
     }
-    return sentences;
+    if (permission.brokers.empty() || permission.state() == StartState::Safe) {
+        return {};
+    }
+    return {sentenceOfState(permission, permission.state(), /*givesReason=*/!hasProblem)};
 }
 
 } // namespace core

@@ -77,10 +77,11 @@ std::map<std::string, HeldReplicas> heldReplicasOf(const Case& subject, const Li
 
 class ReplicasAtStart {
 public:
-    ReplicasAtStart(const Case& subject, std::vector<const Broker*> brokers, const ComparedByCheck& compared,
-                    const RunContext& context)
+    ReplicasAtStart(const Case& subject, std::vector<const Broker*> brokers, const std::set<std::int32_t>& emptyNodes,
+                    const ComparedByCheck& compared, const RunContext& context)
         : case_(subject)
         , context_(context)
+        , emptyNodes_(emptyNodes)
         , depth_(compared.depth)
         , cluster_(listCluster(subject, std::move(brokers), context))
         , held_(heldReplicasOf(subject, cluster_))
@@ -138,9 +139,15 @@ private:
         const std::int64_t fewest =
             givenNumber(cluster_.brokers.front()->settings, {"offsets.topic.replication.factor"})
                 .value_or(kDefaultOffsetsReplicas);
-        const std::int64_t count = std::ssize(cluster_.brokers);
+        const std::int64_t count = std::ssize(cluster_.brokers) + std::ssize(emptyNodes_);
         if (count < 2 || count < fewest || std::ranges::any_of(cluster_.brokers, &Broker::kraft)) {
             return false;
+        }
+
+        // A broker without partitions leaves the same gaps, and has a hold of its own.
+        const auto hasNoPartition = [](const auto& entry) { return entry.second.dirs.empty(); };
+        if (!emptyNodes_.empty() || std::ranges::any_of(cluster_.listings, hasNoPartition)) {
+            return true;
         }
 
         std::map<std::string, std::size_t> replicasByTopic;
@@ -195,7 +202,9 @@ private:
 
         const bool hasSeenAnother = nodesWithMetadata_.size() > nodesWithMetadata_.count(*broker.nodeId);
         const bool hasSeenBroker = quorum.brokers.empty() || std::ranges::any_of(quorum.brokers, isSeen);
-        const auto isSeenOrThis = [&](const auto& entry) { return isSeen(entry) || isThisNode(entry); };
+        const auto isSeenOrThis = [&](const auto& entry) {
+            return isSeen(entry) || isThisNode(entry) || emptyNodes_.contains(entry.first);
+        };
         const bool hasSeenVoters =
             !quorum.voters.contains(*broker.nodeId) || std::ranges::all_of(quorum.voters, isSeenOrThis);
         facts.wasCompared = hasSeenAnother && hasSeenBroker && hasSeenVoters &&
@@ -297,6 +306,13 @@ private:
                                                       static_cast<std::size_t>(own - states.begin()),
                                                       hasAllBrokers_ && states.size() == heldCount);
 
+        if (const std::optional<Assignment>& assignment = compared.partition.assignment) {
+            facts.wasCompared = std::ranges::all_of(assignment->state.replicas, [&](std::int32_t node) {
+                return emptyNodes_.contains(node) ||
+                       std::ranges::count(states, std::optional(node), &ReplicaState::node) > 0;
+            });
+        }
+
         // Only their timestamps tell whether the records before this replica's first segment were due for deletion.
         const auto startsEarlier = [&own](const ReplicaState& each) { return !each.absent && each.start < own->start; };
         if (depth_ == Depth::Glance && std::ranges::any_of(states, startsEarlier)) {
@@ -336,8 +352,9 @@ private:
         }
         const PartitionReplicas partition{
             .name = dir, .assignment = assignmentIn(case_, metadata, dir, settingsByTopic_.at(topic)), .rules = rules_};
-        const SurveyedPartition compared =
-            replicas.size() > 1 ? comparisonOf(partition, replicas) : SurveyedPartition{.partition = partition};
+        const SurveyedPartition compared = replicas.size() > 1 || !emptyNodes_.empty()
+                                               ? comparisonOf(partition, replicas)
+                                               : SurveyedPartition{.partition = partition};
 
         std::vector<ReplicaAtStart> all;
         for (const HeldReplica& held : replicas) {
@@ -371,6 +388,7 @@ private:
 
     const Case& case_;
     const RunContext& context_;
+    const std::set<std::int32_t>& emptyNodes_; // they are not in the case, but are known to have nothing
     const Depth depth_;
     const ListedCluster cluster_;
     const std::map<std::string, HeldReplicas> held_;
@@ -398,9 +416,16 @@ void addReplicasAtStart(StartFacts& facts, const Case& subject, const ComparedBy
             byClusterId[broker.clusterId].push_back(&broker);
         }
     }
+    std::set<std::int32_t> emptyNodes;
+    for (const BrokerAtStart& each : facts.brokers) {
+        if (!each.identity.broker && each.identity.node) {
+            emptyNodes.insert(*each.identity.node);
+        }
+    }
+
     const RunContext quiet = context.withoutProgress();
     for (auto& [clusterId, brokers] : byClusterId) {
-        ReplicasAtStart(subject, std::move(brokers), compared, quiet).addTo(facts);
+        ReplicasAtStart(subject, std::move(brokers), emptyNodes, compared, quiet).addTo(facts);
     }
 }
 

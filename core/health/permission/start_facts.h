@@ -29,6 +29,8 @@ struct ReplicaAtStart {
     bool hasRestorableHoles = false;
     /// It has acknowledged records that it would discard to follow the others.
     bool hasDiverged = false;
+
+    friend bool operator==(const ReplicaAtStart&, const ReplicaAtStart&) = default;
 };
 
 /// Returns the facts about one of the replicas that compareReplicas() has compared. Without an assignment,

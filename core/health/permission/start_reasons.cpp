@@ -1,5 +1,6 @@
 #include "core/health/permission/start_reasons.h"
 
+#include "core/health/catalogue/check_row.h"
 #include "core/health/incident_text.h"
 #include "core/io/path.h"
 
@@ -21,8 +22,8 @@ Text reasonOfDoubt(const Finding& finding)
         return sentence(CORE_TEXT("core", "The files can be loaded, but the failure in the server log can recur until "
                                           "its cause is fixed."));
     }
-    return sentence(CORE_TEXT("core", "A start may lose records because of %1. Settle that first; see seglens check."),
-                    {arg::name(finding.id)});
+    return sentence(CORE_TEXT("core", "First settle what seglens check finds, which can cost records: %1."),
+                    {arg::text(findingTitle(finding))});
 }
 
 Text reasonOfAbsence(const ReplicaAtStart& replica)

@@ -413,7 +413,9 @@ private Q_SLOTS:
                     QVERIFY2(run.exitCode == 0, (command + '\n' + run.out + run.err).c_str());
                 }
             }
-            QCOMPARE(incident->at("steps").back().at("command").get<std::string>(), "seglens check logs");
+            const std::vector<Json> steps = incident->at("steps");
+            const std::size_t previews = steps.back().at("command") == "seglens preview logs" ? 1 : 0;
+            QCOMPARE(steps.at(steps.size() - 1 - previews).at("command").get<std::string>(), "seglens check logs");
             result = runCli({"check", "logs", "--json"}).json();
         }
         if (!lossAnnounced) {
