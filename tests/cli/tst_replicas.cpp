@@ -619,7 +619,11 @@ private Q_SLOTS:
             QVERIFY2(run.exitCode == 0, run.err.c_str());
         }
         QVERIFY(batchesIn(copy.node(1) + "/orders-0") == batchesIn(copy.node(3) + "/orders-0"));
-        QVERIFY(mentions(runCli({"check", copy.node(1), "--verbose"}).out, "restart broker 1 once"));
+
+        // The advice is withheld while the broker lacks its other partitions.
+        QVERIFY(!mentions(runCli({"check", copy.node(1), "--verbose"}).out, "restart broker 1 once"));
+        const CliRun alone = runCli({"check", copy.node(1), "--only", "kraft-log-dir-replaced"});
+        QVERIFY2(mentions(alone.out, "restart broker 1 once"), alone.out.c_str());
     }
 
     void aPartitionThatNoBrokerHasIsMissing()
