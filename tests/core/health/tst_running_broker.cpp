@@ -217,7 +217,8 @@ private Q_SLOTS:
         test::ByteVector& index = files.at(nameOf(0, ".txnindex"));
         index.at(1) = std::byte{9}; // the version
         const LockedLogDir live(files);
-        const core::Report report = core::makeReport(core::caseOf(live.directory()), {}, {}).value();
+        const core::Report report =
+            core::makeReport(core::caseOf(live.directory()), {.payload = core::PayloadForm::Hex}, {}).value();
         const std::optional<core::ReportExcerpt>& excerpt = report.partitions.at(0).findings.at(0).excerpt;
         QVERIFY(excerpt && std::ranges::equal(excerpt->bytes, std::span(index).first(64)));
     }
