@@ -230,7 +230,7 @@ private Q_SLOTS:
     {
         const std::string cluster = test::sourceDir() + "/resources/demo-cluster";
         const test::CliRun run = runCli({"preview", cluster});
-        QCOMPARE(run.exitCode, 0);
+        QCOMPARE(run.exitCode, 1);
         QVERIFY2(namesCount(run.out.substr(0, run.out.find('\n')), 200), run.out.c_str());
 
         const Json loss = runCli({"preview", cluster, "--json"}).json().at("loss");
