@@ -54,10 +54,8 @@ Command commandForLogDir(const Case& subject, const WrongClusterId& wrong, const
         return {};
     }
     if (remedyOf(wrong) == IdRemedy::Edit) {
-        const std::string id = isPlainClusterId(wrong.rightId) ? wrong.rightId : "CLUSTER_ID";
-        return Command(
-            "sed -i.old 's/^cluster\\.id.*/cluster.id=%1/' %2",
-            {word::value(id), word::path(distinctPathInCommand(subject, logDir, workingDir, kMetaPropertiesFile))});
+        return commandToEditClusterId(wrong.rightId,
+                                      distinctPathInCommand(subject, logDir, workingDir, kMetaPropertiesFile));
     }
 
     std::vector<std::string> entries{kMetaPropertiesFile};
@@ -151,6 +149,12 @@ Text nodeIdsPhrase(const std::vector<std::int32_t>& nodes)
     }
     return sentence(ids.size() == 1 ? CORE_TEXT("core", "node %1") : CORE_TEXT("core", "nodes %1"),
                     {arg::text(listPhrase(ids, ids.size()))});
+}
+
+Command commandToEditClusterId(const std::string& rightId, const std::string& file)
+{
+    const std::string id = isPlainClusterId(rightId) ? rightId : "CLUSTER_ID";
+    return Command("sed -i.old 's/^cluster\\.id.*/cluster.id=%1/' %2", {word::value(id), word::path(file)});
 }
 
 FindingDraft draftWrongClusterId(std::int32_t node, const std::string& storedId, const std::string& rightId,

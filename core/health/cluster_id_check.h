@@ -14,6 +14,9 @@ std::vector<Finding> checkClusterIds(const Case& subject, const std::string& wor
 FindingDraft draftWrongClusterId(std::int32_t node, const std::string& storedId, const std::string& rightId,
                                  const std::vector<std::int32_t>& nodes, const Command& command);
 
+/// Returns the command that writes this ID into a meta.properties.
+Command commandToEditClusterId(const std::string& rightId, const std::string& file);
+
 /// Returns "node 7" or "nodes 7, 8 and 9", for nodes that can be controllers.
 Text nodeIdsPhrase(const std::vector<std::int32_t>& nodes);
 

@@ -7,6 +7,7 @@
 #include "core/health/catalogue/describe_steps.h"
 #include "core/health/dirs/root_check.h"
 #include "core/health/replicas/replica_findings.h"
+#include "core/steps/replaced_disks.h"
 
 namespace core {
 
@@ -59,7 +60,16 @@ HostProcedure stepsForEmptyHost(const Finding& cause, const HostedLogDir& folder
     if (haveResultsNoAssignments(logDirs)) {
         draft.advise(kDescribeAndMergeAgain);
     }
-    return adviceFor(std::move(draft).finish(), folder);
+    HostProcedure steps = adviceFor(std::move(draft).finish(), folder);
+
+    // The usual condition of a start needs the very output that this start is for.
+    for (Step& step : steps) {
+        if (step.kind == StepSpec::Start) {
+            step.text = asStartForAssignments(step.text);
+            step.role = StepRole::OwnDecision;
+        }
+    }
+    return steps;
 }
 
 } // namespace core

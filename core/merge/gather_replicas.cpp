@@ -215,6 +215,9 @@ private:
     void addAbsentReplicas(GatheredPartition& partition, const Assignment& assignment)
     {
         const bool isMetadataLog = partition.isMetadataLog();
+        if (isMetadataLog) {
+            cluster_.voters = assignment.state.replicas;
+        }
         const bool expectsMetadataLog = isMetadataLog && isKeptBesidePartitions(partition);
 
         for (const std::int32_t node : assignment.state.replicas) {

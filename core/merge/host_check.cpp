@@ -330,7 +330,7 @@ private:
             {arg::text(checked)});
 
         if (!ownLogDirs_.empty() && ownLogDirs_.front()->info.origin) {
-            text = sentence(CORE_TEXT("core", "%1 Do that as user %2."),
+            text = sentence(CORE_TEXT("core", "%1 Do that as user %2, with the program's folder on the PATH."),
                             {arg::text(text), arg::name(userOnHost(*ownLogDirs_.front()->info.origin))});
         }
 

@@ -13,6 +13,7 @@
 
 #include <algorithm>
 
+#include "core/case/origin_commands.h"
 #include "core/health/catalogue/manual_fixes.h"
 #include "core/steps/case_commands.h"
 #include "core/steps/fix_advice.h"
@@ -40,6 +41,10 @@ void addCatalogueStep(HostProcedure& steps, const StepSpec& spec, const Finding&
     }
     if (!step->command.empty()) {
         step->text = onHost(logDir.hostName, step->text);
+    }
+    if (const std::optional<Origin>& origin = logDir.info.origin; origin && step->changesLogDir) {
+        Command command = commandOfStep(*step);
+        setCommand(*step, atOrigin(*origin, command.fillIn(kServerPropertiesPlaceholder, origin->settingsPath)));
     }
     step->partition = finding.partition();
     steps.push_back(std::move(*step));

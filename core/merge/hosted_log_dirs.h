@@ -33,6 +33,7 @@ struct HostedLogDir : PackedLogDir {
 struct HostedCluster {
     std::vector<std::uint32_t> logDirs; // indexes into HostedLogDirs::all
     HostMetadata newestMetadata;
+    std::vector<std::int32_t> voters; // set while the replicas are gathered
     /// By node ID, the log dir that gets the replicas which the node lacks: a new disk, or else its first log dir.
     std::map<std::int32_t, std::size_t> logDirOfNode;
     /// By the ID of each node that has no result, how many replicas are assigned to it. Counted while the replicas are

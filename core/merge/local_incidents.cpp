@@ -13,6 +13,7 @@
 #include "core/base/equal_span.h"
 #include "core/health/catalogue/finding_sets.h"
 #include "core/health/catalogue/manual_fixes.h"
+#include "core/health/incident_text.h"
 #include "core/io/path.h"
 #include "core/merge/empty_host_steps.h"
 #include "core/merge/replica_collector.h"
@@ -206,6 +207,16 @@ void LocalIncidents::supersedeOnHost(std::size_t host, std::string_view causeId)
 {
     for (LocalIncident& incident : incidents_) {
         if (incident.host() == host && incident.cause().id == causeId) {
+            incident.superseded = true;
+        }
+    }
+}
+
+void LocalIncidents::supersedeLogged(std::string_view messageId)
+{
+    for (LocalIncident& incident : incidents_) {
+        const Finding& cause = incident.cause();
+        if (cause.has(Trait::Logged) && factOf(cause, "message").value_or(TextArg()).text == messageId) {
             incident.superseded = true;
         }
     }

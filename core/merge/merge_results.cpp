@@ -243,7 +243,7 @@ public:
         std::size_t passedOn = findings.size();
         reportUnlistedReplicas(logDirs_, causes);
         reportWipedHosts(logDirs_, localIncidents_, causes);
-        reportWronglyFormattedHosts(logDirs_, causes);
+        reportWronglyFormattedHosts(logDirs_, localIncidents_, causes);
         reportForgottenElections(logDirs_, localIncidents_, causes);
         reportOutdatedVoters(logDirs_, causes, report_.hosts);
         for (; passedOn < findings.size(); ++passedOn) {

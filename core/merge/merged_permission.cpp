@@ -21,11 +21,11 @@ namespace {
 /// A large cluster has millions of replicas, and those with equal facts are judged alike.
 void addUnlessRepeated(std::vector<ReplicaAtStart>& replicas, ReplicaAtStart replica)
 {
-    const auto factsOf = [](const ReplicaAtStart& each) {
-        return std::tie(each.isAbsent, each.isUnaccountedFor, each.isOnlyReplica, each.electable, each.hasOtherLeader,
-                        each.wasCompared, each.lacksAcknowledged, each.hasDiverged);
+    const auto hasSameFacts = [&replica](ReplicaAtStart known) {
+        known.partition = replica.partition;
+        return known == replica;
     };
-    if (std::ranges::none_of(replicas, [&](const ReplicaAtStart& each) { return factsOf(each) == factsOf(replica); })) {
+    if (std::ranges::none_of(replicas, hasSameFacts)) {
         replicas.push_back(std::move(replica));
     }
 }
@@ -104,6 +104,9 @@ void MergedPermission::addBroker(const HostedLogDir& logDir)
     broker.facts.identity = {.broker = logDir.host, .node = info.broker.node, .host = logDir.hostName};
     broker.facts.logDirs = {logDirs_.all.size() + logDir.host};
     broker.facts.isRunning = info.broker.running;
+    if (info.isUnformatted && info.broker.node && logDirs_.clusters.size() == 1) {
+        emptyNodes_.insert(*info.broker.node);
+    }
 
     const std::vector<BrokerPermission>& stored = hosts_[logDir.host].startPermission.brokers;
     const auto own = std::ranges::find(stored, info.broker.node, &BrokerPermission::node);
@@ -157,6 +160,7 @@ void MergedPermission::addPartition(const HostedCluster& cluster, const Gathered
         if (comparison != nullptr) {
             facts = comparedReplicaAtStart(partition, *comparison, i, /*hasAllBrokers=*/true);
         }
+        facts.wasCompared = facts.wasCompared || hasAllButEmptyReplicas(partition);
         facts.isOnlyReplica = isWithoutPeers(cluster, partition, replica);
         facts.hasOtherLeader = broker.arePeersSafeByHost && !isLeaderSeenStopped(partition);
         addUnlessRepeated(broker.facts.replicas, std::move(facts));
@@ -168,6 +172,16 @@ void MergedPermission::addPartition(const HostedCluster& cluster, const Gathered
         noteShape(cluster, partition);
         addUngatheredReplicas(cluster, partition);
     }
+}
+
+/// An empty host has no records to discard, and is held by a finding of its own.
+bool MergedPermission::hasAllButEmptyReplicas(const GatheredPartition& partition) const
+{
+    const auto isSeen = [&](std::int32_t node) {
+        return emptyNodes_.contains(node) ||
+               std::ranges::count(partition.replicas, std::optional(node), &ReplicaState::node) > 0;
+    };
+    return partition.assignment && std::ranges::all_of(partition.assignment->state.replicas, isSeen);
 }
 
 void MergedPermission::noteShape(const HostedCluster& cluster, const GatheredPartition& partition)
@@ -203,7 +217,7 @@ void MergedPermission::addMetadataLog(const HostedCluster& cluster, const Gather
     for (const auto& [node, logDir] : cluster.logDirOfNode) {
         MergedBroker& broker = brokers_[brokerOfLogDir_[logDir]];
         const bool mayVote = !voters || voters->state.hasReplica(node);
-        const bool hasSeenVoters = !mayVote || metadataLog.hasAllReplicas() ||
+        const bool hasSeenVoters = !mayVote || hasAllButEmptyReplicas(metadataLog) ||
                                    (!voters && metadataLog.replicas.size() == cluster.logDirOfNode.size());
         const bool hasSeenAnother = std::ssize(metadataLog.replicas) >
                                     std::ranges::count(metadataLog.replicas, std::optional(node), &ReplicaState::node);
@@ -247,6 +261,14 @@ void MergedPermission::addFindingOfMerge(Finding finding)
 
 void MergedPermission::addFindingOfHost(const Finding& finding)
 {
+    // A stored finding has lost the steps of its row, and with them their hold.
+    if (kEmptyLogDir.contains(finding.id)) {
+        Finding held = finding;
+        held.stepsFrom = &checkRow(finding.id).text;
+        addFindingOfMerge(std::move(held));
+        return;
+    }
+
     const auto endangersPeers = [](const BrokerPermission& each) { return each.peers.state == StartState::Unsafe; };
     if (std::ranges::any_of(hosts_[finding.input].startPermission.brokers, endangersPeers)) {
         addFindingOfMerge(finding);

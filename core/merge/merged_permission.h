@@ -49,6 +49,7 @@ private:
     void noteShape(const HostedCluster& cluster, const GatheredPartition& partition);
     void addMetadataLog(const HostedCluster& cluster, const GatheredPartition& metadataLog);
     void addUngatheredReplicas(const HostedCluster& cluster, const GatheredPartition& partition);
+    bool hasAllButEmptyReplicas(const GatheredPartition& partition) const;
     bool knowsAllReplicasOf(const MergedBroker& broker) const;
 
     const HostedLogDirs& logDirs_;
@@ -58,6 +59,7 @@ private:
     std::map<const HostedCluster*, ClusterShape> shapes_;
     std::vector<Finding> findings_;
     std::set<std::string> absentEverywhere_;
+    std::set<std::int32_t> emptyNodes_; // whose hosts have only empty folders
 };
 
 } // namespace core

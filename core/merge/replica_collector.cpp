@@ -15,6 +15,7 @@
 #include "core/case/broker_disks.h"
 #include "core/case/case_evidence.h"
 #include "core/case/option_words.h"
+#include "core/case/origin_commands.h"
 #include "core/change/executor.h"
 #include "core/health/log/renamed_logs.h"
 #include "core/health/replicas/copied_replica.h"
@@ -178,9 +179,6 @@ std::string evidenceArguments(const Case& checkedCase)
             arguments += ' ' + shellPath(*real);
         }
     }
-    if (checkedCase.backupRoot() != defaultBackupRoot() && checkedCase.backupRoot().starts_with('/')) {
-        arguments += optionWords("backup", checkedCase.backupRoot());
-    }
     return arguments + settingWords(checkedCase.given().settings);
 }
 
@@ -209,6 +207,16 @@ std::string hostSettingsArguments(const Case& checkedCase, const ResultLogDir& l
         }
     }
     return arguments;
+}
+
+/// The broker's user often has no home, so on its host all steps keep their backups beside the program.
+std::string backupArgument(const Case& checkedCase, const std::optional<Origin>& origin)
+{
+    if (origin) {
+        return optionWords("backup", atOrigin(*origin, {}).place.backupFolder);
+    }
+    const std::string& given = checkedCase.backupRoot();
+    return optionWords("backup", given != defaultBackupRoot() && given.starts_with('/') ? given : "");
 }
 
 ResultLogDir entryOfEmptyFolder(const Case& checkedCase, const std::string& path)
@@ -325,6 +333,7 @@ std::vector<ResultLogDir> ReplicaCollector::finish(const Assessment& assessment)
     for (const Host& host : case_.evidence().hosts) {
         if (host.logDirs.empty() && !host.emptyDirs.empty()) {
             all.push_back(entryOfEmptyFolder(case_, host.emptyDirs.front()));
+            all.back().info.broker.node = host.nodeId;
         }
     }
     return all;
@@ -352,6 +361,7 @@ ResultLogDir& ReplicaCollector::entryOf(std::size_t logDir, const RootState& roo
     info.broker = brokerStateOf(case_, logDir, root);
     info.checkedWith = evidenceArguments(case_);
     info.origin = originOfCheckedPath(case_, case_.logDirs()[logDir].directory->diskPath().value_or(""));
+    info.checkedWith += backupArgument(case_, info.origin);
     info.replicaCounts = replicaCounts(case_, case_.brokerOf(logDir).cluster.get());
     if (const Broker& broker = case_.brokerOf(logDir); broker.cluster != nullptr) {
         info.metadata = hostMetadataOf(*broker.cluster);

@@ -2,6 +2,7 @@
 //   1. A host has only empty disks. The whole procedure is that of core/steps/replaced_disks.h.
 //   2. Nothing is left to repair, and stopped brokers wait. The steps start them, through core/steps/start_steps.h. If
 //      partitions are lost with a disk, no later merge could lift their hold, so that start is the user's decision.
+//   3. The steps lead to repairs. They get the program before them, and the commands for the next results after them.
 // Commands for a host need its user and paths, which a result has only if its check was given the broker's settings.
 
 #include "core/merge/steps_on_origins.h"
@@ -27,7 +28,9 @@ std::optional<ClusterHosts> hostsWithOrigins(const HostedLogDirs& logDirs)
     if (logDirs.clusters.size() != 1) {
         return std::nullopt;
     }
-    ClusterHosts hosts{.isKraft = logDirs.clusters.begin()->second.newestMetadata.exists()};
+    const auto& [clusterId, cluster] = *logDirs.clusters.begin();
+    ClusterHosts hosts{.isKraft = cluster.newestMetadata.exists()};
+    hosts.hasSavedDescribe = !hosts.isKraft && !cluster.unlistedReplicas.empty();
     for (const HostedLogDir& logDir : logDirs.all) {
         const LogDirInfo& info = logDir.info;
         if (!info.origin || !info.broker.node) {
@@ -107,7 +110,9 @@ public:
     {
         // For a healthy cluster that was read whole, the permission says it all.
         const Verdict& verdict = report_.assessment.verdict;
-        const bool needsSteps = hasFinalLoss_ || (hosts != nullptr && (!verdict.complete || verdict.problem.severity));
+        const bool isAllClear =
+            verdict.complete && !verdict.problem.severity && permission_.state() == StartState::Safe;
+        const bool needsSteps = hasFinalLoss_ || (hosts != nullptr && !isAllClear);
         if (!needsSteps || hasWorkBeforeStart_ || permission_.brokers.empty() ||
             permission_.state() == StartState::Unsafe) {
             return std::nullopt;
@@ -157,6 +162,13 @@ private:
 
         std::vector<Step> start{plainStart({stopped.begin(), stopped.end()}, brokers)};
         proveStarts(start, brokers);
+        if (hasFinalLoss_) {
+            start.back().text = sentence(
+                CORE_TEXT("core",
+                          "The hold above stands only for the lost partitions. If you decide to give them up: %1"),
+                {arg::text(start.back().text)});
+            start.back().role = StepRole::OwnDecision;
+        }
         addAdviceOnNewDisks(start.back());
         return start;
     }
@@ -187,6 +199,31 @@ private:
     bool hasWorkBeforeStart_ = false;
 };
 
+/// Case 3.
+std::optional<std::vector<Step>> framedRepairs(const std::vector<Step>& procedure, ClusterHosts hosts)
+{
+    const auto isStop = [](const Step& step) { return step.kind == StepSpec::Stop; };
+    const auto lastStop = std::find_if(procedure.rbegin(), procedure.rend(), isStop);
+    const auto mergesAgain = [](const Step& step) {
+        return step.kind == StepSpec::Check && step.command.empty() && !step.needsCluster;
+    };
+    const auto merge = std::find_if(lastStop.base(), procedure.end(), mergesAgain);
+    if (lastStop == procedure.rend() || merge == procedure.end()) {
+        return std::nullopt;
+    }
+    for (ClusterHost& host : hosts.all) {
+        host.isRunning = host.isRunning && std::ranges::count(lastStop->brokers, *host.broker) == 0;
+    }
+
+    std::vector<Step> steps;
+    addProgramSteps(steps, hosts);
+    steps.insert(steps.end(), procedure.begin(), std::next(merge));
+    std::stable_partition(steps.begin(), steps.end(), [](const Step& step) { return step.leads; });
+    addResultSteps(steps, hosts, ResultsFor::Start);
+    steps.insert(steps.end(), std::next(merge), procedure.end());
+    return steps;
+}
+
 } // namespace
 
 void completeClusterSteps(ClusterReport& report, const HostedLogDirs& logDirs, const MergedPermission& permission)
@@ -198,6 +235,9 @@ void completeClusterSteps(ClusterReport& report, const HostedLogDirs& logDirs, c
         hosts ? stepsForEmptyHosts(*hosts, logDirs, assessment.findings) : std::nullopt;
     if (!steps) {
         steps = StartOfMergedBrokers(report, logDirs, permission).steps(hosts ? &*hosts : nullptr);
+    }
+    if (!steps && hosts) {
+        steps = framedRepairs(assessment.steps, *hosts);
     }
     if (steps) {
         replaceProcedure(assessment, std::move(*steps));

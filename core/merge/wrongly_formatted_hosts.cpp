@@ -1,5 +1,6 @@
 // Results have no settings, so the node ID is the only sign: a node without partitions is alone in its cluster, and
-// exactly one other cluster assigns replicas to a node of that ID and has no result from it.
+// exactly one other cluster assigns replicas to a node of that ID and has no result from it. A node with partitions
+// must also have topic IDs of that cluster, and then only its cluster ID is edited.
 
 #include "core/merge/wrongly_formatted_hosts.h"
 
@@ -9,6 +10,7 @@
 #include "core/health/adoption/adoption_paths.h"
 #include "core/health/cluster_id_check.h"
 #include "core/health/move_out.h"
+#include "core/io/path.h"
 
 namespace core {
 
@@ -58,24 +60,79 @@ Command commandToUndoFormat(const HostedCluster& own, const HostedLogDirs& logDi
     return commands;
 }
 
+std::set<std::string> topicIdsOfCluster(const HostedCluster& cluster, const HostedLogDirs& logDirs)
+{
+    std::set<std::string> ids;
+    for (const std::uint32_t index : cluster.logDirs) {
+        const PackedReplicas& replicas = logDirs.all[index].replicas;
+        for (std::size_t i = 0; i < replicas.size(); ++i) {
+            if (replicas.partition(i) != kClusterMetadataDir) { // its ID is the same in every cluster
+                ids.insert(replicas.unpack(i).state.topicId);
+            }
+        }
+    }
+    ids.erase("");
+    return ids;
+}
+
+/// Between two single nodes, nothing tells whose ID is the right one.
+bool hasDataOfLargerCluster(const HostedCluster& own, const HostedCluster& other, const HostedLogDirs& logDirs)
+{
+    const std::set<std::string> ofOther = topicIdsOfCluster(other, logDirs);
+    const auto isShared = [&ofOther](const std::string& id) { return ofOther.contains(id); };
+    return other.logDirOfNode.size() > 1 && std::ranges::any_of(topicIdsOfCluster(own, logDirs), isShared);
+}
+
+Command commandToEditIds(const HostedCluster& own, const std::string& rightId, const HostedLogDirs& logDirs)
+{
+    Command commands;
+    for (const std::uint32_t index : own.logDirs) {
+        commands.andThen(
+            commandToEditClusterId(rightId, joinPath(logDirs.all[index].commandPath(), kMetaPropertiesFile)));
+    }
+    return commands;
+}
+
+/// Whether all results have one cluster ID, and include every voter.
+bool doAllVotersAgree(const HostedLogDirs& logDirs)
+{
+    if (logDirs.clusters.size() != 1) {
+        return false;
+    }
+    const HostedCluster& cluster = logDirs.clusters.begin()->second;
+    const auto hasResult = [&cluster](std::int32_t voter) { return cluster.logDirOfNode.contains(voter); };
+    return cluster.logDirOfNode.size() > 1 && !cluster.voters.empty() && std::ranges::all_of(cluster.voters, hasResult);
+}
+
 } // namespace
 
-void reportWronglyFormattedHosts(const HostedLogDirs& logDirs, MergedCauses& causes)
+void reportWronglyFormattedHosts(const HostedLogDirs& logDirs, LocalIncidents& localIncidents, MergedCauses& causes)
 {
+    // A server log keeps the refusal of a cluster ID until the next start, and its advice is to compare the nodes.
+    constexpr std::string_view kRefusal = "cluster-id-rejected";
+    if (doAllVotersAgree(logDirs)) {
+        localIncidents.supersedeLogged(kRefusal);
+    }
+
     const auto isBlank = [&logDirs](std::uint32_t logDir) { return hasOnlyMetadataLog(logDirs.all[logDir]); };
     for (const auto& [storedId, own] : logDirs.clusters) {
-        if (storedId.empty() || own.logDirOfNode.size() != 1 || !std::ranges::all_of(own.logDirs, isBlank)) {
+        if (storedId.empty() || own.logDirOfNode.size() != 1) {
             continue;
         }
         const auto& [node, index] = *own.logDirOfNode.begin();
         const std::string rightId = clusterThatMisses(node, logDirs);
-        if (rightId.empty()) {
+        const bool hasData = !std::ranges::all_of(own.logDirs, isBlank);
+        if (rightId.empty() || (hasData && !hasDataOfLargerCluster(own, logDirs.clusters.at(rightId), logDirs))) {
             continue;
         }
+        localIncidents.supersedeLogged(kRefusal);
 
-        FindingDraft draft = draftWrongClusterId(node, storedId, rightId, {node}, commandToUndoFormat(own, logDirs));
+        const Command change = hasData ? commandToEditIds(own, rightId, logDirs) : commandToUndoFormat(own, logDirs);
+        FindingDraft draft = draftWrongClusterId(node, storedId, rightId, {node}, change);
         draft.variant("by-node-id");
-        if (logDirs.clusters.at(rightId).newestMetadata.dynamicQuorum) {
+        if (hasData) {
+            draft.variant("edit");
+        } else if (logDirs.clusters.at(rightId).newestMetadata.dynamicQuorum) {
             draft.variant("dynamic-quorum");
         }
         const HostedLogDir& logDir = logDirs.all[index];

@@ -6,6 +6,6 @@
 
 namespace core {
 
-void reportWronglyFormattedHosts(const HostedLogDirs& logDirs, MergedCauses& causes);
+void reportWronglyFormattedHosts(const HostedLogDirs& logDirs, LocalIncidents& localIncidents, MergedCauses& causes);
 
 } // namespace core

@@ -22,10 +22,11 @@ Step resultStepOfHost(const ClusterHosts& hosts, ClusterHost host, ResultsFor pu
     Command check = commandOfStep(step);
     if (purpose == ResultsFor::Start && !host.hasNewDisk) {
         check.add("--depth glance");
+        step.text = sentence(CORE_TEXT("core", "Send us the file that this command writes. It has no records."));
     }
 
     // In ZooKeeper mode, no file of a broker has the assignments.
-    if (!hosts.isKraft && purpose == ResultsFor::Start) {
+    if (!hosts.isKraft && (hosts.isAnyRunning() || hosts.hasSavedDescribe) && purpose == ResultsFor::Start) {
         setCommand(step, check.add("-"));
         step.command =
             (hosts.isAnyRunning() ? render(describeTopicsCommand(hosts)) : "cat topics.txt") + " | " + step.command;
@@ -76,7 +77,7 @@ void addProgramSteps(std::vector<Step>& steps, const ClusterHosts& hosts)
 
 void addResultSteps(std::vector<Step>& steps, const ClusterHosts& hosts, ResultsFor purpose)
 {
-    if (!hosts.isKraft && !hosts.isAnyRunning() && purpose == ResultsFor::Start) {
+    if (hosts.hasSavedDescribe && !hosts.isAnyRunning() && purpose == ResultsFor::Start) {
         steps.push_back(
             {.text = sentence(
                  CORE_TEXT("core", "Copy the saved output of kafka-topics --describe to each host, as topics.txt."))});

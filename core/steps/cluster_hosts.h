@@ -16,6 +16,7 @@ struct ClusterHost : StepHost {
 struct ClusterHosts {
     std::vector<ClusterHost> all = {};
     bool isKraft = false;
+    bool hasSavedDescribe = false; // the customer has sent the output of kafka-topics --describe
 
     /// Null if no files or results have come from that node.
     const ClusterHost* ofNode(std::int32_t node) const;

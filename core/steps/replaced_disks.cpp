@@ -76,9 +76,8 @@ private:
         if (cluster_.disks.empty() || cluster_.disks.size() == hosts().all.size()) {
             return false;
         }
-        // In ZooKeeper mode, only a running broker can tell the assignments.
         if (cluster_.assignments == nullptr) {
-            return hosts().isKraft || hosts().isAnyRunning();
+            return true;
         }
 
         // If every voter has lost the metadata, the partitions must be adopted by a new cluster.
@@ -186,9 +185,35 @@ private:
             Command("sudo chown -RH -- %1 %2", {word::value(host.origin.user), word::paths(host.origin.logDirs)})));
     }
 
+    /// In ZooKeeper mode, only a running broker can tell the assignments, and without them no start has a proof.
+    void startBrokersWithData()
+    {
+        std::vector<std::int32_t> nodes;
+        for (ClusterHost& host : cluster_.hosts.all) {
+            if (host.hasNewDisk) {
+                continue;
+            }
+            Step preview = previewStep(host);
+            preview.text = sentence(CORE_TEXT("core", "Preview the startup, and go on only if the preview allows the "
+                                                      "start or calls the startup itself safe."));
+            addForHost(steps_, std::move(preview));
+            nodes.push_back(*host.origin.nodeId);
+            host.isRunning = true;
+        }
+
+        const Text start = sentence(CORE_TEXT("core", "Start %1."), {arg::text(nodesPhrase(nodes))});
+        steps_.push_back({.text = asStartForAssignments(start),
+                          .kind = StepSpec::Start,
+                          .startsBroker = true,
+                          .role = StepRole::OwnDecision});
+    }
+
     void askForAssignments()
     {
         addProgramSteps(steps_, hosts());
+        if (!hosts().isKraft && !hosts().isAnyRunning()) {
+            startBrokersWithData();
+        }
         addResultSteps(steps_, hosts(), ResultsFor::Start);
 
         if (!hosts().isKraft) {
@@ -407,6 +432,16 @@ private:
 };
 
 } // namespace
+
+Text asStartForAssignments(const Text& start)
+{
+    return sentence(
+        CORE_TEXT(
+            "core",
+            "Only a running broker can tell the replica assignment. If one of the others has lost records too, its "
+            "election can truncate the rest, so this is your decision, best after a copy of their log directories: %1"),
+        {arg::text(start)});
+}
 
 std::optional<std::vector<Step>> stepsForReplacedDisks(ClusterWithNewDisks cluster, std::span<const Finding> findings)
 {

@@ -22,6 +22,9 @@ struct ClusterWithNewDisks {
     const ClusterState* assignments = nullptr; // the partitions and the voters; null if they are unknown
 };
 
+/// Words the start of the brokers that still have their data, in a stopped cluster whose assignments are unknown.
+Text asStartForAssignments(const Text& start);
+
 /// Returns nothing if these steps cannot help, or if one of the findings must be dealt with first.
 std::optional<std::vector<Step>> stepsForReplacedDisks(ClusterWithNewDisks cluster, std::span<const Finding> findings);
 

@@ -125,6 +125,7 @@ std::optional<std::vector<Step>> procedureForReplacedDisks(const CaseFacts& ofCa
         cluster.assignments = metadata.get();
     } else if (!first.kraft && !described.topics.empty()) { // for KRaft, that output lacks the voters
         cluster.assignments = &described;
+        cluster.hosts.hasSavedDescribe = true;
     }
 
     for (std::size_t i = 0; i < subject.brokers().size(); ++i) {

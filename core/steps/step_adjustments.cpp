@@ -164,6 +164,17 @@ void postponeToNextCheck(const IncidentFacts& incident, std::vector<Step>& steps
 
 void postponeUntilThereIsRoom(const IncidentFacts& incident, std::vector<Step>& steps)
 {
+    // The write that found the disk full leaves an incomplete batch, which log recovery removes once there is room.
+    const auto isLeftByFailedWrite = [&incident](const Incident* occurrence) {
+        const Finding& fix = incident.ofCase().finding(occurrence->fix);
+        const bool costsRecords =
+            fix.cost.records > 0 || fix.cost.acknowledged || isAtLeast(occurrence->severity, Severity::Wrong);
+        return fix.has(Trait::CorruptTail) && fix.effect == BrokerEffect::Repairs && !costsRecords;
+    };
+    if (std::ranges::all_of(incident.occurrences(), isLeftByFailedWrite)) {
+        return;
+    }
+
     const bool comesAfterStart = std::ranges::all_of(steps, &Step::needsCluster);
     if (!comesAfterStart && (stopsBroker(steps) || incident.isOnBrokerWithoutRoom())) {
         const Text text = sentence(CORE_TEXT("core", "Once the disk has room, the next check gives the steps for the "

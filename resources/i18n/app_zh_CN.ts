@@ -28711,11 +28711,11 @@
     </message>
     <message>
         <source>Start the broker if it is the only one, or if kafka-topics --describe now shows another broker leading each of its replicated partitions. Otherwise, merge each host&apos;s seglens check --depth glance --jsonl.</source>
-        <translation>如果这是唯一的 broker，或 kafka-topics --describe 此刻显示它的每个多副本分区都由其他 broker 担任 Leader，就启动它。否则，请合并各主机上 seglens check --depth glance --jsonl 的结果。</translation>
+        <translation>如果这是唯一的 broker，或 kafka-topics --describe 此刻显示它的每个多副本分区都由其他 broker 担任 leader，就启动它。否则，请合并各主机上 seglens check --depth glance --jsonl 的结果。</translation>
     </message>
     <message>
         <source>Start %1 only if kafka-topics --describe now shows another broker leading each replicated partition. Otherwise, merge each host&apos;s seglens check --depth glance --jsonl.</source>
-        <translation>仅当 kafka-topics --describe 此刻显示每个多副本分区都由其他 broker 担任 Leader 时，才启动 %1。否则，请合并各主机上 seglens check --depth glance --jsonl 的结果。</translation>
+        <translation>仅当 kafka-topics --describe 此刻显示每个多副本分区都由其他 broker 担任 leader 时，才启动 %1。否则，请合并各主机上 seglens check --depth glance --jsonl 的结果。</translation>
     </message>
     <message>
         <source>Preview the startup, and start no broker unless the preview allows it.</source>
@@ -28731,7 +28731,7 @@
     </message>
     <message>
         <source>If there is no other broker, or kafka-topics --describe now shows others leading each replicated partition: %1 Otherwise, merge each host&apos;s seglens check --depth glance --jsonl.</source>
-        <translation>如果没有其他 broker，或 kafka-topics --describe 此刻显示每个多副本分区都由其他 broker 担任 Leader：%1否则，请合并各主机上 seglens check --depth glance --jsonl 的结果。</translation>
+        <translation>如果没有其他 broker，或 kafka-topics --describe 此刻显示每个多副本分区都由其他 broker 担任 leader：%1否则，请合并各主机上 seglens check --depth glance --jsonl 的结果。</translation>
     </message>
     <message>
         <source>These steps do not make it safe to start %1. %2 If nothing more can be saved, the start is your decision. Copy the affected partitions out of the log directories first.</source>
@@ -28748,10 +28748,6 @@
     <message>
         <source>The best one to begin with is %1.</source>
         <translation>最适合先启动的是 %1。</translation>
-    </message>
-    <message>
-        <source>Send us the file that this command writes. It has no records.</source>
-        <translation>请把此命令生成的文件发给我们。其中不含消息。</translation>
     </message>
     <message>
         <source>Check all files while the broker runs, and send us the output.</source>
@@ -29052,6 +29048,38 @@
     <message>
         <source>First settle what seglens check finds, which can cost records: %1.</source>
         <translation>请先解决 seglens check 发现的、可能导致消息丢失的问题：%1。</translation>
+    </message>
+    <message>
+        <source>Check again. When seglens preview allows the startup, the controllers go first.</source>
+        <translation>再检查一次。seglens preview 允许启动后，先启动控制器。</translation>
+    </message>
+    <message>
+        <source>If it says no, or you cannot run it, leave out the start, but not the steps after that.</source>
+        <translation>如果预览不允许启动，或你无法运行它，请跳过启动，但仍执行其后的步骤。</translation>
+    </message>
+    <message>
+        <source>The hold above stands only for the lost partitions. If you decide to give them up: %1</source>
+        <translation>上面的“暂勿启动”只是因为那些丢失的分区。如果你决定放弃它们：%1</translation>
+    </message>
+    <message>
+        <source>Send us the file that this command writes. It has no records.</source>
+        <translation>请把此命令写出的文件发给我们，其中不含消息。</translation>
+    </message>
+    <message>
+        <source>This assumes that the cluster has no other broker.</source>
+        <translation>前提是集群中没有其他 broker。</translation>
+    </message>
+    <message>
+        <source>Repair %1 first, or a corrupt leader can truncate the others.</source>
+        <translation>请先修复 %1，否则损坏的 leader 可能截断其他副本。</translation>
+    </message>
+    <message>
+        <source>Start %1 only if kafka-topics --describe now shows another broker leading each replicated partition.</source>
+        <translation>仅当 kafka-topics --describe 此刻显示每个多副本分区都由其他 broker 担任 leader 时，才启动 %1。</translation>
+    </message>
+    <message>
+        <source>Node %1</source>
+        <translation>节点 %1</translation>
     </message>
 </context>
 <context>

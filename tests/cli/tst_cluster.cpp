@@ -219,7 +219,7 @@ private Q_SLOTS:
         const std::array locks{lockOf(1), lockOf(2), lockOf(3)};
         const test::Json steps = HostBench::merged()["steps"];
         QCOMPARE(QString::fromStdString(test::stepKinds(steps)).remove(u"fetch "_s),
-                 u"stop hold start stop hold start stop hold check"_s);
+                 u"stop hold check start stop hold check start stop hold check"_s);
         QVERIFY2(!HostBench::stopOf(steps, "host2").empty(), steps.dump().c_str());
     }
 

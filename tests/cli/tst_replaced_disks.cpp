@@ -199,6 +199,17 @@ private Q_SLOTS:
                  second.dump().c_str());
     }
 
+    void stoppedZooKeeperClusterGetsItsAssignments()
+    {
+        const ClusterInPlace bench;
+        ClusterInPlace::take("zk-empty-last-isr");
+        ClusterInPlace::writeSettings("zookeeper.connect=zk:2181\nbroker.id=");
+        ClusterInPlace::checkHosts("--depth glance");
+        const Json merged = ClusterInPlace::merged();
+        QVERIFY(!dumpHas(statesByNode(merged), ":safe"));
+        QVERIFY(dumpHas(merged.at("steps"), "Start brokers 1 and 3.") && dumpHas(merged.at("steps"), "--describe | "));
+    }
+
     void mergedStepsRestoreVoter()
     {
         const ClusterInPlace bench;
@@ -219,13 +230,27 @@ private Q_SLOTS:
     void mergeAgreesWithFilesOnPermission()
     {
         for (const char* const drill :
-             {"healthy", "d-torn-tails", "f2-metadata-two", "h-unclean-election", "i-wiped-disk"}) {
+             {"b-follower-flip", "d-torn-tails", "f2-metadata-two", "h-unclean-election", "i-wiped-disk"}) {
             const ClusterInPlace bench;
             ClusterInPlace::takeDrill(drill);
             ClusterInPlace::checkHosts();
             QCOMPARE(drill + statesByNode(ClusterInPlace::merged()),
                      drill + statesByNode(ClusterInPlace::check().json()));
         }
+    }
+
+    void mergeCorrectsEditedClusterId()
+    {
+        const ClusterInPlace bench;
+        ClusterInPlace::takeDrill("healthy");
+        QCOMPARE(std::system(
+                     "sed -i 's/^cluster.id=.*/cluster.id=AAAAAAAAAAAAAAAAAAAABA/' case/kafka-1/data/meta.properties"),
+                 0);
+        ClusterInPlace::checkHosts("--depth glance");
+        const Json merged = ClusterInPlace::merged();
+        QVERIFY(merged.at("causes").at(0).at("id") == "cluster-id-wrong" && !hasStartStep(merged.at("steps")));
+        QVERIFY(dumpHas(merged.at("steps"), "kafka-1/data/meta.properties") &&
+                !dumpHas(merged.at("steps"), "kafka-storage"));
     }
 
     void pipedDescribeMayComeInPieces()

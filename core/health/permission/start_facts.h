@@ -47,6 +47,7 @@ struct BrokerAtStart {
     StartCondition startup = {};
     /// Whether `replicas` is complete. Without the assignments, a broker can lack replicas of which nothing tells.
     bool knowsAllReplicas = false;
+    bool assumesAllBrokers = false; // that rests on the given brokers being all, which no file of ZooKeeper mode shows
     std::vector<ReplicaAtStart> replicas = {};
 };
 
