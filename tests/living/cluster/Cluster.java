@@ -171,7 +171,7 @@ final class Cluster implements AutoCloseable {
     void format(int node, String clusterId) {
         List<String> arguments = new ArrayList<>(
             List.of("format", "--cluster-id=" + clusterId, "--config", settings(node).toString()));
-        if (layout == Layout.DEDICATED) {
+        if (!layout.metadataNodes.isEmpty()) {
             // As after an upgrade from 3.9. Eligible leader replicas would keep an empty broker from being elected.
             arguments.add("--release-version=3.9-IV0");
         }

@@ -11,6 +11,8 @@ enum Layout {
     SINGLE(List.of()),
     /** One ZooKeeper server, which counts as node 4. */
     ZOOKEEPER(List.of(4)),
+    /** One KRaft controller that is no broker. */
+    ONE_CONTROLLER(List.of(7)),
     /** Three KRaft controllers that are no brokers. */
     DEDICATED(List.of(7, 8, 9));
 
@@ -41,7 +43,7 @@ enum Layout {
         return switch (this) {
             case COMBINED, COMBINED_HOSTS, SINGLE -> brokers();
             case ZOOKEEPER -> List.of();
-            case DEDICATED -> metadataNodes;
+            case ONE_CONTROLLER, DEDICATED -> metadataNodes;
         };
     }
 

@@ -9,6 +9,7 @@ record Operator(Path seglens, Path files, Layout layout) {
     private static final int MOST_CHECKS = 20;
     static final Map<String, String> TOOLS = Map.of(
         "storage", "kafka.tools.StorageTool",
+        "metadata-quorum", "org.apache.kafka.tools.MetadataQuorumCommand",
         "topics", "org.apache.kafka.tools.TopicCommand",
         "configs", "org.apache.kafka.tools.ConfigCommand",
         "leader-election", "org.apache.kafka.tools.LeaderElectionCommand",
@@ -156,7 +157,7 @@ record Operator(Path seglens, Path files, Layout layout) {
         return switch (layout) {
             case COMBINED, COMBINED_HOSTS, SINGLE -> "seglens check case";
             case ZOOKEEPER -> "seglens check case/kafka-?";
-            case DEDICATED -> "seglens check case/kafka-? case/controller-?";
+            case ONE_CONTROLLER, DEDICATED -> "seglens check case/kafka-? case/controller-?";
         };
     }
 

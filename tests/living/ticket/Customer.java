@@ -1,35 +1,45 @@
 import java.nio.file.*;
 import java.util.*;
 import java.util.regex.*;
-import java.util.stream.LongStream;
 
 /**
  * Follows a report from the top, and knows nothing else. Commands are typed as they are printed. Only what a step asks
  * for in words is done with the rights of an administrator: to stop or start a broker, copy a file or enlarge a volume.
+ * No broker is started unless a sentence says so.
  */
 final class Customer {
-    /** As in the message of getting-the-files.md. */
-    private static final String FIRST_CALL = Host.AS_BROKER + "sh -s -- /srv/server.properties /srv/logs < seglens-collect";
+    // As in the first mail of getting-the-files.md.
+    private static final String COLLECT = Host.AS_BROKER + "sh -s -- /srv/server.properties /srv/logs < seglens-collect";
+    private static final String PROGRAM = Host.AS_BROKER + "/srv/seglens/seglens ";
+    private static final String PATHS = " /srv/data /srv/server.properties /srv/logs";
+
     private static final int EXIT_PROBLEMS = 1;
+    private static final int EXIT_UNREADABLE = 3;
     private static final int EXIT_REFUSED = 4;
-    private static final Pattern COPY_PROGRAM = Pattern.compile("Copy the static program seglens into a new folder, (/[\\w/-]+)");
+    private static final Pattern COPY_PROGRAM = Pattern.compile("(?:Copy|Put) the static program seglens .*?(/[\\w/-]+)");
     private static final Pattern COPY_ARCHIVE = Pattern.compile("Copy (\\S+\\.tgz) from (\\S+) to (/[\\w/-]+)");
+    private static final Pattern OVER_SSH = Pattern.compile("ssh (\\S+) (.*) \\| (.*)");
+    private static final Pattern STOP = Pattern.compile("Stop (.*)");
+    private static final Pattern START = Pattern.compile("(?:^Start|: Start|, (?:then |and )?start) (?!no)(.*)");
+    private static final Pattern GO_AHEAD = Pattern.compile("(?:Brokers?|Nodes?) ([\\d, and]+) can be started\\.");
     private static final Pattern BOUND = Pattern.compile("--only-offsets (\\S+)");
-    private static final Pattern RANGE = Pattern.compile("(\\d+)-(\\d+)(?=,|$)");
+    private static final Pattern PARTITION = Pattern.compile("--partition (\\S+)");
+    private static final Pattern RANGE = Pattern.compile("(?:([\\w-]+):)?(\\d+)(?:-(\\d+))?");
     private static final Pattern NODE_ID = Pattern.compile("\\b\\d\\b");
 
     /** With `followsChanges`, the earlier mails no longer show the hosts as they are. */
     record Mail(List<Path> attachments, boolean followsChanges) {}
 
-    final Set<Long> acceptedLoss = new TreeSet<>();
+    final Loss acceptedLoss = new Loss();
     int refusals;
 
     private final Installation installation;
     private final Cluster cluster;
     private final List<Host> hosts;
-    private final Set<Path> passedOn = new HashSet<>(); // archives
-    private List<PrintedStep> afterGoAhead = List.of(); // to repeat after the start, if the next report has no steps
+    private final Set<String> passedOn = new HashSet<>(); // the paths and times of files
     private boolean hasChanged;
+    private boolean mayRestart; // by the current step
+    private boolean isHalted; // by a refusal or a preview, after which the customer only sends files
 
     Customer(Installation installation, Cluster cluster, List<Host> hosts) {
         this.installation = installation;
@@ -37,107 +47,175 @@ final class Customer {
         this.hosts = hosts;
     }
 
-    Mail openTicket(Optional<String> error) throws Exception {
+    Mail openTicket(Opening opening, Optional<String> error) throws Exception {
         for (Host host : hosts) {
             host.receive(installation.collector(), Host.HOME);
-            type(host, FIRST_CALL);
         }
-        List<Path> attachments = newArchives();
+        if (opening == Opening.PROGRAM) {
+            runProgramOfFirstMail();
+            return new Mail(newAttachments(), false);
+        }
+
+        for (Host host : hosts) {
+            type(host, COLLECT);
+        }
+        List<Path> attachments = newAttachments();
         if (error.isPresent()) {
             attachments.add(Files.writeString(cluster.home.resolve("pasted.txt"), error.get()));
         }
         return new Mail(attachments, false);
     }
 
-    boolean waitsForGoAhead() {
-        return !afterGoAhead.isEmpty();
+    private void runProgramOfFirstMail() throws Exception {
+        for (Host host : hosts) {
+            host.receive(installation.seglens(), "/srv/seglens");
+            boolean mayGlance = !cluster.isAlive(host.node()) && type(host, PROGRAM + "preview" + PATHS).exitCode() == 0;
+            String options = PATHS + (mayGlance ? " --depth glance" : "");
+            String result = " --jsonl > " + host.name() + ".jsonl";
+            if (hosts.size() == 1) {
+                type(host, PROGRAM + "report" + options + " -o - > report.md");
+            } else if (cluster.layout == Layout.ZOOKEEPER && Cluster.NODES.stream().anyMatch(cluster::isAlive)) {
+                String describe = "kafka-topics.sh --bootstrap-server " + cluster.bootstrapServers() + " --describe";
+                type(host, describe + " | " + PROGRAM + "check -" + options + result);
+            } else {
+                type(host, PROGRAM + "check" + options + result);
+            }
+        }
     }
 
-    Mail follow(List<PrintedStep> steps) throws Exception {
-        if (steps.isEmpty() && waitsForGoAhead()) {
-            return goAhead();
-        }
-        afterGoAhead = steps.stream().filter(step -> step.text().contains("If our answer has no steps, start")).toList();
-
+    Mail follow(Engineer.Answer answer) throws Exception {
         hasChanged = false;
-        int earlierRefusals = refusals;
+        isHalted = false;
+        if (answer.steps().isEmpty()) {
+            Matcher goAhead = GO_AHEAD.matcher(answer.report());
+            Support.require(goAhead.find(), "the report has neither steps nor the permission to start");
+            Support.say("%s", goAhead.group());
+            start(nodesMeantBy(goAhead.group(1), hosts));
+        }
+        followSteps(answer.steps(), hosts, true);
+
+        // If no step asks for a file, the mail that comes with the report does (ticket.md).
+        List<Path> attachments = newAttachments();
+        if (attachments.isEmpty()) {
+            runProgramOfFirstMail();
+            attachments = newAttachments();
+        }
+        return new Mail(attachments, hasChanged);
+    }
+
+    /** A step without a host is for all of `everywhere`. */
+    private void followSteps(List<PrintedStep> steps, List<Host> everywhere, boolean mayStart) throws Exception {
         for (PrintedStep step : steps) {
-            // After a refusal the customer starts nothing, and only sends the files again.
-            boolean isHalted = refusals > earlierRefusals && !step.runsCollector();
-            if (isHalted || step.text().startsWith("If you cannot")) {
+            if ((isHalted && !step.makesAttachment()) || step.isAlternative()) {
                 continue;
             }
-
             Support.say("%s", step.text());
-            Support.require(!step.text().matches("(?i).*(run seglens|ask for).*"), "this step is for the engineer");
-            for (String sentence : step.text().split("\\. ")) {
-                doByHand(sentence, hostsNamed(step.hosts()));
-            }
-            if (!step.command().isEmpty()) {
-                runCommandOf(step);
-            }
-        }
-        return new Mail(newArchives(), hasChanged);
-    }
+            Support.require(!step.text().contains("Ask for "), "this step is for the engineer");
+            Support.require(!step.text().contains("has no steps"), "silence is taken for the permission to start");
 
-    private Mail goAhead() throws Exception {
-        start(cluster.stoppedNodes());
-        for (PrintedStep step : afterGoAhead) {
-            runCommandOf(step);
+            mayRestart = step.text().contains("restart it once");
+            List<Host> where = step.hosts().isEmpty() ? everywhere : hostsNamed(step.hosts());
+            if (step.isConditionFirst()) {
+                runCommandOf(step, where);
+            }
+            for (String sentence : step.text().split("\\. ")) {
+                doByHand(sentence, where, mayStart && !isHalted);
+            }
+            if (!step.command().isEmpty() && !step.isConditionFirst()) {
+                runCommandOf(step, where);
+            }
         }
-        afterGoAhead = List.of();
-        return new Mail(newArchives(), true);
     }
 
     private void start(List<Integer> nodes) throws Exception {
+        hasChanged = true;
         cluster.startIfStopped(nodes);
-        cluster.waitInSync(List.of(History.ORDERS));
+        if (cluster.stoppedNodes().isEmpty()) {
+            restartOnceWithoutLeader(List.of(Trouble.NODE));
+            cluster.waitInSync(Trouble.PARTITIONS);
+        }
     }
 
-    private void doByHand(String sentence, List<Host> where) throws Exception {
+    /** Only if the step says so. The controller may hold its election before it has learned of a new disk. */
+    private void restartOnceWithoutLeader(List<Integer> nodes) throws Exception {
+        if (mayRestart && lacksLeader()) {
+            Support.say("partitions have no leader, so the customer restarts %s", nodes);
+            cluster.stop(nodes);
+            cluster.start(nodes);
+        }
+    }
+
+    private boolean lacksLeader() throws Exception {
+        Thread.sleep(10_000);
+        for (var partition : Trouble.PARTITIONS) {
+            if (cluster.describe(partition).leader() == null) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private void doByHand(String sentence, List<Host> where, boolean mayStart) throws Exception {
+        Matcher stop = STOP.matcher(sentence);
+        Matcher start = START.matcher(sentence);
         Matcher program = COPY_PROGRAM.matcher(sentence);
         Matcher archive = COPY_ARCHIVE.matcher(sentence);
-        if (sentence.startsWith("Stop ")) {
-            cluster.stop(nodesMeantBy(sentence, where).stream().filter(cluster::isAlive).toList());
-        } else if (sentence.startsWith("Start ") && !sentence.startsWith("Start no ")) {
-            start(nodesMeantBy(sentence, where));
+        boolean waitsForAnswer = sentence.matches(".*(our answer|restart no|the merge|that merge).*");
+        if (stop.matches()) {
+            hasChanged = true;
+            cluster.stop(nodesMeantBy(stop.group(1), where).stream().filter(cluster::isAlive).toList());
+        } else if (start.find() && mayStart && !waitsForAnswer) {
+            start(nodesMeantBy(start.group(1), where));
         } else if (sentence.startsWith("Enlarge the volume")) {
+            hasChanged = true;
             Support.run("mount", "-o", "remount,size=4g", onlyOne(where).logDir());
         } else if (program.lookingAt()) {
-            onlyOne(where).receive(installation.seglens(), program.group(1));
+            for (Host host : where) {
+                host.receive(installation.seglens(), program.group(1));
+            }
         } else if (archive.lookingAt()) {
             Host source = onlyOne(hostsNamed(List.of(archive.group(2))));
             Path file = source.fromOutside(Host.HOME).resolve(archive.group(1));
             onlyOne(where).receive(file, archive.group(3));
-            newArchives(); // neither copy is for the engineer
-        } else {
-            return;
+            newAttachments(); // neither copy is for the engineer
         }
-        hasChanged = true;
     }
 
-    private void runCommandOf(PrintedStep step) throws Exception {
-        String command = step.command();
-        hasChanged |= !step.runsCollector();
-        if (command.startsWith("kafka-")) { // Kafka's tools work from any host
-            type(hosts.get(0), command);
+    private void runCommandOf(PrintedStep step, List<Host> where) throws Exception {
+        String command = step.command().replace("HOST:PORT", cluster.bootstrapServers());
+        if (command.startsWith("kafka-") && !step.runsSeglens("check")) { // Kafka's tools work from any host
+            String output = type(where.get(0), command).output();
+            isHalted |= step.isConditionFirst() && output.matches("(?s).*Leader(Id)?:\\s+(none|-1).*");
             return;
         }
 
-        Support.require(command.startsWith(Host.AS_BROKER), "this does not run as the broker's user: %s", command);
-        for (Host host : hostsNamed(step.hosts())) {
-            if (command.contains("/seglens repair ")) {
+        hasChanged |= !step.makesAttachment();
+        Matcher overSsh = OVER_SSH.matcher(command);
+        for (Host host : where) {
+            if (overSsh.matches()) {
+                Host source = onlyOne(hostsNamed(List.of(overSsh.group(1))));
+                type(source, "sh -c " + overSsh.group(2) + " > /tmp/stream");
+                type(host, "cat /mnt/" + source.name() + "/tmp/stream | " + overSsh.group(3));
+            } else if (step.runsSeglens("repair")) {
                 repair(host, step);
+            } else if (step.text().contains("follow the steps shown")) {
+                followSteps(PrintedStep.readJson(type(host, command + " --json 2>/dev/null").output()), List.of(host), false);
+            } else if (step.runsSeglens("preview")) {
+                Host.Outcome preview = type(host, command);
+                System.out.print(preview.output().indent(12));
+                isHalted |= preview.exitCode() != 0 || !preview.output().matches("(?s).*(can\\s+be\\s+started|itself\\s+is\\s+safe)\\..*");
             } else {
                 type(host, command);
             }
         }
     }
 
-    private static void type(Host host, String command) throws Exception {
+    private static Host.Outcome type(Host host, String command) throws Exception {
         Host.Outcome outcome = host.type(command);
-        boolean exportedDamage = command.contains("/seglens records ") && outcome.exitCode() == EXIT_PROBLEMS;
-        Support.require(outcome.exitCode() == 0 || exportedDamage, "the command failed: %s", outcome);
+        boolean onlyReads = command.matches(".*seglens (records|check|preview|report) .*");
+        boolean hasFoundDamage = onlyReads && (outcome.exitCode() == EXIT_PROBLEMS || outcome.exitCode() == EXIT_UNREADABLE);
+        Support.require(outcome.exitCode() == 0 || hasFoundDamage, "the command failed: %s", outcome);
+        return outcome;
     }
 
     private void repair(Host host, PrintedStep step) throws Exception {
@@ -147,20 +225,28 @@ final class Customer {
         if (outcome.exitCode() == EXIT_REFUSED) {
             Support.require(host.checksumsOfLogDir().equals(before), "a refused repair has changed files");
             refusals++;
+            isHalted = true;
             return;
         }
 
         // Problems can remain for a later step.
         Support.require(outcome.exitCode() <= EXIT_PROBLEMS, "the repair ended with %d", outcome.exitCode());
         Support.require(!step.acceptsLoss() || BOUND.matcher(step.command()).find(), "the loss has no bound");
-        BOUND.matcher(step.command()).results().flatMap(bound -> RANGE.matcher(bound.group(1)).results())
-            .flatMapToLong(range -> LongStream.rangeClosed(Long.parseLong(range.group(1)), Long.parseLong(range.group(2))))
-            .forEach(acceptedLoss::add);
+        noteBounds(step.command());
     }
 
-    /** A step without a host is for all. */
+    private void noteBounds(String command) {
+        Matcher named = PARTITION.matcher(command);
+        String partition = named.find() ? named.group(1) : History.ORDERS.toString();
+        for (MatchResult range : BOUND.matcher(command).results().flatMap(bound -> RANGE.matcher(bound.group(1)).results()).toList()) {
+            partition = Objects.requireNonNullElse(range.group(1), partition);
+            String last = Objects.requireNonNullElse(range.group(3), range.group(2));
+            acceptedLoss.add(partition, Long.parseLong(range.group(2)), Long.parseLong(last));
+        }
+    }
+
     private List<Host> hostsNamed(List<String> names) {
-        return hosts.stream().filter(host -> names.isEmpty() || names.contains(host.name())).toList();
+        return hosts.stream().filter(host -> names.contains(host.name())).toList();
     }
 
     private static Host onlyOne(List<Host> hosts) {
@@ -168,16 +254,20 @@ final class Customer {
         return hosts.get(0);
     }
 
-    private static List<Integer> nodesMeantBy(String sentence, List<Host> where) {
-        List<Integer> named = NODE_ID.matcher(sentence).results().map(id -> Integer.valueOf(id.group())).toList();
+    private static List<Integer> nodesMeantBy(String words, List<Host> where) {
+        List<Integer> named = NODE_ID.matcher(words).results().map(id -> Integer.valueOf(id.group())).distinct().toList();
         return named.isEmpty() ? where.stream().map(Host::node).toList() : named;
     }
 
-    private List<Path> newArchives() throws Exception {
-        List<Path> archives = new ArrayList<>();
+    private List<Path> newAttachments() throws Exception {
+        List<Path> attachments = new ArrayList<>();
         for (Host host : hosts) {
-            host.archives().stream().filter(passedOn::add).forEach(archives::add);
+            for (Path file : host.filesToSend()) {
+                if (passedOn.add(file + " " + Files.getLastModifiedTime(file))) {
+                    attachments.add(file);
+                }
+            }
         }
-        return archives;
+        return attachments;
     }
 }

@@ -4,9 +4,21 @@ import java.util.*;
 
 /** The support side of a ticket. It has only what the customer has mailed, in a folder of its own. */
 final class Engineer {
+    /** A report in Markdown. It is calm if nothing above a note was found. */
+    record Answer(String report, boolean isCalm) {
+        List<PrintedStep> steps() {
+            return PrintedStep.readAll(report);
+        }
+
+        /** What the customer would recognise if it came again. */
+        String gist() {
+            return steps().toString() + report.contains(" can be started.");
+        }
+    }
+
     private final Path seglens;
     private final Path desk;
-    private final List<String> current = new ArrayList<>(); // the attachments that show the hosts as they are
+    private final List<String> collected = new ArrayList<>(); // the archives that show the hosts as they are
     private int mails;
 
     Engineer(Path seglens, Path desk) throws Exception {
@@ -14,42 +26,77 @@ final class Engineer {
         this.desk = Files.createDirectories(desk);
     }
 
-    void receive(Customer.Mail mail) throws Exception {
-        Support.require(!mail.attachments().isEmpty(), "the steps did not ask for an archive");
-        if (mail.followsChanges()) {
-            current.clear();
-        }
+    Answer answer(Customer.Mail mail) throws Exception {
+        Support.require(!mail.attachments().isEmpty(), "the steps did not ask for any file");
         Path folder = Files.createDirectory(desk.resolve("mail-" + ++mails));
+        List<String> files = new ArrayList<>();
         for (Path attachment : mail.attachments()) {
-            current.add(desk.relativize(Files.copy(attachment, folder.resolve(attachment.getFileName()))).toString());
+            files.add(desk.relativize(Files.copy(attachment, folder.resolve(attachment.getFileName()))).toString());
         }
+        if (mail.followsChanges()) {
+            collected.clear();
+        }
+
+        List<String> results = endingIn(".jsonl", files);
+        List<String> reports = endingIn(".md", files);
+        if (!results.isEmpty()) {
+            return merge(results);
+        }
+        if (!reports.isEmpty()) {
+            return confirm(reports);
+        }
+        collected.addAll(files);
+        return new Answer(report(List.of(), collected), hasOnlyNotes(json(List.of("check"), collected).get("findings")));
     }
 
-    List<PrintedStep> report() throws Exception {
+    private Answer merge(List<String> results) throws Exception {
+        JsonNode merged = json(List.of("report", "--from"), results);
+        boolean isCalm = hasOnlyNotes(merged.get("causes")) && merged.at("/cluster/complete").asBoolean();
+        return new Answer(report(List.of("--from"), results), isCalm);
+    }
+
+    /** A report that was made on the host has its steps already, so the engineer only reads it. */
+    private Answer confirm(List<String> reports) throws Exception {
+        Answer answer = null;
+        for (String file : reports) {
+            String report = Files.readString(desk.resolve(file));
+            if (answer == null || answer.isCalm()) {
+                String headline = report.lines().filter(line -> line.startsWith("**")).findFirst().orElse("");
+                boolean isOver = headline.matches(".*(No problems found|(is|are) repaired\\.).*");
+                answer = new Answer(report, isOver && PrintedStep.readAll(report).isEmpty());
+            }
+        }
+        return answer;
+    }
+
+    private String report(List<String> options, List<String> files) throws Exception {
         Path file = desk.resolve("report-" + mails + ".md");
-        run("report", "-o", file.toString());
+        Support.say("%s", run(List.of(List.of("report", "-o", file.toString()), options, files)).lines().findFirst().orElse(""));
         String report = Files.readString(file);
         Support.require(!report.contains(desk.toString()), "%s names the engineer's folder", file);
-        return PrintedStep.readAll(report);
+        return report;
     }
 
-    /** Whether `check` finds nothing above a note. */
-    boolean findsCalm() throws Exception {
-        Host.Outcome check = run("check", "--json");
-        JsonNode answer = new ObjectMapper().readTree(check.output());
-        Support.say("mail %d, exit code %d: %s", mails, check.exitCode(), answer.at("/verdict/sentence").asText());
-        List<String> severities = answer.get("findings").findValuesAsText("severity");
-        return check.exitCode() == 0 && severities.stream().allMatch("info"::equals);
+    private JsonNode json(List<String> command, List<String> files) throws Exception {
+        return new ObjectMapper().readTree(run(List.of(command, files, List.of("--json"))));
     }
 
-    private Host.Outcome run(String... arguments) throws Exception {
+    private static boolean hasOnlyNotes(JsonNode findings) {
+        return findings.findValuesAsText("severity").stream().allMatch("info"::equals);
+    }
+
+    private static List<String> endingIn(String extension, List<String> files) {
+        return files.stream().filter(file -> file.endsWith(extension)).toList();
+    }
+
+    private String run(List<List<String>> arguments) throws Exception {
         List<String> command = new ArrayList<>(List.of(seglens.toString()));
-        command.addAll(List.of(arguments));
-        command.addAll(current);
+        arguments.forEach(command::addAll);
         ProcessBuilder builder = new ProcessBuilder(command).directory(desk.toFile());
         builder.environment().put("XDG_STATE_HOME", desk.resolve("state").toString());
         Process process = builder.redirectError(ProcessBuilder.Redirect.INHERIT).start();
         String output = new String(process.getInputStream().readAllBytes());
-        return new Host.Outcome(process.waitFor(), output);
+        Support.require(process.waitFor() <= 1, "%s ended with %d", command, process.exitValue());
+        return output;
     }
 }

@@ -5,7 +5,8 @@ import java.util.stream.Stream;
 
 /** One of the customer's machines, as the script on-host makes it from a node's folder. */
 record Host(Installation installation, Cluster cluster, int node) {
-    static final String AS_BROKER = "sudo -u nobody ";
+    static final String USER = "nobody";
+    static final String AS_BROKER = "sudo -u " + USER + " ";
     static final String HOME = "/srv/home"; // where commands are typed
     private static final List<String> OPEN_FOLDERS = List.of("home", "tmp", "var-tmp");
 
@@ -24,30 +25,35 @@ record Host(Installation installation, Cluster cluster, int node) {
         for (String name : OPEN_FOLDERS) {
             Support.run("install", "-d", "-m", "1777", folder().resolve(name));
         }
+        Files.createDirectories(logDir());
         Support.run("chown", "-R", "nobody:nogroup", logDir());
         Files.writeString(cluster.settings(node), asSeenHere(Files.readString(cluster.settings(node))));
     }
 
     /** Returns a command that runs the given one on this host. */
-    List<String> enter(List<String> command) {
+    List<String> enter(String user, List<String> command) {
         List<String> words = new ArrayList<>(List.of(installation.sources().resolve("on-host").toString(),
-            folder().toString(), installation.opt().toString()));
+            folder().toString(), installation.opt().toString(), user));
         command.forEach(word -> words.add(asSeenHere(word)));
         return words;
     }
 
     Outcome type(String command) throws Exception {
-        return run(List.of("sh", "-ec", command), "");
+        // The only thing for which a step may ask for root is to give files back to the broker's user.
+        if (command.matches("sudo (sh -c .)?ch(own|mod) .*")) {
+            return run("root", List.of("sh", "-ec", command.substring("sudo ".length())), "");
+        }
+        return run(USER, List.of("sh", "-ec", command), "");
     }
 
     /** Types the command at a terminal, and answers its question with yes. */
     Outcome typeAndConfirm(String command) throws Exception {
-        return run(List.of("script", "/dev/null", "-qec", command), "y\n");
+        return run(USER, List.of("script", "/dev/null", "-qec", command), "y\n");
     }
 
-    private Outcome run(List<String> words, String input) throws Exception {
+    private Outcome run(String user, List<String> words, String input) throws Exception {
         Support.say("%s$ %s", name(), words.get(words.size() - 1));
-        Process process = new ProcessBuilder(enter(words)).redirectErrorStream(true).start();
+        Process process = new ProcessBuilder(enter(user, words)).redirectErrorStream(true).start();
         try (var keyboard = process.getOutputStream()) {
             keyboard.write(input.getBytes());
         }
@@ -77,14 +83,18 @@ record Host(Installation installation, Cluster cluster, int node) {
         return checksums;
     }
 
-    Set<Path> archives() throws IOException {
-        Set<Path> archives = new TreeSet<>();
-        for (String name : OPEN_FOLDERS) {
-            try (Stream<Path> files = Files.walk(folder().resolve(name))) {
-                files.filter(file -> file.toString().endsWith(".tgz")).forEach(archives::add);
+    /** The collector's archives, reports, results and tool output, but no exported records. */
+    List<Path> filesToSend() throws IOException {
+        String names = ".*\\.(tgz|md)|topics\\.txt|" + name() + "\\.jsonl";
+        List<Path> found = new ArrayList<>();
+        for (String name : List.of("home", "tmp", "var-tmp", "seglens")) {
+            if (Files.exists(folder().resolve(name))) {
+                try (Stream<Path> files = Files.list(folder().resolve(name))) {
+                    files.filter(file -> file.getFileName().toString().matches(names)).sorted().forEach(found::add);
+                }
             }
         }
-        return archives;
+        return found;
     }
 
     private Path folder() {

@@ -11,8 +11,9 @@ record Installation(Path sources, Path opt) {
         return sources.resolve("../../../packaging/seglens-collect");
     }
 
-    Cluster.Kafka kafka() {
-        return new Cluster.Kafka(opt.resolve("libs"), opt.resolve("classes"), null);
+    Cluster.Kafka kafka(Layout layout) {
+        String libs = layout == Layout.ZOOKEEPER ? "libs-zookeeper" : "libs"; // Kafka 4 has no ZooKeeper mode
+        return new Cluster.Kafka(opt.resolve(libs), opt.resolve("classes"), null);
     }
 
     /** Puts kafka-storage.sh and the like on the path of every host. */

@@ -1,9 +1,11 @@
+import com.fasterxml.jackson.databind.*;
 import java.util.*;
 import java.util.regex.*;
 
 /** A numbered step of a report in Markdown. `hosts` and `command` are empty if it has none. */
 record PrintedStep(List<String> hosts, String text, String command) {
-    private static final Pattern HOST = Pattern.compile("kafka-\\d");
+    private static final Pattern HOST = Pattern.compile("(?:kafka|controller)-\\d");
+    private static final Pattern ON_HOST = Pattern.compile("On (" + HOST + "): (.*)");
     private static final Pattern NUMBERED = Pattern.compile("(?s)\\d+\\. (.*?)(?:\\n *```\\w*\\n(.*?)\\n *```.*)?");
 
     static List<PrintedStep> readAll(String report) {
@@ -21,14 +23,45 @@ record PrintedStep(List<String> hosts, String text, String command) {
                 hosts = HOST.matcher(withoutMarkup(block)).results().map(MatchResult::group).toList();
             } else if (isInSteps && step.matches()) {
                 String command = Objects.requireNonNullElse(step.group(2), "").stripIndent();
-                steps.add(new PrintedStep(hosts, withoutMarkup(step.group(1)), command));
+                String text = withoutMarkup(step.group(1));
+                Matcher onHost = ON_HOST.matcher(text);
+                steps.add(onHost.matches() ? new PrintedStep(List.of(onHost.group(1)), onHost.group(2), command)
+                    : new PrintedStep(hosts, text, command));
             }
         }
         return steps;
     }
 
-    boolean runsCollector() {
-        return command.contains("seglens-collect");
+    /** The steps of `check --json` that come before any start. */
+    static List<PrintedStep> readJson(String answer) throws Exception {
+        List<PrintedStep> steps = new ArrayList<>();
+        for (JsonNode step : new ObjectMapper().readTree(answer).get("steps")) {
+            if (step.path("startsBroker").asBoolean()) {
+                break;
+            }
+            steps.add(new PrintedStep(List.of(), step.get("text").asText(), step.get("command").asText("")));
+        }
+        return steps;
+    }
+
+    boolean runsSeglens(String verb) {
+        return command.contains("seglens " + verb + " ");
+    }
+
+    boolean makesAttachment() {
+        return command.contains("seglens-collect") || runsSeglens("report")
+            || (runsSeglens("check") && command.contains(" > "));
+    }
+
+    /** For a customer who cannot do the step before it. */
+    boolean isAlternative() {
+        return text.matches("If you (cannot|may not).*");
+    }
+
+    /** Whether the output of the command decides about what the words ask for. */
+    boolean isConditionFirst() {
+        boolean asksCluster = command.startsWith("kafka-") && text.matches("(?i).*\\bif this (command )?(now )?shows.*");
+        return asksCluster || runsSeglens("preview") || (runsSeglens("check") && text.startsWith("Check again"));
     }
 
     boolean acceptsLoss() {

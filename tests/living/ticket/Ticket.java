@@ -12,17 +12,26 @@ enum Ticket {
     FLIPPED_BIT(Layout.SINGLE),
     FULL_DISK(Layout.SINGLE),
     /** A zeroed page keeps the broker from starting. A second one appears after the copy. */
-    NEW_DAMAGE(Layout.SINGLE);
+    NEW_DAMAGE(Layout.SINGLE),
+    /** The last batch of each of the four partitions is torn. */
+    POWER_FAILURE(Layout.SINGLE),
+    /** A malformed checkpoint hides a corrupt batch, at which the next log recovery would cut the log. */
+    HIDDEN_BAD_BATCH(Layout.SINGLE),
+    DELETED_INDEXES(Layout.SINGLE),
+    STARTED_AS_ROOT(Layout.SINGLE),
+    /** The others run, and lead all partitions and the quorum. */
+    DISK_OF_FOLLOWER(Layout.COMBINED_HOSTS),
+    /** The whole cluster is stopped. */
+    DISK_OF_LAST_IN_SYNC(Layout.ONE_CONTROLLER),
+    /** The others run, and the partitions wait for the empty broker. */
+    DISK_OF_LAST_IN_SYNC_ZOOKEEPER(Layout.ZOOKEEPER),
+    /** No broker runs that could tell the assignments. */
+    DISK_OF_STOPPED_ZOOKEEPER_CLUSTER(Layout.ZOOKEEPER);
 
     final Layout layout;
 
     Ticket(Layout layout) {
         this.layout = layout;
-    }
-
-    static Ticket named(String name) {
-        return Arrays.stream(values()).filter(each -> each.toString().equals(name)).findAny()
-            .orElseThrow(() -> new AssertionError("unknown ticket " + name));
     }
 
     @Override

@@ -1,70 +1,101 @@
 import java.nio.file.*;
 import java.util.*;
+import java.util.function.BooleanSupplier;
 
 /**
- * Plays tickets from the first mail to the last. The customer sends the collector's archives, the engineer answers with
- * a report, and the customer follows its steps. A ticket is closed when the check of the latest archives is calm. Every
- * replica must then serve each acknowledged record, except those whose loss a step has named.
+ * Plays tickets from the first mail to the last. The customer sends archives or results, the engineer answers with a
+ * report, and the customer follows its steps. A ticket is closed when all nodes run and the latest files are calm. Every
+ * replica must then serve each acknowledged record, except those that the damage has destroyed.
  */
 record TicketTest(Installation installation, Path home) {
-    private static final int MOST_REPORTS = 6;
+    // The mails of both sides after the first request, including the one that closes the ticket.
+    private static final int MOST_MAILS_OF_BROKER = 4;
+    private static final int MOST_MAILS_OF_CLUSTER = 6;
+    private static final int MAILS_OF_ROUND = 2;
     private static final int HEALTHY_BATCHES = 130;
+    private static final int BATCHES_OF_SMALL_TOPIC = 4;
+
+    record Play(Ticket ticket, Opening opening) {
+        boolean isNamedBy(String argument) {
+            return argument.equals(ticket.toString()) || argument.equals(toString());
+        }
+
+        /** A first mail with too few facts costs one more round, and so does damage that appears meanwhile. */
+        int mostMails() {
+            boolean lacksFacts = opening == Opening.COLLECTOR || ticket == Ticket.DISK_OF_STOPPED_ZOOKEEPER_CLUSTER;
+            int rounds = (lacksFacts ? 1 : 0) + (ticket == Ticket.NEW_DAMAGE ? 1 : 0);
+            return (ticket.layout == Layout.SINGLE ? MOST_MAILS_OF_BROKER : MOST_MAILS_OF_CLUSTER) + rounds * MAILS_OF_ROUND;
+        }
+
+        @Override
+        public String toString() {
+            return ticket + ":" + opening.name().toLowerCase(Locale.ROOT);
+        }
+    }
 
     public static void main(String[] arguments) throws Exception {
-        List<Ticket> named = Arrays.stream(arguments).skip(2).map(Ticket::named).toList();
-        List<Ticket> tickets = named.isEmpty() ? List.of(Ticket.values()) : named;
+        List<Play> plays = playsNamed(Arrays.stream(arguments).skip(2).toList());
         String kept = System.getenv("SEGLENS_KEEP");
         Path home = kept == null ? Files.createTempDirectory("seglens-ticket") : Path.of(kept).toAbsolutePath();
         TicketTest test = new TicketTest(new Installation(Path.of(arguments[0]), Path.of(arguments[1])), home);
 
         int closed = 0;
-        for (Ticket ticket : tickets) {
-            Support.say("== %s", ticket);
+        for (Play play : plays) {
+            Support.say("== %s", play);
             try {
-                test.play(ticket);
+                test.play(play);
                 closed++;
             } catch (Exception | AssertionError failure) {
                 failure.printStackTrace(System.out);
-                Support.say("FAILED: %s. Its files are kept in %s", ticket, home);
+                Support.say("FAILED: %s. Its files are kept in %s", play, home);
             }
         }
 
-        Support.say("%d of %d tickets were closed", closed, tickets.size());
-        if (closed == tickets.size() && kept == null) {
+        Support.say("%d of %d tickets were closed", closed, plays.size());
+        if (closed == plays.size() && kept == null) {
             Support.remove(home);
         }
-        System.exit(closed == tickets.size() ? 0 : 1);
+        System.exit(closed == plays.size() ? 0 : 1);
     }
 
-    private void play(Ticket ticket) throws Exception {
+    private static List<Play> playsNamed(List<String> names) {
+        List<Play> all = Arrays.stream(Ticket.values())
+            .flatMap(ticket -> Arrays.stream(Opening.values()).map(opening -> new Play(ticket, opening))).toList();
+        for (String name : names) {
+            Support.require(all.stream().anyMatch(play -> play.isNamedBy(name)), "unknown ticket %s", name);
+        }
+        return all.stream().filter(play -> names.isEmpty() || names.stream().anyMatch(play::isNamedBy)).toList();
+    }
+
+    private void play(Play play) throws Exception {
+        Ticket ticket = play.ticket();
         Path healthy = healthyCluster(ticket.layout);
         Ledger ledger = Ledger.load(healthy.resolve("ledger"));
-        Path folder = home.resolve(ticket.toString());
+        Path folder = home.resolve(play.toString().replace(':', '-'));
         Support.remove(folder);
 
-        try (Cluster cluster = new Cluster(installation.kafka(), ticket.layout, folder.resolve("customer"))) {
+        try (Cluster cluster = new Cluster(installation.kafka(ticket.layout), ticket.layout, folder.resolve("customer"))) {
             cluster.restore(healthy.resolve("case"));
-            Customer customer = new Customer(installation, cluster, setUpHosts(cluster));
-            Engineer engineer = new Engineer(installation.seglens(), folder.resolve("engineer"));
             Trouble trouble = new Trouble(cluster, ledger);
-
-            engineer.receive(customer.openTicket(trouble.cause(ticket)));
-            int reports = exchangeMails(ticket, customer, engineer, trouble);
+            Customer customer = new Customer(installation, cluster, setUpHosts(cluster, () -> trouble.startsAsRoot));
+            Engineer engineer = new Engineer(installation.seglens(), folder.resolve("engineer"));
+            int mails = exchangeMails(play, cluster, customer, engineer, trouble);
 
             // The write that found the disk full was never acknowledged, but may have left a part of its batch.
-            if (ticket == Ticket.FULL_DISK) {
-                long offsetOfFailedWrite = ledger.entries.size();
-                customer.acceptedLoss.remove(offsetOfFailedWrite);
+            if (ticket == Ticket.FULL_DISK && customer.acceptedLoss.size() > 0) {
+                long offsetOfFailedWrite = ledger.of(History.ORDERS).size();
+                trouble.destroyed.add(History.ORDERS, offsetOfFailedWrite, offsetOfFailedWrite);
             }
 
-            Support.require(cluster.stoppedNodes().isEmpty(), "no step started the nodes %s", cluster.stoppedNodes());
+            for (var partition : Trouble.PARTITIONS) {
+                new Audit(cluster, partition).verify(ledger, trouble.destroyed.of(partition));
+            }
             Support.require(customer.refusals == (ticket == Ticket.NEW_DAMAGE ? 1 : 0), "%d commands refused",
                 customer.refusals);
-            Support.require(customer.acceptedLoss.equals(trouble.destroyed), "the steps gave up [%s] instead of [%s]",
-                Support.ranges(customer.acceptedLoss), Support.ranges(trouble.destroyed));
-            new Audit(cluster, History.ORDERS).verify(ledger, customer.acceptedLoss);
-            Support.say("closed %s after %d reports, with %d of %d records", ticket, reports,
-                ledger.entries.size() - customer.acceptedLoss.size(), ledger.entries.size());
+            Support.require(customer.acceptedLoss.equals(trouble.destroyed), "the steps gave up %s instead of %s",
+                customer.acceptedLoss, trouble.destroyed);
+            Support.say("closed %s after %d mails, with %d of %d records", play, mails,
+                ledger.entries.size() - trouble.destroyed.size(), ledger.entries.size());
         }
 
         if (ticket == Ticket.FULL_DISK) {
@@ -72,59 +103,74 @@ record TicketTest(Installation installation, Path home) {
         }
     }
 
-    /** Returns how many reports it took. */
-    private static int exchangeMails(Ticket ticket, Customer customer, Engineer engineer, Trouble trouble) throws Exception {
-        for (int reports = 1; reports <= MOST_REPORTS; reports++) {
-            List<PrintedStep> steps = engineer.report();
+    /** Returns how many mails it took. */
+    private static int exchangeMails(Play play, Cluster cluster, Customer customer, Engineer engineer, Trouble trouble)
+            throws Exception {
+        Set<String> earlierReports = new HashSet<>();
+        Customer.Mail mail = customer.openTicket(play.opening(), trouble.cause(play.ticket()));
+        for (int mails = MAILS_OF_ROUND; ; mails += MAILS_OF_ROUND) {
+            Support.say("-- mail %d", mails);
+            Engineer.Answer answer = engineer.answer(mail);
+            if (answer.isCalm() && cluster.stoppedNodes().isEmpty() && mail.followsChanges()) {
+                return mails;
+            }
+            Support.require(earlierReports.add(answer.gist()), "the same report came twice");
+            Support.require(mails < play.mostMails(), "the ticket is still open after %d mails", mails);
 
             // This happens while the report is on its way. The collector names its archives by the second.
             Thread.sleep(1000);
-            boolean acceptsLoss = steps.stream().anyMatch(PrintedStep::acceptsLoss);
-            if (ticket == Ticket.ZEROED_PAGE) {
+            boolean acceptsLoss = answer.steps().stream().anyMatch(PrintedStep::acceptsLoss);
+            if (play.ticket() == Ticket.ZEROED_PAGE) {
                 trouble.writeMore();
-            } else if (ticket == Ticket.NEW_DAMAGE && acceptsLoss && customer.refusals == 0) {
+            } else if (play.ticket() == Ticket.NEW_DAMAGE && acceptsLoss && customer.refusals == 0) {
                 trouble.zeroAnotherPage();
             }
-
-            engineer.receive(customer.follow(steps));
-            if (engineer.findsCalm() && !customer.waitsForGoAhead()) {
-                return reports;
-            }
+            mail = customer.follow(answer);
         }
-        throw new AssertionError("the mails never end");
     }
 
     /** Returns a folder with the files of a cluster that has stopped cleanly, and the ledger of its records. */
     private Path healthyCluster(Layout layout) throws Exception {
-        Path folder = home.resolve("healthy-" + layout.brokers().size());
+        Path folder = home.resolve("healthy-" + layout.name().toLowerCase(Locale.ROOT));
         if (Files.exists(folder.resolve("ledger"))) {
             return folder;
         }
 
         Support.remove(folder);
-        try (Cluster cluster = new Cluster(installation.kafka(), layout, folder)) {
+        try (Cluster cluster = new Cluster(installation.kafka(layout), layout, folder)) {
             cluster.format();
-            setUpHosts(cluster);
+            setUpHosts(cluster, () -> false);
+            cluster.start(layout.metadataNodes);
             cluster.start(layout.brokers());
             History history = new History(cluster);
-            history.create(History.ORDERS, layout.brokers(), Map.of());
-            cluster.waitInSync(List.of(History.ORDERS));
-            try (var producer = History.producer(cluster, Map.of())) {
-                history.send(producer, History.ORDERS, HEALTHY_BATCHES, false);
+            for (var partition : Trouble.PARTITIONS) {
+                history.create(partition, layout.brokers(), Map.of());
             }
+            cluster.waitInSync(Trouble.PARTITIONS);
+            try (var producer = History.producer(cluster, Map.of())) {
+                for (var partition : Trouble.PARTITIONS) {
+                    int batches = partition == History.ORDERS ? HEALTHY_BATCHES : BATCHES_OF_SMALL_TOPIC;
+                    history.send(producer, partition, batches, false);
+                }
+            }
+
+            // Node 1 stays the last in-sync replica.
             cluster.stop(layout.brokers().stream().sorted(Comparator.reverseOrder()).toList());
+            cluster.stop(layout.metadataNodes);
             history.ledger.save(folder.resolve("ledger"));
         }
         return folder;
     }
 
-    private List<Host> setUpHosts(Cluster cluster) throws Exception {
-        List<Host> hosts = cluster.layout.brokers().stream().map(node -> new Host(installation, cluster, node)).toList();
+    private List<Host> setUpHosts(Cluster cluster, BooleanSupplier startsAsRoot) throws Exception {
+        List<Host> hosts = cluster.layout.allNodes().stream().filter(node -> !cluster.layout.isZooKeeper(node))
+            .map(node -> new Host(installation, cluster, node)).toList();
         for (Host host : hosts) {
             host.setUp();
         }
         installation.installKafkaTools(cluster);
-        cluster.launchThrough((node, command) -> hosts.get(node - 1).enter(command));
+        cluster.launchThrough((node, command) -> cluster.layout.isZooKeeper(node) ? command
+            : new Host(installation, cluster, node).enter(startsAsRoot.getAsBoolean() ? "root" : Host.USER, command));
         return hosts;
     }
 }

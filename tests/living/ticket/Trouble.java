@@ -3,13 +3,14 @@ import java.nio.file.*;
 import java.time.Duration;
 import java.util.*;
 import java.util.concurrent.ExecutionException;
-import java.util.stream.LongStream;
 import org.apache.kafka.clients.producer.*;
 import org.apache.kafka.common.*;
 
 /** What goes wrong on node 1 of the customer's cluster, and the truth about its records. */
 final class Trouble {
-    private static final int NODE = 1;
+    static final List<TopicPartition> PARTITIONS = List.of(History.ORDERS, new TopicPartition("invoices", 0),
+        new TopicPartition("prices", 0), new TopicPartition("stock", 0));
+    static final int NODE = 1;
     private static final int PAGE_BYTES = 4096;
     // A segment has 40 batches, and the healthy log 130.
     private static final int BATCH_IN_FIRST_SEGMENT = 20;
@@ -17,7 +18,8 @@ final class Trouble {
     private static final int BATCH_IN_THIRD_SEGMENT = 100;
 
     /** The offsets of the batches that no replica has intact any more. */
-    final Set<Long> destroyed = new TreeSet<>();
+    final Loss destroyed = new Loss();
+    boolean startsAsRoot;
     private final Cluster cluster;
     private final Ledger ledger;
     private final Path logDir;
@@ -48,8 +50,7 @@ final class Trouble {
                 return Optional.of(startAndConsumeInVain());
             }
             case MALFORMED_CHECKPOINT -> {
-                Path checkpoint = logDir.resolve("replication-offset-checkpoint");
-                Files.write(checkpoint, new byte[(int) Files.size(checkpoint)]);
+                zeroCheckpoint();
                 startInVain();
             }
             case EMPTY_META_PROPERTIES -> {
@@ -57,6 +58,31 @@ final class Trouble {
                 startInVain();
             }
             case WRONG_CLUSTER_ID -> startWithOtherClusterId();
+            case POWER_FAILURE -> tearTails();
+            case HIDDEN_BAD_BATCH -> hideBadBatch();
+            case DELETED_INDEXES -> Support.run("find", logDir, "-name", "*index", "!", "-path", "*/__cluster*", "-delete");
+            case STARTED_AS_ROOT -> runOnceAsRoot();
+            case DISK_OF_FOLLOWER -> {
+                cluster.start(cluster.layout.brokers());
+                cluster.waitInSync(PARTITIONS);
+                cluster.kill(NODE);
+                replaceDisk();
+                for (TopicPartition partition : PARTITIONS) {
+                    Support.waitFor("node 1 to leave the ISR", () -> cluster.describe(partition).isr().size() == 2);
+                }
+                writeMore();
+            }
+            case DISK_OF_LAST_IN_SYNC -> replaceDisk();
+            case DISK_OF_LAST_IN_SYNC_ZOOKEEPER -> {
+                replaceDisk();
+                cluster.start(cluster.layout.metadataNodes);
+                cluster.start(List.of(2, 3));
+                Support.waitFor("a partition without a leader", () -> cluster.describe(History.ORDERS).leader() == null);
+            }
+            case DISK_OF_STOPPED_ZOOKEEPER_CLUSTER -> {
+                replaceDisk();
+                cluster.start(cluster.layout.metadataNodes);
+            }
             case FULL_DISK -> fillDisk();
             case NEW_DAMAGE -> {
                 zeroPageAt(batch);
@@ -86,6 +112,77 @@ final class Trouble {
         ledger.entries.add(new Ledger.Entry(History.ORDERS, producer.send(record).get().offset(), number, false));
     }
 
+    private void zeroCheckpoint() throws IOException {
+        Path checkpoint = logDir.resolve("replication-offset-checkpoint");
+        Files.write(checkpoint, new byte[(int) Files.size(checkpoint)]);
+    }
+
+    /** Adds batches to each partition, and kills the broker once its checkpoint has them. None of them is flushed. */
+    private void writeAndCrash(int batchCount) throws Exception {
+        cluster.start(List.of(NODE));
+        History history = new History(cluster);
+        try (var producer = History.producer(cluster, Map.of())) {
+            for (TopicPartition partition : PARTITIONS) {
+                history.send(producer, partition, batchCount, false);
+            }
+        }
+        ledger.entries.addAll(history.ledger.entries);
+
+        Path checkpoint = logDir.resolve("replication-offset-checkpoint");
+        for (TopicPartition partition : PARTITIONS) {
+            String line = partition.topic() + " 0 " + ledger.of(partition).size();
+            Support.waitFor("the checkpoint", () -> Files.readAllLines(checkpoint).contains(line));
+        }
+        cluster.kill(NODE);
+    }
+
+    /** Returns the batch that has this many after it, and counts it as destroyed. */
+    private Batch doomedBatchOf(TopicPartition partition, int later) throws IOException {
+        List<Batch> all = Batch.readAll(logDir.resolve(partition.toString()));
+        Batch batch = all.get(all.size() - 1 - later);
+        destroyed.add(partition, batch.first(), batch.last());
+        return batch;
+    }
+
+    private void tearTails() throws Exception {
+        writeAndCrash(3);
+        for (TopicPartition partition : PARTITIONS) {
+            Batch last = doomedBatchOf(partition, 0);
+            try (RandomAccessFile file = new RandomAccessFile(last.segment().toFile(), "rw")) {
+                file.setLength(last.position() + last.size() / 2);
+            }
+        }
+    }
+
+    private void hideBadBatch() throws Exception {
+        writeAndCrash(10);
+        Batch bad = doomedBatchOf(History.ORDERS, 8);
+        try (RandomAccessFile file = new RandomAccessFile(bad.segment().toFile(), "rw")) {
+            file.seek(bad.position() + bad.size() / 2);
+            file.write(new byte[100]);
+        }
+        zeroCheckpoint();
+    }
+
+    /** Root creates a segment, in which the broker's user cannot write afterwards. */
+    private void runOnceAsRoot() throws Exception {
+        startsAsRoot = true;
+        cluster.start(List.of(NODE));
+        startsAsRoot = false;
+        History history = new History(cluster);
+        try (var producer = History.producer(cluster, Map.of())) {
+            history.send(producer, History.ORDERS, 40, false);
+        }
+        ledger.entries.addAll(history.ledger.entries);
+        cluster.stop(List.of(NODE));
+        startInVain();
+    }
+
+    private void replaceDisk() throws Exception {
+        cluster.replaceDisk(NODE, false);
+        Support.run("chown", Host.USER + ":", logDir);
+    }
+
     private static Path indexOf(Batch batch) {
         return Path.of(batch.segment().toString().replaceFirst("log$", "index"));
     }
@@ -104,7 +201,7 @@ final class Trouble {
         }
         for (Batch each : batches) {
             if (cluster.layout == Layout.SINGLE && !each.isUntouched()) {
-                LongStream.rangeClosed(each.first(), each.last()).forEach(destroyed::add);
+                destroyed.add(History.ORDERS, each.first(), each.last());
             }
         }
     }
