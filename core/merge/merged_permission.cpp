@@ -160,6 +160,11 @@ void MergedPermission::addPartition(const HostedCluster& cluster, const Gathered
         if (comparison != nullptr) {
             facts = comparedReplicaAtStart(partition, *comparison, i, /*hasAllBrokers=*/true);
         }
+        const bool isShort = comparison != nullptr && !comparison->needs.empty() && !comparison->needs[i].fills.empty();
+        if (isShort && facts.electable == Tri::No && mayHaveRejoinedUnseen(partition, replica)) {
+            facts.electable = Tri::Unknown;
+            facts.lacksAcknowledged = true;
+        }
         facts.wasCompared = facts.wasCompared || hasAllButEmptyReplicas(partition);
         facts.isOnlyReplica = isWithoutPeers(cluster, partition, replica);
         facts.hasOtherLeader = broker.arePeersSafeByHost && !isLeaderSeenStopped(partition);
@@ -172,6 +177,26 @@ void MergedPermission::addPartition(const HostedCluster& cluster, const Gathered
         noteShape(cluster, partition);
         addUngatheredReplicas(cluster, partition);
     }
+}
+
+/// A result has the ISR only for the host's own replicas. If another node has newer metadata, this broker may have
+/// rejoined the ISR since, and then have come back from a backup. The clean shutdown file of its last run rules that
+/// out.
+bool MergedPermission::mayHaveRejoinedUnseen(const GatheredPartition& partition, const ReplicaState& replica) const
+{
+    if (partition.rules == nullptr || std::ranges::any_of(partition.replicas, &ReplicaState::running)) {
+        return false;
+    }
+    const auto hasNewestMetadata = [&](const ReplicaState& each) {
+        const std::shared_ptr<const ElectionRules>& own = logDirs_.of(each).info.metadata.rules;
+        return own != nullptr && own->asOf >= partition.rules->asOf;
+    };
+
+    // Before Kafka 3.7, that file names no broker epoch.
+    const auto registered = partition.rules->brokerEpochs.find(replica.node.value_or(-1));
+    const bool endedLastRun = replica.cleanShutdown == -1 || (registered != partition.rules->brokerEpochs.end() &&
+                                                              replica.cleanShutdown == registered->second);
+    return !endedLastRun && std::ranges::none_of(partition.replicas, hasNewestMetadata);
 }
 
 /// An empty host has no records to discard, and is held by a finding of its own.

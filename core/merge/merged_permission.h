@@ -49,6 +49,7 @@ private:
     void noteShape(const HostedCluster& cluster, const GatheredPartition& partition);
     void addMetadataLog(const HostedCluster& cluster, const GatheredPartition& metadataLog);
     void addUngatheredReplicas(const HostedCluster& cluster, const GatheredPartition& partition);
+    bool mayHaveRejoinedUnseen(const GatheredPartition& partition, const ReplicaState& replica) const;
     bool hasAllButEmptyReplicas(const GatheredPartition& partition) const;
     bool knowsAllReplicasOf(const MergedBroker& broker) const;
 

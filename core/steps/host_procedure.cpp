@@ -112,14 +112,6 @@ public:
     void addProofsAndClosing(std::span<const StepBroker> brokers)
     {
         proveStarts(steps_, brokers);
-
-        // Whoever has left out the preview of earlier steps gets these, in which nothing else is left.
-        if (!steps_.empty() && steps_.front().role == StepRole::Preview) {
-            Step alternative = alternativeToPreview(ofCase_, brokers);
-            alternative.incidents = steps_.front().incidents;
-            steps_.insert(steps_.begin(), std::move(alternative));
-        }
-
         std::ranges::move(closingRequests(ofCase_, steps_, brokers), std::back_inserter(steps_));
     }
 

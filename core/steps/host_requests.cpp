@@ -256,6 +256,37 @@ std::vector<Step> resultsAndWait(const CaseFacts& ofCase, std::vector<Step> coll
     return steps;
 }
 
+/// Returns the step for a customer who may not run the preview that the start waits for.
+Step alternativeToPreview(const CaseFacts& ofCase, std::span<const StepBroker> brokers)
+{
+    // A startup is only simulated on whole partitions. One request must do, or the same answer would come again.
+    const Case& subject = ofCase.subject();
+    std::vector<UnsentPlace> unsent;
+    for (std::size_t logDir = 0; logDir < subject.logDirs().size(); ++logDir) {
+        const Result<LogDirListing> listing = listLogDir(*subject.logDirs()[logDir].directory);
+        for (const std::string& dir : listing ? listing.value().partitionDirs : std::vector<std::string>()) {
+            if (unsent.size() <= kMostPartitionsCollectedAgain && lacksSegments(subject, logDir, dir)) {
+                unsent.push_back({.logDir = logDir, .dir = dir});
+            }
+        }
+    }
+    const auto isSmall = [&subject](const UnsentPlace& each) {
+        return mayAskForWholePartition(subject, each.logDir, each.dir);
+    };
+    const bool canBeSent = unsent.size() <= kMostPartitionsCollectedAgain && std::ranges::all_of(unsent, isSmall);
+    const std::vector<Step> requests =
+        canBeSent ? requestsToCustomer(requestsFor(subject, unsent)) : std::vector<Step>();
+
+    if (requests.size() != 1) {
+        return {.text = sentence(CORE_TEXT("core", "Only Seglens on the host can show that the start is safe. %1"),
+                                 {arg::text(startWithoutProof(brokers))})};
+    }
+    Step request = requests.front();
+    request.text = sentence(CORE_TEXT("core", "If you may not run Seglens: %1 Then wait for our answer. %2"),
+                            {arg::text(request.text), arg::text(startWithoutProof(brokers))});
+    return request;
+}
+
 } // namespace
 
 std::vector<Step> requestsInsteadOf(const CaseFacts& ofCase, const std::vector<Step>& procedure,
@@ -305,36 +336,6 @@ std::vector<Step> requestsBeforeStart(const CaseFacts& ofCase, const std::vector
                           brokers);
 }
 
-Step alternativeToPreview(const CaseFacts& ofCase, std::span<const StepBroker> brokers)
-{
-    // A startup is only simulated on whole partitions. One request must do, or the same answer would come again.
-    const Case& subject = ofCase.subject();
-    std::vector<UnsentPlace> unsent;
-    for (std::size_t logDir = 0; logDir < subject.logDirs().size(); ++logDir) {
-        const Result<LogDirListing> listing = listLogDir(*subject.logDirs()[logDir].directory);
-        for (const std::string& dir : listing ? listing.value().partitionDirs : std::vector<std::string>()) {
-            if (unsent.size() <= kMostPartitionsCollectedAgain && lacksSegments(subject, logDir, dir)) {
-                unsent.push_back({.logDir = logDir, .dir = dir});
-            }
-        }
-    }
-    const auto isSmall = [&subject](const UnsentPlace& each) {
-        return mayAskForWholePartition(subject, each.logDir, each.dir);
-    };
-    const bool canBeSent = unsent.size() <= kMostPartitionsCollectedAgain && std::ranges::all_of(unsent, isSmall);
-    const std::vector<Step> requests =
-        canBeSent ? requestsToCustomer(requestsFor(subject, unsent)) : std::vector<Step>();
-
-    if (requests.size() != 1) {
-        return {.text = sentence(CORE_TEXT("core", "Only Seglens on the host can show that the start is safe. %1"),
-                                 {arg::text(startWithoutProof(brokers))})};
-    }
-    Step request = requests.front();
-    request.text = sentence(CORE_TEXT("core", "If you may not run Seglens: %1 Then wait for our answer. %2"),
-                            {arg::text(request.text), arg::text(startWithoutProof(brokers))});
-    return request;
-}
-
 std::vector<Step> closingRequests(const CaseFacts& ofCase, const std::vector<Step>& done,
                                   std::span<const StepBroker> brokers)
 {
@@ -344,7 +345,11 @@ std::vector<Step> closingRequests(const CaseFacts& ofCase, const std::vector<Ste
     };
     const auto runsRepair = [](const Step& step) { return commandOfStep(step).isSeglens("repair"); };
     std::vector<Step> steps = collectAgain(ofCase, done, /*asksForRecords=*/false);
-    if (std::ranges::any_of(done, runsProgram)) {
+    if (!done.empty() && done.front().role == StepRole::Preview) {
+        // Only the start is left, so the same small files would bring the same answer.
+        steps = resultsOfHosts(ofCase, {}, brokers);
+        steps.push_back(alternativeToPreview(ofCase, brokers));
+    } else if (std::ranges::any_of(done, runsProgram)) {
         const bool hasProgram = std::ranges::any_of(done, runsRepair);
         steps = resultsOfHosts(ofCase, hasProgram ? std::vector<Step>() : std::move(steps), brokers);
     }

@@ -14,9 +14,6 @@ std::vector<Step> requestsInsteadOf(const CaseFacts& ofCase, const std::vector<S
 std::vector<Step> requestsBeforeStart(const CaseFacts& ofCase, const std::vector<Step>& done,
                                       std::span<const StepBroker> brokers);
 
-/// Returns the step for a customer who may not run the preview that the start waits for.
-Step alternativeToPreview(const CaseFacts& ofCase, std::span<const StepBroker> brokers);
-
 /// Returns the steps that close a ticket: the full check on each host if the steps use the program, and otherwise the
 /// collector's small files.
 std::vector<Step> closingRequests(const CaseFacts& ofCase, const std::vector<Step>& done,

@@ -160,7 +160,7 @@ std::vector<Step> stepsOfPartialRepair(const CaseFacts& ofCase, const PartialRep
         request.lossless
             ? CORE_TEXT("core", "Repair %1. The command also reads the segments that were not sent, and refuses to "
                                 "lose records. This can be undone.")
-            : CORE_TEXT("core", "Unless a backup or another replica has the damaged records, repair %1 without them. "
+            : CORE_TEXT("core", "Unless a backup or another replica has the corrupt records, repair %1 without them. "
                                 "The command also reads the "
                                 "segments that were not sent, and refuses to lose any others. This can be undone.");
     const Step step{.text = sentence(words, {arg::text(partitionDirsPhrase(request.partitions))}),

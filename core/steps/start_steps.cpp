@@ -10,7 +10,7 @@ namespace {
 
 using BrokerIndexes = std::vector<std::size_t>;
 
-Text followedBy(const Text& first, const Text& second)
+Text inSuccession(const Text& first, const Text& second)
 {
     if (first.empty() || second.empty()) {
         return first.empty() ? second : first;
@@ -64,7 +64,11 @@ public:
     {
         if (step.kind == StepSpec::Stop) {
             lastStopped_ = step.brokers;
-            hasProvenStart_ = false;
+            hasProvenStart_ = isLeftToUser_ = false;
+        }
+
+        if (step.startsBroker && isLeftToUser_) {
+            return;
         }
 
         // Further advice to start is about brokers that the first start has covered.
@@ -78,6 +82,7 @@ public:
             steps_.push_back(std::move(step));
         } else if (!needs.held.empty()) {
             addHeldStart(std::move(step), needs);
+            isLeftToUser_ = true;
         } else if (step.kind == StepSpec::Check) {
             addCheckAndStart(std::move(step), needs);
         } else {
@@ -165,7 +170,14 @@ private:
         if (needs.conditional.empty()) {
             return {};
         }
-        if (!brokers_[needs.conditional.front()].hasPeers) {
+        const StepBroker& first = brokers_[needs.conditional.front()];
+        if (const bool isMerged = !first.host.empty(); isMerged && first.hasPeers) {
+            const Text condition = sentence(CORE_TEXT("core", "Start %1 only if kafka-topics --describe now shows "
+                                                              "another broker leading each replicated partition."),
+                                            {namesOf(needs.conditional)});
+            return inSuccession(condition, startWithoutProof(brokers_));
+        }
+        if (!first.hasPeers) {
             return sentence(CORE_TEXT("core", "Start the broker if it is the only one, or if kafka-topics --describe "
                                               "now shows another broker leading each of its replicated partitions. "
                                               "Otherwise, merge each host's seglens check --depth glance --jsonl."));
@@ -175,12 +187,13 @@ private:
                       "Start %1 only if kafka-topics --describe now shows another broker leading each replicated "
                       "partition. Otherwise, merge each host's seglens check --depth glance --jsonl."),
             {namesOf(needs.conditional)});
-        return isClusterDown() && needs.free.empty() ? followedBy(condition, startWithoutProof(brokers_)) : condition;
+        return isClusterDown() && needs.free.empty() ? inSuccession(condition, startWithoutProof(brokers_)) : condition;
     }
 
     Text commonStartText(const StartNeeds& needs) const
     {
-        return followedBy(needs.free.empty() ? Text() : plainStart(needs.free, brokers_).text, conditionOnPeers(needs));
+        return inSuccession(needs.free.empty() ? Text() : plainStart(needs.free, brokers_).text,
+                            conditionOnPeers(needs));
     }
 
     /// Hosts that are set up alike share one step.
@@ -208,10 +221,11 @@ private:
             preview.brokers = {i};
             preview.incidents = start.incidents;
             if (preview.hostOfBroker) {
-                preview.text =
-                    followedBy(preview.text,
-                               sentence(CORE_TEXT(
-                                   "core", "If it refuses or may not be run, leave out the start, and tell us so.")));
+                preview.text = inSuccession(
+                    preview.text,
+                    sentence(CORE_TEXT(
+                        "core",
+                        "If it says no, or you cannot run it, leave out the start, but not the steps after that.")));
             }
         }
 
@@ -234,7 +248,7 @@ private:
     void addCheckAndStart(Step step, const StartNeeds& needs)
     {
         if (needs.previewed.empty()) {
-            step.text = followedBy(sentence(CORE_TEXT("core", "Check again.")), commonStartText(needs));
+            step.text = inSuccession(sentence(CORE_TEXT("core", "Check again.")), commonStartText(needs));
             steps_.push_back(std::move(step));
             return;
         }
@@ -251,8 +265,8 @@ private:
                               .incidents = step.incidents});
         } else if (!needs.conditional.empty() && std::ranges::count(steps_, StepSpec::Hold, &Step::kind) == 0) {
             preview.text =
-                followedBy(sentence(CORE_TEXT("core", "Preview the startup, and go on only if that is safe.")),
-                           commonStartText(needs));
+                inSuccession(sentence(CORE_TEXT("core", "Preview the startup, and go on only if that is safe.")),
+                             commonStartText(needs));
             preview.startsBroker = true;
         }
     }
@@ -271,7 +285,7 @@ private:
         if (start.role == StepRole::PlainStart) {
             start.text = commonStartText(needs);
         } else if (!needs.conditional.empty() && isClusterDown() && brokers_[needs.conditional.front()].hasPeers) {
-            start.text = followedBy(start.text, conditionOnPeers(needs));
+            start.text = inSuccession(start.text, conditionOnPeers(needs));
         } else if (!needs.conditional.empty()) {
             start.text = sentence(
                 CORE_TEXT(
@@ -304,6 +318,7 @@ private:
     std::vector<Step> steps_;
     BrokerIndexes lastStopped_;
     bool hasProvenStart_ = false; // since the last stop
+    bool isLeftToUser_ = false;   // likewise
 };
 
 } // namespace
@@ -337,7 +352,7 @@ Text startWithoutProof(std::span<const StepBroker> brokers)
         return risk;
     }
     const Text name = namesOfBrokers({static_cast<std::size_t>(best - brokers.begin())}, brokers);
-    return followedBy(risk, sentence(CORE_TEXT("core", "The best one to begin with is %1."), {arg::text(name)}));
+    return inSuccession(risk, sentence(CORE_TEXT("core", "The best one to begin with is %1."), {arg::text(name)}));
 }
 
 } // namespace core

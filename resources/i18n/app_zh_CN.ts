@@ -1856,10 +1856,6 @@
         <translation>broker 在日志压实或拆分日志段期间停止。</translation>
     </message>
     <message>
-        <source>Let the broker resolve this at startup.</source>
-        <translation>交由 broker 在启动时处理。</translation>
-    </message>
-    <message>
         <source>Log start offset beyond the log end offset</source>
         <translation>日志起始偏移量大于日志末端偏移量</translation>
     </message>
@@ -5896,10 +5892,6 @@
         <translation>在运行中的集群或客户端上处理</translation>
     </message>
     <message>
-        <source>A repair fixes only some of the problems</source>
-        <translation>修复只能解决部分问题</translation>
-    </message>
-    <message>
         <source>Nothing to do for these files</source>
         <translation>这些文件无需处理</translation>
     </message>
@@ -8622,10 +8614,6 @@
     <message>
         <source>If the disk is too full, check that the log cleaner is running and that the application deletes the keys it no longer needs.</source>
         <translation>如果磁盘太满，请检查日志清理线程是否在运行，以及应用是否删除了不再需要的键。</translation>
-    </message>
-    <message>
-        <source>Let the broker run log recovery.</source>
-        <translation>让 broker 执行日志恢复。</translation>
     </message>
     <message>
         <source>Startup or fetches will be slow, because the offset indexes are missing.</source>
@@ -11380,10 +11368,6 @@
     <message>
         <source>Startup can fail after an unclean shutdown. %1</source>
         <translation>非正常关闭之后，启动可能失败。%1</translation>
-    </message>
-    <message>
-        <source>After these steps, %1</source>
-        <translation>完成这些步骤后，%1</translation>
     </message>
     <message>
         <source>broker does not start: %1</source>
@@ -15178,10 +15162,6 @@
     <message>
         <source>The removed records are no longer in this replica. If it is a follower, it fetches them from the leader again. Otherwise only another replica or a backup has them.</source>
         <translation>被删除的内容已不在此副本中。follower 会从 leader 重新拉取；否则只有其他副本或备份中才有。</translation>
-    </message>
-    <message>
-        <source>To check the data files too, run this on each broker and merge the results with seglens report --from:</source>
-        <translation>如需同时检查数据文件，请在每个 broker 上运行以下命令，并用 seglens report --from 读取结果：</translation>
     </message>
     <message>
         <source>%2 is malformed at line %1.</source>
@@ -21952,10 +21932,6 @@
         <translation>删除取得的所有副本，然后重新收集并合并结果。</translation>
     </message>
     <message>
-        <source>%1 Start the stopped brokers if the merge shows no new problem and the last check on each host allowed you to start them.</source>
-        <translation>%1 如果合并结果中没有新问题，并且每台主机上的最后一次检查都允许启动，就启动已停止的 broker。</translation>
-    </message>
-    <message>
         <source>%1 lists too many segments</source>
         <translation>%1 列出的日志段太多</translation>
     </message>
@@ -24586,10 +24562,6 @@
         <translation>将 Leader Epoch 改为相邻批次的值，并重建 leader-epoch-checkpoint。</translation>
     </message>
     <message>
-        <source>Remove any checkpoint entries that are beyond the log end offset, and then let the broker run log recovery.</source>
-        <translation>先删除超出日志末端偏移量的检查点条目，然后让 broker 执行日志恢复。</translation>
-    </message>
-    <message>
         <source>Copy the partition from a replica that has these offsets and all later ones intact. If there is none, correct the flipped bit at position {flippedByte}, and remove any batch that stays corrupt.</source>
         <translation>从这些偏移量及其后所有偏移量都完好的副本复制该分区。如果没有这样的副本，请更正物理位置 {flippedByte} 处翻转的比特，并移除仍然损坏的批次。</translation>
     </message>
@@ -25780,10 +25752,6 @@
         <translation>启动之后，用 broker 新的服务端日志再检查一次。</translation>
     </message>
     <message>
-        <source>Do not start a broker yet, because a simulated startup after these repairs still lost records. %1</source>
-        <translation>暂时不要启动任何 broker，因为完成这些修复后，模拟启动仍然丢失了消息。%1</translation>
-    </message>
-    <message>
         <source>Once the disk has room, the next check gives the steps for the remaining problems. Do not start a broker before that check.</source>
         <translation>磁盘腾出空间后，下一次检查会给出其余问题的处理步骤。在那次检查之前不要启动任何 broker。</translation>
     </message>
@@ -25873,12 +25841,6 @@
         <source>The records at offsets {committedOffset} to {lastSkipped}, but only for this group, which skips them.</source>
         <translation>偏移量 {committedOffset} 到 {lastSkipped} 的消息，但只影响该消费者组，它会跳过这些消息。</translation>
     </message>
-    <message numerus="yes">
-        <source>Start no broker until you have followed %n more steps for other problems. To list them, run seglens check with --limit %1.</source>
-        <translation>
-            <numerusform>其他问题还有 %n 个步骤，完成之前不要启动任何 broker。运行 seglens check 并加上 --limit %1 可列出这些步骤。</numerusform>
-        </translation>
-    </message>
     <message>
         <source>Seglens has not read the remote segments. Undo works only until the broker writes to the partition, so keep a copy of the partition until a consumer has read these offsets.</source>
         <translation>Seglens 没有读取远程日志段。撤销只能在 broker 写入该分区之前进行，因此在消费者读到这些偏移量之前，请保留该分区的一份拷贝。</translation>
@@ -25902,14 +25864,6 @@
     <message>
         <source>Warning: %1</source>
         <translation>警告：%1</translation>
-    </message>
-    <message>
-        <source>Check again. Start %1 only when the steps above and that check allow it.</source>
-        <translation>再次检查。只有前面的步骤和这次检查都允许时，才启动 %1。</translation>
-    </message>
-    <message>
-        <source>Only when the steps above and the last check allow a startup: %1</source>
-        <translation>只有前面的步骤和最后一次检查都允许启动时：%1</translation>
     </message>
     <message numerus="yes">
         <source>Consumers of {dir} skip %n records, which were uploaded to tiered storage.</source>
@@ -26354,14 +26308,6 @@
         <translation>暂时不要重新格式化该节点。请用 seglens check 一起检查它和其他节点的日志目录，以得到正确的集群 ID 和步骤。</translation>
     </message>
     <message>
-        <source>Check again before you start %1.</source>
-        <translation>启动 %1 之前，请再次检查。</translation>
-    </message>
-    <message>
-        <source>If you have changed a log directory, run seglens check on the log directories of all brokers before the next startup. If it finds a problem in the files, follow its steps first.</source>
-        <translation>如果更改了日志目录，请在下次启动之前用 seglens check 检查所有 broker 的日志目录。如果发现文件有问题，请先执行它给出的步骤。</translation>
-    </message>
-    <message>
         <source>For a problem that remains after the startup: %1</source>
         <translation>如果启动后问题仍然存在：%1</translation>
     </message>
@@ -26512,10 +26458,6 @@
         <translation>停止所有 broker 和控制器，或让它们保持停止。加入这些控制器的 broker 会从自己的副本中删除较新的元数据。</translation>
     </message>
     <message>
-        <source>Check again. When a check allows the startup, the controllers go first.</source>
-        <translation>再次检查。检查结果允许启动时，先启动控制器。</translation>
-    </message>
-    <message>
         <source>Keep the brokers stopped that have not joined yet, and back up the directories of {topics}, including -stray directories. To get their records back, see seglens explain adoption.</source>
         <translation>让尚未加入的 broker 保持停止，并备份 {topics} 的目录，包括 -stray 目录。要找回其中的消息，请参阅 seglens explain adoption。</translation>
     </message>
@@ -26624,10 +26566,6 @@
         <translation>暂时不要启动 {broker}。其他 broker 运行之后，把 kafka-topics.sh --describe 的输出保存到文件，再加上该文件重新检查。</translation>
     </message>
     <message>
-        <source>%2 is not part of a log, but has records that %1 lacks. Try to restore them from it. If that is refused, move all such files out of the log directories, because they may be the last copy and a startup can delete them.</source>
-        <translation>%2 不属于任何日志，但含有 %1 缺少的消息。请尝试用它还原。如果被拒绝，请把所有此类文件移出日志目录，因为它们可能是最后一份拷贝，而启动时可能删除它们。</translation>
-    </message>
-    <message>
         <source>A follower takes its high watermark from the leader.</source>
         <translation>follower 的高水位取自 leader。</translation>
     </message>
@@ -26636,20 +26574,12 @@
         <translation>%1 代表 %2</translation>
     </message>
     <message>
-        <source>In the next command, replace each placeholder with the path of that log directory on its host: {placeholders}.</source>
-        <translation>在下一条命令中，把每个占位符替换为该日志目录在其主机上的路径：{placeholders}。</translation>
-    </message>
-    <message>
         <source>Move the metadata log of {nodes} into a backup, and put a copy of that of node {otherNode} in its place.</source>
         <translation>把{nodes} 的元数据日志移入备份，并在原位置放入节点 {otherNode} 的元数据日志的拷贝。</translation>
     </message>
     <message>
         <source>Move the metadata log of {nodes} into a backup, and put a copy of that of node {otherNode} in its place. The command changes the folders that it names, so run it where all of them are.</source>
         <translation>把{nodes} 的元数据日志移入备份，并在原位置放入节点 {otherNode} 的元数据日志的拷贝。该命令修改的是它列出的文件夹，因此请在能访问所有这些文件夹的机器上运行。</translation>
-    </message>
-    <message>
-        <source>Unpack the archives, and use the unpacked folders in all further commands. In the next one, {placeholders}.</source>
-        <translation>解压这些归档，并在之后的所有命令中使用解压出的文件夹。在下一条命令中，{placeholders}。</translation>
     </message>
     <message>
         <source>If those folders are copies, move __cluster_metadata-0 out of the log directory on the host of each of these controllers, and put the new one there. In any case, the user that runs the controller must own the new files.</source>
@@ -27244,10 +27174,6 @@
         <translation>%1；%2</translation>
     </message>
     <message>
-        <source>Run this on each broker that has a replica. SETTINGS is its server.properties and LOGS is the folder with its server.log.</source>
-        <translation>请在每个拥有副本的 broker 上运行此命令。SETTINGS 是它的 server.properties，LOGS 是它的 server.log 所在的文件夹。</translation>
-    </message>
-    <message>
         <source>This is still a problem.</source>
         <translation>这个问题仍然存在。</translation>
     </message>
@@ -27800,10 +27726,6 @@
         <translation>未做任何更改，因为修复还会丢失 --only-offsets 范围之外的数据：%1</translation>
     </message>
     <message>
-        <source>--only-offsets requires --accept-loss</source>
-        <translation>--only-offsets 必须与 --accept-loss 一起使用</translation>
-    </message>
-    <message>
         <source>--only-offsets: expected FROM-TO or PARTITION:FROM-TO, such as orders-0:100-199, but got &apos;%1&apos;</source>
         <translation>--only-offsets：应为 FROM-TO 或 PARTITION:FROM-TO（例如 orders-0:100-199），实际为“%1”</translation>
     </message>
@@ -28118,14 +28040,6 @@
     <message>
         <source>Use the seglens-collect of this Seglens version.</source>
         <translation>请使用此版本 Seglens 附带的 seglens-collect。</translation>
-    </message>
-    <message>
-        <source>Start no broker until we have checked it.</source>
-        <translation>在我们检查完之前，请勿启动任何 broker。</translation>
-    </message>
-    <message>
-        <source>We need these files to simulate a repair. Until then, change no file, and start or restart no broker.</source>
-        <translation>我们需要这些文件来模拟修复。在此之前，请勿更改任何文件，也不要启动或重启 broker。</translation>
     </message>
     <message>
         <source>Write meta.properties again. First confirm that the node&apos;s own volume is mounted. Never reformat a log directory that contains data.</source>
@@ -28513,19 +28427,11 @@
         <source>The check needs {files}, because that segment has no .index file on the broker, so the next startup runs log recovery on it.</source>
         <translation>检查需要 {files}，因为该日志段在 broker 上没有 .index 文件，下次启动会对它执行日志恢复。</translation>
     </message>
-    <message>
-        <source>Copy the static program seglens into a new folder, %1, that user %2 owns, and make it executable. If that place is noexec, use another outside the log directories. If a command refuses, start nothing, and send us its output with the archive of the last step.</source>
-        <translation>将静态链接的 seglens 程序复制到新建的目录 %1（属主为用户 %2），并赋予执行权限。如果该位置以 noexec 挂载，请改用日志目录之外的其他位置。如果有命令拒绝执行，请勿启动任何节点，并把其输出和最后一步的归档发给我们。</translation>
-    </message>
     <message numerus="yes">
         <source>Export the %n records that are readable, but unverified. A warning about corrupt data is expected.</source>
         <translation>
             <numerusform>导出 %n 条可读但未经校验的消息。出现数据损坏的警告属于正常现象。</numerusform>
         </translation>
-    </message>
-    <message>
-        <source>If our answer has no steps, start the stopped brokers and send another.</source>
-        <translation>如果我们的答复中没有步骤，请启动已停止的 broker，然后再发一份。</translation>
     </message>
     <message>
         <source>No problem in the data files matches this line.</source>
@@ -28550,10 +28456,6 @@
     <message>
         <source>A KRaft broker cannot start until the directory is formatted. In ZooKeeper mode, it starts empty.</source>
         <translation>该目录格式化之前，KRaft 模式的 broker 无法启动。在 ZooKeeper 模式下，它会以空目录启动。</translation>
-    </message>
-    <message>
-        <source>Preview the startup, because log recovery also reads segments that we have not seen. If it would fail or discard records, start nothing, and add the partitions that it names to the collector&apos;s command, before the &lt; sign.</source>
-        <translation>预览启动过程，因为日志恢复还会读取我们没有见过的日志段。如果启动会失败或丢弃消息，请不要启动，并把它指出的分区加到收集脚本命令中的 &lt; 号之前。</translation>
     </message>
     <message>
         <source>Start no broker until our answer says that it can be started.</source>
@@ -28602,10 +28504,6 @@
         <translation>{broker} 的一些分区已随磁盘丢失，除非其他主机上还有。</translation>
     </message>
     <message>
-        <source>Do not start the node. It is the only voter, so no other node has its metadata log. If you have an intact __cluster_metadata-0, as in a backup or by seglens undo, restore it and check again instead of going on.</source>
-        <translation>不要启动该节点。它是唯一的投票者，没有其他节点持有它的元数据日志。如果能得到完好的 __cluster_metadata-0（例如通过备份或 seglens undo），请恢复它并重新检查，不要继续后面的步骤。</translation>
-    </message>
-    <message>
         <source>This node is the only voter. Restore the metadata log from a backup, or truncate it at the damage.</source>
         <translation>此节点是唯一的投票者。请从备份恢复元数据日志，或在损坏处将其截断。</translation>
     </message>
@@ -28632,10 +28530,6 @@
     <message>
         <source>The files can be loaded, but the failure in the server log can recur until its cause is fixed.</source>
         <translation>这些文件可以加载，但在原因解决之前，服务端日志中的故障可能再次发生。</translation>
-    </message>
-    <message>
-        <source>A start may lose records because of %1. Settle that first; see seglens check.</source>
-        <translation>由于 %1，启动可能丢失消息。请先解决该问题，详见 seglens check。</translation>
     </message>
     <message>
         <source>%1 is not here, and may start empty. Check all log directories of all brokers.</source>
@@ -28750,10 +28644,6 @@
         <translation>最适合先启动的是 %1。</translation>
     </message>
     <message>
-        <source>Check all files while the broker runs, and send us the output.</source>
-        <translation>在 broker 运行期间检查全部文件，并把输出发给我们。</translation>
-    </message>
-    <message>
         <source>Do the same on every other node.</source>
         <translation>请在其他每个节点上执行同样的操作。</translation>
     </message>
@@ -28800,14 +28690,6 @@
     <message>
         <source>This node is the only voter, so no other node has its metadata log. If you have an intact __cluster_metadata-0, as in a backup or by seglens undo, restore it and check again instead of going on.</source>
         <translation>此节点是唯一的投票者，没有其他节点持有它的元数据日志。如果能得到完好的 __cluster_metadata-0（例如通过备份或 seglens undo），请恢复它并重新检查，不要继续后面的步骤。</translation>
-    </message>
-    <message>
-        <source>Repair %1 first, or a damaged leader can truncate the others.</source>
-        <translation>请先修复 %1，否则受损的 Leader 可能截断其他副本。</translation>
-    </message>
-    <message>
-        <source>%1 If a command refuses, start nothing, and send us its output with that of the last steps.</source>
-        <translation>%1如果某条命令拒绝执行，请不要启动任何节点，并把它的输出连同最后几步的输出一起发给我们。</translation>
     </message>
     <message>
         <source>Copy the static program seglens into a lasting folder that user %2 owns, and make it executable. That folder becomes %1 in the commands.</source>
@@ -28862,20 +28744,12 @@
         <translation>修复 %1。该命令还会读取未发送的日志段，并拒绝丢失消息。此操作可以撤销。</translation>
     </message>
     <message>
-        <source>Unless a backup has the damaged records, repair %1 without them. The command also reads the segments that were not sent, and refuses to lose any others. This can be undone.</source>
-        <translation>如果没有备份含有受损的消息，请丢弃它们并修复 %1。该命令还会读取未发送的日志段，并拒绝丢失其他消息。此操作可以撤销。</translation>
-    </message>
-    <message>
         <source>On each broker that has a replica, run seglens report with the static program, or else this. SETTINGS is its server.properties and LOGS is the folder with its server.log.</source>
         <translation>在每台持有副本的 broker 上用静态程序运行 seglens report，或者运行这条命令。SETTINGS 是它的 server.properties，LOGS 是其 server.log 所在的目录。</translation>
     </message>
     <message>
         <source>To check the data files too, run seglens-collect on each broker, or this and then seglens report --from:</source>
         <translation>如果还要检查数据文件，请在每台 broker 上运行 seglens-collect，或者运行这条命令后再用 seglens report --from 合并：</translation>
-    </message>
-    <message>
-        <source>If it refuses or may not be run, leave out the start, and tell us so.</source>
-        <translation>如果预览不允许启动，或不允许运行它，请跳过启动并告知我们。</translation>
     </message>
     <message>
         <source>Preview the startup, and go on only if that is safe.</source>
@@ -28900,10 +28774,6 @@
     <message>
         <source>This is the only replica, so only a backup can have these records. Follow the steps of the check.</source>
         <translation>这是唯一的副本，因此只有备份中可能有这些消息。请按检查给出的步骤操作。</translation>
-    </message>
-    <message>
-        <source>%1 Do that as user %2.</source>
-        <translation>%1 请以用户 %2 的身份执行。</translation>
     </message>
     <message>
         <source>The partitions that no host has will start empty. If you find a copy, put it back and merge new results. Go on only if you accept their loss, which every merge reports until the start.</source>
@@ -28962,7 +28832,7 @@
         <translation>对 %1 进行无损修复。此操作可以撤销。</translation>
     </message>
     <message>
-        <source>Unless a backup or another replica has the damaged records, repair %1 without them. The command also reads the segments that were not sent, and refuses to lose any others. This can be undone.</source>
+        <source>Unless a backup or another replica has the corrupt records, repair %1 without them. The command also reads the segments that were not sent, and refuses to lose any others. This can be undone.</source>
         <translation>如果备份和其他副本都没有受损的消息，请丢弃它们并修复 %1。该命令还会读取未发送的日志段，并拒绝丢失其他消息。此操作可以撤销。</translation>
     </message>
     <message>
@@ -29080,6 +28950,10 @@
     <message>
         <source>Node %1</source>
         <translation>节点 %1</translation>
+    </message>
+    <message>
+        <source>This assumes that the other leaders keep running, and that nobody has forced an unclean election.</source>
+        <translation>前提是其他 leader 保持运行，且没有人强制进行过 unclean 选举。</translation>
     </message>
 </context>
 <context>

@@ -151,6 +151,15 @@ private Q_SLOTS:
         QVERIFY(nodesIn(permissionOf("preview data server.properties"), "unsafe") == std::set{2});
     }
 
+    /// Brokers 1 and 3 have renamed the first segments of users-0 to .deleted, and broker 2 has lost them.
+    void theLastCopyInDeletedFilesIsNotGivenUp()
+    {
+        const CopiedCase copied("account/old-segments-deleted-spread");
+        QCOMPARE(StepBench::run("repair case --lossless --yes").exitCode, 0);
+        const std::set<int> safe = nodesIn(permissionOf("preview case"), "safe");
+        QVERIFY(!safe.contains(1) && !safe.contains(3));
+    }
+
     /// Broker 2 was the last in sync, and has a new disk. Its start erased 20,601 records.
     void fileListsHoldAFormattedBroker()
     {

@@ -477,6 +477,13 @@ private:
             session_.print(loggedFailureSheet());
             document_.line();
         }
+        // A broker that can erase the others usually loads well, and its line would read as an all-clear.
+        const bool isUnsafe = loss_.permission().state() == core::StartState::Unsafe;
+        if (isUnsafe && outcomes.size() > 1 && loss.answer.empty() && !previews_.front().prediction.failure) {
+            session_.print(core::Sheet{.answer = {core::permissionSentences(loss_.permission()).front()},
+                                       .tone = core::SheetTone::Loss});
+            document_.line();
+        }
         if (lossLeads) {
             session_.print(loss);
         }

@@ -48,7 +48,7 @@ constexpr StepSpec kReturnMetadataLogs = replacingLogDir({CORE_TEXT(
     "If those folders are copies, move __cluster_metadata-0 out of the log directory on the host of each of these "
     "controllers, and put the new one there. In any case, the user that runs the controller must own the new files.")});
 constexpr StepSpec kCheckRestoredVoters{
-    .text = CORE_TEXT("core", "Check again. When a check allows the startup, the controllers go first."),
+    .text = CORE_TEXT("core", "Check again. When seglens preview allows the startup, the controllers go first."),
     .command = "seglens check {inputs}",
     .kind = StepSpec::Recheck};
 constexpr const char* kSaveForgottenTopics =

@@ -49,7 +49,9 @@ const char* whyStartupIsUnread(const Case& subject, const Assessment& assessment
         return CORE_TEXT("core", "Startup can truncate files that could not be read. Run seglens preview on the host.");
     }
 
-    if (subject.brokers().size() == 1 && hasEmptyFolder(subject)) {
+    // A ZooKeeper broker takes an empty folder as a further disk, and its assignments show whether it lacks replicas.
+    const bool canAddDisk = !broker.kraft && !subject.evidence().partitions.empty();
+    if (subject.brokers().size() == 1 && hasEmptyFolder(subject) && !canAddDisk) {
         return kEmptyFolderReason;
     }
 
@@ -78,16 +80,19 @@ const char* whyStartupIsUnread(const Case& subject, const Assessment& assessment
 /// The case has nothing but the empty folder, and perhaps the broker's settings.
 BrokerAtStart brokerOfEmptyFolder(const Case& subject)
 {
-    BrokerAtStart broker;
+    BrokerAtStart broker{.startup = {.reason = sentence(kEmptyFolderReason)}};
     const SettingsFile* const settings = subject.evidence().propertiesOf(std::nullopt, /*alone=*/true);
     if (settings == nullptr) {
-        broker.startup.reason = sentence(kEmptyFolderReason);
         return broker;
     }
 
-    // A ZooKeeper broker needs no format.
     broker.identity.node = settings->nodeId;
-    broker.startup.state = StartState::Safe;
+    for (const auto& [dir, state] : subject.evidence().partitions) {
+        if (state.replicas.size() > 1 && std::ranges::count(state.isr, settings->nodeId) > 0) {
+            broker.replicas.push_back(
+                {.partition = dir, .isAbsent = true, .electable = Tri::Yes, .lacksAcknowledged = true});
+        }
+    }
     if (settings->properties.contains("process.roles")) {
         broker.startup = {.state = StartState::Unsafe,
                           .reason = sentence(CORE_TEXT("core", "The log directory is empty, and is not formatted."))};

@@ -12,6 +12,7 @@
 #include "core/health/permission/judge_start.h"
 
 #include <algorithm>
+#include <set>
 
 #include "core/health/catalogue/adoption_rows.h"
 #include "core/health/catalogue/check_row.h"
@@ -45,6 +46,7 @@ constexpr FindingSet kEmptiedPartition{.ids = "dir-empty"};
 constexpr FindingSet kMissingBeginning{.ids = "seg-first-missing"};
 constexpr FindingSet kIncompleteReplica{.ids = "replica-incomplete"};
 constexpr FindingSet kLostLeaderEpochs{.ids = "lepoch-missing-or-empty"};
+constexpr FindingSet kDeletedAtStartup{.ids = "tmp-deleted"};
 constexpr FindingSet kJudgedByFacts{.ids = "replica-not-here"};
 
 bool isGrave(const Finding& finding)
@@ -121,6 +123,16 @@ const FindingRule kFindingRules[] = {
     {"the catalogue forbids the start",
      [](const Finding& f) { return hasHoldInCatalogue(f) || (isProblem(f) && f.has(Trait::ComesFirst)); },
      Bearing::HoldsStartup},
+
+    // In ZooKeeper mode the broker refuses such a replica.
+    {"a replica has the ID of another topic",
+     [](const Finding& f) {
+         return isProblem(f) && f.has(Trait::ForeignTopicId) && f.effect == BrokerEffect::LeavesIt;
+     },
+     Bearing::DoubtsStartup},
+
+    {"records are lost unless the broker was running during the copy",
+     [](const Finding& f) { return isGrave(f) && f.copyExplains; }, Bearing::DoubtsStartup},
 
     // Consumers may suffer from it, but a repair after the start still finds all records that are there now.
     {"the startup leaves the damage as it is",
@@ -199,11 +211,11 @@ void judgeReplica(BrokerPermission& permission, const ReplicaAtStart& replica)
 /// Replication never fetches the beginning of a log again. Once this replica leads, the others delete theirs too.
 bool spreadsMissingBeginning(const Finding& finding, const BrokerAtStart& broker)
 {
-    const auto hasUnseenPeers = [&finding](const ReplicaAtStart& replica) {
-        return !replica.isOnlyReplica && !replica.wasCompared && replica.partition == lastName(finding.dir);
-    };
-    return isProblem(finding) && kMissingBeginning.contains(finding.id) &&
-           std::ranges::any_of(broker.replicas, hasUnseenPeers);
+    if (!isProblem(finding) || !kMissingBeginning.contains(finding.id)) {
+        return false;
+    }
+    const auto replica = std::ranges::find(broker.replicas, lastName(finding.dir), &ReplicaAtStart::partition);
+    return replica != broker.replicas.end() && !replica->isOnlyReplica && !replica->wasCompared;
 }
 
 /// An empty folder is no log dir of the case, so its finding is filed under another node and names its own.
@@ -226,7 +238,8 @@ void judgeFinding(BrokerPermission& permission, const BrokerAtStart& broker, con
         objectTo(permission.ownStartup, StartState::Unsafe, reason);
     } else if (bearing == Bearing::DoubtsStartup) {
         objectTo(permission.ownStartup, StartState::Unknown, [&finding] { return reasonOfDoubt(finding); });
-    } else if (bearing != Bearing::None || spreadsMissingBeginning(finding, broker)) {
+    } else if (bearing != Bearing::None ||
+               (permission.peers.state != StartState::Unsafe && spreadsMissingBeginning(finding, broker))) {
         objectTo(permission.peers, StartState::Unsafe, reason);
     }
 }
@@ -235,10 +248,22 @@ void judgeFinding(BrokerPermission& permission, const BrokerAtStart& broker, con
 
 StartPermission judgeStart(const StartFacts& facts, std::span<const Finding> findings, LoggedFailures logged)
 {
+    std::set<std::string> partitionsWithLoss;
+    for (const Finding& finding : findings) {
+        if (isGrave(finding) && finding.has(Trait::MissingRecords | Trait::Replicas)) {
+            partitionsWithLoss.insert(lastName(finding.dir));
+        }
+    }
+
     std::vector<Bearing> bearings;
     for (const Finding& finding : findings) {
         const bool isIgnored = logged == LoggedFailures::Ignore && finding.has(Trait::Logged);
         bearings.push_back(isIgnored ? Bearing::None : bearingOf(finding));
+
+        // Startup removes the .deleted files, which may have the last copy of what some replica lacks.
+        if (kDeletedAtStartup.contains(finding.id) && partitionsWithLoss.contains(lastName(finding.dir))) {
+            bearings.back() = Bearing::DoubtsStartup;
+        }
     }
 
     StartPermission all;
@@ -248,7 +273,7 @@ StartPermission judgeStart(const StartFacts& facts, std::span<const Finding> fin
         }
         BrokerPermission& permission = all.brokers.emplace_back(broker.identity);
         permission.ownStartup = broker.startup;
-        permission.peers = {.state = StartState::Safe};
+        permission.peers = {.state = StartState::Safe, .reason = assumptionOfSafeStart(broker)};
 
         // The findings come first, because their reasons have the figures.
         for (std::size_t i = 0; i < findings.size(); ++i) {

@@ -66,7 +66,11 @@ Text sentenceOfState(const StartPermission& permission, StartState state, bool g
     const BrokerNames patterns = namePatternsOf(brokers, ids.size());
     const TextArg list = arg::text(ids.empty() ? Text() : listPhrase(ids, ids.size()));
     if (state == StartState::Safe) {
-        return sentence(CORE_TEXT("core", "%1 can be started."), {arg::text(sentence(patterns.leading, {list}))});
+        const Text allowed =
+            sentence(CORE_TEXT("core", "%1 can be started."), {arg::text(sentence(patterns.leading, {list}))});
+        const Text& assumption = brokers.front()->peers.reason;
+        return assumption.empty() ? allowed
+                                  : sentence(CORE_TEXT("core", "%1 %2"), {arg::text(allowed), arg::text(assumption)});
     }
 
     // Neither has the words of the permission itself, which people and scripts look for.

@@ -116,13 +116,17 @@ public:
             }
         }
 
-        const bool hasAssignments = cluster_.metadata != nullptr || !case_.evidence().partitions.empty();
+        const bool hasAssignments = cluster_.metadata != nullptr || isDescribedWhole();
         for (BrokerAtStart& each : facts.brokers) {
             const Broker* const broker = each.identity.broker ? &case_.brokers()[*each.identity.broker] : nullptr;
             if (!cluster_.absent.contains(broker)) {
                 continue;
             }
-            each.knowsAllReplicas = ((hasAssignments && broker->nodeId) || hasAllBrokers_) && !context_.stopRequested();
+            const bool mayHaveLostReplicas =
+                !byBroker.contains(broker) || (emptyNodes_.empty() && !case_.emptyDirs().empty());
+            each.knowsAllReplicas = ((hasAssignments && broker->nodeId) || (hasAllBrokers_ && !mayHaveLostReplicas)) &&
+                                    !context_.stopRequested();
+            each.assumesAllBrokers = !hasAssignments;
             each.replicas = std::move(byBroker[broker]);
             if (broker->kraft) {
                 each.replicas.push_back(factsOfMetadataLog(*broker, each.replicas));
@@ -158,6 +162,31 @@ private:
             }
         }
         return true;
+    }
+
+    /// The output of --describe can be that of one topic. Only the partitions on the disks show that it is not.
+    bool isDescribedWhole() const
+    {
+        const auto hasPartitions = [](const auto& entry) { return !entry.second.dirs.empty(); };
+        const auto isDescribed = [this](const auto& entry) {
+            return entry.first == kClusterMetadataDir || case_.evidence().partitions.contains(entry.first);
+        };
+        return !case_.evidence().partitions.empty() && std::ranges::any_of(cluster_.listings, hasPartitions) &&
+               std::ranges::all_of(held_, isDescribed);
+    }
+
+    /// A file that was saved during an earlier stop of the broker also shows it outside the ISR. The clocks of two
+    /// hosts differ a little.
+    bool isDescribedBeforeStopOf(const Broker& broker) const
+    {
+        constexpr std::int64_t kToleranceMs = 60'000;
+        const CaseEvidence& evidence = case_.evidence();
+        return broker.time && !broker.timeGiven &&
+               std::ranges::any_of(evidence.settings, [&](const SettingsFile& file) {
+                   const auto saved = evidence.modifiedMs.find(file.source);
+                   return file.describesCluster && saved != evidence.modifiedMs.end() &&
+                          TimestampMs{saved->second} + kToleranceMs < *broker.time;
+               });
     }
 
     void findNodesWithMetadata()
@@ -226,7 +255,8 @@ private:
             return each->nodeId == state.leader && !each->wasRunning();
         };
         const bool hasLeftIsr = std::ranges::count(state.isr, *broker.nodeId) == 0;
-        return state.leader >= 0 && hasLeftIsr && std::ranges::none_of(cluster_.brokers, isStoppedLeader);
+        return state.leader >= 0 && hasLeftIsr && !isDescribedBeforeStopOf(broker) &&
+               std::ranges::none_of(cluster_.brokers, isStoppedLeader);
     }
 
     /// The state of a replica without what its segments say.

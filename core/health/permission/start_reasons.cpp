@@ -1,5 +1,7 @@
 #include "core/health/permission/start_reasons.h"
 
+#include <algorithm>
+
 #include "core/health/catalogue/check_row.h"
 #include "core/health/incident_text.h"
 #include "core/io/path.h"
@@ -49,7 +51,7 @@ Text reasonOfUnprovenReplica(const ReplicaAtStart& replica, StartState state)
             {partition});
     }
     if (replica.hasRestorableHoles) {
-        return sentence(CORE_TEXT("core", "Repair %1 first, or a damaged leader can truncate the others."),
+        return sentence(CORE_TEXT("core", "Repair %1 first, or a corrupt leader can truncate the others."),
                         {partition});
     }
     if (replica.lacksAcknowledged) {
@@ -67,6 +69,22 @@ Text reasonOfUnknownAssignments()
 {
     return sentence(CORE_TEXT("core", "An election can truncate replicas on other brokers, if any. Add the output of "
                                       "kafka-topics --describe."));
+}
+
+Text assumptionOfSafeStart(const BrokerAtStart& broker)
+{
+    if (broker.assumesAllBrokers) {
+        return sentence(CORE_TEXT("core", "This assumes that the cluster has no other broker."));
+    }
+
+    // The output of --describe has no leader epochs, so it cannot show that a replica has diverged.
+    const auto restsOnLeader = [](const ReplicaAtStart& each) { return each.hasOtherLeader && !each.wasCompared; };
+    if (std::ranges::any_of(broker.replicas, restsOnLeader)) {
+        return sentence(CORE_TEXT(
+            "core",
+            "This assumes that the other leaders keep running, and that nobody has forced an unclean election."));
+    }
+    return {};
 }
 
 } // namespace core

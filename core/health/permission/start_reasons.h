@@ -13,5 +13,7 @@ Text reasonOfAbsence(const ReplicaAtStart& replica);
 Text reasonOfDivergence(const ReplicaAtStart& replica);
 Text reasonOfUnprovenReplica(const ReplicaAtStart& replica, StartState state);
 Text reasonOfUnknownAssignments();
+/// Follows "Brokers 1, 2 and 3 can be started." Empty if the files prove everything.
+Text assumptionOfSafeStart(const BrokerAtStart& broker);
 
 } // namespace core
