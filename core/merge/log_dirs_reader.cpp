@@ -285,6 +285,31 @@ void readFactsForStart(const JsonNode& json, LogDirInfo& info)
     }
 }
 
+/// Whether a shell takes the text for nothing but words, each after a blank. Quotes may be as shellWord() writes them.
+bool isOnlyShellWords(std::string_view text)
+{
+    constexpr std::string_view kUnquoted = "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789_-./,=:+@% ";
+    enum class Quotes { None, Plain, WithEscapes };
+
+    Quotes quotes = Quotes::None;
+    for (std::size_t i = 0; i < text.size(); ++i) {
+        const std::string_view rest = text.substr(i);
+        const bool isOutside = quotes == Quotes::None;
+        const bool isEscape = isOutside ? rest.starts_with("\\'") : quotes == Quotes::WithEscapes && rest[0] == '\\';
+        if (isEscape) {
+            ++i;
+        } else if (isOutside && rest.starts_with("$'")) {
+            quotes = Quotes::WithEscapes;
+            ++i;
+        } else if (rest[0] == '\'') {
+            quotes = isOutside ? Quotes::Plain : Quotes::None;
+        } else if (isOutside && kUnquoted.find(rest[0]) == std::string_view::npos) {
+            return false;
+        }
+    }
+    return text.starts_with(' ') && quotes == Quotes::None;
+}
+
 LogDirInfo readLogDirInfo(const JsonNode& json)
 {
     // The keys `unused` and `empty` are the format's names for a new disk and for one that is not formatted.
@@ -309,6 +334,9 @@ LogDirInfo readLogDirInfo(const JsonNode& json)
     // A command that is too long is dropped, because a part of it would do something else.
     if (!untrusted::isOverlongCommand(json["checkedWith"])) {
         info.checkedWith = textOf(json["checkedWith"], untrusted::kMaxCommandBytes);
+    }
+    if (!isOnlyShellWords(info.checkedWith)) {
+        info.checkedWith.clear();
     }
     if (const JsonNode origin = json["origin"]; origin.is_object()) {
         info.origin = readOriginOfResult(origin, info);

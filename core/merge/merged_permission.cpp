@@ -344,6 +344,10 @@ StartPermission MergedPermission::judge(LostPartitions lost) const
     for (const MergedBroker& broker : brokers_) {
         BrokerAtStart& added = facts.brokers.emplace_back(broker.facts);
         added.knowsAllReplicas = knowsAllReplicasOf(broker);
+        if (added.knowsAllReplicas) {
+            const ClusterShape& shape = shapes_.at(broker.cluster);
+            added.assumesAllBrokers = shape.lacksAssignments && !shape.hasMetadataLog;
+        }
         if (accepts && !broker.openDoubts.empty() && std::ranges::all_of(broker.openDoubts, isOfLostPartition)) {
             added.startup = {.state = StartState::Safe};
         }

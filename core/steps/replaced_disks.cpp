@@ -54,7 +54,9 @@ public:
 
         const auto fetchesAll = [this](const ReplacedDisk& disk) {
             const DiskNeeds needs = needsOf(disk);
-            return needs.restored.empty() && needs.lost.empty() && disk.unnamedReplicas <= 0;
+            // The startup also reads the disks that survived, which only a result of the host can judge.
+            const bool hasOldFiles = !hostOf(disk).logDirOfPartition.empty();
+            return !hasOldFiles && needs.restored.empty() && needs.lost.empty() && disk.unnamedReplicas <= 0;
         };
         if (cluster_.assignments == nullptr) {
             askForAssignments();
@@ -405,9 +407,8 @@ private:
         both.user = Command::User::Anyone;
 
         const Text text = sentence(
-            CORE_TEXT(
-                "core",
-                "Fetch %1 from %2. The folder needs room for them. Without ssh, copy the same files in another way."),
+            CORE_TEXT("core", "Fetch %1 from %2. The folder needs room for them, and must be deleted before a second "
+                              "try. Without ssh and passwordless sudo there, copy the same files in another way."),
             {partitions, arg::path(source.label)});
         return stepOnClusterHost(target, StepSpec::Fetch, text, std::move(both));
     }

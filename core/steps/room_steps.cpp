@@ -310,8 +310,8 @@ std::vector<Step> stepsForMeasuredDisks(const IncidentFacts& incident)
         return work;
     }
     if (ofCase.commands().isForOrigin()) {
-        // Whether the startup fits on the disk is only known from the next archive.
-        work.front().kind = StepSpec::Hold;
+        // Whether the startup fits on the disk is only known from a preview on the host.
+        work.front().changesLogDir = true;
     } else if (!isAnyHere) {
         work.push_back({.text = sentence(CORE_TEXT("core", "Check again on the broker's host, or run seglens-collect "
                                                            "again. These files only show the disk as it was."))});

@@ -526,6 +526,7 @@ Text namesOfBrokers(const std::vector<std::size_t>& named, std::span<const StepB
     const bool isOne = named.size() == 1;
     if (!brokers[named.front()].host.empty()) {
         std::vector<Text> hosts;
+        hosts.reserve(named.size());
         for (const std::size_t broker : named) {
             hosts.push_back(sentence("%1", {arg::name(brokers[broker].host)}));
         }

@@ -28816,8 +28816,8 @@
         <translation>从 %2 获取 %1。在挂载了它的卷的容器中运行第一个 tar，并转发其输出，例如使用 kubectl exec -i。目标文件夹需要有足够的空间。</translation>
     </message>
     <message>
-        <source>Fetch %1 from %2. The folder needs room for them. Without ssh, copy the same files in another way.</source>
-        <translation>从 %2 获取 %1。目标文件夹需要有足够的空间。如果无法使用 ssh，请用其他方式复制同样的文件。</translation>
+        <source>Fetch %1 from %2. The folder needs room for them, and must be deleted before a second try. Without ssh and passwordless sudo there, copy the same files in another way.</source>
+        <translation>从 %2 获取 %1。目标文件夹需要有足够的空间，重试之前须先删除。如果无法使用 ssh 或对方主机上的免密 sudo，请用其他方式复制同样的文件。</translation>
     </message>
     <message>
         <source>the partitions whose only replica was on this disk</source>

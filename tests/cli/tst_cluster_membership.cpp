@@ -250,7 +250,7 @@ private Q_SLOTS:
             QVERIFY(answer.evidence("kraft-voters-behind").at("otherLogEnd") == 151);
 
             // Each of the three controllers has a step of its own, and nothing is removed.
-            const Json steps = answer.steps();
+            const Json& steps = answer.steps();
             QCOMPARE(std::count_if(steps.begin(), steps.end(),
                                    [](const Json& each) { return mentions(each.dump(), "cp -a"); }),
                      3);

@@ -253,6 +253,19 @@ private Q_SLOTS:
                 !dumpHas(merged.at("steps"), "kafka-storage"));
     }
 
+    void resultAddsOnlyOptionsToCommands()
+    {
+        const ClusterInPlace bench;
+        ClusterInPlace::takeDrill("healthy");
+        ClusterInPlace::checkHosts("--depth glance");
+
+        QCOMPARE(std::system(R"(sed -i 's/"checkedWith":"/& added/' kafka-1.jsonl)"), 0);
+        QVERIFY(dumpHas(ClusterInPlace::merged().at("steps"), " added"));
+
+        QCOMPARE(std::system(R"(sed -i 's/"checkedWith":"/& ; echo/' kafka-1.jsonl)"), 0);
+        QVERIFY(!dumpHas(ClusterInPlace::merged().at("steps"), " added"));
+    }
+
     void pipedDescribeMayComeInPieces()
     {
         FILE* const tool = ::popen("printf 'Topic: orders'; sleep 0.2; echo", "r");

@@ -262,6 +262,7 @@ public:
         : logDir_(logDir)
         , cluster_(listClusterOfLogDir(openedCase, logDir, context))
         , located_(locateReplicas(openedCase, cluster_))
+        // NOLINTNEXTLINE(clang-analyzer-optin.cplusplus.UninitializedObject): references, which the constructor binds.
         , survey_(openedCase, cluster_, context, ignoreFindings_)
     {
     }
