@@ -10,6 +10,7 @@
 #include "core/io/disk_file.h"
 #include "core/io/path.h"
 #include "core/io/path_status.h"
+#include "core/io/process.h"
 
 namespace core {
 
@@ -49,9 +50,7 @@ bool isThisHostContainer()
     if (const char* const stated = std::getenv("SEGLENS_CONTAINER")) {
         return std::string_view(stated) == "yes";
     }
-    constexpr std::uint64_t kInitialPidNamespace = 4026531836;
-    const std::optional<PathStatus> processes = statusOf("/proc/self/ns/pid");
-    return processes && processes->inode != kInitialPidNamespace && !statusOf("/run/systemd/system");
+    return sys::hasOwnPidNamespace() && !statusOf("/run/systemd/system");
 }
 
 } // namespace

@@ -40,7 +40,7 @@
 #include "core/health/loss_if_running.h"
 #include "core/health/note_total.h"
 #include "core/health/own_directory.h"
-#include "core/health/permission/facts_of_case.h"
+#include "core/health/permission_of_case.h"
 #include "core/health/recent_deletions.h"
 #include "core/health/replicas/account_with_replicas.h"
 #include "core/health/replicas/metadata_findings.h"

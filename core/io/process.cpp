@@ -7,6 +7,8 @@
 #include <sys/ioctl.h>
 #include <unistd.h>
 
+#include "core/io/path_status.h"
+
 namespace core::sys {
 
 namespace {
@@ -87,6 +89,13 @@ void lowerThreadPriority()
 #ifdef __linux__
     [[maybe_unused]] const int niceness = ::nice(5);
 #endif
+}
+
+bool hasOwnPidNamespace()
+{
+    constexpr std::uint64_t kInitialPidNamespace = 4026531836;
+    const std::optional<PathStatus> processes = statusOf("/proc/self/ns/pid");
+    return processes && processes->inode != kInitialPidNamespace;
 }
 
 } // namespace core::sys

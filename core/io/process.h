@@ -31,4 +31,7 @@ bool waitForStopSignal();
 /// For the calling thread and those that it starts, and for good. Only on Linux, where Qt's priorities have no effect.
 void lowerThreadPriority();
 
+/// Whether the process is outside the PID namespace that Linux starts with, as in a container.
+bool hasOwnPidNamespace();
+
 } // namespace core::sys

@@ -28677,15 +28677,15 @@
     </message>
     <message>
         <source>Brokers %1</source>
-        <translation>Broker %1</translation>
+        <translation>broker %1</translation>
     </message>
     <message>
         <source>Nodes %1</source>
         <translation>节点 %1</translation>
     </message>
     <message>
-        <source>Without its metadata log, a node can drop partitions. Run seglens preview on all its directories.</source>
-        <translation>缺少元数据日志的节点可能丢弃分区。请对它的全部目录运行 seglens preview。</translation>
+        <source>Without its metadata log, a node can drop partitions. Preview all of its directories together.</source>
+        <translation>缺少元数据日志的节点可能丢弃分区。请一并预览它的全部目录。</translation>
     </message>
     <message>
         <source>This node is the only voter, so no other node has its metadata log. If you have an intact __cluster_metadata-0, as in a backup or by seglens undo, restore it and check again instead of going on.</source>

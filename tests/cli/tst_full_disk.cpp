@@ -220,7 +220,10 @@ private Q_SLOTS:
         const std::string report = RecordedCase::text("report.md");
         QVERIFY(test::mentions(report, "Enlarge the volume"));
         QVERIFY(!test::mentions(report, "stay missing") && !test::mentions(report, "A power failure"));
-        QCOMPARE(report.find("seglens check"), report.rfind("seglens check"));
+
+        const std::string check = "seglens check /var/lib/kafka/kafka-1 ";
+        QVERIFY(test::mentions(report, check));
+        QCOMPARE(report.find(check), report.rfind(check));
     }
 };
 

@@ -117,7 +117,7 @@ private Q_SLOTS:
             const Json steps = stepsWithManifest(edit);
             QVERIFY(commandsWith("sudo", steps).empty() && test::mentions(steps.dump(), "helper container"));
             QVERIFY(commandsWith(" repair ", steps).at(0).ends_with(" --backup /seglens/backup"));
-            QVERIFY(commandsWith("seglens-collect", steps).at(0).ends_with(" > broker-1.tgz"));
+            QVERIFY(commandsWith(" report ", steps).at(0).ends_with(" --backup /seglens/backup > report.md"));
         }
     }
 

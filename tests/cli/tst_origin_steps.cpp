@@ -148,7 +148,9 @@ private Q_SLOTS:
 
         collect(kHostileName, "-m -j " + core::shellWord(fs::absolute(kHostileName) / "seglens/backup"), "payments-0");
         QCOMPARE(test::StepBench::run("check tmp").exitCode, 0);
-        QVERIFY(contains(reportOn("tmp"), "**No problems found in the partitions that were read (payments-0). 45 "));
+        QVERIFY(contains(
+            reportOn("tmp"),
+            "45 records are permanently lost.** No problems found in the partitions that were read (payments-0)."));
         QVERIFY(contains(test::StepBench::run("check tmp").out, "in the partitions that were read (payments-0)."));
     }
 

@@ -610,25 +610,23 @@ private Q_SLOTS:
         QCOMPARE(test::differences(before, test::deepTreeOf("data")), "");
     }
 
-    void aLossThatOnlyTheRehearsalShowsHoldsTheStart()
+    void aLossThatOnlyTheRehearsalShowsIsStoppedByThePreview()
     {
         const ClusterBench bench("healthy-base", {"plain-0"});
         fs::remove("kafka-2/.kafka_cleanshutdown");
         overwrite(logOf(replicaOf(2, "plain-0"), 840), 2048, std::string(512, '\0'));
         overwrite("kafka-2/plain-0/00000000000000000140.timeindex", 0, std::string(8, '\x7f'));
         const core::Case subject = core::caseOf(core::diskDirectory("kafka-2", true));
-        const auto holds = [&subject](core::Assessment found) {
-            core::advise(subject, {}, found, {});
-            return std::ranges::any_of(found.steps, [](const core::Step& step) {
-                return step.kind == core::StepSpec::Hold && step.rehearsed;
-            });
-        };
         core::Assessment found = core::assess(subject, {}, {});
-        QVERIFY(!holds(found));                         // its own incident has the advice
         for (core::Finding& finding : found.findings) { // as if the predicted startup had failed before this partition
             finding.cost = {};
         }
-        QVERIFY(holds(found));
+        core::advise(subject, {}, found, {});
+
+        const auto preview = std::ranges::find(found.steps, core::StepRole::Preview, &core::Step::role);
+        QVERIFY(preview != found.steps.end());
+        QVERIFY(std::ranges::none_of(found.steps.begin(), preview, &core::Step::startsBroker));
+        QCOMPARE(bench.run("preview kafka-2").exitCode, 1);
     }
 
     void aGapThatTheCopyHasTooIsGivenUp()

@@ -81,12 +81,20 @@ private Q_SLOTS:
               test::fixture("ticket/accept-loss-reaches-replicated") + "/accept-loss-reaches-replicated"}) {
             const Json open = runCli({"check", path, "--json"}).json();
             const Json crashed = runCli({"check", path, "--json", "--source", "crashed"}).json();
-            QCOMPARE(test::stepKinds(open.at("steps")), test::stepKinds(crashed.at("steps")));
+
+            // A start that only the answer proves safe is replaced by a preview.
+            Json steps = open.at("steps");
+            if (open.at("startPermission").at("state") != "safe" &&
+                crashed.at("startPermission").at("state") == "safe") {
+                QVERIFY(mentions(steps.back().dump(), "seglens preview") && steps.back().at("startsBroker") == false);
+                steps.erase(steps.size() - 1);
+            }
+            QCOMPARE(test::stepKinds(steps), test::stepKinds(crashed.at("steps")));
 
             const std::string asked = runCli({"check", path}).out;
             const std::string answered = runCli({"check", path, "--source", "crashed", "--limit", "9"}).out;
-            QVERIFY(!stepsThatMustWait(open).empty());
-            for (const std::string& step : stepsThatMustWait(open)) {
+            QVERIFY(!stepsThatMustWait(crashed).empty());
+            for (const std::string& step : stepsThatMustWait(crashed)) {
                 QVERIFY2(mentions(answered, step) && !mentions(asked, step), step.c_str());
             }
         }

@@ -3,7 +3,7 @@
 #include <QTest>
 
 #include "core/case/open_case.h"
-#include "core/health/permission/startup_reading.h"
+#include "core/health/startup_reading.h"
 #include "tests/cli/case_steps.h"
 
 using namespace test;

@@ -41,6 +41,7 @@ const std::vector<std::vector<std::string_view>> kLayers = {
     {"core/health/frame"},
     {"core/health/dirs", "core/health/indexes", "core/health/log", "core/health/producers"},
     {"core/health/adoption", "core/health/topics", "core/health/replicas"},
+    {"core/health/permission"},
     {"core/health"},
     {"core/repair", "core/operate", "core/size", "core/scrub"},
     {"core/repair/adopt", "core/repair/restore"},

@@ -11,7 +11,7 @@
 
 #include "core/health/listed_steps.h"
 #include "core/health/note_interest.h"
-#include "core/health/permission/permission_words.h"
+#include "core/health/permission_words.h"
 #include "ui/document/document.h"
 #include "ui/document/offered_steps.h"
 #include "ui/document/verdict_words.h"

@@ -3,7 +3,6 @@
 #include <algorithm>
 
 #include "core/health/catalogue/finding_sets.h"
-#include "core/health/incident_text.h"
 #include "core/replicas/partition_outcome.h"
 
 namespace core {
@@ -55,8 +54,12 @@ ReplicaAtStart comparedReplicaAtStart(const PartitionReplicas& partition, const 
 
 std::optional<std::int32_t> emptyNodeOf(const Finding& finding)
 {
-    const std::optional<TextArg> node = kEmptyLogDir.contains(finding.id) ? factOf(finding, "emptyNode") : std::nullopt;
-    return node ? std::optional(static_cast<std::int32_t>(node->number)) : std::nullopt;
+    for (const TextArgs* const facts : {&finding.facts, &finding.evidence}) {
+        if (const std::optional<TextArg> node = facts->find("emptyNode"); node && kEmptyLogDir.contains(finding.id)) {
+            return static_cast<std::int32_t>(node->number);
+        }
+    }
+    return std::nullopt;
 }
 
 } // namespace core

@@ -1,6 +1,6 @@
 #include "core/report/plan/permission_after_plan.h"
 
-#include "core/health/permission/facts_of_case.h"
+#include "core/health/permission_of_case.h"
 #include "core/repair/planner/case_repair.h"
 
 namespace core {

@@ -26,7 +26,7 @@
 #include "core/health/loss_words.h"
 #include "core/health/note_interest.h"
 #include "core/health/note_total.h"
-#include "core/health/permission/permission_words.h"
+#include "core/health/permission_words.h"
 #include "core/health/recent_deletions.h"
 #include "core/health/replicas/replica_findings.h"
 #include "core/health/replicas/replica_phrases.h"

@@ -11,7 +11,7 @@
 #include "core/case/origin_commands.h"
 #include "core/health/first_minutes.h"
 #include "core/health/loss_words.h"
-#include "core/health/permission/permission_words.h"
+#include "core/health/permission_words.h"
 #include "core/health/replicas/replica_phrases.h"
 #include "core/health/step_command.h"
 #include "core/io/path.h"

@@ -1,4 +1,4 @@
-#include "core/health/permission/permission_words.h"
+#include "core/health/permission_words.h"
 
 #include <algorithm>
 

@@ -2,7 +2,7 @@
 // Gathers the facts for the permission to start (start_facts.h) from a checked case.
 
 #include "core/health/assessment.h"
-#include "core/health/permission/judge_start.h"
+#include "core/health/judge_start.h"
 
 namespace core {
 

@@ -1,4 +1,4 @@
-#include "core/health/permission/startup_reading.h"
+#include "core/health/startup_reading.h"
 
 #include "core/format/batch.h"
 #include "core/format/index.h"

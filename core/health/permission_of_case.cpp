@@ -1,4 +1,4 @@
-#include "core/health/permission/facts_of_case.h"
+#include "core/health/permission_of_case.h"
 
 #include <algorithm>
 
@@ -59,8 +59,7 @@ const char* whyStartupIsUnread(const Case& subject, const Assessment& assessment
     const std::optional<std::size_t> unseenLogDirs = disksOf(subject, broker, broker.cluster.get()).unseen;
     if (!unseenLogDirs && coverage.metadataUnread) {
         return CORE_TEXT(
-            "core",
-            "Without its metadata log, a node can drop partitions. Run seglens preview on all its directories.");
+            "core", "Without its metadata log, a node can drop partitions. Preview all of its directories together.");
     }
     if (unseenLogDirs.value_or(0) > 0 || !coverage.rootFiles) {
         return CORE_TEXT(

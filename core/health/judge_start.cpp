@@ -9,7 +9,7 @@
 // The findings already agree with the simulated startup (broker_agreement.h). Damage that a follower fetches again from
 // an intact leader is mild, and a loss that a repair's journal has accepted is no problem.
 
-#include "core/health/permission/judge_start.h"
+#include "core/health/judge_start.h"
 
 #include <algorithm>
 #include <set>
@@ -18,7 +18,7 @@
 #include "core/health/catalogue/check_row.h"
 #include "core/health/catalogue/finding_sets.h"
 #include "core/health/incident_text.h"
-#include "core/health/permission/start_reasons.h"
+#include "core/health/permission_reasons.h"
 #include "core/io/path.h"
 
 namespace core {

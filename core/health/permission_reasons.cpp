@@ -1,4 +1,4 @@
-#include "core/health/permission/start_reasons.h"
+#include "core/health/permission_reasons.h"
 
 #include <algorithm>
 
