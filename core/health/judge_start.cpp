@@ -40,15 +40,6 @@ struct FindingRule {
     Bearing bearing;
 };
 
-constexpr FindingSet kWrongClusterMetadata{
-    .ids = "cluster-id-wrong kraft-voters-behind kraft-metadata-reset kraft-topics-lost"};
-constexpr FindingSet kEmptiedPartition{.ids = "dir-empty"};
-constexpr FindingSet kMissingBeginning{.ids = "seg-first-missing"};
-constexpr FindingSet kIncompleteReplica{.ids = "replica-incomplete"};
-constexpr FindingSet kLostLeaderEpochs{.ids = "lepoch-missing-or-empty"};
-constexpr FindingSet kDeletedAtStartup{.ids = "tmp-deleted"};
-constexpr FindingSet kJudgedByFacts{.ids = "replica-not-here"};
-
 bool isGrave(const Finding& finding)
 {
     return isAtLeast(finding.severity, Severity::Loss);

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "core/health/catalogue/finding_sets.h"
 #include "core/health/log_answer.h"
 #include "core/health/recommendation.h"
 #include "core/io/path.h"
@@ -13,8 +14,6 @@
 namespace core {
 
 namespace {
-
-constexpr FindingSet kLostLastSegment{.ids = "seg-active-missing"};
 
 bool canStartCostRecords(const Assessment& assessment)
 {

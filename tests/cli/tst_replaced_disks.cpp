@@ -256,13 +256,14 @@ private Q_SLOTS:
     void resultAddsOnlyOptionsToCommands()
     {
         const ClusterInPlace bench;
-        ClusterInPlace::takeDrill("healthy");
-        ClusterInPlace::checkHosts("--depth glance");
+        ClusterInPlace::takeDrill("b-follower-flip");
+        ClusterInPlace::checkHosts();
 
-        QCOMPARE(std::system(R"(sed -i 's/"checkedWith":"/& added/' kafka-1.jsonl)"), 0);
+        // A result that does not describe its host has its options as text.
+        QCOMPARE(std::system(R"(sed -i 's/"origin"/"other"/; s/"checkedWith":"/& added/' kafka-?.jsonl)"), 0);
         QVERIFY(dumpHas(ClusterInPlace::merged().at("steps"), " added"));
 
-        QCOMPARE(std::system(R"(sed -i 's/"checkedWith":"/& ; echo/' kafka-1.jsonl)"), 0);
+        QCOMPARE(std::system(R"(sed -i 's/"checkedWith":"/& ; echo/' kafka-?.jsonl)"), 0);
         QVERIFY(!dumpHas(ClusterInPlace::merged().at("steps"), " added"));
     }
 

@@ -21,6 +21,17 @@ inline constexpr FindingSet kShortLivedProducers{.ids = "producers-short-lived"}
 inline constexpr FindingSet kUnpurgedRepartition{.ids = "repartition-not-purged"};
 inline constexpr FindingSet kLongAbortedRun{.ids = "txn-long-aborted-run"};
 
+// These bear on the permission to start.
+inline constexpr FindingSet kWrongClusterMetadata{
+    .ids = "cluster-id-wrong kraft-voters-behind kraft-metadata-reset kraft-topics-lost"};
+inline constexpr FindingSet kEmptiedPartition{.ids = "dir-empty"};
+inline constexpr FindingSet kMissingBeginning{.ids = "seg-first-missing"};
+inline constexpr FindingSet kIncompleteReplica{.ids = "replica-incomplete"};
+inline constexpr FindingSet kLostLeaderEpochs{.ids = "lepoch-missing-or-empty"};
+inline constexpr FindingSet kDeletedAtStartup{.ids = "tmp-deleted"};
+inline constexpr FindingSet kJudgedByFacts{.ids = "replica-not-here"};
+inline constexpr FindingSet kLostLastSegment{.ids = "seg-active-missing"};
+
 /// One fault, which is reported for each segment or, where there are many, for all of them together.
 inline constexpr FindingSet kMissingOffsetIndexes{.ids = "idx-missing copy-without-indexes"};
 
