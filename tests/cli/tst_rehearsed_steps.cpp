@@ -8,6 +8,7 @@
 #include <fmt/format.h>
 
 #include "core/case/open_case.h"
+#include "core/health/step_role.h"
 #include "core/io/lock.h"
 #include "core/steps/advise.h"
 #include "tests/cli/case_steps.h"
