@@ -869,19 +869,10 @@ void runPreview(Session& session)
     if (!options) {
         return;
     }
-    const core::OpenChoices choices{.open = [&session](const std::string& path) { return openOnce(session, path); },
-                                    .takesEvidence = false,
-                                    .asOneInput = true};
-    core::SortedPaths sorted =
-        core::sortPaths(session.arguments().paths, choices, session.context(),
-                        session.namedEvidence() ? *session.namedEvidence() : core::CaseEvidence());
 
     // Without one of its disks, the prediction for a broker would be wrong. An empty folder is a new disk.
-    for (const core::GivenPath& given : sorted.evidence.given) {
-        if (given.why && given.role != core::GivenPath::Role::EmptyFolder) {
-            session.fail(*given.why);
-        }
-    }
+    core::SortedPaths sorted = sortPaths(session, session.arguments().paths,
+                                         {.takesEvidence = false, .asOneInput = true}, EmptyFolders::Accept);
     if (session.failed()) {
         return;
     }

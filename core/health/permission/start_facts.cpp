@@ -54,8 +54,11 @@ ReplicaAtStart comparedReplicaAtStart(const PartitionReplicas& partition, const 
 
 std::optional<std::int32_t> emptyNodeOf(const Finding& finding)
 {
+    if (!kEmptyLogDir.contains(finding.id)) {
+        return std::nullopt;
+    }
     for (const TextArgs* const facts : {&finding.facts, &finding.evidence}) {
-        if (const std::optional<TextArg> node = facts->find("emptyNode"); node && kEmptyLogDir.contains(finding.id)) {
+        if (const std::optional<TextArg> node = facts->find("emptyNode")) {
             return static_cast<std::int32_t>(node->number);
         }
     }
