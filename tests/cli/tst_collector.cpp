@@ -216,6 +216,17 @@ private Q_SLOTS:
         QVERIFY(test::mentions(collect().output, "\nuser: 54321\n"));
     }
 
+    void manyRecordsArePackedWithProgress()
+    {
+        QVERIFY(!test::mentions(collect({}, "orders-0").output, " MiB. Next: "));
+
+        shell("truncate -s 40M data/orders-0/*0554.log");
+        const ShellRun run = call("-o - server.properties logs orders-0 >sent.tgz");
+        QVERIFY2(run.exitCode == 0 && test::mentions(run.output, "Packed 40 of 40 MiB. Next: "), run.output.c_str());
+        QVERIFY(extract() && !test::mentions(textOf(at("got/manifest.txt")), "Packed"));
+        QCOMPARE(shell("diff -r data/orders-0 \"got$PWD/data/orders-0\"").output, "");
+    }
+
     void standardOutputHasOnlyTheArchive()
     {
         const ShellRun run = call("-o - server.properties logs orders-0 >sent.tgz");
