@@ -14,6 +14,7 @@
 #include "core/change/change_store.h"
 #include "core/io/atomic_file.h"
 #include "core/io/copy_tree.h"
+#include "core/io/existing_part.h"
 #include "core/io/lock.h"
 #include "core/io/new_owner.h"
 #include "core/io/path.h"
@@ -85,21 +86,6 @@ constexpr Sentence kUploaded{CORE_TEXT(
 constexpr Sentence kBackupTemporary{
     CORE_TEXT("core", "The backup in %1 would be deleted when this session ends. Use a backup folder that is kept. In "
                       "a container, mount one at /backup.")};
-
-/// The part of a path that exists already, without links.
-std::string existingPart(std::string path)
-{
-    for (;;) {
-        if (const std::optional<std::string> real = realPath(path)) {
-            return *real;
-        }
-        const std::string parent = parentPath(path);
-        if (parent == path) {
-            return path;
-        }
-        path = parent;
-    }
-}
 
 bool liesIn(const std::string& path, const std::string& dir)
 {

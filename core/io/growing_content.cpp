@@ -46,7 +46,7 @@ Status GrowingContent::append(const FileContent& content, std::uint64_t pos, std
 Status GrowingContent::spoolMemory()
 {
     if (!spool_) {
-        Result<Spool> made = Spool::make();
+        Result<Spool> made = Spool::makeForRepair();
         if (!made) {
             return made.error();
         }

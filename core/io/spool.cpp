@@ -5,6 +5,8 @@
 #include <cstdlib>
 #include <fcntl.h>
 #include <fmt/format.h>
+#include <mutex>
+#include <optional>
 #include <sys/stat.h>
 #include <sys/statvfs.h>
 #include <unistd.h>
@@ -12,6 +14,7 @@
 
 #include "core/base/escape.h"
 #include "core/io/disk_file.h"
+#include "core/io/existing_part.h"
 #include "core/io/system.h"
 
 namespace core {
@@ -22,13 +25,39 @@ constexpr std::uint64_t kSpoolPageBytes = 4096;
 constexpr std::uint64_t kLookEvery = std::uint64_t{64} << 20;
 constexpr std::uint64_t kRoomForOthers = std::uint64_t{256} << 20;
 
-OpenFile openNameless(const std::string& dir)
+struct OfferedFolder {
+    std::mutex mutex;
+    std::string dir;
+};
+
+OfferedFolder& offeredFolder()
+{
+    static OfferedFolder folder;
+    return folder;
+}
+
+std::optional<std::uint64_t> roomBeside(const OpenFile& file)
+{
+    struct statvfs status = {};
+    return ::fstatvfs(file.fd(), &status) == 0 ? std::optional(std::uint64_t{status.f_bavail} * status.f_frsize)
+                                               : std::nullopt;
+}
+
+/// Leaves no trace in the directory, not even a new modification time.
+OpenFile openNeverNamed([[maybe_unused]] const std::string& dir)
 {
 #ifdef __linux__
-    if (OpenFile nameless(::open(dir.c_str(), O_TMPFILE | O_RDWR | O_EXCL | O_CLOEXEC, 0600)); nameless) {
+    return OpenFile(::open(dir.c_str(), O_TMPFILE | O_RDWR | O_EXCL | O_CLOEXEC, 0600));
+#else
+    return OpenFile(-1);
+#endif
+}
+
+OpenFile openNameless(const std::string& dir)
+{
+    if (OpenFile nameless = openNeverNamed(dir)) {
         return nameless;
     }
-#endif
     // Some file systems have only files with names: this one has it for a moment.
     std::string path = dir + "/seglens-XXXXXX";
     OpenFile file(::mkostemp(path.data(), O_CLOEXEC));
@@ -54,6 +83,31 @@ Result<Spool> Spool::make()
         }
     }
     return ioError("create a temporary file in", "/tmp", errno);
+}
+
+void Spool::offerFolder(std::string dir)
+{
+    const std::lock_guard lock(offeredFolder().mutex);
+    offeredFolder().dir = std::move(dir);
+}
+
+Result<Spool> Spool::makeForRepair()
+{
+    Result<Spool> usual = make();
+    std::unique_lock lock(offeredFolder().mutex);
+    const std::string offered = offeredFolder().dir;
+    lock.unlock();
+    if (offered.empty()) {
+        return usual;
+    }
+
+    // A plan creates no folder. A folder above the offered one is not ours, so no name may appear in it.
+    const std::string dir = existingPart(offered);
+    OpenFile file = dir == realPath(offered) ? openNameless(dir) : openNeverNamed(dir);
+
+    // That disk must also take the backup, which is as large again.
+    const bool isBetter = file && (!usual || roomBeside(file).value_or(0) / 2 > roomBeside(usual.value().file_));
+    return isBetter ? Result<Spool>(Spool(std::move(file), dir)) : std::move(usual);
 }
 
 std::uint64_t Spool::begin()
@@ -106,11 +160,7 @@ Status Spool::writeRun(std::uint64_t pos, Bytes bytes)
 
 Status Spool::lookForRoom()
 {
-    struct statvfs status = {};
-    if (::fstatvfs(file_.fd(), &status) != 0) {
-        return Done{};
-    }
-    const std::uint64_t room = std::uint64_t{status.f_bavail} * status.f_frsize;
+    const std::uint64_t room = roomBeside(file_).value_or(UINT64_MAX);
     if (room < kRoomForOthers) {
         return makeError(Errc::Io,
                          CORE_TEXT("core", "cannot extract into %1: %2 bytes are free, and %3 must stay free; set "

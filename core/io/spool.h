@@ -15,6 +15,10 @@ namespace core {
 class Spool {
 public:
     static Result<Spool> make();
+    /// For a segment that a repair rewrites. It lies on the disk of offerFolder() if that has much more room.
+    static Result<Spool> makeForRepair();
+    /// Names the folder for backups or copies, which need not exist yet. Like TMPDIR, it holds for the whole process.
+    static void offerFolder(std::string dir);
 
     /// Starts a part and returns its place in the file, the beginning of a page.
     std::uint64_t begin();

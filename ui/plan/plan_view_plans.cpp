@@ -5,6 +5,7 @@
 #include <QTableView>
 #include <QToolButton>
 
+#include "core/io/spool.h"
 #include "ui/document/document.h"
 #include "ui/document/names.h"
 #include "ui/look/error_words.h"
@@ -229,6 +230,7 @@ void PlanView::chooseWay(std::size_t way)
         showPlan();
         return;
     }
+    core::Spool::offerFolder(backupRoot());
     setState(State::Planning);
     suggestTopicId(ways_[way].request);
     context_.document.run<PlannedRepair>(this, QStringLiteral("plan"), tr("Planning the repair"),

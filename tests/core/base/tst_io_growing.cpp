@@ -52,6 +52,23 @@ private Q_SLOTS:
         QVERIFY(test::sameBytes(content.value().bytes(), bytes));
     }
 
+    static void needsNoTmpdirBesideABackupFolder()
+    {
+        const QTemporaryDir disk;
+        const QByteArray tmpdir = qgetenv("TMPDIR");
+        const auto restore = qScopeGuard([&tmpdir] {
+            qputenv("TMPDIR", tmpdir);
+            core::Spool::offerFolder({});
+        });
+        qputenv("TMPDIR", disk.filePath(QStringLiteral("absent")).toLocal8Bit());
+
+        const std::vector<std::byte> segment(20'000'000, std::byte{1});
+        QVERIFY(!core::GrowingContent().append(segment));
+        core::Spool::offerFolder(disk.path().toStdString());
+        QVERIFY(bool(core::GrowingContent().append(segment)));
+        QVERIFY(QDir(disk.path()).isEmpty());
+    }
+
     static void takesPartsOfAnother()
     {
         const std::vector<std::byte> bytes = noise(40'000'000, 9);
