@@ -8,12 +8,14 @@
 #include "core/base/escape.h"
 #include "core/case/case_evidence.h"
 #include "core/case/listed_files.h"
+#include "core/case/named_partitions.h"
 #include "core/case/origin_commands.h"
 #include "core/case/unsent_files.h"
 #include "core/case/unused_log_dirs.h"
 #include "core/health/cached_reads.h"
 #include "core/health/catalogue/named_facts.h"
 #include "core/health/catalogue/node_id_settings.h"
+#include "core/health/consumer_effects.h"
 #include "core/health/dirs/disk_room.h"
 #include "core/health/dirs/root_check.h"
 #include "core/health/first_minutes.h"
@@ -33,7 +35,6 @@
 #include "core/payload/transaction_log.h"
 #include "core/segment/without_topics.h"
 #include "core/start/start_node.h"
-#include "core/start/walked_recovery.h"
 
 namespace core {
 
@@ -84,6 +85,17 @@ void markCorrectable(Account& account, const std::vector<Finding>& findings)
     }
 }
 
+/// A crash usually leaves a last write that nobody has acknowledged. Without root files, no high watermark says more.
+void rateTailAsUnacknowledged(std::vector<Finding>& findings)
+{
+    for (Finding& finding : findings) {
+        const bool isOnlyRemoved = finding.effect == BrokerEffect::Repairs && finding.cost.records == 0;
+        if (finding.has(Trait::CorruptTail) && isOnlyRemoved) {
+            finding.severity = milderOf(finding.severity, Severity::Degraded);
+        }
+    }
+}
+
 /// A check reports only its first error, so the other unreadable files are taken from the listing.
 void listUnreadable(const std::string& dir, const std::vector<NamedFile>& files, Coverage& coverage)
 {
@@ -103,6 +115,7 @@ public:
         : case_(subject)
         , broker_(broker)
         , refetched_(refetched)
+        , namedPartitions_(wanted.partitions)
         , earlier_(wanted.earlier)
         , loadsUnharmed_(wanted.loadsUnharmed)
         , decodeLimit_(wanted.decodeLimitBytes)
@@ -173,6 +186,11 @@ public:
                     keep(dir, {Errc::Cancelled, "check stopped"});
                     ended_ = true;
                     break;
+                }
+                if (!isReadForPartitions(dir, namedPartitions_)) {
+                    --coverage.partitions;
+                    ++coverage.otherPartitions;
+                    continue;
                 }
                 try {
                     checkDir(i, dir);
@@ -343,6 +361,17 @@ private:
     /// Root files or the user say whether the last shutdown was clean.
     bool isStartKnown(const PartitionDir& partition) const { return partition.root->known || options_.cleanStart; }
 
+    /// After a crash the active segment is recovered, whatever the recovery point in the absent root files is.
+    bool hasOnlyCrashedTail(const PartitionDir& partition, const std::vector<Finding>& findings) const
+    {
+        const auto isCorruptTail = [](const Finding& each) { return isProblem(each) && each.has(Trait::CorruptTail); };
+        const auto isElsewhere = [&partition](const Finding& each) {
+            return isProblem(each) && each.segment && *each.segment < partition.segments.back().base;
+        };
+        return case_.given().source == StartOptions::Source::Crashed && !partition.segments.empty() &&
+               std::ranges::any_of(findings, isCorruptTail) && std::ranges::none_of(findings, isElsewhere);
+    }
+
     bool needsPrediction(const PartitionDir& partition, Depth depth, const std::vector<Finding>& findings) const
     {
         // Log recovery reads whole segments, which a glance must not.
@@ -377,10 +406,10 @@ private:
         const PartitionDir& partition = one.files;
         if (!error && !leftOut_.concern(one.logDir, partition.dir) &&
             needsPrediction(partition, one.coverage.depth, findings)) {
-            if (const Result<StartHandle> start =
-                    predictors_[logDir].ofPartition(partition, context_, std::exchange(walked_, {}))) {
+            if (const Result<StartHandle> start = predictors_[logDir].ofPartition(partition, context_)) {
                 one.start = start.value();
-                one.outlook = startOutlook(*one.start, partition.highWatermark, isStartKnown(partition));
+                one.outlook = startOutlook(*one.start, partition.highWatermark,
+                                           isStartKnown(partition) || hasOnlyCrashedTail(partition, findings));
                 const bool isOfDeletedTopic = broker_.hasDeletedTopicOf(partition);
                 if (isChanging(partition) || isOfDeletedTopic || refetchesAllMetadata(one.logDir)) {
                     one.outlook.stray = {};
@@ -390,6 +419,9 @@ private:
                 }
                 agreeOnPartition(findings, partition.dir, *one.start, one.outlook,
                                  {rootFailure_, knownStrays_.contains({logDir, partition.dir})});
+                if (one.outlook.known && !isStartKnown(partition)) {
+                    rateTailAsUnacknowledged(findings);
+                }
                 if (refetched_.contains({one.logDir, partition.dir}) && !one.outlook.failure) {
                     one.outlook = {.known = one.outlook.known, .clean = one.outlook.clean};
                 }
@@ -410,11 +442,23 @@ private:
         std::ranges::copy(one.coverage.unreadable, std::back_inserter(checked_.coverage.unreadable));
     }
 
+    ServedReplica servedReplicaOf(const PartitionChecked& one, const TopicChecks& topics) const
+    {
+        const bool runs = broker_.running || broker_.source == BrokerSource::LiveCopy;
+        const bool starts = one.outlook.known && !one.outlook.failure && !runs;
+        const PartitionStart* const start = starts ? one.start->partition() : nullptr;
+        return {.files = one.files,
+                .account = one.account,
+                .release = one.settings.release,
+                .start = start != nullptr && start->result ? start : nullptr,
+                .groupsFrom = [&](Offset offset) { return topics.groupsFrom(one.files, offset); }};
+    }
+
     void addFirstMinutes(PartitionChecked& one, const std::vector<Finding>& findings)
     {
         const StartOutlook& start = one.outlook;
         if (!start.known || start.failure || start.lostRecords > 0 || !start.stray.empty() ||
-            !liveKeyOf(one.files.name)) {
+            !liveKeyOf(one.files.name) || !isStartKnown(one.files)) {
             return;
         }
         one.firstMinutes.timedOutTransactions = std::uint64_t{
@@ -487,7 +531,6 @@ private:
         InternalTopics& internal = internalTopicsFor(partition.value());
         CheckOptions own = options_;
         own.transactionLog = internal.transactions;
-        own.recoveries = walked_ = std::make_shared<WalkedRecoveries>();
         own.depth = takeDepth(partition.value().logBytes());
         own.settings = broker_.settingsOf(partition.value());
         own.givenUp = givenUpIn(case_, broker_.logDirs[logDir], dir);
@@ -523,7 +566,6 @@ private:
             checked_.scanned.records += scanned.value().records;
             checked_.scanned.wrappers += scanned.value().wrappers;
         }
-        own.recoveries.reset();
         internal.checks.check(partition.value(), findings, account, own, onlyDirs_[logDir], context_, found);
         if (skipsRemoved(facts, dir)) {
             return;
@@ -534,6 +576,9 @@ private:
                              .coverage = {.depth = own.depth, .rootFiles = facts.root->known},
                              .account = std::move(account)};
         predict(logDir, one, scanned ? std::nullopt : std::optional(scanned.error()), findings);
+        if (scanned && own.depth != Depth::Glance) {
+            addConsumerEffects(findings, servedReplicaOf(one, internal.checks), context_);
+        }
         addFirstMinutes(one, findings);
         checked_.outlook.add(one.firstMinutes);
         one.scanned = scanned ? scanned.value() : CheckScanned();
@@ -636,10 +681,17 @@ private:
         own.cache = nullptr;
 
         PartitionChecked one = uncheckedPartition(logDir, partition, own.settings);
-        const Result<CheckScanned> scanned =
-            checkPartialCopy(partition, gapCausesIn(case_, partition, context_),
-                             case_.evidence().storyOf(broker_.nodeId, case_.brokers().size() == 1), own, context_,
-                             sinkOfPartialCopy(logDir, partition.dir), one.account);
+        std::vector<Finding> findings;
+        const FindingSink collect = [&findings](Finding finding) { findings.push_back(std::move(finding)); };
+        const Result<CheckScanned> scanned = checkPartialCopy(
+            partition, gapCausesIn(case_, partition, context_, options_.uploads),
+            case_.evidence().storyOf(broker_.nodeId, case_.brokers().size() == 1), own, context_, collect, one.account);
+        if (scanned && own.depth != Depth::Glance) {
+            ServedReplica served = servedReplicaOf(one, ofBroker_.checks);
+            served.unsent = unsentSegments(case_, one.logDir, partition);
+            addConsumerEffects(findings, served, context_);
+        }
+        std::ranges::for_each(findings, sinkOfPartialCopy(logDir, partition.dir));
         if (scanned) {
             one.scanned = scanned.value();
             checked_.scanned.bytes += one.scanned.bytes;
@@ -711,6 +763,7 @@ private:
     const Case& case_;
     const Broker& broker_;
     const ReplicaNames& refetched_;
+    const std::set<std::string>& namedPartitions_;
     const EarlierReading* earlier_;
     decltype(AssessOptions::loadsUnharmed) loadsUnharmed_;
     std::optional<std::uint64_t> decodeLimit_;
@@ -721,7 +774,6 @@ private:
     std::vector<LogDirFacts> logDirs_;
     std::vector<std::optional<std::vector<std::string>>> onlyDirs_;
     std::vector<StartPredictor> predictors_;
-    std::shared_ptr<WalkedRecoveries> walked_; // of the partition in hand
     BrokerEffect rootFailure_ = BrokerEffect::Normal;
     std::set<std::pair<std::size_t, std::string>> knownStrays_;
     std::map<std::string, std::optional<std::string>> siblingIds_;

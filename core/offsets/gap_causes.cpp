@@ -170,13 +170,14 @@ GapCauses gapCausesOf(const PartitionDir& partition, const Settings& settings, c
     return causes;
 }
 
-GapCauses gapCausesIn(const Case& openedCase, const PartitionDir& partition, const RunContext& context)
+GapCauses gapCausesIn(const Case& openedCase, const PartitionDir& partition, const RunContext& context,
+                      const std::shared_ptr<RemoteUploads>& uploads)
 {
     const std::size_t logDir = openedCase.indexOf(partition.directory.get());
     const Broker& broker = openedCase.brokerOf(logDir);
 
     GapCauses causes = gapCausesOf(partition, broker.settingsOf(partition), broker.cluster.get());
-    addUploads(causes, partition, *uploadsIn(openedCase, broker), context);
+    addUploads(causes, partition, *(uploads != nullptr ? uploads : uploadsIn(openedCase, broker)), context);
     causes.givenUp = givenUpIn(openedCase, logDir, partition.dir);
     causes.openGaps = openGapsIn(openedCase, logDir, partition);
     causes.unsent = unsentSegments(openedCase, logDir, partition);

@@ -60,8 +60,10 @@ struct GapCauses {
 /// shutdown file.
 GapCauses gapCausesOf(const PartitionDir& partition, const Settings& settings, const ClusterState* cluster,
                       std::optional<bool> cleanShutdown = {});
-/// The same with what only the case knows. It reads __remote_log_metadata if the partition can be tiered.
-GapCauses gapCausesIn(const Case& openedCase, const PartitionDir& partition, const RunContext& context);
+/// The same with what only the case knows. It reads __remote_log_metadata if the partition can be tiered. That lists
+/// the log dirs, so whoever asks about many partitions passes the same `uploads`, from uploadsIn().
+GapCauses gapCausesIn(const Case& openedCase, const PartitionDir& partition, const RunContext& context,
+                      const std::shared_ptr<RemoteUploads>& uploads = nullptr);
 
 /// The uploads that the log dirs of the broker and of its peers record. Nothing is read yet.
 std::shared_ptr<RemoteUploads> uploadsIn(const Case& openedCase, const Broker& broker);
