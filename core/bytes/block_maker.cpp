@@ -7,6 +7,7 @@
 #include "core/format/batch_layout.h"
 #include "core/format/record_fields.h"
 #include "core/segment/damage_parts.h"
+#include "core/segment/proven_marks.h"
 #include "core/segment/unverified_records.h"
 
 namespace core {
@@ -39,7 +40,7 @@ Text batchSummaryText(const BatchRow& row)
 }
 
 /// The fields in `span` of the entry that begins there.
-std::vector<ByteField> entryFields(Bytes log, ByteSpan span)
+std::vector<ByteField> entryFields(Bytes log, ByteSpan span, BlockState state)
 {
     // The field tree gives up at a length that is too small, but the other fields of such a header are still there.
     const bool hasBadLength = frameAt(log, span.from).state == Frame::State::BadSize;
@@ -48,8 +49,12 @@ std::vector<ByteField> entryFields(Bytes log, ByteSpan span)
         readFields(builder, std::span(kBatchV2).first(indexIn(kBatchV2, "records")));
     }
 
-    std::vector<ByteField> fields =
-        formatFields(hasBadLength ? builder.group(kBatchGroup) : batchFields(log, span.from, 0));
+    Field entry = hasBadLength ? builder.group(kBatchGroup) : batchFields(log, span.from, 0);
+    if (state != BlockState::CrcValid) {
+        dropUnprovenMarks(entry, log);
+    }
+
+    std::vector<ByteField> fields = formatFields(entry);
     std::erase_if(fields, [&span](const ByteField& each) { return each.field.end() > span.to; });
     if (const std::uint64_t end = fields.empty() ? span.from : fields.back().field.end(); end < span.to) {
         fields.push_back(opaqueBytesField(kUnparsedSpec, log, {end, span.to}));
@@ -171,7 +176,7 @@ ByteBlock BlockMaker::header(ByteSpan span, const std::optional<BatchRow>& batch
 {
     ByteBlock block = begin(BlockKind::Batch, {segment, span.from}, span, state != BlockState::CrcValid);
     block.state = state;
-    block.fields = entryFields(log.bytes(), span);
+    block.fields = entryFields(log.bytes(), span, state);
     block.title = sentence(CORE_TEXT("core", "Batch"));
     if (batch) {
         block.offset = batch->header.baseOffset;
@@ -182,6 +187,8 @@ ByteBlock BlockMaker::header(ByteSpan span, const std::optional<BatchRow>& batch
     // An old message has "offset" in place of "baseOffset", and its other fields belong to its record.
     for (ByteField& each : block.fields) {
         each.isInSummary = each.field.pos == span.from || each.field.spec->kind == FieldKind::Crc;
+        // Only an unverified length says that a later header of a corrupt range begins here.
+        each.field.damaged = each.field.damaged && (span.from == unit || each.field.spec->kind == FieldKind::Crc);
     }
     return finish(std::move(block), log.bytes());
 }
@@ -278,7 +285,10 @@ ByteBlock BlockMaker::brokenRecord(const CorruptPart& part) const
 
     const RecordOpening opening = recordOpeningAt({log.bytes(), part.bytes.to}, part.bytes.from);
     const bool isWhole = opening.state == RecordOpening::State::Valid && opening.end == part.bytes.to;
-    block.state = isWhole ? BlockState::Corrupt : BlockState::Incomplete;
+    block.state = BlockState::Incomplete;
+    if (isWhole) {
+        block.state = block.wrong.empty() ? BlockState::Doubtful : BlockState::Corrupt;
+    }
 
     std::uint64_t missing = 0;
     block.fields = brokenRecordFields(log.bytes(), part.bytes, missing);
@@ -320,7 +330,7 @@ ByteBlock BlockMaker::zeros(const CorruptPart& part) const
 
     if (part.lostEnd > part.lostFrom) {
         const TextArg offsets = arg::text(offsetRangeText(part.lostFrom, part.lostEnd + -1));
-        block.loss = part.mayBeCompacted
+        block.loss = part.losesAtMost
                          ? sentence(CORE_TEXT("core", "No record is readable at %1."), {offsets})
                          : Text{{CORE_TEXT_N("core", "%n records are gone: %1."), "%n record is gone: %1."},
                                 {offsets},
@@ -332,7 +342,7 @@ ByteBlock BlockMaker::zeros(const CorruptPart& part) const
 ByteBlock BlockMaker::invalid(ByteSpan span) const
 {
     ByteBlock block = begin(BlockKind::Invalid, {segment, span.from}, span, false);
-    block.title = sentence(CORE_TEXT("core", "Invalid bytes"));
+    block.title = sentence(CORE_TEXT("core", "Unreadable bytes"));
     block.fields.push_back(opaqueBytesField(kUnparsedSpec, log.bytes(), span));
     block.fields.back().isInSummary = true;
     return finish(std::move(block), log.bytes());

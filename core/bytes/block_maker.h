@@ -40,6 +40,7 @@ struct BlockMaker {
     bool isRunOpen(const BytePlace& first) const;
     /// What a finding says about a field of this batch header; empty if there is nothing to say.
     Text wrongFieldOf(const BatchHeader& header) const;
+    std::vector<ByteSpan> wrongBytesIn(ByteSpan span) const;
 
     /// Without bytes.
     ByteBlock heading(Text headline, Text note) const;
@@ -61,7 +62,6 @@ struct BlockMaker {
 
 private:
     ByteBlock begin(BlockKind kind, const BytePlace& place, ByteSpan span, bool isFault) const;
-    std::vector<ByteSpan> wrongBytesIn(ByteSpan span) const;
     ByteBlock finish(ByteBlock block, Bytes bytes) const;
 };
 

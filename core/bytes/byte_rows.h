@@ -52,8 +52,9 @@ struct BlockId {
     friend bool operator==(const BlockId&, const BlockId&) = default;
 };
 
-/// What vouches for the bytes of a block. The records of a valid batch have no state of their own.
-enum class BlockState : std::uint8_t { None, CrcValid, Corrupt, Unverified, Incomplete };
+/// What vouches for the bytes of a block. The records of a valid batch have no state of their own. A record is
+/// Doubtful if the damage may lie in it, so that it is neither blamed nor exported.
+enum class BlockState : std::uint8_t { None, CrcValid, Corrupt, Unverified, Incomplete, Doubtful };
 
 struct ByteField {
     Field field = {};         // a leaf

@@ -1,6 +1,6 @@
 // Three steps:
 //
-//   1. The readable records become parts, with their batch headers. So do the runs of zeros.
+//   1. The readable records become parts, with their batch headers. So do the proven runs of zeros.
 //   2. The bytes between those parts are named by what stands before and after them.
 //   3. The zeros get the offsets that are missing around them.
 
@@ -9,7 +9,8 @@
 #include <algorithm>
 
 #include "core/format/batch_layout.h"
-#include "core/segment/damage_parts.h"
+#include "core/segment/proven_zeros.h"
+#include "core/segment/valid_sample.h"
 
 namespace core {
 
@@ -27,12 +28,28 @@ bool hasReadableRecords(const CorruptPart& part)
     return part.run.count > 0;
 }
 
+/// Whether a well-formed record lies in bytes from which none was read. It was left out for lack of proof, for example
+/// because of zeros in its value, and may be untouched. Bytes that would take long to search may have one too.
+bool mayHoldWholeRecord(const FileContent& log, ByteSpan span)
+{
+    constexpr std::uint64_t kMostSearched = std::uint64_t{1} << 20;
+    const RecordBytes records{log.bytes(), span.to};
+    RecordRunReader reader;
+    for (std::uint64_t pos = span.from; pos < span.to; ++pos) {
+        if (pos - span.from + reader.effort() > kMostSearched || reader.measure(records, pos, {}).count > 0) {
+            return true;
+        }
+    }
+    return false;
+}
+
 class RangeDivider {
 public:
     RangeDivider(const FileContent& log, const CorruptRange& range, const RunContext& context)
         : log_(log)
         , range_(range)
         , context_(context)
+        , sample_(sampleAround(log, range.bytes))
         , damage_(log, range.bytes, range.located, context)
     {
     }
@@ -43,6 +60,7 @@ public:
             addRecord(readable);
             return true;
         });
+        result_.offsetsCountRecords = !range_.isCompacted && sample_.offsetsCountRecords();
         addZeros();
         std::ranges::stable_sort(found_, {}, [](const CorruptPart& part) { return part.bytes.from; });
 
@@ -121,31 +139,9 @@ private:
 
     void addZeros()
     {
-        KnownDamage damage(log_, range_.bytes, range_.located, context_);
-        ByteSpan span = damage.next(range_.bytes.from);
-        for (std::size_t count = 0; span.from < span.to && count < kMostCorruptParts; ++count) {
-            found_.push_back({.kind = PartKind::Zeros,
-                              .bytes = withoutZerosOfNeighbours(span),
-                              .mayBeCompacted = range_.isCompacted});
-            span = span.to < range_.bytes.to ? damage.next(span.to) : ByteSpan();
+        for (const ByteSpan& zeros : provenZerosIn(log_, range_.bytes, kMostZeroRuns, context_)) {
+            found_.push_back({.kind = PartKind::Zeros, .bytes = zeros});
         }
-    }
-
-    static ByteSpan withoutZerosOfNeighbours(ByteSpan zeros)
-    {
-        const std::uint64_t length = zeros.to - zeros.from;
-        const DamagedRange range{.from = {static_cast<std::int64_t>(zeros.from)},
-                                 .bytes = length,
-                                 .zeroBytes = length,
-                                 .zeroFrom = zeros.from,
-                                 .expected = {},
-                                 .nextGood = {}};
-        for (const DamagePart& part : damageParts(range)) {
-            if (part.kind == DamagePart::Kind::Zeros) {
-                return {part.from, part.end()};
-            }
-        }
-        return zeros;
     }
 
     std::uint64_t end() const { return result_.parts.empty() ? range_.bytes.from : result_.parts.back().bytes.to; }
@@ -244,11 +240,16 @@ private:
     {
         std::optional<Offset> expected = range_.firstOffset;
         CorruptPart* zeros = nullptr;
+        bool mayHideRecords = false; // one of the parts since the last readable record does
         const auto reach = [&](std::optional<Offset> offset) {
             if (zeros != nullptr && expected && offset) {
                 zeros->lostFrom = *expected;
                 zeros->lostEnd = *offset;
+                // Zeros that have only replaced the padding of a value have left its record as it was.
+                zeros->losesAtMost =
+                    mayHideRecords || sample_.longestZeros > kZerosInHeader || !result_.offsetsCountRecords;
             }
+            mayHideRecords = false;
             zeros = nullptr;
         };
 
@@ -261,6 +262,9 @@ private:
             } else if (hasReadableRecords(part)) {
                 reach(std::nullopt);
                 expected.reset();
+            } else if (part.kind != PartKind::Zeros && part.kind != PartKind::Header && !mayHideRecords) {
+                mayHideRecords = mayHoldWholeRecord(log_, part.bytes);
+                result_.mayHideRecords = result_.mayHideRecords || mayHideRecords;
             }
         }
         reach(isFull_ ? std::nullopt : nextOffset);
@@ -269,6 +273,7 @@ private:
     const FileContent& log_;
     const CorruptRange& range_;
     const RunContext& context_;
+    const ValidSample sample_;
     KnownDamage damage_;
     std::vector<CorruptPart> found_;
     bool isFull_ = false; // `found_` lacks the later records

@@ -20,8 +20,8 @@ struct CorruptPart {
         Records,
         BrokenRecord, // the record in which the damage begins
         RecordEnd,    // what the damage has left of a record
-        Zeros,
-        Invalid
+        Zeros,        // those that are proven to be damage
+        Invalid       // nothing can be read from these bytes, although they may be intact
     };
     Kind kind = Kind::Invalid;
     ByteSpan bytes = {};
@@ -36,13 +36,15 @@ struct CorruptPart {
     /// Zeros: the offsets between the readable records on both sides, if they are known. The end is exclusive.
     Offset lostFrom = {};
     Offset lostEnd = {};
-    bool mayBeCompacted = false; // so not every offset had a record
+    bool losesAtMost = false; // not every one of those offsets had a record, or some records may be untouched
 };
 
 struct CorruptParts {
     std::vector<CorruptPart> parts = {};
     std::int64_t readable = 0;
     std::int64_t withOffset = 0;
+    bool offsetsCountRecords = false; // there is no sign of compaction or transaction markers
+    bool mayHideRecords = false;      // some that were not read may be untouched
 };
 
 /// `nextOffset`: the first offset after the range, if it is known. `range.located` must not be set.

@@ -12,6 +12,7 @@
 #include "core/codec/cut_stream.h"
 #include "core/format/batch_layout.h"
 #include "core/segment/bit_flip.h"
+#include "core/segment/proven_zeros.h"
 #include "core/segment/record_stream.h"
 #include "core/segment/unverified_records.h"
 
@@ -287,7 +288,10 @@ bool isPreallocatedTail(const LogUnit& unit)
 std::optional<Offset> offsetAfter(const LogUnit& unit)
 {
     if (!unit.damage) {
-        return unit.batch.header.nextOffset();
+        // The header may be what is corrupt, so its last offset must agree with its count.
+        const BatchHeader& header = unit.batch.header;
+        const bool isConsistent = !header.isLegacy() && header.count == std::int64_t{header.lastOffsetDelta} + 1;
+        return isConsistent ? std::optional(header.nextOffset()) : std::nullopt;
     }
     if (!unit.damage->atEnd) {
         return unit.damage->nextGood;
@@ -296,10 +300,10 @@ std::optional<Offset> offsetAfter(const LogUnit& unit)
 }
 
 /// `next`: the first offset after the range, if it is known.
-Text readableHeadline(std::int64_t readable, const CorruptRange& range, std::optional<Offset> next)
+Text readableHeadline(const CorruptParts& counts, const CorruptRange& range, std::optional<Offset> next)
 {
-    // In a compacted log, the offsets don't tell how many records there were.
-    if (next && !range.isCompacted && *next - range.firstOffset > readable) {
+    const std::int64_t readable = counts.readable;
+    if (next && counts.offsetsCountRecords && *next - range.firstOffset > readable) {
         return {{CORE_TEXT_N("core", "%n of %1 records are readable, but no checksum covers them."),
                  "%n of %1 records is readable, but no checksum covers it."},
                 {arg::count(*next - range.firstOffset)},
@@ -311,8 +315,16 @@ Text readableHeadline(std::int64_t readable, const CorruptRange& range, std::opt
             readable};
 }
 
+/// Whether only a CRC shows that something is wrong. A cut, zeros, text and an impossible length show where.
+bool isPlaceUnknown(const BlockMaker& maker, const CorruptRange& range, const CorruptParts& parts)
+{
+    return frameAt(maker.log.bytes(), range.bytes.from).state == Frame::State::Whole &&
+           std::ranges::count(parts.parts, CorruptPart::Kind::Zeros, &CorruptPart::kind) == 0 &&
+           maker.wrongBytesIn(range.bytes).empty();
+}
+
 /// The most precise thing that is known about a fault.
-Text faultNote(const BlockMaker& maker, const LogUnit& unit, const CorruptRange& range)
+Text faultNote(const BlockMaker& maker, const LogUnit& unit, const CorruptRange& range, const CorruptParts& parts)
 {
     if (const std::optional<ByteSpan>& flipped = maker.flippedByte) {
         return flipped->from == flipped->to ? sentence(CORE_TEXT("core", "One bit of the stored CRC is flipped."))
@@ -321,6 +333,9 @@ Text faultNote(const BlockMaker& maker, const LogUnit& unit, const CorruptRange&
     }
     if (Text wrongField = maker.wrongFieldOf(unit.batch.header); !wrongField.empty()) {
         return wrongField;
+    }
+    if (isPlaceUnknown(maker, range, parts)) {
+        return sentence(CORE_TEXT("core", "Which bytes are wrong is unknown."));
     }
     const std::optional<Offset> next = offsetAfter(unit);
     return next > range.firstOffset ? offsetRangeText(range.firstOffset, *next + -1) : Text();
@@ -334,12 +349,12 @@ void addCorruptHeading(OutlineBuilder& builder, const LogUnit& unit, const Corru
                            range.bytes.to - range.bytes.from > at(kBatchV2, "magic");
     Text headline = unit.problem;
     if (counts.readable > 0) {
-        headline = readableHeadline(counts.readable, range, offsetAfter(unit));
+        headline = readableHeadline(counts, range, offsetAfter(unit));
     } else if (isNoBatch) {
         headline = sentence(CORE_TEXT("core", "These %1 bytes are not a batch."),
                             {arg::count(static_cast<std::int64_t>(range.bytes.to - range.bytes.from))});
     }
-    builder.addHeading(headline, faultNote(builder.maker(), unit, range), counts.withOffset);
+    builder.addHeading(headline, faultNote(builder.maker(), unit, range, counts), counts.withOffset);
 }
 
 } // namespace
@@ -390,7 +405,8 @@ UnitOutline UnitBlocks::outline(const LogUnit& unit)
     const CorruptRange range =
         unit.damage ? unverified.corruptRangeOf(*unit.damage) : unverified.corruptRangeOf(header);
     BatchDecoder decoder(kMostShownDecompressed);
-    if (unit.damage || (isCorrupt && unverified.hasLostBytes(header, decoder))) {
+    const auto hasZeros = [&] { return !provenZerosOf(log_, header, 1, context_).empty(); };
+    if (unit.damage || (isCorrupt && (unverified.hasLostBytes(header, decoder) || hasZeros()))) {
         const auto parts = cache_.partsOf(unit.place.segment, log_, range, offsetAfter(unit), context_);
         if (maker.isInFault) {
             addCorruptHeading(builder, unit, range, *parts);

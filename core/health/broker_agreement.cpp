@@ -335,7 +335,7 @@ void accountForLoss(std::vector<Finding>& findings, const PartitionStart& start,
             carrier->severity = Severity::Degraded;
         }
         carrier->cost = {outlook.lostBytes > 0, outlook.intactRecords > 0, outlook.belowHighWatermark,
-                         outlook.lostRecords};
+                         outlook.lostRecords, outlook.isUpperBound()};
     }
 }
 
@@ -386,6 +386,11 @@ void StartOutlook::add(const StartOutlook& other)
     discards.insert(discards.end(), other.discards.begin(), other.discards.end());
 }
 
+bool StartOutlook::isUpperBound() const
+{
+    return std::ranges::any_of(discards, &StartupDiscard::isUpperBound);
+}
+
 std::vector<StartupDiscard> discardsOf(const PartitionStart& partition, const StartLoss& loss, bool isCertain)
 {
     if (loss.records() == 0) {
@@ -396,7 +401,8 @@ std::vector<StartupDiscard> discardsOf(const PartitionStart& partition, const St
     for (const LostRange& range : partition.lost) {
         spans.push_back({range.from, range.to});
     }
-    return {{partition.dir, OffsetSet(std::move(spans)), loss.records(), loss.intact(), isCertain}};
+    return {
+        {partition.dir, OffsetSet(std::move(spans)), loss.records(), loss.intact(), isCertain, loss.isUpperBound()}};
 }
 
 StartOutlook startOutlook(const StartPrediction& prediction)

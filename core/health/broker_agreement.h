@@ -25,6 +25,7 @@ struct StartupDiscard {
     std::uint64_t records = 0;
     std::uint64_t intact = 0;
     bool isCertain = true; // otherwise it takes an unclean shutdown, and the kind of the last one is unknown
+    bool isUpperBound = false; // of `records`
 };
 
 /// What predicted starts say of a broker's log dirs, added up.
@@ -55,6 +56,8 @@ struct StartOutlook {
     std::vector<StartupDiscard> discards = {}; // `lostRecords` and `recordsAtRisk`, by replica
 
     void add(const StartOutlook& other);
+    /// Whether `lostRecords` and `recordsAtRisk` can be too high.
+    bool isUpperBound() const;
 };
 
 /// Returns one entry, or none if startup discards no record of the partition.

@@ -358,6 +358,7 @@ private:
         const StartupDiscard& worst = *std::ranges::max(evidence_.discards, {}, &StartupDiscard::records);
         loss_.discarded = {.offsets = worst.offsets, .count = asSignedCount(worst.records)};
         loss_.intactDiscarded = asSignedCount(worst.intact);
+        loss_.discardsAtMost = worst.isUpperBound;
         loss_.cause = worst.isCertain ? PartitionLoss::Cause::Recovery : PartitionLoss::Cause::UncleanRecovery;
     }
 

@@ -5,6 +5,7 @@
 #include "core/health/check_cache.h"
 #include "core/health/dirs/dir_glance.h"
 #include "core/health/frame/batch_places.h"
+#include "core/health/frame/segment_findings.h"
 #include "core/health/frame/sequence.h"
 #include "core/health/frame/walk_check.h"
 #include "core/health/indexes/offset_index_glance.h"
@@ -19,7 +20,9 @@
 #include "core/offsets/make_account.h"
 #include "core/offsets/tally_segments.h"
 #include "core/payload/transaction_log.h"
-#include "core/start/walked_recovery.h"
+#include "core/segment/segment_summaries.h"
+#include "core/segment/walk_once.h"
+#include "core/start/recovery_summary.h"
 
 namespace core {
 
@@ -28,13 +31,13 @@ namespace {
 /// Feeds all checks that read the log from one walk.
 class CheckWalk {
 public:
-    CheckWalk(CheckContext& context, WalkedRecoveries* recoveries, const RunContext& run)
+    CheckWalk(CheckContext& context, const RunContext& run)
         : context_(context)
-        , recoveries_(recoveries)
+        , run_(run)
     {
         checks_.push_back(makeReadingCheck(context));
         checks_.push_back(makeLogDamageCheck(context, run));
-        checks_.push_back(makeLogHeaderCheck(context));
+        checks_.push_back(makeLogHeaderCheck(context, run));
         checks_.push_back(makeOffsetIndexCheck(context));
         checks_.push_back(makeTimeIndexCheck(context));
         checks_.push_back(makeCheckpointCheck(context));
@@ -53,9 +56,17 @@ public:
         checks_.push_back(makeLeaderEpochCheck(context));
     }
 
+    /// Whether the outline and the earlier findings together give what reading the segment would.
+    bool canReplay(const Segment& segment, const FileContent& log, const SegmentOutline& outline)
+    {
+        // The reference time is the newest one that is not in the future, and that batch may be among the merged.
+        const bool mayHideReferenceTime = outline.maxTimestamp() > context_.latestPossibleTime();
+        return !mayHideReferenceTime && findings_.emplace(context_, segment, log, *run_.summaries).cover(checks_);
+    }
+
     bool block(const Segment& segment, const WalkBlock& block)
     {
-        start(segment);
+        start(segment, *block.log, block.outline);
         if (recovery_) {
             recovery_->take(block.batches);
         }
@@ -79,7 +90,7 @@ public:
             skip(segment);
             return true;
         }
-        start(segment);
+        start(segment, {}, nullptr);
         sequence_.flush(true);
         handOn();
         if (summary.value().fileChanged && wasTruncated(segment)) { // what is gone was read as zeros
@@ -89,18 +100,12 @@ public:
             return end(segment, makeError(Errc::Io, CORE_TEXT("core", "%1 changed while it was being read"),
                                           {arg::path(joinPath(context_.partition().dir, segment.log.name))}));
         }
-        for (const auto& check : checks_) {
-            check->endSegment(summary.value());
-        }
-        if (std::optional<WalkedRecovery> walked = recovery_ ? recovery_->finish() : std::nullopt;
-            walked && !summary.value().fileChanged) {
-            recoveries_->keep(segment.log, context_.settings(), std::move(*walked));
-        }
-        recovery_.reset();
+        endChecks(summary.value());
+        keepSummary();
         scanned_.bytes += summary.value().bytes;
         scanned_.batches += summary.value().batches;
         scanned_.records += summary.value().records;
-        segment_ = nullptr;
+        leaveSegment();
         return true;
     }
 
@@ -109,7 +114,7 @@ public:
         for (const auto& check : checks_) {
             check->unreadable(segment);
         }
-        segment_ = nullptr;
+        leaveSegment();
     }
 
     CheckScanned finish()
@@ -117,38 +122,85 @@ public:
         for (const auto& check : checks_) {
             check->endPartition();
         }
+        if (!context_.hasProblem()) {
+            for (const std::uint64_t source : pinned_) {
+                run_.summaries->setPinned(source, false);
+            }
+        }
         return scanned_;
     }
 
 private:
     static constexpr std::size_t kRun = 256; // batches that stay in the cache while all checks look at them
-    static constexpr std::uint64_t kLeastFollowedBytes = std::uint64_t{64} << 10;
 
-    void start(const Segment& segment) // a segment without batches is heard of at its end only
+    /// A segment without batches is heard of at its end only.
+    void start(const Segment& segment, const FileContent& log, const SegmentOutline* outline)
     {
         if (segment_ != nullptr) {
             return;
         }
         segment_ = context_.partition().segment(segment.base);
         sequence_.start(*segment_, segment_->isActive() ? context_.knownLogEnds() : std::vector<Offset>{});
-        context_.startSegment();
-        for (const auto& check : checks_) {
-            check->startSegment(*segment_);
+        log_ = log;
+        isReplayed_ = outline != nullptr;
+        context_.startSegment(log_, outline);
+        if (!isReplayed_ && run_.summaries != nullptr && run_.summaries->wants(log_)) {
+            findings_.emplace(context_, *segment_, log_, *run_.summaries);
+            // In a log dir, damage that shows only later can make a repair or the startup recover any segment.
+            if (context_.partition().root->known || isRecoveryLikely()) {
+                recovery_.emplace(log_, context_.partition(), *segment_, context_.settings(), run_);
+            }
         }
-        followRecovery();
+
+        running_.clear();
+        for (const auto& check : checks_) {
+            if (!isReplayed_ || !check->needsEveryBatch(*segment_)) {
+                running_.push_back(check.get());
+                check->startSegment(*segment_);
+            }
+        }
     }
 
-    /// Reading a small segment again costs less than opening it once more.
-    void followRecovery()
+    /// A repair can force log recovery from the damaged segment on, and of every active segment of the log dir.
+    bool isRecoveryLikely() const
     {
-        recovery_.reset();
-        if (recoveries_ == nullptr || recoveries_->isFull() || segment_->log.size < kLeastFollowedBytes ||
-            context_.recovers(*segment_) != Tri::Yes) {
+        return context_.recovers(*segment_) == Tri::Yes || context_.hasProblem() ||
+               (segment_->isActive() && context_.partition().root->known);
+    }
+
+    void endChecks(const WalkSummary& summary)
+    {
+        for (const auto& check : checks_) {
+            if (!findings_ || !check->needsEveryBatch(*segment_)) {
+                check->endSegment(summary);
+            } else if (isReplayed_) {
+                findings_->replay(*check);
+            } else {
+                findings_->record(*check, summary);
+            }
+        }
+    }
+
+    void keepSummary()
+    {
+        // After a stop, the records were no longer decoded.
+        if (!findings_ || run_.stopRequested()) {
             return;
         }
-        if (Result<FileContent> log = openFile(context_.partition(), segment_->log.name)) {
-            recovery_.emplace(std::move(log).value(), segment_->base, context_.settings());
+        findings_->keepRecorded();
+        if (recovery_) {
+            recovery_->finish(isRecoveryLikely() ? RecoverySummary::Need::Likely : RecoverySummary::Need::Unlikely);
         }
+        run_.summaries->setPinned(log_.source(), true);
+        pinned_.push_back(log_.source());
+    }
+
+    void leaveSegment()
+    {
+        segment_ = nullptr;
+        log_ = {};
+        findings_.reset();
+        recovery_.reset();
     }
 
     bool wasTruncated(const Segment& segment) const
@@ -175,7 +227,7 @@ private:
     {
         sequence_.flush(false);
         handOn();
-        for (const auto& check : checks_) {
+        for (WalkCheck* const check : running_) {
             check->damage(range);
         }
     }
@@ -188,7 +240,7 @@ private:
         }
         context_.startRun();
         noteBatches(run);
-        for (const auto& check : checks_) {
+        for (WalkCheck* const check : running_) {
             check->run(run);
         }
         run.clear();
@@ -202,7 +254,7 @@ private:
         } else {
             noteBatches(plain.batches);
         }
-        for (const auto& check : checks_) {
+        for (WalkCheck* const check : running_) {
             check->plainRun(plain);
         }
     }
@@ -223,12 +275,19 @@ private:
     }
 
     CheckContext& context_;
-    WalkedRecoveries* recoveries_;
-    std::optional<RecoveryFollower> recovery_;
+    const RunContext& run_;
     OffsetSequence sequence_;
     std::vector<std::unique_ptr<WalkCheck>> checks_;
-    const Segment* segment_ = nullptr;
     CheckScanned scanned_;
+    std::vector<std::uint64_t> pinned_; // the sources of the segments that have a summary
+
+    // Of the current segment:
+    const Segment* segment_ = nullptr;
+    FileContent log_;
+    bool isReplayed_ = false;
+    std::vector<WalkCheck*> running_; // all but those whose earlier findings stand in for them
+    std::optional<SegmentFindings> findings_;
+    std::optional<RecoveryFollower> recovery_;
 };
 
 void glanceAtFiles(CheckContext& context)
@@ -250,7 +309,9 @@ void glanceAtFiles(CheckContext& context)
 Result<CheckScanned> walkBatches(CheckContext& context, const CheckOptions& options, const RunContext& runContext)
 {
     const PartitionDir& partition = context.partition();
-    CheckWalk walk(context, options.recoveries.get(), runContext);
+    CheckWalk walk(context, runContext);
+    const OutlineUse use{.suffices = std::bind_front(&CheckWalk::canReplay, &walk),
+                         .preview = context.depth() == Depth::Decode ? recordsPreview(runContext) : WalkPreview()};
     const auto isRead = [&options](const Segment& segment) {
         return options.segments == nullptr || segment.isActive() || options.segments->contains(segment.base);
     };
@@ -260,13 +321,13 @@ Result<CheckScanned> walkBatches(CheckContext& context, const CheckOptions& opti
             continue;
         }
         const auto end = std::find_if_not(next, partition.segments.end(), isRead);
-        const Status walked = walkPartition(
+        const Status walked = walkPartitionOnce(
             partition, {std::exchange(next, end), end}, runContext,
             [&](const Segment& segment, const WalkBlock& block) {
                 return walk.block(segment, block) && !runContext.stopRequested();
             },
             [&](const Segment& segment, const Result<WalkSummary>& summary) { return walk.end(segment, summary); },
-            context.depth() == Depth::Decode ? recordsPreview(runContext) : WalkPreview());
+            use);
         if (!walked) {
             return walked.error();
         }

@@ -14,8 +14,11 @@
 #include <set>
 
 #include "core/base/kafka_names.h"
+#include "core/fetch/effect_text.h"
 #include "core/health/catalogue/finding_draft.h"
 #include "core/health/catalogue/finding_sets.h"
+#include "core/health/consumer_effects.h"
+#include "core/health/loss_words.h"
 #include "core/health/title_in_case.h"
 #include "core/health/verdict.h"
 #include "core/io/path.h"
@@ -101,17 +104,42 @@ Text corruptionTitle(const Finding& cause)
         return sentence(CORE_TEXT("core", "The last write to %1 is incomplete, and the next startup removes it."),
                         {arg::path(name)});
     }
+    if (cause.consumers != nullptr && !name.starts_with(kOffsetsTopic)) {
+        if (Text title = titleOfLogEffects(*cause.consumers, arg::path(name)); !title.empty()) {
+            return title;
+        }
+    }
+
     const std::optional<Offset> offset = cause.places.empty() ? std::nullopt : cause.places.front().offset;
     if (!offset) {
-        return sentence(CORE_TEXT("core", "Consumers cannot read all of %1."), {arg::path(name)});
+        return sentence(CORE_TEXT("core", "The log of %1 is corrupt."), {arg::path(name)});
     }
-    const char* title = CORE_TEXT("core", "Consumers of %1 cannot get past offset %2.");
+    const char* title = CORE_TEXT("core", "The log of %1 is corrupt at offset %2.");
     if (name == kClusterMetadataDir) {
         title = CORE_TEXT("core", "The cluster metadata in %1 is corrupt at offset %2.");
     } else if (name.starts_with(kOffsetsTopic)) {
         title = CORE_TEXT("core", "Groups can lose their committed offsets, because %1 is corrupt at offset %2.");
     }
     return sentence(title, {arg::path(name), arg::offset(offset->value)});
+}
+
+/// For a wrong index whose effects were simulated.
+std::optional<Text> simulatedIndexTitle(const Finding& cause)
+{
+    if (cause.consumers->isHarmful()) {
+        return titleOfIndexEffects(*cause.consumers, arg::path(std::string(partitionNameOf(cause))),
+                                   cause.segment.value_or(Offset{}));
+    }
+    if (cause.has(Trait::TimeIndex)) {
+        return boundText({CORE_TEXT("core", "The time index of segment {segment} of {dir} is corrupt, but lookups find "
+                                            "the right records.")},
+                         cause);
+    }
+    return boundText({cause.has(Trait::TxnIndex)
+                          ? CORE_TEXT("core", "The transaction index of segment {segment} of {dir} is corrupt.")
+                          : CORE_TEXT("core", "The offset index of segment {segment} of {dir} is corrupt, but fetches "
+                                              "get the right records.")},
+                     cause);
 }
 
 std::optional<Text> gapTitle(const Finding& cause)
@@ -152,6 +180,11 @@ std::optional<Text> familyTitle(const Finding& cause)
                               ? CORE_TEXT("core", "The broker serves a batch of {dir} with wrong offsets.")
                               : CORE_TEXT("core", "The broker serves a batch of {dir} with a wrong leader epoch.")},
                          cause);
+    }
+    // A time index that misleads lookups keeps its general title, which also covers retention.
+    const bool isSimulated = cause.consumers != nullptr && cause.severity == Severity::Wrong;
+    if (isSimulated && !(cause.has(Trait::TimeIndex) && cause.consumers->isHarmful())) {
+        return simulatedIndexTitle(cause);
     }
     const auto* const row = std::ranges::find_if(kFamilyTitles, [&](const FamilyTitle& each) {
         return cause.has(each.family) && isAtLeast(cause.severity, each.severity);
@@ -210,12 +243,8 @@ Text furtherDiscardSentence(const FindingAt& at, const Incident& incident, std::
 
 Sentence patternOfRecoveryDiscard(const PartitionLoss* loss)
 {
-    if (loss != nullptr && loss->cause == PartitionLoss::Cause::UncleanRecovery) {
-        return {CORE_TEXT_N("core", "After an unclean shutdown, log recovery can discard %n records of %1."),
-                "After an unclean shutdown, log recovery can discard %n record of %1."};
-    }
-    return {CORE_TEXT_N("core", "The next startup discards %n records of %1."),
-            "The next startup discards %n record of %1."};
+    return loss != nullptr ? recoveryDiscardPattern(loss->cause, loss->discardsAtMost)
+                           : recoveryDiscardPattern(PartitionLoss::Cause::Recovery, /*isUpperBound=*/false);
 }
 
 std::optional<Text> consequenceOf(const FindingAt& at, const Incident& incident, const Loss& ofCase)
@@ -250,6 +279,15 @@ std::optional<Text> consequenceOf(const FindingAt& at, const Incident& incident,
     // The finding with the fix may state a consequence although the cause does not.
     std::optional<Text> missing = catalogueTitle(at(incident.fix));
     return missing ? missing : familyTitle(cause);
+}
+
+/// Where consumers only fail at corrupt bytes, the title has said it all.
+bool effectsAddToTitle(const Finding& cause)
+{
+    if (cause.consumers == nullptr || stopsStartup(cause.effect)) {
+        return false;
+    }
+    return !cause.has(Trait::CorruptLog) || cause.consumers->first(FetchEffect::Kind::Skips) != nullptr;
 }
 
 /// What the broker does about it, unless the title has said that already.
@@ -347,7 +385,9 @@ Text incidentTitleInCase(const FindingAt& at, const Repeats& repeats, const Loss
     }
 
     // A broker that does not start affects all partitions anyway, so they are not counted then.
-    if (others.empty() && segments.size() > 1 && title->args.find("segment")) {
+    const bool isOfOneSegment =
+        title->args.find("segment") || (cause.consumers != nullptr && cause.has(Trait::OffsetIndex | Trait::TxnIndex));
+    if (others.empty() && segments.size() > 1 && isOfOneSegment) {
         return {{CORE_TEXT_N("core", "%1 %n more segments are affected."), "%1 %n more segment is affected."},
                 {arg::text(*title)},
                 std::ssize(segments) - 1};
@@ -412,6 +452,9 @@ std::vector<Text> incidentReasons(const FindingAt& at, const Incident& incident,
             std::ranges::find_if(incident.related, [&](std::size_t i) { return namesWhoIsAffected(at(i)); });
         affected != incident.related.end()) {
         add(at(*affected).sentence, reasons.size() < kMostReasons);
+    }
+    if (effectsAddToTitle(cause)) {
+        add(consumersText(cause), reasons.size() < kMostReasons);
     }
 
     if (reasons.size() < kMostReasons && brokerSentenceAdds(cause)) {

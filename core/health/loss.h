@@ -37,6 +37,7 @@ struct PartitionLoss {
     /// that batch counts here and in `missing`. The two figures are never added.
     LostRecords discarded = {};
     std::int64_t intactDiscarded = 0; // those of `discarded` that can be read now
+    bool discardsAtMost = false;      // the count of `discarded` is an upper bound
     Cause cause = Cause::Recovery;
     bool isAcknowledged = false; // an election discards records that were certainly acknowledged
 

@@ -184,10 +184,9 @@ Text withDiscard(const CountedTitle& title, const Loss& loss)
     if (title.discarded == 0) {
         return extendedTitle(title.text, discardSentence(loss));
     }
-    const Text inTotal{{CORE_TEXT_N("core", "In total, startup can discard %n records of %1."),
-                        "In total, startup can discard %n record of %1."},
-                       {arg::text(lossPlacePhrase(loss, &PartitionLoss::discarded))},
-                       total};
+    const Text inTotal = sentence(
+        CORE_TEXT("core", "In total, startup can discard %1 of %2."),
+        {arg::text(discardedRecordsPhrase(loss)), arg::text(lossPlacePhrase(loss, &PartitionLoss::discarded))});
     return extendedTitle(inTotal, title.text);
 }
 

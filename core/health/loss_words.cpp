@@ -48,13 +48,8 @@ Sentence discardPatternFor(const std::vector<const PartitionLoss*>& partitions)
         return {CORE_TEXT_N("core", "Starting the cluster now can discard %n records of %1."),
                 "Starting the cluster now can discard %n record of %1."};
     }
-    // It is not known whether the last shutdown was clean, so the sentence names that condition.
-    if (countWith(Cause::UncleanRecovery) > 0) {
-        return {CORE_TEXT_N("core", "After an unclean shutdown, log recovery can discard %n records of %1."),
-                "After an unclean shutdown, log recovery can discard %n record of %1."};
-    }
-    return {CORE_TEXT_N("core", "The next startup discards %n records of %1."),
-            "The next startup discards %n record of %1."};
+    return recoveryDiscardPattern(countWith(Cause::UncleanRecovery) > 0 ? Cause::UncleanRecovery : Cause::Recovery,
+                                  std::ranges::any_of(partitions, &PartitionLoss::discardsAtMost));
 }
 
 /// Only log recovery discards corrupt batches, which then count as missing too.
@@ -96,11 +91,43 @@ Sentence lostForGoodPattern(LostWording wording, bool isExact)
 
 } // namespace
 
+Sentence recoveryDiscardPattern(PartitionLoss::Cause cause, bool isUpperBound)
+{
+    // It is not known whether the last shutdown was clean, so the sentence names that condition.
+    if (cause == PartitionLoss::Cause::UncleanRecovery) {
+        return isUpperBound
+                   ? Sentence{CORE_TEXT_N(
+                                  "core",
+                                  "After an unclean shutdown, log recovery can discard up to %n records of %1."),
+                              "After an unclean shutdown, log recovery can discard up to %n record of %1."}
+                   : Sentence{
+                         CORE_TEXT_N("core", "After an unclean shutdown, log recovery can discard %n records of %1."),
+                         "After an unclean shutdown, log recovery can discard %n record of %1."};
+    }
+    return isUpperBound ? Sentence{CORE_TEXT_N("core", "The next startup discards up to %n records of %1."),
+                                   "The next startup discards up to %n record of %1."}
+                        : Sentence{CORE_TEXT_N("core", "The next startup discards %n records of %1."),
+                                   "The next startup discards %n record of %1."};
+}
+
+Text recordCountPhrase(std::int64_t count, bool isUpperBound)
+{
+    return {isUpperBound ? Sentence{CORE_TEXT_N("core", "up to %n records"), "up to %n record"}
+                         : Sentence{CORE_TEXT_N("core", "%n records"), "%n record"},
+            {},
+            count};
+}
+
+Text discardedRecordsPhrase(const Loss& loss)
+{
+    return recordCountPhrase(loss.total(&PartitionLoss::discarded),
+                             std::ranges::any_of(loss.partitions, &PartitionLoss::discardsAtMost));
+}
+
 Text lostRecordsPhrase(const Loss& loss, LossKind kind)
 {
     const bool isExact = std::ranges::all_of(partitionsWithFigure(loss, kind), &PartitionLoss::onlyRecords);
-    return isExact ? Text{{CORE_TEXT_N("core", "%n records"), "%n record"}, {}, loss.total(kind)}
-                   : Text{{CORE_TEXT_N("core", "up to %n records"), "up to %n record"}, {}, loss.total(kind)};
+    return recordCountPhrase(loss.total(kind), !isExact);
 }
 
 Text lossPlacePhrase(const Loss& loss, LossKind kind)

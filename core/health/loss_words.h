@@ -6,6 +6,13 @@
 
 namespace core {
 
+/// "40 records", or "up to 40 records".
+Text recordCountPhrase(std::int64_t count, bool isUpperBound);
+/// The same for all that a start discards.
+Text discardedRecordsPhrase(const Loss& loss);
+/// What log recovery discards. The pattern takes the partition and the count.
+Sentence recoveryDiscardPattern(PartitionLoss::Cause cause, bool isUpperBound);
+
 /// "17 records", or "up to 17 records" if some of the offsets may have been no records. Not for `discarded`.
 Text lostRecordsPhrase(const Loss& loss, LossKind kind);
 /// "orders-0", or "3 partitions": those that have this figure.

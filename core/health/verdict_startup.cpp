@@ -10,6 +10,7 @@
 
 #include "core/base/kafka_names.h"
 #include "core/health/first_minutes.h"
+#include "core/health/loss_words.h"
 #include "core/health/verdict.h"
 
 namespace core {
@@ -177,10 +178,8 @@ private:
     {
         if (const std::int64_t records = signedCount(outlook_.lostRecords); records > 0) {
             set(Rating::Loss,
-                {{CORE_TEXT_N("core", "%1 and discard %n records"), "%1 and discard %n record"},
-                 {arg::text(willStart())},
-                 records},
-                sentence(CORE_TEXT("core", "loses %1"), {arg::count(records)}),
+                sentence(CORE_TEXT("core", "%1 and discard %2"), {arg::text(willStart()), discarded(records)}),
+                sentence(CORE_TEXT("core", "loses %1"), {briefCount(records)}),
                 {truncationSentence(), out_.lossSentence});
         } else if (!outlook_.stray.empty()) {
             set(Rating::Loss, willStart(CORE_TEXT("core", "%1, but treat a partition as stray")),
@@ -189,11 +188,21 @@ private:
             set(Rating::Blocked, sentence(CORE_TEXT("core", "Startup can fail after an unclean shutdown")),
                 sentence(CORE_TEXT("core", "can fail")), {outlook_.possibleFailure, out_.sentence});
         } else if (const std::int64_t risked = signedCount(outlook_.recordsAtRisk); risked > 0) {
-            set(Rating::Loss,
-                {{CORE_TEXT_N("core", "Startup can discard %n records"), "Startup can discard %n record"}, {}, risked},
-                sentence(CORE_TEXT("core", "can lose %1"), {arg::count(risked)}), {out_.lossSentence, out_.sentence});
+            set(Rating::Loss, sentence(CORE_TEXT("core", "Startup can discard %1"), {discarded(risked)}),
+                sentence(CORE_TEXT("core", "can lose %1"), {briefCount(risked)}), {out_.lossSentence, out_.sentence});
         }
         return !out_.headline.empty();
+    }
+
+    TextArg discarded(std::int64_t records) const
+    {
+        return arg::text(recordCountPhrase(records, outlook_.isUpperBound()));
+    }
+
+    TextArg briefCount(std::int64_t records) const
+    {
+        const TextArg count = arg::count(records);
+        return outlook_.isUpperBound() ? arg::text(sentence(CORE_TEXT("core", "up to %1"), {count})) : count;
     }
 
     /// Returns whether records are missing or a problem outlasts the startup.
@@ -300,19 +309,16 @@ private:
     Text lossSentence() const
     {
         if (outlook_.lostRecords > 0) {
-            return {{CORE_TEXT_N("core", "Startup discards %n records (%1 intact on disk)."),
-                     "Startup discards %n record (%1 intact on disk)."},
-                    {arg::count(signedCount(outlook_.intactRecords))},
-                    signedCount(outlook_.lostRecords)};
+            return sentence(
+                CORE_TEXT("core", "Startup discards %1 (%2 intact on disk)."),
+                {discarded(signedCount(outlook_.lostRecords)), arg::count(signedCount(outlook_.intactRecords))});
         }
         if (!outlook_.stray.empty()) {
             return sentence(CORE_TEXT("core", "The broker no longer serves the partitions that it treats as stray."));
         }
         if (outlook_.recordsAtRisk > 0) {
-            return {{CORE_TEXT_N("core", "After an unclean shutdown, log recovery can discard %n records."),
-                     "After an unclean shutdown, log recovery can discard %n record."},
-                    {},
-                    signedCount(outlook_.recordsAtRisk)};
+            return sentence(CORE_TEXT("core", "After an unclean shutdown, log recovery can discard %1."),
+                            {discarded(signedCount(outlook_.recordsAtRisk))});
         }
 
         // The startup itself discards nothing.

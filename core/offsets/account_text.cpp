@@ -134,6 +134,12 @@ Text partPhrase(const Account& account, const SumPart& part)
     }
     const Text phrase = sentence(words, {arg::count(part.offsets)});
 
+    // The cleaner may have removed some of these records before the damage.
+    const bool isPlainDamage = isDamage(part.state) && part.unless == AccountRange::Unless::Nothing;
+    if (isPlainDamage && account.count(OffsetState::Compacted) > 0) {
+        return sentence(CORE_TEXT("core", "up to %1"), {arg::text(phrase)});
+    }
+
     // "Tiered" and "compacted" tell the user that a gap is harmless, and no finding follows. So the summary itself must
     // say if that is only inferred. Missing offsets can be inferred too, but their finding says how sure it is.
     const bool excuses = part.state == OffsetState::Tiered || part.state == OffsetState::Compacted;

@@ -72,6 +72,7 @@ public:
         names();
         permissions();
         patchHeaders();
+        dropRepeats();
         cutTails();
         split();
         rebuildIndexes();
@@ -297,6 +298,13 @@ private:
         const std::vector<const Finding*> asked = with(RepairVerb::Permissions);
         if (!asked.empty()) {
             attempt(*asked.front(), [&] { permissionsStep(work_); });
+        }
+    }
+
+    void dropRepeats()
+    {
+        for (const Finding* finding : with(RepairVerb::DropRepeats)) {
+            attempt(*finding, [&] { dropRepeatsStep(work_, *finding->segment); });
         }
     }
 

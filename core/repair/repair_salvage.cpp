@@ -18,6 +18,7 @@
 #include "core/segment/emptied_log.h"
 #include "core/segment/file_roles.h"
 #include "core/segment/misdirected.h"
+#include "core/segment/repeated_batches.h"
 
 namespace core {
 
@@ -137,6 +138,7 @@ private:
         log_ = &content.value();
         segment_ = &segment;
         parts_ = {};
+        repeats_ = RepeatFinder(*log_);
         anyBackwards_ = false;
         ahead_ = batchesAhead(*log_, segment, finder_, work_.run());
         misdirected_ = finder_.endSegment(segment);
@@ -195,6 +197,11 @@ private:
             return;
         }
         const bool backwards = header.baseOffset < (anyBatch_ ? kept_ : segment_->base);
+        if (backwards && repeats_.isCopyOfKept(header)) {
+            parts_.changed = true;
+            followsCopy_ = true;
+            return;
+        }
         const bool inverted = header.lastOffset < header.baseOffset;
         const bool ahead = ahead_.contains(header.pos.value);
         if (ahead) {
@@ -224,6 +231,7 @@ private:
         }
         endLoss(header.baseOffset);
         keepWhole(pos, header.size);
+        repeats_.keep(header);
         kept_ = header.nextOffset();
         anyBatch_ = true;
     }
@@ -343,7 +351,9 @@ private:
     /// A good batch at `next`, or the end, ends what is lost.
     void endLoss(Offset next)
     {
-        if (std::exchange(lostOffsets_, false) || lostBytes_ > 0) {
+        // An exact copy of an earlier batch is no loss, unless it stands in the place of other offsets.
+        const bool wereOverwritten = std::exchange(followsCopy_, false) && next > kept_;
+        if (std::exchange(lostOffsets_, false) || lostBytes_ > 0 || wereOverwritten) {
             const Offset from = anyBatch_ ? kept_ : std::min(next, partition_.segments.front().base);
             LostRange range{from, std::max(from, next), lostBytes_};
             const auto offsets = static_cast<std::uint64_t>(range.to - range.from);
@@ -426,6 +436,8 @@ private:
     const FileContent* log_ = nullptr;
     const Segment* segment_ = nullptr;
     Parts parts_;
+    RepeatFinder repeats_{FileContent()}; // in this segment
+    bool followsCopy_ = false;
     std::set<std::int64_t> ahead_;
     std::int64_t unverified_ = 0; // records of corrupt batches that are kept, in this segment
     Offset kept_ = {0}; // after the last batch that is kept

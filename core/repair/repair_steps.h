@@ -36,6 +36,10 @@ void rebuildAfterPatches(RepairWork& work, const std::map<Offset, std::vector<He
 /// the segment has no mismatch left.
 bool restoreBitsStep(RepairWork& work, Offset segment);
 
+// repair_repeats.cpp
+/// Refuses unless exact copies of earlier batches are the only fault of the segment.
+void dropRepeatsStep(RepairWork& work, Offset base);
+
 // repair_attributes.cpp
 /// Files and directory are given to the owner of the log dir, as far as that user may not read and write them.
 void permissionsStep(RepairWork& work);

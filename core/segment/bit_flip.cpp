@@ -30,11 +30,10 @@ std::optional<BitFlip> findBitFlip(CrcKind kind, std::uint64_t covered, std::uin
 
 std::optional<BitFlip> findBitFlip(const WalkedBatch& batch)
 {
-    constexpr std::uint64_t kMaxSearchedBytes = std::uint64_t{4} << 20;
     const BatchHeader& header = batch.header;
     const std::uint64_t crcAt = header.isLegacy() ? at(kMessageV1, "crc") : at(kBatchV2, "crc");
     const std::uint64_t from = crcAt + sizeof(header.crc);
-    if (header.size > kMaxSearchedBytes || header.size < from) {
+    if (header.size > kLargestBitFlipSearch || header.size < from) {
         return std::nullopt;
     }
     auto flip = findBitFlip(header.isLegacy() ? CrcKind::Crc32 : CrcKind::Crc32c, header.size - from, header.crc,

@@ -20,6 +20,8 @@ struct BitFlip {
 /// `covered`: number of bytes under the checksum. Takes one step a bit of them.
 std::optional<BitFlip> findBitFlip(CrcKind kind, std::uint64_t covered, std::uint32_t stored, std::uint32_t computed);
 
+inline constexpr std::uint64_t kLargestBitFlipSearch = std::uint64_t{4} << 20;
+
 /// For a batch with a CRC mismatch; `byte` is a position in its file. Batches above 4 MiB are not searched. At that
 /// size no two bits change a CRC in the same way, so a match is the only one.
 std::optional<BitFlip> findBitFlip(const WalkedBatch& batch);

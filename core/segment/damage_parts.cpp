@@ -16,8 +16,9 @@ constexpr FieldSpec kDamageSpec{
     kAfterPrevious,
     FieldKind::Damaged,
     "",
-    CORE_TEXT("core", "Bytes that contain no complete batch with a valid checksum. Consumers stop here, and log "
-                      "recovery of this segment truncates it here."),
+    CORE_TEXT("core",
+              "Bytes that contain no complete batch with a valid checksum. Consumers stop or skip here, and log "
+              "recovery of this segment truncates it here."),
     "record batches 1"};
 constexpr FieldSpec kBrokenSpec{
     "broken batch",
@@ -39,7 +40,7 @@ constexpr FieldSpec kZerosSpec{"zeros",
 constexpr FieldSpec kSkippedSpec{"skipped",
                                  FieldType::Raw,
                                  kAfterPrevious,
-                                 FieldKind::Damaged,
+                                 FieldKind::Unparsed,
                                  "",
                                  CORE_TEXT("core", "Bytes up to the next complete batch with a valid checksum. They "
                                                    "may include the rest of a batch whose beginning is lost."),
@@ -149,6 +150,12 @@ std::vector<DamagePart> damageParts(const DamagedRange& range)
         parts.push_back({DamagePart::Kind::Skipped, zeroEnd, end - zeroEnd, skippedWords(end - zeroEnd)});
     }
     return parts;
+}
+
+Text zerosPhrase(std::uint64_t from, std::uint64_t bytes)
+{
+    return sentence(CORE_TEXT("core", "%1 bytes of zeros at position %2"),
+                    {arg::count(static_cast<std::int64_t>(bytes)), arg::byte(static_cast<std::int64_t>(from))});
 }
 
 Text damageTitle(const DamagedRange& range)

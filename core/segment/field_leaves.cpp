@@ -3,6 +3,7 @@
 #include "core/format/batch_layout.h"
 #include "core/format/field_builder.h"
 #include "core/format/index.h"
+#include "core/segment/batch_row.h"
 #include "core/segment/field_tree.h"
 
 namespace core {
@@ -90,7 +91,8 @@ Result<std::vector<FieldLeaf>> fieldLeaves(const FieldsOf& of, std::uint64_t fro
                 return piece.error();
             }
             const std::optional<BatchHeader>& batch = piece.value().batch;
-            if (batch && !batch->isLegacy() && batch->codec() == CodecId::None) {
+            if (batch && !batch->isLegacy() && batch->codec() == CodecId::None &&
+                checkedBatchRow(of.file.bytes(), *batch).crcValid) {
                 uncompressed = batch;
             }
         }

@@ -10,6 +10,8 @@
 #include "core/format/producer_snapshot.h"
 #include "core/format/text_files.h"
 #include "core/segment/damage_parts.h"
+#include "core/segment/proven_marks.h"
+#include "core/segment/proven_zeros.h"
 
 namespace core {
 
@@ -139,6 +141,7 @@ Field brokenTree(Bytes log, const DamagePart& part, std::uint64_t records)
         field.children.push_back(rest.last());
         field.length = part.length;
     }
+    dropUnprovenMarks(field, log);
     field.label = partSpec(part.kind).name;
     field.note = part.words;
     field.damaged = true;
@@ -167,6 +170,7 @@ std::optional<Field> mismeasuredTree(Bytes log, const DamagedRange& range, std::
     std::vector<std::byte> measured(entry.begin(), entry.end());
     store(measured.data(), kStoredLength, static_cast<std::int32_t>(entry.size() - kLogOverhead));
     Field batch = batchFields(measured, 0, static_cast<std::size_t>(records));
+    dropUnprovenMarks(batch, measured);
     moveField(batch, from);
     if (Field* const length = childOf(batch.children, specOf(kBatchV2, "batchLength"))) {
         length->value = std::int64_t{load(entry.data(), kStoredLength)};
@@ -192,13 +196,32 @@ Field damageTree(Bytes log, const DamagedRange& range, std::uint64_t records)
             builder.add(brokenTree(log, part, records));
         } else {
             builder.skip(partSpec(part.kind), part.length, part.words);
-            builder.last().damaged = true;
+            builder.last().damaged = part.kind == DamagePart::Kind::Zeros || range.isText;
         }
     }
     Field root = builder.group(damageSpec());
     root.damaged = true;
     root.note = damageTitle(range);
     return root;
+}
+
+Field corruptRangeTree(const FileContent& log, DamagedRange range, std::uint64_t records, const RunContext& context)
+{
+    // A view asks for the tree again as it scrolls, so a huge range has only the zeros that the walk has found.
+    constexpr std::uint64_t kMostSearchedBytes = std::uint64_t{16} << 20;
+    if (range.bytes > kMostSearchedBytes) {
+        return damageTree(log.bytes(), range, records);
+    }
+
+    // The walk names the zeros at which it stopped, but a wrong length can have led it into a padded value.
+    const std::vector<ByteSpan> zeros =
+        provenZerosIn(log, {static_cast<std::uint64_t>(range.from.value), range.end()}, kMostZeroRuns, context);
+    range.zeroFrom = zeros.empty() ? 0 : zeros.front().from;
+    range.zeroBytes = zeros.empty() ? 0 : zeros.front().size();
+
+    Field tree = damageTree(log.bytes(), range, records);
+    markZeros(tree, zeros);
+    return tree;
 }
 
 Result<Field> batchTree(const FieldsOf& of, const BatchHeader& header, std::uint64_t pos, std::uint64_t records,
@@ -320,10 +343,17 @@ Result<Field> logTree(const FieldsOf& of, std::uint64_t pos, const FieldLimits& 
     if (!piece) {
         return piece.error();
     }
-    if (piece.value().batch) {
-        return batchTree(of, *piece.value().batch, pos, limits.records, context);
+    if (!piece.value().batch) {
+        return corruptRangeTree(of.file, *piece.value().damage, limits.records, context);
     }
-    return damageTree(of.file.bytes(), *piece.value().damage, limits.records);
+
+    const BatchHeader& header = *piece.value().batch;
+    Result<Field> tree = batchTree(of, header, pos, limits.records, context);
+    if (tree && failsCrc(tree.value())) {
+        dropUnprovenMarks(tree.value(), of.file.bytes());
+        markZeros(tree.value(), provenZerosOf(of.file, header, kMostZeroRuns, context));
+    }
+    return tree;
 }
 
 } // namespace

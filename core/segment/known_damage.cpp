@@ -1,22 +1,46 @@
 // Zeros in a value cannot be told from zeros that replaced it. In a corrupt range the doubt goes against the record.
+// The exception is a log whose valid batches have such zeros too, if something else explains why the range is corrupt.
 
 #include "core/segment/known_damage.h"
 
 #include <algorithm>
 
-#include "core/io/pages_behind.h"
 #include "core/segment/batch_finder.h"
+#include "core/segment/proven_zeros.h"
+#include "core/segment/valid_sample.h"
 
 namespace core {
 
 namespace {
 
-/// An intact batch header can have 17 zeros in a row: producer ID, epoch and sequence 0, and the top of the count.
-constexpr std::uint64_t kShortestZeroDamage = 18;
+constexpr std::uint64_t kShortestZeroDamage = kZerosInHeader + 1;
 /// A large batch can match a flipped bit by chance, so a whole sector of zeros is damage in any case.
 constexpr std::uint64_t kSectorOfZeros = 512;
 /// A lost page can begin just before the end of a file. One zero there is the header count of the last record.
 constexpr std::uint64_t kShortestZeroEnd = 2;
+
+std::uint64_t shortestSuspectZeros(const FileContent& log, ByteSpan range, const RunContext& context)
+{
+    if (nextZeroRun(log, range.from, range, kShortestZeroDamage, context).size() == 0) {
+        return kShortestZeroDamage;
+    }
+    const std::uint64_t padding = sampleAround(log, range).longestZeros;
+    if (padding < kShortestZeroDamage) {
+        return kShortestZeroDamage;
+    }
+
+    const bool isCutOff = range.to == log.size() && frameAt(log.bytes(), range.from).state == Frame::State::Torn;
+    const std::vector<ByteSpan> proven = provenZerosIn(log, range, kMostZeroRuns, context);
+    if (!isCutOff && proven.empty()) {
+        return kShortestZeroDamage;
+    }
+
+    std::uint64_t shortest = std::min(padding + 1, kSectorOfZeros);
+    for (const ByteSpan& run : proven) {
+        shortest = std::clamp(run.size(), kShortestZeroDamage, shortest);
+    }
+    return shortest;
+}
 
 } // namespace
 
@@ -26,6 +50,7 @@ KnownDamage::KnownDamage(const FileContent& log, ByteSpan range, std::optional<B
     , range_(range)
     , located_(located)
     , context_(context)
+    , shortestZeros_(located ? kSectorOfZeros : shortestSuspectZeros(log, range, context))
     , zeros_(findZeros(range.from, range))
 {
 }
@@ -53,21 +78,13 @@ bool KnownDamage::hasLocatedIn(ByteSpan bytes) const
 
 ByteSpan KnownDamage::findZeros(std::uint64_t from, ByteSpan window) const
 {
-    // A run of this length contains one of the probed bytes.
-    const std::uint64_t shortest = located_ ? kSectorOfZeros : kShortestZeroDamage;
-    PagesBehind pages(log_, from);
-    for (std::uint64_t at = from; at < window.to && !context_.stopRequested(); at += shortest) {
-        pages.reached(at);
-        if (log_.bytes()[at] != std::byte{0}) {
-            continue;
-        }
-        const ZeroRun run = zeroRunAround(log_, at, window.from, window.to, context_);
-        if (run.bytes() >= shortest) {
-            return {run.from, run.to};
-        }
+    if (const ByteSpan run = nextZeroRun(log_, from, window, shortestZeros_, context_); run.size() > 0) {
+        return run;
     }
 
-    if (!located_ && window.to == range_.to && from < window.to) {
+    // Before a valid batch, the last zeros are padding if the others of that length are.
+    const bool mayEndInPadding = shortestZeros_ > kShortestZeroDamage && range_.to < log_.size();
+    if (!located_ && !mayEndInPadding && window.to == range_.to && from < window.to) {
         const ZeroRun last = zeroRunAround(log_, window.to - 1, window.from, window.to, context_);
         if (last.bytes() >= kShortestZeroEnd) {
             return {last.from, last.to};

@@ -1,5 +1,6 @@
 #pragma once
-// The bytes of a corrupt range that are known not to be what the broker wrote: runs of zeros, and a flipped bit.
+// The bytes of a corrupt range that no record may be read from: runs of zeros, and a flipped bit. A suspicion is enough
+// for that. Only the zeros of proven_zeros.h may be shown as the damage.
 
 #include <cstdint>
 #include <optional>
@@ -13,6 +14,9 @@ namespace core {
 struct ByteSpan {
     std::uint64_t from = 0;
     std::uint64_t to = 0;
+
+    std::uint64_t size() const { return to - from; }
+    bool overlaps(ByteSpan other) const { return from < other.to && other.from < to; }
 };
 
 class KnownDamage {
@@ -35,7 +39,8 @@ private:
     ByteSpan range_;
     std::optional<ByteSpan> located_;
     const RunContext& context_;
-    ByteSpan zeros_; // the run that next() has found last
+    std::uint64_t shortestZeros_; // shorter runs count as data
+    ByteSpan zeros_;              // the run that next() has found last
 };
 
 } // namespace core

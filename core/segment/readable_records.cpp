@@ -275,7 +275,7 @@ private:
             return;
         }
 
-        const std::optional<Offset> base = isTiedToNext ? provenBaseOffset(run, *next) : std::nullopt;
+        const std::optional<Offset> base = isTiedToNext ? provenBaseOffset(run, *next) : baseOffsetAtSegmentEnd(run);
         bool followsPrevious = false;
         goesOn_ = runs_.forEach(file, run, {.baseOffset = base.value_or(Offset{0})}, [&](const Record& read) {
             Record record = read;
@@ -286,7 +286,7 @@ private:
                    !context_.stopRequested();
         });
         if (base) {
-            nextOffset_ = next->baseOffset;
+            nextOffset_ = *base + (std::int64_t{run.lastDelta} + 1);
         }
     }
 
@@ -306,6 +306,13 @@ private:
             return std::nullopt;
         }
         return base;
+    }
+
+    /// The name of the next segment proves the base offset of the last batch, if it leaves no room for any other.
+    std::optional<Offset> baseOffsetAtSegmentEnd(const RecordRun& run) const
+    {
+        const bool fillsSegment = nextOffset_ + (std::int64_t{run.lastDelta} + 1) == range_.endOffset;
+        return run.to == log_.size() && fillsSegment ? std::optional(nextOffset_) : std::nullopt;
     }
 
     bool mayBeCompacted()

@@ -4,7 +4,8 @@
 #include <numeric>
 
 #include "core/format/file_name.h"
-#include "core/segment/walk.h"
+#include "core/segment/corrupt_count.h"
+#include "core/segment/walk_once.h"
 
 namespace core {
 
@@ -64,56 +65,69 @@ Status measure(const FileContent& log, StartLoss::Part& part, std::optional<Offs
     const auto first = std::ranges::lower_bound(lost, part.firstOffset, {}, &LostRange::from);
     const auto last = std::ranges::upper_bound(lost, part.firstOffset, {}, &LostRange::from);
     const Offset lostEnd = first == last ? part.firstOffset : part.from > 0 ? first->to : std::prev(last)->to;
-    std::uint64_t previousEnd = part.from;
-    bool previousValid = true;
-    bool corruptTail = false;
-    WalkOptions options;
-    options.from = part.from;
-    const auto walked = walkLog(log, options, context, [&](const WalkBlock& block) {
+    // Corrupt bytes are counted as a whole, once the next valid batch shows which offsets are left for them.
+    std::uint64_t validEnd = part.from;
+    CorruptCount claimed;      // by the headers of the batches since then, which fail their CRC
+    bool isEndClaimed = false; // `lostEnd` can come from one of those headers
+    const auto claimedEnd = [&] { return part.endOffset + static_cast<std::int64_t>(claimed.records); };
+    const auto countCorruptUpTo = [&](std::uint64_t pos, Offset next) {
+        const CorruptCount count = countCorruptRecords(log, {validEnd, pos}, offsetsBetween(part.endOffset, next));
+        part.records += count.records;
+        part.isUpperBound = part.isUpperBound || count.isUpperBound;
+    };
+
+    const auto countBlock = [&](const WalkBlock& block) {
         for (const WalkedBatch& batch : block.batches) {
-            if (snapshotEnd && batch.header.nextOffset() <= *snapshotEnd) {
-                part.from = batch.header.end();
-                part.firstOffset = batch.header.nextOffset();
+            const BatchHeader& header = batch.header;
+            const auto pos = static_cast<std::uint64_t>(header.pos.value);
+            if (snapshotEnd && header.nextOffset() <= *snapshotEnd) {
+                part.from = header.end();
+                part.firstOffset = header.nextOffset();
+                part.endOffset = std::max(part.endOffset, part.firstOffset);
+                validEnd = header.end();
                 continue;
             }
-            std::uint64_t records = recordsOf(batch.header);
-            // Offsets before a batch belong to it if it is a legacy wrapper, whose header has only the last one,
-            // or to the previous batch if that one's header cannot be trusted.
-            if (batch.header.end() - batch.header.size == previousEnd && batch.header.baseOffset < lostEnd) {
-                const std::uint64_t skipped = offsetsBetween(part.endOffset, batch.header.baseOffset);
-                if (batch.header.isLegacy() && batch.header.count < 0) {
-                    records += skipped;
-                } else if (!previousValid) {
-                    part.records += skipped;
-                }
+            if (!batch.crcValid()) {
+                const CorruptCount own = countByOwnHeader(header, claimedEnd());
+                claimed = {claimed.records + own.records, claimed.isUpperBound || own.isUpperBound};
+                isEndClaimed = isEndClaimed || header.nextOffset() == lostEnd;
+                continue;
             }
-            previousEnd = batch.header.end();
-            previousValid = batch.crcValid();
+
+            std::uint64_t records = recordsOf(header);
+            if (pos > validEnd) {
+                const Offset first = firstOffsetInBatch(log.bytes(), header);
+                countCorruptUpTo(pos, first);
+                records += offsetsBetween(first, header.baseOffset);
+            } else if (header.isLegacy() && header.count < 0 && header.baseOffset < lostEnd) {
+                // The header of a legacy wrapper has only its last offset, so those before it belong to it.
+                records += offsetsBetween(part.endOffset, header.baseOffset);
+            }
             part.records += records;
-            part.intact += batch.crcValid() ? records : 0;
-            part.endOffset = std::max(part.endOffset, batch.header.nextOffset());
-        }
-        for (const DamagedRange& range : block.damage) {
-            if (snapshotEnd && range.nextGood <= snapshotEnd) {
-                continue;
-            }
-            if (range.expected && range.nextGood && *range.nextGood > *range.expected) {
-                part.records += static_cast<std::uint64_t>(range.nextGood->value) -
-                                static_cast<std::uint64_t>(range.expected->value);
-            } else if (!range.expected && range.nextGood && *range.nextGood > part.firstOffset) {
-                part.records += static_cast<std::uint64_t>(range.nextGood->value) -
-                                static_cast<std::uint64_t>(part.firstOffset.value);
-            } else if (!range.nextGood) {
-                corruptTail = true;
-            }
+            part.intact += records;
+            part.endOffset = std::max(part.endOffset, header.nextOffset());
+            claimed = {};
+            isEndClaimed = false;
+            validEnd = header.end();
         }
         return true;
-    });
+    };
+    const auto crossesSnapshotEnd = [snapshotEnd](const BatchHeader& merged) {
+        return merged.baseOffset < snapshotEnd && snapshotEnd <= merged.lastOffset;
+    };
+    const auto walked = walkLogOnce(log, context, countBlock, part.from, crossesSnapshotEnd);
     if (!walked && walked.error().code == Errc::Cancelled) {
         return walked.error();
     }
-    // A corrupt tail held the offsets up to the next segment.
-    part.records += corruptTail ? offsetsBetween(part.endOffset, lostEnd) : 0;
+    // A corrupt tail held the offsets up to the next segment. At the end of the log, only its headers tell.
+    if (validEnd < log.size() && lostEnd > part.endOffset && !isEndClaimed) {
+        countCorruptUpTo(log.size(), lostEnd);
+        part.endOffset = std::min(lostEnd, claimedEnd());
+    } else {
+        part.records += claimed.records;
+        part.isUpperBound = part.isUpperBound || claimed.isUpperBound;
+        part.endOffset = claimedEnd();
+    }
     return Done{};
 }
 
@@ -163,6 +177,11 @@ std::uint64_t StartLoss::records() const
 std::uint64_t StartLoss::intact() const
 {
     return sumOf(parts, [](const Part& part) { return part.intact; });
+}
+
+bool StartLoss::isUpperBound() const
+{
+    return std::ranges::any_of(parts, &Part::isUpperBound);
 }
 
 std::uint64_t StartLoss::bytes() const

@@ -24,12 +24,14 @@ struct StartLoss {
         Offset endOffset = {};   // after the last one; equal to firstOffset when the bytes hold no whole batch
         std::uint64_t records = 0;
         std::uint64_t intact = 0; // of them, in batches with a valid checksum
+        bool isUpperBound = false; // corrupt bytes of a compacted log count by their offsets
         friend bool operator==(const Part&, const Part&) = default;
     };
     std::vector<Part> parts = {}; // by segment
     std::uint64_t records() const;
     std::uint64_t intact() const;
     std::uint64_t bytes() const;
+    bool isUpperBound() const;
 };
 
 /// The action by which startup renames the partition directory to -stray or -delete; null if there is none.

@@ -42,6 +42,7 @@ constexpr MethodOfVerb kMethodsOfVerbs[] = {
     {RepairVerb::PartitionMetadata, CORE_TEXT("core", "rewriting partition.metadata")},
     {RepairVerb::Clean, CORE_TEXT("core", "removing obsolete files")},
     {RepairVerb::HandOver, CORE_TEXT("core", "making the broker run log recovery")},
+    {RepairVerb::DropRepeats, CORE_TEXT("core", "removing repeated batches")},
     {RepairVerb::PatchHeader, CORE_TEXT("core", "correcting batch headers")},
     {RepairVerb::Permissions, CORE_TEXT("core", "restoring ownership and permissions")},
     {RepairVerb::ModifiedTime, CORE_TEXT("core", "correcting the modification times of files")},

@@ -28955,6 +28955,516 @@
         <source>This assumes that the other leaders keep running, and that nobody has forced an unclean election.</source>
         <translation>前提是其他 leader 保持运行，且没有人强制进行过 unclean 选举。</translation>
     </message>
+    <message>
+        <source>Unreadable bytes</source>
+        <translation>无法读取的字节</translation>
+    </message>
+    <message>
+        <source>Which bytes are wrong is unknown.</source>
+        <translation>无法确定哪些字节有误。</translation>
+    </message>
+    <message>
+        <source>Segment {segment} has {bytes} of unreadable data from position {from}, with {zeros}.</source>
+        <translation>日志段 {segment} 从物理位置 {from} 起有 {bytes} 无法读取的数据，其中有 {zeros}。</translation>
+    </message>
+    <message>
+        <source>Position of the invalid length</source>
+        <translation>无效长度字段的物理位置</translation>
+    </message>
+    <message>
+        <source>Part of the file was overwritten. Which bytes are wrong is unknown.</source>
+        <translation>文件的一部分被覆盖。无法确定哪些字节有误。</translation>
+    </message>
+    <message numerus="yes">
+        <source>Segment {segment} has unreadable data in %n places, the first from position {from} to {end}.</source>
+        <translation>
+            <numerusform>日志段 {segment} 有 %n 处无法读取的数据，第一处从物理位置 {from} 到 {end}。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Segment {segment} has {zeros}. The records there are lost.</source>
+        <translation>日志段 {segment} 中有 {zeros}。该处的消息已丢失。</translation>
+    </message>
+    <message numerus="yes">
+        <source>Segment {segment} has {zeros}. %n records are lost.</source>
+        <translation>
+            <numerusform>日志段 {segment} 中有 {zeros}。%n 条消息已丢失。</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Segment {segment} has {zeros}. Up to %n records are lost.</source>
+        <translation>
+            <numerusform>日志段 {segment} 中有 {zeros}。最多 %n 条消息已丢失。</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>CRC mismatch in %n batches of segment {segment}, the first at position {position}. They contain {zeros}.</source>
+        <translation>
+            <numerusform>日志段 {segment} 中有 %n 个批次的 CRC 不匹配，第一个位于物理位置 {position}。其中有 {zeros}。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Unreadable data inside a segment</source>
+        <translation>日志段内部有无法读取的数据</translation>
+    </message>
+    <message>
+        <source>Repeated batch</source>
+        <translation>重复的批次</translation>
+    </message>
+    <message>
+        <source>Segment {segment} repeats earlier batches byte for byte, first at position {position} (offset {firstOffset}). No record is missing.</source>
+        <translation>日志段 {segment} 逐字节重复了之前的批次，第一处位于物理位置 {position}（偏移量 {firstOffset}）。没有消息缺失。</translation>
+    </message>
+    <message>
+        <source>A write or a copy was resumed at an earlier position.</source>
+        <translation>写入或复制中断后，从更早的位置重新开始。</translation>
+    </message>
+    <message>
+        <source>Remove the repeated batches, and keep the originals.</source>
+        <translation>删除重复的批次，保留原始批次。</translation>
+    </message>
+    <message>
+        <source>%1 bytes of zeros in %2 places, the first at position %3</source>
+        <translation>%1 个零字节（共 %2 处，第一处位于物理位置 %3）</translation>
+    </message>
+    <message>
+        <source>%1 bytes of zeros at position %2</source>
+        <translation>%1 个零字节（物理位置 %2）</translation>
+    </message>
+    <message>
+        <source>In total, startup can discard %1 of %2.</source>
+        <translation>启动时总共可能丢弃 %2 的 %1。</translation>
+    </message>
+    <message numerus="yes">
+        <source>After an unclean shutdown, log recovery can discard up to %n records of %1.</source>
+        <translation>
+            <numerusform>非正常关闭后，日志恢复最多可能丢弃 %1 的 %n 条消息。</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>The next startup discards up to %n records of %1.</source>
+        <translation>
+            <numerusform>下次启动最多会丢弃 %1 的 %n 条消息。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1 and discard %2</source>
+        <translation>%1，并丢弃 %2</translation>
+    </message>
+    <message>
+        <source>Startup can discard %1</source>
+        <translation>启动时可能丢弃 %1</translation>
+    </message>
+    <message>
+        <source>Startup discards %1 (%2 intact on disk).</source>
+        <translation>启动时会丢弃 %1（其中 %2 条在磁盘上完好）。</translation>
+    </message>
+    <message>
+        <source>After an unclean shutdown, log recovery can discard %1.</source>
+        <translation>非正常关闭后，日志恢复可能丢弃 %1。</translation>
+    </message>
+    <message>
+        <source>Remove the repeated batches</source>
+        <translation>删除重复的批次</translation>
+    </message>
+    <message>
+        <source>Each is an exact copy of an earlier batch, which stays.</source>
+        <translation>每个都与之前的某个批次完全相同，之前的批次会保留。</translation>
+    </message>
+    <message>
+        <source>doubtful</source>
+        <translation>存疑</translation>
+    </message>
+    <message>
+        <source>Starts and discards %1.</source>
+        <translation>可以启动，但会丢弃 %1。</translation>
+    </message>
+    <message>
+        <source>Offsets in segment %1 of %2 may be wrong: the batch at position %3 has base offset %4, %5. No CRC covers that field. Run seglens check.</source>
+        <translation>%2 的日志段 %1 中的偏移量可能有误：物理位置 %3 处批次的基准偏移量为 %4，%5。CRC 不覆盖该字段。请运行 seglens check。</translation>
+    </message>
+    <message>
+        <source>but the batch at position %1 already reaches offset %2</source>
+        <translation>但物理位置 %1 处的批次已到达偏移量 %2</translation>
+    </message>
+    <message>
+        <source>which does not fit this segment</source>
+        <translation>不在该日志段的范围内</translation>
+    </message>
+    <message>
+        <source>but the high watermark suggests %1</source>
+        <translation>但根据高水位应为 %1</translation>
+    </message>
+    <message>
+        <source>Bytes that cannot be decoded. They may be intact, because the corruption can lie before them.</source>
+        <translation>无法解码的字节。它们本身可能完好，因为损坏可能位于它们之前。</translation>
+    </message>
+    <message>
+        <source>removing repeated batches</source>
+        <translation>删除重复的批次</translation>
+    </message>
+    <message>
+        <source>Corrupt offset index: its last entry has offset {entryOffset}, but the segment starts at {baseOffset}.</source>
+        <translation>偏移量索引损坏：最后一项的偏移量 {entryOffset} 小于基准偏移量 {baseOffset}。</translation>
+    </message>
+    <message>
+        <source>Corrupt offset index: its last entry maps base offset {baseOffset} to position {entryPosition}.</source>
+        <translation>偏移量索引损坏：最后一项把基准偏移量 {baseOffset} 映射到物理位置 {entryPosition}。</translation>
+    </message>
+    <message numerus="yes">
+        <source>Corrupt offset index: at entry {entry}, the offsets go from {offsetBefore} to {offsetAfter} instead of increasing. %n entries are affected.</source>
+        <translation>
+            <numerusform>偏移量索引损坏：偏移量 {offsetAfter} 出现在偏移量 {offsetBefore} 之后（索引项 {entry}，共 %n 项异常）。</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Corrupt offset index: entry {entry} points to position {entryPosition} of segment {segment}, where no batch starts. %n entries are affected.</source>
+        <translation>
+            <numerusform>偏移量索引损坏：日志段 {segment} 的物理位置 {entryPosition} 不是批次的起点（索引项 {entry}，共 %n 项异常）。</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Corrupt offset index: entry {entry} sends a fetch for offset {entryOffset} to position {entryPosition}, which is already past offset {lastOffsetBefore}. %n entries are affected.</source>
+        <translation>
+            <numerusform>偏移量索引损坏：偏移量 {entryOffset} 被映射到物理位置 {entryPosition}，而该位置在偏移量 {lastOffsetBefore} 之后（索引项 {entry}，共 %n 项异常）。</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Wrong transaction index: entry {entry} lists an abort at offset {lastOffset}, but producer {producerId} has no ABORT marker there. %n entries are affected.</source>
+        <translation>
+            <numerusform>事务索引有误：生产者 {producerId} 在偏移量 {lastOffset} 处没有 ABORT 标记（索引项 {entry}，共 %n 项异常）。</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Wrong transaction index: entry {entry} says that an aborted transaction starts at offset {firstOffset}, but it starts at {expectedFirstOffset}. %n entries are affected.</source>
+        <translation>
+            <numerusform>事务索引有误：已中止的事务始于偏移量 {expectedFirstOffset}，而非 {firstOffset}（索引项 {entry}，共 %n 项异常）。</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>The transaction index of segment {segment} lacks %n aborted transactions (first: producer {producerId}, offsets {firstOffset} to {markerOffset}).</source>
+        <translation>
+            <numerusform>日志段 {segment} 的事务索引缺少 %n 个已中止的事务（如生产者 {producerId}，偏移量 {firstOffset} 至 {markerOffset}）。</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Missing transaction index: segment {segment} has %n aborted transactions (first: producer {producerId}, offsets {firstOffset} to {markerOffset}).</source>
+        <translation>
+            <numerusform>缺少事务索引：日志段 {segment} 有 %n 个已中止的事务（如生产者 {producerId}，偏移量 {firstOffset} 至 {markerOffset}）。</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Wrong transaction index: an aborted transaction starts at offset {firstOffset}, not {indexedOffset} (%n entries affected).</source>
+        <translation>
+            <numerusform>事务索引有误：已中止的事务始于偏移量 {firstOffset}，而非 {indexedOffset}（共 %n 项异常）。</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Corrupt offset index at entry {entry}: offset {offsetBefore} points to position {positionBefore}, but the higher offset {offsetAfter} points to {positionAfter}. %n entries are affected.</source>
+        <translation>
+            <numerusform>偏移量索引在索引项 {entry} 处损坏：偏移量 {offsetBefore} 指向物理位置 {positionBefore}，而更大的偏移量 {offsetAfter} 却指向 {positionAfter}。共 %n 个索引项受影响。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>some offsets from %1 to %2</source>
+        <translation>偏移量 %1 至 %2 中的一部分</translation>
+    </message>
+    <message>
+        <source>read_committed consumers of %1 get aborted records (%2) and miss committed ones (%3).</source>
+        <translation>%1 的 read_committed 消费者会收到 %2 条已中止的消息，并漏掉 %3 条已提交的消息。</translation>
+    </message>
+    <message numerus="yes">
+        <source>read_committed consumers of %1 get %n aborted records.</source>
+        <translation>
+            <numerusform>%1 的 read_committed 消费者会收到 %n 条已中止的消息。</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>read_committed consumers of %1 miss %n committed records.</source>
+        <translation>
+            <numerusform>%1 的 read_committed 消费者会漏掉 %n 条已提交的消息。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>A fetch of %1 jumps as far as offset %2 without an error.</source>
+        <translation>拉取%1，最远会跳到偏移量 %2，且不报错。</translation>
+    </message>
+    <message>
+        <source>A fetch of %1 fails.</source>
+        <translation>拉取%1，会失败。</translation>
+    </message>
+    <message>
+        <source>A fetch of %1 gets no records, and the consumer keeps waiting.</source>
+        <translation>拉取%1，得不到任何消息，消费者会一直等待。</translation>
+    </message>
+    <message>
+        <source>A fetch of %1 scans up to %2.</source>
+        <translation>拉取%1，最多要扫描 %2。</translation>
+    </message>
+    <message>
+        <source>A lookup by time misses the records at %1.</source>
+        <translation>按时间查找会漏掉这些消息：%1。</translation>
+    </message>
+    <message>
+        <source>Consumers stop with an error at %1.</source>
+        <translation>消费者会报错并停在%1。</translation>
+    </message>
+    <message numerus="yes">
+        <source>read_committed consumers get %n aborted records within %1.</source>
+        <translation>
+            <numerusform>read_committed 消费者会收到 %n 条已中止的消息（%1）。</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>read_committed consumers miss %n committed records within %1.</source>
+        <translation>
+            <numerusform>read_committed 消费者会漏掉 %n 条已提交的消息（%1）。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>For now, an open transaction holds them at offset %1.</source>
+        <translation>目前有未结束的事务使它们停在偏移量 %1。</translation>
+    </message>
+    <message numerus="yes">
+        <source>Consumers of %1 can silently skip up to %n records.</source>
+        <translation>
+            <numerusform>%1 的消费者可能跳过最多 %n 条消息，且不报错。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Once an open transaction ends, %1</source>
+        <translation>未结束的事务结束后，%1</translation>
+    </message>
+    <message>
+        <source>Consumers of %1 can fail at %2.</source>
+        <translation>%1 的消费者可能报错（%2）。</translation>
+    </message>
+    <message>
+        <source>Consumers of %1 can get stuck at %2 without an error.</source>
+        <translation>%1 的消费者可能卡在%2，且不报错。</translation>
+    </message>
+    <message>
+        <source>Consumers of %1 fail at offset %2, and skip to %3 after a restart.</source>
+        <translation>%1 的消费者会在偏移量 %2 处报错，重启后会跳到 %3。</translation>
+    </message>
+    <message>
+        <source>Consumers of %1 silently skip from offset %2 to %3.</source>
+        <translation>%1 的消费者会从偏移量 %2 跳到 %3，且不报错。</translation>
+    </message>
+    <message>
+        <source>Consumers of %1 fail at offset %2.</source>
+        <translation>%1 的消费者会在偏移量 %2 处报错。</translation>
+    </message>
+    <message>
+        <source>Because of a wrong index, this list can differ from what consumers get. %1</source>
+        <translation>由于索引有误，此列表可能与消费者实际收到的消息不同。%1</translation>
+    </message>
+    <message>
+        <source>Clients that check no CRC, such as librdkafka by default, can get altered records.</source>
+        <translation>不校验 CRC 的客户端（如默认配置的 librdkafka）可能收到内容已改变的消息。</translation>
+    </message>
+    <message>
+        <source>The broker does not validate these bytes for a fetch.</source>
+        <translation>处理拉取请求时，broker 不会校验这些字节。</translation>
+    </message>
+    <message>
+        <source>The broker does not validate these bytes for a fetch. If log recovery covers this segment, it discards everything from this position onwards.</source>
+        <translation>处理拉取请求时，broker 不会校验这些字节。若日志恢复涉及此日志段，此位置之后的数据都会被丢弃。</translation>
+    </message>
+    <message>
+        <source>Log recovery truncates these bytes, but only after an unclean shutdown. Otherwise they stay.</source>
+        <translation>只有在非正常关闭之后，日志恢复才会截断这些字节；否则它们会保留。</translation>
+    </message>
+    <message>
+        <source>The last batch of a segment was only partly written. Log recovery truncates it. Without recovery it stays, and consumers skip it or get stuck.</source>
+        <translation>日志段的最后一个批次只写入了一部分。日志恢复会将其截断；若不执行日志恢复，它会保留，消费者会跳过它或卡住。</translation>
+    </message>
+    <message>
+        <source>A fetch that starts beyond the log continues in the next segment, if there is one.</source>
+        <translation>起点超出日志文件的拉取会转到下一个日志段（如果有）。</translation>
+    </message>
+    <message>
+        <source>Group %1 may have to read these records again.</source>
+        <translation>消费者组 %1 可能需要重新读取这些消息。</translation>
+    </message>
+    <message>
+        <source>Groups %1 may have to read these records again.</source>
+        <translation>消费者组 %1 可能需要重新读取这些消息。</translation>
+    </message>
+    <message>
+        <source>A consumer that reads through the segment with the default fetch size gets the right records. Other fetches were not simulated.</source>
+        <translation>以默认拉取大小顺序读完该日志段的消费者会收到正确的消息。其他拉取方式未做模拟。</translation>
+    </message>
+    <message>
+        <source>The log of %1 is corrupt.</source>
+        <translation>%1 的日志已损坏。</translation>
+    </message>
+    <message>
+        <source>The log of %1 is corrupt at offset %2.</source>
+        <translation>%1 的日志在偏移量 %2 处损坏。</translation>
+    </message>
+    <message>
+        <source>The transaction index of segment {segment} of {dir} is corrupt.</source>
+        <translation>{dir} 的日志段 {segment} 的事务索引已损坏。</translation>
+    </message>
+    <message>
+        <source>The offset index of segment {segment} of {dir} is corrupt, but fetches get the right records.</source>
+        <translation>{dir} 的日志段 {segment} 的偏移量索引已损坏，但拉取到的消息仍然正确。</translation>
+    </message>
+    <message>
+        <source>The time index of segment {segment} of {dir} is corrupt, but lookups find the right records.</source>
+        <translation>{dir} 的日志段 {segment} 的时间索引已损坏，但查找到的消息仍然正确。</translation>
+    </message>
+    <message>
+        <source>The next startup changes these files. The broker then finds offset %1.</source>
+        <translation>下次启动会修改这些文件，之后 broker 会找到偏移量 %1。</translation>
+    </message>
+    <message>
+        <source>The next startup changes these files. The broker then finds no such record.</source>
+        <translation>下次启动会修改这些文件，之后 broker 找不到这样的消息。</translation>
+    </message>
+    <message>
+        <source>The consumer stops with an error at offset %1.</source>
+        <translation>消费者报错并停在偏移量 %1。</translation>
+    </message>
+    <message>
+        <source>The consumer makes no progress at offset %1, and gets no error.</source>
+        <translation>消费者卡在偏移量 %1，且不报错。</translation>
+    </message>
+    <message numerus="yes">
+        <source>A consumer that starts at offset %1 misses %n batches.</source>
+        <translation>
+            <numerusform>从偏移量 %1 开始读取的消费者会漏掉 %n 个批次。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>After this plan, %2 is still corrupt at offset %1.</source>
+        <translation>执行此方案后，%2 在偏移量 %1 处仍然损坏。</translation>
+    </message>
+    <message>
+        <source>After this plan, the log is still corrupt at offset %1.</source>
+        <translation>执行此方案后，日志在偏移量 %1 处仍然损坏。</translation>
+    </message>
+    <message>
+        <source>The record&apos;s transaction was aborted, so read_committed consumers should skip the record.</source>
+        <translation>该消息所属的事务已中止，因此 read_committed 消费者应当跳过它。</translation>
+    </message>
+    <message>
+        <source>Intact, but groups may have to read them again</source>
+        <translation>完好，但消费者组可能需要重新读取</translation>
+    </message>
+    <message>
+        <source>Hidden again, but groups may have read them</source>
+        <translation>不再可见，但消费者组可能已经读到</translation>
+    </message>
+    <message>
+        <source>Consumers</source>
+        <translation>消费者</translation>
+    </message>
+    <message>
+        <source>Bytes that contain no complete batch with a valid checksum. Consumers stop or skip here, and log recovery of this segment truncates it here.</source>
+        <translation>这些字节不含校验和有效的完整批次。消费者在此停止或跳过消息；对该日志段执行日志恢复时会在此截断。</translation>
+    </message>
+    <message>
+        <source>Entry %1 of %2 has a negative position, so reading starts at position 0.</source>
+        <translation>%2 的索引项 %1 的物理位置为负数，因此从物理位置 0 开始读取。</translation>
+    </message>
+    <message>
+        <source>%1 It sends that batch, whose header covers offsets %2 to %3, although it has no record from offset %4 on. The consumer has to move past it.</source>
+        <translation>%1该批次的头部涵盖偏移量 %2 至 %3，因此 broker 会发送它，尽管其中从偏移量 %4 起已没有消息。消费者必须自行越过它。</translation>
+    </message>
+    <message>
+        <source>That segment has no record from offset %1 on, so the next fetch reads segment %2.</source>
+        <translation>该日志段从偏移量 %1 起没有消息，因此下一次拉取会读取日志段 %2。</translation>
+    </message>
+    <message>
+        <source>A fetch of offset %1 gets a batch whose last records were compacted away. The next record is offset %2, in segment %3.</source>
+        <translation>拉取偏移量 %1 会得到一个末尾消息已被日志压实删除的批次。下一条消息是日志段 %3 中的偏移量 %2。</translation>
+    </message>
+    <message>
+        <source>This list can differ from what consumers get. %1</source>
+        <translation>此列表可能与消费者实际收到的消息不同。%1</translation>
+    </message>
+    <message>
+        <source>The check now reads all %1. Press Ctrl+C to stop it.</source>
+        <translation>现在开始读取全部 %1。按 Ctrl+C 可停止检查。</translation>
+    </message>
+    <message numerus="yes">
+        <source>The check was interrupted after %n partitions (%1).</source>
+        <translation>
+            <numerusform>检查在完成 %n 个分区（%1）后被中断。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>No problem had been found by then.</source>
+        <translation>到那时为止尚未发现问题。</translation>
+    </message>
+    <message>
+        <source>Before you start a broker, run seglens preview. It reads only what the startup needs.</source>
+        <translation>启动 broker 之前请先运行 seglens preview。它只读取启动所需的内容。</translation>
+    </message>
+    <message>
+        <source>PRELIMINARY</source>
+        <translation>初步结果</translation>
+    </message>
+    <message>
+        <source>To get its steps: %1</source>
+        <translation>获取处理步骤：%1</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n more partitions have a problem.</source>
+        <translation>
+            <numerusform>另有 %n 个分区存在问题。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Not fully read: %1 (%2).</source>
+        <translation>未读完：%1（%2）。</translation>
+    </message>
+    <message>
+        <source>After a forced election, %1 can lose records that only this broker has. Check the files of all nodes together.</source>
+        <translation>如果发生过强制选举，%1 可能丢失只有这台 broker 才有的消息。请一起检查所有节点的文件。</translation>
+    </message>
+    <message numerus="yes">
+        <source>Consumers of %1 can silently skip up to %n records in segment %2.</source>
+        <translation>
+            <numerusform>%1 的消费者可能跳过日志段 %2 中最多 %n 条消息，且不报错。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Part of the file was overwritten.</source>
+        <translation>文件的一部分被覆盖。</translation>
+    </message>
+    <message>
+        <source>Unreadable data at position {from} of segment {segment}. The next valid batch is at position {end}. Which bytes are wrong is unknown.</source>
+        <translation>日志段 {segment} 的物理位置 {from} 处有无法读取的数据。下一个有效批次位于物理位置 {end}。无法确定哪些字节有误。</translation>
+    </message>
+    <message numerus="yes">
+        <source>CRC mismatch in %n batches of segment {segment}, the first at position {position}: stored {storedCrc}, computed {computedCrc}. Which of its bytes are wrong is unknown.</source>
+        <translation>
+            <numerusform>日志段 {segment} 中有 %n 个批次的 CRC 不匹配，第一个位于物理位置 {position}：存储值 {storedCrc}，计算值 {computedCrc}。无法确定其中哪些字节有误。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Saved by the repair, but groups may have skipped some</source>
+        <translation>修复后可保住，但消费者组可能已跳过其中一部分</translation>
+    </message>
+    <message>
+        <source>With these transaction indexes, a read_committed consumer gets this aborted record.</source>
+        <translation>按现有的事务索引，read_committed 消费者会收到这条已中止的消息。</translation>
+    </message>
+    <message>
+        <source>With these transaction indexes, a read_committed consumer misses this committed record.</source>
+        <translation>按现有的事务索引，read_committed 消费者会漏掉这条已提交的消息。</translation>
+    </message>
+    <message>
+        <source>Run seglens check with --partition for its steps. The full check can follow the start.</source>
+        <translation>运行带 --partition 的 seglens check 可获得处理步骤。完整检查可以在启动之后进行。</translation>
+    </message>
+    <message>
+        <source>A fetch of %1 jumps to offset %2 without an error.</source>
+        <translation>拉取%1，会跳到 %2，且不报错。</translation>
+    </message>
 </context>
 <context>
     <name>ui::AbsenceCover</name>
@@ -29931,6 +30441,10 @@
         <source>CRC does not match</source>
         <translation>CRC 不匹配</translation>
     </message>
+    <message>
+        <source>doubtful</source>
+        <translation>存疑</translation>
+    </message>
 </context>
 <context>
     <name>ui::ByteRowsPage</name>
@@ -30573,6 +31087,10 @@
         <source>The tree is shortened, because the value is very large or deeply nested. Copy or save the value to see all of it.</source>
         <translation>该值过大或嵌套过深，字段树已缩略。复制或保存该值可查看全部内容。</translation>
     </message>
+    <message>
+        <source>The transaction was aborted: read_committed consumers skip this record if the transaction index is correct.</source>
+        <translation>事务已中止：只要事务索引正确，read_committed 消费者就会跳过这条消息。</translation>
+    </message>
 </context>
 <context>
     <name>ui::FieldRows</name>
@@ -31054,6 +31572,10 @@ should be %3.</source>
     <message>
         <source>Finding id</source>
         <translation>检查结果 ID</translation>
+    </message>
+    <message>
+        <source>Consumers</source>
+        <translation>消费者</translation>
     </message>
 </context>
 <context>
@@ -32637,6 +33159,10 @@ should be %3.</source>
         <source>None of the newest records matches the filter.</source>
         <translation>最新的消息中没有符合筛选条件的。</translation>
     </message>
+    <message>
+        <source>Reading the records…</source>
+        <translation>正在读取消息…</translation>
+    </message>
 </context>
 <context>
     <name>ui::MainWindow</name>
@@ -33945,6 +34471,14 @@ Uses Qt %1.</source>
     <message>
         <source>There is no other replica, so only a backup can have these records.</source>
         <translation>没有其他副本，因此只有备份中可能还有这些消息。</translation>
+    </message>
+    <message>
+        <source>The next startup discards up to %1 records.</source>
+        <translation>下次启动最多会丢弃 %1 条消息。</translation>
+    </message>
+    <message>
+        <source>Consumers cannot read these records.</source>
+        <translation>消费者无法读取这些消息。</translation>
     </message>
 </context>
 <context>
@@ -35593,6 +36127,10 @@ Uses Qt %1.</source>
     <message>
         <source>Predicting startup without index files</source>
         <translation>正在预测没有索引文件时的启动</translation>
+    </message>
+    <message>
+        <source>up to %1</source>
+        <translation>最多 %1</translation>
     </message>
 </context>
 <context>

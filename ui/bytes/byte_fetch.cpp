@@ -59,8 +59,8 @@ void addDamage(std::vector<FoundRange>& found, const BatchIndex& index)
                     }));
                 continue;
             }
-            const bool skipped = part.kind == core::DamagePart::Kind::Skipped;
-            found.push_back(placed({part.from, part.length, skipped ? HexRangeKind::Unparsed : HexRangeKind::Damaged},
+            const bool isZeros = part.kind == core::DamagePart::Kind::Zeros;
+            found.push_back(placed({part.from, part.length, isZeros ? HexRangeKind::Damaged : HexRangeKind::Unparsed},
                                    [words = part.words](const QString&) { return localized(words); }));
         }
     }

@@ -158,6 +158,8 @@ QString ByteRowsPainter::stateText(BlockState state)
         return RowWords::tr("CRC valid");
     case BlockState::Corrupt:
         return RowWords::tr("corrupt");
+    case BlockState::Doubtful:
+        return RowWords::tr("doubtful");
     case BlockState::Unverified:
         return RowWords::tr("unverified");
     case BlockState::Incomplete:

@@ -230,7 +230,7 @@ bool PlacePicture::isMarked(const core::PlaceCell& cell) const
     const bool touches = mark.length > 0 && cell.field.pos < mark.end() && mark.pos < cell.field.end();
     // If the mark is a whole batch, a frame around every field would say nothing, so only the damaged ones get one.
     const bool coversAll = (place_.form == PlaceForm::Fields && !mark.isExact()) || computedCrc_;
-    return coversAll ? cell.field.damaged : touches;
+    return coversAll || place_.form == PlaceForm::Stretches ? cell.field.damaged : touches;
 }
 
 QString PlacePicture::labelOf(const core::PlaceCell& cell) const

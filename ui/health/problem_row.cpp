@@ -12,8 +12,10 @@
 
 #include <array>
 
+#include "core/fetch/effect_text.h"
 #include "core/format/batch_layout.h"
 #include "core/health/catalogue/marks.h"
+#include "core/health/consumer_effects.h"
 #include "core/health/incident_text.h"
 #include "ui/document/health_words.h"
 #include "ui/document/range_cause.h"
@@ -82,6 +84,29 @@ constexpr auto kFamilyEffects = std::to_array<FamilyEffect>({
      QT_TRANSLATE_NOOP("ui::ProblemRow", "The broker serves the wrong value.")},
 });
 
+QString simulatedEffectText(const core::Finding& finding, const core::AccountRange* range)
+{
+    if (finding.consumers == nullptr) {
+        return {};
+    }
+    if (!finding.has(core::Trait::CorruptLog)) {
+        const std::vector<core::Text> sentences = core::effectSentences(*finding.consumers);
+        return localized(sentences.empty() ? core::consumersText(finding) : sentences.front());
+    }
+
+    // Each corrupt place of a finding has its own row.
+    core::ConsumerEffects here = *finding.consumers;
+    std::erase_if(here.ranges, [range](const core::FetchEffect& each) {
+        return range != nullptr && (each.to <= range->offsets.from || each.from >= range->offsets.to);
+    });
+    const core::FetchEffect* const met = core::effectOnArrival(here);
+    if (met == nullptr) {
+        return {};
+    }
+    return met->kind == core::FetchEffect::Kind::Skips ? localized(core::effectSentence(*met))
+                                                       : RowText::tr("Consumers stop here.");
+}
+
 /// The gravest consequence that applies: those at startup come first, and then those for consumers.
 QString effectText(const core::Finding& finding, const core::AccountRange* range)
 {
@@ -95,12 +120,18 @@ QString effectText(const core::Finding& finding, const core::AccountRange* range
         return localized(finding.sentence);
     }
     if (finding.cost.records > 0) {
-        return RowText::tr("The next startup discards %Ln record(s).", nullptr, pluralCount(finding.cost.records));
+        const int records = pluralCount(finding.cost.records);
+        return finding.cost.isUpperBound
+                   ? RowText::tr("The next startup discards up to %1 records.").arg(formatCount(finding.cost.records))
+                   : RowText::tr("The next startup discards %Ln record(s).", nullptr, records);
     }
 
+    if (QString simulated = simulatedEffectText(finding, range); !simulated.isEmpty()) {
+        return simulated;
+    }
     // The next startup does not truncate the log here, so the corrupt data stays in the consumers' way.
     if (finding.has(core::Trait::CorruptLog) && !finding.cost.truncates) {
-        return RowText::tr("Consumers stop here.");
+        return RowText::tr("Consumers cannot read these records.");
     }
     for (const FamilyEffect& row : kFamilyEffects) {
         // What the broker repairs by itself is described below, in the finding's own words.
@@ -116,6 +147,21 @@ QString effectText(const core::Finding& finding, const core::AccountRange* range
                                                         : localized(finding.broker);
 }
 
+/// A row stands for all places of its finding, so its fix counts each range that needs the same as `shown`.
+std::int64_t offsetsWithSameFix(const core::Finding& finding, const core::AccountRange& shown,
+                                const core::Account* account)
+{
+    std::vector<core::OffsetSpan> spans{shown.offsets};
+    for (std::size_t place = 0; place < finding.places.size(); ++place) {
+        const core::AccountRange* const range = harmedRange(finding, place, account);
+        if (range != nullptr && range->state == shown.state && range->correctable == shown.correctable &&
+            range->hasCopy() == shown.hasCopy()) {
+            spans.push_back(range->offsets);
+        }
+    }
+    return core::OffsetSet(std::move(spans)).size();
+}
+
 struct FixWords {
     QString text;
     bool lossless = false;
@@ -123,7 +169,8 @@ struct FixWords {
 
 /// The finding's own advice, unless it has lost records: then the text says where they can be found. `onlyRecords`
 /// means that each offset is a record, so that their number is exact.
-FixWords fixText(const core::Finding& finding, const core::AccountRange* range, bool onlyRecords, OtherCopies copies)
+FixWords fixText(const core::Finding& finding, const core::AccountRange* range, std::int64_t offsets, bool onlyRecords,
+                 OtherCopies copies)
 {
     // The offsets are corrupt or missing, no automatic repair helps, and `unless` names nothing that might still
     // explain them, such as compaction.
@@ -134,7 +181,7 @@ FixWords fixText(const core::Finding& finding, const core::AccountRange* range, 
         return {.text = localized(finding.repair.how), .lossless = lossless};
     }
 
-    const int count = pluralCount(static_cast<std::uint64_t>(range->offsets.size()));
+    const int count = pluralCount(static_cast<std::uint64_t>(offsets));
     // A header field or a single bit is wrong, and the correct value is known.
     if (range->correctable) {
         return {.text = onlyRecords ? RowText::tr("%Ln record(s) can be recovered without a replica.", nullptr, count)
@@ -172,8 +219,10 @@ ProblemRow problemRow(const core::Finding& finding, std::size_t place, const cor
 
     // If this finding harms no offsets itself, the advice is about those of the finding whose fix comes first.
     const core::AccountRange* const toFix = range == nullptr && fix != nullptr ? harmedRange(*fix, 0, account) : range;
+    const std::int64_t offsets =
+        toFix != nullptr ? offsetsWithSameFix(range != nullptr ? finding : *fix, *toFix, account) : 0;
     const FixWords words =
-        fixText(fix != nullptr ? *fix : finding, toFix, account != nullptr && account->onlyRecords, copies);
+        fixText(fix != nullptr ? *fix : finding, toFix, offsets, account != nullptr && account->onlyRecords, copies);
     row.fix = words.text;
     row.lossless = words.lossless;
     return row;

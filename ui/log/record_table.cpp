@@ -97,6 +97,12 @@ RecordTable::RecordTable(RecordListModel& model, QWidget* parent)
     connect(&model, &RecordListModel::readFinished, this, later);
 
     connect(&model, &RecordListModel::readFinished, this, &RecordTable::fitColumns);
+    // The check can find a wrong header after the rows were read, and its remark then needs a column.
+    connect(&model, &RecordListModel::dataChanged, this, [this](const QModelIndex& first, const QModelIndex& last) {
+        if (!hasBatchRemarks_ && first.row() == 0 && last.column() > first.column()) {
+            fitColumns();
+        }
+    });
     connect(&model, &RecordListModel::aboutToDrop, this, [this](int first, int last) {
         if (currentIndex().row() >= first && currentIndex().row() <= last) {
             showRow(-1); // Qt would choose the next row
@@ -365,7 +371,8 @@ void RecordTable::fitColumns()
                 filled_.insert(column);
             }
         }
-        hasBatchRemarks_ = hasBatchRemarks_ || model_.hasBatchRemark(number);
+        const bool isFirstRemark = !hasBatchRemarks_ && model_.hasBatchRemark(number);
+        hasBatchRemarks_ = hasBatchRemarks_ || isFirstRemark;
 
         for (int column = Model::Key; column < std::ssize(characters_); ++column) {
             if (const MarkedText* const content = column != Model::Value ? model_.contentAt(number, column) : nullptr) {
@@ -373,7 +380,7 @@ void RecordTable::fitColumns()
             }
         }
         // Formatting every row would take longer than a frame.
-        if (number % 64 == 0 || number == model_.rowCount() - 1 || !row.problem.empty()) {
+        if (number % 64 == 0 || number == model_.rowCount() - 1 || !row.problem.empty() || isFirstRemark) {
             const auto lengthIn = [&](int column) { return model_.index(number, column).data().toString().size(); };
             widen(Model::Partition, std::min<qsizetype>(lengthIn(Model::Partition), kMaxFittedCharacters - 1));
             for (const int column : {Model::LogOffset, Model::Producer, Model::Segment, Model::Position}) {

@@ -30,10 +30,11 @@ QString lostText(const core::StartLoss& loss)
     }
     QStringList lines;
     const auto records = static_cast<std::int64_t>(loss.records());
-    lines.push_back(records == 0
-                        ? StartupSide::tr("no complete record, %1").arg(formatBytes(loss.bytes()))
-                        : StartupSide::tr("%1 records, %2; intact on disk: %3")
-                              .arg(formatCount(records), formatBytes(loss.bytes()), formatCount(loss.intact())));
+    const QString count =
+        loss.isUpperBound() ? StartupSide::tr("up to %1").arg(formatCount(records)) : formatCount(records);
+    lines.push_back(records == 0 ? StartupSide::tr("no complete record, %1").arg(formatBytes(loss.bytes()))
+                                 : StartupSide::tr("%1 records, %2; intact on disk: %3")
+                                       .arg(count, formatBytes(loss.bytes()), formatCount(loss.intact())));
     for (const core::StartLoss::Part& part : loss.parts) {
         if (lines.size() > kMostParts) {
             lines.push_back(StartupSide::tr("and %Ln more segment(s)", nullptr,

@@ -11,6 +11,7 @@
 #include "core/base/escape.h"
 #include "core/query/committed_reader.h"
 #include "core/report/tables/record_rows.h"
+#include "core/segment/offset_doubts.h"
 #include "core/segment/walk.h"
 
 namespace app {
@@ -90,6 +91,7 @@ public:
         }
         if (wanted_) {
             listMatches(target);
+            warnOfOffsets();
             return goOn();
         }
         beginTransactions(target);
@@ -99,8 +101,11 @@ public:
             }
             session_.progress().pieceDone(segment.log.size);
         }
-        if (consumer_ && goOn()) {
-            for (const core::Text& note : consumer_->notes()) {
+        warnOfOffsets();
+        if (consumer_ && !session_.mustEnd()) {
+            std::vector<core::Text> notes = goOn() ? consumer_->notes() : std::vector<core::Text>();
+            std::ranges::copy(consumer_->differences(session_.context()), std::back_inserter(notes));
+            for (const core::Text& note : notes) {
                 addNote(core::sentence(CORE_TEXT("core", "%1: %2"),
                                        {core::arg::path(target.partition.dir), core::arg::text(note)}));
             }
@@ -135,6 +140,11 @@ private:
     {
         notes_.push_back(core::english(note));
         session_.note(note);
+    }
+
+    void warnOfOffsets()
+    {
+        std::ranges::for_each(doubts_.takeWarnings(), [this](const core::Text& warning) { addNote(warning); });
     }
 
     void noteAbsentOffset(const Target& target)
@@ -209,6 +219,9 @@ private:
             } else if (hit.record != nullptr && range_.holds(place.offset.value) && isOfProducer(place.batch)) {
                 writer->append(out, place.batch, hit.crcValid, place.transaction, *hit.record);
                 marked_ = marked_ || !hit.crcValid;
+                if (const core::Segment* const own = target.partition.segment(place.segment); own && hit.crcValid) {
+                    doubts_.take(target.partition, *own, place.batch);
+                }
                 --left_;
             }
             return goOn() && place.segment.value <= range_.to.value_or(INT64_MAX);
@@ -309,6 +322,11 @@ private:
         core::TextOut out(core::kTextPieceBytes, [this](std::string& text) { return write(text); });
         const core::Result<core::WalkSummary> summary =
             core::walkLog(log.value(), {}, context, [&](const core::WalkBlock& block) {
+                for (const core::WalkedBatch& batch : block.batches) {
+                    if (batch.crcValid()) {
+                        doubts_.take(target.partition, segment, batch.header);
+                    }
+                }
                 select(segment, block, context);
                 if (serial) {
                     append(writer, out, found_, unverified, left_, context);
@@ -389,6 +407,7 @@ private:
     std::string waitingTitle_;                      // of the current table, until it has a row
     bool hasRows_ = false;
     std::vector<Found> found_;
+    core::OffsetDoubts doubts_;
     std::vector<std::string> notes_;
     std::atomic<bool> marked_ = false; // a listed record is unverified
 };

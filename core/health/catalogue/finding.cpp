@@ -80,6 +80,8 @@ std::string_view repairVerbName(RepairVerb verb)
         return "finish-swap";
     case RepairVerb::Restore:
         return "restore";
+    case RepairVerb::DropRepeats:
+        return "drop-repeats";
     }
     return {};
 }

@@ -2,6 +2,7 @@
 // A finding: something about the data that a person should know, with its evidence (spec: health checks).
 
 #include <cstdint>
+#include <memory>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -71,7 +72,8 @@ enum class RepairVerb : std::uint8_t {
     ModifiedTime, // of logs, from their newest timestamps
     Names,        // full names for segment files; what is not Kafka's is moved out
     FinishSwap,   // as a start does that finds .swap files
-    Restore       // batches from the other replicas
+    Restore,      // batches from the other replicas
+    DropRepeats   // exact copies of earlier batches
 };
 std::string_view repairVerbName(RepairVerb verb); // "none", "rebuild", ... as in cli.md
 
@@ -108,8 +110,10 @@ struct StartupCost {
     bool avoidable = false;    // it discards intact records, or can fail, and a repair prevents that
     bool acknowledged = false; // it removes acknowledged records, and not all of them are intact
     std::uint64_t records = 0; // that it discards
+    bool isUpperBound = false; // of `records`
 };
 
+struct ConsumerEffects;
 struct FindingText;
 
 /// Repeats of one id in one file are one finding with a count and the first 100 places.
@@ -135,6 +139,8 @@ struct Finding {
     /// crashed.
     bool copyExplains = false;
     StartupCost cost = {};
+    /// What consumers get because of it (consumer_effects.h). Null if that was not simulated.
+    std::shared_ptr<const ConsumerEffects> consumers = {};
     // The variants of its row that gave the sentence and the fix, counted from 1; 0: the row itself.
     std::uint8_t sentenceVariant = 0;
     std::uint8_t fixVariant = 0;

@@ -34,7 +34,7 @@ constexpr FindingText kDamageGapFollows{.variant = "gap-follows", .fix = kDamage
 constexpr FindingText kDamageNotRecovered{
     .variant = "not-recovered",
     .effect = BrokerEffect::DoesNotNotice,
-    .inService = CORE_TEXT("core", "Consumers and followers cannot read past this position.")};
+    .inService = CORE_TEXT("core", "The broker does not validate these bytes for a fetch.")};
 constexpr FindingText kSingleBitFlip{
     .variant = "single-bit",
     .fix = {
@@ -49,13 +49,13 @@ constexpr FindingText kDamageTailRecovered{.variant = "tail-recovered", .effect 
 constexpr FindingText kDamageMaybeRecovered{
     .variant = "maybe-recovered",
     .effect = BrokerEffect::DoesNotNotice,
-    .inService = CORE_TEXT("core", "Consumers and followers cannot read past this position. If log recovery covers "
+    .inService = CORE_TEXT("core", "The broker does not validate these bytes for a fetch. If log recovery covers "
                                    "this segment, it discards everything from this position onwards.")};
 constexpr FindingText kDamageTailMaybeRecovered{
     .variant = "tail-maybe-recovered",
     .effect = BrokerEffect::Repairs,
     .inService = CORE_TEXT("core", "Log recovery truncates these bytes, but only after an unclean shutdown. Otherwise "
-                                   "they stay, and consumers cannot read past them.")};
+                                   "they stay.")};
 constexpr FindingText kDamageLengthOnly{
     .variant = "length-only",
     .message = {CORE_TEXT("core", "Corrupt batch length at position {from} of segment {segment}: {lengthField} instead "
@@ -74,6 +74,28 @@ constexpr FindingText kDamageNothingMissing{
     .fix = {RepairVerb::Salvage, false,
             CORE_TEXT("core", "Remove only the incomplete batch and keep the batches after it."),
             CORE_TEXT("core", "Only the incomplete batch, whose write had failed. No offset is missing.")}};
+
+// Zeros that are proven to be damage. `zeroFrom` and `zeroBytes` are of the first run, and {zeros} sums up all.
+constexpr FactSpec kDamageZeroFrom{"zeroFrom", FactKind::Byte, CORE_TEXT("core", "Position of the zeros")};
+constexpr FactSpec kDamageZeroBytes{"zeroBytes", FactKind::Count, CORE_TEXT("core", "Zero bytes")};
+constexpr FactSpec kDamageZeros{"zeros", FactKind::Words};
+constexpr const char* kCauseOfZeros =
+    CORE_TEXT("core", "Pages that never reached the disk, or a copy that lost blocks.");
+constexpr FindingText kDamageHasZeros{
+    .variant = "has-zeros",
+    .message = {CORE_TEXT("core",
+                          "Segment {segment} has {bytes} of unreadable data from position {from}, with {zeros}.")},
+    .cause = kCauseOfZeros};
+
+constexpr FactSpec kDamageInvalidLength{"invalidLengthAt", FactKind::Byte,
+                                        CORE_TEXT("core", "Position of the invalid length")};
+constexpr const char* kCauseAtUnknownPlace = CORE_TEXT("core", "Part of the file was overwritten.");
+constexpr FindingText kDamageInSeveralPlaces{
+    .variant = "several",
+    .message = {
+        CORE_TEXT_N("core",
+                    "Segment {segment} has unreadable data in %n places, the first from position {from} to {end}."),
+        "Segment {segment} has unreadable data in %n place, from position {from} to {end}."}};
 
 // Bytes that are text. One of the next two variants can follow this one.
 constexpr FactSpec kDamageText{"text", FactKind::Words, CORE_TEXT("core", "First line of the text")};
@@ -96,7 +118,7 @@ constexpr FindingText kDamageDumpOutput{
 CORE_TABLE CheckRow kLogRows[] = {
     {.info = {"log-torn-tail", Depth::Walk, CORE_TEXT("core", "Incomplete last batch"),
               CORE_TEXT("core", "The last batch of a segment was only partly written. Log recovery truncates it. "
-                                "Without recovery it stays, and consumers cannot read past it."),
+                                "Without recovery it stays, and consumers skip it or get stuck."),
               "health checks 4"},
      .traits = Trait::CorruptLog | Trait::CorruptTail | Trait::OwnBytes | Trait::Routine,
      .explains = {kEffectsOfCorruption},
@@ -145,13 +167,13 @@ CORE_TABLE CheckRow kLogRows[] = {
      .explains = {kEffectsOfCorruption},
      .lesson = 11,
      .facts = {kDamageFrom, kDamageBytes, kDamageExpected, kDamageNextPosition, kDamageNextOffset, kDamageLost,
-               kDamageWatermark},
+               kDamageWatermark, kDamageZeroFrom, kDamageZeroBytes, kDamageZeros},
      .text = {.message = {CORE_TEXT("core",
                                     "Segment {segment} ends in {bytes} of zeros, starting at position {from}.")},
               .cause = CORE_TEXT("core", "log.preallocate, or a power failure before the file system wrote the data."),
               .fix = kDamageTruncate},
      .variants = {kDamageNotRecovered, kDamageRecovered, kDamageTailRecovered, kDamageMaybeRecovered,
-                  kDamageTailMaybeRecovered, kLogStopsStartup, kDamageGapFollows}},
+                  kDamageTailMaybeRecovered, kLogStopsStartup, kDamageGapFollows, kDamageHasZeros}},
     {.info = {"log-zero-hole", Depth::Walk, CORE_TEXT("core", "Zeros inside a segment"),
               CORE_TEXT(
                   "core",
@@ -161,33 +183,22 @@ CORE_TABLE CheckRow kLogRows[] = {
      .traits = Trait::CorruptLog | Trait::OwnBytes | Trait::Routine | Trait::TitleNamesSegment,
      .explains = {kEffectsOfCorruption},
      .lesson = 11,
-     .facts = {kDamageFrom,
-               kDamageBytes,
-               kDamageExpected,
-               kDamageNextPosition,
-               kDamageNextOffset,
-               kDamageLost,
-               kDamageWatermark,
-               {"zeroFrom", FactKind::Byte, CORE_TEXT("core", "Position of the zeros")},
-               {"zeroBytes", FactKind::Count, CORE_TEXT("core", "Zero bytes")}},
-     .text =
-         {.message = {CORE_TEXT(
-              "core",
-              "Segment {segment} has {zeroBytes} bytes of zeros at position {zeroFrom}. The records there are lost.")},
-          .cause = CORE_TEXT("core", "Pages that never reached the disk, or a copy that lost blocks."),
-          .fix = kDamageSalvage},
-     .variants =
-         {kDamageNotRecovered,
-          kDamageRecovered,
-          kDamageTailRecovered,
-          kDamageMaybeRecovered,
-          kDamageTailMaybeRecovered,
-          {.variant = "counted",
-           .message =
-               {CORE_TEXT_N(
-                    "core",
-                    "Segment {segment} has {zeroBytes} bytes of zeros at position {zeroFrom}. %n records are lost."),
-                "Segment {segment} has {zeroBytes} bytes of zeros at position {zeroFrom}. %n record is lost."}}}},
+     .facts = {kDamageFrom, kDamageBytes, kDamageExpected, kDamageNextPosition, kDamageNextOffset, kDamageLost,
+               kDamageWatermark, kDamageZeroFrom, kDamageZeroBytes, kDamageZeros},
+     .text = {.message = {CORE_TEXT("core", "Segment {segment} has {zeros}. The records there are lost.")},
+              .cause = kCauseOfZeros,
+              .fix = kDamageSalvage},
+     .variants = {kDamageNotRecovered,
+                  kDamageRecovered,
+                  kDamageTailRecovered,
+                  kDamageMaybeRecovered,
+                  kDamageTailMaybeRecovered,
+                  {.variant = "counted",
+                   .message = {CORE_TEXT_N("core", "Segment {segment} has {zeros}. %n records are lost."),
+                               "Segment {segment} has {zeros}. %n record is lost."}},
+                  {.variant = "at-most",
+                   .message = {CORE_TEXT_N("core", "Segment {segment} has {zeros}. Up to %n records are lost."),
+                               "Segment {segment} has {zeros}. Up to %n record is lost."}}}},
     {.info = {"batch-crc-mismatch", Depth::Walk, CORE_TEXT("core", "CRC mismatch"),
               CORE_TEXT("core", "The content of a batch does not match its CRC. The broker serves it unchecked, and "
                                 "consumers fail on it. Log recovery truncates the log at this batch."),
@@ -203,7 +214,10 @@ CORE_TABLE CheckRow kLogRows[] = {
                {"computedCrc", FactKind::Hex32, CORE_TEXT("core", "Computed CRC")},
                {"bytes", FactKind::Size, CORE_TEXT("core", "Batch size")},
                {"flippedByte", FactKind::Byte, CORE_TEXT("core", "Position of a possible bit flip")},
-               {"flippedBit", FactKind::Number, CORE_TEXT("core", "Number of the flipped bit")}},
+               {"flippedBit", FactKind::Number, CORE_TEXT("core", "Number of the flipped bit")},
+               kDamageZeroFrom,
+               kDamageZeroBytes,
+               kDamageZeros},
      .text =
          {.message = {CORE_TEXT_N("core", "CRC mismatch in %n batches of segment {segment}, the first at position "
                                           "{position}: stored {storedCrc}, computed {computedCrc}."),
@@ -217,8 +231,27 @@ CORE_TABLE CheckRow kLogRows[] = {
                    "Copy the partition from a replica that has these offsets and all later ones intact. If there "
                    "is none, remove only the corrupt batches."),
                CORE_TEXT("core", "The records of the removed batches. They leave an offset gap.")}},
-     .variants = {kSingleBitFlip, kDamageNotRecovered, kDamageRecovered, kDamageTailRecovered, kDamageMaybeRecovered,
-                  kDamageTailMaybeRecovered}},
+     .variants = {kSingleBitFlip,
+                  kDamageNotRecovered,
+                  kDamageRecovered,
+                  kDamageTailRecovered,
+                  kDamageMaybeRecovered,
+                  kDamageTailMaybeRecovered,
+                  {.variant = "place-unknown",
+                   .message =
+                       {CORE_TEXT_N(
+                            "core",
+                            "CRC mismatch in %n batches of segment {segment}, the first at position {position}: stored "
+                            "{storedCrc}, computed {computedCrc}. Which of its bytes are wrong is unknown."),
+                        "CRC mismatch in the batch at position {position} of segment {segment}: stored {storedCrc}, "
+                        "computed {computedCrc}. Which of its bytes are wrong is unknown."},
+                   .cause = kCauseAtUnknownPlace},
+                  {.variant = "has-zeros",
+                   .message =
+                       {CORE_TEXT_N("core", "CRC mismatch in %n batches of segment {segment}, the first at position "
+                                            "{position}. They contain {zeros}."),
+                        "CRC mismatch in the batch at position {position} of segment {segment}. It contains {zeros}."},
+                   .cause = kCauseOfZeros}}},
     {.info = {"batch-length-invalid", Depth::Walk, CORE_TEXT("core", "Corrupt batch header"),
               CORE_TEXT("core", "The length field of a batch locates the next batch. If it is wrong, the broker cannot "
                                 "find the valid batches that follow, and log recovery truncates them."),
@@ -238,6 +271,10 @@ CORE_TABLE CheckRow kLogRows[] = {
                {"declared", FactKind::Count},
                kDamageRightLength,
                kLogBaseOffset,
+               kDamageInvalidLength,
+               kDamageZeroFrom,
+               kDamageZeroBytes,
+               kDamageZeros,
                {"end", FactKind::Byte}},
      .text = {.message = {CORE_TEXT("core",
                                     "Invalid batch length {lengthField} at position {from} of segment {segment}: too "
@@ -253,8 +290,13 @@ CORE_TABLE CheckRow kLogRows[] = {
                   kDamageNothingMissing,
                   kDamageLengthOnly,
                   {.variant = "unreadable",
-                   .message = {CORE_TEXT("core", "Unreadable data at position {from} of segment {segment}. The next "
-                                                 "valid batch is at position {end}.")}}}},
+                   .title = CORE_TEXT("core", "Unreadable data inside a segment"),
+                   .message = {CORE_TEXT("core",
+                                         "Unreadable data at position {from} of segment {segment}. The next "
+                                         "valid batch is at position {end}. Which bytes are wrong is unknown.")},
+                   .cause = kCauseAtUnknownPlace},
+                  kDamageInSeveralPlaces,
+                  kDamageHasZeros}},
     {.info = {"batch-length-huge", Depth::Walk, CORE_TEXT("core", "Batch length too large"),
               CORE_TEXT("core",
                         "A length that points past the end of the file looks like an incomplete last batch to the "
@@ -276,6 +318,10 @@ CORE_TABLE CheckRow kLogRows[] = {
                kDamageRightLength,
                kLogBaseOffset,
                kDamageText,
+               kDamageInvalidLength,
+               kDamageZeroFrom,
+               kDamageZeroBytes,
+               kDamageZeros,
                {"end", FactKind::Byte}},
      .text = {.message = {CORE_TEXT("core",
                                     "Invalid batch length {lengthField} at position {from} of segment {segment}: past "
@@ -297,7 +343,9 @@ CORE_TABLE CheckRow kLogRows[] = {
                   kDamageTailMaybeRecovered,
                   kDamageCutOff,
                   kDamageNothingMissing,
-                  kDamageLengthOnly}},
+                  kDamageLengthOnly,
+                  kDamageInSeveralPlaces,
+                  kDamageHasZeros}},
     {.info = {"batch-magic-invalid", Depth::Walk, CORE_TEXT("core", "Invalid magic byte"),
               CORE_TEXT("core", "The magic byte identifies the message format of a batch, and the CRC does not cover "
                                 "it. Clients reject a batch with a wrong magic byte."),
@@ -359,7 +407,7 @@ CORE_TABLE CheckRow kLogRows[] = {
      .traits = Trait::CorruptLog | Trait::OwnBytes,
      .explains = {kEffectsOfCorruption},
      .facts = {kDamageFrom, kDamageBytes, kDamageExpected, kDamageNextPosition, kDamageNextOffset, kDamageLost,
-               kDamageWatermark, kDamageLength, kDamageText},
+               kDamageWatermark, kDamageLength, kDamageText, kDamageZeroFrom, kDamageZeroBytes, kDamageZeros},
      .text = {.message = {CORE_TEXT(
                   "core", "Segment {segment} ends in {bytes} of unreadable data, starting at position {from}.")},
               .cause = CORE_TEXT("core", "The end of the file was overwritten, or contains blocks of another file."),
@@ -385,7 +433,8 @@ CORE_TABLE CheckRow kLogRows[] = {
                            CORE_TEXT("core", "Only the text.")},
                    .traits = Trait::CorruptTail,
                    .consequence = {CORE_TEXT(
-                       "core", "{dir} contains text that is no batch, and consumers cannot read past it.")}}}},
+                       "core", "{dir} contains text that is no batch, and consumers cannot read past it.")}},
+                  kDamageHasZeros}},
     {.info = {"batch-misdirected", Depth::Walk, CORE_TEXT("core", "Batches from another log"),
               CORE_TEXT("core",
                         "Some valid batches next to corrupt bytes are misplaced. Either they are exact copies of "

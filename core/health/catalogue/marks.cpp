@@ -32,15 +32,14 @@ consteval PlacedField placedField(const std::array<FieldSpec, N>& table, std::st
 struct MarkRule {
     std::string_view ids;
     PlacedField field;
-    std::string_view right = {};  // the fact with the value that the first place should have
-    std::string_view needs = {};  // a fact without which the rule does not apply
-    std::string_view unless = {}; // and one with which it does not
+    std::string_view right = {}; // the fact with the value that the first place should have
+    std::string_view needs = {}; // a fact without which the rule does not apply
 };
 
 /// The first rule that applies is used. A finding that old message formats can have too names no field after the magic
 /// byte, because its position depends on the format.
 constexpr auto kMarkRules = std::to_array<MarkRule>({
-    {"batch-length-invalid batch-length-huge", placedField(kBatchV2, "batchLength"), "", "", "written"},
+    {"batch-length-invalid batch-length-huge", placedField(kBatchV2, "batchLength"), "", "invalidLengthAt"},
     {"batch-offset-backwards batch-offset-below-base batch-offset-overflow", placedField(kBatchV2, "baseOffset")},
     {"epoch-backwards", placedField(kBatchV2, "partitionLeaderEpoch")},
     {"batch-attributes-unknown-bits", placedField(kBatchV2, "attributes")},
@@ -160,10 +159,13 @@ Mark markOf(const Finding& finding, std::size_t place)
     if (const std::optional<std::uint64_t> gap = positionOfLackingEntries(finding, place)) {
         return {*gap, 0};
     }
+    if (finding.repair.verb == RepairVerb::DropRepeats) { // no field of a copy is wrong
+        return {where.filePos, where.length};
+    }
     for (const MarkRule& rule : kMarkRules) {
         const std::size_t size = fixedSize(rule.field.spec->type);
         if (FindingSet{.ids = rule.ids}.contains(finding.id) && rule.field.at + size <= where.length &&
-            (rule.needs.empty() || factOfFirst(rule.needs)) && !numberFact(finding, rule.unless)) {
+            (rule.needs.empty() || factOfFirst(rule.needs))) {
             return {where.filePos + rule.field.at, size, rule.field.spec, factOfFirst(rule.right)};
         }
     }

@@ -52,6 +52,7 @@ CORE_TABLE CheckRow kOffsetRows[] = {
                                 "are mixed, and consumers read offsets twice or loop. If log recovery detects this at "
                                 "an index entry, it empties the segment and deletes all later ones."),
               "health checks 5"},
+     .explains = {{Explains::SameSegment, {.ids = "idx-position-not-batch-start"}}}, // inserted batches move the rest
      .facts = {kLogPosition,
                kLogBaseOffset,
                kOffsetBefore,
@@ -87,7 +88,14 @@ CORE_TABLE CheckRow kOffsetRows[] = {
                   {.variant = "recovered",
                    .effect = BrokerEffect::MakesWorse,
                    .inService = CORE_TEXT("core", "If the entries of the rebuilt offset index are out of order too, "
-                                                  "the broker empties this segment and deletes all later ones.")}}},
+                                                  "the broker empties this segment and deletes all later ones.")},
+                  {.variant = "exact-copy",
+                   .title = CORE_TEXT("core", "Repeated batch"),
+                   .message = {CORE_TEXT("core", "Segment {segment} repeats earlier batches byte for byte, first at "
+                                                 "position {position} (offset {firstOffset}). No record is missing.")},
+                   .cause = CORE_TEXT("core", "A write or a copy was resumed at an earlier position."),
+                   .fix = {RepairVerb::DropRepeats, true,
+                           CORE_TEXT("core", "Remove the repeated batches, and keep the originals.")}}}},
     {.info = {"batch-offset-below-base", Depth::Walk, CORE_TEXT("core", "Offset below the segment's base offset"),
               CORE_TEXT("core", "No offset in a segment may be below the base offset in its file name. Log recovery "
                                 "treats such a batch as an offset overflow, cannot split the segment and fails."),

@@ -15,6 +15,9 @@ namespace core {
 class WalkCheck {
 public:
     virtual ~WalkCheck() = default;
+    /// If not, the check may get the merged batches of an outline (segment/segment_outline.h). If so, it must report
+    /// on this segment in endSegment() and carry nothing over, so that its findings can stand in for it later.
+    virtual bool needsEveryBatch(const Segment&) const { return false; }
     virtual void startSegment(const Segment&) {}
     /// Batches and ranges interleave by position. Each check gets a whole run of batches before the next check does.
     virtual void run(std::span<const SequencedBatch>) {}
@@ -41,7 +44,7 @@ public:
 std::unique_ptr<WalkCheck> makeOffsetIndexCheck(CheckContext& context);
 std::unique_ptr<WalkCheck> makeTimeIndexCheck(CheckContext& context);
 std::unique_ptr<WalkCheck> makeLogDamageCheck(CheckContext& context, const RunContext& run);
-std::unique_ptr<WalkCheck> makeLogHeaderCheck(CheckContext& context);
+std::unique_ptr<WalkCheck> makeLogHeaderCheck(CheckContext& context, const RunContext& run);
 std::unique_ptr<WalkCheck> makeReadingCheck(CheckContext& context);
 std::unique_ptr<WalkCheck> makeCheckpointCheck(CheckContext& context);
 std::unique_ptr<WalkCheck> makeModifiedTimeCheck(CheckContext& context);

@@ -65,6 +65,19 @@ bool isCutOff(Bytes log, const DamagedRange& range)
     return *range.nextGood == *range.expected && base >= *range.expected;
 }
 
+bool hasImpossibleLength(Bytes log, const DamagedRange& range)
+{
+    constexpr std::int32_t kLargestUsualLength = 16 << 20;
+    const auto from = static_cast<std::uint64_t>(range.from.value);
+
+    // A usual length also reaches past the end of the file if bytes were cut out after it.
+    if (range.kind == DamageKind::LengthHuge) {
+        return range.sizeField > kLargestUsualLength;
+    }
+    const bool isV2 = from + kMagicAt < log.size() && load(log.data() + from, kMagic) == 2;
+    return range.sizeField < (isV2 ? static_cast<std::int32_t>(kMinBatchBytesV2 - kLogOverhead) : kMinSizeField);
+}
+
 bool isV2ButMagic(Bytes log, const BatchHeader& header)
 {
     const auto pos = static_cast<std::uint64_t>(header.pos.value);

@@ -20,6 +20,9 @@ std::optional<WholeButLength> wholeButLength(Bytes log, const DamagedRange& rang
 /// The start of a batch whose write failed, after which the writer went on at the same offset.
 bool isCutOff(Bytes log, const DamagedRange& range);
 
+/// Whether the length at the start of the range cannot be right, whatever else is wrong there.
+bool hasImpossibleLength(Bytes log, const DamagedRange& range);
+
 /// The entry is a batch of magic 2 with a right checksum, whatever its magic byte says.
 bool isV2ButMagic(Bytes log, const BatchHeader& header);
 

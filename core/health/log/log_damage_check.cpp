@@ -13,6 +13,8 @@
 #include "core/segment/bit_flip.h"
 #include "core/segment/damage_parts.h"
 #include "core/segment/misdirected.h"
+#include "core/segment/proven_zeros.h"
+#include "core/segment/valid_sample.h"
 #include "core/server_log/lines/safe_quote.h"
 
 namespace core {
@@ -23,11 +25,46 @@ constexpr std::size_t kDamageKindCount = 6;
 constexpr std::size_t kLengthAt = at(kBatchV2, "batchLength");
 constexpr std::size_t kSmallTail = 17; // bytes that the framing rules take for the end of the data
 
+/// The runs of zeros in the places of one finding.
+struct ZeroTotal {
+    ByteSpan first = {};
+    std::int64_t runs = 0;
+    std::uint64_t bytes = 0;
+
+    void add(const std::vector<ByteSpan>& zeros)
+    {
+        for (const ByteSpan& run : zeros) {
+            first = runs++ == 0 ? run : first;
+            bytes += run.size();
+        }
+    }
+
+    void addFactsTo(FindingDraft& finding) const
+    {
+        const Text inSeveralPlaces =
+            sentence(CORE_TEXT("core", "%1 bytes of zeros in %2 places, the first at position %3"),
+                     {arg::count(static_cast<std::int64_t>(bytes)), arg::count(runs),
+                      arg::byte(static_cast<std::int64_t>(first.from))});
+        finding.fact("zeroFrom", first.from).fact("zeroBytes", first.size());
+        finding.phrase("zeros", runs == 1 ? zerosPhrase(first.from, bytes) : inSeveralPlaces);
+    }
+
+    /// For a finding that can have other causes.
+    void blameIn(FindingDraft& finding) const
+    {
+        if (runs > 0) {
+            addFactsTo(finding.variant("has-zeros"));
+        }
+    }
+};
+
 struct RangeFault {
     PlaceList places;
     DamagedRange first;
     std::optional<WholeButLength> whole; // of the first
     std::uint64_t bytes = 0;
+    ZeroTotal zeros;
+    std::int64_t offsetsInside = 0; // between the valid batches around each place
     void add(const DamagedRange& range)
     {
         if (places.empty()) {
@@ -41,6 +78,7 @@ struct RangeFault {
 struct BatchFault {
     PlaceList places;
     WalkedBatch first;
+    ZeroTotal zeros;
     std::optional<Offset> next; // base offset of the good batch behind the first one
     void add(const WalkedBatch& batch, std::uint64_t from, std::uint64_t length)
     {
@@ -65,6 +103,7 @@ class LogDamageCheck : public BatchCheck<LogDamageCheck> {
 public:
     LogDamageCheck(CheckContext& context, const RunContext& run)
         : context_(context)
+        , run_(run)
         , misdirected_(context.partition(), checkpointedEnd(context.partition()), run)
     {
     }
@@ -101,7 +140,11 @@ private:
         std::uint64_t lastGood = 0; // where the last batch with a valid checksum ends
     };
 
-    Bytes log();
+    const FileContent& file();
+    Bytes log() { return file().bytes(); }
+    RangeFault& faultFor(const DamagedRange& range, bool hasZeros);
+    void addRange(RangeFault& fault, const DamagedRange& range) const;
+    bool offsetsCountRecords(const RangeFault& fault);
     RangeFault& faultOf(DamageKind kind) { return at_.ranges.at(static_cast<std::size_t>(kind)); }
     void reportTorn(RangeFault& fault);
     void reportZeroTail(RangeFault& fault);
@@ -127,16 +170,17 @@ private:
     }
 
     CheckContext& context_;
+    const RunContext& run_;
     MisdirectedFinder misdirected_;
     State at_;
 };
 
-Bytes LogDamageCheck::log()
+const FileContent& LogDamageCheck::file()
 {
     if (!at_.log) {
         at_.log = context_.open(at_.segment->log.name).value_or(FileContent{});
     }
-    return at_.log->bytes();
+    return *at_.log;
 }
 
 /// Empty if the file has shrunk since it was walked.
@@ -168,6 +212,10 @@ void LogDamageCheck::batch(const WalkedBatch& batch, bool)
         return;
     }
     at_.badCrc.add(batch, pos, header.size);
+    // The search for a flipped bit is slow, and among many batches with zeros it would find nothing.
+    const bool mayBeOneBit = at_.badCrc.zeros.runs == 0;
+    at_.badCrc.zeros.add(mayBeOneBit ? provenZerosOf(file(), header, kMostZeroRuns, run_)
+                                     : provenZerosIn(file(), {pos, header.end()}, kMostZeroRuns, run_));
 }
 
 void LogDamageCheck::damage(const DamagedRange& range)
@@ -175,13 +223,19 @@ void LogDamageCheck::damage(const DamagedRange& range)
     misdirected_.take(range);
     // The broker takes four letters for the length of a batch, but no write of its own leaves text here.
     if (range.isText) {
-        (range.atEnd ? at_.textAtEnd : at_.textInside).add(range);
+        addRange(range.atEnd ? at_.textAtEnd : at_.textInside, range);
         return;
     }
 
-    const bool header = range.kind == DamageKind::LengthInvalid || range.kind == DamageKind::LengthHuge ||
-                        range.kind == DamageKind::Garbage || range.kind == DamageKind::TornTail;
-    if (header && range.bytes > kSmallTail) {
+    // Preallocated space can be huge, and the walk has seen that it is all zeros.
+    const ByteSpan bytes{static_cast<std::uint64_t>(range.from.value), range.end()};
+    const bool isOnlyZeros = range.zeroBytes == range.bytes;
+    const std::vector<ByteSpan> zeros =
+        isOnlyZeros ? std::vector{bytes} : provenZerosIn(file(), bytes, kMostZeroRuns, run_);
+
+    // A wrong length can also lead the walk into the zeros of a padded value.
+    const bool isExplainedByZeros = range.zeroBytes > 0 && !zeros.empty();
+    if (!isExplainedByZeros && range.bytes > kSmallTail) {
         if (const std::optional<WholeButLength> whole = wholeButLength(log(), range)) {
             if (at_.lengthOnly.places.empty()) {
                 at_.lengthOnly.whole = whole;
@@ -194,15 +248,37 @@ void LogDamageCheck::damage(const DamagedRange& range)
             return;
         }
     }
-    const bool unreadable = range.kind == DamageKind::LengthInvalid || range.kind == DamageKind::LengthHuge ||
-                            range.kind == DamageKind::Garbage;
-    if (range.atEnd && unreadable) {
-        at_.garbageAtEnd.add(range);
-    } else if (range.kind == DamageKind::Garbage) {
-        faultOf(DamageKind::LengthInvalid).add(range); // a header that leads nowhere, good batches behind it
-    } else {
-        faultOf(range.kind).add(range);
+
+    RangeFault& fault = faultFor(range, !zeros.empty());
+    fault.zeros.add(zeros);
+    addRange(fault, range);
+}
+
+RangeFault& LogDamageCheck::faultFor(const DamagedRange& range, bool hasZeros)
+{
+    if (range.kind == DamageKind::TornTail || range.kind == DamageKind::ZeroTail) {
+        return faultOf(range.kind);
     }
+    if (range.atEnd) {
+        return at_.garbageAtEnd;
+    }
+    // The framing leads nowhere, and valid batches follow.
+    const bool isUnexplained = range.kind == DamageKind::Garbage || (range.kind == DamageKind::ZeroHole && !hasZeros);
+    return faultOf(isUnexplained ? DamageKind::LengthInvalid : range.kind);
+}
+
+void LogDamageCheck::addRange(RangeFault& fault, const DamagedRange& range) const
+{
+    fault.add(range);
+    const std::int64_t offsets = countBetween(range.expected.value_or(at_.segment->base), range.nextGood).value_or(0);
+    fault.offsetsInside += std::min(offsets, INT64_MAX - fault.offsetsInside);
+}
+
+bool LogDamageCheck::offsetsCountRecords(const RangeFault& fault)
+{
+    const ByteSpan first{static_cast<std::uint64_t>(fault.first.from.value), fault.first.end()};
+    return context_.compacted() != Tri::Yes && !context_.tally().hasTransactions() &&
+           sampleAround(file(), first).offsetsCountRecords();
 }
 
 void LogDamageCheck::endSegment(const WalkSummary&)
@@ -243,8 +319,8 @@ FindingDraft LogDamageCheck::rangeFinding(const char* id, Severity severity, Ran
 void LogDamageCheck::addLost(const RangeFault& fault, FindingDraft& finding) const
 {
     const Offset from = fault.first.expected.value_or(at_.segment->base);
-    if (const auto inside = countBetween(from, fault.first.nextGood)) {
-        finding.fact("lostOffsets", *inside);
+    if (fault.offsetsInside > 0) {
+        finding.fact("lostOffsets", fault.offsetsInside);
     } else if (fault.first.atEnd && at_.segment->nextBase) {
         if (const auto missing = countBetween(from, at_.segment->nextBase)) {
             finding.fact("lostOffsets", *missing);
@@ -296,6 +372,9 @@ void LogDamageCheck::reportZeroTail(RangeFault& fault)
     const bool abortsStart = at_.segment->isActive() && context_.wasClosed();
     FindingDraft finding = rangeFinding("log-zero-tail", abortsStart ? Severity::Fatal : Severity::Loss, fault);
     addLost(fault, finding);
+    if (fault.first.zeroBytes < fault.first.bytes) { // they begin inside a batch
+        fault.zeros.blameIn(finding);
+    }
     if (abortsStart) {
         finding.variant("stops-startup");
     }
@@ -311,11 +390,10 @@ void LogDamageCheck::reportZeroHole(RangeFault& fault)
         return;
     }
     FindingDraft finding = rangeFinding("log-zero-hole", Severity::Loss, fault);
-    const auto lost = countBetween(fault.first.expected.value_or(at_.segment->base), fault.first.nextGood);
-    if (lost && context_.compacted() != Tri::Yes) {
-        finding.variant("counted").plural(*lost);
+    if (fault.offsetsInside > 0) {
+        finding.variant(offsetsCountRecords(fault) ? "counted" : "at-most").plural(fault.offsetsInside);
     }
-    finding.fact("zeroFrom", fault.first.zeroFrom).fact("zeroBytes", fault.first.zeroBytes);
+    fault.zeros.addFactsTo(finding);
     addLost(fault, finding);
     context_.report(std::move(finding));
 }
@@ -340,9 +418,16 @@ void LogDamageCheck::reportHeader(const char* id, RangeFault& fault, bool length
             if (fault.places.count == 1) {
                 finding.variant("nothing-missing");
             }
-        } else if (fault.first.kind == DamageKind::Garbage || (fault.first.kind == DamageKind::LengthInvalid &&
-                                                               std::cmp_greater_equal(declared, kMinBatchBytesV2))) {
-            finding.variant("unreadable");
+        } else {
+            if (hasImpossibleLength(log(), fault.first)) {
+                finding.fact("invalidLengthAt", static_cast<std::uint64_t>(fault.first.from.value) + kLengthAt);
+            } else if (fault.first.kind != DamageKind::LengthHuge) {
+                finding.variant("unreadable");
+            }
+            if (fault.places.count > 1) {
+                finding.variant("several");
+            }
+            fault.zeros.blameIn(finding);
         }
         addLost(fault, finding);
     }
@@ -356,6 +441,7 @@ void LogDamageCheck::reportGarbage(RangeFault& fault)
     }
     FindingDraft finding = rangeFinding("log-garbage-after-good", Severity::Loss, fault);
     finding.fact("lengthField", fault.first.sizeField);
+    fault.zeros.blameIn(finding);
     addLost(fault, finding);
     const bool walkedByClean = at_.segment->isActive() && context_.wasClosed() && fault.first.sizeField < kMinSizeField;
     if (walkedByClean) {
@@ -453,7 +539,10 @@ void LogDamageCheck::reportBadCrc()
     }
     if (const std::optional<BitFlip> flip = findBitFlip(first)) {
         finding.variant("single-bit").fact("flippedByte", flip->byte).fact("flippedBit", flip->bit);
+    } else if (header.size <= kLargestBitFlipSearch) {
+        finding.variant("place-unknown");
     }
+    fault.zeros.blameIn(finding);
     finding.variant(recoveryAt(header.pos)).fact("position", header.pos);
     addPlaces(finding, std::move(fault.places));
     context_.report(std::move(finding));

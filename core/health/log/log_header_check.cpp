@@ -9,6 +9,7 @@
 #include "core/health/log/log_damage.h"
 #include "core/health/log/offset_jump.h"
 #include "core/segment/misnamed.h"
+#include "core/segment/repeated_batches.h"
 
 namespace core {
 
@@ -49,8 +50,9 @@ std::optional<std::int64_t> rightValue(HeaderFaults::Field field, const BatchHea
 
 class LogHeaderCheck : public WalkCheck {
 public:
-    explicit LogHeaderCheck(CheckContext& context)
+    LogHeaderCheck(CheckContext& context, const RunContext& run)
         : context_(context)
+        , run_(run)
     {
     }
 
@@ -84,6 +86,7 @@ private:
         std::int8_t before = 0;
     };
 
+    bool isExactCopy(const BatchHeader& header);
     void followEpoch(const BatchHeader& header);
     void followMagic(const BatchHeader& header);
     void resolveSuspect(std::optional<Offset> nextBase);
@@ -97,6 +100,8 @@ private:
     void reportMagic();
 
     CheckContext& context_;
+    const RunContext& run_;
+    std::optional<RepeatFinder> repeats_; // of the segment, once a batch goes backwards
     const Segment* segment_ = nullptr;
     std::optional<BatchHeader> first_; // of the segment
     std::optional<BatchHeader> last_;  // in sequence
@@ -120,6 +125,7 @@ void LogHeaderCheck::startSegment(const Segment& segment)
 {
     segment_ = &segment;
     first_.reset();
+    repeats_.reset();
     last_.reset();
     beforeLast_.reset();
     lastOffset_.reset();
@@ -149,6 +155,9 @@ void LogHeaderCheck::batch(const WalkedBatch& batch, bool inSequence)
     if (!first_) {
         first_ = header;
     }
+    if (!inSequence && isExactCopy(header)) {
+        return;
+    }
     if (suspect_) {
         resolveSuspect(header.baseOffset);
     }
@@ -163,6 +172,18 @@ void LogHeaderCheck::batch(const WalkedBatch& batch, bool inSequence)
     }
     followEpoch(header);
     followMagic(header);
+}
+
+/// The header of a copy is as right as that of its original. With other offsets, its records would pass for new ones.
+bool LogHeaderCheck::isExactCopy(const BatchHeader& header)
+{
+    if (header.lastOffset > lastOffset_ || header.baseOffset < segment_->base) {
+        return false;
+    }
+    if (!repeats_) {
+        repeats_ = RepeatFinder::ofWholeLog(context_.open(segment_->log.name).value_or(FileContent()), run_);
+    }
+    return repeats_->isCopyOfKept(header);
 }
 
 void LogHeaderCheck::damage(const DamagedRange& range)
@@ -415,9 +436,9 @@ void LogHeaderCheck::endPartition()
 
 } // namespace
 
-std::unique_ptr<WalkCheck> makeLogHeaderCheck(CheckContext& context)
+std::unique_ptr<WalkCheck> makeLogHeaderCheck(CheckContext& context, const RunContext& run)
 {
-    return std::make_unique<LogHeaderCheck>(context);
+    return std::make_unique<LogHeaderCheck>(context, run);
 }
 
 } // namespace core

@@ -30,10 +30,15 @@ void reportBackwards(CheckContext& context, const Segment& segment, OffsetFaults
     if (faults.repeatsUpTo) {
         finding.fact("repeatsUpTo", *faults.repeatsUpTo);
     }
+    if (faults.areExactCopies) {
+        finding.variant("exact-copy");
+    }
     if (missingIndex) {
         finding.variant("no-index");
     } else if (context.recovers(segment) == Tri::Yes) {
         finding.variant("recovered");
+    } else if (faults.areExactCopies) {
+        finding.severity = Severity::Wrong;
     }
     context.report(std::move(finding));
 }

@@ -15,6 +15,7 @@ struct OffsetFaults {
     Offset before = {};
     std::int32_t epochBefore = -1;
     std::optional<Offset> repeatsUpTo; // the last offset of a valid batch that repeats `before` and goes beyond it
+    bool areExactCopies = false;       // of earlier batches, and the segment has no other fault
     void add(const BatchHeader& header, Offset last, std::int32_t epoch)
     {
         if (places.empty()) {

@@ -8,6 +8,7 @@
 #include "core/offsets/make_account.h"
 #include "core/offsets/tally_segments.h"
 #include "core/offsets/witnesses.h"
+#include "core/segment/repeated_batches.h"
 
 namespace core {
 
@@ -239,6 +240,10 @@ void OffsetLedgerCheck::endSegment(const WalkSummary& /*summary*/)
     if (!at_.backwards.places.empty()) {
         if (at_.newInRepeat && at_.newInRepeat->from == at_.backwards.before + 1) {
             at_.backwards.repeatsUpTo = at_.newInRepeat->to + -1;
+        }
+        if (const std::optional<FileContent> log = context_.open(at_.segment->log.name)) {
+            const Offset end = at_.segment->nextBase.value_or(checkpointedEnd(context_.partition()));
+            at_.backwards.areExactCopies = !removableRepeatsIn(*log, end, run_).empty();
         }
         reportBackwards(context_, *at_.segment, std::move(at_.backwards));
     }

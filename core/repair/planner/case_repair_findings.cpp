@@ -56,13 +56,14 @@ bool isMisdirected(const Finding& finding)
 }
 
 /// A wrong batch header or file name makes valid indexes, snapshots and checkpoints look wrong, or intact records
-/// corrupt, until it is corrected.
+/// corrupt, until it is corrected. So does a repeated batch, which moves all later ones.
 /// PatchHeader corrects the header fields that no CRC covers, and Names renames files. isCorrection() says that the
 /// files prove the right value.
 bool misleadsOtherChecks(const Finding& finding)
 {
     const RepairVerb verb = finding.repair.verb;
-    return (verb == RepairVerb::PatchHeader || verb == RepairVerb::Names) && isCorrection(finding);
+    return (verb == RepairVerb::PatchHeader || verb == RepairVerb::Names || verb == RepairVerb::DropRepeats) &&
+           isCorrection(finding);
 }
 
 /// Tells whether ReplaceFiles may run the finding's repair. That may lose what a checkpoint said, but must neither

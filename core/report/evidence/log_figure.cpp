@@ -41,8 +41,7 @@ ByteLine emptyLineOf(const ByteBlock& block, std::uint64_t pos)
 
     line.kind = block.id.kind == BlockKind::Batch ? ByteLine::Kind::BatchHeader : ByteLine::Kind::Plain;
     line.title = block.title;
-    const bool isUnexplained = block.id.kind == BlockKind::Invalid && block.state == BlockState::None;
-    switch (isUnexplained ? BlockState::Corrupt : block.state) {
+    switch (block.state) {
     case BlockState::CrcValid:
         line.state = sentence(CORE_TEXT("core", "CRC valid"));
         line.stateColour = kHealthyColours.foreground;
@@ -52,6 +51,9 @@ ByteLine emptyLineOf(const ByteBlock& block, std::uint64_t pos)
         break;
     case BlockState::Unverified:
         line.state = sentence(CORE_TEXT("core", "unverified"));
+        break;
+    case BlockState::Doubtful:
+        line.state = sentence(CORE_TEXT("core", "doubtful"));
         break;
     case BlockState::Incomplete:
         line.state = sentence(CORE_TEXT("core", "incomplete"));
@@ -71,7 +73,7 @@ ByteLine zerosLine(const ByteBlock& block)
     line.cells = {{.shown = spacedHex(zeros), .width = zeros.size()}};
     line.title = sentence(CORE_TEXT("core", "%1 bytes of zeros"), {cell::count(block.length)});
 
-    // The loss has no count in a compacted log, where not every offset had a record.
+    // The loss has no count unless the zeros have hit a record at each of its offsets.
     if (const std::optional<std::int64_t> gone = block.loss.count.value()) {
         line.state = sentence(CORE_TEXT("core", "%1 gone"), {arg::count(*gone)});
         line.stateColour = coloursOf(Severity::Loss).foreground;
@@ -273,8 +275,8 @@ private:
         }
 
         // The CRC stands for a fault that no field of the header is blamed for.
-        const bool failsCrc = isCrc && block.state == BlockState::Corrupt && block.wrong.empty();
-        shown.isWrong = failsCrc || hasWrongBytesIn(block, pos, pos + bytes.size());
+        const bool standsForFault = isCrc && block.state == BlockState::Corrupt && block.wrong.empty();
+        shown.isWrong = standsForFault || hasWrongBytesIn(block, pos, pos + bytes.size());
         return shown;
     }
 

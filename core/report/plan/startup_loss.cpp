@@ -52,8 +52,8 @@ bool isDiscardCertain(const Loss& loss)
 /// `format` has the number of records as %1, and their partitions as %2.
 Text sentenceAboutDiscard(const char* format, const Loss& loss)
 {
-    return sentence(format, {arg::text(recordsPhrase({.offsets = loss.total(kDiscardedAtStartup)})),
-                             arg::text(lossPlacePhrase(loss, kDiscardedAtStartup))});
+    return sentence(format,
+                    {arg::text(discardedRecordsPhrase(loss)), arg::text(lossPlacePhrase(loss, kDiscardedAtStartup))});
 }
 
 } // namespace

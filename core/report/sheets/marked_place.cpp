@@ -20,6 +20,7 @@
 #include "core/segment/decode.h"
 #include "core/segment/field_tree.h"
 #include "core/segment/lookup.h"
+#include "core/segment/proven_marks.h"
 
 namespace core {
 
@@ -123,6 +124,10 @@ private:
             readForeignText(tree);
             return;
         }
+        // If only a CRC shows that something is wrong, that CRC is outlined in its header.
+        if (isDamage && unit == nullptr && tree.children.size() == 1 && failsCrc(tree.children.front())) {
+            unit = &tree.children.front();
+        }
         // Nothing at the mark can be divided into fields, so the corrupt range is shown as a whole.
         if (unit == nullptr || unit->children.size() < 2) {
             readStretches(tree);
@@ -177,7 +182,10 @@ private:
         addValid(tree.pos - std::min(tree.pos, kStretchBytes), tree.pos,
                  CORE_TEXT("core", "end of the previous batch"));
         for (const Field& part : tree.children) {
-            add(part, kStretchBytes * 2).label = part.note;
+            PlaceCell& cell = add(part, kStretchBytes * 2);
+            cell.label = part.note;
+            // The bytes beside zeros are unreadable, but not wrong.
+            cell.field.damaged = tree.children.size() == 1 || part.spec == &partSpec(DamagePart::Kind::Zeros);
         }
         addValid(tree.end(), of_.file.size(), CORE_TEXT("core", "next valid batch"));
     }

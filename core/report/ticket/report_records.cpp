@@ -1,6 +1,5 @@
 // 1. The problems, replicas and accounts are sorted by partition.
-// 2. Each partition's records get their fates (record_fates.h). Only its corrupt bytes and wrong indexes are read
-// again.
+// 2. Each partition's records get their fates (record_fates.h). Only its corrupt bytes are read again.
 // 3. The simulated steps decide the outcome of each fate.
 // 4. The few partitions that are drawn also get their times and consumer groups.
 
@@ -8,7 +7,9 @@
 
 #include <map>
 
+#include "core/bytes/corrupt_parts.h"
 #include "core/case/origin.h"
+#include "core/fetch/fetch_effect.h"
 #include "core/insight/record_range.h"
 #include "core/io/path.h"
 #include "core/report/ticket/group_marks.h"
@@ -108,6 +109,33 @@ bool isRepairedInSimulation(std::span<const Step> steps, std::size_t incident)
     return isRepaired;
 }
 
+bool mayBeSkipped(const OffsetSet& offsets, const PartitionFacts& facts)
+{
+    const auto skipsSome = [&offsets](const FetchEffect& each) {
+        return each.kind == FetchEffect::Kind::Skips && !offsets.from(each.from).below(each.endOfRecords()).empty();
+    };
+    return std::ranges::any_of(facts.problems, [&](const Finding* each) {
+        return each->consumers != nullptr && std::ranges::any_of(each->consumers->ranges, skipsSome);
+    });
+}
+
+/// A rebuilt index does not take back what consumers got from the wrong one.
+StepsOutcome outcomeOfRebuild(const PartitionFacts& facts)
+{
+    const auto anyIndex = [&facts](FetchEffect::Kind kind) {
+        return std::ranges::any_of(facts.problems, [kind](const Finding* each) {
+            // Without a simulation, nothing is ruled out.
+            return bearsOnFate(*each, RecordFate::Misindexed) && each->severity == Severity::Wrong &&
+                   (each->consumers == nullptr || each->consumers->first(kind) != nullptr);
+        });
+    };
+    if (anyIndex(FetchEffect::Kind::Skips) || anyIndex(FetchEffect::Kind::HidesCommitted) ||
+        anyIndex(FetchEffect::Kind::MissedByTime)) {
+        return StepsOutcome::MayNeedRereading;
+    }
+    return anyIndex(FetchEffect::Kind::ShowsAborted) ? StepsOutcome::MayHaveBeenRead : StepsOutcome::Saved;
+}
+
 StepsOutcome outcomeOfSteps(const FatedRecords& records, const OffsetSet& lostBySteps, const PartitionFacts& facts,
                             std::span<const Step> steps)
 {
@@ -133,10 +161,22 @@ StepsOutcome outcomeOfSteps(const FatedRecords& records, const OffsetSet& lostBy
         return records.outcome;
     }
     if (std::ranges::all_of(incidents, [steps](std::size_t each) { return isRepairedInSimulation(steps, each); })) {
-        return StepsOutcome::Saved;
+        if (records.fate == RecordFate::Misindexed) {
+            return outcomeOfRebuild(facts);
+        }
+        return mayBeSkipped(records.offsets, facts) ? StepsOutcome::SavedAfterSkip : StepsOutcome::Saved;
     }
     return refetched == incidents && records.fate == RecordFate::Lacked ? StepsOutcome::Refetched
                                                                         : StepsOutcome::Unknown;
+}
+
+DamagedRange rangeOfPlace(const FindingPlace& place)
+{
+    DamagedRange range;
+    range.from = FilePos{static_cast<std::int64_t>(place.filePos)};
+    range.bytes = place.length;
+    range.expected = place.offset;
+    return range;
 }
 
 /// The offsets of the records that can be read in one corrupt place, as `records` lists them.
@@ -163,11 +203,7 @@ OffsetSet readableInPlace(const UnverifiedRecords& reader, const FileContent& lo
         BatchDecoder decoder;
         reader.read(*batch, decoder, note);
     } else {
-        DamagedRange range;
-        range.from = FilePos{static_cast<std::int64_t>(place.filePos)};
-        range.bytes = place.length;
-        range.expected = place.offset;
-        reader.read(range, note);
+        reader.read(rangeOfPlace(place), note);
     }
     return OffsetSet(std::move(spans));
 }
@@ -229,34 +265,10 @@ private:
         return records;
     }
 
-    /// Only an offset index itself tells which offsets its wrong entry serves, so such a replica has its files
-    /// meanwhile.
-    std::vector<TimelineRow> rowsOf(const std::string& name, const PartitionFacts& facts,
-                                    std::vector<std::size_t>& logDirs)
-    {
-        for (ReportPartition* const replica : facts.replicas) {
-            const bool hasWrongIndex = std::ranges::any_of(facts.problems, [replica](const Finding* each) {
-                return each->dir == replica->dir && each->has(Trait::OffsetIndex) && each->severity == Severity::Wrong;
-            });
-            if (!hasWrongIndex) {
-                continue;
-            }
-            if (Result<PartitionDir> files = glancePartition(report_, *replica)) {
-                replica->files = std::make_shared<const ReportFiles>(ReportFiles{std::move(files).value()});
-            }
-        }
-
-        std::vector<TimelineRow> rows = paintedRows(report_, name, facts.problems, logDirs);
-        for (ReportPartition* const replica : facts.replicas) {
-            replica->files.reset();
-        }
-        return rows;
-    }
-
     std::vector<ReplicaLane> lanesOf(const std::string& name, const PartitionFacts& facts)
     {
         std::vector<std::size_t> logDirs;
-        std::vector<TimelineRow> rows = rowsOf(name, facts, logDirs);
+        std::vector<TimelineRow> rows = paintedRows(report_, name, facts.problems, logDirs);
         std::vector<ReplicaLane> lanes(rows.size());
         for (std::size_t i = 0; i < rows.size(); ++i) {
             lanes[i].row = std::move(rows[i]);
@@ -302,13 +314,14 @@ private:
             const auto examine = [&](const Finding* each) {
                 return examinePlaces(content, files.value(), *segment, *each);
             };
-            if (segment != nullptr && std::ranges::all_of(findings, examine)) {
+            if (segment != nullptr && std::ranges::count_if(findings, examine) == std::ssize(findings)) {
                 content.examined =
                     content.examined | OffsetSet({{base, segment->nextBase.value_or(Offset{INT64_MAX})}});
             }
         }
     }
 
+    /// Returns whether the records that it could not read are known to be gone.
     bool examinePlaces(CorruptContent& content, const PartitionDir& files, const Segment& segment,
                        const Finding& finding)
     {
@@ -318,6 +331,7 @@ private:
         }
 
         const UnverifiedRecords reader(files, segment, log.value(), context_);
+        bool areOthersGone = true;
         for (const FindingPlace& place : finding.places) {
             // A running broker may have truncated the file since the check.
             if (place.length > bytesLeft_ || place.filePos + place.length > log.value().size()) {
@@ -325,8 +339,12 @@ private:
             }
             bytesLeft_ -= place.length;
             content.readable = content.readable | readableInPlace(reader, log.value(), finding, place);
+
+            const CorruptParts parts =
+                divideCorruptRange(log.value(), reader.corruptRangeOf(rangeOfPlace(place)), {}, context_);
+            areOthersGone = areOthersGone && !parts.mayHideRecords && parts.withOffset == parts.readable;
         }
-        return true;
+        return areOthersGone;
     }
 
     static void addZeros(PartitionRecords& records, const PartitionFacts& facts)

@@ -11,6 +11,7 @@
 #include <set>
 
 #include "core/base/kafka_names.h"
+#include "core/health/loss_words.h"
 #include "core/report/sheets/sheet.h"
 #include "core/report/ticket/report_parts.h"
 #include "core/report/ticket/report_tables.h"
@@ -59,9 +60,8 @@ ReportVersion outcomeWith(const Release& release, const StartOutlook& outlook)
         sentence(outlook.rebuiltSegments > 0 ? CORE_TEXT("core", "Starts, rebuilds indexes and discards no records.")
                                              : CORE_TEXT("core", "Starts and discards no records."));
     if (outlook.lostRecords > 0) {
-        text = {{CORE_TEXT_N("core", "Starts and discards %n records."), "Starts and discards %n record."},
-                {},
-                static_cast<std::int64_t>(outlook.lostRecords)};
+        const Text records = recordCountPhrase(static_cast<std::int64_t>(outlook.lostRecords), outlook.isUpperBound());
+        text = sentence(CORE_TEXT("core", "Starts and discards %1."), {arg::text(records)});
     } else if (!outlook.stray.empty()) {
         // `stray` is the reason why the broker sets a partition directory aside instead of serving it.
         text = sentence(CORE_TEXT("core", "Starts without a stray partition. %1"), {arg::text(outlook.stray)});

@@ -214,7 +214,7 @@ void TestHealthLog::zeroHoleOfACompactedTopic()
     const Checked result = run(logs, optionsWith({{"cleanup.policy", "compact"}}));
     QCOMPARE(text(english(result.only("log-zero-hole").sentence)),
              text("Segment 0 has " + std::to_string(logs.places[0][2].size) + " bytes of zeros at position " +
-                  std::to_string(logs.places[0][2].pos) + ". The records there are lost."));
+                  std::to_string(logs.places[0][2].pos) + ". Up to 5 records are lost."));
 }
 
 void TestHealthLog::badChecksum()

@@ -283,8 +283,8 @@ void TestFieldTree::zeroHole()
     const auto batches = segment.batches();
     const auto next = std::ranges::find_if(batches, [](const test::PlacedBatch& batch) { return batch.pos >= 16384; });
     QCOMPARE(tree.children[2].end(), std::uint64_t{next->pos});
-    for (const FieldLeaf& leaf : leavesIn(of, 8192, next->pos)) {
-        QCOMPARE(leaf.kind(), FieldKind::Damaged);
+    for (const FieldLeaf& leaf : leavesIn(of, broken.pos, next->pos)) {
+        QCOMPARE(leaf.kind() == FieldKind::Damaged, leaf.pos == 8192 || leaf.spec->kind == FieldKind::Crc);
     }
     checkRange(of, 0, log.size(), "hole");
 }
