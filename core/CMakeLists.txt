@@ -17,7 +17,7 @@ find_library(SIMDJSON_LIBRARY simdjson REQUIRED)
 find_library(NETTLE_LIBRARY nettle REQUIRED)
 
 # The engine reads and writes Kafka's files. It knows nothing of checks, advice or reports.
-set(engine_folders base io format codec input schema segment payload compare query start insight change)
+set(engine_folders base io format codec input schema segment fetch payload compare query start insight change)
 list(TRANSFORM engine_folders APPEND /*.cpp OUTPUT_VARIABLE engine_patterns)
 file(GLOB_RECURSE engine_sources CONFIGURE_DEPENDS ${engine_patterns})
 add_library(seglens_engine STATIC ${engine_sources})

@@ -9,7 +9,7 @@
 # would hide functions of other folders.
 set(SEGLENS_UNITS
   "engine scan    -O2 base/ codec/ format/ io/ segment/"
-  "engine records -O2 compare/ insight/ payload/ query/ schema/"
+  "engine records -O2 compare/ fetch/ insight/ payload/ query/ schema/"
   "engine rest    -O1 ."
   "core   checks  -O2 inventory/ offsets/ replicas/ case/(evidence_kind|file_list)
                       health/(dirs|frame|indexes|log|producers|topics)/ health/catalogue/(check_|finding_|marks)

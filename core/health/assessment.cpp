@@ -15,6 +15,7 @@
 #include "core/base/escape.h"
 #include "core/case/case_evidence.h"
 #include "core/case/work_counts.h"
+#include "core/fetch/effect_text.h"
 #include "core/health/adoption/adoption_check.h"
 #include "core/health/adoption/lost_metadata.h"
 #include "core/health/adoption/only_voter.h"
@@ -50,6 +51,7 @@
 #include "core/health/rolled_back_voters.h"
 #include "core/health/sound_partitions.h"
 #include "core/health/source_question.h"
+#include "core/health/summarize_replicas.h"
 #include "core/health/title_in_case.h"
 #include "core/health/unread_data.h"
 #include "core/input/log_dir_set.h"
@@ -148,6 +150,7 @@ public:
     Assessment run() &&
     {
         if ((options_.depth != Depth::Glance || options_.loadsUnharmed) && !segmentsWereNotSent(case_)) {
+            summarizeReplicas(case_, options_, context_);
             compareReplicasOfCase();
         }
         for (const Broker& broker : case_.brokers()) {
@@ -198,7 +201,7 @@ private:
             findings.push_back(std::move(finding));
         };
         const ReplicaCheckOptions compared{options_.followed, options_.showsKeys, options_.earlier,
-                                           options_.depth == Depth::Glance};
+                                           options_.depth == Depth::Glance, options_.partitions};
         result_.replicas = checkReplicas(case_, compared, context_, found);
 
         std::map<std::string, std::set<std::size_t>> questionedLogDirs; // by partition
@@ -674,6 +677,22 @@ private:
             result_.incidents.push_back(std::move(incident));
         }
         countSegmentsWithBadIndexes(at);
+        warnOfUncheckedCrcs(at);
+    }
+
+    /// The titles are about Kafka's own consumer. The difference to other clients is told once.
+    void warnOfUncheckedCrcs(const FindingAt& at)
+    {
+        const auto first = std::ranges::find_if(result_.incidents, [&at](const CaseIncident& each) {
+            const Finding& cause = at(each.first.cause);
+            const bool isServed =
+                cause.effect != BrokerEffect::WillNotStart && cause.effect != BrokerEffect::DirOffline;
+            const bool isOfUsers = !lastName(cause.dir).starts_with("__");
+            return cause.consumers != nullptr && cause.consumers->stopsAtCrc && isServed && isOfUsers;
+        });
+        if (first != result_.incidents.end()) {
+            first->why.push_back(uncheckedCrcSentence());
+        }
     }
 
     void conclude()

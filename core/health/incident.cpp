@@ -17,6 +17,7 @@
 #include "core/health/catalogue/manual_fixes.h"
 #include "core/health/catalogue/named_facts.h"
 #include "core/health/check.h"
+#include "core/health/consumer_effects.h"
 
 namespace core {
 
@@ -240,6 +241,11 @@ private:
     {
         // A restore of its gaps leaves a replica its diverged end, which still has to be exported.
         if (effect.has(Trait::DiscardsOwnRecords) && root.has(Trait::Replicas) && root.logDir == effect.logDir) {
+            return false;
+        }
+
+        // Corrupt bytes do not explain an index that leads past intact batches.
+        if (root.has(Trait::CorruptLog) && !root.has(Trait::Misdirected) && misleadsFetches(effect)) {
             return false;
         }
 

@@ -13,6 +13,7 @@
 #include <iterator>
 
 #include "core/health/assessment.h"
+#include "core/health/consumer_effects.h"
 #include "core/input/log_dir_set.h"
 #include "core/lab/lab_cluster.h"
 #include "core/lab/lab_commands.h"
@@ -142,6 +143,9 @@ Assessment labAssessment(const LabCall& call, LabCheckScope scope)
 void sayFinding(LabCall& call, const Finding& finding)
 {
     call.say("%1: %2", {arg::path(joinPath(finding.dir, finding.file)), arg::text(finding.sentence)});
+    if (const Text effects = consumersText(finding); !effects.empty()) {
+        call.say("%1", {arg::text(effects)});
+    }
 }
 
 /// Counts as `seglens check` does: a cause is one problem, together with its effects and its repeats in other places.

@@ -67,6 +67,7 @@ public:
     /// Sets the broker's log.roll.ms, which applies to the topics without a segment.ms, or takes it back.
     void overrideRollMs(std::optional<std::int64_t> ms);
     StartPrediction start(const Release& release, const RunContext& run);
+    const Release& release() const { return release_; }
 
 private:
     struct Client {

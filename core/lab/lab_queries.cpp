@@ -10,6 +10,7 @@
 #include <fmt/ranges.h>
 
 #include "core/base/typed_value.h"
+#include "core/fetch/consumer.h"
 #include "core/insight/record_range.h"
 #include "core/lab/lab_commands.h"
 #include "core/segment/lookup.h"
@@ -82,8 +83,9 @@ void doLookup(LabCall& call)
     }
 
     const PartitionDir partition = log.partition(call.files);
-    const LookupResult result =
-        orThrow(time ? findTimestamp(partition, {target}, call.run) : findOffset(partition, {target}, call.run));
+    const LookupOptions options{.rules = fetchRulesOf(call.broker.release())};
+    const LookupResult result = orThrow(time ? findTimestamp(partition, {target}, call.run, options)
+                                             : findOffset(partition, {target}, call.run, options));
     reportLabLookup(call, log, result);
 }
 
@@ -97,105 +99,53 @@ Offset labReadLimit(const LabLog& log, bool committed)
     return log.replicated ? log.highWatermark() : Offset{INT64_MAX};
 }
 
-/// Reads from the log start offset until the end or the first corrupt batch. `committed` stands for read_committed,
-/// with which the transaction indexes tell what to skip.
-class LabConsumer {
-public:
-    LabConsumer(LabCall& call, const LabLog& log, bool committed)
-        : call_(call)
-        , log_(log)
-        , limit_(labReadLimit(log, committed))
-    {
-        if (!committed) {
-            return;
-        }
-        for (const Offset base : log.bases(call.files)) {
-            const FileContent file = read(base, ".txnindex");
-            const TxnIndexView index(file.bytes(), base);
-            for (std::size_t slot = 0; slot < index.slots(); ++slot) {
-                const TxnEntry entry = index.at(slot);
-                aborted_[entry.producerId][entry.lastOffset] = entry.firstOffset;
-            }
-        }
+TextArg labPayload(const std::optional<Bytes>& bytes)
+{
+    return labQuote(bytes ? std::string_view(reinterpret_cast<const char*>(bytes->data()), bytes->size()) : "null");
+}
+
+ServedLog labServedLog(const LabCall& call, const LabLog& log)
+{
+    PartitionDir files = log.partition(call.files);
+    // The file of a running broker's active segment may be preallocated beyond its batches.
+    if (call.broker.isRunning() && !files.segments.empty() && files.segments.back().base == log.active().base()) {
+        files.segments.back().log.size = log.active().size();
     }
+    const Offset start = files.segments.empty() ? log.start : std::max(log.start, files.segments.front().base);
+    return {std::move(files),
+            {start, std::max(log.end, logEndOf(call, log))},
+            fetchRulesOf(call.broker.release()),
+            call.run};
+}
 
-    /// Returns the number of records received.
-    std::int64_t consume()
-    {
-        for (const Offset base : log_.bases(call_.files)) {
-            const FileContent file = read(base, ".log");
-            std::uint64_t pos = 0;
-            for (const BatchHeader& header : framedBatches(file.bytes())) {
-                if (header.baseOffset >= limit_) {
-                    call_.say(log_.replicated && limit_ == log_.highWatermark()
-                                  ? CORE_TEXT("core", "The consumer waits at the high watermark %1.")
-                                  : CORE_TEXT("core", "The consumer waits at the last stable offset %1."),
-                              {arg::offset(limit_.value)});
-                    return records_;
-                }
-                // At a corrupt batch `pos` stays before the end of the file, which is reported below.
-                if (header.lastOffset >= log_.start && !take(file.bytes(), header)) {
-                    break;
-                }
-                pos = header.end();
-            }
-
-            // The file of a running broker's active segment may be preallocated beyond its batches.
-            const bool isBeingWritten = call_.broker.isRunning() && base == log_.active().base();
-            if (pos < (isBeingWritten ? log_.active().size() : file.size())) {
-                call_.say(
-                    CORE_TEXT("core", "The consumer stops at a corrupt or incomplete batch: segment %1, position %2."),
-                    {arg::offset(base.value), arg::byte(static_cast<std::int64_t>(pos))});
-                break;
-            }
+/// Reads from the log start offset as Kafka's consumer does. Returns the number of records received.
+std::int64_t labConsume(LabCall& call, const LabLog& log, bool committed)
+{
+    const Offset limit = labReadLimit(log, committed);
+    std::int64_t records = 0;
+    const auto isBelowLimit = [limit](const ConsumedBatch& batch) { return batch.header.baseOffset < limit; };
+    const auto list = [&](const Record& record) {
+        if (static_cast<std::size_t>(++records) <= kListedRecords) {
+            call.say("%1: %2=%3", {arg::offset(record.offset.value), labPayload(record.key), labPayload(record.value)});
         }
-        return records_;
+    };
+    ServedLog served = labServedLog(call, log);
+    const ConsumerEnd end =
+        consume(served, {.offset = served.bounds().start, .readCommitted = committed}, {isBelowLimit, list});
+
+    if (end.reason == ConsumerEnd::Reason::Stopped) {
+        call.say(log.replicated && limit == log.highWatermark()
+                     ? CORE_TEXT("core", "The consumer waits at the high watermark %1.")
+                     : CORE_TEXT("core", "The consumer waits at the last stable offset %1."),
+                 {arg::offset(limit.value)});
+    } else if (end.reason != ConsumerEnd::Reason::LogEnd) {
+        call.say(end.reason == ConsumerEnd::Reason::Exception
+                     ? CORE_TEXT("core", "The consumer stops with an error at offset %1.")
+                     : CORE_TEXT("core", "The consumer makes no progress at offset %1, and gets no error."),
+                 {arg::offset(end.position.value)});
     }
-
-private:
-    FileContent read(Offset base, const char* suffix) const
-    {
-        return call_.files.read(joinPath(log_.dir(), segmentFileName(base, suffix)));
-    }
-
-    static TextArg shown(const std::optional<Bytes>& bytes)
-    {
-        return labQuote(bytes ? std::string_view(reinterpret_cast<const char*>(bytes->data()), bytes->size()) : "null");
-    }
-
-    /// Receives the records of one batch. Returns false if the batch is corrupt.
-    bool take(Bytes log, const BatchHeader& header)
-    {
-        if (computeBatchCrc(log.subspan(static_cast<std::size_t>(header.pos.value), header.size), header.magic) !=
-            header.crc) {
-            return false;
-        }
-
-        // The batch is aborted if the next aborted transaction of its producer had begun by then.
-        const std::map<Offset, Offset>& firstOffsetByLast = aborted_[header.producerId];
-        const auto next = firstOffsetByLast.lower_bound(header.lastOffset);
-        const bool isAborted =
-            header.isTransactional() && next != firstOffsetByLast.end() && next->second <= header.lastOffset;
-        if (header.isControl() || isAborted) {
-            return true;
-        }
-
-        const DecodeOutcome outcome = decoder_.decode(log, header, [&](const Record& record) {
-            if (record.offset >= log_.start && static_cast<std::size_t>(++records_) <= kListedRecords) {
-                call_.say("%1: %2=%3", {arg::offset(record.offset.value), shown(record.key), shown(record.value)});
-            }
-            return true;
-        });
-        return outcome.state == DecodeOutcome::State::Whole;
-    }
-
-    LabCall& call_;
-    const LabLog& log_;
-    Offset limit_;
-    std::map<std::int64_t, std::map<Offset, Offset>> aborted_; // producer, last offset, first offset
-    BatchDecoder decoder_;
-    std::int64_t records_ = 0;
-};
+    return records - end.withheldRecords;
+}
 
 void doRead(LabCall& call)
 {
@@ -203,7 +153,7 @@ void doRead(LabCall& call)
     if (committed) {
         call.broker.requireRunning(); // only then is the last stable offset known
     }
-    const std::int64_t records = LabConsumer(call, call.log(), committed).consume();
+    const std::int64_t records = labConsume(call, call.log(), committed);
     call.setResult("read", records);
     call.say(CORE_TEXT("core", "Records received: %1."), {arg::count(records)});
 }

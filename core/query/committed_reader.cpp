@@ -9,6 +9,8 @@
 
 #include <algorithm>
 
+#include "core/fetch/effect_text.h"
+#include "core/fetch/transaction_effects.h"
 #include "core/format/producer_snapshot.h"
 
 namespace core {
@@ -88,6 +90,10 @@ bool CommittedReader::delivers(const WalkedBatch& batch, TxnOutcome outcome)
                         {arg::offset(header.baseOffset.value), arg::number(header.producerId)});
     }
 
+    if (!ended()) {
+        passedTo_ = header.nextOffset();
+        ++passedBatches_;
+    }
     if (ended() || header.isControl() || outcome == TxnOutcome::Aborted) {
         return false;
     }
@@ -136,6 +142,31 @@ std::vector<Text> CommittedReader::notes() const
                      {arg::offset(partition_.highWatermark->value)}));
     }
     return notes;
+}
+
+std::vector<Text> CommittedReader::differences(const RunContext& context) const
+{
+    if (passedTo_ <= start_) {
+        return {};
+    }
+    // Kafka versions differ only at corrupt bytes, and the reading has ended before those.
+    ServedLog log(partition_, {.start = start_, .end = {INT64_MAX}}, FetchRules(), context);
+    const std::optional<CommittedRead> read = readAsCommitted(log, {.from = start_, .to = passedTo_});
+    if (!read) {
+        return {};
+    }
+
+    std::vector<Text> all = effectSentences(read->effects);
+    if (const std::int64_t missed = passedBatches_ - read->fetchedBatches; missed > 0) {
+        all.push_back({{CORE_TEXT_N("core", "A consumer that starts at offset %1 misses %n batches."),
+                        "A consumer that starts at offset %1 misses %n batch."},
+                       {arg::offset(start_.value)},
+                       missed});
+    }
+    for (Text& each : all) {
+        each = differenceWarning(each);
+    }
+    return all;
 }
 
 } // namespace core

@@ -23,6 +23,8 @@ public:
     bool ended() const { return !end_.empty(); }
     /// Why the consumer gets less than the log holds, or may get less than was delivered.
     std::vector<Text> notes() const;
+    /// Where the indexes give a real consumer something else than was delivered. Reads those batch headers again.
+    std::vector<Text> differences(const RunContext& context) const;
 
 private:
     void findEarlierOpen(const TxnOutcomes& outcomes, const RunContext& context);
@@ -31,8 +33,10 @@ private:
 
     const PartitionDir& partition_;
     Offset start_;
-    Offset last_ = {-1}; // of the delivered batches
-    Text end_;           // why the consumer stops; empty until it does
+    Offset last_ = {-1};   // of the delivered batches
+    Offset passedTo_ = {}; // the end of the batches that were delivered or left out
+    std::int64_t passedBatches_ = 0;
+    Text end_; // why the consumer stops; empty until it does
 };
 
 } // namespace core

@@ -7,6 +7,7 @@
 #include "core/query/committed_reader.h"
 #include "core/segment/record_scan.h"
 #include "core/segment/unverified_records.h"
+#include "core/segment/walk_once.h"
 #include "core/segment/walk_order.h"
 
 namespace core {
@@ -216,6 +217,9 @@ public:
     {
         segment_ = &segment;
         const auto addBatch = [this](const WalkedBatch& batch) {
+            if (batch.isMerged()) {
+                return true;
+            }
             const TxnOutcome outcome = selectsByOutcome_ ? outcomeOf(batch) : TxnOutcome::None;
             if (!consumer_ || (consumer_->delivers(batch, outcome) && batch.header.count != 0)) {
                 batches_.push_back({batch, outcome, consumer_ ? consumer_->start() : Offset{INT64_MIN}});
@@ -263,7 +267,15 @@ public:
     }
 
     const std::optional<Error>& error() const { return error_; }
-    std::vector<Text> notes() const { return consumer_ && !enough_ ? consumer_->notes() : std::vector<Text>(); }
+    std::vector<Text> notes() const
+    {
+        if (!consumer_ || enough_) {
+            return {};
+        }
+        std::vector<Text> all = consumer_->notes();
+        std::ranges::copy(consumer_->differences(context_), std::back_inserter(all));
+        return all;
+    }
     std::int64_t undecodable() const { return undecodable_; }
     std::int64_t unsearched() const { return unsearched_; }
 
@@ -394,15 +406,18 @@ Result<SearchGaps> searchRecords(const PartitionDir& partition, const SearchTarg
     }
     ChunkSearch chunks(partition, target, context, sink, scope);
     std::optional<Error> unreadable;
-    const Status status = walkPartition(
-        partition, segments, context,
-        [&](const Segment& segment, const WalkBlock& block) { return chunks.add(segment, block); },
-        [&](const Segment&, const Result<WalkSummary>& summary) {
-            if (!summary && !unreadable) {
-                unreadable = summary.error();
-            }
-            return chunks.flush();
-        });
+    const auto walk = [&](const SegmentWalkSink& onBlock, const SegmentEndSink& onEnd) {
+        return scope.onlyDamage ? walkPartitionOnce(partition, segments, context, onBlock, onEnd)
+                                : walkPartition(partition, segments, context, onBlock, onEnd);
+    };
+    const Status status =
+        walk([&](const Segment& segment, const WalkBlock& block) { return chunks.add(segment, block); },
+             [&](const Segment&, const Result<WalkSummary>& summary) {
+                 if (!summary && !unreadable) {
+                     unreadable = summary.error();
+                 }
+                 return chunks.flush();
+             });
     if (!status) {
         return status.error();
     }

@@ -49,7 +49,7 @@ std::optional<BatchHeader> scanToOffset(const FileContent& log, const OffsetInde
                                         Offset offset)
 {
     constexpr int kMostScannedBatches = 1000;
-    const std::optional<std::size_t> slot = brokerLowerBound(
+    const std::optional<std::size_t> slot = floorSlot(
         entries, kOffsetEntryBytes, offset.value, [&index](std::size_t each) { return index.at(each).offset.value; });
 
     std::optional<BatchHeader> batch = batchStartingAt(log, slot ? index.at(*slot).position : 0);

@@ -11,8 +11,6 @@ namespace core {
 
 namespace {
 
-constexpr std::size_t kWarmBytes = 8192; // the broker looks into the last 8 KiB of an index first
-
 Text text(const char* sentence, TextArgs args = {})
 {
     return {{sentence}, std::move(args)};
@@ -60,12 +58,14 @@ private:
     }
     std::int64_t largestUnindexed(const Segment& segment) const;
     void batchesStep(const Segment& segment, const ScanOutcome& outcome, std::uint64_t from);
+    void emptiedBatchSteps(const Segment& segment, ScanOutcome outcome, std::uint64_t from);
     void recordStep(const Segment& segment, const ScanOutcome& outcome);
 
     const PartitionDir& partition_;
     const RecordWanted& wanted_;
     RecordScan scan_;
     LookupResult result_;
+    bool hasSentEmptiedBatch_ = false;
 };
 
 FileContent Lookup::openIndex(const std::optional<DirEntry>& entry) const
@@ -91,9 +91,9 @@ std::optional<std::uint64_t> Lookup::lookUpPosition(const Segment& segment, Offs
     step.segment = segment.base;
     step.file = segmentFileName(segment.base, ".index");
     std::vector<std::size_t> compared;
-    step.taken = brokerLowerBound(
+    step.taken = floorSlot(
         index.slots(), kOffsetEntryBytes, key.value, [&](std::size_t slot) { return index.at(slot).offset.value; },
-        &compared);
+        wanted_.rules, &compared);
     for (const std::size_t slot : compared) {
         const OffsetEntry entry = index.at(slot);
         step.slots.push_back(slotOf(slot, entry.offset.value, entry.position, key.value));
@@ -121,7 +121,12 @@ std::optional<std::uint64_t> Lookup::lookUpPosition(const Segment& segment, Offs
     }
     if (position >= 0) {
         step.pos = static_cast<std::uint64_t>(position);
+    } else if (wanted_.offset) {
+        step.pos = 0;
+        step.text = text(CORE_TEXT("core", "Entry %1 of %2 has a negative position, so reading starts at position 0."),
+                         {arg::number(static_cast<std::int64_t>(*step.taken)), arg::name(step.file)});
     } else {
+        result_.fails = true;
         step.text = text(
             CORE_TEXT("core", "The broker selects entry %1 of %2, which has a negative position, so the lookup fails."),
             {arg::number(static_cast<std::int64_t>(*step.taken)), arg::name(step.file)});
@@ -187,6 +192,21 @@ void Lookup::batchesStep(const Segment& segment, const ScanOutcome& outcome, std
     result_.steps.push_back(std::move(step));
 }
 
+void Lookup::emptiedBatchSteps(const Segment& segment, ScanOutcome outcome, std::uint64_t from)
+{
+    const BatchHeader& batch = *outcome.emptied;
+    outcome.end = ScanOutcome::End::Found;
+    outcome.endPos = static_cast<std::uint64_t>(batch.pos.value);
+    batchesStep(segment, outcome, from);
+
+    Text& told = result_.steps.back().text;
+    told = text(CORE_TEXT("core", "%1 It sends that batch, whose header covers offsets %2 to %3, although it has no "
+                                  "record from offset %4 on. The consumer has to move past it."),
+                {arg::text(told), arg::offset(batch.baseOffset.value), arg::offset(batch.lastOffset.value),
+                 arg::offset(wanted_.offset->value)});
+    hasSentEmptiedBatch_ = true;
+}
+
 void Lookup::recordStep(const Segment& segment, const ScanOutcome& outcome)
 {
     LookupStep step;
@@ -209,6 +229,11 @@ void Lookup::recordStep(const Segment& segment, const ScanOutcome& outcome)
     } else if (place.offset == *wanted_.offset) {
         step.text = text(CORE_TEXT("core", "The record with offset %1 is in the batch at position %2."),
                          {arg::offset(place.offset.value), batch});
+    } else if (hasSentEmptiedBatch_) {
+        step.text = text(CORE_TEXT("core", "A fetch of offset %1 gets a batch whose last records were compacted away. "
+                                           "The next record is offset %2, in segment %3."),
+                         {arg::offset(wanted_.offset->value), arg::offset(place.offset.value),
+                          arg::offset(segment.base.value)});
     } else {
         step.text = text(
             CORE_TEXT(
@@ -233,7 +258,14 @@ Result<bool> Lookup::readSegment(const Segment& segment, Offset indexKey)
     if (outcome.end == ScanOutcome::End::Stopped) {
         return kLookupStopped;
     }
-    batchesStep(segment, outcome, *from);
+    if (outcome.emptied) {
+        emptiedBatchSteps(segment, outcome, *from);
+    } else {
+        batchesStep(segment, outcome, *from);
+        // A fetch sends a batch without decoding it.
+        result_.fails = outcome.end == ScanOutcome::End::BadFrame ||
+                        (outcome.end == ScanOutcome::End::Undecodable && wanted_.timestamp);
+    }
     if (outcome.place) {
         recordStep(segment, outcome);
         result_.broker = outcome.place;
@@ -277,7 +309,10 @@ Result<LookupResult> Lookup::offset()
         next.segment = segment->base;
         next.file = segment->log.name;
         next.text = text(
-            CORE_TEXT("core", "The broker has not found offset %1 in that segment, so it continues with segment %2."),
+            hasSentEmptiedBatch_
+                ? CORE_TEXT("core", "That segment has no record from offset %1 on, so the next fetch reads segment %2.")
+                : CORE_TEXT("core",
+                            "The broker has not found offset %1 in that segment, so it continues with segment %2."),
             {arg::offset(target.value), arg::offset(segment->base.value)});
         result_.steps.push_back(std::move(next));
     }
@@ -361,9 +396,9 @@ std::optional<Offset> Lookup::lookUpTime(const Segment& segment)
     step.segment = segment.base;
     step.file = segmentFileName(segment.base, ".timeindex");
     std::vector<std::size_t> compared;
-    step.taken = brokerLowerBound(
+    step.taken = floorSlot(
         index.slots(), kTimeEntryBytes, target, [&](std::size_t slot) { return index.at(slot).timestamp.value; },
-        &compared);
+        wanted_.rules, &compared);
     for (const std::size_t slot : compared) {
         const TimeEntry entry = index.at(slot);
         step.slots.push_back(slotOf(slot, entry.timestamp.value, entry.offset.value, target));
@@ -419,7 +454,7 @@ Text truthText(const LookupResult& result, bool outOfRange)
     if (result.indexWrong) {
         sentence = CORE_TEXT("core", "An index gives the broker a wrong result. The correct result is offset %1, in "
                                      "the batch at position %2 of segment %3.");
-    } else if (outOfRange) {
+    } else if (outOfRange || (result.broker && result.broker->isRecord)) {
         sentence = CORE_TEXT("core", "The files still contain offset %1, in the batch at position %2 of segment %3.");
     }
     return text(sentence, {arg::offset(result.truth->offset.value), arg::byte(result.truth->batch.pos.value),
@@ -484,7 +519,7 @@ Text controlText(const RecordPlace& place)
 Result<LookupResult> findOffset(const PartitionDir& partition, Offset target, const RunContext& context,
                                 const LookupOptions& options)
 {
-    RecordWanted wanted;
+    RecordWanted wanted{.rules = options.rules};
     wanted.offset = target;
     Result<LookupResult> result = Lookup(partition, wanted, context).offset();
     if (!result || !options.withTruth) {
@@ -500,7 +535,7 @@ Result<LookupResult> findOffset(const PartitionDir& partition, Offset target, co
 Result<LookupResult> findTimestamp(const PartitionDir& partition, TimestampMs target, const RunContext& context,
                                    const LookupOptions& options)
 {
-    RecordWanted wanted;
+    RecordWanted wanted{.rules = options.rules};
     wanted.timestamp = target;
     wanted.logStart = partition.logStart().value_or(Offset{});
     Result<LookupResult> result = Lookup(partition, wanted, context).timestamp();
@@ -509,45 +544,6 @@ Result<LookupResult> findTimestamp(const PartitionDir& partition, TimestampMs ta
     }
     RecordScan scan(partition, wanted, context);
     return withTruth(std::move(result).value(), scan, 0, false);
-}
-
-std::optional<std::size_t> brokerLowerBound(std::size_t entries, std::size_t entryBytes, std::int64_t target,
-                                            const std::function<std::int64_t(std::size_t)>& key,
-                                            std::vector<std::size_t>* compared)
-{
-    const auto keyAt = [&](std::size_t slot) {
-        if (compared != nullptr) {
-            compared->push_back(slot);
-        }
-        return key(slot);
-    };
-    const auto search = [&](std::size_t low, std::size_t high) {
-        while (low < high) {
-            const std::size_t middle = low + (high - low + 1) / 2;
-            const std::int64_t found = keyAt(middle);
-            if (found == target) {
-                return middle;
-            }
-            if (found > target) {
-                high = middle - 1;
-            } else {
-                low = middle;
-            }
-        }
-        return low;
-    };
-    if (entries == 0) {
-        return std::nullopt;
-    }
-    const std::size_t warm = kWarmBytes / entryBytes;
-    const std::size_t firstHot = entries - 1 > warm ? entries - 1 - warm : 0;
-    if (keyAt(firstHot) < target) {
-        return search(firstHot, entries - 1);
-    }
-    if (keyAt(0) > target) {
-        return std::nullopt;
-    }
-    return search(0, firstHot);
 }
 
 std::optional<BatchHeader> batchAt(Bytes log, std::uint64_t pos)

@@ -10,6 +10,7 @@
 
 #include "core/base/text.h"
 #include "core/segment/batch_row.h"
+#include "core/segment/batch_search.h"
 #include "core/segment/decode.h"
 
 namespace core {
@@ -62,10 +63,12 @@ struct LookupResult {
     std::optional<RecordPlace> truth;  // what reading finds
     bool indexWrong = false;           // they differ, and damage in the log is not the reason
     std::vector<LookupStep> steps;
+    bool fails = false; // the broker answers with an error
 };
 
 struct LookupOptions {
     bool withTruth = true; // false: the broker's way alone, which takes milliseconds; `truth` stays empty
+    FetchRules rules = {};
 };
 
 /// The record with the offset, or the first one after it.
@@ -74,12 +77,6 @@ Result<LookupResult> findOffset(const PartitionDir& partition, Offset target, co
 /// The first record with a timestamp >= target.
 Result<LookupResult> findTimestamp(const PartitionDir& partition, TimestampMs target, const RunContext& context,
                                    const LookupOptions& options = {});
-
-/// The broker's index search with its warm section and its order of comparisons (indexes 5). `key(slot)` is the value
-/// compared; `entries` counts slots as the broker does. Nothing when the first key is greater.
-std::optional<std::size_t> brokerLowerBound(std::size_t entries, std::size_t entryBytes, std::int64_t target,
-                                            const std::function<std::int64_t(std::size_t)>& key,
-                                            std::vector<std::size_t>* compared = nullptr);
 
 /// Next batch from a byte, headers only, by the broker's framing; used by views that step through a file.
 std::optional<BatchHeader> batchAt(Bytes log, std::uint64_t pos);

@@ -17,6 +17,7 @@
 #include "core/input/log_dir_set.h"
 #include "core/input/placeholders.h"
 #include "core/input/text_conversion.h"
+#include "core/io/pages_behind.h"
 
 namespace core {
 
@@ -112,7 +113,17 @@ private:
     {
         const Result<FileContent> file = logDir_.open(pathOf(base, ".index"));
         const OffsetIndexView index(file ? file.value().bytes() : Bytes(), base);
-        return index.entries() > 0 && index.at(index.entries() - 1).offset >= next;
+        const std::size_t entries = index.entries();
+        if (entries == 0 || index.at(entries - 1).offset < next) {
+            return false;
+        }
+
+        // The index of some other segment can reach that far too, and is no reason to read this log.
+        const OffsetEntry last = index.at(entries - 1);
+        const Result<FileContent> log = logDir_.open(pathOf(base, ".log"));
+        const std::optional<BatchHeader> batch =
+            log ? readBatchHeader(log.value().bytes(), static_cast<std::uint64_t>(last.position)) : std::nullopt;
+        return batch && base <= batch->baseOffset && batch->baseOffset <= last.offset;
     }
 
     /// Whether the segment `base` has a batch of another time at offset `next`, and runs without a gap to the start of
@@ -128,10 +139,12 @@ private:
         }
 
         const Bytes log = outer.value().bytes();
+        PagesBehind pages(outer.value());
         bool differs = false;
         Offset end = base;
         for (auto batch = readBatchHeader(log, 0); batch && batch->baseOffset == end;
              batch = readBatchHeader(log, batch->end())) {
+            pages.reached(batch->end());
             end = batch->nextOffset();
             if (batch->baseOffset <= next && next < end) {
                 differs = batch->maxTimestamp < other->baseTimestamp || other->maxTimestamp < batch->baseTimestamp;

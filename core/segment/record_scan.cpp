@@ -12,6 +12,20 @@ namespace {
 constexpr std::size_t kMostPassed = 1000;
 constexpr std::uint64_t kAskBatches = 1024; // between two questions whether to stop
 
+RecordPlace unreadablePlace(const Segment& segment, const BatchHeader& header, const RecordWanted& wanted)
+{
+    RecordPlace batch;
+    batch.segment = segment.base;
+    batch.batch = header;
+    batch.offset = wanted.offset.value_or(header.baseOffset);
+    if (!header.isLegacy()) { // an old wrapper has only its last offset
+        batch.offset = std::max(batch.offset, header.baseOffset);
+    }
+    batch.timestamp = header.maxTimestamp;
+    batch.isRecord = false;
+    return batch;
+}
+
 } // namespace
 
 bool RecordWanted::mayBeIn(const BatchHeader& header) const
@@ -48,25 +62,68 @@ RecordPlace placeOf(const Segment& segment, Bytes log, const BatchHeader& header
 std::optional<RecordPlace> RecordScan::inBatch(const Segment& segment, Bytes log, const BatchHeader& header)
 {
     std::optional<RecordPlace> place;
+    const bool isStreamed = wanted_.rules.streamsTimeLookup && !header.isLegacy();
+    const bool needsWholeBatch = wanted_.timestamp && header.codec() != CodecId::None && !isStreamed;
+    std::int64_t records = 0;
+    bool needsEnd = needsWholeBatch;
     const DecodeOutcome outcome = decoder_.decode(log, header, [&](const Record& record) {
-        if (wanted_.is(record)) {
+        ++records;
+        if (!place && wanted_.is(record)) {
             place = placeOf(segment, log, header, record);
+            // With the last record, the broker checks that no bytes are left.
+            needsEnd = needsEnd || (wanted_.timestamp && records == header.count);
         }
-        return !place;
+        return !place || needsEnd;
     });
-    if (place || outcome.state == DecodeOutcome::State::Whole || outcome.state == DecodeOutcome::State::CountMismatch) {
+    const bool isPassable = outcome.state == DecodeOutcome::State::CountMismatch && wanted_.offset;
+    if ((place && !needsEnd) || outcome.state == DecodeOutcome::State::Whole || isPassable) {
         return place;
     }
-    RecordPlace batch;
-    batch.segment = segment.base;
-    batch.batch = header;
-    batch.offset = wanted_.offset ? std::max(*wanted_.offset, header.baseOffset) : header.baseOffset;
-    batch.timestamp = header.maxTimestamp;
-    batch.isRecord = false;
-    return batch;
+    return unreadablePlace(segment, header, wanted_);
 }
 
 ScanOutcome RecordScan::fromByte(const Segment& segment, const FileContent& log, std::uint64_t pos)
+{
+    return wanted_.offset ? fetchFrom(segment, log, pos) : readFrom(segment, log, pos);
+}
+
+ScanOutcome RecordScan::fetchFrom(const Segment& segment, const FileContent& log, std::uint64_t pos)
+{
+    std::vector<BatchHeader> read;
+    std::uint64_t readCount = 0;
+    FilePos lastRead;
+    PagesBehind pages(log, pos);
+    const auto note = [&](const BatchHeader& header) {
+        if (readCount++ < kMostPassed) {
+            read.push_back(header);
+        }
+        lastRead = header.pos;
+        pages.reached(static_cast<std::uint64_t>(header.pos.value));
+        return !context_.stopRequested();
+    };
+    const SearchedBatch found = BatchSearch(log.bytes(), pos, wanted_.rules, note).find(*wanted_.offset);
+
+    ScanOutcome outcome{.endPos = found.position};
+    if (found.end == SearchedBatch::End::Found) {
+        outcome = readFrom(segment, log, found.position);
+        const bool lacksRecord = !outcome.place || outcome.passedCount > 0;
+        if (lacksRecord && plausibleHeader(found.batch) && validBatchAt(log.bytes(), found.position)) {
+            outcome.emptied = found.batch;
+        } else if (lacksRecord) {
+            outcome = {ScanOutcome::End::Undecodable, unreadablePlace(segment, found.batch, wanted_), found.position};
+        }
+        // The search has read the batch that it found, and perhaps the next one.
+        readCount -= lastRead == found.batch.pos ? 1U : 2U;
+    } else if (found.end != SearchedBatch::End::EndOfData) {
+        outcome.end = found.end == SearchedBatch::End::Stopped ? ScanOutcome::End::Stopped : ScanOutcome::End::BadFrame;
+    }
+    read.resize(std::min<std::uint64_t>(read.size(), readCount));
+    outcome.passed = std::move(read);
+    outcome.passedCount = readCount;
+    return outcome;
+}
+
+ScanOutcome RecordScan::readFrom(const Segment& segment, const FileContent& log, std::uint64_t pos)
 {
     ScanOutcome outcome;
     PagesBehind pages(log, pos);

@@ -15,6 +15,7 @@ struct RecordWanted {
     std::optional<Offset> offset = {};
     std::optional<TimestampMs> timestamp = {};
     Offset logStart = {}; // with a timestamp: no record below it
+    FetchRules rules = {};
 
     bool mayBeIn(const BatchHeader& header) const;
     bool is(const Record& record) const;
@@ -36,6 +37,7 @@ struct ScanOutcome {
     std::uint64_t endPos = 0;              // where the scan ended: of Found the batch
     std::vector<BatchHeader> passed = {};  // at most the first 1000
     std::uint64_t passedCount = 0;
+    std::optional<BatchHeader> emptied = {}; // a fetch gets this batch, but compaction removed the wanted records
 };
 
 class RecordScan {
@@ -57,6 +59,8 @@ public:
     Result<std::optional<RecordPlace>> byWalking(std::size_t first);
 
 private:
+    ScanOutcome fetchFrom(const Segment& segment, const FileContent& log, std::uint64_t pos);
+    ScanOutcome readFrom(const Segment& segment, const FileContent& log, std::uint64_t pos);
     /// Nothing: not in this batch. A place that is no record: the batch cannot be decoded.
     std::optional<RecordPlace> inBatch(const Segment& segment, Bytes log, const BatchHeader& header);
 

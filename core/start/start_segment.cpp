@@ -4,7 +4,7 @@
 
 #include "core/format/file_name.h"
 #include "core/format/index.h"
-#include "core/segment/lookup.h"
+#include "core/segment/batch_search.h"
 
 namespace core {
 
@@ -14,29 +14,6 @@ std::uint64_t roundedDown(std::int32_t bytes, std::uint64_t entryBytes)
 {
     const auto most = static_cast<std::uint64_t>(std::max(bytes, 0));
     return most - most % entryBytes;
-}
-
-/// Before the warm section (indexes 5): a plain binary search for the last slot whose key is not above the target.
-std::optional<std::size_t> plainLowerBound(const OffsetIndexView& index, std::size_t entries, Offset target)
-{
-    if (entries == 0 || index.at(0).offset > target) {
-        return std::nullopt;
-    }
-    std::size_t low = 0;
-    std::size_t high = entries - 1;
-    while (low < high) {
-        const std::size_t middle = low + (high - low + 1) / 2;
-        const Offset found = index.at(middle).offset;
-        if (found == target) {
-            return middle;
-        }
-        if (found < target) {
-            low = middle;
-        } else {
-            high = middle - 1;
-        }
-    }
-    return low;
 }
 
 } // namespace
@@ -124,36 +101,20 @@ std::optional<std::uint64_t> StartSegment::locate(Offset target)
 {
     openOffsetIndex();
     const FileContent indexContent = model_->open(indexFile());
-    const OffsetIndexView index(indexContent.bytes(), base_);
-    const std::size_t entries = offsetEntries();
-    const std::optional<std::size_t> slot =
-        model_->rules().warmIndexSearch ? brokerLowerBound(entries, kOffsetEntryBytes, target.value,
-                                                           [&](std::size_t at) { return index.at(at).offset.value; })
-                                        : plainLowerBound(index, entries, target);
-    const std::int32_t position = slot ? index.at(*slot).position : 0;
-    if (position < 0) {
-        abortStart({{CORE_TEXT("core", "An entry of %1 has the negative position %2.")},
-                    {arg::name(indexFile()), arg::number(position)}},
-                   "5", indexFile());
-    }
+    const OffsetIndexView index(indexContent.bytes(0, offsetEntries() * kOffsetEntryBytes), base_);
+    const FetchRules rules{.warmIndexSearch = model_->rules().warmIndexSearch,
+                           .searchByBaseOffset = model_->rules().searchByBaseOffset};
+    const std::uint64_t position = searchStartOf(index, target, rules).position;
     const FileContent content = log();
-    auto pos = static_cast<std::uint64_t>(position);
-    std::optional<BatchHeader> before;
-    while (const std::optional<BatchHeader> header = headerAt(content, pos)) {
-        if (!model_->rules().searchByBaseOffset) {
-            if (header->lastOffset >= target) {
-                return pos;
-            }
-        } else if (header->baseOffset >= target) {
-            const bool inside = header->baseOffset > target && before && before->lastOffset >= target;
-            return inside ? static_cast<std::uint64_t>(before->pos.value) : pos;
-        }
-        before = header;
-        pos += header->size;
+    const auto count = [&](const BatchHeader& header) {
+        model_->walked(content, static_cast<std::uint64_t>(header.pos.value), header.size);
+        return true;
+    };
+    const SearchedBatch found = BatchSearch(content.bytes(), position, rules, count).find(target);
+    if (found.end == SearchedBatch::End::Found) {
+        return found.position;
     }
-    if (model_->rules().searchByBaseOffset && before && before->lastOffset >= target) {
-        return static_cast<std::uint64_t>(before->pos.value);
-    }
+    headerAt(content, found.position); // aborts the start, unless the data has only ended
     return std::nullopt;
 }
 

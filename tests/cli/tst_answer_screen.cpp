@@ -227,13 +227,13 @@ private Q_SLOTS:
     {
         const auto restore = workIn(sourceDir() + "/resources");
         const QStringList whole = answerOn({"demo"});
-        const QStringList narrow = answerOn({"demo"}, 50);
+        const QStringList narrow = answerOn({"demo"}, 64); // a narrower answer is shortened to fit the screen
         QVERIFY(narrow.size() > whole.size());
         const QStringList commands = whole.filter(u"  seglens "_s);
         QCOMPARE(commands.size(), 2);
         QCOMPARE(narrow.filter(u"  seglens "_s), commands);
         for (const QString& line : narrow) {
-            QVERIFY2(line.size() <= 50 || whole.contains(line), qPrintable(line));
+            QVERIFY2(line.size() <= 64 || whole.contains(line), qPrintable(line));
         }
         QCOMPARE(narrow.join(u' ').simplified(), whole.join(u' ').simplified());
     }

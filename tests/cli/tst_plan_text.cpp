@@ -99,7 +99,7 @@ private Q_SLOTS:
         const std::string out = planOfPictured({});
         verifyInOrder(out, {"9,917 readable, 118 corrupt, 1,566 missing", "9,934 readable, 101 corrupt, 1,566 missing",
                             "1. Recover 17 records", "batchLength", "5169", "1073",
-                            "consumers still stop at offset 11710", "cannot recover 1,667 records",
+                            "the log is still corrupt at offset 11710", "cannot recover 1,667 records",
                             "7812 to 9377 are missing: 1,566 records", "on 2026-12-28 between 12:13 and 13:35 UTC",
                             "--replica", "scp ", "--accept-loss", "1 file changes.", "00000000000000004684.log"});
         QVERIFY2(!test::mentions(out, "\n2. "), out.c_str());
@@ -128,7 +128,7 @@ private Q_SLOTS:
         const CutPartition cut;
         flipBits(cut.dir + "/00000000000000004684.log", 1000, 0x04);
         verifyInOrder(cut.run({"repair", "--dry-run"}).out,
-                      {"still stop at offset 4684", "--restore-bits", "Offsets 4684 to ", "missing: 322 records",
+                      {"still corrupt at offset 4684", "--restore-bits", "Offsets 4684 to ", "missing: 322 records",
                        "--replica", "--accept-loss"});
     }
 

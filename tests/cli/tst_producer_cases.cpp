@@ -106,7 +106,8 @@ void TestProducerCases::abortedDataThatIsVisible()
     const Json finding = onlyFinding(check(written(test::abortedDataThatIsVisible())), "xidx-missing-entry");
     QCOMPARE(sentence(finding),
              QStringLiteral("Missing transaction index: segment 0 has 1 aborted transaction (producer 4000, offsets 0 "
-                            "to 7). read_committed consumers see aborted records."));
+                            "to 7)."));
+    QCOMPARE(finding["consumers"]["effects"][0]["kind"], Json("shows-aborted"));
     QCOMPARE(finding["severity"], Json("wrong"));
 }
 

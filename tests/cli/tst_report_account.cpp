@@ -247,8 +247,8 @@ private Q_SLOTS:
                       {"will not start. 45 records of payments-0 are corrupt.**",
                        "Segment 5985 has no offset index. → ", " → It fails at 4,096 bytes of zeros in segment 11940.",
                        "Gone: 23", "14249–14271", "unverified: 22", "14235–14248, 14272–14279",
-                       "Removed, but can be exported", "wrong index: 30", "25364–25393", "Saved",
-                       "The other 34,925 records", "Group billing", "Ends the outage", "--lossless", "--accept-loss"});
+                       "Removed, but can be exported", "wrong index: 4,366", "25364–29729", "read them again",
+                       "The other 30,589 records", "Group billing", "Ends the outage", "--lossless", "--accept-loss"});
         QCOMPARE(page.count(u"Ends the outage"_s), 1);
     }
 

@@ -96,7 +96,7 @@ private Q_SLOTS:
         verifyPartsInOrder(text, {"One bit of an index entry is flipped",
                                   "| 400 | 00 00 06 08 00 00 20 17 | offset 25364 is at position 8215 | is |",
                                   "| 400 | 00 00 06 08 00 04 20 17 | offset 25364 is at position 270359 | should be |",
-                                  "772 bytes inside a batch", "log is intact."});
+                                  "25364 to 25393 jumps to offset 29730", "log is intact."});
         verifyPartsInOrder(text, {"| .log | present | present | zeros | present | present | present |",
                                   "| .index | present | missing | present | present | 1 wrong entry | present |",
                                   "the broker reads segment 11940", "idx-missing"});

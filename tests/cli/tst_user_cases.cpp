@@ -286,7 +286,7 @@ std::vector<Question> aboutProducersAndTopics()
          abortedDataThatIsVisible,
          check(),
          finding("wrong", "xidx-missing-entry", ""),
-         {"read_committed consumers see aborted records."}},
+         {"has 1 aborted transaction", "read_committed consumers get ", " aborted records within offsets 0 to "}},
         {{45},
          "producer ids by the thousands",
          producersByTheThousands,

@@ -28,6 +28,7 @@ const std::vector<std::vector<std::string_view>> kLayers = {
     {"core/format"},
     {"core/codec", "core/input", "core/schema"},
     {"core/segment"},
+    {"core/fetch"},
     {"core/payload", "core/compare", "core/query"},
     {"core/start"},
     {"core/insight", "core/change", "core/commands"},

@@ -365,7 +365,7 @@ private Q_SLOTS:
         QCOMPARE(lastCell(*page.entries()->model(), 9), u"start of batch 1299 to 1301|"_s);
         QCOMPARE(lastCell(*page.entries()->model(), 10),
                  u"byte 7 of batch 1308 to 1310|should be position %1"_s.arg(position));
-        VERIFY_SAYS(page.effect(), "A fetch of offsets 1310 to 1318 starts 7 bytes inside a batch");
+        VERIFY_SAYS(page.effect(), "A fetch of offsets 1310 to 1318 fails.");
         QCOMPARE(lastCell(*page.health()->model(), 0).section(u'|', 0, 0), u"Cut off"_s);
         QCOMPARE(lastCell(*page.health()->model(), 2), u"All 133 entries wrong|points inside a batch"_s);
 

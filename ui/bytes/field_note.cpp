@@ -56,7 +56,8 @@ QString FieldNote::outcomeSentence(core::TxnOutcome outcome)
 {
     switch (outcome) {
     case core::TxnOutcome::Aborted:
-        return tr("The transaction was aborted: read_committed consumers never receive this record.");
+        return tr("The transaction was aborted: read_committed consumers skip this record if the transaction "
+                  "index is correct.");
     case core::TxnOutcome::Open:
         return tr("The transaction is still open: read_committed consumers wait for it to end.");
     case core::TxnOutcome::Unknown:

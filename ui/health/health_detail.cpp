@@ -9,6 +9,7 @@
 
 #include "core/format/batch_layout.h"
 #include "core/health/check.h"
+#include "core/health/consumer_effects.h"
 #include "core/health/step.h"
 #include "ui/details/absence_panel.h"
 #include "ui/document/document.h"
@@ -207,6 +208,7 @@ FactList::Facts FindingDetail::factsOf(const core::Finding& finding) const
         {tr("Finding"), lengthStory(picture_->place()).isEmpty() ? QString() : localized(finding.sentence)},
         {tr("Likely cause"), localized(isEffect ? incident_.cause->sentence : finding.cause)},
         {tr("Broker"), localized(finding.broker)},
+        {tr("Consumers"), localized(core::consumersText(finding))},
         {tr("For this file"), fixOf(finding).contains(own) ? QString() : own},
         {tr("Command"), commandOf(finding)},
         {tr("Cost"), steps_.isEmpty() ? localized(finding.repair.loses) : QString()}};

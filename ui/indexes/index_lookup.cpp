@@ -116,7 +116,7 @@ void IndexLookup::ask(const GoTarget& target)
 
 void IndexLookup::read(bool verify)
 {
-    core::SheetQuery query{.partition = context_.document.sharedPartition()};
+    core::SheetQuery query{.partition = context_.document.sharedPartition(), .settings = context_.document.settings()};
     if (target_.kind == GoTarget::Kind::Time) {
         query.time = core::TimestampMs{target_.number};
     } else {

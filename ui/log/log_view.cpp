@@ -19,6 +19,7 @@
 #include "ui/document/shown_bookmarks.h"
 #include "ui/document/shown_matches.h"
 #include "ui/document/shown_topic.h"
+#include "ui/log/consumer_warning.h"
 #include "ui/log/field_columns.h"
 #include "ui/log/follow_bar.h"
 #include "ui/log/record_actions.h"
@@ -97,6 +98,7 @@ LogView::LogView(const ViewContext& context, QWidget* parent)
     , followButton_(newButton(filterBar_, "log.follow", [this] { context_.pages.toggleFollow(); }))
     , exportButton_(newButton(filterBar_, "log.export", [this] { showExportMenu(); }))
     , followBar_(new FollowBar(context, this))
+    , consumerWarning_(new ConsumerWarning(context.document, this))
     , recordActions_(new RecordActions(context, this))
 {
     setObjectName(QStringLiteral("log"));
@@ -199,7 +201,7 @@ void LogView::layOut()
     layColumn(bar_, {countRow_, adviceRow}, {10, 3, 10, 3}, 4);
     setGround(bar_, Tint::Base, Qt::BottomEdge);
     layRow(list_, {{table_, 1}, table_->listScrollBar()});
-    layColumn(this, {filterBar_, bar_, followBar_, {list_, 1}, {bytes_, 1}});
+    layColumn(this, {filterBar_, bar_, consumerWarning_, followBar_, {list_, 1}, {bytes_, 1}});
     bytes_->hide();
     rows_->setObjectName(QStringLiteral("log.mode"));
     setTabOrder(exportButton_, otherReadingButton_);
@@ -688,7 +690,10 @@ QString LogView::placeholderText() const
     if (model_->isStopped()) {
         return tr("Stopped before all records were read. Press Enter in the filter to start again.");
     }
-    if (model_->isReading() || !model_->hasStart() || !model_->hasEnd()) {
+    if (model_->isReading()) {
+        return tr("Reading the records…");
+    }
+    if (!model_->hasStart() || !model_->hasEnd()) {
         return {};
     }
     if (model_->listing().query.filter.empty()) {
@@ -709,6 +714,7 @@ void LogView::showState()
     // Without a filter, only a single partition is counted.
     const bool hasCount = !showsBytes_ && (!context_.document.isLogDir() || !count_->text().isEmpty());
     bar_->setVisible(hasCount || !search_.empty() || bar_->isAncestorOf(rows_));
+    consumerWarning_->setApplies(!showsBytes_ && model_->listing().query.rows == ListRows::ReadCommitted);
     table_->setPlaceholder(placeholderText());
     context_.actions.refresh();
     emit loadedChanged();

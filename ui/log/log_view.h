@@ -19,6 +19,7 @@ namespace ui {
 
 class ByteRowsPage;
 class ChoiceButtons;
+class ConsumerWarning;
 class ElidedLabel;
 class FilterField;
 class FollowBar;
@@ -147,6 +148,7 @@ private:
     QPushButton* followButton_;
     QPushButton* exportButton_;
     FollowBar* followBar_;
+    ConsumerWarning* consumerWarning_;
     RecordActions* recordActions_;
     QTimer typing_;
     QTimer later_;

@@ -115,9 +115,18 @@ bool QuickRebuild::allows(const core::Finding& finding) const
         return false;
     }
 
+    // Indexes are built from valid batches, so the log of the segment has to be repaired first.
+    const std::vector<core::Finding>& all = document.findings();
+    const auto corruptsItsLog = [&finding](const core::Finding& each) {
+        return each.segment == finding.segment && each.dir == finding.dir && each.has(core::Trait::CorruptLog) &&
+               core::isProblem(each);
+    };
+    if (std::ranges::any_of(all, corruptsItsLog)) {
+        return false;
+    }
+
     // An index that is wrong only because of other damage is `related` in an incident whose first fix is no rebuild,
     // and is repaired with that. The planner has the last word, in start().
-    const std::vector<core::Finding>& all = document.findings();
     const auto isRebuild = [](const core::Finding& each) {
         return each.repair.verb == core::RepairVerb::RebuildIndexes ||
                each.repair.verb == core::RepairVerb::RebuildTxnIndex;

@@ -7,6 +7,8 @@
 #include "app/cli/frame/cli_start_options.h"
 #include "app/cli/frame/cli_targets.h"
 #include "core/base/escape.h"
+#include "core/fetch/transaction_effects.h"
+#include "core/health/lookup_after_start.h"
 #include "core/report/sheets/answers.h"
 #include "core/report/tables/find_rows.h"
 #include "core/report/tables/record_rows.h"
@@ -92,9 +94,12 @@ private:
 
     void lookUp(const Target& target, const core::PartitionDir& partition, const LookupWanted& wanted)
     {
-        const core::Result<core::LookupResult> found =
-            wanted.offset ? core::findOffset(partition, *wanted.offset, session_.context())
-                          : core::findTimestamp(partition, *wanted.timestamp, session_.context());
+        const auto lookUpIn = [&](const core::PartitionDir& files, const core::LookupOptions& options) {
+            return wanted.offset ? core::findOffset(files, *wanted.offset, session_.context(), options)
+                                 : core::findTimestamp(files, *wanted.timestamp, session_.context(), options);
+        };
+        const core::FetchRules rules = core::fetchRulesOf(case_.settingsOf(target.partition).release);
+        const core::Result<core::LookupResult> found = lookUpIn(partition, {.rules = rules});
         if (!found) {
             session_.fail(found.error());
             return;
@@ -111,6 +116,16 @@ private:
             }
         }
         noteUnverifiedRecord(partition, wanted, result);
+        if (result.truth && result.truth == result.broker && result.truth->batch.isTransactional()) {
+            noteWrongTxnIndex(target.partition, result.truth->offset, rules);
+        }
+        const auto again = [&](const core::PartitionDir& files) {
+            return lookUpIn(files, {.withTruth = false, .rules = rules});
+        };
+        if (core::Text later = core::lookupAfterStart(case_.get(), target.partition, result, again, session_.context());
+            !later.empty()) {
+            unsearched_.push_back(std::move(later));
+        }
         if (!lookup_) {
             lookup_ = result;
         }
@@ -144,6 +159,19 @@ private:
                 core::sentence(CORE_TEXT("core", "The corrupt data still has an unverified record at offset %1. To see "
                                                  "it, run seglens records with --offset %1."),
                                {core::arg::words(std::to_string(offset->value))}));
+        }
+    }
+
+    void noteWrongTxnIndex(const core::PartitionDir& partition, core::Offset offset, const core::FetchRules& rules)
+    {
+        core::ServedLog log(partition, {.start = offset, .end = {INT64_MAX}}, rules, session_.context());
+        const auto read = core::readAsCommitted(log, {.from = offset, .to = offset + 1});
+        if (read && read->effects.first(core::FetchEffect::Kind::ShowsAborted) != nullptr) {
+            unsearched_.push_back(core::sentence(CORE_TEXT(
+                "core", "With these transaction indexes, a read_committed consumer gets this aborted record.")));
+        } else if (read && read->effects.first(core::FetchEffect::Kind::HidesCommitted) != nullptr) {
+            unsearched_.push_back(core::sentence(CORE_TEXT(
+                "core", "With these transaction indexes, a read_committed consumer misses this committed record.")));
         }
     }
 
@@ -276,6 +304,10 @@ private:
         }
         if (lookup_) {
             json.member("indexWrong", lookup_->indexWrong);
+            json.member("brokerFails", lookup_->fails);
+            json.member("brokerOffset", lookup_->broker && lookup_->broker->isRecord
+                                            ? std::optional(lookup_->broker->offset.value)
+                                            : std::nullopt);
             json.key("steps");
             core::writeSteps(json, lookup_->steps, session_.arguments().explain);
         }
@@ -300,7 +332,11 @@ private:
 
 void runFind(Session& session)
 {
-    LazyCase subject(session);
+    const std::optional<core::Settings> settings = settingsOf(session);
+    if (!settings) {
+        return;
+    }
+    LazyCase subject(session, {.settings = *settings});
     if (const std::optional<Wanted> wanted = wantedOf(session, subject)) {
         FindRun(session, *wanted, subject).run();
     }

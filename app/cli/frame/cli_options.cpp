@@ -123,7 +123,7 @@ CommandSpec findSpec()
             .help = CORE_TEXT("core", "Show where a record is stored, and how the broker looks it up"),
             .positionalHelp = kPathHelp,
             .options = joined({own, searching(), limit(CORE_TEXT("core", "List up to N matches, not just the first")),
-                               decodedPayload(), output(), threads()})};
+                               decodedPayload(), release(), output(), threads()})};
 }
 
 CommandSpec followSpec()
@@ -331,6 +331,10 @@ CommandSpec checkSpec()
          .target = &Arguments::only,
          .help = CORE_TEXT("core", "Only these finding ids, comma-separated"),
          .list = true},
+        {.name = "partition",
+         .value = "TOPIC-N",
+         .target = &Arguments::partitionNames,
+         .help = CORE_TEXT("core", "Only this partition, on every broker; repeatable")},
     };
     return {.name = "check",
             .help = CORE_TEXT("core", "Find what is wrong and list the steps that fix it"),

@@ -42,6 +42,9 @@ inline constexpr FindingSet kTopicsVanish{.ids = "kraft-topics-lost"};
 /// If the file that they are about stops the startup, their own sentence says why.
 inline constexpr FindingSet kExplainsItsFailure{.ids = "pmeta-empty pmeta-malformed seg-name-not-canonical"};
 
+/// A group has committed the offset of corrupt bytes.
+inline constexpr FindingSet kStuckGroup{.ids = "group-blocked"};
+
 /// Findings that rest on owners and modes alone, and so hold although their files could not be read.
 inline constexpr FindingSet kDeniedAccess{
     .ids = "fs-unreadable fs-log-not-writable fs-index-not-writable fs-dir-not-writable lock-not-writable"};

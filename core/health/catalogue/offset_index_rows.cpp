@@ -93,7 +93,7 @@ CORE_TABLE CheckRow kOffsetIndexRows[] = {
               kOffsetIndexSection},
      .facts = {kIdxEntry, kIdxEntryOffset, kIdxEntryPosition, kIdxBaseOffset},
      .text = {.message = {CORE_TEXT("core", "Corrupt offset index: its last entry has offset {entryOffset}, but the "
-                                            "segment starts at {baseOffset}. Consumers can skip records.")},
+                                            "segment starts at {baseOffset}.")},
               .cause = CORE_TEXT("core", "Disk corruption, or an index from another segment."),
               .effect = BrokerEffect::DoesNotNotice,
               .inService = kIdxTrusted,
@@ -106,7 +106,7 @@ CORE_TABLE CheckRow kOffsetIndexRows[] = {
      .facts = {kIdxEntry, kIdxEntryOffset, kIdxEntryPosition, kIdxBaseOffset},
      .text = {.message = {CORE_TEXT("core",
                                     "Corrupt offset index: its last entry maps base offset {baseOffset} to position "
-                                    "{entryPosition}. Consumers can skip the records before that position.")},
+                                    "{entryPosition}.")},
               .cause = CORE_TEXT("core", "Disk corruption."),
               .effect = BrokerEffect::DoesNotNotice,
               .inService = kIdxTrusted,
@@ -182,9 +182,9 @@ CORE_TABLE CheckRow kOffsetIndexRows[] = {
                   {CORE_TEXT_N(
                        "core",
                        "Corrupt offset index: at entry {entry}, the offsets go from {offsetBefore} to {offsetAfter} "
-                       "instead of increasing. %n entries are affected. Consumers can skip records."),
+                       "instead of increasing. %n entries are affected."),
                    "Corrupt offset index: at entry {entry}, the offsets go from {offsetBefore} to {offsetAfter} "
-                   "instead of increasing. Consumers can skip records."},
+                   "instead of increasing."},
               .cause = CORE_TEXT(
                   "core", "Duplicate offsets from an old broker, mixed files from two replicas, or disk corruption."),
               .effect = BrokerEffect::DoesNotNotice,
@@ -207,9 +207,9 @@ CORE_TABLE CheckRow kOffsetIndexRows[] = {
      .text = {.message =
                   {CORE_TEXT_N("core", "Corrupt offset index at entry {entry}: offset {offsetBefore} points to "
                                        "position {positionBefore}, but the higher offset {offsetAfter} points to "
-                                       "{positionAfter}. %n entries are affected. Consumers can skip records."),
+                                       "{positionAfter}. %n entries are affected."),
                    "Corrupt offset index at entry {entry}: offset {offsetBefore} points to position {positionBefore}, "
-                   "but the higher offset {offsetAfter} points to {positionAfter}. Consumers can skip records."},
+                   "but the higher offset {offsetAfter} points to {positionAfter}."},
               .cause = CORE_TEXT("core", "Disk corruption, or two concatenated index files."),
               .effect = BrokerEffect::DoesNotNotice,
               .inService = kIdxTrusted,
@@ -237,8 +237,8 @@ CORE_TABLE CheckRow kOffsetIndexRows[] = {
      .variants = {{.variant = "rolled",
                    .cause = CORE_TEXT("core", "Disk corruption in the index, a shortened log, or an index from "
                                               "another replica."),
-                   .inService = CORE_TEXT("core", "A fetch that uses such an entry continues in the next segment, so "
-                                                  "consumers skip the records in between."),
+                   .inService = CORE_TEXT(
+                       "core", "A fetch that starts beyond the log continues in the next segment, if there is one."),
                    .fix = kIdxRebuild},
                   {.variant = "loses-log-end", .effect = BrokerEffect::MakesWorse, .inService = kIdxReusesOffsets}}},
     {.info = {"idx-position-not-batch-start", Depth::Walk, CORE_TEXT("core", "Offset index points inside a batch"),
@@ -253,9 +253,9 @@ CORE_TABLE CheckRow kOffsetIndexRows[] = {
      .text =
          {.message = {CORE_TEXT_N("core",
                                   "Corrupt offset index: entry {entry} points to position {entryPosition} of segment "
-                                  "{segment}, where no batch starts. %n entries are affected. Fetches can fail."),
+                                  "{segment}, where no batch starts. %n entries are affected."),
                       "Corrupt offset index: entry {entry} points to position {entryPosition} of segment {segment}, "
-                      "where no batch starts. Fetches can fail."},
+                      "where no batch starts."},
           .cause = CORE_TEXT("core", "A stale index from another version of the segment, or disk corruption."),
           .effect = BrokerEffect::DoesNotNotice,
           .inService = kIdxTrusted,
@@ -269,17 +269,17 @@ CORE_TABLE CheckRow kOffsetIndexRows[] = {
                kIdxEntryOffset,
                kIdxEntryPosition,
                {"lastOffsetBefore", FactKind::LogOffset, CORE_TEXT("core", "Last offset before that position")}},
-     .text =
-         {.message = {CORE_TEXT_N("core", "Corrupt offset index: entry {entry} sends a fetch for offset {entryOffset} "
-                                          "to position {entryPosition}, which is already past offset "
-                                          "{lastOffsetBefore}. %n entries are affected. Consumers can skip records."),
-                      "Corrupt offset index: entry {entry} sends a fetch for offset {entryOffset} to position "
-                      "{entryPosition}, which is already past offset {lastOffsetBefore}. Consumers can skip records."},
-          .cause =
-              CORE_TEXT("core", "A stale index from another version of the segment, or a bug in an old Kafka version."),
-          .effect = BrokerEffect::DoesNotNotice,
-          .inService = kIdxTrusted,
-          .fix = kIdxRebuild}},
+     .text = {.message = {CORE_TEXT_N("core",
+                                      "Corrupt offset index: entry {entry} sends a fetch for offset {entryOffset} "
+                                      "to position {entryPosition}, which is already past offset "
+                                      "{lastOffsetBefore}. %n entries are affected."),
+                          "Corrupt offset index: entry {entry} sends a fetch for offset {entryOffset} to position "
+                          "{entryPosition}, which is already past offset {lastOffsetBefore}."},
+              .cause = CORE_TEXT(
+                  "core", "A stale index from another version of the segment, or a bug in an old Kafka version."),
+              .effect = BrokerEffect::DoesNotNotice,
+              .inService = kIdxTrusted,
+              .fix = kIdxRebuild}},
     {.info = {"idx-offset-mismatch", Depth::Walk, CORE_TEXT("core", "Harmless offset index mismatch"),
               CORE_TEXT("core", "Kafka 2.0 to 3.9.0 and 4.0.0 index the last offset of an append, which can span "
                                 "several batches; versions up to 1.1 index the first offset. kafka-dump-log.sh reports "

@@ -119,25 +119,23 @@ CORE_TABLE CheckRow kTxnIndexRows[] = {
                kXidxLastOffset,
                kXidxLastStableOffset,
                {"expectedFirstOffset", FactKind::LogOffset, CORE_TEXT("core", "First offset according to the log")}},
-     .text =
-         {.message = {CORE_TEXT_N("core", "Wrong transaction index: entry {entry} lists an abort at offset "
-                                          "{lastOffset}, but producer {producerId} has no ABORT marker there. %n "
-                                          "entries are affected. read_committed consumers can skip committed records."),
-                      "Wrong transaction index: entry {entry} lists an abort at offset {lastOffset}, but producer "
-                      "{producerId} has no ABORT marker there. read_committed consumers can skip committed records."},
-          .cause = CORE_TEXT("core", "The index predates a truncation or belongs to another log."),
-          .effect = BrokerEffect::DoesNotNotice,
-          .inService = kXidxTrusted,
-          .fix = kXidxRebuild},
+     .text = {.message = {CORE_TEXT_N("core", "Wrong transaction index: entry {entry} lists an abort at offset "
+                                              "{lastOffset}, but producer {producerId} has no ABORT marker there. %n "
+                                              "entries are affected."),
+                          "Wrong transaction index: entry {entry} lists an abort at offset {lastOffset}, but producer "
+                          "{producerId} has no ABORT marker there."},
+              .cause = CORE_TEXT("core", "The index predates a truncation or belongs to another log."),
+              .effect = BrokerEffect::DoesNotNotice,
+              .inService = kXidxTrusted,
+              .fix = kXidxRebuild},
      .variants = {{.variant = "starts-early",
                    .message =
                        {CORE_TEXT_N("core",
                                     "Wrong transaction index: entry {entry} says that an aborted transaction starts at "
                                     "offset {firstOffset}, but it starts at {expectedFirstOffset}. %n entries are "
-                                    "affected. read_committed consumers can skip committed records."),
+                                    "affected."),
                         "Wrong transaction index: entry {entry} says that an aborted transaction starts at offset "
-                        "{firstOffset}, but it starts at {expectedFirstOffset}. read_committed consumers can skip "
-                        "committed records."}}}},
+                        "{firstOffset}, but it starts at {expectedFirstOffset}."}}}},
     {.info = {"xidx-missing-entry", Depth::Walk, CORE_TEXT("core", "Aborted transaction missing from the index"),
               CORE_TEXT("core", "Consumers learn about aborted transactions only from the transaction index. If a "
                                 "transaction is missing from the index, they read it as committed, without any error."),
@@ -149,10 +147,9 @@ CORE_TABLE CheckRow kTxnIndexRows[] = {
                {"indexedOffset", FactKind::LogOffset}},
      .text =
          {.message = {CORE_TEXT_N("core", "The transaction index of segment {segment} lacks %n aborted transactions "
-                                          "(first: producer {producerId}, offsets {firstOffset} to {markerOffset}). "
-                                          "read_committed consumers see aborted records."),
+                                          "(first: producer {producerId}, offsets {firstOffset} to {markerOffset})."),
                       "The transaction index of segment {segment} lacks 1 aborted transaction (producer {producerId}, "
-                      "offsets {firstOffset} to {markerOffset}). read_committed consumers see aborted records."},
+                      "offsets {firstOffset} to {markerOffset})."},
           .cause = CORE_TEXT("core",
                              "The .txnindex file was deleted, not copied, or rewritten incorrectly by log compaction."),
           .effect = BrokerEffect::DoesNotNotice,
@@ -164,17 +161,16 @@ CORE_TABLE CheckRow kTxnIndexRows[] = {
                {CORE_TEXT_N(
                     "core",
                     "Missing transaction index: segment {segment} has %n aborted transactions (first: "
-                    "producer {producerId}, offsets {firstOffset} to {markerOffset}). read_committed "
-                    "consumers see aborted records."),
+                    "producer {producerId}, offsets {firstOffset} to {markerOffset})."),
                 "Missing transaction index: segment {segment} has 1 aborted transaction (producer {producerId}, "
-                "offsets {firstOffset} to {markerOffset}). read_committed consumers see aborted records."}},
+                "offsets {firstOffset} to {markerOffset})."}},
           {.variant = "starts-late",
            .message =
                {CORE_TEXT_N("core",
                             "Wrong transaction index: an aborted transaction starts at offset {firstOffset}, not "
-                            "{indexedOffset} (%n entries affected). read_committed consumers see aborted records."),
-                "Wrong transaction index: an aborted transaction starts at offset {firstOffset}, not {indexedOffset}. "
-                "read_committed consumers see aborted records."}}}},
+                            "{indexedOffset} (%n entries affected)."),
+                "Wrong transaction index: an aborted transaction starts at offset {firstOffset}, not "
+                "{indexedOffset}."}}}},
     {.info = {"xidx-lso-wrong", Depth::Walk, CORE_TEXT("core", "Wrong last stable offset in the transaction index"),
               CORE_TEXT(
                   "core",

@@ -175,6 +175,13 @@ void glanceOrphans(CheckContext& context)
     }
 }
 
+/// The broker then searches for the log end from position 0, and finds it.
+bool endsWithNegativePosition(CheckContext& context, const Segment& segment)
+{
+    const OffsetIndexView index(context.open(segment.index->name).value_or(FileContent()), segment.base);
+    return index.slots() > 0 && index.at(index.slots() - 1).position < 0;
+}
+
 } // namespace
 
 OffsetIndexFaults::OffsetIndexFaults(const OffsetIndexView& view, std::uint64_t logBytes)
@@ -275,7 +282,7 @@ void reportBeyondLog(CheckContext& context, const Segment& segment, PlaceList pl
     if (places.empty()) {
         return;
     }
-    const bool losesLogEnd = segment.isActive() && context.wasClosed();
+    const bool losesLogEnd = segment.isActive() && context.wasClosed() && !endsWithNegativePosition(context, segment);
     FindingDraft finding =
         offsetIndexFinding(context, "idx-position-beyond-log", losesLogEnd ? Severity::Loss : Severity::Wrong, segment);
     finding.fact("entry", places.first.front().filePos / kOffsetEntryBytes).fact("logSize", logBytes);

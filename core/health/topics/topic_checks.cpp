@@ -11,6 +11,7 @@
 #include <algorithm>
 
 #include "core/commands/kafka_commands.h"
+#include "core/health/topics/group_findings.h"
 #include "core/health/topics/topic_context.h"
 #include "core/input/frozen_dir.h"
 #include "core/insight/stored_schemas.h"
@@ -109,6 +110,20 @@ void TopicChecks::readSharedState(const PartitionDir& partition, const Partition
         positions_ = positionsOf(*groups_);
         furthestBehind_ = furthestBehind(positions_, partition.root->highWatermarks);
     }
+}
+
+std::vector<std::string> TopicChecks::groupsFrom(const PartitionDir& partition, Offset offset) const
+{
+    std::vector<std::string> names;
+    const std::optional<PartitionKey> key = liveKeyOf(partition.name);
+    if (const auto stored = key ? positions_.find(*key) : positions_.end(); stored != positions_.end()) {
+        for (const auto& [group, at] : stored->second) {
+            if (at->offset >= offset && !isDisposable(*group)) {
+                names.push_back(escapeName(group->id));
+            }
+        }
+    }
+    return names;
 }
 
 void TopicChecks::check(const PartitionDir& partition, const std::vector<Finding>& found, const Account& account,

@@ -32,6 +32,9 @@ public:
                const CheckOptions& options, const std::optional<std::vector<std::string>>& onlyDirs,
                const RunContext& context, const FindingSink& sink);
 
+    /// The escaped names of the groups that have committed at least this offset in a partition that was checked.
+    std::vector<std::string> groupsFrom(const PartitionDir& partition, Offset offset) const;
+
 private:
     void readSharedState(const PartitionDir& partition, const PartitionKey& key, const CheckOptions& options,
                          const RunContext& context);

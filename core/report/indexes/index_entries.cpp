@@ -7,6 +7,7 @@
 
 #include <algorithm>
 
+#include "core/fetch/effect_text.h"
 #include "core/format/record.h"
 #include "core/health/catalogue/check_row.h"
 #include "core/health/catalogue/index_briefs.h"
@@ -67,6 +68,9 @@ public:
 
         if (file_ == IndexFile::OffsetIndex) {
             readOffsetEntry(row, wrong != nullptr);
+            if (wrong != nullptr && wrong->consumers != nullptr) {
+                takeSimulatedEffect(row, *wrong->consumers);
+            }
         } else if (file_ == IndexFile::TimeIndex) {
             readTimeEntry(row, wrong != nullptr);
         } else {
@@ -176,6 +180,20 @@ private:
                                    {served, arg::byte(position), arg::size(gap)})
                         : sentence(CORE_TEXT("core", "A fetch of offsets %1 starts at position %2."),
                                    {served, arg::byte(position)});
+        }
+    }
+
+    /// The entry alone shows only what can happen. The check has followed the broker's search from there.
+    static void takeSimulatedEffect(IndexRow& row, const ConsumerEffects& effects)
+    {
+        const auto own = std::ranges::find_if(effects.ranges, [&row](const FetchEffect& each) {
+            return each.kind != FetchEffect::Kind::Slow && each.contains(row.offset);
+        });
+        if (own == effects.ranges.end()) {
+            const std::vector<Text> ofIndex = effectSentences(effects);
+            row.effect = ofIndex.empty() ? row.effect : ofIndex.front();
+        } else if (own->isExact) {
+            row.effect = effectSentence(*own);
         }
     }
 
@@ -384,8 +402,8 @@ Result<IndexScene> readIndexScene(const PartitionDir& partition, const SegmentIn
     scene.logBytes = reader.locator().log().size();
     // For an offset, the scene is about the entry that the broker's own binary search would take.
     if (!focus.slot && focus.offset) {
-        scene.slot = brokerLowerBound(reader.entries(), entryBytesOf(focus.file), focus.offset->value,
-                                      [&](std::size_t slot) { return reader.offsetAt(slot).value; });
+        scene.slot = floorSlot(reader.entries(), entryBytesOf(focus.file), focus.offset->value,
+                               [&](std::size_t slot) { return reader.offsetAt(slot).value; });
     }
 
     const std::size_t middle = scene.slot.value_or(0);

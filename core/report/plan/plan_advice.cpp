@@ -58,7 +58,7 @@ public:
 
     std::vector<PlanAdvice> write() &&
     {
-        if (const Text stop = remainder_.consumersStopSentence(); !stop.empty()) {
+        if (const Text stop = remainder_.stillCorruptSentence(); !stop.empty()) {
             advice_.push_back({.text = stop, .isWarning = true});
         }
 

@@ -127,16 +127,17 @@ RangeTable PlanRemainder::tableOf(std::span<const DamagedRecords> ranges, std::s
     return table;
 }
 
-Text PlanRemainder::consumersStopSentence() const
+Text PlanRemainder::stillCorruptSentence() const
 {
-    // Consumers skip a gap, but fail at a corrupt batch. If an intact copy exists, only this replica is affected.
+    // Consumers pass a gap, but corrupt bytes stop or mislead them. If an intact copy exists, only this replica is
+    // affected.
     const DamagedRecords* const corrupt = firstCorruption();
     if (corrupt == nullptr || corrupt->prospect == DamagedRecords::Prospect::Elsewhere) {
         return {};
     }
     const char* const format = lines_.namesPartitions()
-                                   ? CORE_TEXT("core", "After this plan, consumers of %2 still stop at offset %1.")
-                                   : CORE_TEXT("core", "After this plan, consumers still stop at offset %1.");
+                                   ? CORE_TEXT("core", "After this plan, %2 is still corrupt at offset %1.")
+                                   : CORE_TEXT("core", "After this plan, the log is still corrupt at offset %1.");
     return sentence(format, {arg::offset(corrupt->offsets.from.value), arg::path(corrupt->partition)});
 }
 

@@ -60,7 +60,7 @@ public:
     Text offsetsOf(const DamagedRecords& range) const;
     RangeTable tableOf(std::span<const DamagedRecords> ranges, std::size_t mostRows) const;
     /// Says where consumers stop after the plan. Empty if they do not.
-    Text consumersStopSentence() const;
+    Text stillCorruptSentence() const;
     /// Says that some of the loss is not proven. Empty if all of it is.
     Text unprovenSentence() const;
 

@@ -283,7 +283,7 @@ private:
 
     Text outlook() const
     {
-        if (Text stop = remainder_.consumersStopSentence(); !stop.empty()) {
+        if (Text stop = remainder_.stillCorruptSentence(); !stop.empty()) {
             return stop;
         }
         if (!summary_.remaining.empty()) {

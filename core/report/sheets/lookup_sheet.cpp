@@ -6,6 +6,7 @@
 
 #include <algorithm>
 
+#include "core/fetch/consumer.h"
 #include "core/report/sheets/answers.h"
 #include "core/report/sheets/lookup_replay.h"
 #include "core/segment/txn_outcomes.h"
@@ -75,13 +76,19 @@ private:
             sheet_.answer = {result_.steps[result_.steps.size() - (differs ? 2 : 1)].text};
         }
 
+        // `isRecord` is false if the lookup has reached a batch whose records cannot be decoded.
+        const bool isRefused = found && (!found->isRecord || !isAcceptedByConsumers(*found));
+        if (isRefused && (found->isRecord || !differs)) {
+            sheet_.answer.push_back(sentence(CORE_TEXT("core", "This batch is corrupt, so consumers fail on it.")));
+        }
+
         if (differs) {
             sheet_.answer.push_back(result_.steps.back().text);
             // Below the log start offset, the broker is right not to find a record that is still on disk.
             sheet_.tone = query_.time || query_.offset >= partition_.logStart() ? SheetTone::Wrong : SheetTone::Info;
-        } else if (found && (!found->isRecord || !hasValidCrc(*found))) {
-            // `isRecord` is false if the lookup has reached a batch whose records cannot be decoded.
-            sheet_.answer.push_back(sentence(CORE_TEXT("core", "This batch is corrupt, so consumers fail on it.")));
+        } else if (result_.fails && !found) {
+            sheet_.tone = SheetTone::Wrong;
+        } else if (isRefused) {
             sheet_.tone = SheetTone::Loss;
         } else if (verified) {
             sheet_.answer.push_back(
@@ -92,13 +99,12 @@ private:
         }
     }
 
-    bool hasValidCrc(const RecordPlace& place) const
+    bool isAcceptedByConsumers(const RecordPlace& place) const
     {
         const BatchHeader& batch = place.batch;
         const Result<FileContent> log = openFile(partition_, partition_.segment(place.segment)->log.name);
-        return log && batch.end() <= log.value().size() &&
-               computeBatchCrc(log.value().bytes(static_cast<std::uint64_t>(batch.pos.value), batch.size),
-                               batch.magic) == batch.crc;
+        return log &&
+               receptionAt(log.value().bytes(), static_cast<std::uint64_t>(batch.pos.value)) == Reception::Accepted;
     }
 
     SheetRow skippedSegmentRow(const LookupStep::Slot& slot) const
@@ -212,7 +218,8 @@ const char* transactionCaveat(TxnOutcome outcome)
 {
     switch (outcome) {
     case TxnOutcome::Aborted:
-        return CORE_TEXT("core", "The record's transaction was aborted, so read_committed consumers skip the record.");
+        return CORE_TEXT("core",
+                         "The record's transaction was aborted, so read_committed consumers should skip the record.");
     case TxnOutcome::Open:
         return CORE_TEXT("core", "The record's transaction is still open, so read_committed consumers wait.");
     case TxnOutcome::Unknown:
@@ -233,9 +240,10 @@ Sheet lookupAnswer(const SheetQuery& query, const LookupResult& result)
 
 Result<LookupReplay> replayLookup(const SheetQuery& query, bool verify, const RunContext& context)
 {
+    const LookupOptions options{.withTruth = verify, .rules = fetchRulesOf(query.settings.release)};
     Result<LookupResult> found = query.time
-                                     ? findTimestamp(*query.partition, *query.time, context, {verify})
-                                     : findOffset(*query.partition, query.offset.value_or(Offset{}), context, {verify});
+                                     ? findTimestamp(*query.partition, *query.time, context, options)
+                                     : findOffset(*query.partition, query.offset.value_or(Offset{}), context, options);
     if (!found) {
         return found.error();
     }

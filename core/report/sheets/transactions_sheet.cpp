@@ -86,8 +86,8 @@ private:
             entries_ = TxnIndexView(txnIndex_.bytes(), segment.base).entries();
         }
         const TxnIndexView index(txnIndex_.bytes(), segment.base);
-        const auto slot = brokerLowerBound(entries_, kTxnEntryBytes, marker.lastOffset.value,
-                                           [&](std::size_t at) { return index.at(at).lastOffset.value; });
+        const auto slot = floorSlot(entries_, kTxnEntryBytes, marker.lastOffset.value,
+                                    [&](std::size_t at) { return index.at(at).lastOffset.value; });
         return slot && index.at(*slot).lastOffset == marker.lastOffset &&
                index.at(*slot).producerId == marker.producerId;
     }

@@ -4,6 +4,7 @@
 #include <fmt/format.h>
 
 #include "core/base/escape.h"
+#include "core/health/consumer_effects.h"
 #include "core/report/text/readable.h"
 
 namespace core {
@@ -76,6 +77,7 @@ std::vector<TonedLine> findingLines(const FindingOrigin& origin, const Finding& 
         }
     };
     add("%1", finding.sentence, Tone::Plain);
+    add("%1", consumersText(finding), Tone::Plain);
     add(CORE_TEXT("core", "likely cause: %1"), finding.harmless ? Text{} : finding.cause, Tone::Dim);
     add(brokerLabel(finding.effect), finding.broker == finding.sentence ? Text{} : finding.broker, Tone::Dim);
     add(CORE_TEXT("core", "fix: %1"), finding.harmless ? Text{} : finding.repair.how, Tone::Plain);

@@ -5,6 +5,7 @@
 #include <fmt/format.h>
 
 #include "core/base/escape.h"
+#include "core/fetch/fetch_effect.h"
 #include "core/health/recent_deletions.h"
 
 namespace core {
@@ -86,6 +87,33 @@ void writePlaces(JsonWriter& json, const std::vector<FindingPlace>& places)
     json.endArray();
 }
 
+void writeConsumerEffects(JsonWriter& json, const ConsumerEffects& effects)
+{
+    json.beginObject();
+    json.key("effects").beginArray();
+    for (const FetchEffect& each : effects.ranges) {
+        json.beginObject();
+        json.member("kind", fetchEffectName(each.kind));
+        json.member("firstOffset", each.from.value);
+        json.member("lastOffset", (each.to + -1).value);
+        json.member("exact", each.isExact);
+        json.memberIf(each.kind == FetchEffect::Kind::Skips, "resumesAt", each.resumesAt.value);
+        json.memberIf(each.records > 0, "records", each.records);
+        json.memberIf(each.scanBytes > 0, "scanBytes", each.scanBytes);
+        json.endObject();
+    }
+    json.endArray();
+
+    json.member("stopsAtCrc", effects.stopsAtCrc);
+    json.member("delayedFrom", valueOf(effects.delayedFrom));
+    json.key("groups").beginArray();
+    for (const std::string& group : effects.groups) {
+        json.value(group);
+    }
+    json.endArray();
+    json.endObject();
+}
+
 } // namespace
 
 void writeFinding(JsonWriter& json, const FindingOrigin& origin, const Finding& finding)
@@ -123,6 +151,10 @@ void writeFinding(JsonWriter& json, const FindingOrigin& origin, const Finding& 
     json.member("harmless", finding.harmless);
     if (finding.copyExplains) {
         json.member("copyExplains", true);
+    }
+    if (finding.consumers != nullptr) {
+        json.key("consumers");
+        writeConsumerEffects(json, *finding.consumers);
     }
     json.key("places");
     writePlaces(json, finding.places);

@@ -40,7 +40,10 @@ enum class StepsOutcome : std::uint8_t {
     Exportable,
     RemovedButExportable,
     NeedsBackup,
-    NeedsReplicaOrBackup
+    NeedsReplicaOrBackup,
+    SavedAfterSkip,
+    MayNeedRereading, // a wrong index may have kept them from consumers
+    MayHaveBeenRead   // although they were aborted
 };
 
 struct FatedRecords {

@@ -11,11 +11,11 @@
 
 #include <algorithm>
 
-#include "core/format/index.h"
+#include "core/fetch/fetch_effect.h"
+#include "core/health/consumer_effects.h"
 #include "core/health/replicas/replica_findings.h"
 #include "core/health/replicas/replica_survey.h"
 #include "core/io/path.h"
-#include "core/report/indexes/index_health.h"
 #include "core/report/plan/damaged_records.h"
 #include "core/report/sheets/sheet.h"
 
@@ -94,34 +94,17 @@ void addCorruptRanges(std::vector<HarmedRange>& ranges, const Finding& finding, 
     }
 }
 
-/// A fetch takes the last entry at or below its offset, so a wrong entry concerns the offsets up to the next one.
-/// Empty if the finding does not name all its entries, or if the index cannot be searched.
-std::vector<OffsetSpan> offsetsServedBy(const Finding& finding, const ReportPartition& replica, OffsetSpan segment)
+/// The records that a wrong index keeps from consumers or wrongly gives them. Without a simulation, any of its segment.
+std::vector<OffsetSpan> misindexedOffsets(const Finding& finding, OffsetSpan segment)
 {
-    const bool namesAll = finding.has(Trait::OffsetIndex) && finding.count == finding.places.size();
-    if (!namesAll || replica.files == nullptr) {
-        return {};
+    if (finding.consumers == nullptr) {
+        return {segment};
     }
-
-    const Result<FileContent> file = openFile(replica.files->partition, finding.file);
-    const OffsetIndexView index(file ? file.value() : FileContent(), *finding.segment);
-    std::vector<Offset> starts(index.entries());
-    for (std::size_t slot = 0; slot < starts.size(); ++slot) {
-        starts[slot] = index.at(slot).offset;
-    }
-    starts.push_back(segment.to);
-    if (!std::ranges::is_sorted(starts) || starts.front() < segment.from) {
-        return {};
-    }
-
-    const std::size_t entryBytes = entryBytesOf(IndexFile::OffsetIndex);
     std::vector<OffsetSpan> spans;
-    for (const FindingPlace& place : finding.places) {
-        const std::size_t slot = place.filePos / entryBytes;
-        if (place.length != entryBytes || slot + 1 >= starts.size()) {
-            return {};
+    for (const FetchEffect& effect : finding.consumers->ranges) {
+        if (effect.kind != FetchEffect::Kind::Slow) {
+            spans.push_back({effect.from, effect.endOfRecords()});
         }
-        spans.push_back({starts[slot], starts[slot + 1]});
     }
     return spans;
 }
@@ -156,9 +139,7 @@ std::vector<HarmedRange> harmOf(const Finding& finding, const ReportPartition& r
         add(Harm::Diverged, offsetFact(finding, "offset"), row.to);
     } else if (finding.has(Trait::OffsetIndex | Trait::TimeIndex | Trait::TxnIndex) && finding.segment &&
                finding.severity == Severity::Wrong) {
-        const OffsetSpan segment{*finding.segment, {segmentEnd}};
-        const std::vector<OffsetSpan> served = offsetsServedBy(finding, replica, segment);
-        for (const OffsetSpan& span : served.empty() ? std::vector{segment} : served) {
+        for (const OffsetSpan& span : misindexedOffsets(finding, {*finding.segment, {segmentEnd}})) {
             add(Harm::BadIndex, std::max(span.from.value, row.from), span.to.value);
         }
     }
@@ -257,9 +238,11 @@ void paintFindings(TimelineRow& row, const ReportPartition& replica, std::span<c
                    bool compared)
 {
     bool risksRecords = false;
+    std::vector<HarmedRange> misled;
     for (const Finding* const finding : findings) {
         if (finding->partition() == replica.dir && (!compared || finding->has(Trait::OpenTransaction))) {
-            std::ranges::copy(harmOf(*finding, replica, row), std::back_inserter(row.ranges));
+            std::ranges::copy(harmOf(*finding, replica, row),
+                              std::back_inserter(misleadsFetches(*finding) ? misled : row.ranges));
             // `avoidable` means that the startup discards intact records or can fail, and that a repair prevents it.
             risksRecords = risksRecords || isAtLeast(finding->severity, Severity::Loss) ||
                            (isProblem(*finding) && finding->cost.avoidable);
@@ -276,12 +259,12 @@ void paintFindings(TimelineRow& row, const ReportPartition& replica, std::span<c
     }
     row.ranges = joinedRanges(std::move(row.ranges));
 
-    // Where the segment itself is harmed, its wrong index is only a consequence.
-    std::vector<HarmedRange> kept;
+    // Where the segment itself is harmed, its wrong index is only a consequence, unless it misleads fetches by itself.
+    std::vector<HarmedRange> kept = std::move(misled);
     std::ranges::copy_if(row.ranges, std::back_inserter(kept), [&row](const HarmedRange& range) {
         return range.harm != Harm::BadIndex || !isInHarmedSegment(row, range.from);
     });
-    row.ranges = std::move(kept);
+    row.ranges = joinedRanges(std::move(kept));
 }
 
 std::vector<TimelineRow> comparedRows(const PartitionReplicas& partition, const ReplicaComparison& comparison)

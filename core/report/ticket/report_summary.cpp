@@ -9,6 +9,7 @@
 
 #include "core/base/whole_name.h"
 #include "core/case/origin_commands.h"
+#include "core/fetch/fetch_effect.h"
 #include "core/health/first_minutes.h"
 #include "core/health/loss_words.h"
 #include "core/health/permission_words.h"
@@ -103,8 +104,13 @@ std::vector<LogAnswer> answersOnFrontPage(const Assessment& assessment)
 bool isToldByRecords(const FrontPage& page, const Finding& cause)
 {
     const auto partition = std::ranges::find(page.records, lastName(cause.partition()), &PartitionRecords::name);
+    // Records that also have a worse fate are not in that row.
+    const auto skips = cause.consumers != nullptr ? cause.consumers->total(FetchEffect::Kind::Skips) : std::nullopt;
+    const auto hasThemAll = [&skips](const FatedRecords& each) {
+        return each.fate == RecordFate::Misindexed && (!skips || each.offsets.size() >= skips->records);
+    };
     return cause.has(Trait::OffsetIndex) && cause.severity == Severity::Wrong && partition != page.records.end() &&
-           std::ranges::count(partition->fates, RecordFate::Misindexed, &FatedRecords::fate) > 0;
+           std::ranges::any_of(partition->fates, hasThemAll);
 }
 
 /// The chain is about one partition, which a headline with a total does not single out.

@@ -5,6 +5,7 @@
 
 #include "core/base/escape.h"
 #include "core/base/version.h"
+#include "core/health/consumer_effects.h"
 
 namespace core {
 
@@ -87,6 +88,7 @@ std::vector<SheetFact> consequencesOf(const Finding& finding)
     };
     add(CORE_TEXT("core", "Likely cause"), finding.cause);
     add(CORE_TEXT("core", "Broker behaviour"), finding.broker);
+    add(CORE_TEXT("core", "Consumers"), consumersText(finding));
     add(CORE_TEXT("core", "Repair"), finding.repair.how);
     add(CORE_TEXT("core", "Cost"), finding.repair.loses);
     return lines;

@@ -290,7 +290,10 @@ void TestHealthOffsetIndex::beyondLog()
     QCOMPARE(inactive.only("idx-position-beyond-log").places.at(0).filePos, std::uint64_t{8});
 
     files = builder().files();
-    patch32(files.at(kActiveIndex), 16 + 4, -1);
+    patch32(files.at(kActiveIndex), 16 + 4, -1); // a real broker reads from position 0, and finds the log end
+    QCOMPARE(text(run(files).serious()), text("idx-position-beyond-log:wrong"));
+
+    patch32(files.at(kActiveIndex), 16 + 4, 1'000'000);
     const Checked active = run(files);
     QCOMPARE(text(active.serious()), text("idx-position-beyond-log:loss"));
     QCOMPARE(active.only("idx-position-beyond-log").effect, BrokerEffect::MakesWorse);

@@ -187,7 +187,7 @@ void TestHealthTxnIndex::noMarker()
     QCOMPARE(text(english(finding.sentence)),
              text("Wrong transaction index: entry 2 lists an abort at offset " + std::to_string(last) +
                   ", but producer " + std::to_string(producerId) +
-                  " has no ABORT marker there. read_committed consumers can skip committed records."));
+                  " has no ABORT marker there."));
 }
 
 void TestHealthTxnIndex::beginsTooEarly()
@@ -231,8 +231,7 @@ void TestHealthTxnIndex::beginsTooLate()
     QCOMPARE(text(real.ids()), text("xidx-missing-entry"));
     const Checked result = real.check();
     QCOMPARE(text(english(result.only("xidx-missing-entry").sentence)),
-             text("Wrong transaction index: an aborted transaction starts at offset 48, not 86. read_committed "
-                  "consumers see aborted records."));
+             text("Wrong transaction index: an aborted transaction starts at offset 48, not 86."));
 }
 
 void TestHealthTxnIndex::missingFile()
@@ -246,7 +245,7 @@ void TestHealthTxnIndex::missingFile()
     QCOMPARE(finding.effect, BrokerEffect::DoesNotNotice);
     QCOMPARE(text(english(finding.sentence)),
              text("Missing transaction index: segment 388 has 4 aborted transactions (first: producer 1, offsets 436 "
-                  "to 483). read_committed consumers see aborted records."));
+                  "to 483)."));
     real.unclean();
     QCOMPARE(real.check().only("xidx-missing-entry").effect, BrokerEffect::Repairs);
     // An empty one is the same.

@@ -76,7 +76,7 @@ class TestReportPages : public QObject {
 private Q_SLOTS:
     void everyFormTellsTheFinding();
     void theStartIsPredicted();
-    void aWrongIndexEntryConcernsItsOwnOffsets();
+    void aWrongIndexEntryConcernsAllThatAFetchSkips();
     void theLossIsCountedOnce();
     void payloadsStayOut();
     void namesCannotBreakOut();
@@ -105,13 +105,14 @@ void TestReportPages::everyFormTellsTheFinding()
     }));
 }
 
-void TestReportPages::aWrongIndexEntryConcernsItsOwnOffsets()
+void TestReportPages::aWrongIndexEntryConcernsAllThatAFetchSkips()
 {
-    // The wrong entry is for offset 1981, and the next one for 2051.
+    // The wrong entry is for offset 1981, and a real consumer continues at 2295.
     const core::Case demo = core::openCase({test::sourceDir() + "/resources/demo/orders-0"}, {}, {});
     const QString page =
         markdown(core::makeReport(demo, {.length = core::ReportLength::Short, .forPages = true}, {}).value());
-    QVERIFY2(page.contains(u"Offsets: 1981–2050") && page.contains(u"written on 2025-03-04 between "),
+    QVERIFY2(page.contains(u"Offsets: 1981–2294") && page.contains(u"written between 2025-03-04 ") &&
+                 page.contains(u"may have to read them again") && !page.contains(u"Saved by the repair"),
              qPrintable(page));
 }
 

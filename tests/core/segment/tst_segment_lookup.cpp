@@ -102,7 +102,7 @@ private Q_SLOTS:
     void aZeroTailedIndexMeansAScanFromTheStart();
     void aZeroTailedTimeIndexHidesTheSegment();
     void anEntryTooFarOnIsAWrongIndex();
-    void anEntryBeforeTheFileIsAWrongIndex();
+    void aNegativePositionCountsAsZero();
     void damageThatStopsTheBrokerIsNoWrongIndex();
     void anUnreadableBatchIsNamed();
     void aMissingTimeIndexMakesTheFileTimeCount();
@@ -118,7 +118,7 @@ void TestSegmentLookup::brokerLowerBoundIsAPlainOneOnSortedKeys()
             for (std::size_t i = 0; i < entries && static_cast<std::int64_t>(i) * 2 <= target; ++i) {
                 expected = i;
             }
-            const auto found = brokerLowerBound(entries, kOffsetEntryBytes, target,
+            const auto found = floorSlot(entries, kOffsetEntryBytes, target,
                                                 [](std::size_t slot) { return static_cast<std::int64_t>(slot) * 2; });
             QCOMPARE(found, expected);
         }
@@ -130,20 +130,20 @@ void TestSegmentLookup::brokerLowerBoundComparesInTheBrokersOrder()
     // 10 entries are all warm: entry 0 is the first hot one, then the middles of (0, 9), (5, 9), (7, 9).
     std::vector<std::size_t> compared;
     const auto key = [](std::size_t slot) { return static_cast<std::int64_t>(slot) * 10; };
-    QCOMPARE(brokerLowerBound(10, kOffsetEntryBytes, 77, key, &compared), std::optional<std::size_t>(7));
+    QCOMPARE(floorSlot(10, kOffsetEntryBytes, 77, key, {}, &compared), std::optional<std::size_t>(7));
     QCOMPARE(compared, (std::vector<std::size_t>{0, 5, 7, 8}));
     compared.clear();
     // 2000 offset entries: the last 1024 before the last one are warm, from 975 on.
-    QCOMPARE(brokerLowerBound(2000, kOffsetEntryBytes, 19'990, key, &compared), std::optional<std::size_t>(1999));
+    QCOMPARE(floorSlot(2000, kOffsetEntryBytes, 19'990, key, {}, &compared), std::optional<std::size_t>(1999));
     QCOMPARE(compared.front(), std::size_t{975});
     compared.clear();
     // 2000 time entries: 682 are warm, from 1317 on.
-    QCOMPARE(brokerLowerBound(2000, kTimeEntryBytes, -1, key, &compared), std::optional<std::size_t>());
+    QCOMPARE(floorSlot(2000, kTimeEntryBytes, -1, key, {}, &compared), std::optional<std::size_t>());
     QCOMPARE(compared, (std::vector<std::size_t>{1317, 0}));
     // An equal key ends the search, also where a later one is equal too.
     compared.clear();
-    QCOMPARE(brokerLowerBound(
-                 3, kOffsetEntryBytes, 5, [](std::size_t) { return std::int64_t{5}; }, &compared),
+    QCOMPARE(floorSlot(
+                 3, kOffsetEntryBytes, 5, [](std::size_t) { return std::int64_t{5}; }, {}, &compared),
              std::optional<std::size_t>(0));
     QCOMPARE(compared, (std::vector<std::size_t>{0, 0}));
 }
@@ -318,7 +318,7 @@ void TestSegmentLookup::anEntryTooFarOnIsAWrongIndex()
     QCOMPARE(result.value().steps.back().kind, LookupStep::Kind::Truth);
 }
 
-void TestSegmentLookup::anEntryBeforeTheFileIsAWrongIndex()
+void TestSegmentLookup::aNegativePositionCountsAsZero()
 {
     const test::PartitionBuilder builder = twoSegments();
     test::FileMap files = builder.files();
@@ -328,9 +328,9 @@ void TestSegmentLookup::anEntryBeforeTheFileIsAWrongIndex()
     const Offset target = OffsetIndexView(content.value().bytes(), {0}).at(5).offset;
     const Result<LookupResult> result = findOffset(partition, target, test::withThreads(1));
     QVERIFY(result);
-    QVERIFY(!result.value().broker);
+    QVERIFY(result.value().broker == result.value().truth);
     QCOMPARE(result.value().truth->offset, target);
-    QVERIFY(result.value().indexWrong);
+    QVERIFY(!result.value().indexWrong);
 }
 
 void TestSegmentLookup::damageThatStopsTheBrokerIsNoWrongIndex()

@@ -1,0 +1,66 @@
+#pragma once
+// What a fault does to consumers, in numbers.
+
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "core/base/id.h"
+
+namespace core {
+
+struct FetchEffect {
+    enum class Kind : std::uint8_t {
+        // What happens to a fetch that starts at one of the offsets.
+        Skips,  // it gets records from `resumesAt` on, without an error
+        Fails,  // the consumer throws an exception
+        Stalls, // it gets neither records nor an exception
+        Slow,   // it gets the right records after a scan of up to `scanBytes`
+
+        // What happens to a consumer that comes from lower offsets.
+        Stops, // with an exception, inside a response. After a restart, its first fetch starts there.
+        ShowsAborted,
+        HidesCommitted,
+
+        MissedByTime // a lookup for the timestamps of these records finds a later one, or none
+    };
+
+    Kind kind = Kind::Fails;
+    Offset from = {};
+    Offset to = {}; // exclusive
+    Offset resumesAt = {};
+    std::int64_t records = 0; // shown or hidden; of a skip, the offsets that a fetch from `from` passes over
+    std::uint64_t scanBytes = 0;
+    bool isExact = true; // otherwise it stands for many ranges, and holds only for some of its offsets
+
+    bool contains(Offset offset) const { return from <= offset && offset < to; }
+    /// The end of the offsets whose records are concerned.
+    Offset endOfRecords() const { return kind == Kind::Skips ? from + records : to; }
+};
+
+/// For JSON: "skips", "shows-aborted".
+std::string_view fetchEffectName(FetchEffect::Kind kind);
+
+/// The effects of one fault. Their number is bounded, whatever the size of the log.
+struct ConsumerEffects {
+    static constexpr std::size_t kMostRanges = 100;
+
+    std::vector<FetchEffect> ranges = {};
+    bool stopsAtCrc = false; // so a client that checks no CRC may read on
+    /// Those that have committed an offset behind skipped or hidden records. Nothing shows whether they got them.
+    std::vector<std::string> groups = {};
+    /// The last stable offset, if an open transaction still keeps consumers from some of the ranges.
+    std::optional<Offset> delayedFrom = {};
+
+    /// Joins the effect to the last of its kind if it continues that one, or if there are kMostRanges.
+    void add(const FetchEffect& effect);
+    /// The one with the lowest offsets; null if there is none.
+    const FetchEffect* first(FetchEffect::Kind kind) const;
+    const FetchEffect* at(Offset offset, FetchEffect::Kind kind) const;
+    /// All ranges of a kind as one. Records that several fetches skip count once.
+    std::optional<FetchEffect> total(FetchEffect::Kind kind) const;
+    /// Whether anything is worse than slow.
+    bool isHarmful() const;
+};
+
+} // namespace core

@@ -1,0 +1,16 @@
+#pragma once
+// Tells which records a lookup by time misses because the time index of their segment, or of an earlier one, is wrong.
+
+#include <set>
+
+#include "core/fetch/fetch_effect.h"
+#include "core/fetch/served_log.h"
+
+namespace core {
+
+/// For a segment whose log and offset index are intact. Only the part of the log around `wrongSlots` is read, or all of
+/// it if they are not known. Nothing if the effects cannot be told.
+std::optional<ConsumerEffects> effectsOfTimeIndex(ServedLog& log, const Segment& segment,
+                                                  const std::set<std::size_t>& wrongSlots);
+
+} // namespace core

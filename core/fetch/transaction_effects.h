@@ -1,0 +1,31 @@
+#pragma once
+// Compares what a read_committed consumer gets with what the transaction markers say. The two differ if a transaction
+// index is wrong. The consumer has the default fetch size, which matters: it forgets all aborts with each response.
+
+#include "core/fetch/fetch_effect.h"
+#include "core/fetch/served_log.h"
+
+namespace core {
+
+struct CommittedRange {
+    Offset from = {};
+    Offset to = {}; // exclusive
+    /// Whether the transactions count whose markers are in this segment. A broker rebuilds all indexes of a segment
+    /// that has no offset index, so by default those do not.
+    std::function<bool(const Segment&)> counts = [](const Segment& segment) { return segment.index.has_value(); };
+};
+
+struct CommittedRead {
+    ConsumerEffects effects = {};
+    std::int64_t fetchedBatches = 0;
+    /// The consumer has reached the end of the range, and the marker of each transaction in it.
+    bool isComplete = true;
+};
+
+/// How much is read outside a range for the transactions that cross its ends.
+inline constexpr std::uint64_t kMostBytesAroundRange = std::uint64_t{4} << 20;
+
+/// Reads batch headers and markers. Nothing if the effects cannot be told.
+std::optional<CommittedRead> readAsCommitted(ServedLog& log, const CommittedRange& range);
+
+} // namespace core

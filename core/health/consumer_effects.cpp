@@ -1,0 +1,390 @@
+#include "core/health/consumer_effects.h"
+
+#include <algorithm>
+
+#include "core/base/kafka_names.h"
+#include "core/fetch/effect_text.h"
+#include "core/fetch/segment_effects.h"
+#include "core/fetch/time_effects.h"
+#include "core/fetch/transaction_effects.h"
+#include "core/health/catalogue/finding_sets.h"
+#include "core/health/replicas/replica_phrases.h"
+#include "core/server_log/quote_text.h"
+
+namespace core {
+
+namespace {
+
+constexpr std::size_t kMostGroupsNamed = 3;
+
+/// The problems of one segment, by file.
+struct SegmentProblems {
+    std::vector<Finding*> log = {};
+    std::vector<Finding*> offsetIndex = {};
+    std::vector<Finding*> timeIndex = {};
+    std::vector<Finding*> txnIndex = {};
+};
+
+bool isMisnumberedBatch(const Finding& finding)
+{
+    return finding.has(Trait::CorruptHeader) && finding.evidence.find("expectedBaseOffset");
+}
+
+std::map<Offset, SegmentProblems> problemsBySegment(std::vector<Finding>& findings, const PartitionDir& files)
+{
+    std::map<Offset, SegmentProblems> all;
+    for (Finding& finding : findings) {
+        const Segment* const segment = finding.segment ? files.segment(*finding.segment) : nullptr;
+        if (segment == nullptr || finding.dir != files.dir || finding.harmless || finding.severity == Severity::Info) {
+            continue;
+        }
+        const bool isOfLog = finding.file == segment->log.name && !finding.places.empty();
+        if (isOfLog && (finding.has(Trait::CorruptLog) || isMisnumberedBatch(finding))) {
+            all[segment->base].log.push_back(&finding);
+        } else if (finding.has(Trait::OffsetIndex) && segment->index && finding.file == segment->index->name) {
+            all[segment->base].offsetIndex.push_back(&finding);
+        } else if (finding.has(Trait::TimeIndex) && segment->timeIndex &&
+                   isAtLeast(finding.severity, Severity::Wrong)) {
+            all[segment->base].timeIndex.push_back(&finding);
+        } else if (finding.has(Trait::TxnIndex) && isAtLeast(finding.severity, Severity::Wrong)) {
+            all[segment->base].txnIndex.push_back(&finding);
+        }
+    }
+    return all;
+}
+
+SegmentFaults faultsOf(const SegmentProblems& problems)
+{
+    SegmentFaults faults;
+    const auto placesOf = [&faults](const Finding* finding) -> const std::vector<FindingPlace>& {
+        faults.areAllListed = faults.areAllListed && finding->count <= finding->places.size();
+        return finding->places;
+    };
+    const auto lastByteOf = [](const FindingPlace& place) {
+        return place.filePos + std::max<std::uint64_t>(place.length, 1) - 1;
+    };
+
+    for (const Finding* const finding : problems.log) {
+        for (const FindingPlace& place : placesOf(finding)) {
+            faults.logPositions.insert({place.filePos, lastByteOf(place)});
+            if (isMisnumberedBatch(*finding)) {
+                faults.misnumbered.insert(place.filePos);
+            }
+        }
+    }
+    for (const Finding* const finding : problems.offsetIndex) {
+        for (const FindingPlace& place : placesOf(finding)) {
+            faults.indexSlots.insert({place.filePos / kOffsetEntryBytes, lastByteOf(place) / kOffsetEntryBytes});
+        }
+    }
+    return faults;
+}
+
+/// Empty unless the findings list all of them.
+std::set<std::size_t> wrongTimeSlots(const std::vector<Finding*>& findings)
+{
+    std::set<std::size_t> slots;
+    for (const Finding* const finding : findings) {
+        if (finding->count > finding->places.size()) {
+            return {};
+        }
+        for (const FindingPlace& place : finding->places) {
+            slots.insert({place.filePos / kTimeEntryBytes, (place.filePos + place.length) / kTimeEntryBytes});
+        }
+    }
+    return slots;
+}
+
+std::uint64_t distanceFromPlaces(const Finding& finding, std::uint64_t position)
+{
+    std::uint64_t least = UINT64_MAX;
+    for (const FindingPlace& place : finding.places) {
+        least = std::min(least, std::max(place.filePos, position) - std::min(place.filePos, position));
+    }
+    return least;
+}
+
+/// The segments whose files the startup rebuilds, truncates or replaces.
+std::set<Offset> segmentsRewrittenBy(const PartitionStart* start)
+{
+    std::set<Offset> bases;
+    if (start == nullptr) {
+        return bases;
+    }
+    for (const StartAction& action : start->actions) {
+        const bool rewrites = action.op == StartOp::RebuildIndexes || action.op == StartOp::Truncate ||
+                              action.op == StartOp::Split || action.phase == StartPhase::InterruptedSwap;
+        if (rewrites && action.segment) {
+            bases.insert(*action.segment);
+        }
+    }
+    return bases;
+}
+
+/// Leaves out the rebuilt offset indexes. They are right, so a search ends at the same batch without them.
+ServedLog logAsServed(const ServedReplica& replica, const std::set<Offset>& rewritten, const RunContext& context)
+{
+    PartitionDir files = replica.files;
+    LogBounds bounds{.start = files.logStart().value_or(Offset{}), .end = replica.account.end()};
+    if (replica.start != nullptr) {
+        const PartitionStart::Result& loaded = *replica.start->result;
+        bounds = {.start = loaded.logStart, .end = loaded.logEnd};
+        files.segments.clear();
+        for (const auto& [base, bytes] : loaded.segments) {
+            if (const Segment* const before = replica.files.segment(base)) {
+                Segment& kept = files.segments.emplace_back(*before);
+                kept.log.size = std::min(kept.log.size, bytes);
+                kept.index = rewritten.contains(base) ? std::nullopt : kept.index;
+            }
+        }
+    }
+    return {std::move(files), bounds, fetchRulesOf(replica.release), context};
+}
+
+/// The lowest offset of the transactions that the segment's index has or should have.
+Offset firstTransactionOffset(const PartitionDir& files, const Segment& segment, const std::vector<Finding*>& problems)
+{
+    const auto contentOf = [&files](const std::optional<DirEntry>& file) {
+        const Result<FileContent> content = file ? openFile(files, file->name) : FileContent();
+        return content ? content.value() : FileContent();
+    };
+    Offset first = segment.base;
+    const auto note = [&first](Offset offset) { first = offset >= Offset{} ? std::min(first, offset) : first; };
+
+    for (const Finding* const finding : problems) {
+        for (const char* const key : {"firstOffset", "expectedFirstOffset"}) {
+            note({finding->evidence.find(key).value_or(arg::offset(-1)).number});
+        }
+    }
+    const TxnIndexView index(contentOf(segment.txnIndex), segment.base);
+    for (std::size_t slot = 0; slot < index.slots(); ++slot) {
+        note(index.at(slot).firstOffset);
+    }
+    if (const Result<ProducerSnapshot> snapshot = readProducerSnapshot(contentOf(segment.snapshot).bytes())) {
+        std::ranges::for_each(snapshot.value().entries, note, &ProducerEntry::currentTxnFirstOffset);
+    }
+    return first;
+}
+
+class EffectFinder {
+public:
+    EffectFinder(std::map<Offset, SegmentProblems> problems, const ServedReplica& replica, const RunContext& context)
+        : problems_(std::move(problems))
+        , replica_(replica)
+        , rewritten_(segmentsRewrittenBy(replica.start))
+        , missing_(offsetsIn(replica.account, OffsetState::Missing))
+        , log_(logAsServed(replica, rewritten_, context))
+    {
+    }
+
+    void run()
+    {
+        for (const auto& [base, problems] : problems_) {
+            const Segment* const segment = log_.partition().segment(base);
+            if (segment == nullptr || rewritten_.contains(base) || !log_.isReliable()) {
+                continue;
+            }
+
+            const auto isWrong = [](const Finding* each) { return isAtLeast(each->severity, Severity::Wrong); };
+            if (!problems.log.empty() || std::ranges::any_of(problems.offsetIndex, isWrong)) {
+                sweep(*segment, problems);
+            } else {
+                giveToOffsetIndex(*segment, problems, {});
+            }
+
+            // The other indexes are compared with markers and timestamps, which must all be at hand.
+            if (!hasWholeLog(*segment, problems) || !replica_.unsent.empty()) {
+                continue;
+            }
+            if (!problems.txnIndex.empty()) {
+                compareTransactions(*segment, problems.txnIndex);
+            }
+            if (!problems.timeIndex.empty() && problems.offsetIndex.empty()) {
+                if (auto effects = effectsOfTimeIndex(log_, *segment, wrongTimeSlots(problems.timeIndex))) {
+                    give(problems.timeIndex, std::move(*effects));
+                }
+            }
+        }
+    }
+
+private:
+    bool hasWholeLog(const Segment& segment, const SegmentProblems& problems) const
+    {
+        return problems.log.empty() &&
+               missing_.from(segment.base).below(segment.nextBase.value_or(Offset{INT64_MAX})).empty();
+    }
+
+    void give(const std::vector<Finding*>& findings, ConsumerEffects effects) const
+    {
+        const FetchEffect* missed = effects.first(FetchEffect::Kind::Skips);
+        missed = missed != nullptr ? missed : effects.first(FetchEffect::Kind::HidesCommitted);
+        if (missed != nullptr && replica_.groupsFrom) {
+            effects.groups = replica_.groupsFrom(missed->endOfRecords());
+        }
+        const auto shared = std::make_shared<const ConsumerEffects>(std::move(effects));
+        for (Finding* const finding : findings) {
+            finding->consumers = shared;
+        }
+    }
+
+    void giveToOffsetIndex(const Segment& segment, const SegmentProblems& problems, ConsumerEffects effects)
+    {
+        if (!problems.offsetIndex.empty() && !effects.isHarmful()) {
+            // What its entries do to fetches may have been blamed on the corrupt log.
+            const auto slowest = hasWholeLog(segment, problems) ? slowestFetches(log_, segment) : std::nullopt;
+            if (!slowest) {
+                return;
+            }
+            effects.add(*slowest);
+        }
+        give(problems.offsetIndex, std::move(effects));
+    }
+
+    void sweep(const Segment& segment, const SegmentProblems& problems)
+    {
+        SegmentFaults faults = faultsOf(problems);
+        const auto unsent = std::ranges::upper_bound(replica_.unsent, segment.base, {}, &Segment::base);
+        if (unsent != replica_.unsent.end() && (segment.isActive() || unsent->base <= *segment.nextBase)) {
+            faults.absentNext = unsent->base;
+        }
+        std::optional<SegmentEffects> effects = effectsInSegment(log_, segment, faults);
+        if (!effects) {
+            return;
+        }
+        giveToOffsetIndex(segment, problems, std::move(effects->ofIndex));
+        if (problems.log.empty()) {
+            return;
+        }
+
+        std::map<Finding*, ConsumerEffects> byFinding;
+        for (const auto& [position, ofPlace] : effects->ofLog) {
+            const auto distance = [at = position](const Finding* each) { return distanceFromPlaces(*each, at); };
+            ConsumerEffects& all = byFinding[*std::ranges::min_element(problems.log, {}, distance)];
+            all.stopsAtCrc = all.stopsAtCrc || ofPlace.stopsAtCrc;
+            for (const FetchEffect& each : ofPlace.ranges) {
+                all.add(each);
+            }
+        }
+        for (auto& [finding, all] : byFinding) {
+            give({finding}, std::move(all));
+        }
+    }
+
+    std::uint64_t bytesBetween(Offset from, const Segment& segment)
+    {
+        const Segment* const first = log_.partition().segmentOf(from);
+        std::uint64_t bytes = 0;
+        for (const Segment& each : std::span(first, std::max(first, &segment))) {
+            bytes += each.log.size;
+        }
+        return bytes - std::min(bytes, searchStartOf(log_.open(*first).index, from, log_.rules()).position);
+    }
+
+    void compareTransactions(const Segment& segment, const std::vector<Finding*>& findings)
+    {
+        const PartitionDir& files = log_.partition();
+        const Offset from = std::max(
+            {firstTransactionOffset(files, segment, findings), log_.bounds().start, files.segments.front().base});
+        if (bytesBetween(from, segment) > kMostBytesAroundRange) {
+            return;
+        }
+
+        // A wrong entry can also hide the entries of later segments. One with a wrong index counts its own.
+        const auto counts = [&](const Segment& ofMarker) {
+            const auto other = problems_.find(ofMarker.base);
+            return ofMarker.base == segment.base || other == problems_.end() || other->second.txnIndex.empty();
+        };
+        std::optional<CommittedRead> read =
+            readAsCommitted(log_, {from, segment.nextBase.value_or(log_.bounds().end), counts});
+        if (read && (read->isComplete || read->effects.first(FetchEffect::Kind::Stalls) != nullptr)) {
+            noteOpenTransaction(read->effects);
+            give(findings, std::move(read->effects));
+        }
+    }
+
+    /// An open transaction only delays the effects, usually until its timeout.
+    void noteOpenTransaction(ConsumerEffects& effects) const
+    {
+        if (replica_.start == nullptr || effects.ranges.empty()) {
+            return;
+        }
+        for (const ProducerEntry& open : replica_.start->result->openTransactions) {
+            if (open.currentTxnFirstOffset < effects.delayedFrom.value_or(effects.ranges.back().to)) {
+                effects.delayedFrom = open.currentTxnFirstOffset;
+            }
+        }
+    }
+
+    std::map<Offset, SegmentProblems> problems_;
+    const ServedReplica& replica_;
+    std::set<Offset> rewritten_;
+    OffsetSet missing_;
+    ServedLog log_;
+};
+
+/// A group whose next fetch jumps over the corrupt bytes is not stuck on them.
+void dropGroupsThatSkip(std::vector<Finding>& findings)
+{
+    std::vector<OffsetSpan> skipping;
+    for (const Finding& finding : findings) {
+        const FetchEffect* const met = finding.consumers ? effectOnArrival(*finding.consumers) : nullptr;
+        if (met != nullptr && met->kind == FetchEffect::Kind::Skips && finding.has(Trait::CorruptLog)) {
+            skipping.push_back({met->from, met->to});
+        }
+    }
+    std::erase_if(findings, [&skipping](const Finding& finding) {
+        const auto committed =
+            kStuckGroup.contains(finding.id) ? finding.evidence.find("committedOffset") : std::nullopt;
+        return committed &&
+               std::ranges::any_of(skipping, [&](OffsetSpan each) { return each.contains({committed->number}); });
+    });
+}
+
+Text groupsToReadAgain(const std::vector<std::string>& groups)
+{
+    if (groups.empty()) {
+        return {};
+    }
+    std::vector<Text> names(groups.size());
+    std::ranges::transform(groups, names.begin(),
+                           [](const std::string& id) { return sentence("%1", {arg::name(id)}); });
+    return sentence(names.size() == 1 ? CORE_TEXT("core", "Group %1 may have to read these records again.")
+                                      : CORE_TEXT("core", "Groups %1 may have to read these records again."),
+                    {arg::text(listPhrase(names, kMostGroupsNamed))});
+}
+
+} // namespace
+
+void addConsumerEffects(std::vector<Finding>& findings, const ServedReplica& replica, const RunContext& context)
+{
+    std::map<Offset, SegmentProblems> problems = problemsBySegment(findings, replica.files);
+    if (!problems.empty() && replica.files.dir != kClusterMetadataDir) {
+        EffectFinder(std::move(problems), replica, context).run();
+        dropGroupsThatSkip(findings);
+    }
+}
+
+Text consumersText(const Finding& finding)
+{
+    if (finding.consumers == nullptr) {
+        return {};
+    }
+    if (finding.has(Trait::TxnIndex) && !finding.consumers->isHarmful()) {
+        return sentence(CORE_TEXT("core", "A consumer that reads through the segment with the default fetch size gets "
+                                          "the right records. Other fetches were not simulated."));
+    }
+
+    // The first sentence is about the records that the groups may have missed.
+    std::vector<Text> sentences = effectSentences(*finding.consumers);
+    if (!sentences.empty()) {
+        sentences.insert(sentences.begin() + 1, groupsToReadAgain(finding.consumers->groups));
+    }
+    return sentencesAsOneText(sentences);
+}
+
+bool misleadsFetches(const Finding& finding)
+{
+    return finding.has(Trait::OffsetIndex) && finding.consumers != nullptr && finding.consumers->isHarmful();
+}
+
+} // namespace core

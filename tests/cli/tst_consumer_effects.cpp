@@ -1,0 +1,216 @@
+// What check, report, find and records say about consumers, against what real ones got.
+
+#include <QTemporaryDir>
+#include <QTest>
+
+#include <filesystem>
+
+#include "tests/cli/check_answer.h"
+#include "tests/support/paths.h"
+#include "tests/support/recorded_fetches.h"
+
+using test::Json;
+using test::runCli;
+
+namespace {
+
+std::string fetchCase(const std::string& name)
+{
+    return test::fixture("fetches/" + name) + '/' + name + "/orders-0";
+}
+
+std::string demoLogDir()
+{
+    return test::sourceDir() + "/resources/demo";
+}
+
+QString titleOfIncident(const Json& answer, std::size_t incident = 0)
+{
+    return QString::fromStdString(answer.at("incidents").at(incident).at("title"));
+}
+
+QJsonValue recordedFetchOf(const QJsonObject& recording, qint64 offset)
+{
+    for (const QJsonValue each : recording[u"fetch"].toArray()) {
+        if (each[u"offsets"][0].toInteger() <= offset && offset <= each[u"offsets"][1].toInteger()) {
+            return each;
+        }
+    }
+    return {};
+}
+
+/// Whether the fetch got a batch that the broker wrote, and that no fault has touched.
+bool gotIntactBatch(const QJsonObject& recording, const QJsonValue& fetch)
+{
+    enum Column { kSegment, kPosition, kSize, kBaseOffset };
+    for (const QJsonValue batch : recording[u"batches"].toArray()) {
+        const auto touches = [&batch](const QJsonValue& fault) {
+            return fault[u"file"].toString() == QString::asprintf("%020d.log", batch[kSegment].toInt()) &&
+                   fault[u"start"].toInt() < batch[kPosition].toInt() + batch[kSize].toInt() &&
+                   fault[u"stop"].toInt() > batch[kPosition].toInt();
+        };
+        if (batch[kBaseOffset] == fetch[u"batch"][0]) {
+            const QJsonArray faults = recording[u"faults"].toArray();
+            return std::none_of(faults.begin(), faults.end(), touches);
+        }
+    }
+    return false;
+}
+
+bool isBorneOut(const Json& effect, qint64 offset, const QJsonObject& recording)
+{
+    const QJsonValue fetch = recordedFetchOf(recording, offset);
+    const bool gotNothing = fetch[u"bytes"].toInt() == 0 && fetch[u"error"].toInt() <= 0;
+    const std::string kind = effect.at("kind");
+    if (kind == "skips") {
+        // The header of an old compressed message has its last offset.
+        const qint64 got = fetch[u"batch"][0].toInteger();
+        const qint64 stated = effect.at("resumesAt");
+        return recording[u"base"].toString() == u"oldgzip" ? got >= stated : got == stated;
+    }
+    if (kind == "stalls") {
+        return gotNothing;
+    }
+    if (kind == "fails" || kind == "slow") {
+        return !gotNothing && gotIntactBatch(recording, fetch) == (kind == "slow");
+    }
+    if (kind == "missed-by-time") {
+        const QJsonArray lookups = recording[u"list_offsets"].toArray();
+        // The first asks for time 0, which is no record's.
+        return std::none_of(lookups.begin() + 1, lookups.end(),
+                            [offset](const QJsonValue& each) { return each[u"offset"].toInteger() == offset; });
+    }
+
+    constexpr int kUncommitted = 0; // both with the default fetch size
+    constexpr int kCommitted = 2;
+    const QJsonValue read = recording[u"java"][kind == "stops" ? kUncommitted : kCommitted];
+    const bool isDelivered = std::ranges::count(test::offsetsOfRanges(read[u"delivered"].toArray()), offset) > 0;
+    return kind == "stops" ? !isDelivered && read[u"outcome"].toString() != u"end"
+                           : isDelivered == (kind == "shows-aborted");
+}
+
+} // namespace
+
+class TestConsumerEffects : public QObject {
+    Q_OBJECT
+
+private Q_SLOTS:
+    void effectsAreThoseRecorded_data() { test::addRecordedFetchRows(); }
+    void effectsAreThoseRecorded()
+    {
+        QFETCH(const QString, folder);
+        const QJsonObject recording = test::fetchRecordingIn(folder);
+        const bool isCompacted = recording[u"base"].toString() == u"compacted";
+        const Json answer = runCli({"check", folder.toStdString() + "/data", "--json", "--release",
+                                    recording[u"kafka"].toString().toStdString(), "--config", "retention.ms=-1",
+                                    "--config", isCompacted ? "cleanup.policy=compact" : "cleanup.policy=delete"})
+                                .json();
+
+        std::vector<Json> effects;
+        for (const Json& finding : answer.at("findings")) {
+            if (finding.contains("consumers") && finding["consumers"].at("delayedFrom").is_null()) {
+                effects.insert(effects.end(), finding["consumers"]["effects"].begin(),
+                               finding["consumers"]["effects"].end());
+            }
+        }
+        QVERIFY(!effects.empty() || recording[u"java"][0][u"outcome"].toString() == u"end");
+        for (const Json& effect : effects) {
+            for (qint64 offset = effect.at("firstOffset"); effect.at("exact") && offset <= effect.at("lastOffset");
+                 ++offset) {
+                QVERIFY2(isBorneOut(effect, offset, recording), effect.dump().c_str());
+            }
+        }
+    }
+
+    void theDemoSkipsToTheNextSegment()
+    {
+        const test::CheckAnswer answer(runCli({"check", demoLogDir(), "--json"}));
+        const Json consumers = answer.finding("idx-positions-not-increasing").at("consumers");
+        QCOMPARE(consumers["effects"], Json::parse(R"([{"kind": "skips", "firstOffset": 1981, "lastOffset": 2050,
+            "exact": true, "resumesAt": 2295, "records": 314, "scanBytes": null}])"));
+        QCOMPARE(consumers["groups"], Json::array({"invoices", "warehouse"}));
+        QVERIFY(titleOfIncident(answer.json()).contains(u"skip up to 314 records"));
+        QVERIFY(answer.steps().dump().find("reset-offsets") == std::string::npos);
+    }
+
+    void aCorruptBatchHidesNoWrongIndex()
+    {
+        const test::CliRun run = runCli({"check", fetchCase("index-behind-crc"), "--json"});
+        const Json answer = run.json();
+        QCOMPARE(test::causeOf(answer["incidents"][0], answer)["id"], Json("batch-crc-mismatch"));
+        const Json skip = test::causeOf(answer["incidents"][1], answer).at("consumers")["effects"][0];
+        QVERIFY(skip["firstOffset"] <= 1750 && skip["lastOffset"] >= 1750 && skip["resumesAt"] == 2295);
+        QCOMPARE(QString::fromStdString(run.out).count(u"check no CRC"), 1);
+    }
+
+    void committedRecordsWarnOfTheDifference()
+    {
+        // A real consumer got 878 records.
+        const std::string dir = fetchCase("txnindex-leak");
+        QCOMPARE(runCli({"records", dir, "--read-committed", "--json"}).json()["rows"].size(), 750U);
+        QVERIFY(runCli({"records", dir, "--read-committed"}).err.find("128 aborted records") != std::string::npos);
+        QVERIFY(titleOfIncident(runCli({"check", dir, "--json"}).json()).contains(u"128 aborted records"));
+        QVERIFY(runCli({"find", dir, "--offset", "440"}).out.find("gets this aborted record") != std::string::npos);
+
+        // The wrong entry of the demo misleads only a fetch that starts there.
+        const auto warnsFrom = [](const char* offset) {
+            return runCli({"records", demoLogDir() + "/orders-0", "--read-committed", "--from", offset})
+                       .err.find("can differ") != std::string::npos;
+        };
+        QVERIFY(warnsFrom("2000") && !warnsFrom("0") && !warnsFrom("2051"));
+    }
+
+    void consumersStopAtTheStartOfAnOldWrapper()
+    {
+        const Json answer = runCli({"check", fetchCase("old-wrapper-offset"), "--json"}).json();
+        QVERIFY(titleOfIncident(answer).contains(u"cannot get past offset 14."));
+    }
+
+    void aFetchGetsTheBatchWhoseEndWasCompacted()
+    {
+        const Json found =
+            runCli({"find", test::fixture("fetches/compacted-tail") + "/state-0", "--offset", "295", "--json"}).json();
+        QCOMPARE(found["steps"][2]["pos"], Json(19986));
+        QCOMPARE(found["offset"], Json(300));
+    }
+
+    void startupRemovesTheTailOfALonePartition()
+    {
+        const test::CheckAnswer answer(runCli({"check", fetchCase("lone-torn-tail"), "--source", "crashed", "--json"}));
+        QVERIFY(titleOfIncident(answer.json()).contains(u"the next startup removes it"));
+        QCOMPARE(answer.finding("log-torn-tail")["severity"], Json("degraded"));
+        QVERIFY(!answer.finding("log-torn-tail").contains("consumers"));
+    }
+
+    void findFollowsTheKafkaVersion()
+    {
+        // The length of the batch at offset 444 is negative. Only a search by base offset reads it for offset 443.
+        const std::string dir = test::fixture("fetches/sample") + "/4.4.0-seed1/033-snappy-log-length/data/case033-0";
+        const auto failsIn = [&dir](const char* release) {
+            return runCli({"find", dir, "--offset", "443", "--release", release, "--json"}).json()["brokerFails"] ==
+                   true;
+        };
+        QVERIFY(failsIn("4.4") && !failsIn("3.9"));
+    }
+
+    void anIndexThatStartupRebuildsHasNoEffect()
+    {
+        const QTemporaryDir scratch;
+        const std::string dir = scratch.path().toStdString() + "/data";
+        test::copyTree(demoLogDir(), dir);
+        std::filesystem::remove(dir + "/.kafka_cleanshutdown");
+        std::filesystem::remove(dir + "/recovery-point-offset-checkpoint");
+
+        const auto hasEffects = [&dir](const char* source) {
+            const test::CheckAnswer answer(runCli({"check", dir, "--source", source, "--json"}));
+            return answer.finding("idx-positions-not-increasing").contains("consumers");
+        };
+        QVERIFY(!hasEffects("crashed"));
+        QVERIFY(hasEffects("live-copy"));
+        QVERIFY(runCli({"find", dir + "/orders-0", "--offset", "2000"}).out.find("then finds offset 2000") !=
+                std::string::npos);
+    }
+};
+
+QTEST_APPLESS_MAIN(TestConsumerEffects)
+#include "tst_consumer_effects.moc"
