@@ -6,14 +6,17 @@
 #include <cstdio>
 #include <cstdlib>
 #include <new>
+#include <optional>
 #include <stop_token>
 #include <system_error>
 #include <thread>
 
 #include "app/cli/cli.h"
 #include "app/cli/frame/cli_language.h"
+#include "core/base/escape.h"
 #include "core/io/heap.h"
 #include "core/io/process.h"
+#include "core/io/read_counter.h"
 #include "core/io/system.h"
 
 namespace sys = core::sys;
@@ -23,6 +26,7 @@ namespace {
 using namespace std::chrono_literals;
 
 constexpr auto kMostPatience = 150ms; // between Ctrl-C and the end
+constexpr auto kMostPatienceForAnswer = 3s;
 
 std::optional<std::string> readLine()
 {
@@ -58,12 +62,13 @@ public:
 
     std::stop_token token() const { return stop_.get_token(); }
     void changing(bool now) { changing_ = now; }
+    void awaitAnswer() { awaitsAnswer_ = true; }
 
 private:
     void interrupted()
     {
         stop_.request_stop();
-        std::this_thread::sleep_for(kMostPatience);
+        std::this_thread::sleep_for(awaitsAnswer_ ? kMostPatienceForAnswer : kMostPatience);
         if (!changing_) {
             std::_Exit(app::kExitInterrupted);
         }
@@ -71,6 +76,7 @@ private:
 
     std::stop_source stop_;
     std::atomic<bool> changing_ = false;
+    std::atomic<bool> awaitsAnswer_ = false;
 };
 
 } // namespace
@@ -93,6 +99,7 @@ int main(int argc, char** argv)
     streams.err = [](std::string_view text) { sys::print(sys::kStandardError, text); };
     streams.readLine = readLine;
     streams.changing = [](bool now) { interrupts.changing(now); };
+    streams.answersInterrupt = [] { interrupts.awaitAnswer(); };
     streams.outClosed = [] { return sys::isClosed(sys::kStandardOutput); };
     streams.in = sys::kStandardInput;
     streams.outIsTerminal = sys::isTerminal(sys::kStandardOutput);
@@ -105,11 +112,20 @@ int main(int argc, char** argv)
     streams.dumbTerminal = terminal != nullptr && std::string_view(terminal) == "dumb";
     streams.chineseLocale = app::isChineseLocale([](const char* name) { return std::getenv(name); });
     streams.stop = interrupts.token();
+    std::optional<core::ReadCounter> reads;
+    if (std::getenv("SEGLENS_COUNT_READS") != nullptr) {
+        reads.emplace();
+    }
     int exitCode = app::kExitIo;
     try {
         exitCode = app::runCli({argv + 1, argv + argc}, streams);
     } catch (const std::bad_alloc&) {
         streams.err("seglens: out of memory\n");
+    }
+    if (reads) {
+        for (const auto& [path, bytes] : reads->take()) {
+            streams.err("read " + std::to_string(bytes) + ' ' + core::escapeName(path) + '\n');
+        }
     }
     std::_Exit(exitCode); // nothing is buffered, and the waiting thread must not outlive what it refers to
 }

@@ -22,6 +22,7 @@ public:
         virtual bool changed() const = 0;
         virtual std::uint64_t skipHole(std::uint64_t pos) const { return pos; }
         virtual void expectScan() const {}
+        virtual std::uint64_t source() const { return 0; }
     };
 
     FileContent() = default;
@@ -53,6 +54,9 @@ public:
             backing_->expectScan();
         }
     }
+    /// Two contents with the same source have the same bytes, as far as the shorter one goes. Writing to a file gives
+    /// it a new source. 0 means unknown, as for memory.
+    std::uint64_t source() const { return backing_ != nullptr ? backing_->source() : 0; }
     /// The file became shorter, or could not be read, after it was opened.
     bool changedWhileReading() const { return backing_ != nullptr && backing_->changed(); }
 

@@ -42,6 +42,7 @@ struct AssessOptions {
     std::vector<CaseInput> adopt = {};      // the files of an old cluster, which are to go into this one
     /// Partitions whose replicas are returned even if they are healthy, and whose findings on other replicas count.
     std::set<std::string> followed = {};
+    std::set<std::string> partitions = {};   // of --partition: no other log is read, and commands repeat it
     const EarlierReading* earlier = nullptr; // of the same case before a repair
     bool showsKeys = true;                   // findings may quote a record's key
     StepsFor stepsFor = StepsFor::FilesAtHand;

@@ -10,7 +10,6 @@
 
 #include "core/base/kafka_names.h"
 #include "core/payload/cluster_state.h"
-#include "core/start/recovery_cache.h"
 
 namespace core {
 
@@ -47,7 +46,6 @@ struct CheckCache::Focus {
         StartHandle start;
     };
     std::string path;
-    std::shared_ptr<RecoveryCache> recoveries = std::make_shared<RecoveryCache>();
     std::map<std::size_t, Slot> starts = {};
 };
 
@@ -81,7 +79,8 @@ Result<CheckScanned> CheckCache::walk(CheckContext& context, const CheckOptions&
     return scanned;
 }
 
-Result<StartHandle> CheckCache::start(const PartitionDir& partition, StartOptions options, const RunContext& context,
+Result<StartHandle> CheckCache::start(const PartitionDir& partition, const StartOptions& options,
+                                      const RunContext& context,
                                       const std::function<Result<StartHandle>(const StartOptions&)>& predict)
 {
     const bool clean = options.kind == StartOptions::Kind::Auto ? partition.root->cleanMarker
@@ -106,7 +105,6 @@ Result<StartHandle> CheckCache::start(const PartitionDir& partition, StartOption
                 return Error{Errc::Cancelled, "prediction stopped"};
             }
         }
-        options.recoveries = focus->recoveries;
         Result<StartHandle> predicted = slot.start != nullptr ? slot.start : run();
         slot.start = predicted ? predicted.value() : nullptr;
         return predicted;
@@ -163,14 +161,21 @@ void CheckCache::keep(const std::string& dir, std::uint64_t generation, Entry en
 void CheckCache::forget(const std::string& dir)
 {
     if (dir == kClusterMetadataDir) { // every partition is judged against it
-        clear();
+        forgetResults();
     }
+    summaries_->unpinAll(); // the check after the change pins what still has a problem
     const std::scoped_lock lock(mutex_);
     entries_.erase(dir);
     ++generation_;
 }
 
 void CheckCache::clear()
+{
+    summaries_->clear();
+    forgetResults();
+}
+
+void CheckCache::forgetResults()
 {
     const std::scoped_lock lock(mutex_);
     entries_.clear();

@@ -1,7 +1,7 @@
 #pragma once
-// The one owner of what outlives a check: the findings of batch walks, startup predictions, and what log recovery
-// derived from segments. With it, a check for another Kafka version, or after a change to another partition, gives the
-// same result as a fresh one without reading the segments again.
+// What outlives a check in the window: the summaries of segments, and above them the findings and startup predictions
+// of whole partitions. With it, a check for another Kafka version, or after a change to another partition, gives the
+// same result as a fresh one without even opening the segments again.
 
 #include <atomic>
 #include <cstdint>
@@ -15,6 +15,7 @@
 #include "core/health/check.h"
 #include "core/health/frame/check_context.h"
 #include "core/health/start_predictor.h"
+#include "core/segment/segment_summaries.h"
 
 namespace core {
 
@@ -27,21 +28,25 @@ public:
     {
     }
 
+    /// For the RunContext of all work on the same files.
+    const std::shared_ptr<SegmentSummaries>& summaries() const { return summaries_; }
+
     /// Calls `read`, unless an earlier walk can be replayed into `context`.
     Result<CheckScanned> walk(CheckContext& context, const CheckOptions& options,
                               const std::function<Result<CheckScanned>()>& read);
     /// Calls `predict`, unless its result is known or another thread is about to have it. Errors are not kept.
-    Result<StartHandle> start(const PartitionDir& partition, StartOptions options, const RunContext& context,
+    Result<StartHandle> start(const PartitionDir& partition, const StartOptions& options, const RunContext& context,
                               const std::function<Result<StartHandle>(const StartOptions&)>& predict);
     /// How often `predict` was called.
     std::size_t predictions() const { return predictions_; }
 
-    /// All predictions of this partition are kept, whatever its size, until the next call. They also share the work of
-    /// log recovery, so that comparing Kafka versions reads each segment once. Null: no partition.
+    /// All predictions of this partition are kept, whatever its size, until the next call. Null: no partition.
     void focusOn(const PartitionDir* partition);
 
     /// For changes that keep file sizes and times, as repairs can. `dir` is a name in any of the log dirs.
     void forget(const std::string& dir);
+    /// Keeps the summaries, which notice any change by themselves.
+    void forgetResults();
     void clear();
 
 private:
@@ -62,6 +67,8 @@ private:
     void keep(const std::string& dir, std::uint64_t generation, Entry entry);
 
     std::uint64_t leastBytes_;
+    const std::shared_ptr<SegmentSummaries> summaries_ =
+        std::make_shared<SegmentSummaries>(SummaryLimits{.memoryBytes = std::uint64_t{96} << 20});
     std::mutex mutex_;
     std::map<std::string, std::vector<std::shared_ptr<const Entry>>> entries_;
     std::uint64_t generation_ = 0; // work that began before forget() is not kept

@@ -131,11 +131,9 @@ Result<StartPrediction> StartPredictor::ofRoot(const RunContext& context) const
     return predictStart(frozenIfRunning(logDir_), start, context);
 }
 
-Result<StartHandle> StartPredictor::ofPartition(const PartitionDir& partition, const RunContext& context,
-                                                std::shared_ptr<const WalkedRecoveries> walked) const
+Result<StartHandle> StartPredictor::ofPartition(const PartitionDir& partition, const RunContext& context) const
 {
     StartOptions start = partitionOptions_;
-    start.walked = std::move(walked);
     // Asking for the kind of startup that the files show anyway is the same as not asking.
     if (start.kind == (partition.root->cleanMarker ? StartOptions::Kind::Clean : StartOptions::Kind::Unclean)) {
         start.kind = StartOptions::Kind::Auto;

@@ -48,8 +48,7 @@ public:
     /// Root files and directory names only. Reads no log, so it is not cached.
     Result<StartPrediction> ofRoot(const RunContext& context) const;
     /// As if the partition were alone in the log dir. Without root files the shutdown counts as unclean.
-    Result<StartHandle> ofPartition(const PartitionDir& partition, const RunContext& context,
-                                    std::shared_ptr<const WalkedRecoveries> walked = {}) const;
+    Result<StartHandle> ofPartition(const PartitionDir& partition, const RunContext& context) const;
     /// ofRoot(), to which partitions can be added.
     Result<CombinedStart> combined(const RunContext& context) const;
     /// The root and this partition, combined.

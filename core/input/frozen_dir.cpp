@@ -93,6 +93,7 @@ public:
     void giveBack(std::uint64_t from, std::uint64_t to) const override { whole_.giveBack(from, to); }
     std::uint64_t skipHole(std::uint64_t pos) const override { return std::min(whole_.skipHole(pos), size_); }
     void expectScan() const override { whole_.expectScan(); }
+    std::uint64_t source() const override { return whole_.source(); }
     bool changed() const override
     {
         if (!landmark_.isIn(whole_)) {

@@ -90,15 +90,23 @@ private:
             options.from = indexedPosition(partition_, segment, log.bytes(), from_);
         }
 
-        const Result<WalkSummary> walked = walkLog(log, options, context_, [&](const WalkBlock& block) {
+        const auto readBlock = [&](const WalkBlock& block) {
             // Only the end of the active segment may be incomplete, as it is during a write.
             for (const DamagedRange& damage : block.damage) {
                 intact_ = intact_ && damage.atEnd && segment.isActive();
             }
             return std::ranges::all_of(block.batches,
                                        [&](const WalkedBatch& batch) { return readBatch(log.bytes(), batch); });
-        });
-        stopped_ = stopped_ || !walked;
+        };
+
+        // Most samples end after a few records, and a walk scans a megabyte before it hands on the first.
+        constexpr std::uint64_t kFirstStepBytes = std::uint64_t{16} << 10;
+        for (std::uint64_t step = kFirstStepBytes; !stopped_ && options.from < log.size(); step *= 2) {
+            options.to = options.from + step;
+            const Result<WalkSummary> walked = walkLog(log, options, context_, readBlock);
+            stopped_ = stopped_ || !walked || walked.value().bytes == 0;
+            options.from += walked ? walked.value().bytes : 0;
+        }
     }
 
     bool readBatch(Bytes log, const WalkedBatch& batch)

@@ -8,6 +8,7 @@
 #include "core/insight/remote_uploads.h"
 #include "core/segment/setting_value.h"
 #include "core/segment/walk.h"
+#include "core/segment/walk_once.h"
 
 namespace core {
 
@@ -110,7 +111,7 @@ private:
             const Result<FileContent> log = openFile(partition_, segment.log.name);
             if (log) {
                 const Result<WalkSummary> walked =
-                    walkLog(log.value(), {}, context_, [](const WalkBlock&) { return true; });
+                    walkLogOnce(log.value(), context_, [](const WalkBlock&) { return true; });
                 if (!walked) {
                     return walked.error();
                 }

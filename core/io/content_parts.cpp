@@ -5,6 +5,8 @@
 #include <sys/mman.h>
 #include <utility>
 
+#include "core/base/hash.h"
+
 namespace core {
 
 namespace {
@@ -20,6 +22,11 @@ public:
     bool changed() const override { return whole_.changedWhileReading(); }
     std::uint64_t skipHole(std::uint64_t pos) const override { return whole_.skipHole(pos_ + pos) - pos_; }
     void expectScan() const override { whole_.expectScan(); }
+    std::uint64_t source() const override
+    {
+        const std::uint64_t whole = whole_.source();
+        return whole == 0 || pos_ == 0 ? whole : hashOf(whole, pos_);
+    }
 
 private:
     FileContent whole_;

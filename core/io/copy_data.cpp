@@ -10,6 +10,7 @@
 #include <linux/fs.h>
 #endif
 
+#include "core/io/read_counter.h"
 #include "core/io/system.h"
 
 namespace core {
@@ -31,6 +32,7 @@ public:
 
     Status run()
     {
+        ReadCounter::noteOpened(ends_.source, ends_.sourcePath);
         struct stat source = {};
         struct stat target = {};
         if (::fstat(ends_.source, &source) != 0) {
@@ -102,6 +104,7 @@ private:
                                      static_cast<std::size_t>(std::min(kMostCopiedAtOnce, end - at)), 0);
         });
         if (shared > 0) {
+            ReadCounter::noteRead(ends_.source, shared);
             tell(static_cast<std::uint64_t>(shared));
             return static_cast<std::uint64_t>(shared);
         }

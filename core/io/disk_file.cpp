@@ -1,6 +1,7 @@
 #include "core/io/disk_file.h"
 
 #include <algorithm>
+#include <atomic>
 #include <fcntl.h>
 #include <map>
 #include <mutex>
@@ -14,7 +15,9 @@
 #endif
 
 #include "core/base/escape.h"
+#include "core/base/hash.h"
 #include "core/io/bus_guard.h"
+#include "core/io/read_counter.h"
 #include "core/io/read_failures.h"
 #include "core/io/stat_times.h"
 #include "core/io/syscalls.h"
@@ -30,20 +33,37 @@ struct FileKey {
     time_t mtimeSeconds = 0;
     long mtimeNanoseconds = 0;
     blkcnt_t blocksAroundHoles = 0; // set if the holes are mapped as zeros, since filling one need not change the time
+    std::uint64_t source = 0;       // FileContent::source()
     friend bool operator<(const FileKey& a, const FileKey& b)
     {
         const auto all = [](const FileKey& key) {
             return std::tie(key.device, key.inode, key.size, key.mtimeSeconds, key.mtimeNanoseconds,
-                            key.blocksAroundHoles);
+                            key.blocksAroundHoles, key.source);
         };
         return all(a) < all(b);
     }
 };
 
+/// No program can set the time of the last status change, so it also shows a write that kept the size and the mtime.
+std::uint64_t sourceOfFile(const struct stat& status)
+{
+    // The inode of a scratch file can be used again within one tick of the clock.
+    static std::atomic<std::uint64_t> scratchFiles = 0;
+    std::uint64_t source = status.st_nlink == 0 ? ++scratchFiles : 0;
+    const auto add = [&source](auto... numbers) {
+        ((source = hashOf(source, static_cast<std::uint64_t>(numbers))), ...);
+    };
+
+    const StatTimes times = timesOf(status);
+    add(status.st_dev, status.st_ino, status.st_size);
+    add(times.modified.tv_sec, times.modified.tv_nsec, times.changed.tv_sec, times.changed.tv_nsec);
+    return source;
+}
+
 FileKey keyOf(const struct stat& status)
 {
     const timespec modified = timesOf(status).modified;
-    return {status.st_dev, status.st_ino, status.st_size, modified.tv_sec, modified.tv_nsec};
+    return {status.st_dev, status.st_ino, status.st_size, modified.tv_sec, modified.tv_nsec, 0, sourceOfFile(status)};
 }
 
 /// Updating the access time is a write to the disk for each file. Only the owner and root may prevent it.
@@ -71,12 +91,14 @@ public:
         , sparse_(sparse)
         , path_(std::move(path))
         , guard_(std::make_unique<BusGuard>(address, size(), guardedFile(path_, key)))
+        , counted_(CountedMapping::of(address, size(), path_))
     {
     }
     MappedFile(const MappedFile&) = delete;
     MappedFile& operator=(const MappedFile&) = delete;
     ~MappedFile() override
     {
+        counted_.reset();
         guard_.reset();
         ::munmap(address_, size());
     }
@@ -90,7 +112,12 @@ public:
         static const auto page = static_cast<std::uint64_t>(::sysconf(_SC_PAGESIZE));
         const std::uint64_t start = from & ~(page - 1);
         ::madvise(address_ + start, to - start, MADV_DONTNEED);
+        if (counted_ != nullptr) {
+            counted_->giveBack(from, to);
+        }
     }
+
+    std::uint64_t source() const override { return key_.source; }
 
     // A file that was cut inside its last page raises no signal, so its size is asked for as well.
     bool changed() const override
@@ -140,6 +167,7 @@ private:
     bool sparse_;
     std::string path_;
     std::unique_ptr<BusGuard> guard_;
+    std::unique_ptr<CountedMapping> counted_;
 };
 
 /// A private mapping, so that what is written to it is seen by nobody else.
@@ -148,19 +176,23 @@ public:
     PatchedFile(void* address, const FileKey& key, std::string path, const std::vector<FilePatch>& patches)
         : address_(static_cast<std::byte*>(address))
         , size_(static_cast<std::uint64_t>(key.size))
+        , source_(key.source)
         , path_(std::move(path))
         , guard_(std::make_unique<BusGuard>(address, size_, guardedFile(path_, key)))
     {
         for (const FilePatch& patch : patches) {
             std::ranges::copy(patch.bytes, address_ + patch.pos);
             kept_.emplace_back(patch.pos, patch.pos + patch.bytes.size());
+            source_ = hashOf(hashOf(source_, patch.pos), hashOf(patch.bytes));
         }
         std::ranges::sort(kept_);
+        counted_ = CountedMapping::of(address, size_, path_);
     }
     PatchedFile(const PatchedFile&) = delete;
     PatchedFile& operator=(const PatchedFile&) = delete;
     ~PatchedFile() override
     {
+        counted_.reset();
         guard_.reset();
         ::munmap(address_, size_);
     }
@@ -184,15 +216,21 @@ public:
             start = std::max(start, pageAfter(last));
         }
         giveBackUntil(end);
+        if (counted_ != nullptr) {
+            counted_->giveBack(from, to);
+        }
     }
+    std::uint64_t source() const override { return source_; }
     bool changed() const override { return guard_->pagesLost(); }
 
 private:
     std::byte* address_;
     std::uint64_t size_;
+    std::uint64_t source_;
     std::string path_;
     std::vector<std::pair<std::uint64_t, std::uint64_t>> kept_;
     std::unique_ptr<BusGuard> guard_;
+    std::unique_ptr<CountedMapping> counted_;
 };
 
 struct LiveMappings {
@@ -263,7 +301,8 @@ Result<FileContent> mapFile(int fd, const struct stat& status, const std::string
     std::shared_ptr<const MappedFile> known; // both let go after the lock: the end of a mapping takes it too
     std::shared_ptr<const MappedFile> mapped;
     const std::lock_guard guard(live.mutex);
-    if (const auto at = live.files.find(key); at != live.files.end()) {
+    // A shared mapping would hide the reads of its second user from the count.
+    if (const auto at = live.files.find(key); at != live.files.end() && !ReadCounter::isCounting()) {
         known = at->second.lock();
         if (known != nullptr && !known->changed()) {
             return FileContent(known->bytes(), known);
@@ -293,21 +332,25 @@ Result<FileContent> mapFile(int fd, const struct stat& status, const std::string
 
 class ReadFile : public FileContent::Backing {
 public:
-    ReadFile(std::vector<std::byte> bytes, bool cutShort)
+    ReadFile(std::vector<std::byte> bytes, bool cutShort, std::uint64_t source)
         : bytes_(std::move(bytes))
         , cutShort_(cutShort)
+        , source_(source)
     {
     }
     Bytes bytes() const { return bytes_; }
     void giveBack(std::uint64_t, std::uint64_t) const override {}
     bool changed() const override { return cutShort_; }
+    std::uint64_t source() const override { return source_; }
 
 private:
     std::vector<std::byte> bytes_;
     bool cutShort_;
+    std::uint64_t source_;
 };
 
-Result<FileContent> readFile(int fd, std::uint64_t pos, std::size_t size, const std::string& path)
+Result<FileContent> readFile(int fd, std::uint64_t pos, std::size_t size, const std::string& path,
+                             std::uint64_t source = 0)
 {
     std::vector<std::byte> bytes(size);
     std::size_t filled = 0;
@@ -327,7 +370,9 @@ Result<FileContent> readFile(int fd, std::uint64_t pos, std::size_t size, const 
         filled += static_cast<std::size_t>(got);
     }
     bytes.resize(filled);
-    const auto backing = std::make_shared<const ReadFile>(std::move(bytes), filled < size);
+    ReadCounter::noteOpened(fd, path);
+    ReadCounter::noteRead(fd, std::ssize(bytes));
+    const auto backing = std::make_shared<const ReadFile>(std::move(bytes), filled < size, source);
     return FileContent(backing->bytes(), backing);
 }
 
@@ -387,7 +432,7 @@ Result<FileContent> openDiskFile(const std::string& path, std::optional<FileRang
         return readFile(file.fd(), pos, std::min<std::uint64_t>(part->length, size - pos), path);
     }
     if (size < kSmallestMapped) {
-        return readFile(file.fd(), 0, size, path);
+        return readFile(file.fd(), 0, size, path, sourceOfFile(status));
     }
     return unlessOversizedText(mapFile(file.fd(), status, path), path, path);
 }

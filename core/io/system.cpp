@@ -15,6 +15,7 @@
 
 #include "core/io/path.h"
 #include "core/io/path_status.h"
+#include "core/io/read_counter.h"
 
 namespace core::sys {
 
@@ -145,7 +146,9 @@ void pause(int ms)
 OpenFile open(const std::string& path, Open how)
 {
     const int flags = flagsOf(how);
-    return OpenFile(::open(path.c_str(), flags | O_CLOEXEC | O_NONBLOCK | O_NOCTTY));
+    OpenFile file(::open(path.c_str(), flags | O_CLOEXEC | O_NONBLOCK | O_NOCTTY));
+    ReadCounter::noteOpened(file.fd(), path);
+    return file;
 }
 
 OpenFile create(const std::string& path, Create how, std::uint32_t mode)
@@ -167,16 +170,21 @@ std::int64_t read(int fd, std::span<std::byte> into)
 
 std::int64_t readAt(int fd, std::span<std::byte> into, std::uint64_t pos)
 {
-    return uninterrupted([&] { return ::pread(fd, into.data(), into.size(), static_cast<off_t>(pos)); });
+    const std::int64_t got =
+        uninterrupted([&] { return ::pread(fd, into.data(), into.size(), static_cast<off_t>(pos)); });
+    ReadCounter::noteRead(fd, got);
+    return got;
 }
 
 std::int64_t write(int fd, Bytes bytes, const std::string& path)
 {
+    ReadCounter::aboutToPassToSystem(bytes);
     return makeStep("write", path, [&] { return ::write(fd, bytes.data(), bytes.size()); });
 }
 
 std::int64_t writeAt(int fd, Bytes bytes, std::uint64_t pos, const std::string& path)
 {
+    ReadCounter::aboutToPassToSystem(bytes);
     return makeStep("write", path, [&] { return ::pwrite(fd, bytes.data(), bytes.size(), static_cast<off_t>(pos)); });
 }
 

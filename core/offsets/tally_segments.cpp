@@ -12,6 +12,7 @@
 #include "core/offsets/witnesses.h"
 #include "core/segment/misdirected.h"
 #include "core/segment/walk.h"
+#include "core/segment/walk_once.h"
 
 namespace core {
 
@@ -70,7 +71,7 @@ std::vector<MisdirectedBatches> tallySegmentOnce(const std::vector<MisdirectedBa
     const auto wasRead = [](const Segment&, const Result<WalkSummary>& summary) { return static_cast<bool>(summary); };
     // `wasRead` is called at the end of the segment, also if the file could not be read. False ends the walk.
     const Status walked =
-        walkPartition(partition, std::span(&segment, 1), context.withoutProgress(), takeBlock, wasRead);
+        walkPartitionOnce(partition, std::span(&segment, 1), context.withoutProgress(), takeBlock, wasRead);
 
     // A file that cannot be read says nothing about its offsets, so they must not count as corrupt.
     // If no batch was accepted, opening the file once more tells an unreadable file from one that is all corrupt.

@@ -85,11 +85,22 @@ private:
                 high = middle;
             }
         }
-        if (low == 0) {
+
+        // At damage in the log or in the index, the nearest entries are of no use, but earlier ones are.
+        for (std::size_t back = 1; back <= low; back *= 2) {
+            if (const std::optional<std::uint64_t> start = confirmedStart(index_.at(low - back));
+                start && *start <= pos) {
+                return start;
+            }
+        }
+        return std::nullopt;
+    }
+
+    std::optional<std::uint64_t> confirmedStart(const OffsetEntry& entry) const
+    {
+        if (entry.position <= 0) {
             return std::nullopt;
         }
-
-        const OffsetEntry entry = index_.at(low - 1);
         const auto start = static_cast<std::uint64_t>(entry.position);
         const auto header = wholeEntryAt(log_.bytes(), start);
         // The header of a compressed legacy batch has only its last offset, so its base offset is not compared.

@@ -44,6 +44,7 @@ struct SearchGaps {
 struct SearchScope {
     std::optional<Offset> segment = {}; // only this one; the others still decide the outcome of transactions
     bool readCommitted = false;         // only what a read_committed consumer receives
+    bool onlyDamage = false;            // the target matches no batch with a valid CRC, so those need not be read
 };
 
 Result<SearchGaps> searchRecords(const PartitionDir& partition, const SearchTarget& target, const RunContext& context,

@@ -5,6 +5,7 @@
 #include "core/repair/repair_steps.h"
 #include "core/repair/tiered_epochs.h"
 #include "core/segment/walk.h"
+#include "core/segment/walk_once.h"
 #include "core/start/leader_epochs.h"
 
 namespace core {
@@ -16,7 +17,7 @@ std::optional<LeaderEpochs> fromBatches(RepairWork& work, const PartitionDir& pa
 {
     LeaderEpochs epochs;
     std::optional<Offset> decrease;
-    const Status walked = walkPartition(
+    const Status walked = walkPartitionOnce(
         partition, partition.segments, work.run(),
         [&](const Segment&, const WalkBlock& block) {
             for (const WalkedBatch& batch : block.batches) {

@@ -37,6 +37,7 @@
 #include "core/io/growing_content.h"
 #include "core/offsets/replica_facts.h"
 #include "core/segment/file_roles.h"
+#include "core/segment/walk_once.h"
 
 namespace core {
 
@@ -184,7 +185,7 @@ FileContent logWithMarkers(const FileContent& log, const std::vector<const LostM
     };
 
     std::uint64_t endOfBatches = 0;
-    orThrow(walkLog(log, /*options=*/{}, context, [&](const WalkBlock& block) {
+    orThrow(walkLogOnce(log, context, [&](const WalkBlock& block) {
         for (const WalkedBatch& batch : block.batches) {
             insertMarkersBelow(batch.header.baseOffset, static_cast<std::uint64_t>(batch.header.pos.value));
             endOfBatches = batch.header.end();

@@ -15,6 +15,7 @@
 #include "core/segment/file_roles.h"
 #include "core/segment/lookup.h"
 #include "core/segment/walk.h"
+#include "core/segment/walk_once.h"
 
 namespace core {
 
@@ -233,7 +234,7 @@ bool restoreBitsStep(RepairWork& work, Offset segment)
     const FileContent log = work.open(path);
     std::vector<HeaderPatch> patches;
     std::uint64_t searchedBits = 0;
-    const WalkSummary walked = orThrow(walkLog(log, {}, work.run(), [&](const WalkBlock& block) {
+    const WalkSummary walked = orThrow(walkLogOnce(log, work.run(), [&](const WalkBlock& block) {
         for (const WalkedBatch& batch : block.batches) {
             if (batch.crcValid() || patches.size() == kMaxRestoredBits || work.run().stopRequested()) {
                 continue;

@@ -101,7 +101,7 @@ private:
         std::vector<SegmentIndexes> made(wanted.size());
         std::optional<Error> failure;
         std::uint64_t done = 0;
-        const RunContext inner{work_.run().stop};
+        const RunContext inner = work_.run().withoutProgress();
         const Status status = parallelOrdered<Result<SegmentIndexes>>(
             wanted.size(), work_.run(),
             [&](std::size_t i) { return segmentIndexes(partition_, *wanted[i], request_.settings, inner); },

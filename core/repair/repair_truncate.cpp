@@ -10,6 +10,7 @@
 #include "core/segment/batch_finder.h"
 #include "core/segment/file_roles.h"
 #include "core/segment/walk.h"
+#include "core/segment/walk_once.h"
 #include "core/start/leader_epochs.h"
 
 namespace core {
@@ -145,7 +146,7 @@ Offset cutTail(RepairWork& work, const Segment& at, std::uint64_t pos)
                  {arg::byte(static_cast<std::int64_t>(pos))}});
     const FileContent log = work.open(work.in(at.log.name));
     Offset end = at.base;
-    const Result<WalkSummary> walked = walkLog(log, {}, work.run(), [](const WalkBlock&) { return true; });
+    const Result<WalkSummary> walked = walkLogOnce(log, work.run(), [](const WalkBlock&) { return true; });
     if (walked && walked.value().nextOffset) {
         end = *walked.value().nextOffset;
     }

@@ -99,7 +99,7 @@ Result<SegmentIndexes> segmentIndexes(const PartitionDir& partition, const Segme
     if (log.value().size() > kMostLogBytes) {
         return SegmentIndexes{Text{kTooLarge, {arg::size(static_cast<std::int64_t>(log.value().size()))}}};
     }
-    Result<RebuiltIndexes> rebuilt = rebuildIndexes(log.value(), segment.base, settings, context);
+    Result<RebuiltIndexes> rebuilt = rebuildIndexesOnce(log.value(), partition, segment, settings, context);
     if (!rebuilt) {
         return rebuilt.error();
     }

@@ -167,7 +167,7 @@ bool RangedWalk::deliver(WalkedBlock& block, std::uint64_t pos, const WalkSink& 
         sumUpDamaged(block);
     }
     summary_.bytes = pos - from_;
-    const bool goOn = block.empty() || sink({block.batches(), block.damage()});
+    const bool goOn = block.empty() || sink({block.batches(), block.damage(), &log_});
     block.clear();
     if (pos - givenBack_ >= kGiveBackWalkedBytes) {
         log_.giveBack(givenBack_, pos);

@@ -15,6 +15,8 @@
 
 namespace core {
 
+class SegmentOutline;
+
 /// A batch that stands whole in the file. With a wrong checksum it still counts as one when a good batch, or the end
 /// of the file, follows at its end, directly or after more of its kind; but not when good batches fill its own end:
 /// then its size field is what is wrong.
@@ -23,6 +25,13 @@ struct WalkedBatch {
     std::uint32_t computedCrc = 0;
     static constexpr std::int32_t kNoPreview = -1;
     std::int32_t preview = kNoPreview; // what a WalkPreview found
+
+    // Only the walks of walk_once.h set these two.
+    std::uint32_t mergedBatches = 0;           // the batches that it stands for; 0 for a real one
+    std::uint32_t mergedRecordsOfProducer = 0; // in merged batches, since the last real batch of its producer
+
+    bool isMerged() const { return mergedBatches > 0; }
+    std::uint32_t batches() const { return isMerged() ? mergedBatches : 1; }
     bool crcValid() const { return computedCrc == header.crc; }
     friend bool operator==(const WalkedBatch&, const WalkedBatch&) = default;
 };
@@ -57,6 +66,8 @@ struct DamagedRange {
 struct WalkBlock {
     std::span<const WalkedBatch> batches;
     std::span<const DamagedRange> damage;
+    const FileContent* log = nullptr;
+    const SegmentOutline* outline = nullptr; // set if the block comes from there, and not from the file
 };
 using WalkSink = std::function<bool(const WalkBlock&)>; // false: enough
 

@@ -28,5 +28,8 @@ struct RebuiltIndexes {
 /// Precondition: none; any bytes give a result. Cancelled when stopped.
 Result<RebuiltIndexes> rebuildIndexes(const FileContent& log, Offset base, const Settings& settings,
                                       const RunContext& context);
+/// The same, but it reads the log only if RunContext::summaries lacks the result, and then leaves it there.
+Result<RebuiltIndexes> rebuildIndexesOnce(const FileContent& log, const PartitionDir& partition, const Segment& segment,
+                                          const Settings& settings, const RunContext& context);
 
 } // namespace core

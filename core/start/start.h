@@ -22,8 +22,6 @@
 namespace core {
 
 struct ClusterState;
-class RecoveryCache;
-class WalkedRecoveries;
 
 struct StartOptions {
     enum class Kind : std::uint8_t { Auto, Clean, Unclean }; // Auto: by the marker in the log dir
@@ -59,10 +57,6 @@ struct StartOptions {
     std::optional<DiskPlace> place = {};
     /// Wall clock, for the expiry of producers; nothing: none expires.
     std::optional<TimestampMs> now = {};
-    /// Shared by predictions for one log dir; null: log recovery reads its segments each time.
-    std::shared_ptr<RecoveryCache> recoveries = {};
-    /// What a walk of the one partition has already read for its log recovery.
-    std::shared_ptr<const WalkedRecoveries> walked = {};
     /// False: StartPrediction::after stays null, and the rebuilt files of each partition are dropped at once.
     bool keepsFiles = true;
     /// False: StartPrediction::next stays null.

@@ -9,6 +9,7 @@
 #include "core/format/producer_snapshot.h"
 #include "core/io/pages_behind.h"
 #include "core/segment/partition.h"
+#include "core/segment/walk_once.h"
 #include "core/start/start_segment.h"
 
 namespace core {
@@ -251,7 +252,8 @@ private:
         const FileContent content = model_.open(log);
         Offset end = segment;
         PagesBehind pages(content);
-        std::uint64_t pos = 0;
+        const auto outline = outlineOf(content, model_.run());
+        std::uint64_t pos = outline != nullptr ? outline->landmarkBefore(outline->goodPrefix()) : 0;
         while (const std::optional<BatchHeader> header = readBatchHeader(content.bytes(), pos)) {
             end = header->nextOffset();
             pos += header->size;

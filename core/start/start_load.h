@@ -9,13 +9,11 @@
 
 #include "core/start/leader_epochs.h"
 #include "core/start/producer_state.h"
-#include "core/start/recovery_cache.h"
+#include "core/start/recovery_summary.h"
 #include "core/start/segment_rebuild.h"
 #include "core/start/start_segment.h"
 
 namespace core {
-
-struct WalkedRecovery;
 
 // Reasons that more is known by than what they say.
 inline constexpr const char* kUnflushedReason =
@@ -103,10 +101,8 @@ private:
     enum class Epochs : std::uint8_t { Learn, LeaveAlone };
     /// Section 4: how many bytes were cut. Throws InvalidOffset, SegmentOverflow, BrokerFailure.
     std::uint64_t recoverSegment(StartSegment& segment, const std::optional<Note>& why, Epochs epochs);
-    RecoveredBatches readBatches(StartSegment& segment, const FileContent& log, ProducerState& producers,
+    RecoveredBatches readBatches(StartSegment& segment, RecoverySummary& summary, ProducerState& producers,
                                  Epochs epochs);
-    std::optional<RecoveredBatches> replayWalked(const WalkedRecovery& walked, const FileContent& log,
-                                                 ProducerState& producers);
     RecoveredBatches readOrRecallBatches(StartSegment& segment, ProducerState& producers, Epochs epochs);
     void learnEpochs(const std::vector<EpochEntry>& found, Epochs epochs);
     void leaveRecoveryByException(StartSegment& segment, const RebuiltIndexes& built,

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "core/format/file_name.h"
+#include "core/segment/walk_once.h"
 #include "core/start/start_load.h"
 
 namespace core {
@@ -15,6 +16,28 @@ Note outOfRange()
 {
     return {{{CORE_TEXT("core", "Producer snapshots outside the offset range being loaded are deleted.")}},
             kProducersSection};
+}
+
+/// Returns false if the batches from the position `start` on have to be read.
+bool replayFromOutline(ProducerState::Replay& replay, const FileContent& log, std::uint64_t start,
+                       const RunContext& run)
+{
+    const auto outline = outlineOf(log, run);
+    if (outline == nullptr || outline->goodPrefix() < log.size() || !outline->canReplayFrom(start)) {
+        return false;
+    }
+    const std::optional<BatchHeader> first = readBatchHeader(log.bytes(), start);
+    if (!first || !outline->isExactAt(first->baseOffset)) {
+        return false;
+    }
+    orThrow(outline->replay(log, start, run, [&replay](const WalkBlock& block) {
+        for (const WalkedBatch& each : block.batches) {
+            const BatchInBytes batch = locateBatch(block, each.header);
+            replay.take(batch.bytes, batch.header);
+        }
+        return true;
+    }));
+    return true;
 }
 
 } // namespace
@@ -171,7 +194,7 @@ void PartitionLoad::replaySegment(ProducerStates& states, StartSegment& segment,
     const FileContent log = segment.log();
     ProducerState::Replay replay(states.state, rules_.replayForgets && &states != &states_);
     try {
-        std::uint64_t pos = *start;
+        std::uint64_t pos = replayFromOutline(replay, log, *start, model_.run()) ? log.size() : *start;
         while (const std::optional<BatchHeader> header = segment.headerAt(log, pos)) {
             replay.take(log.bytes(), *header);
             pos += header->size;

@@ -3,8 +3,8 @@
 #include <algorithm>
 
 #include "core/format/file_name.h"
+#include "core/start/recovery_summary.h"
 #include "core/start/start_load.h"
-#include "core/start/walked_recovery.h"
 
 namespace core {
 
@@ -63,16 +63,21 @@ void PartitionLoad::learnEpochs(const std::vector<EpochEntry>& found, Epochs epo
     }
 }
 
-RecoveredBatches PartitionLoad::readBatches(StartSegment& segment, const FileContent& log, ProducerState& producers,
+RecoveredBatches PartitionLoad::readBatches(StartSegment& segment, RecoverySummary& summary, ProducerState& producers,
                                             Epochs epochs)
 {
+    const FileContent& log = summary.log();
+    const bool isSummarized = summary.isWanted();
+    ProducerState::Saved before = isSummarized ? producers.save() : ProducerState::Saved();
     SegmentRebuild rebuild(log, segment.base(), model_.settings());
     RecoveredBatches found;
-    Stop stop = Stop::End;
     std::optional<Offset> endBefore; // the last batch
     try {
         while (rebuild.step()) {
             const BatchHeader& header = rebuild.header();
+            if (isSummarized) {
+                summary.outline(header);
+            }
             model_.walked(log, rebuild.pos() - header.size, header.size);
             if (header.isLegacy() || !rules_.producerStates) {
                 continue;
@@ -83,12 +88,12 @@ RecoveredBatches PartitionLoad::readBatches(StartSegment& segment, const FileCon
                 appendEntry(found.txnEntries, *aborted);
             }
         }
-        stop = rebuild.stop();
-        found.lastFrame = frameAt(log.bytes(), rebuild.pos()).state;
     } catch (const InvalidControlRecord&) {
         found.lastFrame = Frame::State::Whole;
         found.producersEnd = endBefore;
-        stop = Stop::Damage; // behind the batch, which stays
+        found.end = rebuild.end();
+        found.indexes = rebuild.finish(Stop::Damage); // behind the batch, which stays
+        return found;
     } catch (BrokerFailure& thrown) {
         thrown.failure.file = segment.logFile();
         thrown.failure.segment = segment.base();
@@ -96,70 +101,26 @@ RecoveredBatches PartitionLoad::readBatches(StartSegment& segment, const FileCon
         leaveRecoveryByException(segment, rebuild.finish(Stop::InvalidOffset), found.txnEntries);
         throw;
     }
-    found.end = rebuild.end();
-    found.indexes = rebuild.finish(stop);
-    return found;
-}
-
-std::optional<RecoveredBatches> PartitionLoad::replayWalked(const WalkedRecovery& walked, const FileContent& log,
-                                                            ProducerState& producers)
-{
-    const ProducerState::Saved before = producers.save();
-    RecoveredBatches found = walked.batches;
-    try {
-        std::uint64_t done = 0;
-        for (const std::uint64_t pos : walked.producerBatches) {
-            model_.walked(log, done, pos - done);
-            done = pos;
-            const std::optional<BatchHeader> header = readBatchHeader(log.bytes(), pos);
-            if (const std::optional<TxnEntry> aborted = header ? producers.take(log.bytes(), *header) : std::nullopt) {
-                appendEntry(found.txnEntries, *aborted);
-            }
-        }
-        return found;
-    } catch (const InvalidControlRecord&) {
-        producers.restore(before);
-    } catch (const BrokerFailure&) {
-        producers.restore(before);
+    found.finish(rebuild, log);
+    if (isSummarized) {
+        summary.keep(
+            found, RecoverySummary::Need::Likely,
+            RecoveredProducers{std::move(before), producers.save(), producers.markerRules(), found.txnEntries});
     }
-    return std::nullopt; // recovery ends earlier than the walk did
+    return found;
 }
 
 RecoveredBatches PartitionLoad::readOrRecallBatches(StartSegment& segment, ProducerState& producers, Epochs epochs)
 {
-    const FileContent log = segment.log();
-    RecoveryCache* const cache = model_.options().recoveries.get();
-    const WalkedRecoveries* const walks = model_.options().walked.get();
-    const std::string path = model_.dir() + '/' + segment.logFile();
-    if ((cache == nullptr && walks == nullptr) ||
-        orThrow(model_.overlay().origin(path)) != Overlay::Origin{path, log.size()}) {
-        return readBatches(segment, log, producers, epochs);
-    }
-    const DirEntry entry = orThrow(model_.overlay().find(path)).value_or(DirEntry());
-    const auto read = [&] {
-        const WalkedRecovery* const walked =
-            walks != nullptr && entry.size == log.size() ? walks->find(entry, model_.settings()) : nullptr;
-        std::optional<RecoveredBatches> replayed =
-            walked != nullptr ? replayWalked(*walked, log, producers) : std::nullopt;
-        return replayed ? std::move(*replayed) : readBatches(segment, log, producers, epochs);
+    // The simulated broker may have deleted or resized the index by now, so it is taken from before the startup.
+    const auto openIndex = [&](const char* suffix) {
+        const auto index =
+            model_.overlay().base().open(joinPath(model_.dir(), segmentFileName(segment.base(), suffix)));
+        return index ? index.value() : FileContent();
     };
-    if (cache == nullptr) {
-        return read();
-    }
-    const std::string key = model_.dir() + '/' + recoveryKey(entry, model_.settings());
-    const std::string keyWithMarkers = key + producers.markerRules();
-    ProducerState::Saved before = producers.save();
-    for (const auto& known : {cache->find(key), cache->find(keyWithMarkers)}) {
-        if (known != nullptr && known->before == before) {
-            producers.restore(known->after);
-            return known->batches;
-        }
-    }
-    RecoveredBatches found = read();
-    if (!log.changedWhileReading()) {
-        cache->keep(found.hasMarkers ? keyWithMarkers : key, {found, std::move(before), producers.save()});
-    }
-    return found;
+    RecoverySummary summary(segment.log(), segment.base(), model_.settings(), model_.run(), openIndex);
+    std::optional<RecoveredBatches> known = summary.find(producers);
+    return known ? std::move(*known) : readBatches(segment, summary, producers, epochs);
 }
 
 std::uint64_t PartitionLoad::recoverSegment(StartSegment& segment, const std::optional<Note>& why, Epochs epochs)

@@ -4,6 +4,7 @@
 #include <filesystem>
 #include <stdexcept>
 
+#include "core/health/check_cache.h"
 #include "core/steps/advise.h"
 #include "tests/support/bytes.h"
 #include "tests/support/walked.h"
@@ -114,7 +115,7 @@ core::Assessment assessed(const std::vector<std::shared_ptr<const core::Director
     if (options.cleanStart) {
         given.kind = *options.cleanStart ? core::StartOptions::Kind::Clean : core::StartOptions::Kind::Unclean;
     }
-    const core::RunContext context{.threads = 1};
+    const core::RunContext context{.threads = 1, .summaries = options.cache ? options.cache->summaries() : nullptr};
     return core::assessAndAdvise({inputs, given, context},
                         {.depth = options.depth, .only = options.only, .cache = options.cache, .sorted = false},
                         context, events);

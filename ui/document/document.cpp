@@ -279,10 +279,21 @@ bool Document::isWriting() const
     return std::ranges::any_of(slots_, [](const auto& slot) { return slot.second == JobSlot::Writing; });
 }
 
+std::shared_ptr<core::SegmentSummaries> Document::summaries() const
+{
+    return checkCache_->summaries();
+}
+
 void Document::reload()
 {
+    summaries()->clear();
+    reloadChangedFiles();
+}
+
+void Document::reloadChangedFiles()
+{
     if (partition() == nullptr) {
-        checkCache_->clear();
+        checkCache_->forgetResults();
     }
     reloadAfterChange({});
 }

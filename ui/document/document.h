@@ -190,8 +190,11 @@ public:
     void reload();
     /// The same after a repair, undo or resume of these partition dirs.
     void reloadAfterChange(const std::vector<std::string>& dirs);
+    /// As reload(), but segments that nothing has written to are not read again.
+    void reloadChangedFiles();
     bool hasWritten() const { return written_; }
     std::shared_ptr<core::CheckCache> checkCache() const { return checkCache_; }
+    std::shared_ptr<core::SegmentSummaries> summaries() const;
     /// Checks once more, this deep.
     void check(core::Depth depth);
     /// The same after the Kafka version or the kind of shutdown changed. What was read before comes from the cache.
@@ -345,7 +348,11 @@ void Document::run(QObject* receiver, const JobSlot& slot, const QString& title,
                    std::function<core::Result<T>(const core::RunContext&)> work,
                    std::function<void(const core::Result<T>&)> done)
 {
-    auto* job = new Job<T>(title, &pool_, std::move(work), this);
+    auto withSummaries = [work = std::move(work), summaries = summaries()](core::RunContext context) {
+        context.summaries = summaries;
+        return work(context);
+    };
+    auto* job = new Job<T>(title, &pool_, std::move(withSummaries), this);
     adopt(receiver, slot, job);
     QObject::connect(job, &JobHandle::finished, receiver, [job, done = std::move(done)] { done(job->outcome()); });
 }

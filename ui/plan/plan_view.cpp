@@ -196,7 +196,7 @@ void PlanView::planAgain()
         }
         setChange(std::nullopt);
         copied_.clear();
-        context_.document.reload(); // takeGlance() goes on
+        context_.document.reloadChangedFiles(); // takeGlance() goes on
     }
 }
 

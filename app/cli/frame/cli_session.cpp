@@ -4,7 +4,9 @@
 #include <system_error>
 
 #include "core/base/escape.h"
+#include "core/io/spool.h"
 #include "core/report/sheets/sheet_text.h"
+#include "core/segment/segment_summaries.h"
 #include "core/steps/case_commands.h"
 
 namespace app {
@@ -65,6 +67,7 @@ Session::Session(const CliStreams& streams, const Arguments& arguments, WithoutR
                 [this](std::string_view text) { return write(text); })
     , withoutReader_(withoutReader)
 {
+    core::Spool::offerFolder(arguments.outputDir.empty() ? arguments.backup : arguments.outputDir);
 }
 
 core::RowFormat Session::rowFormat(std::span<const core::Column> columns) const
@@ -121,10 +124,17 @@ void Session::print(core::Sheet sheet, const char* more)
 
 core::RunContext Session::context()
 {
+    if (summaries_ == nullptr) {
+        summaries_ = std::make_shared<core::SegmentSummaries>();
+    }
     core::RunContext context;
+    // Someone who watches a disk wants each round to read it.
+    context.summaries = arguments_.watch ? nullptr : summaries_;
     context.stop = streams_.stop;
     context.threads = arguments_.threads;
-    context.progress = [this](std::uint64_t done, std::uint64_t total) { progress_.update(done, total); };
+    if (progress_.isShown()) {
+        context.progress = [this](std::uint64_t done, std::uint64_t total) { progress_.update(done, total); };
+    }
     return context;
 }
 

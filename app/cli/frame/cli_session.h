@@ -98,6 +98,7 @@ private:
     const CliStreams& streams_;
     const Arguments& arguments_;
     ProgressLine progress_;
+    std::shared_ptr<core::SegmentSummaries> summaries_;
     core::DocumentWriter document_;
     std::map<std::string, core::Opened> openedPaths_;
     std::shared_ptr<const core::CaseEvidence> namedEvidence_;

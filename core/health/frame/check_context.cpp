@@ -151,6 +151,17 @@ bool CheckContext::isGiven(std::initializer_list<const char*> names) const
 
 Tri CheckContext::recovers(const Segment& segment) const
 {
+    const Tri answer = willRecover(segment);
+    if (segmentRecording_ != nullptr) {
+        relyOn([answer, base = segment.base](const CheckContext& other) {
+            return other.willRecover(*other.partition_.segment(base)) == answer;
+        });
+    }
+    return answer;
+}
+
+Tri CheckContext::willRecover(const Segment& segment) const
+{
     if (!segment.index && startRecoversMissingIndex()) {
         return Tri::Yes;
     }
@@ -260,8 +271,10 @@ bool CheckContext::isRetentionGiven() const
     return isGiven({"retention.ms", "log.retention.ms", "log.retention.minutes", "log.retention.hours"});
 }
 
-void CheckContext::startSegment()
+void CheckContext::startSegment(const FileContent& log, const SegmentOutline* outline)
 {
+    walkedSegment_.log = &log;
+    walkedSegment_.outline = outline;
     walked_ = true;
     damagedHeaders_.clear();
     firstOffsets_.clear();
@@ -318,6 +331,9 @@ const Release& CheckContext::release() const
 
 void CheckContext::relyOn(std::function<bool(const CheckContext&)> premise) const
 {
+    if (segmentRecording_ != nullptr) {
+        segmentRecording_->premises.push_back(premise);
+    }
     if (recording_) {
         recording_->premises.push_back(std::move(premise));
     }
@@ -375,6 +391,9 @@ FindingDraft CheckContext::draftOfRoot(std::string_view id, Severity severity, c
 
 void CheckContext::report(FindingDraft finding)
 {
+    if (segmentRecording_ != nullptr) {
+        segmentRecording_->findings.push_back(finding);
+    }
     // What was read of a segment that a running broker has rewritten meanwhile proves nothing.
     if (partition_.frozen != nullptr && finding.segment && finding.severity != Severity::Info) {
         if (const Status listed = partition_.frozen->confirm(*finding.segment); !listed) {

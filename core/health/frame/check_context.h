@@ -58,6 +58,12 @@ struct WalkRecording {
     OffsetTally tally = {};
 };
 
+/// What one check has reported at the end of one segment, and what it has asked the context for that.
+struct SegmentRecording {
+    std::vector<std::function<bool(const CheckContext&)>> premises = {};
+    std::vector<FindingDraft> findings = {};
+};
+
 class CheckContext {
 public:
     CheckContext(const PartitionDir& partition, const CheckOptions& options, TimestampMs wallClock,
@@ -71,7 +77,7 @@ public:
     template <class T>
     T rule(T ReleaseRules::*which) const
     {
-        if (recording_ && askedRules_.insert(&(rules_.*which)).second) {
+        if (segmentRecording_ != nullptr || (recording_ && askedRules_.insert(&(rules_.*which)).second)) {
             relyOn([which, value = rules_.*which](const CheckContext& other) { return other.rules_.*which == value; });
         }
         return rules_.*which;
@@ -81,7 +87,7 @@ public:
     /// The setting was given, by any of its names; otherwise it is Kafka's default.
     bool isGiven(std::initializer_list<const char*> names) const;
 
-    StartKind start() const { return start_; }
+    StartKind start() const { return asked(&CheckContext::start_); }
     /// The next start validates the segment's log and rebuilds its indexes (start-up 3.3, 3.4).
     Tri recovers(const Segment& segment) const;
     /// Up to 2.2 a start looks at index contents and rebuilds what it finds wrong (indexes 1.3).
@@ -96,7 +102,7 @@ public:
     bool isStray() const { return partition_.name && partition_.name->state == PartitionDirState::Stray; }
     /// The marker vouches for this log: it was closed, and a start derives its end without looking further. An orderly
     /// stop does not close a directory marked for deletion, and a start takes it for empty.
-    bool wasClosed() const { return start_ == StartKind::Clean && !isMarkedDelete() && !isStray(); }
+    bool wasClosed() const { return start() == StartKind::Clean && !isMarkedDelete() && !isStray(); }
 
     /// Where the log may end by the recovery point and the high watermark.
     std::vector<Offset> knownLogEnds() const;
@@ -128,7 +134,7 @@ public:
     std::optional<bool> isReplicated() const;
 
     /// Reference time (health checks 0), as far as it is known.
-    TimestampMs now() const { return now_; }
+    TimestampMs now() const { return asked(&CheckContext::now_); }
     void sawTimestamp(TimestampMs timestamp)
     {
         if (!options_.now && timestamp.value <= wallClock_) {
@@ -155,7 +161,7 @@ public:
 
     /// What a check of the walk tells those behind it about the batches of a run and the last one before it, in one
     /// segment: a header is damaged where no checksum covers it, or where its records begin.
-    void startSegment();
+    void startSegment(const FileContent& log, const SegmentOutline* outline);
     void startRun();
     void sawDamagedHeader(FilePos pos) { damagedHeaders_.push_back(pos); }
     bool anyDamagedHeader() const { return !damagedHeaders_.empty(); }
@@ -170,6 +176,9 @@ public:
         const auto at = std::ranges::find(firstOffsets_, header.pos, &std::pair<FilePos, Offset>::first);
         return at != firstOffsets_.end() ? std::optional(at->second) : std::nullopt;
     }
+
+    /// The file and the outline of the segment that is being walked, without batches.
+    const WalkBlock& walkedSegment() const { return walkedSegment_; }
 
     bool wants(std::string_view id) const;
     bool isReported(const std::string& id, const std::string& file) const;
@@ -195,7 +204,20 @@ public:
     /// Has the effect of the recorded walk, or returns false if one of its premises does not hold here.
     bool replay(const WalkRecording& recording);
 
+    /// Null ends the recording.
+    void recordSegmentInto(SegmentRecording* recording) { segmentRecording_ = recording; }
+
 private:
+    template <class T>
+    T asked(T CheckContext::*member) const
+    {
+        if (segmentRecording_ != nullptr) {
+            segmentRecording_->premises.push_back(
+                [member, was = this->*member](const CheckContext& other) { return other.*member == was; });
+        }
+        return this->*member;
+    }
+    Tri willRecover(const Segment& segment) const;
     auto learned() const { return std::tuple(known_.cleanerSeen, known_.againstCleaner, now_, newestRecord_); }
     static std::set<std::pair<Offset, FileKind>> completeSwaps(const PartitionDir& partition);
 
@@ -219,6 +241,8 @@ private:
     std::vector<std::pair<FilePos, Offset>> firstOffsets_;
     std::map<std::pair<std::string, std::string>, bool> reported_; // true: before the recording
     mutable std::optional<WalkRecording> recording_;
+    SegmentRecording* segmentRecording_ = nullptr;
+    WalkBlock walkedSegment_;
     mutable std::set<const void*> askedRules_;
     std::optional<Error> firstError_;
 };

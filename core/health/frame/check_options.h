@@ -18,7 +18,6 @@ class CheckCache;
 struct ClusterState;
 class RemoteUploads;
 class TransactionLog;
-class WalkedRecoveries;
 
 struct CheckOptions {
     Depth depth = Depth::Walk;
@@ -38,8 +37,6 @@ struct CheckOptions {
     std::optional<TimestampMs> now = {}; // reference time; nothing: the newest time that the files tell of
     /// Null: every segment is read.
     std::shared_ptr<CheckCache> cache = {};
-    /// Receives what the startup prediction needs of the segments that log recovery will read.
-    std::shared_ptr<WalkedRecoveries> recoveries = {};
     GivenUp givenUp = {};
     std::vector<OpenGap> openGaps = {};
     /// The batches of other closed segments are not read; null: all are. It outlives the check.

@@ -32,8 +32,14 @@ void reportIndexFault(CheckContext& context, const Segment& segment, FindingDraf
     if (isEmptied(context.partition(), segment)) {
         return; // the index is right, and is the proof that the log is not
     }
-    if (finding.evidence.find("entry") && !finding.has(Trait::TxnIndex) && mayHaveStaleEntries(context, segment)) {
-        return;
+    if (finding.evidence.find("entry") && !finding.has(Trait::TxnIndex)) {
+        const bool mayBeStale = mayHaveStaleEntries(context, segment);
+        context.relyOn([mayBeStale, base = segment.base](const CheckContext& other) {
+            return mayHaveStaleEntries(other, *other.partition().segment(base)) == mayBeStale;
+        });
+        if (mayBeStale) {
+            return;
+        }
     }
     if ((oldStart == OldStart::Repairs && context.startChecksIndexes()) || context.recovers(segment) == Tri::Yes) {
         finding.effect = BrokerEffect::Repairs;

@@ -67,6 +67,7 @@ public:
     {
     }
 
+    bool needsEveryBatch(const Segment& /*segment*/) const override { return true; }
     void startSegment(const Segment& segment) override;
     void batch(const WalkedBatch& batch, bool inSequence);
     void plainRun(const PlainRun& plain) override;

@@ -38,6 +38,10 @@ public:
     {
     }
 
+    bool needsEveryBatch(const Segment& segment) const override
+    {
+        return segment.timeIndex && segment.timeIndex->size >= kTimeEntryBytes;
+    }
     void startSegment(const Segment& segment) override;
     void batch(const WalkedBatch& batch, bool inSequence);
     void plainRun(const PlainRun& plain) override;

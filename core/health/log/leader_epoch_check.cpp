@@ -46,6 +46,7 @@ private:
         const Segment* segment = nullptr;
         BatchHeader header;
         bool inSequence = true;
+        std::uint32_t batches = 1;
         std::int32_t epoch() const { return header.partitionLeaderEpoch; }
     };
     struct Range { // of offsets that one entry of the file covers
@@ -138,18 +139,18 @@ void LeaderEpochCheck::batch(const WalkedBatch& batch, bool inSequence)
         const std::int32_t here = here_->epoch();
         const std::int32_t after = header.partitionLeaderEpoch;
         if (before_ && before_->epoch() <= after && (here < before_->epoch() || here > after)) {
-            here_ = Point{segment_, header, inSequence}; // what stood here is a damaged header
+            here_ = Point{segment_, header, inSequence, batch.batches()}; // what stood here is a damaged header
             return;
         }
         if (!before_ && std::int64_t{here} - after > kAbsurdStep) {
             reportAbsurd(*here_, after);
-            here_ = Point{segment_, header, inSequence};
+            here_ = Point{segment_, header, inSequence, batch.batches()};
             return;
         }
         confirm(*here_);
     }
     before_ = here_;
-    here_ = Point{segment_, header, inSequence};
+    here_ = Point{segment_, header, inSequence, batch.batches()};
 }
 
 /// Nearly all batches: the epoch of the two before, where the file has it too.
@@ -222,7 +223,7 @@ void LeaderEpochCheck::compare(const Point& point)
         mismatch_.first = point;
         mismatch_.entry = range_.entry;
     }
-    ++mismatch_.batches;
+    mismatch_.batches += point.batches;
 }
 
 void LeaderEpochCheck::endSegment(const WalkSummary& /*summary*/)

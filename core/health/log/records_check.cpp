@@ -40,13 +40,12 @@ public:
     {
     }
 
+    bool needsEveryBatch(const Segment& /*segment*/) const override { return true; }
     void startSegment(const Segment& segment) override
     {
         segment_ = &segment;
-        log_ = context_.open(segment.log.name);
-        if (log_) {
-            pages_.emplace(*log_);
-        }
+        log_ = *context_.walkedSegment().log;
+        pages_.emplace(*log_);
         undecodable_ = {};
         mismatched_ = {};
         overLimit_ = {};

@@ -15,6 +15,7 @@
 #include "core/io/pages_behind.h"
 #include "core/offsets/replica_facts.h"
 #include "core/offsets/witnesses.h"
+#include "core/segment/walk_once.h"
 #include "core/start/start_model.h"
 
 namespace core {
@@ -83,21 +84,33 @@ private:
         const FileContent content = orThrow(openFile(log_, segment.log.name));
         PagesBehind pages(content);
         std::uint64_t pos = 0;
-        orThrow(walkLog(content, {}, context, [&](const WalkBlock& block) {
+        const auto takeBlock = [&](const WalkBlock& block) {
             for (const WalkedBatch& batch : block.batches) {
                 const BatchHeader& header = batch.header;
                 const bool isInOrder = header.baseOffset >= next_ && header.lastOffset >= header.baseOffset &&
                                        header.lastOffset < segment.nextBase.value_or(kNoEnd);
                 if (batch.crcValid() && isInOrder && !isGivenUp(header.baseOffset, header.nextOffset())) {
                     corrupt_ = corrupt_ || static_cast<std::uint64_t>(header.pos.value) != pos;
-                    take(content.bytes(), header);
+                    take(block, batch);
                     pos = header.end();
                     pages.reached(pos);
                 }
             }
             return true;
-        }));
+        };
+        const auto outline = outlineOf(content, context);
+        orThrow(outline != nullptr && suffices(*outline, segment) ? outline->replay(content, 0, context, takeBlock)
+                                                                  : walkLog(content, {}, context, takeBlock));
         corrupt_ = corrupt_ || pos != content.size();
+    }
+
+    /// The outline must show each producer's batches on both sides of every hole.
+    bool suffices(const SegmentOutline& outline, const Segment& segment) const
+    {
+        const auto isExactAround = [&outline](const LostRange& range) {
+            return outline.isExactAt(range.from) && outline.isExactAt(range.to);
+        };
+        return outline.fits(segment) && next_ <= segment.base && std::ranges::all_of(search_.givenUp, isExactAround);
     }
 
     bool isGivenUp(Offset from, Offset to) const
@@ -138,8 +151,9 @@ private:
         return known != producers_.end() ? &known->second : &producers_[header.producerId];
     }
 
-    void take(Bytes bytes, const BatchHeader& header)
+    void take(const WalkBlock& block, const WalkedBatch& batch)
     {
+        const BatchHeader& header = batch.header;
         // The header of a compressed batch of magic 0 or 1 has only its last offset, which would look like a jump.
         if (header.baseOffset > next_ && !header.isLegacy()) {
             addHoleBefore(header);
@@ -162,9 +176,10 @@ private:
         }
 
         if (header.isControl()) {
-            takeMarker(*producer, readTxnMarker(decoder_, bytes, header));
+            const BatchInBytes marker = locateBatch(block, header);
+            takeMarker(*producer, readTxnMarker(decoder_, marker.bytes, marker.header));
         } else {
-            takeData(*producer, header);
+            takeData(*producer, batch);
         }
     }
 
@@ -211,8 +226,10 @@ private:
         return &found_.list.emplace_back(std::move(*cut));
     }
 
-    void takeData(Producer& producer, const BatchHeader& header)
+    void takeData(Producer& producer, const WalkedBatch& batch)
     {
+        const BatchHeader& header = batch.header;
+
         // Skipped sequence numbers count the producer's records in a hole, and those offsets were no markers. That
         // needs exactly one gap since its last data batch, which is the last listed hole, and the same producer epoch,
         // because a new epoch restarts the sequence.
@@ -233,7 +250,7 @@ private:
         open.producerId = header.producerId;
         open.producerEpoch = header.producerEpoch;
         open.last = header.lastOffset;
-        open.records += static_cast<std::uint64_t>(header.count);
+        open.records += static_cast<std::uint64_t>(header.count) + batch.mergedRecordsOfProducer;
         open.timestamp = header.maxTimestamp;
         open.leaderEpoch = header.partitionLeaderEpoch;
     }

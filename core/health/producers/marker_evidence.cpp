@@ -18,6 +18,7 @@
 #include "core/health/producers/txn_index_glance.h"
 #include "core/offsets/witnesses.h"
 #include "core/segment/batch_finder.h"
+#include "core/segment/walk_once.h"
 
 namespace core {
 
@@ -322,21 +323,26 @@ private:
 
         // Batches and damaged ranges are taken in file order, because a corrupt one gets its offset from the one
         // before.
-        const Result<WalkSummary> walked = walkLog(content.value(), {}, context_, [this](const WalkBlock& block) {
+        const auto takeBlock = [this](const WalkBlock& block) {
             auto damage = block.damage.begin();
             for (const WalkedBatch& batch : block.batches) {
                 for (; damage != block.damage.end() && damage->from < batch.header.pos; ++damage) {
                     takeDamage(*damage);
                 }
                 if (batch.crcValid()) {
-                    takeValid(batch.header);
+                    takeValid(locateBatch(block, batch.header));
                 } else {
                     takeCorrupt(batch.header);
                 }
             }
             std::for_each(damage, block.damage.end(), [this](const DamagedRange& range) { takeDamage(range); });
             return true;
-        });
+        };
+        const auto meetsHole = [this](const BatchHeader& merged) {
+            const auto hole = std::ranges::upper_bound(cuts_.holes, merged.baseOffset, {}, &LogHole::to);
+            return merged.baseOffset < next_ || (hole != cuts_.holes.end() && hole->from <= merged.lastOffset);
+        };
+        const Result<WalkSummary> walked = walkLogOnce(content.value(), context_, takeBlock, /*from=*/0, meetsHole);
         if (!walked && walked.error().code == Errc::Cancelled) {
             throw Error(walked.error());
         }
@@ -363,15 +369,16 @@ private:
         return hole;
     }
 
-    void takeValid(const BatchHeader& header)
+    void takeValid(const BatchInBytes& batch)
     {
+        const BatchHeader& header = batch.header;
         // The CRC does not cover the base offset, so a valid batch can still be out of order.
         if (header.baseOffset < next_) {
             return;
         }
         next_ = header.nextOffset();
         const LogHole* const hole = noteBytesAt(header.baseOffset);
-        const std::optional<TxnMarker> marker = readTxnMarker(decoder_, bytes_, header);
+        const std::optional<TxnMarker> marker = readTxnMarker(decoder_, batch.bytes, header);
         if (!marker) {
             if (header.isTransactional() && header.count > 0 && withRecords_.size() < kMostWithRecords) {
                 withRecords_.insert(header.producerId);
@@ -562,8 +569,8 @@ private:
                 if (!batch.crcValid() || !batch.header.isTransactional()) {
                     continue;
                 }
-                if (const std::optional<TxnMarker> marker =
-                        readTxnMarker(decoder, content.value().bytes(), batch.header)) {
+                const BatchInBytes located = locateBatch(block, batch.header);
+                if (const std::optional<TxnMarker> marker = readTxnMarker(decoder, located.bytes, located.header)) {
                     aborts = (open.erase(marker->producerId) > 0 && marker->abort) || aborts;
                 } else if (batch.header.count > 0 && open.size() < kMostWithRecords) {
                     open.insert(batch.header.producerId);
@@ -571,7 +578,7 @@ private:
             }
             return !aborts;
         };
-        return !content || !walkLog(content.value(), {}, context_, take) || aborts;
+        return !content || !walkLogOnce(content.value(), context_, take) || aborts;
     }
 
     static constexpr std::size_t kMostWithRecords = 100'000;

@@ -9,6 +9,7 @@
 #include "core/commands/command_fact.h"
 #include "core/commands/kafka_commands.h"
 #include "core/segment/setting_value.h"
+#include "core/segment/walk_once.h"
 
 namespace core {
 
@@ -105,7 +106,8 @@ bool replaySegment(const PartitionDir& partition, const Segment& segment, const 
                 lose();
             }
             if (batch.crcValid()) {
-                const ReplayStep step = replay.take(log.value().bytes(), batch.header);
+                const BatchInBytes located = locateBatch(block, batch.header);
+                const ReplayStep step = replay.take(located.bytes, located.header);
                 if (step.closed && ended) {
                     ended(segment, batch.header, step);
                 }
@@ -121,7 +123,7 @@ bool replaySegment(const PartitionDir& partition, const Segment& segment, const 
     };
 
     // Log recovery truncates an incomplete tail of the active segment.
-    if (!log || !walkLog(log.value(), {}, context, take) || (nextPos != log.value().size() && !segment.isActive())) {
+    if (!log || !walkLogOnce(log.value(), context, take) || (nextPos != log.value().size() && !segment.isActive())) {
         lose();
     }
     return intact && !replay.isOverLimit();

@@ -24,6 +24,8 @@ public:
     }
     /// Batches of magic 2 without a producer ID.
     void noteIdentical(std::span<const SequencedBatch> batches, bool timestampsRise);
+    /// Batches without a producer ID were passed over, so the remembered ones are no longer the last.
+    void forgetFingerprints() { fingerprints_.fill({}); }
     /// Before the replay takes the batch, which has a producer.
     void before(const BatchHeader& header);
     /// What it was.

@@ -135,6 +135,13 @@ void ProducerReplay::noteSequence(ProducerTrace& trace, const BatchHeader& heade
     trace.recent = {range, trace.recent[0], trace.recent[1], trace.recent[2], trace.recent[3]}; // no call of memmove
 }
 
+void ProducerReplay::skipSequencesBefore(const BatchHeader& header)
+{
+    if (const ProducerState::Producer* const known = state_.find(header.producerId)) {
+        traces_[known->place].recent = {};
+    }
+}
+
 void ProducerReplay::gap(Offset next)
 {
     knowsAll_ = false;

@@ -70,6 +70,8 @@ public:
     /// Takes a data batch with the next sequence number of a known producer, which no check objects to. False: it is
     /// another batch, and nothing happened.
     bool takeNext(const BatchHeader& header);
+    /// Batches of its producer were passed over, whose sequence numbers lead up to this data batch.
+    void skipSequencesBefore(const BatchHeader& header);
     /// Offsets are missing before `next`: compaction, or lost segments.
     void gap(Offset next);
     /// Bytes that cannot be read: anything may have happened to any producer.

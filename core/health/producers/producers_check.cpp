@@ -7,7 +7,7 @@
 #include "core/health/producers/producer_habits.h"
 #include "core/health/producers/snapshot_walk.h"
 #include "core/health/producers/txn_index_walk.h"
-#include "core/io/pages_behind.h"
+#include "core/segment/segment_outline.h"
 
 namespace core {
 
@@ -35,8 +35,6 @@ public:
     void startSegment(const Segment& segment) override
     {
         segment_ = &segment;
-        log_.reset();
-        pages_.reset();
         batches_.start(segment);
         txnIndex_.start(segment);
     }
@@ -72,15 +70,20 @@ public:
         }
         reach(header);
         expected_ = header.nextOffset();
-        if (header.producerId >= 0) {
+        if (batch.mergedRecordsOfProducer > 0 && header.producerId >= 0) {
+            replay_.skipSequencesBefore(header);
+        } else if (batch.mergedRecordsOfProducer > 0) {
+            batches_.forgetFingerprints();
+        }
+        if (batch.isMerged()) {
+            habits_.takeData(header);
+            txnIndex_.batch(header, kNothing, replay_.isExact());
+        } else if (header.producerId >= 0) {
             takeProducers(header);
         } else {
             batches_.withoutProducer(header);
             habits_.endRun();
             txnIndex_.batch(header, kNothing, replay_.isExact());
-        }
-        if (pages_) {
-            pages_->reached(header.end());
         }
     }
 
@@ -90,8 +93,6 @@ public:
     {
         txnIndex_.end();
         batches_.end();
-        log_.reset();
-        pages_.reset();
     }
 
     void unreadable(const Segment& segment) override
@@ -134,10 +135,16 @@ private:
         const bool wasExact = replay_.isExact();
         batches_.before(header);
         snapshots_.sawProducer(header.maxTimestamp);
-        const ReplayStep step = replay_.take(header.isControl() ? log() : Bytes{}, header);
+        const ReplayStep step = header.isControl() ? takeMarker(header) : replay_.take({}, header);
         batches_.after(header, step, wasExact);
         habits_.take(header, step);
         txnIndex_.batch(header, step, wasExact);
+    }
+
+    ReplayStep takeMarker(const BatchHeader& header)
+    {
+        const BatchInBytes marker = locateBatch(context_.walkedSegment(), header);
+        return replay_.take(marker.bytes, marker.header);
     }
 
     /// A compressed wrapper of an old format does not tell where its offsets begin.
@@ -162,15 +169,6 @@ private:
         expected_.reset();
     }
 
-    Bytes log()
-    {
-        if (!log_) {
-            log_ = context_.open(segment_->log.name).value_or(FileContent{});
-            pages_.emplace(*log_);
-        }
-        return log_->bytes();
-    }
-
     CheckContext& context_;
     const RunContext& run_;
     ProducerReplay replay_;
@@ -179,8 +177,6 @@ private:
     TxnIndexWalk txnIndex_;
     SnapshotWalk snapshots_;
     const Segment* segment_ = nullptr;
-    std::optional<FileContent> log_;
-    std::optional<PagesBehind> pages_;
     std::optional<Offset> expected_; // next offset; nothing behind lost bytes
     // A transaction was open there, so its marker may be lost.
     bool cutByCorruption_ = false;

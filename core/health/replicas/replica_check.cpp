@@ -16,6 +16,7 @@
 #include <algorithm>
 
 #include "core/base/escape.h"
+#include "core/case/named_partitions.h"
 #include "core/health/replicas/absence_findings.h"
 #include "core/health/replicas/cluster_survey.h"
 #include "core/health/replicas/metadata_findings.h"
@@ -177,7 +178,8 @@ private:
             if (context_.stopRequested()) {
                 break;
             }
-            if (options_.readsOnlyMetadataLog && dir != kClusterMetadataDir) {
+            if ((options_.readsOnlyMetadataLog && dir != kClusterMetadataDir) ||
+                !isReadForPartitions(dir, options_.named)) {
                 continue;
             }
             SurveyedPartition surveyed = clusterSurvey.survey(dir, locations, options_.earlier);

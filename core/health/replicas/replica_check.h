@@ -14,6 +14,7 @@ struct ReplicaCheckOptions {
     bool showsKeys = true;                   // a message may quote the key of a record
     const EarlierReading* earlier = nullptr; // if set, segments that have not changed since are not read again
     bool readsOnlyMetadataLog = false;       // which is then returned even if it is healthy
+    std::set<std::string> named = {};        // by --partition
 };
 
 /// Checks the partitions that have a replica in view, for which their other replicas are read too. Each replica's own

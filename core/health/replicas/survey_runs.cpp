@@ -23,12 +23,12 @@
 #include <algorithm>
 
 #include "core/base/equal_span.h"
-#include "core/base/hash.h"
 #include "core/health/frame/sequence.h"
 #include "core/health/log/offset_jump.h"
 #include "core/segment/batch_finder.h"
 #include "core/segment/decode.h"
 #include "core/segment/misdirected.h"
+#include "core/segment/walk_once.h"
 
 namespace core {
 
@@ -43,13 +43,7 @@ SegmentPosition positionOfBatch(const Segment& segment, const BatchHeader& heade
     return {segment.base, static_cast<std::uint64_t>(header.pos.value)};
 }
 
-/// What a batch adds to a digest. Its CRC stands for its records. But each run of `seglens scrub` fills the records
-/// with other bytes, so of a scrubbed batch only the header can be compared.
-std::uint64_t digestOfBatch(const BatchHeader& header)
-{
-    const auto content = header.isScrubbed() ? static_cast<std::uint32_t>(header.maxTimestamp.value) : header.crc;
-    return hashOf(static_cast<std::uint64_t>(header.lastOffset.value), content);
-}
+static_assert(BlockDigest::kOffsets == kOffsetsInDigestBlock);
 
 class BatchRunReader {
 public:
@@ -151,12 +145,25 @@ private:
             complete = complete && summary && !summary.value().fileChanged;
             return complete;
         };
-        const Status walked = walkPartition(files_, segments, context_, onBlock, onSegmentEnd);
+        const OutlineUse use{.needsBatches = [&](const BatchHeader& merged) { return mayDiffer(*current, merged); }};
+        const Status walked = walkPartitionOnce(files_, segments, context_, onBlock, onSegmentEnd, use);
         return walked && complete;
+    }
+
+    /// Whether the batches of a merged one may not all be intact, or not all on the same side of `digested_`.
+    bool mayDiffer(const Segment& segment, const BatchHeader& merged) const
+    {
+        const auto isInside = [&merged](Offset offset) {
+            return merged.baseOffset < offset && offset <= merged.lastOffset;
+        };
+        const bool followsAcceptedBatch = positionAfterLastValid_ == positionOfBatch(segment, merged);
+        return !followsAcceptedBatch || !isAboveAllRuns(merged.baseOffset) || isInside(digested_.from) ||
+               isInside(digested_.to);
     }
 
     void takeBlock(const Segment& segment, const WalkBlock& block)
     {
+        outline_ = block.outline;
         misdirected_.take(block);
         for (const WalkedBatch& batch : block.batches) {
             if (screen(segment, batch)) {
@@ -270,7 +277,7 @@ private:
             const bool hasKnownFormat = header.magic <= 2;
             // The sequence sees one segment at a time, and so misses an overlap with the one before.
             if (sequenced.inSequence && isAboveAllRuns(header.baseOffset) && hasKnownFormat) {
-                addIntactBatch(segment, header);
+                addIntactBatch(segment, *sequenced.batch);
             } else if (sequenced.batch->crcValid()) {
                 rejected_.misplaced.push_back(positionOfBatch(segment, header));
             }
@@ -279,8 +286,9 @@ private:
     }
 
     /// Stage 3.
-    void addIntactBatch(const Segment& segment, const BatchHeader& header)
+    void addIntactBatch(const Segment& segment, const WalkedBatch& batch)
     {
+        const BatchHeader& header = batch.header;
         const auto pos = static_cast<std::uint64_t>(header.pos.value);
         const Offset previousEnd = runs_.empty() ? segment.base : runs_.back().offsets.to;
         const bool touchesLastRun =
@@ -313,7 +321,7 @@ private:
         if (offsets.from >= digested_.from && offsets.to <= digested_.to) {
             addToDigests({.segment = segment.base,
                           .block = header.lastOffset.value / BlockDigest::kOffsets,
-                          .digest = digestOfBatch(header)});
+                          .digest = batch.isMerged() ? outline_->digestOfMerged(header) : digestOfBatch(header)});
         }
 
         // A compacted log can have a gap before every batch, so there a gap must not begin a new run.
@@ -384,6 +392,8 @@ private:
     const Offset checkpointedEnd_;           // the highest offset that the other files show the log to have reached
     const std::vector<Offset> possibleEnds_; // a last batch that ends at one of these has the right offsets
 
+    const SegmentOutline* outline_ =
+        nullptr; // of the latest block; a merged batch is judged with the landmark after it
     OffsetSequence sequence_;
     MisdirectedFinder misdirected_;
     // Where the last batch ends that has a valid CRC and has passed screen():

@@ -147,8 +147,7 @@ private:
         }
 
         // The cleaner fails on a corrupt segment, and stops at the last stable offset.
-        const OpenTransactions open =
-            findOpenTransactions(topic_.partition, {.stop = topic_.run.stop, .threads = topic_.run.threads});
+        const OpenTransactions open = findOpenTransactions(topic_.partition, topic_.run.withoutProgress());
         if (open.firstCorrupt && *open.firstCorrupt < active_.base) {
             finding_.variant("corrupt").fact("segment", *open.firstCorrupt);
             return true;

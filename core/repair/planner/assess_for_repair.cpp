@@ -43,6 +43,7 @@ Result<Assessment> assessForRepair(const Case& files, const RepairRequest& reque
 {
     AssessOptions options = AssessOptions::atDepth(request.depth);
     options.sorted = false; // the planner sorts the findings of each directory itself
+    options.partitions = request.partitions;
 
     bool readAnyPartition = false;
     AssessEvents progress;

@@ -21,7 +21,9 @@
 
 #include <algorithm>
 
+#include "core/case/named_partitions.h"
 #include "core/health/incident.h"
+#include "core/offsets/witnesses.h"
 #include "core/repair/planner/case_repair.h"
 #include "core/repair/planner/hidden_losses.h"
 #include "core/repair/repair_markers.h"
@@ -78,10 +80,33 @@ bool partitionStillHas(const SurveyedPartition& surveyed, const LostRange& range
     return !mayBeCompacted && std::ranges::any_of(surveyed.files, hasBatch);
 }
 
+/// Returns the partitions that --partition has left unchecked, and whose logs end before their other files say.
+Result<std::set<std::string>> uncheckedWithLostEnd(const std::shared_ptr<const Directory>& logDir,
+                                                   const std::shared_ptr<const RootState>& root,
+                                                   const std::set<std::string>& named)
+{
+    const Result<LogDirListing> listing = named.empty() ? LogDirListing() : listLogDir(*logDir);
+    if (!listing) {
+        return listing.error();
+    }
+    std::set<std::string> dirs;
+    for (const std::string& dir : listing.value().partitionDirs) {
+        if (isReadForPartitions(dir, named)) {
+            continue;
+        }
+        const Result<PartitionDir> partition = glancePartition(logDir, dir, root);
+        if (partition && glanceLogEnd(partition.value()) < checkpointedEnd(partition.value())) {
+            dirs.insert(dir);
+        }
+    }
+    return dirs;
+}
+
 /// Returns a warning for each partition in which a transaction hangs because the repair of another partition has
-/// deleted the clean shutdown file. `findings` are those after the plan.
+/// deleted the clean shutdown file. `findings` are those after the plan, and `named` is from --partition.
 Result<std::vector<Text>> warningsAboutHangs(const Case& before, const Case& after, std::size_t logDir,
-                                             std::span<const Finding> findings, const RunContext& context)
+                                             std::span<const Finding> findings, const std::set<std::string>& named,
+                                             const RunContext& context)
 {
     std::vector<Text> warnings;
     const auto rootBefore = readRoot(*before.logDirs()[logDir].directory);
@@ -90,7 +115,11 @@ Result<std::vector<Text>> warningsAboutHangs(const Case& before, const Case& aft
         return warnings;
     }
 
-    std::set<std::string> withLostEnd;
+    auto unchecked = uncheckedWithLostEnd(after.logDirs()[logDir].directory, rootBefore.value(), named);
+    if (!unchecked) {
+        return unchecked.error();
+    }
+    std::set<std::string> withLostEnd = std::move(unchecked).value();
     for (const Finding& finding : findings) {
         if (finding.logDir == logDir && isProblem(finding) && finding.has(Trait::BeyondLogEnd)) {
             withLostEnd.insert(finding.partition());
@@ -267,7 +296,8 @@ Status CaseRepair::guardForcedRecoveries()
         if (!warnings) {
             return warnings.error();
         }
-        const Result<std::vector<Text>> hangs = warningsAboutHangs(original_, current_, logDir, findings_, context_);
+        const Result<std::vector<Text>> hangs =
+            warningsAboutHangs(original_, current_, logDir, findings_, request_.partitions, context_);
         if (!hangs) {
             return hangs.error();
         }

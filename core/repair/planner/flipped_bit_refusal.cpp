@@ -6,6 +6,7 @@
 #include <algorithm>
 
 #include "core/segment/bit_flip.h"
+#include "core/segment/walk_once.h"
 
 namespace core {
 
@@ -42,7 +43,7 @@ Result<std::optional<Offset>> firstBatchWithFlippedBit(const PartitionDir& parti
         if (!log) {
             return log.error();
         }
-        const Result<WalkSummary> walked = walkLog(log.value(), WalkOptions(), context.withoutProgress(), searchBlock);
+        const Result<WalkSummary> walked = walkLogOnce(log.value(), context.withoutProgress(), searchBlock);
         if (found) { // then it does not matter how the walk ended
             break;
         }

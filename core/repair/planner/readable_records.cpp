@@ -36,7 +36,8 @@ ReadableRecords readableRecordsAmong(const OffsetSet& discarded, const std::shar
         const OffsetSet ofSegment({{segment.base, segment.nextBase.value_or(Offset{INT64_MAX})}});
         if (!commonOffsets(discarded, ofSegment).empty()) {
             // What cannot be read is not offered for an export.
-            std::ignore = searchRecords(partition.value(), corrupt, context, count, {.segment = segment.base});
+            std::ignore = searchRecords(partition.value(), corrupt, context, count,
+                                        {.segment = segment.base, .onlyDamage = true});
         }
     }
     return readable;
