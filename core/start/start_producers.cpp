@@ -18,26 +18,27 @@ Note outOfRange()
             kProducersSection};
 }
 
-/// Returns false if the batches from the position `start` on have to be read.
-bool replayFromOutline(ProducerState::Replay& replay, const FileContent& log, std::uint64_t start,
-                       const RunContext& run)
+/// Replays the intact batches from the position `start` on, if the log has an outline. Returns where to read on.
+std::uint64_t replayFromOutline(ProducerState::Replay& replay, const FileContent& log, std::uint64_t start,
+                                const RunContext& run)
 {
     const auto outline = outlineOf(log, run);
-    if (outline == nullptr || outline->goodPrefix() < log.size() || !outline->canReplayFrom(start)) {
-        return false;
+    if (outline == nullptr || start >= outline->goodPrefix() || !outline->canReplayFrom(start)) {
+        return start;
     }
     const std::optional<BatchHeader> first = readBatchHeader(log.bytes(), start);
     if (!first || !outline->isExactAt(first->baseOffset)) {
-        return false;
+        return start;
     }
-    orThrow(outline->replay(log, start, run, [&replay](const WalkBlock& block) {
+
+    orThrow(outline->replay(log.prefix(outline->goodPrefix()), start, run, [&replay](const WalkBlock& block) {
         for (const WalkedBatch& each : block.batches) {
             const BatchInBytes batch = locateBatch(block, each.header);
             replay.take(batch.bytes, batch.header);
         }
         return true;
     }));
-    return true;
+    return outline->goodPrefix();
 }
 
 } // namespace
@@ -194,7 +195,7 @@ void PartitionLoad::replaySegment(ProducerStates& states, StartSegment& segment,
     const FileContent log = segment.log();
     ProducerState::Replay replay(states.state, rules_.replayForgets && &states != &states_);
     try {
-        std::uint64_t pos = replayFromOutline(replay, log, *start, model_.run()) ? log.size() : *start;
+        std::uint64_t pos = replayFromOutline(replay, log, *start, model_.run());
         while (const std::optional<BatchHeader> header = segment.headerAt(log, pos)) {
             replay.take(log.bytes(), *header);
             pos += header->size;

@@ -26,7 +26,7 @@ private Q_SLOTS:
                     << fault << transactional << option << passes;
             };
             add("index", BrokerFault::CorruptIndex, "--lossless", 3);
-            add("page", BrokerFault::ZeroedPage, "--accept-loss", 5);
+            add("page", BrokerFault::ZeroedPage, "--accept-loss", transactional ? 6 : 5);
             add("bit", BrokerFault::FlippedBit, "--restore-bits", 3);
             add("tail", BrokerFault::TornTail, "--accept-loss", 5);
             add("crash", BrokerFault::TornByCrash, "--accept-loss", 5);

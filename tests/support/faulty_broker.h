@@ -29,16 +29,18 @@ struct Passes {
     double undamaged = 0;   // of orders-0
     double otherClosed = 0; // of payments-0
     double otherActive = 0;
+    double third = 0; // one of the undamaged, which is neither first nor last
 };
 
 class FaultyBroker {
 public:
-    explicit FaultyBroker(BrokerFault fault, bool transactional = false)
+    explicit FaultyBroker(BrokerFault fault, bool transactional = false, int segments = 4)
     {
         const bool isTorn = fault == BrokerFault::TornTail || fault == BrokerFault::TornByCrash;
         std::vector<std::int64_t> bases;
-        PartitionBuilder orders = partitionOf("orders", 4, transactional, bases);
-        damagedBase = isTorn ? bases.back() : bases[1];
+        PartitionBuilder orders = partitionOf("orders", segments, transactional, bases);
+        damagedBase = isTorn ? bases.back() : bases[bases.size() / 2 - 1];
+        thirdLog_ = orders.path(bases[2], ".log");
         damagedLog = orders.path(damagedBase, ".log");
         if (fault == BrokerFault::TornByCrash) {
             orders.cleanMarker(false).recoveryPoint(damagedBase).highWatermark(damagedBase);
@@ -82,7 +84,9 @@ public:
             double& ofOrders = log == damagedLog ? most.damaged : most.undamaged;
             double& ofPayments = log == otherActiveLog_ ? most.otherActive : most.otherClosed;
             double& figure = log.starts_with("orders") ? ofOrders : ofPayments;
-            figure = std::max(figure, static_cast<double>(read[logDir() + '/' + log]) / static_cast<double>(size));
+            const double passes = static_cast<double>(read[logDir() + '/' + log]) / static_cast<double>(size);
+            figure = std::max(figure, passes);
+            most.third = log == thirdLog_ ? passes : most.third;
         }
         return most;
     }
@@ -116,6 +120,7 @@ private:
     QTemporaryDir folder_;
     core::ReadCounter counter_;
     std::map<std::string, std::size_t> logSizes_;
+    std::string thirdLog_;
     std::string otherActiveLog_;
 };
 

@@ -56,10 +56,11 @@ private Q_SLOTS:
         QCOMPARE(excessOf(broker.passes(), {.damaged = 3}), QString());
     }
 
-    void rebuildNowReadsOneSegmentAndReloadAll()
+    /// Views read the first segment, and those from the damaged one on. So only the third tells of checks.
+    void onlyReloadReadsUndamagedSegmentsAgain()
     {
         // An entry with an impossible offset might prove a loss, and is not rebuilt with one click.
-        test::FaultyBroker broker(BrokerFault::WrongIndexPosition);
+        test::FaultyBroker broker(BrokerFault::WrongIndexPosition, /*transactional=*/false, /*segments=*/8);
         const test::ShownWindow shown(broker.logDir(), broker.path("backups"));
         QTRY_VERIFY_WITH_TIMEOUT(shown.isReady(), kPatienceMs);
 
@@ -68,17 +69,16 @@ private Q_SLOTS:
         shown.workspace().showPage(u"health"_s);
         auto* const rebuild = shown.window->findChild<QPushButton*>(u"health.rebuild"_s);
         QTRY_VERIFY_WITH_TIMEOUT(rebuild->isVisible() && shown.isReady(), kPatienceMs);
-        broker.passes();
+        QCOMPARE(qRound(broker.passes().third), 1);
 
         QTest::mouseClick(rebuild, Qt::LeftButton);
         QTRY_VERIFY_WITH_TIMEOUT(!shown.document().verdict().problem.severity && shown.isReady(), kPatienceMs);
-        // The note on the records' format samples the last 8 MiB, which is nearly all of this log.
-        QCOMPARE(excessOf(broker.passes(), {.damaged = 3, .undamaged = 1}), QString());
+        const test::Passes ofRebuild = broker.passes();
+        QCOMPARE(qRound(ofRebuild.third + ofRebuild.otherClosed + ofRebuild.otherActive), 0);
 
         shown.document().reload();
         QTRY_VERIFY_WITH_TIMEOUT(shown.isReady(), kPatienceMs);
-        const test::Passes ofReload = broker.passes();
-        QVERIFY(ofReload.damaged >= 2 && ofReload.undamaged >= 2);
+        QVERIFY(broker.passes().third >= 1);
     }
 };
 

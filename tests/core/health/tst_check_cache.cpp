@@ -93,10 +93,11 @@ private Q_SLOTS:
         }
     }
 
+    /// Log recovery goes by summaries, which files in memory do not have. core.segment_summaries counts its reads.
     void segmentsAreReadOnce()
     {
         test::PartitionBuilder builder = test::threeSegments();
-        builder.cleanMarker(false).segment().producer(7, 0, true).records(3).marker(0, 7, 0).records(2);
+        builder.segment().producer(7, 0, true).records(3).marker(0, 7, 0).records(2);
         test::FileMap files = builder.files();
         const auto intact = core::memoryDirectory(files);
         files.at(builder.path(60, ".log")).at(75) ^= std::byte{1}; // shows only to a check that reads it
