@@ -11,6 +11,7 @@
 #include <map>
 
 #include "core/base/byte_cursor.h"
+#include "core/base/paragraph.h"
 #include "core/case/evidence_kind.h"
 #include "core/case/evidence_search.h"
 #include "core/case/read_evidence.h"

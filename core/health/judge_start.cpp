@@ -169,8 +169,10 @@ const ReplicaProof kProofsOfReplica[] = {
     {"it lacks nothing that a peer has",
      [](const ReplicaAtStart& r) { return r.wasCompared && !r.lacksAcknowledged && !r.hasRestorableHoles; }},
 
-    // The metadata never shows this, because a killed broker stays the leader there.
-    {"another in-sync replica leads", [](const ReplicaAtStart& r) { return r.hasOtherLeader; }},
+    // The metadata never shows this, because a killed broker stays the leader there. The leader has this
+    // replica's records if every peer was in sync with it. Otherwise only a comparison rules out a forced election.
+    {"another in-sync replica leads",
+     [](const ReplicaAtStart& r) { return r.hasOtherLeader && (!r.hadLaggingPeer || r.wasCompared || r.isAbsent); }},
 };
 
 /// Keeps the reason of the first objection among those that are worst.

@@ -54,6 +54,11 @@ Text reasonOfUnprovenReplica(const ReplicaAtStart& replica, StartState state)
         return sentence(CORE_TEXT("core", "Repair %1 first, or a corrupt leader can truncate the others."),
                         {partition});
     }
+    if (replica.hasOtherLeader) {
+        return sentence(CORE_TEXT("core", "After a forced election, %1 can lose records that only this broker has. "
+                                          "Check the files of all nodes together."),
+                        {partition});
+    }
     if (replica.lacksAcknowledged) {
         return sentence(
             CORE_TEXT("core",

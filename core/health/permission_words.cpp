@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "core/base/paragraph.h"
 #include "core/health/assessment.h"
 #include "core/health/replicas/replica_phrases.h"
 
@@ -49,6 +50,19 @@ BrokerNames namePatternsOf(const PermittedBrokers& brokers, std::size_t idCount)
                         : BrokerNames{CORE_TEXT("core", "brokers %1"), CORE_TEXT("core", "Brokers %1")};
 }
 
+/// What the safe starts of these brokers assume, each once.
+Text assumptionsOf(const PermittedBrokers& brokers)
+{
+    std::vector<Text> named;
+    Text all;
+    for (const BrokerPermission* const broker : brokers) {
+        if (std::ranges::count(named, broker->peers.reason) == 0) {
+            all = followedBy(all, named.emplace_back(broker->peers.reason));
+        }
+    }
+    return all;
+}
+
 /// Empty if no broker has that state. The first broker's reason stands for all.
 Text sentenceOfState(const StartPermission& permission, StartState state, bool givesReason = true)
 {
@@ -68,20 +82,14 @@ Text sentenceOfState(const StartPermission& permission, StartState state, bool g
     if (state == StartState::Safe) {
         const Text allowed =
             sentence(CORE_TEXT("core", "%1 can be started."), {arg::text(sentence(patterns.leading, {list}))});
-        const Text& assumption = brokers.front()->peers.reason;
-        return assumption.empty() ? allowed
-                                  : sentence(CORE_TEXT("core", "%1 %2"), {arg::text(allowed), arg::text(assumption)});
+        return followedBy(allowed, assumptionsOf(brokers));
     }
 
     // Neither has the words of the permission itself, which people and scripts look for.
-    Text verdict = sentence(state == StartState::Unsafe ? CORE_TEXT("core", "Do not start %1 yet.")
-                                                        : CORE_TEXT("core", "Starting %1 is not proven safe."),
-                            {arg::text(sentence(patterns.within, {list}))});
-    const Text& reason = brokers.front()->reason();
-    if (!givesReason || reason.empty()) {
-        return verdict;
-    }
-    return sentence(CORE_TEXT("core", "%1 %2"), {arg::text(verdict), arg::text(reason)});
+    const Text verdict = sentence(state == StartState::Unsafe ? CORE_TEXT("core", "Do not start %1 yet.")
+                                                              : CORE_TEXT("core", "Starting %1 is not proven safe."),
+                                  {arg::text(sentence(patterns.within, {list}))});
+    return givesReason ? followedBy(verdict, brokers.front()->reason()) : verdict;
 }
 
 } // namespace
@@ -102,7 +110,8 @@ std::vector<Text> shownPermission(const Assessment& assessment)
     const bool isUnsafe = permission.state() == StartState::Unsafe;
 
     // The question whether the brokers were running has its own hold.
-    const bool isAllClear = assessment.verdict.complete && !hasProblem && !isUnsafe;
+    const bool hasReadAll = assessment.verdict.complete && assessment.coverage.otherPartitions == 0;
+    const bool isAllClear = hasReadAll && !hasProblem && !isUnsafe;
     if (isAllClear || assessment.question != nullptr || assessment.coverage.filtered) {
         return {};
     }

@@ -7,8 +7,8 @@ namespace core {
 
 struct Assessment;
 
-/// Returns one text for each state that a broker has, the worst first: "Do not start broker 2. ...", "It is not known
-/// whether broker 3 can be started. ..." and "Broker 1 can be started."
+/// Returns one text for each state that a broker has, the worst first: "Do not start broker 2 yet. ...", "Starting
+/// broker 3 is not proven safe. ..." and "Broker 1 can be started."
 std::vector<Text> permissionSentences(const StartPermission& permission);
 
 /// Returns those of them that an answer about the whole case shows. Empty for a fully read case without a problem.

@@ -202,6 +202,14 @@ void writeClusterText(DocumentWriter& document, const ClusterReport& report, std
     const auto originOf = [&report](const Finding& finding) {
         return FindingOrigin{report.hosts[finding.input].name, finding.dir};
     };
+
+    // A check that finds nothing is silent about the start, but whoever merges again after a repair waits for it.
+    const bool isSilent = !assessment.verdict.problem.severity && shownPermission(assessment).empty();
+    const std::vector<Text> permission =
+        isSilent ? permissionSentences(assessment.startPermission) : std::vector<Text>();
+    const bool isAllClear = isSilent && assessment.verdict.complete && assessment.question == nullptr &&
+                            assessment.startPermission.state() == StartState::Safe;
+
     // All problems are listed, because their steps depend on each other. The step that checks a host can need a copy of
     // a replica that a step of a later problem fetches, and a limit would hide that step.
     // `read` is the summary of what was read. `findingsListed` keeps answerLines() from mentioning the notes, which are
@@ -211,15 +219,15 @@ void writeClusterText(DocumentWriter& document, const ClusterReport& report, std
                               .columns = columns,
                               .limit = UINT64_MAX,
                               .findingsListed = true,
-                              .say = say};
+                              .say = say,
+                              .safeStart = isAllClear ? permission.front() : Text()};
     for (const TonedLine& line : answerLines(assessment, layout)) {
         document.line(line.text, line.tone);
     }
 
-    // A check that finds nothing is silent about the start, but whoever merges again after a repair waits for it.
-    if (!assessment.verdict.problem.severity && shownPermission(assessment).empty()) {
-        for (const Text& permission : permissionSentences(assessment.startPermission)) {
-            for (const std::string& line : wrapped(say(permission), columns)) {
+    if (!isAllClear) {
+        for (const Text& each : permission) {
+            for (const std::string& line : wrapped(say(each), columns)) {
                 document.line(line, Tone::Plain);
             }
         }

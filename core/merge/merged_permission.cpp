@@ -140,32 +140,12 @@ void MergedPermission::addPartition(const HostedCluster& cluster, const Gathered
             continue;
         }
 
-        const auto [first, end] = broker.openDoubts.equal_range(partition.name);
-        const auto isCleared = [&](const auto& doubt) {
-            const auto& [dir, findingId] = doubt;
-            return isClearedByPeers(findingId, partition, replica, findings);
-        };
-        if (first != end && std::all_of(first, end, isCleared)) {
-            broker.openDoubts.erase(first, end);
-            if (broker.openDoubts.empty()) {
-                broker.facts.startup = {.state = StartState::Safe};
-            }
-        }
+        clearDoubts(broker, partition, replica, findings);
         if (partition.isMetadataLog()) {
             continue;
         }
 
-        // Without assignments, knowsAllReplicasOf() tells in the end whether all brokers were there.
-        ReplicaAtStart facts{.partition = partition.name, .isAbsent = replica.absent};
-        if (comparison != nullptr) {
-            facts = comparedReplicaAtStart(partition, *comparison, i, /*hasAllBrokers=*/true);
-        }
-        const bool isShort = comparison != nullptr && !comparison->needs.empty() && !comparison->needs[i].fills.empty();
-        if (isShort && facts.electable == Tri::No && mayHaveRejoinedUnseen(partition, replica)) {
-            facts.electable = Tri::Unknown;
-            facts.lacksAcknowledged = true;
-        }
-        facts.wasCompared = facts.wasCompared || hasAllButEmptyReplicas(partition);
+        ReplicaAtStart facts = comparedFactsOf(partition, comparison, i);
         facts.isOnlyReplica = isWithoutPeers(cluster, partition, replica);
         facts.hasOtherLeader = broker.arePeersSafeByHost && !isLeaderSeenStopped(partition);
         addUnlessRepeated(broker.facts.replicas, std::move(facts));
@@ -177,6 +157,42 @@ void MergedPermission::addPartition(const HostedCluster& cluster, const Gathered
         noteShape(cluster, partition);
         addUngatheredReplicas(cluster, partition);
     }
+}
+
+void MergedPermission::clearDoubts(MergedBroker& broker, const GatheredPartition& partition,
+                                   const ReplicaState& replica, std::span<const Finding> findings)
+{
+    const auto [first, end] = broker.openDoubts.equal_range(partition.name);
+    const auto isCleared = [&](const auto& doubt) {
+        const auto& [dir, findingId] = doubt;
+        return isClearedByPeers(findingId, partition, replica, findings);
+    };
+    if (first != end && std::all_of(first, end, isCleared)) {
+        broker.openDoubts.erase(first, end);
+        if (broker.openDoubts.empty()) {
+            broker.facts.startup = {.state = StartState::Safe};
+        }
+    }
+}
+
+ReplicaAtStart MergedPermission::comparedFactsOf(const GatheredPartition& partition,
+                                                 const ReplicaComparison* comparison, std::size_t i) const
+{
+    const ReplicaState& replica = partition.replicas[i];
+
+    // Without assignments, knowsAllReplicasOf() tells in the end whether all brokers were there.
+    ReplicaAtStart facts{.partition = partition.name, .isAbsent = replica.absent};
+    if (comparison != nullptr) {
+        facts = comparedReplicaAtStart(partition, *comparison, i, /*hasAllBrokers=*/true);
+    }
+
+    const bool isShort = comparison != nullptr && !comparison->needs.empty() && !comparison->needs[i].fills.empty();
+    if (isShort && facts.electable == Tri::No && mayHaveRejoinedUnseen(partition, replica)) {
+        facts.electable = Tri::Unknown;
+        facts.lacksAcknowledged = true;
+    }
+    facts.wasCompared = facts.wasCompared || hasAllButEmptyReplicas(partition);
+    return facts;
 }
 
 /// A result has the ISR only for the host's own replicas. If another node has newer metadata, this broker may have

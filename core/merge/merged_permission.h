@@ -46,6 +46,10 @@ private:
     };
 
     void addBroker(const HostedLogDir& logDir);
+    static void clearDoubts(MergedBroker& broker, const GatheredPartition& partition, const ReplicaState& replica,
+                            std::span<const Finding> findings);
+    ReplicaAtStart comparedFactsOf(const GatheredPartition& partition, const ReplicaComparison* comparison,
+                                   std::size_t i) const;
     void noteShape(const HostedCluster& cluster, const GatheredPartition& partition);
     void addMetadataLog(const HostedCluster& cluster, const GatheredPartition& metadataLog);
     void addUngatheredReplicas(const HostedCluster& cluster, const GatheredPartition& partition);

@@ -10,6 +10,7 @@
 #include <algorithm>
 #include <filesystem>
 
+#include "core/base/paragraph.h"
 #include "core/format/content_kind.h"
 #include "core/input/brokers.h"
 #include "core/input/log_dir_set.h"
@@ -463,11 +464,6 @@ std::optional<Opened> openRenamedFile(const std::shared_ptr<const Directory>& fo
     }
     const std::string kafkaName = kafkaNameOf(name, content.value().bytes());
     return kafkaName.empty() ? std::nullopt : std::optional(openLoneFile(folder, name, kafkaName));
-}
-
-Text followedBy(const Text& takenAs, const Text& note)
-{
-    return takenAs.empty() ? note : sentence(CORE_TEXT("core", "%1 %2"), {arg::text(takenAs), arg::text(note)});
 }
 
 std::string selectedPartition(const Opened& opened)

@@ -20,9 +20,6 @@ Opened openLogDirs(std::shared_ptr<const Directory> top, std::vector<LogDirSet::
 /// Opens a file in the root of `folder` whose name is not Kafka's; nothing if its content is not either.
 std::optional<Opened> openRenamedFile(const std::shared_ptr<const Directory>& folder, const std::string& name);
 
-/// Adds a sentence to the line of Opened::takenAs, which may be empty.
-Text followedBy(const Text& takenAs, const Text& note);
-
 /// The same input, narrowed to one of its partitions, or widened to all of it if `dir` is empty.
 Opened selectPartition(Opened opened, const std::string& dir);
 /// The inverse: the name of the open partition within the whole input.

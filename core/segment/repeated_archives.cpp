@@ -14,6 +14,7 @@
 
 #include "core/base/byte_cursor.h"
 #include "core/base/kafka_names.h"
+#include "core/base/paragraph.h"
 #include "core/base/pieces.h"
 #include "core/format/file_name.h"
 #include "core/input/log_dir_set.h"

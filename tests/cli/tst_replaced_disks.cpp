@@ -285,7 +285,7 @@ private Q_SLOTS:
 
         ClusterInPlace::checkHosts();
         QVERIFY(dumpHas(StepBench::run("report --from kafka-1.jsonl kafka-2.jsonl kafka-3.jsonl").out,
-                        "Brokers 1, 2 and 3 can be started."));
+                        "No problems found. Brokers 1, 2 and 3 can be started."));
         QCOMPARE(statesByNode(ClusterInPlace::merged("kafka-1.jsonl kafka-2.jsonl")), "1:unknown 2:unknown");
 
         // As a result of Seglens 0.6.

@@ -45,6 +45,22 @@ void keepSmallFiles()
         0);
 }
 
+/// Judges broker 1 alone, with output of kafka-topics in which broker 2 leads everything.
+Json peersBesideOtherLeader(const std::string& name)
+{
+    const CopiedCase copied(name);
+    std::string described;
+    for (const fs::directory_entry& entry : fs::directory_iterator("case/kafka-1")) {
+        const auto dir = core::parsePartitionDirName(entry.path().filename().string());
+        if (dir && dir->topic != "__cluster_metadata") {
+            described += "\tTopic: " + dir->topic + "\tPartition: " + std::to_string(dir->partition) +
+                         "\tLeader: 2\tReplicas: 1,2,3\tIsr: 2\n";
+        }
+    }
+    writeFile("topics.txt", ofText(described));
+    return permissionOf("preview case/kafka-1 topics.txt").at("brokers").at(0).at("peers");
+}
+
 } // namespace
 
 class TestStartPermission : public QObject {
@@ -67,7 +83,8 @@ private Q_SLOTS:
 
         const CliRun preview = StepBench::run("preview case --backup backups");
         QCOMPARE(preview.exitCode, 0);
-        QVERIFY2(preview.out.ends_with("Brokers 1, 2 and 3 can be started.\n"), preview.out.c_str());
+        QVERIFY2(preview.out.ends_with("shutdown). Broker 3 can be started.\n"), preview.out.c_str());
+        QCOMPARE(std::ranges::count(preview.out, '\n'), 3);
     }
 
     void aPartOfAHealthyClusterIsUnknown()
@@ -80,6 +97,13 @@ private Q_SLOTS:
         QVERIFY(permissionOf("check case --only idx-missing").at("state") == "unknown");
         QVERIFY(permissionOf("check case --depth glance").at("state") == "unknown");
         QVERIFY(permissionOf("check case/kafka-1/orders-0").at("brokers").empty());
+    }
+
+    /// After the forced election, broker 1 has the only copy of 300 records.
+    void anotherLeaderProvesNothingIfAPeerLagged()
+    {
+        QVERIFY(peersBesideOtherLeader("drills/k-ordinary-failover") == "safe");
+        QVERIFY(peersBesideOtherLeader("drills/h-unclean-election") == "unknown");
     }
 
     void hidingFilesMakesNoStartSafe_data()

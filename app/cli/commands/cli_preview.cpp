@@ -13,6 +13,7 @@
 #include "app/cli/frame/cli_start_options.h"
 #include "core/base/escape.h"
 #include "core/base/kafka_names.h"
+#include "core/base/paragraph.h"
 #include "core/case/unsent_files.h"
 #include "core/case/unused_log_dirs.h"
 #include "core/health/catalogue/finding.h"
@@ -224,6 +225,14 @@ std::vector<core::Text> harmTo(const core::PartitionStart& partition, const core
     return sentences;
 }
 
+bool areStartupsSafe(const core::StartPermission& permission)
+{
+    const auto isSafe = [](const core::BrokerPermission& each) {
+        return each.ownStartup.state == core::StartState::Safe;
+    };
+    return !permission.brokers.empty() && std::ranges::all_of(permission.brokers, isSafe);
+}
+
 /// Ends the answer with the permission to start. An unsafe start counts as a loss for --fail-on.
 void concludeWithPermission(Session& session, const core::StartPermission& permission)
 {
@@ -233,10 +242,7 @@ void concludeWithPermission(Session& session, const core::StartPermission& permi
 
     // A host alone can settle no more than this, and the steps ask for this sentence.
     core::Sheet sheet{.answer = core::permissionSentences(permission)};
-    const auto hasSafeStartup = [](const core::BrokerPermission& each) {
-        return each.ownStartup.state == core::StartState::Safe;
-    };
-    if (permission.state() == core::StartState::Unknown && std::ranges::all_of(permission.brokers, hasSafeStartup)) {
+    if (permission.state() == core::StartState::Unknown && areStartupsSafe(permission)) {
         sheet.answer.insert(sheet.answer.begin(), core::sentence(CORE_TEXT("core", "The startup itself is safe.")));
     }
 
@@ -295,7 +301,9 @@ public:
         if (loss_.permission().state() == core::StartState::Unsafe) {
             document_.line();
         }
-        concludeWithPermission(session_, loss_.permission());
+        if (!isAllClear()) {
+            concludeWithPermission(session_, loss_.permission());
+        }
         const std::optional<core::Severity> failOn = core::parseSeverity(session_.arguments().failOn);
         const std::optional<core::Severity> worst =
             severityOf(previews_.front().prediction, previews_.front().straysAreDeleted);
@@ -513,6 +521,31 @@ private:
         return figures.total(&core::PartitionLoss::discarded) > 0 || figures.total(&core::PartitionLoss::missing) > 0;
     }
 
+    /// Then each broker's line has its permission, and the answer needs no closing line.
+    bool isAllClear() const
+    {
+        return !isVerbose() && loss_.permission().state() == core::StartState::Safe && loss_.worstProblem().empty();
+    }
+
+    /// Empty for a running broker. An assumption that the first broker's line has named is not repeated.
+    core::Text permissionOf(const LogDirPreview& preview) const
+    {
+        const auto of = [this](const LogDirPreview& disk) {
+            return loss_.permission().of(case_.logDirs()[disk.index].broker);
+        };
+        const core::BrokerPermission* const first = of(previews_.front());
+        const core::BrokerPermission* const own = of(preview);
+        if (own == nullptr) {
+            return {};
+        }
+
+        core::StartPermission alone{.brokers = {*own}};
+        if (first != nullptr && first != own && first->peers.reason == own->peers.reason) {
+            alone.brokers.front().peers.reason = {};
+        }
+        return core::permissionSentences(alone).front();
+    }
+
     bool isVerbose() const { return session_.arguments().verbose; }
 
     core::Text nameOf(const LogDirPreview& preview) const
@@ -581,6 +614,9 @@ private:
         } else if (showsLoggedFailure()) {
             outcome = core::loadableSentence(preview.prediction);
         }
+        if (isAllClear()) {
+            outcome = core::followedBy(outcome, permissionOf(preview));
+        }
         if (!shown.name.empty()) {
             outcome =
                 core::sentence(CORE_TEXT("core", "%1: %2"), {core::arg::text(shown.name), core::arg::text(outcome)});
@@ -629,10 +665,17 @@ private:
 
     core::Sheet otherProblemSheet() const
     {
+        // The check of a large broker takes hours, for which it need not stay stopped.
+        const bool canWait = !loss_.hasReadLogs() && areStartupsSafe(loss_.permission()) &&
+                             loss_.permission().state() != core::StartState::Unsafe;
+        const char* const advice =
+            canWait
+                ? CORE_TEXT("core",
+                            "Run seglens check with --partition for its steps. The full check can follow the start.")
+                : CORE_TEXT("core", "Run seglens check before you start a broker. It lists the steps to take.");
         return {.answer = {core::sentence(CORE_TEXT("core", "However, the check finds a problem: %1"),
                                           {core::arg::text(loss_.worstProblem())})},
-                .explanation = {core::sentence(
-                    CORE_TEXT("core", "Run seglens check before you start a broker. It lists the steps to take."))},
+                .explanation = {core::sentence(advice)},
                 .tone = core::SheetTone::Degraded};
     }
 
@@ -648,7 +691,7 @@ private:
             sheet.explanation.push_back(core::sentence(
                 CORE_TEXT("core", "Run seglens check before you start a broker. It lists the steps to take.")));
         }
-        if (!loss_.hasReadLogs() && loss_.isCluster()) {
+        if (!loss_.hasReadLogs() && loss_.isCluster() && loss_.permission().state() != core::StartState::Safe) {
             sheet.explanation.push_back(core::sentence(
                 CORE_TEXT("core", "The replicas were not compared, because the logs are large. An election can still "
                                   "discard records, so run seglens check before you start a broker.")));

@@ -27,7 +27,7 @@ StartState worseOf(StartState one, StartState other);
 /// One of the two things that must be shown before a start.
 struct StartCondition {
     StartState state = StartState::Unknown;
-    Text reason = {}; // why it is unsafe, or what was not seen; empty if it is safe
+    Text reason = {}; // why it is unsafe, what was not seen, or what its being safe assumes
 };
 
 struct BrokerPermission {

@@ -6,6 +6,7 @@
 #include <algorithm>
 #include <fmt/format.h>
 
+#include "core/base/paragraph.h"
 #include "core/base/shell_word.h"
 #include "core/health/replicas/replica_phrases.h"
 #include "core/report/plan/damage_phrases.h"
@@ -157,11 +158,7 @@ Text joinedParagraph(std::initializer_list<Text> sentences)
 {
     Text paragraph;
     for (const Text& next : sentences) {
-        if (paragraph.empty()) {
-            paragraph = next;
-        } else if (!next.empty()) {
-            paragraph = sentence(CORE_TEXT("core", "%1 %2"), {arg::text(paragraph), arg::text(next)});
-        }
+        paragraph = followedBy(paragraph, next);
     }
     return paragraph;
 }

@@ -499,10 +499,15 @@ private:
         return hasScope ? spacedAfter(title, joinedSentences(verdict_.scope)) : title;
     }
 
+    std::string titleOfAllClear() const
+    {
+        return layout_.safeStart.empty() ? scopedTitle() : spacedAfter(scopedTitle(), say(layout_.safeStart));
+    }
+
     /// `shownNotes`: how many notes follow that are the real answer, rather than an aside.
     std::string allClear(std::size_t shownNotes) const
     {
-        std::string text = scopedTitle();
+        std::string text = titleOfAllClear();
         if (shownNotes > 0) { // a reader would stop at the all-clear
             text = spacedAfter(text, say(CORE_TEXT("core", "However, the following notes may explain your symptoms.")));
             return shownNotes == notes_.size() ? text : spacedAfter(text, notesCount());
@@ -522,7 +527,7 @@ private:
     /// The all-clear and its caveats as one paragraph, for a screen that has no room for more.
     Paragraph shortestAllClear() const
     {
-        std::string text = scopedTitle();
+        std::string text = titleOfAllClear();
         for (const std::vector<Text>& caveats : {verdict_.startup.notes, notChecked()}) {
             text = caveats.empty() ? text : spacedAfter(text, joinedSentences(caveats));
         }

@@ -18,6 +18,7 @@ struct AnswerLayout {
     std::string inventoryCommand = {}; // that lists the topics; empty: the case has only one partition
     /// For an incident about a full disk: what fills the disk of this log dir, besides a topic that is named already.
     std::function<std::vector<Text>(std::size_t logDir, const std::string& namedTopic)> diskUseOf = {};
+    Text safeStart = {}; // follows the all-clear in its line
 };
 
 /// A case without a problem takes at most five rows, and one with one incident at most twenty. The permission to
