@@ -45,6 +45,7 @@ void run(const bench::Options& options, const std::string& parent, const std::se
     };
     section("memory", bench::measureMemory, workloads); // first, while this process is small: see runChild()
     section("scale", bench::measureScale, dir.path());
+    section("production", bench::measureProduction, dir.path());
     section("logs", bench::measureLogs, dir.path());
     section("lessons", bench::measureLessons);
     section("merge", bench::measureMerge, dir.path());
@@ -86,7 +87,7 @@ int main(int argc, char** argv)
     std::set<std::string> only;
     app.add_option("--only", only, "Sections to run")
         ->check(CLI::IsMember({"memory", "scale", "logs", "lessons", "merge", "restore", "static", "walk", "decode",
-                               "check", "recovery", "kafka", "commands", "rehearsal", "filter", "builds"}));
+                               "check", "recovery", "kafka", "commands", "rehearsal", "filter", "builds", "production"}));
     CLI11_PARSE(app, argc, argv);
     options.bytes = size << 20U;
     options.kafkaBytes = kafkaSize << 20U;

@@ -119,6 +119,7 @@ ChildRun runChild(const std::vector<std::string>& command)
     });
     run.exitCode = WIFEXITED(status) ? WEXITSTATUS(status) : 128 + WTERMSIG(status);
     run.peakBytes = static_cast<std::uint64_t>(usage.ru_maxrss) * 1024;
+    run.diskBytes = static_cast<std::uint64_t>(usage.ru_inblock) * 512;
     return run;
 }
 

@@ -33,6 +33,7 @@ struct ChildRun {
     int exitCode = -1; // 128 + signal when it was killed
     double seconds = 0;
     std::uint64_t peakBytes = 0; // largest resident size, mapped pages included
+    std::uint64_t diskBytes = 0; // read from the disk, by the kernel's count
 };
 /// Runs a program with its output thrown away. The peak is only right while this process is small itself: what a child
 /// holds between fork and exec counts as its own.

@@ -46,6 +46,8 @@ void measureMerge(const Options& options, const std::string& root);
 void measureRestore(const Options& options, const std::string& root);
 /// `check` of three large replicas with one corrupt batch, against healthy ones; and of many damaged partitions.
 void measureRehearsal(const Options& options, const std::string& root);
+/// `check` and its printed steps on a broker of forty times the size and on a tenth of it, with a cold page cache.
+void measureProduction(const Options& options, const std::string& root);
 /// `check` of a server.log.
 void measureLogs(const Options& options, const std::string& root);
 /// Whole commands on a copy of JSON records, and on an archive of it.

@@ -43,6 +43,7 @@ struct Shape {
     bool wholeOrders = false;   // records of about 400 bytes, with a header
     bool tiny = false;          // records of about a dozen bytes
     std::uint64_t indexInterval = kIndexInterval;
+    std::int64_t firstOffset = 0;
 };
 
 class OutFile {
@@ -226,14 +227,14 @@ private:
         OutFile(path(base, ".timeindex")).write(timeIndex);
         workload_.logs.push_back(path(base, ".log"));
         workload_.bytes += pos;
-        workload_.records = static_cast<std::uint64_t>(offset_);
+        workload_.records = static_cast<std::uint64_t>(offset_ - shape_.firstOffset);
     }
 
     const Shape shape_;
     const std::uint64_t segmentBytes_;
     std::vector<test::ByteVector> batches_; // templates
     Workload workload_;
-    std::int64_t offset_ = 0;
+    std::int64_t offset_ = shape_.firstOffset;
 };
 
 } // namespace
@@ -278,6 +279,18 @@ Workload writeSegment(const std::string& root, const std::string& name, std::uin
 Workload writeOrders(const std::string& root, std::uint64_t bytes)
 {
     return Writer(root, Shape{"orders", core::CodecId::None, 40, true, false, true}, bytes).write(bytes);
+}
+
+Workload writeOldPartition(const std::string& root, const std::string& name, std::uint64_t segments,
+                           std::uint64_t bytesEach)
+{
+    const Shape shape{.name = name.c_str(),
+                      .codec = core::CodecId::None,
+                      .recordsPerBatch = 40,
+                      .producer = true,
+                      .wholeOrders = true,
+                      .firstOffset = kOldPartitionStart.value};
+    return Writer(root, shape, bytesEach).writeSegments(segments);
 }
 
 Workload writeEvents(const std::string& root, std::uint64_t bytes)

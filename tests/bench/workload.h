@@ -39,6 +39,11 @@ Workload writeOrders(const std::string& root, std::uint64_t bytes);
 /// The same with records of about 100 bytes and no header.
 Workload writeEvents(const std::string& root, std::uint64_t bytes);
 
+inline constexpr core::Offset kOldPartitionStart{4'300'000'000};
+/// The records of writeOrders() in a partition that has been in use for long, so that its offsets have ten digits.
+Workload writeOldPartition(const std::string& root, const std::string& name, std::uint64_t segments,
+                           std::uint64_t bytesEach);
+
 /// A partition of about this many records of a dozen bytes, in batches of 100.
 Workload writeSmallRecords(const std::string& root, const std::string& name, std::uint64_t records);
 
