@@ -42,8 +42,10 @@ void addRetention(StartOutlook& outlook, PartitionDir partition, const Settings&
     if (partition.segments.back().log.size > kMostForecastBytes) {
         partition.segments.pop_back();
     }
-    if (const auto forecast =
-            retentionForecast(partition, settings, now, {.stop = context.stop, .threads = 1}, uploads)) {
+
+    RunContext onThisThread = context.withoutProgress();
+    onThisThread.threads = 1;
+    if (const auto forecast = retentionForecast(partition, settings, now, onThisThread, uploads)) {
         outlook.expiredSegments += forecast.value().going;
         outlook.expiredBytes += forecast.value().goingBytes;
     }

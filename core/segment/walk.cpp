@@ -80,7 +80,11 @@ Result<WalkSummary> walkLog(const FileContent& log, const WalkOptions& options, 
     const std::uint64_t bytes = to - std::min(options.from, to);
     const std::uint64_t head = bytes / kSparseRatio;
     const std::size_t ranges = RangedWalk::rangesOf(log.skipHole(to - bytes + head) >= to ? 0 : bytes, context);
-    RangedWalk walk(log, options, ranges, context, [&](std::uint64_t done) { context.report(done, bytes); });
+    std::uint64_t told = 0;
+    RangedWalk walk(log, options, ranges, context, [&](std::uint64_t done) {
+        context.report(done, bytes);
+        context.reportWalk(done, told);
+    });
     RangedWalk::Joined joined = RangedWalk::Joined::GoOn;
     if (ranges == 1) {
         WalkedRange none;
@@ -115,6 +119,7 @@ Status walkPartition(const PartitionDir& partition, std::span<const Segment> seg
 {
     std::uint64_t total = 0;
     std::uint64_t ended = 0; // bytes of segments that are done
+    std::uint64_t told = 0;
     std::vector<std::unique_ptr<SegmentWalk>> walks;
     std::vector<std::size_t> firstItem; // number of the first range of each segment, and of all ranges
     std::size_t items = 0;
@@ -123,6 +128,7 @@ Status walkPartition(const PartitionDir& partition, std::span<const Segment> seg
         const std::size_t ranges = RangedWalk::rangesOf(sparse ? 0 : segment.log.size, context);
         walks.push_back(std::make_unique<SegmentWalk>(partition, segment, ranges, context, [&](std::uint64_t done) {
             context.report(std::min(total, ended + done), total);
+            context.reportWalk(ended + done, told);
         }));
         firstItem.push_back(items);
         items += ranges;

@@ -22,6 +22,7 @@
 #include "core/case/case_evidence.h"
 #include "core/case/configured_path.h"
 #include "core/health/adoption/adoption_paths.h"
+#include "core/health/case_progress.h"
 #include "core/health/catalogue/named_facts.h"
 #include "core/health/evidence_check.h"
 #include "core/health/replicas/replica_survey.h"
@@ -33,6 +34,7 @@
 #include "core/steps/partial_repairs.h"
 #include "core/steps/rehearsal.h"
 #include "core/steps/replaced_disks_of_case.h"
+#include "core/steps/short_stop.h"
 #include "core/steps/start_gate.h"
 #include "core/steps/start_proofs.h"
 #include "core/steps/start_steps.h"
@@ -254,8 +256,10 @@ void showStepsOfNotesWithFirstProblem(std::vector<Step>& procedure, std::size_t 
 
 /// Fills in the procedure of the assessment, and the steps of each of its incidents. Returns false if they are
 /// meant for the origin, and cannot be done there.
-bool fillInSteps(Assessment& assessment, const CaseFacts& facts, ChosenRepairs repairs, const std::string& workingDir)
+bool fillInSteps(Assessment& assessment, const CaseFacts& facts, ChosenRepairs repairs, const AssessOptions& options)
 {
+    const std::string& workingDir = options.workingDir;
+
     // The problems come before the notes, so an index of ofProblems is also one of Assessment::incidents.
     std::vector<std::vector<Step>> ofProblems;
     std::vector<std::vector<Step>> ofNotes;
@@ -294,6 +298,7 @@ bool fillInSteps(Assessment& assessment, const CaseFacts& facts, ChosenRepairs r
         assessment.steps = std::move(*onHosts);
         assessment.stepsAreForOrigin = true;
     } else {
+        shortenStop(assessment.steps, brokers, facts, options);
         proveStarts(assessment.steps, brokers);
         if (ofProblems.size() == 1) {
             joinAdviceToFit(assessment.steps);
@@ -327,7 +332,7 @@ bool makeSteps(Assessment& assessment, const CaseFacts& facts, const AssessOptio
         repairs = rehearseRepairs(facts.subject(), assessment, options, std::move(candidates), facts.context());
         addRepairsOfPartialCopies(facts, *repairs);
     }
-    return fillInSteps(assessment, facts, std::move(*repairs), options.workingDir);
+    return fillInSteps(assessment, facts, std::move(*repairs), options);
 }
 
 /// Returns a warning if the steps change files at hand, although the broker has its own elsewhere.
@@ -463,8 +468,9 @@ Assessment assessAndAdvise(const Case& subject, const AssessOptions& options, co
     if (areStepsForOrigin(subject, options)) {
         ofFindings.workingDir.clear();
     }
-    Assessment assessment = assess(subject, ofFindings, context, events);
-    advise(subject, options, assessment, context);
+    CaseProgress progress(subject, context);
+    Assessment assessment = assess(subject, ofFindings, progress.context(), progress.following(subject, events));
+    advise(subject, options, assessment, progress.context());
     return assessment;
 }
 

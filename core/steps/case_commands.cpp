@@ -229,13 +229,17 @@ std::string CaseCommands::backupWords() const
 
 Command CaseCommands::check() const
 {
+    Command command("seglens check %1", {word::paths(paths())});
+    for (const std::string& partition : options_.partitions) {
+        command.add("--partition %1", {word::value(partition)});
+    }
+
     const StartOptions& given = case_.given();
     const std::string now = given.now ? std::to_string(given.now->value) : "";
     // checkingWords() writes --depth and --start. `given.kind` is the kind of startup that the user has asked to
     // assume.
-    return Command("seglens check %1", {word::paths(paths())})
-        .addOptions(checkingWords(request().depth, given.kind) + sourceWords(given.source) + optionWords("now", now) +
-                    settingWords(given.settings) + backupWords());
+    return command.addOptions(checkingWords(request().depth, given.kind) + sourceWords(given.source) +
+                              optionWords("now", now) + settingWords(given.settings) + backupWords());
 }
 
 Command CaseCommands::preview() const

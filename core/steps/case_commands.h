@@ -57,11 +57,11 @@ public:
     std::string pathOfLogDir(std::size_t logDir) const;
     /// Calls stepOfRow() with the paths of the case.
     std::optional<Step> fromRow(const StepSpec& spec, const Finding& finding) const;
+    std::string backupWords() const;
 
 private:
     std::string relativeToWorkingDir(const std::string& path) const;
     std::vector<std::string> paths() const;
-    std::string backupWords() const;
 
     const Case& case_;
     const AssessOptions& options_;

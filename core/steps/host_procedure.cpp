@@ -86,20 +86,7 @@ public:
 
     void addStart(const std::vector<std::size_t>& incidents, std::span<const StepBroker> brokers)
     {
-        std::vector<std::size_t> started;
-        for (std::size_t i = 0; i < brokers.size(); ++i) {
-            if (!brokers[i].running && brokers[i].proof.isWanted) {
-                started.push_back(i);
-            }
-        }
-        const auto stop = std::ranges::find(steps_.rbegin(), steps_.rend(), StepSpec::Stop, &Step::kind);
-        if (stop != steps_.rend() && !isClusterDown()) {
-            started = stop->brokers;
-        }
-
-        steps_.push_back(started.empty()
-                             ? Step{.text = sentence(CORE_TEXT("core", "Restart the broker.")), .startsBroker = true}
-                             : plainStart(started, brokers));
+        steps_.push_back(startAfter(steps_, brokers));
         steps_.back().incidents = incidents;
     }
 

@@ -23,6 +23,7 @@
 #include "core/steps/loss_text.h"
 #include "core/steps/repair_bounds.h"
 #include "core/steps/repair_candidate.h"
+#include "core/steps/segment_rebuilds.h"
 
 namespace core {
 
@@ -216,7 +217,7 @@ public:
                 }
             }
             appendExports(steps, partitions, context);
-            steps.push_back(repairStep(needs, partitions, /*namesPartitions=*/true));
+            appendRepairOrRebuilds(steps, repairStep(needs, partitions, /*namesPartitions=*/true), partitions);
         }
     }
 
@@ -484,6 +485,23 @@ private:
             return sentence(CORE_TEXT("core", "Make the lossless repairs in %1. This can be undone."), {names});
         }
         return sentence(CORE_TEXT("core", "%1 This command covers %2."), {arg::text(tried_.step.text), names});
+    }
+
+    void appendRepairOrRebuilds(std::vector<Step>& steps, const Step& repair,
+                                const std::set<std::string>& partitions) const
+    {
+        std::vector<const Finding*> problems;
+        std::ranges::copy_if(tried_.problems, std::back_inserter(problems), [&](const Finding* each) {
+            return brokerOnHost(commands_, each->logDir) == index_ && partitions.contains(lastName(each->partition()));
+        });
+        const auto pathOnHost = [this](std::size_t logDir) { return logDirOnHost(origin_, logDir); };
+        const std::vector<Step> rebuilds = segmentRebuildsFor(repair, problems, commands_.subject(), pathOnHost);
+        if (rebuilds.empty()) {
+            steps.push_back(repair);
+        }
+        for (const Step& rebuild : rebuilds) {
+            steps.push_back(withCommand(rebuild, atOrigin(origin_, commandOfStep(rebuild))));
+        }
     }
 
     Step repairStep(const CommandNeeds& needs, const std::set<std::string>& partitions, bool namesPartitions) const

@@ -143,13 +143,18 @@ std::vector<std::string> partitionsToCollect(const CaseFacts& ofCase, const Brok
     return listed;
 }
 
+bool runsRepair(const Step& step)
+{
+    return commandOfStep(step).isSeglens("repair") || commandOfStep(step).isSeglens("rebuild");
+}
+
 CollectorCall callAfter(const CaseFacts& ofCase, std::size_t index, const std::vector<Step>& done)
 {
     const Broker& broker = ofCase.subject().brokers()[index];
     CollectorCall call;
     std::set<std::string> repaired;
     for (const Step& step : done) {
-        if (step.hostOfBroker == index && commandOfStep(step).isSeglens("repair")) {
+        if (step.hostOfBroker == index && runsRepair(step)) {
             call.journals = true;
         }
         if (step.hostOfBroker == index && step.repair != nullptr) {
@@ -343,7 +348,6 @@ std::vector<Step> closingRequests(const CaseFacts& ofCase, const std::vector<Ste
     const auto runsProgram = [](const Step& step) {
         return step.hostOfBroker && commandOfStep(step).tool == Command::Tool::Seglens;
     };
-    const auto runsRepair = [](const Step& step) { return commandOfStep(step).isSeglens("repair"); };
     std::vector<Step> steps = collectAgain(ofCase, done, /*asksForRecords=*/false);
     if (!done.empty() && done.front().role == StepRole::Preview) {
         // Only the start is left, so the same small files would bring the same answer.

@@ -12,14 +12,11 @@
 
 #include "core/steps/joint_repair.h"
 #include "core/steps/repair_attempts.h"
+#include "core/steps/segment_rebuilds.h"
 
 namespace core {
 
 namespace {
-
-/// An index rebuild writes no log, and the check has just read every batch that it needs. A rehearsal would add little,
-/// and read the segments twice more, so it is only made up to this size.
-constexpr std::uint64_t kMostRehearsedRebuildBytes = std::uint64_t{16} << 20;
 
 /// What the repairs of the candidates would touch.
 struct RepairExtent {

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "core/base/paragraph.h"
 #include "core/health/repair_command.h"
 
 namespace core {
@@ -10,12 +11,19 @@ namespace {
 
 using BrokerIndexes = std::vector<std::size_t>;
 
-Text inSuccession(const Text& first, const Text& second)
+/// Empty for the restart of a broker that runs and whose files no step has touched.
+BrokerIndexes brokersToStart(std::span<const StepBroker> brokers, const BrokerIndexes& lastStopped)
 {
-    if (first.empty() || second.empty()) {
-        return first.empty() ? second : first;
+    if (std::ranges::any_of(brokers, &StepBroker::running) && !lastStopped.empty()) {
+        return lastStopped;
     }
-    return sentence(CORE_TEXT("core", "%1 %2"), {arg::text(first), arg::text(second)});
+    BrokerIndexes stopped;
+    for (std::size_t i = 0; i < brokers.size(); ++i) {
+        if (!brokers[i].running && brokers[i].proof.isWanted) {
+            stopped.push_back(i);
+        }
+    }
+    return stopped;
 }
 
 /// Whether the files can differ after this step from those on which the permission was judged.
@@ -77,7 +85,7 @@ public:
             return;
         }
 
-        const StartNeeds needs = needsOf(withoutSpared(startedBrokers(), step));
+        const StartNeeds needs = needsOf(withoutSpared(brokersToStart(brokers_, lastStopped_), step));
         if (needs.held.empty() && needs.previewed.empty() && needs.conditional.empty()) {
             steps_.push_back(std::move(step));
         } else if (!needs.held.empty()) {
@@ -94,21 +102,6 @@ public:
 
 private:
     bool isClusterDown() const { return std::ranges::none_of(brokers_, &StepBroker::running); }
-
-    /// Empty for the restart of a broker that runs and whose files no step has touched.
-    BrokerIndexes startedBrokers() const
-    {
-        if (!isClusterDown() && !lastStopped_.empty()) {
-            return lastStopped_;
-        }
-        BrokerIndexes stopped;
-        for (std::size_t i = 0; i < brokers_.size(); ++i) {
-            if (!brokers_[i].running && brokers_[i].proof.isWanted) {
-                stopped.push_back(i);
-            }
-        }
-        return stopped;
-    }
 
     /// A list that opens with a hold and changes no file was written with that hold in mind, as in "keep broker 2
     /// stopped, and start the others".
@@ -142,8 +135,9 @@ private:
             // A host plans its repair again, so the simulation here does not show the result.
             const auto repairsIt = [i](const Step& step) { return step.hostOfBroker == i && step.repair != nullptr; };
             const bool isRepairedOnHost = proof.previewsAfterRepair && std::ranges::any_of(steps_, repairsIt);
+            const bool isUnchecked = isRepairedOnHost || proof.previewsInPlaceOfCheck;
             const bool isCurrent = isSimulated && permission.state() != StartState::Unsafe;
-            const bool isPreviewed = !isCurrent || permission.ownStartup.state != StartState::Safe || isRepairedOnHost;
+            const bool isPreviewed = !isCurrent || permission.ownStartup.state != StartState::Safe || isUnchecked;
             const bool arePeersShown = (isCurrent && permission.peers.state == StartState::Safe) || proof.hasNoPeers ||
                                        (isPreviewed && proof.previewSeesPeers);
             if (isPreviewed) {
@@ -175,7 +169,7 @@ private:
             const Text condition = sentence(CORE_TEXT("core", "Start %1 only if kafka-topics --describe now shows "
                                                               "another broker leading each replicated partition."),
                                             {namesOf(needs.conditional)});
-            return inSuccession(condition, startWithoutProof(brokers_));
+            return followedBy(condition, startWithoutProof(brokers_));
         }
         if (!first.hasPeers) {
             return sentence(CORE_TEXT("core", "Start the broker if it is the only one, or if kafka-topics --describe "
@@ -187,13 +181,12 @@ private:
                       "Start %1 only if kafka-topics --describe now shows another broker leading each replicated "
                       "partition. Otherwise, merge each host's seglens check --depth glance --jsonl."),
             {namesOf(needs.conditional)});
-        return isClusterDown() && needs.free.empty() ? inSuccession(condition, startWithoutProof(brokers_)) : condition;
+        return isClusterDown() && needs.free.empty() ? followedBy(condition, startWithoutProof(brokers_)) : condition;
     }
 
     Text commonStartText(const StartNeeds& needs) const
     {
-        return inSuccession(needs.free.empty() ? Text() : plainStart(needs.free, brokers_).text,
-                            conditionOnPeers(needs));
+        return followedBy(needs.free.empty() ? Text() : plainStart(needs.free, brokers_).text, conditionOnPeers(needs));
     }
 
     /// Hosts that are set up alike share one step.
@@ -221,7 +214,7 @@ private:
             preview.brokers = {i};
             preview.incidents = start.incidents;
             if (preview.hostOfBroker) {
-                preview.text = inSuccession(
+                preview.text = followedBy(
                     preview.text,
                     sentence(CORE_TEXT(
                         "core",
@@ -248,7 +241,7 @@ private:
     void addCheckAndStart(Step step, const StartNeeds& needs)
     {
         if (needs.previewed.empty()) {
-            step.text = inSuccession(sentence(CORE_TEXT("core", "Check again.")), commonStartText(needs));
+            step.text = followedBy(sentence(CORE_TEXT("core", "Check again.")), commonStartText(needs));
             steps_.push_back(std::move(step));
             return;
         }
@@ -265,8 +258,8 @@ private:
                               .incidents = step.incidents});
         } else if (!needs.conditional.empty() && std::ranges::count(steps_, StepSpec::Hold, &Step::kind) == 0) {
             preview.text =
-                inSuccession(sentence(CORE_TEXT("core", "Preview the startup, and go on only if that is safe.")),
-                             commonStartText(needs));
+                followedBy(sentence(CORE_TEXT("core", "Preview the startup, and go on only if that is safe.")),
+                           commonStartText(needs));
             preview.startsBroker = true;
         }
     }
@@ -285,7 +278,7 @@ private:
         if (start.role == StepRole::PlainStart) {
             start.text = commonStartText(needs);
         } else if (!needs.conditional.empty() && isClusterDown() && brokers_[needs.conditional.front()].hasPeers) {
-            start.text = inSuccession(start.text, conditionOnPeers(needs));
+            start.text = followedBy(start.text, conditionOnPeers(needs));
         } else if (!needs.conditional.empty()) {
             start.text = sentence(
                 CORE_TEXT(
@@ -343,6 +336,14 @@ Step plainStart(const std::vector<std::size_t>& started, std::span<const StepBro
             .role = StepRole::PlainStart};
 }
 
+Step startAfter(std::span<const Step> steps, std::span<const StepBroker> brokers)
+{
+    const auto stop = std::ranges::find(steps.rbegin(), steps.rend(), StepSpec::Stop, &Step::kind);
+    const BrokerIndexes started = brokersToStart(brokers, stop != steps.rend() ? stop->brokers : BrokerIndexes());
+    return started.empty() ? Step{.text = sentence(CORE_TEXT("core", "Restart the broker.")), .startsBroker = true}
+                           : plainStart(started, brokers);
+}
+
 Text startWithoutProof(std::span<const StepBroker> brokers)
 {
     Text risk = sentence(CORE_TEXT("core", "If that cannot be done, a start is your decision. It can truncate logs, so "
@@ -352,7 +353,7 @@ Text startWithoutProof(std::span<const StepBroker> brokers)
         return risk;
     }
     const Text name = namesOfBrokers({static_cast<std::size_t>(best - brokers.begin())}, brokers);
-    return inSuccession(risk, sentence(CORE_TEXT("core", "The best one to begin with is %1."), {arg::text(name)}));
+    return followedBy(risk, sentence(CORE_TEXT("core", "The best one to begin with is %1."), {arg::text(name)}));
 }
 
 } // namespace core

@@ -15,6 +15,9 @@ void proveStarts(std::vector<Step>& procedure, std::span<const StepBroker> broke
 /// Returns "Start broker 2.", still without its proof.
 Step plainStart(const std::vector<std::size_t>& started, std::span<const StepBroker> brokers);
 
+/// The same for the brokers that are stopped at the end of `steps`.
+Step startAfter(std::span<const Step> steps, std::span<const StepBroker> brokers);
+
 /// Says what is left if no proof can be had, as when a peer cannot return.
 Text startWithoutProof(std::span<const StepBroker> brokers);
 

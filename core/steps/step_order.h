@@ -15,9 +15,10 @@ struct StartProof {
     bool isWanted = true;             // false for a broker that is only context, which no step starts
     bool isBestToStart = false;
 
-    Step preview = {};                // its command and host; without a command if the broker's files are unknown
-    bool previewSeesPeers = false;    // so that its answer is the whole permission
-    bool previewsAfterRepair = false; // even if the simulated start is safe
+    Step preview = {};                   // its command and host; without a command if the broker's files are unknown
+    bool previewSeesPeers = false;       // so that its answer is the whole permission
+    bool previewsAfterRepair = false;    // even if the simulated start is safe
+    bool previewsInPlaceOfCheck = false; // likewise, because nothing else looks at the result (short_stop.h)
 };
 
 /// What the procedure needs to know about a broker.

@@ -2556,18 +2556,6 @@
         <translation>日志段 %1 在物理位置 %2 处被截断。</translation>
     </message>
     <message numerus="yes">
-        <source>Startup discards %n records (%1 intact on disk).</source>
-        <translation>
-            <numerusform>启动时丢弃 %n 条消息（其中 %1 条在磁盘上完好）。</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>After an unclean shutdown, log recovery can discard %n records.</source>
-        <translation>
-            <numerusform>非正常关闭后，日志恢复可能丢弃 %n 条消息。</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
         <source>%n findings report data that is lost or at risk.</source>
         <translation>
             <numerusform>%n 项检查结果表明数据已丢失或有丢失风险。</numerusform>
@@ -2622,10 +2610,6 @@
     <message>
         <source>The batch at position %1 of %2 is shorter than its header.</source>
         <translation>%2 中物理位置 %1 处的批次比批次头还短。</translation>
-    </message>
-    <message>
-        <source>An entry of %1 has the negative position %2.</source>
-        <translation>%1 的一个索引项的物理位置为负数 %2。</translation>
     </message>
     <message>
         <source>%1 fails the sanity check after the log is loaded.</source>
@@ -3816,10 +3800,6 @@
     <message>
         <source>“%1” is not a valid value for this field.</source>
         <translation>“%1”不是此字段的有效值。</translation>
-    </message>
-    <message>
-        <source>Bytes that contain no complete batch with a valid checksum. Consumers stop here, and log recovery of this segment truncates it here.</source>
-        <translation>这些字节不含校验和有效的完整批次。消费者在此停止；对该日志段执行日志恢复时会在此截断。</translation>
     </message>
     <message>
         <source>An incomplete batch starts here. The fields that are present are shown, but no checksum verifies them.</source>
@@ -7070,10 +7050,6 @@
         <translation>消费者在最后稳定偏移量 %1 处等待。</translation>
     </message>
     <message>
-        <source>The consumer stops at a corrupt or incomplete batch: segment %1, position %2.</source>
-        <translation>消费者停在损坏或不完整的批次处：日志段 %1，物理位置 %2。</translation>
-    </message>
-    <message>
         <source>Records received: %1.</source>
         <translation>收到 %1 条消息。</translation>
     </message>
@@ -7888,12 +7864,6 @@
     <message>
         <source>Starts and discards no records.</source>
         <translation>可以启动，不丢弃消息。</translation>
-    </message>
-    <message numerus="yes">
-        <source>Starts and discards %n records.</source>
-        <translation>
-            <numerusform>可以启动，但会丢弃 %n 条消息。</numerusform>
-        </translation>
     </message>
     <message>
         <source>Starts and truncates %1 that held no complete batch.</source>
@@ -8986,10 +8956,6 @@
     <message>
         <source>The last write to %1 is incomplete, and the next startup removes it.</source>
         <translation>对 %1 的最后一次写入不完整，下次启动时会将其删除。</translation>
-    </message>
-    <message>
-        <source>Consumers cannot read all of %1.</source>
-        <translation>消费者无法读取 %1 的全部内容。</translation>
     </message>
     <message>
         <source>Consumers of %1 cannot get past offset %2.</source>
@@ -14312,10 +14278,6 @@
         <translation>没有索引</translation>
     </message>
     <message>
-        <source>The record&apos;s transaction was aborted, so read_committed consumers skip the record.</source>
-        <translation>该消息所在的事务已中止，read_committed 消费者会跳过它。</translation>
-    </message>
-    <message>
         <source>The record&apos;s transaction is still open, so read_committed consumers wait.</source>
         <translation>该消息所在的事务尚未结束，read_committed 消费者会等待。</translation>
     </message>
@@ -17528,20 +17490,8 @@
         <translation>损坏字节中的消息，会留下偏移量空缺。</translation>
     </message>
     <message>
-        <source>Consumers and followers cannot read past this position.</source>
-        <translation>消费者和 follower 无法越过此位置继续读取。</translation>
-    </message>
-    <message>
         <source>The records of the removed batches. They leave an offset gap.</source>
         <translation>被移除批次中的消息，会留下偏移量空缺。</translation>
-    </message>
-    <message>
-        <source>Consumers and followers cannot read past this position. If log recovery covers this segment, it discards everything from this position onwards.</source>
-        <translation>消费者和 follower 无法越过此位置继续读取。若日志恢复涉及此日志段，此位置之后的数据都会被丢弃。</translation>
-    </message>
-    <message>
-        <source>Log recovery truncates these bytes, but only after an unclean shutdown. Otherwise they stay, and consumers cannot read past them.</source>
-        <translation>只有在非正常关闭之后，日志恢复才会截断这些字节；否则它们会保留，消费者无法越过它们继续读取。</translation>
     </message>
     <message>
         <source>Corrupt batch length at position {from} of segment {segment}: {lengthField} instead of {rightLength}. The records are intact.</source>
@@ -17574,10 +17524,6 @@
     <message>
         <source>Incomplete last batch</source>
         <translation>最后一个批次不完整</translation>
-    </message>
-    <message>
-        <source>The last batch of a segment was only partly written. Log recovery truncates it. Without recovery it stays, and consumers cannot read past it.</source>
-        <translation>日志段的最后一个批次只写入了一部分。日志恢复会将其截断；若不执行日志恢复，它会保留，消费者无法越过它继续读取。</translation>
     </message>
     <message>
         <source>Declared batch size</source>
@@ -17644,18 +17590,8 @@
         <translation>全零字节数</translation>
     </message>
     <message>
-        <source>Segment {segment} has {zeroBytes} bytes of zeros at position {zeroFrom}. The records there are lost.</source>
-        <translation>日志段 {segment} 的物理位置 {zeroFrom} 处有 {zeroBytes} 个零字节，该处的消息已丢失。</translation>
-    </message>
-    <message>
         <source>Pages that never reached the disk, or a copy that lost blocks.</source>
         <translation>页没有写到磁盘，或复制时丢失了块。</translation>
-    </message>
-    <message numerus="yes">
-        <source>Segment {segment} has {zeroBytes} bytes of zeros at position {zeroFrom}. %n records are lost.</source>
-        <translation>
-            <numerusform>日志段 {segment} 的物理位置 {zeroFrom} 处有 {zeroBytes} 个零字节，%n 条消息已丢失。</numerusform>
-        </translation>
     </message>
     <message>
         <source>CRC mismatch</source>
@@ -17702,10 +17638,6 @@
     <message>
         <source>Corrupt bytes in a batch header.</source>
         <translation>批次头中有字节损坏。</translation>
-    </message>
-    <message>
-        <source>Unreadable data at position {from} of segment {segment}. The next valid batch is at position {end}.</source>
-        <translation>日志段 {segment} 物理位置 {from} 处的数据无法读取。下一个有效批次位于物理位置 {end}。</translation>
     </message>
     <message>
         <source>Batch length too large</source>
@@ -18164,10 +18096,6 @@
         <translation>日志段中不存在小于基准偏移量的偏移量。这样的索引项会误导偏移量查找，消费者可能跳过消息。</translation>
     </message>
     <message>
-        <source>Corrupt offset index: its last entry has offset {entryOffset}, but the segment starts at {baseOffset}. Consumers can skip records.</source>
-        <translation>偏移量索引损坏：最后一项的偏移量 {entryOffset} 小于基准偏移量 {baseOffset}。消费者可能跳过消息。</translation>
-    </message>
-    <message>
         <source>Disk corruption, or an index from another segment.</source>
         <translation>磁盘数据损坏，或索引来自其他日志段。</translation>
     </message>
@@ -18178,10 +18106,6 @@
     <message>
         <source>Only the first batch, at position 0, can contain the base offset. A fetch that uses this index entry skips everything before the entry&apos;s position.</source>
         <translation>基准偏移量只可能位于物理位置 0 的第一个批次中。使用该索引项的拉取请求会跳过其物理位置之前的全部数据。</translation>
-    </message>
-    <message>
-        <source>Corrupt offset index: its last entry maps base offset {baseOffset} to position {entryPosition}. Consumers can skip the records before that position.</source>
-        <translation>偏移量索引损坏：最后一项把基准偏移量 {baseOffset} 映射到物理位置 {entryPosition}。消费者可能跳过该位置之前的消息。</translation>
     </message>
     <message>
         <source>Disk corruption.</source>
@@ -18263,12 +18187,6 @@
         <source>Offset lookups use binary search, which needs increasing offsets. Otherwise a fetch can start too late in the log and skip records.</source>
         <translation>偏移量查找使用二分查找，要求偏移量递增；否则拉取的起点可能过于靠后，从而跳过消息。</translation>
     </message>
-    <message numerus="yes">
-        <source>Corrupt offset index: at entry {entry}, the offsets go from {offsetBefore} to {offsetAfter} instead of increasing. %n entries are affected. Consumers can skip records.</source>
-        <translation>
-            <numerusform>偏移量索引损坏：偏移量 {offsetAfter} 出现在偏移量 {offsetBefore} 之后（索引项 {entry}，共 %n 项异常）。消费者可能跳过消息。</numerusform>
-        </translation>
-    </message>
     <message>
         <source>Duplicate offsets from an old broker, mixed files from two replicas, or disk corruption.</source>
         <translation>旧版 broker 写入了重复的偏移量、混用了两个副本的文件，或磁盘数据损坏。</translation>
@@ -18308,10 +18226,6 @@
         <translation>索引所在磁盘损坏、日志被缩短，或索引来自另一个副本。</translation>
     </message>
     <message>
-        <source>A fetch that uses such an entry continues in the next segment, so consumers skip the records in between.</source>
-        <translation>用到这类索引项的拉取请求会从下一个日志段继续，消费者因此跳过其间的消息。</translation>
-    </message>
-    <message>
         <source>Offset index points inside a batch</source>
         <translation>偏移量索引指向批次内部</translation>
     </message>
@@ -18322,12 +18236,6 @@
     <message>
         <source>Position of the enclosing batch</source>
         <translation>所在批次的物理位置</translation>
-    </message>
-    <message numerus="yes">
-        <source>Corrupt offset index: entry {entry} points to position {entryPosition} of segment {segment}, where no batch starts. %n entries are affected. Fetches can fail.</source>
-        <translation>
-            <numerusform>偏移量索引损坏：日志段 {segment} 的物理位置 {entryPosition} 不是批次的起点（索引项 {entry}，共 %n 项异常）。拉取可能失败。</numerusform>
-        </translation>
     </message>
     <message>
         <source>A stale index from another version of the segment, or disk corruption.</source>
@@ -18344,12 +18252,6 @@
     <message>
         <source>Last offset before that position</source>
         <translation>该物理位置之前的最后偏移量</translation>
-    </message>
-    <message numerus="yes">
-        <source>Corrupt offset index: entry {entry} sends a fetch for offset {entryOffset} to position {entryPosition}, which is already past offset {lastOffsetBefore}. %n entries are affected. Consumers can skip records.</source>
-        <translation>
-            <numerusform>偏移量索引损坏：偏移量 {entryOffset} 被映射到物理位置 {entryPosition}，而该位置在偏移量 {lastOffsetBefore} 之后（索引项 {entry}，共 %n 项异常）。消费者可能跳过消息。</numerusform>
-        </translation>
     </message>
     <message>
         <source>A stale index from another version of the segment, or a bug in an old Kafka version.</source>
@@ -20461,21 +20363,9 @@
         <source>First offset according to the log</source>
         <translation>根据日志得出的第一个偏移量</translation>
     </message>
-    <message numerus="yes">
-        <source>Wrong transaction index: entry {entry} lists an abort at offset {lastOffset}, but producer {producerId} has no ABORT marker there. %n entries are affected. read_committed consumers can skip committed records.</source>
-        <translation>
-            <numerusform>事务索引有误：生产者 {producerId} 在偏移量 {lastOffset} 处没有 ABORT 标记（索引项 {entry}，共 %n 项异常）。read_committed 消费者可能跳过已提交的消息。</numerusform>
-        </translation>
-    </message>
     <message>
         <source>The index predates a truncation or belongs to another log.</source>
         <translation>该索引生成于截断之前，或属于其他日志。</translation>
-    </message>
-    <message numerus="yes">
-        <source>Wrong transaction index: entry {entry} says that an aborted transaction starts at offset {firstOffset}, but it starts at {expectedFirstOffset}. %n entries are affected. read_committed consumers can skip committed records.</source>
-        <translation>
-            <numerusform>事务索引有误：已中止的事务始于偏移量 {expectedFirstOffset}，而非 {firstOffset}（索引项 {entry}，共 %n 项异常）。read_committed 消费者可能跳过已提交的消息。</numerusform>
-        </translation>
     </message>
     <message>
         <source>Aborted transaction missing from the index</source>
@@ -20485,27 +20375,9 @@
         <source>Consumers learn about aborted transactions only from the transaction index. If a transaction is missing from the index, they read it as committed, without any error.</source>
         <translation>消费者只能通过事务索引得知已中止的事务。索引中缺少的事务会被当作已提交读取，且不会报错。</translation>
     </message>
-    <message numerus="yes">
-        <source>The transaction index of segment {segment} lacks %n aborted transactions (first: producer {producerId}, offsets {firstOffset} to {markerOffset}). read_committed consumers see aborted records.</source>
-        <translation>
-            <numerusform>日志段 {segment} 的事务索引缺少 %n 个已中止的事务（如生产者 {producerId}，偏移量 {firstOffset} 至 {markerOffset}）。read_committed 消费者会读到已中止的消息。</numerusform>
-        </translation>
-    </message>
     <message>
         <source>The .txnindex file was deleted, not copied, or rewritten incorrectly by log compaction.</source>
         <translation>.txnindex 文件被删除、未被复制，或被日志压实错误地重写。</translation>
-    </message>
-    <message numerus="yes">
-        <source>Missing transaction index: segment {segment} has %n aborted transactions (first: producer {producerId}, offsets {firstOffset} to {markerOffset}). read_committed consumers see aborted records.</source>
-        <translation>
-            <numerusform>缺少事务索引：日志段 {segment} 有 %n 个已中止的事务（如生产者 {producerId}，偏移量 {firstOffset} 至 {markerOffset}）。read_committed 消费者会读到已中止的消息。</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>Wrong transaction index: an aborted transaction starts at offset {firstOffset}, not {indexedOffset} (%n entries affected). read_committed consumers see aborted records.</source>
-        <translation>
-            <numerusform>事务索引有误：已中止的事务始于偏移量 {firstOffset}，而非 {indexedOffset}（共 %n 项异常）。read_committed 消费者会读到已中止的消息。</numerusform>
-        </translation>
     </message>
     <message>
         <source>Wrong last stable offset in the transaction index</source>
@@ -21840,14 +21712,6 @@
     <message>
         <source>After this plan, a replica still lacks %1.</source>
         <translation>执行此方案后，仍有副本缺少 %1。</translation>
-    </message>
-    <message>
-        <source>After this plan, consumers of %2 still stop at offset %1.</source>
-        <translation>执行此方案后，%2 的消费者仍会停在偏移量 %1。</translation>
-    </message>
-    <message>
-        <source>After this plan, consumers still stop at offset %1.</source>
-        <translation>执行此方案后，消费者仍会停在偏移量 %1。</translation>
     </message>
     <message>
         <source>Recovers %1</source>
@@ -23205,12 +23069,6 @@
         <source>The disk will fill up when the broker fetches its missing replicas.</source>
         <translation>broker 拉取缺失的副本时，磁盘会写满。</translation>
     </message>
-    <message numerus="yes">
-        <source>Corrupt offset index at entry {entry}: offset {offsetBefore} points to position {positionBefore}, but the higher offset {offsetAfter} points to {positionAfter}. %n entries are affected. Consumers can skip records.</source>
-        <translation>
-            <numerusform>偏移量索引在索引项 {entry} 处损坏：偏移量 {offsetBefore} 指向物理位置 {positionBefore}，而更大的偏移量 {offsetAfter} 却指向 {positionAfter}。共 %n 个索引项受影响。消费者可能跳过消息。</numerusform>
-        </translation>
-    </message>
     <message>
         <source>Stop the broker, and check its log directory together with those of the other replicas. A repair then replaces this replica with an intact one. If no replica is intact, move the files of the outdated segment out of the directory.</source>
         <translation>停止 broker，并将它的日志目录与其他副本的日志目录一起检查：修复会用完好的副本替换此副本。如果没有完好的副本，请把过时日志段的文件移出该目录。</translation>
@@ -23428,12 +23286,6 @@
         <translation>%1 显示，磁盘写满导致一次写入失败。</translation>
     </message>
     <message numerus="yes">
-        <source>In total, startup can discard %n records of %1.</source>
-        <translation>
-            <numerusform>启动时总共可能丢弃 %1 的 %n 条消息。</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
         <source>Starting the cluster now can discard %n acknowledged records of %1.</source>
         <translation>
             <numerusform>现在启动集群可能丢弃 %1 的 %n 条已确认消息。</numerusform>
@@ -23521,12 +23373,6 @@
         <source>The log directory will go offline</source>
         <translation>日志目录将离线</translation>
     </message>
-    <message numerus="yes">
-        <source>%1 and discard %n records</source>
-        <translation>
-            <numerusform>%1，但会丢弃 %n 条消息</numerusform>
-        </translation>
-    </message>
     <message>
         <source>%1, but treat a partition as stray</source>
         <translation>%1，但会把一个分区视为 stray 分区</translation>
@@ -23534,12 +23380,6 @@
     <message>
         <source>Startup can fail after an unclean shutdown</source>
         <translation>非正常关闭后可能启动失败</translation>
-    </message>
-    <message numerus="yes">
-        <source>Startup can discard %n records</source>
-        <translation>
-            <numerusform>启动时可能丢弃 %n 条消息</numerusform>
-        </translation>
     </message>
     <message>
         <source>%1, but records are missing</source>
@@ -27032,10 +26872,6 @@
         </translation>
     </message>
     <message>
-        <source>Invalid bytes</source>
-        <translation>无效字节</translation>
-    </message>
-    <message>
         <source>A top bit of 1 means: read on</source>
         <translation>最高位为 1 表示后面还有字节</translation>
     </message>
@@ -28971,10 +28807,6 @@
         <source>Position of the invalid length</source>
         <translation>无效长度字段的物理位置</translation>
     </message>
-    <message>
-        <source>Part of the file was overwritten. Which bytes are wrong is unknown.</source>
-        <translation>文件的一部分被覆盖。无法确定哪些字节有误。</translation>
-    </message>
     <message numerus="yes">
         <source>Segment {segment} has unreadable data in %n places, the first from position {from} to {end}.</source>
         <translation>
@@ -29225,12 +29057,6 @@
         <source>For now, an open transaction holds them at offset %1.</source>
         <translation>目前有未结束的事务使它们停在偏移量 %1。</translation>
     </message>
-    <message numerus="yes">
-        <source>Consumers of %1 can silently skip up to %n records.</source>
-        <translation>
-            <numerusform>%1 的消费者可能跳过最多 %n 条消息，且不报错。</numerusform>
-        </translation>
-    </message>
     <message>
         <source>Once an open transaction ends, %1</source>
         <translation>未结束的事务结束后，%1</translation>
@@ -29254,10 +29080,6 @@
     <message>
         <source>Consumers of %1 fail at offset %2.</source>
         <translation>%1 的消费者会在偏移量 %2 处报错。</translation>
-    </message>
-    <message>
-        <source>Because of a wrong index, this list can differ from what consumers get. %1</source>
-        <translation>由于索引有误，此列表可能与消费者实际收到的消息不同。%1</translation>
     </message>
     <message>
         <source>Clients that check no CRC, such as librdkafka by default, can get altered records.</source>
@@ -31063,10 +30885,6 @@
 </context>
 <context>
     <name>ui::FieldNote</name>
-    <message>
-        <source>The transaction was aborted: read_committed consumers never receive this record.</source>
-        <translation>事务已中止：read_committed 消费者不会收到这条消息。</translation>
-    </message>
     <message>
         <source>The transaction is still open: read_committed consumers wait for it to end.</source>
         <translation>事务尚未结束：read_committed 消费者会等待它结束。</translation>

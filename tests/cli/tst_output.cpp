@@ -211,8 +211,9 @@ void TestOutput::progressInWords()
              std::string("256 MiB of 1.0 GiB, 25 %, 128 MiB/s, 6 s left"));
     QCOMPARE(app::progressText(3 * kMiB / 2, 0, 1000ms), std::string("1.5 MiB, 1.5 MiB/s"));
     QCOMPARE(app::progressText(512, 1024, 0ms), std::string("512 bytes of 1.0 KiB, 50 %"));
-    QCOMPARE(app::progressText(kMiB, 1024 * kMiB, 1000ms),
-             std::string("1.0 MiB of 1.0 GiB, 0 %, 1.0 MiB/s, 17 min 3 s left"));
+    QCOMPARE(app::progressText(kMiB, 1024 * kMiB, 1000ms), std::string("1.0 MiB of 1.0 GiB, 0 %, 1.0 MiB/s"));
+    QCOMPARE(app::progressText(100 * kMiB, 1024 * kMiB, 100s),
+             std::string("100 MiB of 1.0 GiB, 9 %, 1.0 MiB/s, 15 min 24 s left"));
 }
 
 void TestOutput::progressOnATerminal()

@@ -14,6 +14,8 @@
 #include <algorithm>
 #include <map>
 
+#include "core/health/case_progress.h"
+#include "core/health/first_glance.h"
 #include "core/health/sound_partitions.h"
 #include "core/health/source_question.h"
 #include "core/io/path.h"
@@ -31,13 +33,7 @@ public:
         , map_(*work.map)
         , status_(map_.replicas.size())
         , context_(context)
-        , inner_(context)
     {
-        inner_.progress = [this](std::uint64_t bytes, std::uint64_t) {
-            // Predicting the startup reads the same bytes again, and the progress must not go backwards.
-            reached_ = std::max(reached_, std::min(done_ + bytes, total_));
-            context_.report(reached_, total_);
-        };
     }
 
     core::Assessment run()
@@ -49,6 +45,10 @@ public:
             }
         }
 
+        const core::CaseSize size = core::sizeOfCase(*work_.subject, context_);
+        core::glanceFirst(*work_.subject, size, context_,
+                          [this](core::Finding finding) { takePreliminary(std::move(finding)); });
+
         core::AssessEvents events;
         events.finding = [this](core::Finding finding) { take(std::move(finding)); };
         events.partition = [this](const core::PartitionChecked& one) {
@@ -57,7 +57,9 @@ public:
             }
             return true;
         };
-        return core::assess(*work_.subject, work_.options, inner_, events);
+        core::CaseProgress progress(size.logBytes, context_);
+        return core::assess(*work_.subject, work_.options, progress.context(),
+                            progress.following(*work_.subject, events));
     }
 
 private:
@@ -78,7 +80,6 @@ private:
             status.bytes = partition.value().logBytes();
             status.fingerprint = fingerprintOf(partition.value());
             status.end = core::glanceLogEnd(partition.value());
-            total_ += partition.value().logBytes();
         }
         publish(i);
     }
@@ -113,8 +114,26 @@ private:
                 publish(i);
             }
         }
+        offerAsWorst(std::move(finding));
+    }
 
-        // While the check runs, the window gets only the worst finding so far.
+    /// The status is shown but not kept, so that the full check of the replica replaces it.
+    void takePreliminary(core::Finding finding)
+    {
+        if (const CaseReplica* const replica = map_.replicaOf(finding)) {
+            const auto i = static_cast<std::size_t>(replica - map_.replicas.data());
+            ReplicaStatus status = status_[i];
+            status.look = lookOf(finding.severity);
+            status.note = core::sentence(CORE_TEXT("core", "So far: %1"), {core::arg::text(finding.sentence)});
+            const std::scoped_lock lock(work_.inbox->mutex);
+            work_.inbox->replicas.emplace_back(i, std::move(status));
+        }
+        offerAsWorst(std::move(finding));
+    }
+
+    /// While the check runs, the window gets only the worst finding so far.
+    void offerAsWorst(core::Finding finding)
+    {
         if (core::isWorseThan(finding.severity, worst_)) {
             worst_ = finding.severity;
             const std::scoped_lock lock(work_.inbox->mutex);
@@ -124,8 +143,6 @@ private:
 
     void takePartition(const core::PartitionChecked& one)
     {
-        done_ += one.files.logBytes();
-        context_.report(std::max(reached_, done_), total_);
         const auto place = map_.byDir.find(one.name);
         if (place == map_.byDir.end()) { // it came after the list was made
             return;
@@ -156,11 +173,7 @@ private:
     const CaseMap& map_;
     std::vector<ReplicaStatus> status_;
     const core::RunContext& context_;
-    core::RunContext inner_;
     core::Severity worst_ = core::Severity::Info;
-    std::uint64_t total_ = 0;
-    std::uint64_t done_ = 0;    // bytes of partitions that are checked
-    std::uint64_t reached_ = 0; // as it was reported
 };
 
 /// From the index of a finding or an incident in the whole assessment to its index in the part.

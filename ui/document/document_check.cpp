@@ -5,6 +5,8 @@
 #include <array>
 #include <iterator>
 
+#include "core/health/case_progress.h"
+#include "core/health/first_glance.h"
 #include "core/io/path.h"
 #include "core/report/sheets/marked_place.h"
 #include "core/steps/advise.h"
@@ -27,6 +29,30 @@ core::Result<SharedAssessment> sharedUnlessStopped(core::Assessment assessment, 
     return SharedAssessment(new core::Assessment(std::move(assessment)), [](const core::Assessment* last) {
         freeLater(std::unique_ptr<const core::Assessment>(last), last->findings.size());
     });
+}
+
+/// Puts the findings into the inbox as they are found, beginning with the problems that a glance shows.
+core::Assessment assessInto(CheckInbox& inbox, const core::Case& subject, const core::AssessOptions& options,
+                            const core::RunContext& context)
+{
+    std::array<std::size_t, 2> told = {}; // notes and problems
+    std::set<std::pair<std::string, std::string>> ofGlance;
+    const auto tell = [&](core::Finding finding) {
+        const std::scoped_lock lock(inbox.mutex);
+        if (!ofGlance.contains({finding.id, finding.file}) &&
+            ++told.at(core::isProblem(finding) ? 1 : 0) <= kMostEarlyFindings) {
+            inbox.findings.push_back(std::move(finding));
+        }
+    };
+
+    const core::CaseSize size = core::sizeOfCase(subject, context);
+    core::glanceFirst(subject, size, context, [&](const core::Finding& finding) {
+        tell(finding);
+        ofGlance.emplace(finding.id, finding.file);
+    });
+
+    core::CaseProgress progress(size.logBytes, context);
+    return core::assess(subject, options, progress.context(), progress.following(subject, {.early = tell}));
 }
 
 /// A wrong index entry would lead every picture to the offset that it names.
@@ -115,14 +141,7 @@ void Document::startPass(core::Depth depth)
     run<SharedAssessment>(
         this, QStringLiteral("check"), depth == core::Depth::Walk ? tr("Checking batches") : tr("Checking records"),
         [check = own_](const core::RunContext& context) {
-            std::array<std::size_t, 2> told = {}; // notes and problems
-            const auto early = [&told, &inbox = *check.inbox](core::Finding finding) {
-                const std::scoped_lock lock(inbox.mutex);
-                if (++told.at(core::isProblem(finding) ? 1 : 0) <= kMostEarlyFindings) {
-                    inbox.findings.push_back(std::move(finding));
-                }
-            };
-            core::Assessment found = core::assess(*check.subject, check.options, context, {.early = early});
+            core::Assessment found = assessInto(*check.inbox, *check.subject, check.options, context);
             return sharedUnlessStopped(withEntriesPlaced(std::move(found), *check.subject, context), context);
         },
         [this, inbox = own_.inbox](const core::Result<SharedAssessment>& result) {
@@ -167,7 +186,12 @@ void Document::advise(Check& check, const JobSlot& slot)
             core::Assessment advised = *check.assessment;
             core::AssessOptions options = check.options;
             options.stepsFor = core::StepsFor::OriginOfArchives;
-            core::advise(*check.subject, options, advised, context);
+
+            core::CaseProgress progress(/*logBytes=*/0, context);
+            for (const core::Finding& finding : advised.findings) {
+                progress.expectRepairOf(finding, *check.subject);
+            }
+            core::advise(*check.subject, options, advised, progress.context());
             if (advised.stepsAreForOrigin) {
                 dropRequestsOfRepairs(advised);
             }

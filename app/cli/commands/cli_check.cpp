@@ -3,12 +3,15 @@
 #include <filesystem>
 #include <utility>
 
+#include "app/cli/commands/check_so_far.h"
 #include "app/cli/commands/cli_commands.h"
 #include "app/cli/frame/cli_settings.h"
 #include "app/cli/frame/cli_start_options.h"
+#include "app/cli/frame/cli_targets.h"
 #include "core/base/escape.h"
 #include "core/base/shell_word.h"
 #include "core/case/case_evidence.h"
+#include "core/health/case_progress.h"
 #include "core/health/catalogue/named_facts.h"
 #include "core/health/dirs/disk_room.h"
 #include "core/io/path.h"
@@ -48,6 +51,10 @@ std::optional<core::AssessOptions> assessOptionsOf(Session& session)
         }
         options.only.insert(id);
     }
+    for (const std::string& name : session.arguments().partitionNames) {
+        options.partitions.insert(partitionNameIn(name));
+    }
+
     std::optional<std::vector<core::CaseInput>> old = openInputs(session, session.arguments().adopt);
     if (!old) {
         return std::nullopt;
@@ -72,6 +79,22 @@ bool holdsNothing(const core::Case& subject)
            });
 }
 
+/// False after a usage failure. A mistyped name would select nothing, and look like a healthy partition.
+bool hasNamedPartitions(Session& session, const core::Case& subject, const std::set<std::string>& partitions)
+{
+    for (const std::string& dir : partitions) {
+        const auto hasIt = [&dir](const core::CaseLogDir& each) {
+            return each.viewOf(dir) != nullptr && each.directory->names(dir);
+        };
+        if (!core::parsePartitionDirName(dir) || std::ranges::none_of(subject.logDirs(), hasIt)) {
+            session.failUsage(CORE_TEXT("core", "--partition: these paths have no partition %1"),
+                              {core::arg::path(dir)});
+            return false;
+        }
+    }
+    return true;
+}
+
 class CheckRun {
 public:
     CheckRun(Session& session, const core::Case& subject, const core::AssessOptions& options)
@@ -86,6 +109,11 @@ public:
     void run(std::chrono::steady_clock::time_point start)
     {
         const core::Assessment result = check();
+        if (isInterruptedText()) {
+            soFar_.printAfterInterrupt();
+            return;
+        }
+
         const std::chrono::duration<double> took = std::chrono::steady_clock::now() - start;
         const auto isOfMetadataLog = [](const core::Finding& finding) {
             return core::isProblem(finding) && finding.dir.ends_with(core::kClusterMetadataDir);
@@ -127,6 +155,8 @@ public:
 
 private:
     bool isStreaming() const { return session_.format() == core::OutputFormat::Jsonl; }
+
+    bool isInterruptedText() const { return document_.isText() && session_.streams().stop.stop_requested(); }
 
     /// Findings that were asked for by id are all listed.
     bool showsIncidents() const { return document_.isText() && !session_.arguments().verbose && options_.only.empty(); }
@@ -210,7 +240,37 @@ private:
 
     core::Assessment check()
     {
+        if (document_.isText()) {
+            session_.streams().answersInterrupt();
+        }
+
+        // Measuring lists every partition once more, so it is only done for someone who is watching.
+        const bool showsGlance =
+            showsIncidents() && session_.streams().outIsTerminal && options_.depth != core::Depth::Glance;
+        if (showsGlance || session_.progress().isShown()) {
+            size_ = core::sizeOfCase(case_, session_.context(), options_.partitions);
+        }
+
+        try {
+            if (showsGlance) {
+                soFar_.printGlance();
+            }
+            core::CaseProgress progress(size_.logBytes, session_.context());
+            return core::assessAndAdvise(case_, options_, progress.context(), progress.following(case_, events()));
+        } catch (const core::Error&) {
+            if (!isInterruptedText()) {
+                throw;
+            }
+            return {};
+        }
+    }
+
+    core::AssessEvents events()
+    {
         core::AssessEvents events;
+        if (document_.isText()) {
+            events.early = events.finding = [this](const core::Finding& finding) { soFar_.add(finding); };
+        }
         if (isStreaming()) {
             events.finding = [this](const core::Finding& finding) {
                 replicas_.add(finding);
@@ -230,10 +290,10 @@ private:
             if (isStreaming()) {
                 replicas_.add(one);
             }
-            session_.progress().pieceDone(one.files.logBytes());
+            soFar_.add(one);
             return !session_.mustEnd();
         };
-        return core::assessAndAdvise(case_, options_, session_.context(), events);
+        return events;
     }
 
     bool hasSeveralInputs() const { return session_.arguments().paths.size() > 1 + case_.evidence().paths.size(); }
@@ -414,6 +474,8 @@ private:
     bool awaitsSteps_ = false; // the stream of findings has paused
     core::ReplicaCollector replicas_{case_, session_.context()};
     std::vector<JudgedBy> settings_;
+    core::CaseSize size_;
+    CheckSoFar soFar_{session_, case_, options_, size_};
 };
 
 } // namespace
@@ -435,7 +497,10 @@ void runCheck(Session& session)
         session.fail(
             core::makeError(core::Errc::Io, CORE_TEXT("core", "%1 holds no partition"), {core::arg::path(first)}));
     }
-    CheckRun(session, subject, *options).run(start);
+
+    if (hasNamedPartitions(session, subject, options->partitions)) {
+        CheckRun(session, subject, *options).run(start);
+    }
 }
 
 } // namespace app

@@ -7,6 +7,8 @@
 #include "app/cli/frame/cli_targets.h"
 #include "core/base/escape.h"
 #include "core/base/release_rules.h"
+#include "core/health/case_progress.h"
+#include "core/health/case_size.h"
 #include "core/health/catalogue/check_row.h"
 #include "core/input/log_dir_set.h"
 #include "core/repair/planner/loss_bound.h"
@@ -117,6 +119,38 @@ core::RepairEvents eventsFor(Session& session, std::optional<std::string>& repor
     return events;
 }
 
+/// Gives the check of a repair and the making of its plan one total. The other verbs report each partition by itself.
+class PlanningProgress {
+public:
+    PlanningProgress(Session& session, const core::Case& subject, const core::RepairRequest& request,
+                     core::RepairEvents& events)
+        : context_(session.context())
+    {
+        if (request.verb != RequestVerb::Findings || !session.progress().isShown()) {
+            return;
+        }
+        progress_ = std::make_unique<core::CaseProgress>(
+            core::sizeOfCase(subject, context_, request.partitions).logBytes, context_);
+        context_ = progress_->context();
+
+        events.partitionRead = {};
+        events.assessed = [this, &subject, next = events.assessed](const core::Assessment& assessment) {
+            for (const core::Finding& finding : assessment.findings) {
+                progress_->expectRepairOf(finding, subject);
+            }
+            if (next) {
+                next(assessment);
+            }
+        };
+    }
+
+    const core::RunContext& context() const { return context_; }
+
+private:
+    core::RunContext context_;
+    std::unique_ptr<core::CaseProgress> progress_;
+};
+
 void addRequestedPlan(Session& session, const core::Case& subject, const core::RepairRequest& request, PlanRun& plans)
 {
     const core::Opened& opened = subject.inputs().front().opened;
@@ -129,7 +163,8 @@ void addRequestedPlan(Session& session, const core::Case& subject, const core::R
     core::PlanNotes notes;
     notes.listenTo(events, request, session.context());
     plans.listenTo(events, request);
-    core::Result<core::RequestedPlan> planned = core::planRepair(subject, target, request, session.context(), events);
+    const PlanningProgress progress(session, subject, request, events);
+    core::Result<core::RequestedPlan> planned = core::planRepair(subject, target, request, progress.context(), events);
     if (!planned) {
         if (planned.error().detail != reported) {
             session.fail(planned.error());
@@ -255,8 +290,9 @@ void repairCase(Session& session)
     core::PlanNotes notes;
     notes.listenTo(events, request, session.context());
     plans.listenTo(events, request);
+    const PlanningProgress progress(session, *subject, request, events);
     core::Result<std::vector<core::RepairPlan>> planned =
-        core::planCaseRepair(*subject, request, session.context(), events);
+        core::planCaseRepair(*subject, request, progress.context(), events);
     if (!planned) {
         session.fail(planned.error());
     } else if (staysWithinLossBounds(session, request, planned.value()) && plans.begin()) {

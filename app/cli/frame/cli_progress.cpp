@@ -12,6 +12,7 @@ using namespace std::chrono_literals;
 
 constexpr auto kQuiet = 500ms;
 constexpr auto kEvery = 100ms;
+constexpr std::uint64_t kBytesForEstimate = std::uint64_t{1} << 30;
 constexpr std::string_view kEraseLine = "\r\x1b[K";
 
 std::string sizeText(double bytes)
@@ -51,7 +52,8 @@ std::string progressText(std::uint64_t done, std::uint64_t total, std::chrono::m
     }
     if (rate > 0) {
         text += fmt::format(", {}/s", sizeText(rate));
-        if (known) {
+        // Thousands of tiny partitions can come first, and say nothing about the speed of the disk.
+        if (known && done >= std::min(total / 20, kBytesForEstimate)) {
             text = say(core::sentence(
                 CORE_TEXT("core", "%1, %2 left"),
                 {core::arg::words(text), core::arg::words(timeText(static_cast<double>(total - done) / rate))}));
@@ -68,14 +70,19 @@ void ProgressLine::update(std::uint64_t done, std::uint64_t total)
 void ProgressLine::updateAt(Clock::time_point now, std::uint64_t done, std::uint64_t total)
 {
     const std::lock_guard guard(mutex_);
+    if (const bool isNextStage = before_ + done < reached_; isNextStage) {
+        stageStart_ = now;
+    }
+    reached_ = before_ + done;
+
     if (!write_ || now - start_ < kQuiet || now - shown_ < kEvery) {
         return;
     }
     shown_ = now;
     visible_ = true;
-    write_(std::string(kEraseLine) + progressText(before_ + done, total == 0 ? 0 : before_ + total,
-                                                  std::chrono::duration_cast<std::chrono::milliseconds>(now - start_),
-                                                  say_));
+    write_(std::string(kEraseLine) +
+           progressText(before_ + done, total == 0 ? 0 : before_ + total,
+                        std::chrono::duration_cast<std::chrono::milliseconds>(now - stageStart_), say_));
 }
 
 void ProgressLine::pieceDone(std::uint64_t bytes)

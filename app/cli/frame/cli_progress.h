@@ -26,6 +26,8 @@ public:
     {
     }
 
+    bool isShown() const { return static_cast<bool>(write_); }
+
     /// How far the present piece of work is.
     void update(std::uint64_t done, std::uint64_t total);
     void updateAt(std::chrono::steady_clock::time_point now, std::uint64_t done, std::uint64_t total);
@@ -41,6 +43,8 @@ private:
     std::mutex mutex_;
     std::uint64_t before_ = 0;
     Clock::time_point start_ = Clock::now();
+    Clock::time_point stageStart_ = start_; // the count begins anew, as when a repair goes from reading to writing
+    std::uint64_t reached_ = 0;
     Clock::time_point shown_ = {};
     bool visible_ = false;
 };

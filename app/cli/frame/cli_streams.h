@@ -28,6 +28,8 @@ struct CliStreams {
     std::stop_token stop = {};
     std::size_t columns = 0; // of the terminal on standard output; 0: there is none
     bool chineseLocale = false; // see isChineseLocale()
+    /// From now on the command answers an interrupt with what it knows, and gets a few seconds for that.
+    std::function<void()> answersInterrupt = [] {};
 };
 
 enum ExitCode : int {

@@ -196,7 +196,7 @@ final class Customer {
                 Host source = onlyOne(hostsNamed(List.of(overSsh.group(1))));
                 type(source, "sh -c " + overSsh.group(2) + " > /tmp/stream");
                 type(host, "cat /mnt/" + source.name() + "/tmp/stream | " + overSsh.group(3));
-            } else if (step.runsSeglens("repair")) {
+            } else if (step.runsSeglens("repair") || step.runsSeglens("rebuild")) {
                 repair(host, step);
             } else if (step.text().contains("follow the steps shown")) {
                 followSteps(PrintedStep.readJson(type(host, command + " --json 2>/dev/null").output()), List.of(host), false);

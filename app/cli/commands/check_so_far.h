@@ -1,0 +1,49 @@
+#pragma once
+// What `check` says before it has finished: the problems of a first glance, and what is known after Ctrl+C.
+
+#include <map>
+#include <set>
+
+#include "app/cli/frame/cli_session.h"
+#include "core/health/assessment.h"
+#include "core/health/case_size.h"
+
+namespace app {
+
+class CheckSoFar {
+public:
+    /// All must outlive this object. `size` is empty if the case was not measured.
+    CheckSoFar(Session& session, const core::Case& subject, const core::AssessOptions& options,
+               const core::CaseSize& size);
+
+    /// Prints what a glance finds, if the check will take long.
+    void printGlance();
+
+    /// After Ctrl+C both do nothing, because a read that was cut short can look like damage.
+    void add(const core::Finding& finding);
+    void add(const core::PartitionChecked& partition);
+
+    void printAfterInterrupt();
+
+private:
+    struct KnownProblem {
+        core::Severity severity = core::Severity::Info;
+        core::Text sentence = {};
+    };
+
+    void printLine(const core::Text& text, core::Tone tone, const std::string& lead = {});
+    void printProblem(const std::string& partition, const KnownProblem& problem);
+    void printOmittedCount();
+    void printUnreadPartitions();
+
+    Session& session_;
+    const core::Case& case_;
+    const core::AssessOptions& options_;
+    const core::CaseSize& size_;
+
+    std::map<std::string, KnownProblem> worstByPartition_; // the root files have an empty name
+    std::set<std::pair<std::size_t, std::string>> checked_;
+    std::uint64_t checkedBytes_ = 0;
+};
+
+} // namespace app
