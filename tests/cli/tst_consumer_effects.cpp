@@ -31,7 +31,7 @@ QString titleOfIncident(const Json& answer, std::size_t incident = 0)
 
 QJsonValue recordedFetchOf(const QJsonObject& recording, qint64 offset)
 {
-    for (const QJsonValue each : recording[u"fetch"].toArray()) {
+    for (QJsonValue each : recording[u"fetch"].toArray()) {
         if (each[u"offsets"][0].toInteger() <= offset && offset <= each[u"offsets"][1].toInteger()) {
             return each;
         }

@@ -57,7 +57,7 @@ public:
         } else if (fault == BrokerFault::WrongIndexPosition) {
             flipBit(files.at(orders.path(damagedBase, ".index")), 807);
         } else if (fault == BrokerFault::ZeroedPage) {
-            zeroRange(log, 200 * 4096, 4096);
+            zeroRange(log, std::size_t{200} * 4096, 4096);
         } else if (fault == BrokerFault::FlippedBit) {
             flipBit(log, log.size() / 2 + 500);
         } else {

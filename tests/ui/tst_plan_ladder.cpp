@@ -76,7 +76,7 @@ private Q_SLOTS:
         QCOMPARE(faults.after(OffsetState::Corrupt), 11'811 - 11'710);
         QCOMPARE(faults.after(OffsetState::Missing), 9378 - 7812);
         const QString outlook = plan.outlook().headline;
-        QVERIFY2(outlook.contains(u"consumers") && outlook.contains(u"offset 11,710"), qPrintable(outlook));
+        QVERIFY2(outlook.contains(u"still corrupt at offset 11,710"), qPrintable(outlook));
         QCOMPARE(plan.executeButton()->text(), u"Recover 17 records"_s);
         plan.executeButton()->click();
         QVERIFY(faults.question() == nullptr);

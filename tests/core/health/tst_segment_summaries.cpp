@@ -110,10 +110,10 @@ void changeFilesBesideLogs(const std::string& logDir, FileMap files, RandomLog& 
             continue;
         }
         if (bytes.empty() || random.oneIn(2)) {
-            std::filesystem::remove(logDir + '/' + path);
+            std::filesystem::remove(fmt::format("{}/{}", logDir, path));
         } else {
             flipBit(bytes, random.below(bytes.size()));
-            writeFile(logDir + '/' + path, bytes);
+            writeFile(fmt::format("{}/{}", logDir, path), bytes);
         }
     }
 }

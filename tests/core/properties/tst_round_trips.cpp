@@ -241,7 +241,9 @@ private Q_SLOTS:
             const test::Walked walked = test::walkBytes(log);
             QVERIFY(round % 2 == 1 || (walked.allIsWell() && walked.batches.size() == segment.batches().size()));
             BatchDecoder decoder;
-            for (const auto& [header, crc, preview] : walked.batches) {
+            for (const core::WalkedBatch& each : walked.batches) {
+                const core::BatchHeader& header = each.header;
+                const std::uint32_t crc = each.computedCrc;
                 const auto pos = static_cast<std::size_t>(header.pos.value);
                 QVERIFY(readBatchHeader(log, pos) == header);
                 QCOMPARE(crc, computeBatchCrc(Bytes(log).subspan(pos, header.size), header.magic));

@@ -6,6 +6,7 @@
 #include "tests/support/fixtures.h"
 #include "tests/ui/explore/explorer.h"
 #include "ui/look/banner.h"
+#include "ui/look/panel_header.h"
 #include "ui/look/widgets.h"
 #include "ui/plan/quick_rebuild.h"
 
