@@ -153,11 +153,11 @@ void TestShellWords::durations()
 void TestShellWords::chineseSentence()
 {
     ui::setLanguage(u"zh_CN"_s);
-    const core::Text verdict{{"Startup can discard %n records", "Startup can discard %n record"}, {}, 12'345};
+    const core::Text verdict{{"up to %n records", "up to %n record"}, {}, 12'345};
     const QString said = localized(verdict);
     ui::setLanguage(u"en"_s);
     QVERIFY2(said.contains(u"12,345"_s), qPrintable(said));
-    QVERIFY2(said.contains(u"丢弃"_s), qPrintable(said));
+    QVERIFY2(said.contains(u"消息"_s), qPrintable(said));
 }
 
 void TestShellWords::errorsAndFieldNamesAreTranslated()

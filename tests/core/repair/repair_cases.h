@@ -5,6 +5,7 @@
 #include <filesystem>
 #include <stdexcept>
 
+#include "core/format/batch.h"
 #include "core/repair/planner/plan_repair.h"
 #include "tests/support/bytes.h"
 #include "tests/support/change_bench.h"
@@ -145,6 +146,11 @@ private:
             return flipBit(log, 200);
         case Fix::PatchHeader:
             return flipBit(log, 16, 6); // the magic byte
+        case Fix::DropRepeats: {
+            const ByteVector original = log;
+            const std::size_t firstBatchBytes = core::readBatchHeader(original, 0).value().size;
+            return insertBytes(log, firstBatchBytes, core::Bytes(original).first(firstBatchBytes));
+        }
         case Fix::LeaderEpochs:
             return cutTo(files[builder.dir() + "/leader-epoch-checkpoint"], 5);
         case Fix::Checkpoint:
