@@ -282,7 +282,8 @@ void OutlineBuilder::finish(std::uint64_t walkedBytes, std::uint64_t goodPrefix,
     std::vector<Landmark>& landmarks = outline_.landmarks_;
     const auto positionOf = [](const Landmark& each) { return each.header.pos.value; };
     std::ranges::sort(landmarks, {}, positionOf);
-    landmarks.erase(std::ranges::unique(landmarks, {}, positionOf).begin(), landmarks.end());
+    const auto isSameBatch = [&](const Landmark& a, const Landmark& b) { return positionOf(a) == positionOf(b); };
+    landmarks.erase(std::unique(landmarks.begin(), landmarks.end(), isSameBatch), landmarks.end());
     outline_.goodPrefix_ = goodPrefix;
 
     const std::uint64_t bytes = sizeof(SegmentOutline) + trimmedBytesOf(landmarks) + trimmedBytesOf(outline_.damage_) +

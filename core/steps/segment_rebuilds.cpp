@@ -13,6 +13,7 @@ namespace {
 struct RebuiltReplica {
     std::size_t logDir = 0;
     std::string dir = {};
+    // NOLINTNEXTLINE(modernize-use-nullptr): it mistakes the 0 of the generated comparison for a pointer
     friend auto operator<=>(const RebuiltReplica&, const RebuiltReplica&) = default;
 };
 

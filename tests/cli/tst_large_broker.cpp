@@ -92,7 +92,7 @@ private Q_SLOTS:
         const LargeBroker broker(BrokerFault::CorruptIndex);
         ByteVector beyondLog;
         putOffsetEntry(beyondLog, 9, 100'000'000);
-        writeFile(broker.logDir() + "/orders-0/00000000000000030000.index", beyondLog);
+        writeFile(broker.logDir() + "/orders-0/00000000000000035000.index", beyondLog);
 
         const Json answer = StepBench::run("check --json --depth walk " + broker.logDir()).json();
         QCOMPARE(StepBench::follow({{"steps", stepsUpToStart(answer)}}), "");
