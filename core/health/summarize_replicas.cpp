@@ -3,7 +3,6 @@
 #include <algorithm>
 #include <tuple>
 
-#include "core/case/named_partitions.h"
 #include "core/health/case_size.h"
 #include "core/health/check.h"
 #include "core/insight/remote_uploads.h"
@@ -54,11 +53,11 @@ void summarizeReplicas(const Case& subject, const AssessOptions& options, const 
     const auto noUploads = std::make_shared<RemoteUploads>(std::vector<std::shared_ptr<const Directory>>());
     const auto noTransactions =
         std::make_shared<TransactionLog>(std::vector<std::shared_ptr<const Directory>>(), nullptr, context);
-    const CaseSize size = sizeOfCase(subject, context);
+    const CaseSize size = sizeOfCase(subject, context, options.partitions);
     for (const PartitionSize& replica : size.partitions) {
         const CaseLogDir& logDir = subject.logDirs()[replica.logDir];
         const Broker& broker = subject.brokerOf(replica.logDir);
-        if (broker.running || !isReadForPartitions(replica.dir, options.partitions) || context.stopRequested()) {
+        if (broker.running || context.stopRequested()) {
             continue;
         }
 
