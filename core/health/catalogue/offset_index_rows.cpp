@@ -345,7 +345,11 @@ CORE_TABLE CheckRow kOffsetIndexRows[] = {
                         "Large gap in the offset index: {stretchBytes} of segment {segment} has no index entry, "
                         "although index.interval.bytes is {interval} (default)."}},
                   {.variant = "cut-off",
-                   .cause = CORE_TEXT("core", "A full disk or an incomplete copy truncated the index file.")}}},
+                   .cause = CORE_TEXT("core", "A full disk or an incomplete copy truncated the index file.")},
+                  {.variant = "as-written",
+                   .message = {CORE_TEXT("core", "Normal: the offset index of segment {segment} is sparser than a "
+                                                 "rebuilt one. Lookups are still correct.")},
+                   .effect = BrokerEffect::Normal}}},
     {.info = {"idx-too-dense", Depth::Walk, CORE_TEXT("core", "Dense offset index"),
               CORE_TEXT("core", "The broker adds an entry each time more than index.interval.bytes of data has been "
                                 "appended. The only effect of more closely spaced entries is a larger index."),

@@ -3,9 +3,11 @@
 #include <algorithm>
 #include <deque>
 
+#include "core/base/release_rules.h"
 #include "core/health/frame/index_findings.h"
 #include "core/health/frame/walk_check.h"
 #include "core/health/indexes/offset_index_glance.h"
+#include "core/health/indexes/sparse_gaps.h"
 
 namespace core {
 
@@ -91,6 +93,7 @@ private:
         EntryFault mismatch;
         EntryFault dense;
         EntryFault sparse;
+        SparseGaps sparseGaps;
         std::deque<Slot> pending;
         std::uint64_t pendingMore = 0; // not kept
         std::optional<Slot>
@@ -216,6 +219,7 @@ void OffsetIndexCheck::confirmAppends(const BatchHeader& header)
 void OffsetIndexCheck::dropReached()
 {
     while (!at_.pending.empty() && at_.lastOffset && at_.pending.front().entry.offset <= *at_.lastOffset) {
+        at_.sparseGaps.addAppend(at_.end - static_cast<std::uint64_t>(at_.pending.front().entry.position));
         at_.pending.pop_front();
     }
 }
@@ -247,6 +251,7 @@ void OffsetIndexCheck::measureGap(std::uint64_t to, const Slot& slot)
     }
     // One batch larger than the interval cannot have entries inside: what counts starts where an entry was due.
     if (at_.due && to - *at_.due + interval_ > kSparseIntervals * interval_) {
+        at_.sparseGaps.addGapBeforeEntry(to - at_.indexedPos);
         at_.sparse.add(slot, static_cast<std::int64_t>(to - at_.indexedPos));
     }
 }
@@ -369,18 +374,26 @@ void OffsetIndexCheck::reportDensity()
     const bool endsInGap = at_.faults->entries() > 0 && at_.due && at_.indexed &&
                            at_.end - *at_.due + interval_ > kSparseIntervals * interval_;
     if (endsInGap) {
+        at_.sparseGaps.setGapAtEnd(at_.end - at_.indexedPos);
         at_.sparse.add(*at_.indexed, static_cast<std::int64_t>(at_.end - at_.indexedPos));
     }
     if (!at_.sparse.places.empty()) {
-        FindingDraft finding = entryFinding("idx-too-sparse", Severity::Degraded, at_.sparse);
+        const bool isNormal = at_.sparseGaps.areLeftByBroker(context_.rule(&ReleaseRules::indexEntriesPerBatch));
+        FindingDraft finding =
+            entryFinding("idx-too-sparse", isNormal ? Severity::Info : Severity::Degraded, at_.sparse);
         finding.fact("stretchBytes", at_.sparse.other);
         if (endsInGap) {
             finding.fact("entryBeforeGap", at_.indexed->slot);
         }
-        if (regularUntilItsEnd) {
-            finding.variant("cut-off");
+        if (isNormal) {
+            finding.fact("interval", interval_).variant("as-written");
+            context_.report(std::move(finding));
+        } else {
+            if (regularUntilItsEnd) {
+                finding.variant("cut-off");
+            }
+            report(std::move(finding));
         }
-        report(std::move(finding));
     }
     if (!at_.dense.places.empty()) {
         const auto slots =
@@ -400,7 +413,10 @@ void OffsetIndexCheck::reportEmpty()
     if (at_.view.slots() > 0 || at_.batchPos.value_or(0) <= kUnindexedIntervals * interval_) {
         return;
     }
-    const bool slow = at_.segment->log.size > kSparseIntervals * interval_;
+    // A follower of an older version gives its first fetch no entry.
+    const std::uint64_t bytes = at_.segment->log.size;
+    const bool slow = bytes > kSparseIntervals * interval_ &&
+                      (bytes > SparseGaps::kUsualFetchBytes || context_.rule(&ReleaseRules::indexEntriesPerBatch));
     FindingDraft finding =
         offsetIndexFinding(context_, "idx-empty-large-log", slow ? Severity::Degraded : Severity::Info, *at_.segment);
     finding.fact("logSize", at_.segment->log.size).fact("entriesNeeded", at_.needed.offsetEntries);
