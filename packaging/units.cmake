@@ -8,7 +8,7 @@
 # A source belongs to the first row that matches. core/merge needs a unit of its own, because its using-declarations
 # would hide functions of other folders.
 set(SEGLENS_UNITS
-  "engine scan    -O2 base/ codec/ format/ io/ segment/"
+  "engine scan    -O2 base/ codec/ format/ io/ segment/ start/expected_"
   "engine records -O2 compare/ fetch/ insight/ payload/ query/ schema/"
   "engine rest    -O1 ."
   "core   checks  -O2 inventory/ offsets/ replicas/ case/(evidence_kind|file_list)

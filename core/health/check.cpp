@@ -22,6 +22,7 @@
 #include "core/payload/transaction_log.h"
 #include "core/segment/segment_summaries.h"
 #include "core/segment/walk_once.h"
+#include "core/start/expected_indexes.h"
 #include "core/start/recovery_summary.h"
 
 namespace core {
@@ -69,6 +70,9 @@ public:
         start(segment, *block.log, block.outline);
         if (recovery_) {
             recovery_->take(block.batches);
+        }
+        if (expectedIndexes_) {
+            expectedIndexes_->take(block);
         }
         std::span<const WalkedBatch> rest = block.batches;
         for (const DamagedRange& range : block.damage) {
@@ -146,6 +150,9 @@ private:
         context_.startSegment(log_, outline);
         if (!isReplayed_ && run_.summaries != nullptr && run_.summaries->wants(log_)) {
             findings_.emplace(context_, *segment_, log_, *run_.summaries);
+            if (run_.summaries->wantsExpectedIndexes()) {
+                expectedIndexes_.emplace(*segment_, context_.settings());
+            }
             // In a log dir, damage that shows only later can make a repair or the startup recover any segment.
             if (context_.partition().root->known || isRecoveryLikely()) {
                 recovery_.emplace(log_, context_.partition(), *segment_, context_.settings(), run_);
@@ -188,6 +195,9 @@ private:
             return;
         }
         findings_->keepRecorded();
+        if (expectedIndexes_) {
+            expectedIndexes_->finishInto(*run_.summaries, log_);
+        }
         if (recovery_) {
             recovery_->finish(isRecoveryLikely() ? RecoverySummary::Need::Likely : RecoverySummary::Need::Unlikely);
         }
@@ -201,6 +211,7 @@ private:
         log_ = {};
         findings_.reset();
         recovery_.reset();
+        expectedIndexes_.reset();
     }
 
     bool wasTruncated(const Segment& segment) const
@@ -288,6 +299,7 @@ private:
     std::vector<WalkCheck*> running_; // all but those whose earlier findings stand in for them
     std::optional<SegmentFindings> findings_;
     std::optional<RecoveryFollower> recovery_;
+    std::optional<ExpectedIndexesBuilder> expectedIndexes_;
 };
 
 void glanceAtFiles(CheckContext& context)
@@ -313,7 +325,8 @@ Result<CheckScanned> walkBatches(CheckContext& context, const CheckOptions& opti
     const OutlineUse use{.suffices = std::bind_front(&CheckWalk::canReplay, &walk),
                          .preview = context.depth() == Depth::Decode ? recordsPreview(runContext) : WalkPreview()};
     const auto isRead = [&options](const Segment& segment) {
-        return options.segments == nullptr || segment.isActive() || options.segments->contains(segment.base);
+        return options.segments == nullptr || (segment.isActive() && options.alwaysReadsActiveSegment) ||
+               options.segments->contains(segment.base);
     };
     for (auto next = partition.segments.begin(); next != partition.segments.end();) {
         if (!isRead(*next)) {

@@ -196,11 +196,10 @@ private:
         for (const Segment& segment : partition.segments) {
             glances.push_back(glanceSegment(partition, segment));
         }
-        ReportIndexes indexes{.health = indexHealth(partition, glances, glanceLogEnd(partition), {}),
-                              .interval = log.settings.indexIntervalBytes};
+        ReportIndexes indexes{.health = indexHealth(partition, glances, glanceLogEnd(partition), {})};
         // A log without any offsets gets no chart.
         if (const auto& rows = indexes.health.segments; !rows.empty() && rows.back().end > rows.front().base) {
-            readIndexPicture(indexes, partition, kMaxLabFileBytes, {});
+            readIndexPicture(indexes, partition, log.settings, /*isChecked=*/true, kMaxLabFileBytes, {});
             html_ += "<figure>" + indexChartSvg(indexes, language_) + "</figure>\n";
         }
     }

@@ -4,6 +4,7 @@
 //
 //   SegmentOutline    the few batches that matter (segment_outline.h)
 //   RecoverySummary   the indexes and leader epochs that log recovery derives (start/recovery_summary.h)
+//   ExpectedIndexes   how dense a rebuild would make the indexes (start/expected_indexes.h)
 //   SegmentFindings   the result of the checks that need every batch (health/frame/segment_findings.h)
 //
 // Parts are found by FileContent::source(), and not by a path. So they follow a file through the overlays of simulated
@@ -28,6 +29,8 @@ struct SummaryLimits {
     /// The more segments have a summary, the larger the next must be. Thousands of small ones are cheap to read again,
     /// and would double the memory of a check.
     std::uint64_t logBytesPerSummary = 1024;
+    /// A command that shows no index density saves the time and the memory for it.
+    bool withExpectedIndexes = true;
 };
 
 /// Thread-safe.
@@ -40,6 +43,7 @@ public:
 
     /// Whether a summary of this log is worth making.
     bool wants(const FileContent& log) const;
+    bool wantsExpectedIndexes() const { return limits_.withExpectedIndexes; }
     /// False if no log of this size has a summary, which spares opening it.
     bool mayHave(std::uint64_t logBytes) const;
 

@@ -386,6 +386,13 @@
         </translation>
     </message>
     <message numerus="yes">
+        <source>Consumers can skip up to %Ln record(s), with no error.</source>
+        <translation>
+            <numerusform>Consumers can skip %Ln record, with no error.</numerusform>
+            <numerusform>Consumers can skip up to %Ln records, with no error.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
         <source>%Ln record(s) can be recovered without a replica.</source>
         <translation>
             <numerusform>%Ln record can be recovered without a replica.</numerusform>
@@ -632,6 +639,30 @@
         <translation>
             <numerusform>%Ln record</numerusform>
             <numerusform>%Ln records</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>ui::GapPlot</name>
+    <message numerus="yes">
+        <source>%Ln gap(s) of up to %1</source>
+        <translation>
+            <numerusform>%Ln gap of up to %1</numerusform>
+            <numerusform>%Ln gaps of up to %1</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln gap(s) from %1 to below %2</source>
+        <translation>
+            <numerusform>%Ln gap from %1 to below %2</numerusform>
+            <numerusform>%Ln gaps from %1 to below %2</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln gap(s)</source>
+        <translation>
+            <numerusform>%Ln gap</numerusform>
+            <numerusform>%Ln gaps</numerusform>
         </translation>
     </message>
 </context>

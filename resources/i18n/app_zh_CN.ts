@@ -26768,10 +26768,6 @@
         <translation>启动在这个分区上失败。</translation>
     </message>
     <message>
-        <source>Add --verbose to see %1 more.</source>
-        <translation>加上 --verbose 可查看其余 %1 项。</translation>
-    </message>
-    <message>
         <source>Also show routine actions, settings and the oldest Kafka version that can start</source>
         <translation>同时显示例行动作、配置，以及能够启动的最低 Kafka 版本</translation>
     </message>
@@ -28440,12 +28436,12 @@
         <translation>启动过程本身是安全的。</translation>
     </message>
     <message>
-        <source>Start the broker if it is the only one, or if kafka-topics --describe now shows another broker leading each of its replicated partitions. Otherwise, merge each host&apos;s seglens check --depth glance --jsonl.</source>
-        <translation>如果这是唯一的 broker，或 kafka-topics --describe 此刻显示它的每个多副本分区都由其他 broker 担任 leader，就启动它。否则，请合并各主机上 seglens check --depth glance --jsonl 的结果。</translation>
+        <source>Start the broker if it is the only one, or if kafka-topics --describe now shows another broker leading each of its replicated partitions. Otherwise, or after an unclean election, merge each host&apos;s seglens check --depth glance --jsonl.</source>
+        <translation>如果这是唯一的 broker，或 kafka-topics --describe 此刻显示它的每个多副本分区都由其他 broker 担任 leader，就启动它。否则，或在发生过 unclean 选举后，请合并各主机上 seglens check --depth glance --jsonl 的结果。</translation>
     </message>
     <message>
-        <source>Start %1 only if kafka-topics --describe now shows another broker leading each replicated partition. Otherwise, merge each host&apos;s seglens check --depth glance --jsonl.</source>
-        <translation>仅当 kafka-topics --describe 此刻显示每个多副本分区都由其他 broker 担任 leader 时，才启动 %1。否则，请合并各主机上 seglens check --depth glance --jsonl 的结果。</translation>
+        <source>Start %1 only if kafka-topics --describe now shows another broker leading each replicated partition. Otherwise, or after an unclean election, merge each host&apos;s seglens check --depth glance --jsonl.</source>
+        <translation>仅当 kafka-topics --describe 此刻显示每个多副本分区都由其他 broker 担任 leader 时，才启动 %1。否则，或在发生过 unclean 选举后，请合并各主机上 seglens check --depth glance --jsonl 的结果。</translation>
     </message>
     <message>
         <source>Preview the startup, and start no broker unless the preview allows it.</source>
@@ -28460,8 +28456,8 @@
         <translation>如果 seglens preview 允许启动：%1</translation>
     </message>
     <message>
-        <source>If there is no other broker, or kafka-topics --describe now shows others leading each replicated partition: %1 Otherwise, merge each host&apos;s seglens check --depth glance --jsonl.</source>
-        <translation>如果没有其他 broker，或 kafka-topics --describe 此刻显示每个多副本分区都由其他 broker 担任 leader：%1否则，请合并各主机上 seglens check --depth glance --jsonl 的结果。</translation>
+        <source>If there is no other broker, or kafka-topics --describe now shows others leading each replicated partition: %1 Otherwise, or after an unclean election, merge each host&apos;s seglens check --depth glance --jsonl.</source>
+        <translation>如果没有其他 broker，或 kafka-topics --describe 此刻显示每个多副本分区都由其他 broker 担任 leader：%1否则，或在发生过 unclean 选举后，请合并各主机上 seglens check --depth glance --jsonl 的结果。</translation>
     </message>
     <message>
         <source>These steps do not make it safe to start %1. %2 If nothing more can be saved, the start is your decision. Copy the affected partitions out of the log directories first.</source>
@@ -29286,6 +29282,584 @@
     <message>
         <source>A fetch of %1 jumps to offset %2 without an error.</source>
         <translation>拉取%1，会跳到 %2，且不报错。</translation>
+    </message>
+    <message>
+        <source>Only the intact parts of the segment were simulated.</source>
+        <translation>只模拟了该日志段中完好的部分。</translation>
+    </message>
+    <message>
+        <source>Consumers of %1 cannot get past offset %2 whenever %3 is the leader.</source>
+        <translation>只要 %3 担任 leader，%1 的消费者就无法越过偏移量 %2。</translation>
+    </message>
+    <message>
+        <source>Consumers of %1 fail at offset %2 whenever %3 is the leader.</source>
+        <translation>只要 %3 担任 leader，%1 的消费者就会在偏移量 %2 处报错。</translation>
+    </message>
+    <message>
+        <source>Consumers of %1 silently skip from offset %2 to %3 whenever %4 is the leader.</source>
+        <translation>只要 %4 担任 leader，%1 的消费者就会从偏移量 %2 跳到 %3，且不报错。</translation>
+    </message>
+    <message>
+        <source>Consumers of %1 fail at offset %2 whenever %4 is the leader, and skip to %3 after a restart.</source>
+        <translation>只要 %4 担任 leader，%1 的消费者就会在偏移量 %2 处报错，重启后会跳到 %3。</translation>
+    </message>
+    <message>
+        <source>Consumers of {dir} cannot read offset {offset} whenever {broker} is the leader.</source>
+        <translation>只要 {broker} 担任 leader，{dir} 的消费者就无法读取偏移量 {offset}。</translation>
+    </message>
+    <message>
+        <source>{dir} contains text that is no batch.</source>
+        <translation>{dir} 中有不是批次的文本。</translation>
+    </message>
+    <message>
+        <source>The time index of segment {segment} of {dir} is corrupt.</source>
+        <translation>{dir} 的日志段 {segment} 的时间索引已损坏。</translation>
+    </message>
+    <message>
+        <source>The offset index of segment {segment} of {dir} is corrupt.</source>
+        <translation>{dir} 的日志段 {segment} 的偏移量索引已损坏。</translation>
+    </message>
+    <message>
+        <source>Lookups by time find the records that the segment has now.</source>
+        <translation>按时间查找仍能找到该日志段现有的消息。</translation>
+    </message>
+    <message numerus="yes">
+        <source>Segment {segment} has {zeros}. %n records are affected.</source>
+        <translation>
+            <numerusform>日志段 {segment} 中有 {zeros}。%n 条消息受影响。</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Segment {segment} has {zeros}. Up to %n records are affected.</source>
+        <translation>
+            <numerusform>日志段 {segment} 中有 {zeros}。最多 %n 条消息受影响。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Together, %1 are gone or unverified.</source>
+        <translation>已丢失和未经校验的合计 %1。</translation>
+    </message>
+    <message numerus="yes">
+        <source>Starting the cluster now can discard up to %n acknowledged records of %1.</source>
+        <translation>
+            <numerusform>现在启动集群可能丢弃 %1 的最多 %n 条已确认消息。</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Starting the cluster now can discard up to %n records of %1.</source>
+        <translation>
+            <numerusform>现在启动集群可能丢弃 %1 的最多 %n 条消息。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>CRC does not match.</source>
+        <translation>CRC 不匹配。</translation>
+    </message>
+    <message>
+        <source>Consumers stop here.</source>
+        <translation>消费者会停在这里。</translation>
+    </message>
+    <message>
+        <source>More bytes</source>
+        <translation>更多字节</translation>
+    </message>
+    <message numerus="yes">
+        <source>with %n readable records</source>
+        <translation>
+            <numerusform>其中有 %n 条可读消息</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Not as expected.</source>
+        <translation>不符合预期。</translation>
+    </message>
+    <message>
+        <source>Valid in %1 of %2 segments.</source>
+        <translation>%2 个日志段中有 %1 个有效。</translation>
+    </message>
+    <message>
+        <source>As expected in %1 of %2 segments.</source>
+        <translation>%2 个日志段中有 %1 个符合预期。</translation>
+    </message>
+    <message>
+        <source>Sparser, but valid.</source>
+        <translation>较稀疏，但有效。</translation>
+    </message>
+    <message>
+        <source>Denser, but valid.</source>
+        <translation>较密集，但有效。</translation>
+    </message>
+    <message>
+        <source>As expected.</source>
+        <translation>符合预期。</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n segments were not compared, because their logs are corrupt or were not read.</source>
+        <translation>
+            <numerusform>%n 个日志段因日志损坏或尚未读取而未作对比。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Followers and the cleaner of older Kafka versions write one entry for many batches.</source>
+        <translation>旧版 Kafka 的 follower 和清理线程会为多个批次只写一个索引项。</translation>
+    </message>
+    <message>
+        <source>Likely cause: a larger index.interval.bytes, or an older Kafka version that wrote one entry for many batches.</source>
+        <translation>可能的原因：index.interval.bytes 曾经更大，或旧版 Kafka 为多个批次只写了一个索引项。</translation>
+    </message>
+    <message>
+        <source>Likely cause: a smaller index.interval.bytes when it was written.</source>
+        <translation>可能的原因：写入时 index.interval.bytes 更小。</translation>
+    </message>
+    <message>
+        <source>These batches need no entries.</source>
+        <translation>这些批次不需要索引项。</translation>
+    </message>
+    <message>
+        <source>A fetch scans at most %1.</source>
+        <translation>一次拉取最多扫描 %1。</translation>
+    </message>
+    <message>
+        <source>A lookup scans at most %1.</source>
+        <translation>一次查找最多扫描 %1。</translation>
+    </message>
+    <message>
+        <source>Outside large gaps and stalls, %1</source>
+        <translation>除过大的间隔和停滞处外，%1</translation>
+    </message>
+    <message>
+        <source>Outside large gaps, %1</source>
+        <translation>除过大的间隔外，%1</translation>
+    </message>
+    <message>
+        <source>Outside stalls, %1</source>
+        <translation>除停滞处外，%1</translation>
+    </message>
+    <message>
+        <source>Timestamps stop rising at offset %1.</source>
+        <translation>时间戳在偏移量 %1 处停止增长。</translation>
+    </message>
+    <message>
+        <source>A lookup by time can scan %1 there.</source>
+        <translation>在该处按时间查找可能扫描 %1。</translation>
+    </message>
+    <message>
+        <source>Record %1 is dated %2 ahead.</source>
+        <translation>消息 %1 的时间戳超前 %2。</translation>
+    </message>
+    <message>
+        <source>Lookups of %1 to %2 all return this record.</source>
+        <translation>查找 %1 至 %2 都会返回这条消息。</translation>
+    </message>
+    <message>
+        <source>Timestamps go back by %1 after offset %2.</source>
+        <translation>时间戳在偏移量 %2 之后倒退 %1。</translation>
+    </message>
+    <message>
+        <source>Lookups of those times return an earlier offset.</source>
+        <translation>查找这些时间会返回更早的偏移量。</translation>
+    </message>
+    <message>
+        <source>%1 of %2 entries</source>
+        <translation>%1 个索引项，应有 %2 个</translation>
+    </message>
+    <message>
+        <source>Stalled, but valid</source>
+        <translation>停滞，但有效</translation>
+    </message>
+    <message>
+        <source>A rebuild does not change it.</source>
+        <translation>重建不会改变它。</translation>
+    </message>
+    <message>
+        <source>Sparser, but valid</source>
+        <translation>较稀疏，但有效</translation>
+    </message>
+    <message>
+        <source>Offset index</source>
+        <translation>偏移量索引</translation>
+    </message>
+    <message>
+        <source>expected for these batches and index.interval.bytes %1</source>
+        <translation>预期（按这些批次和 index.interval.bytes %1）</translation>
+    </message>
+    <message>
+        <source>Index density</source>
+        <translation>索引密度</translation>
+    </message>
+    <message>
+        <source>entries per MiB of log</source>
+        <translation>每 MiB 日志的索引项数</translation>
+    </message>
+    <message>
+        <source>Stalled</source>
+        <translation>停滞</translation>
+    </message>
+    <message>
+        <source>wrong: %1</source>
+        <translation>错误：%1</translation>
+    </message>
+    <message>
+        <source>Density: %1 entries per MiB of log. Not all entries were compared with the log.</source>
+        <translation>密度：每 MiB 日志 %1 个索引项。并非所有索引项都已与日志对比。</translation>
+    </message>
+    <message>
+        <source>Density: %1 entries per MiB of log, expected %2; median gap %3. %4</source>
+        <translation>密度：每 MiB 日志 %1 个索引项，预期 %2 个；间隔中位数 %3。%4</translation>
+    </message>
+    <message>
+        <source>Normal: the offset index of segment {segment} is sparser than a rebuilt one. Lookups are still correct.</source>
+        <translation>正常：日志段 {segment} 的偏移量索引比重建后的更稀疏。查找结果仍然正确。</translation>
+    </message>
+    <message>
+        <source>Only the last N records of each partition</source>
+        <translation>只列出每个分区的最后 N 条消息</translation>
+    </message>
+    <message>
+        <source>--last counts from the end, and cannot be combined with --from, --offset or --timestamp</source>
+        <translation>--last 从末尾倒数，不能与 --from、--offset 或 --timestamp 同时使用</translation>
+    </message>
+    <message>
+        <source>Only a copy was repaired. The broker&apos;s own files are unchanged.</source>
+        <translation>只修复了一份拷贝，broker 自己的文件没有改动。</translation>
+    </message>
+    <message>
+        <source>Repair the broker&apos;s own files. The report on the original archive has the steps.</source>
+        <translation>修复 broker 自己的文件。具体步骤见针对原始归档的报告。</translation>
+    </message>
+    <message>
+        <source>No problems remain in the copy.</source>
+        <translation>这份拷贝中已没有问题。</translation>
+    </message>
+    <message>
+        <source>Offset %1 is absent, probably because log compaction removed it.</source>
+        <translation>偏移量 %1 不存在，很可能已被日志压实移除。</translation>
+    </message>
+    <message>
+        <source>Offset %1 is probably in Confluent&apos;s tiered storage, which Seglens cannot read.</source>
+        <translation>偏移量 %1 很可能在 Confluent 的分层存储中，Seglens 无法读取该存储。</translation>
+    </message>
+    <message>
+        <source>Seglens cannot read Confluent&apos;s tiered storage, so it cannot tell whether the offsets before the local segments are there.</source>
+        <translation>Seglens 无法读取 Confluent 的分层存储，因此无法判断本地日志段之前的偏移量是否在其中。</translation>
+    </message>
+    <message>
+        <source>Segment %1 still has expired records from %2, because a segment is deleted only when its newest record has expired.</source>
+        <translation>日志段 %1 中仍有 %2 的过期消息，因为日志段要等其中最新的消息过期后才会被删除。</translation>
+    </message>
+    <message>
+        <source>With segment.ms at %1, a segment can span more than the retention time. Lower it to delete records sooner.</source>
+        <translation>segment.ms 为 %1，一个日志段的时间跨度可能超过保留时间。调低它可以更早删除消息。</translation>
+    </message>
+    <message>
+        <source>only partly expired</source>
+        <translation>仅部分过期</translation>
+    </message>
+    <message>
+        <source>If group {group} cannot wait for the repair, stop it and reset it to offset {nextGoodOffset}. The same goes for {otherGroups}.</source>
+        <translation>如果消费者组 {group} 等不到修复完成，请停止它，并把它重置到偏移量 {nextGoodOffset}。{otherGroups} 也是如此。</translation>
+    </message>
+    <message>
+        <source>The check is still running</source>
+        <translation>检查仍在进行</translation>
+    </message>
+    <message>
+        <source>Correct the flipped bit at position {flippedByte}, and remove any batch that stays corrupt.</source>
+        <translation>纠正物理位置 {flippedByte} 处翻转的比特，并移除仍然损坏的批次。</translation>
+    </message>
+    <message>
+        <source>Truncate the segment after its last valid batch.</source>
+        <translation>在最后一个有效批次之后截断该日志段。</translation>
+    </message>
+    <message>
+        <source>Remove these batches and the corrupt bytes.</source>
+        <translation>移除这些批次和损坏的字节。</translation>
+    </message>
+    <message>
+        <source>This is the only replica, so only a backup can have these records.</source>
+        <translation>这是唯一的副本，因此只有备份中才可能有这些消息。</translation>
+    </message>
+    <message>
+        <source>Find the segment that these batches belong to.</source>
+        <translation>找出这些批次所属的日志段。</translation>
+    </message>
+    <message>
+        <source>Stop the broker, and move the files of the outdated segment out of the directory.</source>
+        <translation>停止 broker，并将过时日志段的文件移出该目录。</translation>
+    </message>
+    <message>
+        <source>The topic was recreated, or it lost its ID in ZooKeeper, as after a change with an old tool.</source>
+        <translation>主题被重新创建，或其 ID 在 ZooKeeper 中丢失（例如用旧工具修改之后）。</translation>
+    </message>
+    <message>
+        <source>The broker does not serve a replica whose topic ID differs from the cluster&apos;s.</source>
+        <translation>副本的主题 ID 与集群不一致时，broker 不会提供该副本。</translation>
+    </message>
+    <message>
+        <source>Find out whether the topic was deleted on purpose. Only if it was, move this directory out of the log directory while the broker is stopped.</source>
+        <translation>查明该主题是否被有意删除。只有确实如此，才在 broker 停止时将此目录移出日志目录。</translation>
+    </message>
+    <message>
+        <source>The broker does not serve {dir}, because its topic ID differs from the cluster&apos;s.</source>
+        <translation>{dir} 的主题 ID 与集群不一致，broker 不提供该分区。</translation>
+    </message>
+    <message>
+        <source>Confirm that {topic} was deleted on purpose, and that kafka-topics --describe still shows the ID {expectedTopicId}. If it was not deleted, change nothing, and check the files of all its replicas together.</source>
+        <translation>确认 {topic} 是被有意删除的，且 kafka-topics --describe 显示的 ID 仍为 {expectedTopicId}。如果并未删除，请勿做任何更改，并一起检查其所有副本的文件。</translation>
+    </message>
+    <message>
+        <source>Write the marker again. {proof}</source>
+        <translation>重新写入事务标记。{proof}</translation>
+    </message>
+    <message>
+        <source>Find out from the producing application how the transaction ended.</source>
+        <translation>从生产者应用查明该事务的结果。</translation>
+    </message>
+    <message>
+        <source>Keep the snapshot, and never empty or reformat this controller, which is the only voter. Restore the missing segments from a backup if you have one.</source>
+        <translation>保留快照。该控制器是唯一的投票者，切勿清空或重新格式化。如有备份，请从中恢复缺失的日志段。</translation>
+    </message>
+    <message>
+        <source>If only your copy lacks the .log files, copy them too. Otherwise restore them from a backup before starting the broker.</source>
+        <translation>如果只是拷贝中缺少 .log 文件，请一并拷贝。否则请在启动 broker 之前从备份恢复。</translation>
+    </message>
+    <message>
+        <source>Restore the .log files from a backup. If there is none, remove the empty segments.</source>
+        <translation>从备份恢复 .log 文件。如果没有备份，请移除空日志段。</translation>
+    </message>
+    <message>
+        <source>Move quorum-state out of the log directory, and the node will recreate it.</source>
+        <translation>将 quorum-state 移出日志目录，节点会重新创建它。</translation>
+    </message>
+    <message>
+        <source>This node is the only voter. Restore the old __cluster_metadata-0 before it starts.</source>
+        <translation>该节点是唯一的投票者。请在其启动之前恢复旧的 __cluster_metadata-0。</translation>
+    </message>
+    <message>
+        <source>Stranded offsets</source>
+        <translation>滞留的偏移量</translation>
+    </message>
+    <message>
+        <source>log.dirs is {used}. The topics in {earlier} are empty, or are also in a log directory that is in use.</source>
+        <translation>log.dirs 为 {used}。{earlier} 中的主题为空，或也存在于正在使用的日志目录中。</translation>
+    </message>
+    <message>
+        <source>log.dirs is {used}, so the broker does not open {earlier}. The records are still there.</source>
+        <translation>log.dirs 为 {used}，因此 broker 不会打开 {earlier}。消息仍在其中。</translation>
+    </message>
+    <message>
+        <source>log.dirs or a mount was changed, and the data was not moved along.</source>
+        <translation>log.dirs 或挂载点被更改，但数据没有随之迁移。</translation>
+    </message>
+    <message>
+        <source>Keep {earlier}, and follow the steps of the check.</source>
+        <translation>保留 {earlier}，并按检查给出的步骤操作。</translation>
+    </message>
+    <message numerus="yes">
+        <source>Up to %n records of {where} are stranded in a log directory that the broker does not use.</source>
+        <translation>
+            <numerusform>{where} 最多有 %n 条消息滞留在 broker 未使用的日志目录中。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>log.dirs is {used}, so the broker does not open {earlier}. The records are still there, but others now have the same offsets, so the logs cannot be merged.</source>
+        <translation>log.dirs 为 {used}，因此 broker 不会打开 {earlier}。消息仍在其中，但相同的偏移量已被其他消息占用，两份日志无法合并。</translation>
+    </message>
+    <message>
+        <source>Confirm that {where} should still be on this broker. If not, nothing needs to be done.</source>
+        <translation>确认 {where} 仍应位于此 broker 上。如果不是，则无需处理。</translation>
+    </message>
+    <message>
+        <source>log.dirs is {used}, but the broker&apos;s data is in {earlier}.</source>
+        <translation>log.dirs 为 {used}，但 broker 的数据在 {earlier} 中。</translation>
+    </message>
+    <message>
+        <source>Point log.dirs at {earlier}. Do not move, delete or format anything.</source>
+        <translation>将 log.dirs 指向 {earlier}。请勿移动、删除或格式化任何内容。</translation>
+    </message>
+    <message>
+        <source>The broker will not start, because log.dirs does not point at its data.</source>
+        <translation>log.dirs 未指向 broker 的数据，broker 将无法启动。</translation>
+    </message>
+    <message>
+        <source>log.dirs is {used}, but the broker&apos;s data is one level further down, in {earlier}.</source>
+        <translation>log.dirs 为 {used}，但 broker 的数据在下一级目录 {earlier} 中。</translation>
+    </message>
+    <message>
+        <source>The volume is mounted one level off.</source>
+        <translation>卷的挂载位置差了一级目录。</translation>
+    </message>
+    <message>
+        <source>The broker was last started on the folder above its data. log.dirs must point at {earlier}.</source>
+        <translation>broker 上次是在其数据的上一级目录上启动的。log.dirs 必须指向 {earlier}。</translation>
+    </message>
+    <message>
+        <source>Confirm that log.dirs still names the folder above {earlier}.</source>
+        <translation>确认 log.dirs 仍指向 {earlier} 的上一级目录。</translation>
+    </message>
+    <message>
+        <source>To serve these records again, stop the broker, point log.dirs (KAFKA_LOG_DIRS) to {earlier} only, and set {settings}. Move {current}, which holds the records written since then, to a backup location. Consumers lose those records.</source>
+        <translation>要重新提供这些消息，请停止 broker，让 log.dirs（KAFKA_LOG_DIRS）仅指向 {earlier}，并设置 {settings}。{current} 保存着此后写入的消息，请将其移到备份位置。消费者将丢失其中的消息。</translation>
+    </message>
+    <message>
+        <source>log.dirs has been changed since.</source>
+        <translation>log.dirs 此后已被更改。</translation>
+    </message>
+    <message>
+        <source>If the error persists, compare the ID that seglens info shows with kafka-topics --describe. Move the directory out of the log directory only if its topic was deleted on purpose. Do not remove partition.metadata.</source>
+        <translation>如果错误持续出现，请将 seglens info 显示的 ID 与 kafka-topics --describe 比较。只有主题是被有意删除的，才将该目录移出日志目录。请勿移除 partition.metadata。</translation>
+    </message>
+    <message>
+        <source>This is the only replica, so only a backup can have the removed records.</source>
+        <translation>这是唯一的副本，因此只有备份中才可能有被移除的消息。</translation>
+    </message>
+    <message>
+        <source>If the directory contains the partitions, point log.dirs at it. If it is lost+found or belongs to another program, move the log directory into a subdirectory of the volume. Otherwise move the directory out of the log directory.</source>
+        <translation>如果该目录包含分区，请将 log.dirs 指向它。如果它是 lost+found 或属于其他程序，请将日志目录移到该卷的子目录中。否则请将该目录移出日志目录。</translation>
+    </message>
+    <message>
+        <source>The ID in partition.metadata is not the one in the request. Either the topic was recreated, or ZooKeeper lost the ID, as after a change with an old tool, or the directory is from another cluster.</source>
+        <translation>partition.metadata 中的 ID 与请求中的不一致。可能是主题被重新创建，或 ZooKeeper 丢失了该 ID（例如用旧工具修改之后），或该目录来自其他集群。</translation>
+    </message>
+    <message>
+        <source>Find out whether the topic was deleted on purpose. If not, move only partition.metadata aside on every stopped replica, but never with KRaft or during a migration. If it was, move the directory out of the log directory.</source>
+        <translation>查明该主题是否被有意删除。如果不是，请在每个已停止的副本上仅移走 partition.metadata，但在 KRaft 模式下或迁移期间切勿如此。如果是，请将该目录移出日志目录。</translation>
+    </message>
+    <message>
+        <source>That takes away the only copy of records of %1, and consumers lose them.</source>
+        <translation>这会移走 %1 中仅存一份的消息，消费者将丢失这些消息。</translation>
+    </message>
+    <message>
+        <source>That can take away the only copy of records of %1, and consumers then lose them.</source>
+        <translation>这可能移走 %1 中仅存一份的消息，消费者将因此丢失这些消息。</translation>
+    </message>
+    <message>
+        <source>Consumers lose any record that only those files have.</source>
+        <translation>消费者将丢失仅存在于这些文件中的消息。</translation>
+    </message>
+    <message>
+        <source>Kafka does not balance its disks. Move %1 (%2) with the checkpoint lines to the emptier log directory %3.</source>
+        <translation>Kafka 不会自动均衡磁盘。请将 %1（%2）连同检查点中的对应行移到较空的日志目录 %3。</translation>
+    </message>
+    <message>
+        <source>If df shows no room there, enlarge the full volume instead.</source>
+        <translation>如果 df 显示那里没有空间，请改为扩容已满的卷。</translation>
+    </message>
+    <message>
+        <source>Point log.dirs at %1. Do not move, delete or format anything.</source>
+        <translation>将 log.dirs 指向 %1。请勿移动、删除或格式化任何内容。</translation>
+    </message>
+    <message>
+        <source>Add %1 to log.dirs again. No other log directory has its partitions.</source>
+        <translation>将 %1 重新加入 log.dirs。其他日志目录中都没有它的分区。</translation>
+    </message>
+    <message>
+        <source>Check it together with the directories in log.dirs. That check shows which side has fewer records to export, and gives the steps.</source>
+        <translation>将它与 log.dirs 中的目录一起检查。该检查会指出哪一边需要导出的消息更少，并给出步骤。</translation>
+    </message>
+    <message>
+        <source>Keep %1, but do not add it to log.dirs: a broker does not start with two directories for one partition.</source>
+        <translation>保留 %1，但不要将其加入 log.dirs：同一分区有两个目录时，broker 无法启动。</translation>
+    </message>
+    <message>
+        <source>Export all of %2. Of that file, you need the records of %1.</source>
+        <translation>导出 %2 的全部内容。该文件中需要的是 %1 的消息。</translation>
+    </message>
+    <message>
+        <source>Export the records of %1 that only %2 has.</source>
+        <translation>导出 %1 中仅存在于 %2 的消息。</translation>
+    </message>
+    <message>
+        <source>Confirm that no other broker has a replica of these partitions. Otherwise change nothing, and check the files of all brokers together.</source>
+        <translation>确认其他 broker 上没有这些分区的副本。否则请勿做任何更改，并一起检查所有 broker 的文件。</translation>
+    </message>
+    <message>
+        <source>Set log.dirs to %1 alone: with both directories, the broker does not start. It then no longer serves the other one.</source>
+        <translation>将 log.dirs 仅设为 %1：同时列出两个目录时，broker 无法启动。此后它不再提供另一个目录的数据。</translation>
+    </message>
+    <message>
+        <source>Find out whether %1 was deleted on purpose. If not, go on with the next step. If it was, stop the broker and move these partition directories out of the log directory instead.</source>
+        <translation>查明 %1 是否被有意删除。如果不是，请继续下一步。如果是，请改为停止 broker，并将这些分区目录移出日志目录。</translation>
+    </message>
+    <message>
+        <source>Move partition.metadata aside. The broker then takes the new ID and keeps all records.</source>
+        <translation>移走 partition.metadata。broker 随后会采用新 ID，并保留所有消息。</translation>
+    </message>
+    <message>
+        <source>Do this on every stopped replica with the old ID, and only if no replica has the new one.</source>
+        <translation>请在每个带有旧 ID 且已停止的副本上执行，且仅当没有任何副本带有新 ID 时才执行。</translation>
+    </message>
+    <message>
+        <source>log.dirs does not point at %1.</source>
+        <translation>log.dirs 未指向 %1。</translation>
+    </message>
+    <message>
+        <source>Run seglens check for the steps. The next line holds only once log.dirs points there.</source>
+        <translation>运行 seglens check 可获得步骤。只有 log.dirs 指向该目录后，下一行才成立。</translation>
+    </message>
+    <message>
+        <source>This preview holds only once it does. Run seglens check for the steps.</source>
+        <translation>只有 log.dirs 指向该目录后，本预览才成立。运行 seglens check 可获得步骤。</translation>
+    </message>
+    <message>
+        <source>Follow the steps first.</source>
+        <translation>请先按步骤操作。</translation>
+    </message>
+    <message>
+        <source>Consumers cannot read them.</source>
+        <translation>消费者无法读取这些消息。</translation>
+    </message>
+    <message>
+        <source>The broker does not use this log directory</source>
+        <translation>broker 未使用此日志目录</translation>
+    </message>
+    <message>
+        <source>Produce them again after the start.</source>
+        <translation>启动后请重新生产这些消息。</translation>
+    </message>
+    <message>
+        <source>Back up the partition before startup. Move the .swap files out of the directory only if all original segments remain.</source>
+        <translation>启动前请备份该分区。只有所有原始日志段都还在，才将 .swap 文件移出该目录。</translation>
+    </message>
+    <message>
+        <source>Run seglens check on the broker&apos;s own files, and follow its steps.</source>
+        <translation>对 broker 自己的文件运行 seglens check，并按它给出的步骤操作。</translation>
+    </message>
+    <message>
+        <source>A segment can span segment.ms, here %1. Lower that to delete records sooner.</source>
+        <translation>一个日志段的时间跨度可达 segment.ms（此处为 %1）。调低它可以更早删除消息。</translation>
+    </message>
+    <message>
+        <source>Normal: the local log starts at offset {firstBase}. Earlier records, from offset {logStart}, are probably in tiered storage.</source>
+        <translation>正常：本地日志从偏移量 {firstBase} 开始。更早的消息（从偏移量 {logStart} 起）很可能在分层存储中。</translation>
+    </message>
+    <message>
+        <source>Before you stop the broker, look for the deleted .log files with ls -l /proc/PID/fd. If it still has them open, copy them from there to another folder, and put them back under their names once it has stopped.</source>
+        <translation>停止 broker 之前，先用 ls -l /proc/PID/fd 查找被删除的 .log 文件。如果它仍打开着这些文件，请从那里把它们复制到别的文件夹，等它停止后再按原名放回。</translation>
+    </message>
+    <message>
+        <source>It can mislead lookups by time once the segment grows.</source>
+        <translation>该日志段继续增长后，它可能误导按时间的查找。</translation>
+    </message>
+    <message>
+        <source>Lookups by time still find the right records.</source>
+        <translation>按时间查找仍能找到正确的消息。</translation>
+    </message>
+    <message>
+        <source>It can mislead fetches only if the segment grows, or with read_committed.</source>
+        <translation>只有在该日志段继续增长或使用 read_committed 时，它才可能误导拉取。</translation>
+    </message>
+    <message>
+        <source>These commands change only this copy, not the broker&apos;s own files.</source>
+        <translation>这些命令只改动这份拷贝，不会改动 broker 自己的文件。</translation>
+    </message>
+    <message>
+        <source>Produce the exported records again, unless that was done already. They get new offsets, and so replace any newer values of the same keys. Then leave the unused directory out of later checks.</source>
+        <translation>重新生产导出的消息（如已生产则跳过）。它们会获得新的偏移量，因此会取代相同键的较新值。之后的检查不必再包含这个未使用的目录。</translation>
+    </message>
+    <message>
+        <source>Add --verbose to see %1 more.</source>
+        <translation>添加 --verbose 可查看其余 %1 项。</translation>
     </message>
 </context>
 <context>
@@ -30674,6 +31248,34 @@
         <source>Time index</source>
         <translation>时间索引</translation>
     </message>
+    <message>
+        <source>From offset %1</source>
+        <translation>从偏移量 %1 起</translation>
+    </message>
+    <message>
+        <source>Actual: %1 entries per MiB</source>
+        <translation>实际：每 MiB %1 个索引项</translation>
+    </message>
+    <message>
+        <source>Expected: %1 entries per MiB</source>
+        <translation>预期：每 MiB %1 个索引项</translation>
+    </message>
+    <message>
+        <source>Largest gap: %1</source>
+        <translation>最大间隔：%1</translation>
+    </message>
+    <message>
+        <source>expected</source>
+        <translation>预期</translation>
+    </message>
+    <message>
+        <source>actual</source>
+        <translation>实际</translation>
+    </message>
+    <message>
+        <source>scans up to %1</source>
+        <translation>最多扫描 %1</translation>
+    </message>
 </context>
 <context>
     <name>ui::DetailsPanel</name>
@@ -31395,6 +31997,14 @@ should be %3.</source>
         <source>Consumers</source>
         <translation>消费者</translation>
     </message>
+    <message>
+        <source>Show in Bytes</source>
+        <translation>在“字节”中显示</translation>
+    </message>
+    <message>
+        <source>Corrupt bytes</source>
+        <translation>损坏的字节</translation>
+    </message>
 </context>
 <context>
     <name>ui::FindingList</name>
@@ -31564,7 +32174,7 @@ should be %3.</source>
     </message>
 </context>
 <context>
-    <name>ui::GroupLane</name>
+    <name>ui::ConsumerLane</name>
     <message>
         <source>at %1</source>
         <translation>出现在 %1</translation>
@@ -31598,6 +32208,34 @@ should be %3.</source>
     <message>
         <source>Groups</source>
         <translation>消费者组</translation>
+    </message>
+    <message>
+        <source>Consumers</source>
+        <translation>消费者</translation>
+    </message>
+    <message>
+        <source>A fetch that starts at %1</source>
+        <translation>从 %1 开始的拉取</translation>
+    </message>
+    <message>
+        <source>A fetch that starts at %1 to %2</source>
+        <translation>从 %1 至 %2 开始的拉取</translation>
+    </message>
+    <message>
+        <source>once the broker runs</source>
+        <translation>（broker 启动后）</translation>
+    </message>
+    <message>
+        <source>jumps to %1</source>
+        <translation>会跳到 %1</translation>
+    </message>
+    <message>
+        <source>Consumers stop at %1</source>
+        <translation>消费者会停在 %1</translation>
+    </message>
+    <message>
+        <source>and jump to %1 after a restart</source>
+        <translation>重启后会跳到 %1</translation>
     </message>
 </context>
 <context>
@@ -32410,6 +33048,10 @@ should be %3.</source>
     <message>
         <source>The log is intact.</source>
         <translation>日志本身完好。</translation>
+    </message>
+    <message>
+        <source>Slow, but correct.</source>
+        <translation>较慢，但结果正确。</translation>
     </message>
 </context>
 <context>
@@ -33226,6 +33868,22 @@ Uses Qt %1.</source>
         <source>Unchanged</source>
         <extracomment>sign in the tool bar: Seglens has written nothing to the open files</extracomment>
         <translation>未修改</translation>
+    </message>
+    <message>
+        <source>These files are the collector&apos;s copy. The report has the steps for the broker&apos;s host.</source>
+        <translation>这些文件是收集脚本生成的拷贝。报告中有要在 broker 主机上执行的步骤。</translation>
+    </message>
+    <message>
+        <source>These files are in an archive. Extract it first.</source>
+        <translation>这些文件位于归档中，请先解压。</translation>
+    </message>
+    <message>
+        <source>Report…</source>
+        <translation>报告…</translation>
+    </message>
+    <message>
+        <source>These are the files of the host on which Seglens runs. For files on your own computer, cancel, and use Upload in the bar below.</source>
+        <translation>这里列出的是运行 Seglens 的主机上的文件。要使用你自己电脑上的文件，请取消，再点击页面下方的“上传”。</translation>
     </message>
 </context>
 <context>
@@ -34187,6 +34845,10 @@ Uses Qt %1.</source>
         <source>The topic ID of %1 is needed</source>
         <translation>需要 %1 的主题 ID</translation>
     </message>
+    <message>
+        <source>the files are the collector&apos;s copy; the report has the steps for the broker&apos;s host</source>
+        <translation>这些文件是收集脚本生成的拷贝；报告中有要在 broker 主机上执行的步骤</translation>
+    </message>
 </context>
 <context>
     <name>ui::ProblemRow</name>
@@ -34275,6 +34937,12 @@ Uses Qt %1.</source>
         <translation>broker 会返回错误的值。</translation>
     </message>
     <message numerus="yes">
+        <source>Consumers can skip up to %Ln record(s), with no error.</source>
+        <translation>
+            <numerusform>消费者可能跳过最多 %Ln 条消息，且不报错。</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
         <source>%Ln record(s) can be recovered without a replica.</source>
         <translation>
             <numerusform>无需其他副本即可恢复 %Ln 条消息。</numerusform>
@@ -34297,6 +34965,10 @@ Uses Qt %1.</source>
     <message>
         <source>Consumers cannot read these records.</source>
         <translation>消费者无法读取这些消息。</translation>
+    </message>
+    <message>
+        <source>No other replica: add a backup, or accept the loss.</source>
+        <translation>没有其他副本：请添加备份，或接受丢失。</translation>
     </message>
 </context>
 <context>
@@ -35604,6 +36276,10 @@ Uses Qt %1.</source>
         <source>Version</source>
         <translation>版本</translation>
     </message>
+    <message>
+        <source>would fail</source>
+        <translation>会失败</translation>
+    </message>
 </context>
 <context>
     <name>ui::StartPage</name>
@@ -36632,6 +37308,14 @@ Uses Qt %1.</source>
         <source>local log start offset</source>
         <translation>本地日志起始偏移量</translation>
     </message>
+    <message>
+        <source>up to %1</source>
+        <translation>最多 %1 条</translation>
+    </message>
+    <message>
+        <source>can be skipped</source>
+        <translation>可能被跳过</translation>
+    </message>
 </context>
 <context>
     <name>ui::TopicList</name>
@@ -37175,6 +37859,101 @@ Uses Qt %1.</source>
     <message>
         <source>%1, offsets %2 to %3</source>
         <translation>%1，偏移量 %2 至 %3</translation>
+    </message>
+</context>
+<context>
+    <name>ui::GapsPanel</name>
+    <message>
+        <source>This index has no interval: each aborted transaction gets an entry.</source>
+        <translation>该索引没有间隔：每个中止的事务都有一个索引项。</translation>
+    </message>
+    <message>
+        <source>This index has no entries.</source>
+        <translation>该索引没有索引项。</translation>
+    </message>
+    <message>
+        <source>Gaps grow where the largest timestamp does not rise.</source>
+        <translation>最大时间戳不增长时，间隔会变大。</translation>
+    </message>
+    <message>
+        <source>Here, a normal gap is one append, which can have many batches.</source>
+        <translation>这里的正常间隔是一次追加，其中可以有多个批次。</translation>
+    </message>
+    <message>
+        <source>A normal gap is index.interval.bytes (%1) plus up to one batch.</source>
+        <translation>正常间隔为 index.interval.bytes（%1）加上至多一个批次。</translation>
+    </message>
+    <message>
+        <source>Gaps</source>
+        <translation>间隔</translation>
+    </message>
+    <message>
+        <source>Show the gaps</source>
+        <translation>显示间隔</translation>
+    </message>
+    <message>
+        <source>Hide the gaps</source>
+        <translation>隐藏间隔</translation>
+    </message>
+    <message>
+        <source>Bytes</source>
+        <translation>字节</translation>
+    </message>
+    <message>
+        <source>Offsets</source>
+        <translation>偏移量</translation>
+    </message>
+    <message>
+        <source>in the %1 of segment %2</source>
+        <translation>日志段 %2 的 %1</translation>
+    </message>
+</context>
+<context>
+    <name>ui::GapPlot</name>
+    <message>
+        <source>Gaps between index entries</source>
+        <translation>索引项之间的间隔</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln gap(s) of up to %1</source>
+        <translation>
+            <numerusform>%Ln 个间隔，最大 %1</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>median %1</source>
+        <translation>中位数 %1</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln gap(s) from %1 to below %2</source>
+        <translation>
+            <numerusform>%Ln 个间隔不小于 %1 且小于 %2</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln gap(s)</source>
+        <translation>
+            <numerusform>%Ln 个间隔</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>ui::PreliminarySection</name>
+    <message>
+        <source>Preliminary</source>
+        <translation>初步结果</translation>
+    </message>
+    <message>
+        <source>the worst problem so far</source>
+        <translation>目前最严重的问题</translation>
+    </message>
+    <message>
+        <source>To get its steps now, check only this partition.</source>
+        <translation>要立即获得处理步骤，请只检查这个分区。</translation>
+    </message>
+    <message>
+        <source>Open partition</source>
+        <translation>打开分区</translation>
     </message>
 </context>
 </TS>

@@ -98,7 +98,7 @@ private Q_SLOTS:
         QVERIFY(text.contains(u"| 0 | 00 00 00 00 00 00 01 F4 ")); // the header of the batch with offset 500
         QVERIFY(text.contains(u"| 0 | 00 00 00 09 00 00 00 4D | offset 409 is at position 77 | is |"));
         const QString chart = QString::fromStdString(damaged.report("r.html", {"--length", "full"}))
-                                  .section(QStringLiteral("<title>Bytes a fetch must scan"), 1)
+                                  .section(QStringLiteral("<title>Index density"), 1)
                                   .section(QStringLiteral("</svg>"), 0, 0);
         QVERIFY(chart.contains(u">1 wrong entry<") && chart.contains(u">Missing<"));
     }

@@ -14,11 +14,14 @@
 #include "tests/support/shown_window.h"
 #include "tests/ui/opened_partition.h"
 #include "ui/chart/density_plot.h"
+#include "ui/chart/gap_plot.h"
+#include "ui/document/selected_unit.h"
 #include "ui/indexes/index_diagram.h"
 #include "ui/indexes/index_health_panel.h"
 #include "ui/indexes/index_lookup.h"
 #include "ui/indexes/indexes_table.h"
 #include "ui/indexes/indexes_view.h"
+#include "ui/log/record_table.h"
 #include "ui/look/answer_line.h"
 #include "ui/look/elided_label.h"
 #include "ui/look/panel_header.h"
@@ -320,8 +323,9 @@ private Q_SLOTS:
         if (pin != picture.pins.end()) {
             QVERIFY(hasColour(plot->grab(plot->placeOf(*pin).toRect()).toImage(), ink));
         } else {
-            QVERIFY(file == IndexFile::OffsetIndex &&
-                    std::ranges::count(picture.boxes, row, &core::IndexPicture::Box::row) > 0);
+            QVERIFY(std::ranges::any_of(picture.boxes,
+                                        [&](const auto& box) { return box.row == row && box.file == file; }));
+            QVERIFY(hasColour(plot->grab(plot->laneOf(file).toRect()).toImage(), ink));
         }
 
         QTest::mouseClick(table->viewport(), Qt::LeftButton, {}, table->visualRect(cell).center());
@@ -334,8 +338,9 @@ private Q_SLOTS:
     {
         const Page page(test::fixture("partitions/transactions") + "/data/txn-0");
         QVERIFY(page.plot()->picture().pins.empty() && page.plot()->picture().boxes.empty());
-        QVERIFY(std::ranges::all_of(page.plot()->picture().bars,
-                                    [](const auto& bar) { return bar.kind == core::IndexPicture::Bar::Kind::Read; }));
+        QVERIFY(!page.plot()->picture().isEstimated && page.plot()->picture().of(IndexFile::OffsetIndex).wrong.empty());
+        VERIFY_SAYS(page.plot()->summary(), "Offset index: As expected.");
+        VERIFY_SAYS(page.plot()->summary(), "Time index: As expected.");
         VERIFY_SAYS(page.child<ui::ElidedLabel>("indexes.count")->text(), "are valid");
         QVERIFY(!page.child<QPushButton>("indexes.rebuild")->isVisible());
         const QAbstractItemModelTester health(page.health()->model());
@@ -405,7 +410,7 @@ private Q_SLOTS:
         page.click("indexes.previous");
         page.click("indexes.previous");
         QCOMPARE(page.shown(), u"0 .index 9"_s);
-        VERIFY_SAYS(page.effect(), "Large gap");
+        VERIFY_SAYS(page.effect(), "A fetch of offsets 92 to 1208 scans up to");
     }
 
     void chartZoomsWithTheTimeline()
@@ -422,10 +427,10 @@ private Q_SLOTS:
             page.press(page.plot(), Qt::Key_Plus);
         }
         QVERIFY(selection.sight().to - selection.sight().from < 200);
-        const auto wrong = std::ranges::find(page.plot()->picture().bars, core::IndexPicture::Bar::Kind::Wrong,
-                                             &core::IndexPicture::Bar::kind);
-        QVERIFY(wrong != page.plot()->picture().bars.end() && wrong->offset == 1310);
-        page.click(page.plot()->viewport(), {wrong->right + 20, page.plot()->height() / 2.0 + 30});
+        const core::IndexPicture::Bar wrong = page.plot()->picture().of(IndexFile::OffsetIndex).wrong.at(0);
+        QCOMPARE(wrong.offset, 1310);
+        page.click(page.plot()->viewport(),
+                   {wrong.right + 20, page.plot()->laneOf(IndexFile::OffsetIndex).bottom() - 2});
         QCOMPARE(page.shown(), u"1209 .index 11"_s);
         page.press(page.plot(), Qt::Key_0);
         page.click(page.plot()->viewport(), page.plot()->placeOf(pinOf(2)).center());
@@ -434,6 +439,58 @@ private Q_SLOTS:
         page.press(page.plot(), Qt::Key_C, Qt::ControlModifier);
         VERIFY_SAYS(QApplication::clipboard()->text(), "Cut off; 1 wrong entry");
         QVERIFY(page.plot()->save(folder.temporary.filePath(u"chart.svg"_s)));
+    }
+
+    void aClickOnTheChartSelectsTheSameOffsetEverywhere()
+    {
+        const Folder folder(orders().files());
+        const Page page(folder);
+        ui::SelectionModel& selection = page.workspace().selection();
+        const ui::SelectedUnit& fields = ui::SelectedUnit::of(page.workspace().document(), selection);
+        for (const auto& [file, offset] :
+             {std::pair(IndexFile::OffsetIndex, kSecond + 911), {IndexFile::TimeIndex, kThird + 461}}) {
+            const double x =
+                selection.sight().pixelOf(offset + 4) - page.plot()->mapTo(page.window.get(), QPoint()).x();
+            page.click(page.plot()->viewport(), {x, page.plot()->laneOf(file).center().y()});
+            QCOMPARE(core::indexFileOf(page.selected().file.toStdString()), file);
+            QCOMPARE(page.selected().offset, core::Offset{offset});
+
+            page.press(page.window.get(), Qt::Key_2, Qt::ControlModifier);
+            const auto* const records = page.window->findChild<ui::RecordTable*>();
+            QTRY_COMPARE(records->currentIndex().siblingAtColumn(ui::RecordListModel::LogOffset).data().toString(),
+                         QString::number(offset));
+            QVERIFY(fields.unit().file->isLog());
+            QCOMPARE(fields.unit().place.offset, core::Offset{offset});
+
+            page.press(page.window.get(), Qt::Key_3, Qt::ControlModifier);
+            QCOMPARE(page.diagram()->content().scene.focused()->offset, core::Offset{offset});
+        }
+    }
+
+    void aCutOffIndexIsComparedWithARebuiltOne()
+    {
+        const Folder folder(damagedOrders());
+        const Page page(folder);
+        const auto gap = 3 * std::ssize(test::SegmentBuilder().records(3, 500).log());
+        QCOMPARE(lastCell(*page.health()->model(), 0), u"Cut off|10 of 133 entries"_s);
+        const core::IndexPicture::Box box = page.plot()->picture().boxes.at(0);
+        const QString tip = page.plot()->tipAt({box.left + 20, page.plot()->laneOf(box.file).center().y()});
+        QVERIFY2(tip.contains(u"Expected: %1 entries per MiB"_s.arg(((1 << 20) + gap / 2) / gap)), qPrintable(tip));
+
+        auto* const gaps = page.child<ui::GapPlot>();
+        page.window->resize(1366, 680);
+        page.settle();
+        QVERIFY(!gaps->isVisible());
+        page.window->resize(1440, 900);
+        page.settle();
+        QVERIFY(gaps->isVisible());
+        page.click("indexes.previous");
+        QCOMPARE(gaps->histogram().median, gap);
+        QCOMPARE(gaps->histogram().problem, core::Severity::Degraded);
+        page.click(page.child<ui::ChoiceButtons>("indexes.gapUnits")->findChildren<QAbstractButton*>().back());
+        QCOMPARE(gaps->histogram().median, 9);
+        page.click("indexes.foldGaps");
+        QVERIFY(!gaps->isVisible());
     }
 
     void lookupIsReplayedStepByStep()
@@ -526,7 +583,13 @@ private Q_SLOTS:
                        test::readFile(folder.logDir + "/" + file.first) == file.second;
             });
         };
-        const auto marks = [&page] { return page.plot()->picture().pins.size() + page.plot()->picture().boxes.size(); };
+        const auto marks = [&page] {
+            std::set<ui::DensityPlot::Chosen> marked; // a narrow box also has a pin
+            const auto add = [&marked](const auto& mark) { marked.emplace(mark.row, mark.file); };
+            std::ranges::for_each(page.plot()->picture().pins, add);
+            std::ranges::for_each(page.plot()->picture().boxes, add);
+            return marked.size();
+        };
         const QList<QPushButton*> buttons = page.window->findChildren<QPushButton*>();
         QCOMPARE(
             std::ranges::count_if(

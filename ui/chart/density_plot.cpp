@@ -2,10 +2,8 @@
 // come back as a new picture. setContent() turns the bars into area series, and drawForeground() notes in marks_ what
 // can be clicked.
 //
-// A bar is Read from the index, Estimated from the file sizes until then, or Wrong. A pin's `room` is the width of the
-// offsets that it stands for, and `exact` means that it stands at one entry. A `row` is the number of a segment. A Tint
-// is a colour of the theme, a Look is the colour and glyph of a severity, and scaled() adapts a length to the UI's
-// size.
+// A pin's `room` is the width of the offsets that it stands for. A `row` is the number of a segment. A Tint is a colour
+// of the theme, and scaled() adapts a length to the UI's size.
 
 #include "ui/chart/density_plot.h"
 
@@ -16,9 +14,8 @@
 #include <algorithm>
 #include <cmath>
 
+#include "ui/chart/gap_plot.h"
 #include "ui/look/fonts.h"
-#include "ui/look/icons.h"
-#include "ui/look/style_paint.h"
 #include "ui/look/widgets.h"
 #include "ui/look/words.h"
 
@@ -29,41 +26,18 @@ namespace {
 using core::IndexFile;
 using Picture = core::IndexPicture;
 
-constexpr int kTitleHeight = 28;
-constexpr int kLaneHeight = 24;
-constexpr int kPinSize = 16;
-constexpr int kEdgeMargin = 12;
-
-QColor faded(QColor color, float alpha)
-{
-    color.setAlphaF(alpha);
-    return color;
-}
-
-/// "4 KiB" instead of "4.0 KiB".
-QString gapText(std::int64_t bytes)
-{
-    return formatBytes(static_cast<std::uint64_t>(bytes))
-        .replace(QLocale().decimalPoint() + QStringLiteral("0 "), QStringLiteral(" "));
-}
-
-QPen intervalPen()
-{
-    QPen pen(Tints::current().color(Tint::Series2), 1.5);
-    pen.setDashPattern({3, 2.5});
-    return pen;
-}
-
 } // namespace
 
 DensityPlot::DensityPlot(QWidget* parent)
     : ChartCanvas(parent)
 {
     setSpokenValue(this, QAccessible::Chart, [this] { return summary(); });
-    for (QAreaSeries*& series : series_) {
-        series = new QAreaSeries(new QLineSeries(this));
-        addSeries(series);
-        series->setPen(Qt::NoPen);
+    for (auto& strips : series_) {
+        for (QAreaSeries*& series : strips) {
+            series = new QAreaSeries(new QLineSeries(this), new QLineSeries(this));
+            addSeries(series);
+            series->setPen(Qt::NoPen);
+        }
     }
     onToolTip(viewport(), [this](const QPoint& point) { return tipAt(point); });
     onRestyle(this, [this] { arrange(); });
@@ -73,43 +47,58 @@ void DensityPlot::setContent(Content content)
 {
     content_ = std::move(content);
     hasTxnLane_ = std::ranges::count(picture().pins, IndexFile::TxnIndex, &Picture::Pin::file) > 0;
-
-    std::array<QList<QPointF>, (kBarKinds * kStrips)> outlines;
-    for (std::size_t drawn = 0; const Picture::Bar& bar : picture().bars) {
-        const double height = picture().heightOf(bar.bytes);
-        const double right = std::min(bar.right, content_.right);
-        const std::size_t strip = drawn++ * kStrips / picture().bars.size();
-        outlines.at(static_cast<std::size_t>(bar.kind) * kStrips + strip)
-            << QPointF(bar.left, 0) << QPointF(bar.left, height) << QPointF(right, height) << QPointF(right, 0);
-    }
-
     arrange();
-    for (std::size_t i = 0; i < series_.size(); ++i) {
-        series_.at(i)->setVisible(!outlines.at(i).isEmpty());
-        series_.at(i)->upperSeries()->replace(outlines.at(i));
-    }
 }
 
 void DensityPlot::arrange()
 {
-    const Tints tints = Tints::current();
-    const QColor bar = tints.color(Tint::Series1);
-    const std::array colors{faded(bar, 0.62F), faded(bar, 0.22F),
-                            tints.foreground(Look::Wrong)}; // read, estimated, wrong
-    for (std::size_t i = 0; i < series_.size(); ++i) {
-        series_.at(i)->setBrush(colors.at(i / kStrips));
-    }
-
-    const double top = scaled(kTitleHeight);
-    const QRectF plot(content_.left, top, content_.right - content_.left,
-                      viewport()->height() - top - scaled(kLaneHeight) * (hasTxnLane_ ? 2 : 1) - 2);
+    const double top = scaled(kTitleHeight) - 2;
+    const double below = scaled(hasTxnLane_ ? kCaptionHeight : 7);
+    const QRectF plot(content_.left, top, content_.right - content_.left, viewport()->height() - top - below);
     if (std::exchange(plot_, plot) != plot && plot.width() > 1 && plot.height() > 1) {
         chart()->setPlotArea(plot);
-        // The bars' x values are pixels of this widget, and their heights are shares of the plot.
-        setRanges({plot.left(), 0, plot.width(), 1});
+        // The values of the series are pixels: x as in this widget, and y upwards from the bottom of the plot.
+        setRanges({plot.left(), 0, plot.width(), plot.height()});
     }
-    setAccessibleName(tr("Bytes a fetch must scan"));
+
+    for (const IndexFile file : core::kSparseIndexes) {
+        fillSeries(file);
+    }
+    setAccessibleName(localizedSource(CORE_TEXT("core", "Index density")));
     viewport()->update();
+}
+
+void DensityPlot::fillSeries(IndexFile file)
+{
+    const auto pointOf = [&](double x, double height) { return QPointF(x, plot_.bottom() - yOf(file, height)); };
+    QList<QPointF> edge;
+    for (const std::vector<Picture::Point>& outline : picture().outlinesOf(picture().of(file).actual)) {
+        edge << pointOf(outline.front().x, 0);
+        for (const Picture::Point& point : outline) {
+            edge << pointOf(point.x, point.height);
+        }
+        edge << pointOf(outline.back().x, 0);
+    }
+
+    // Neighbouring strips share a point.
+    const qsizetype stride = edge.size() / qsizetype{kStrips} + 1;
+    for (qsizetype first = 0; QAreaSeries* const series : series_.at(static_cast<std::size_t>(file))) {
+        const QList<QPointF> strip = edge.mid(std::exchange(first, first + stride), stride + 1);
+        series->setBrush(fillOf(file));
+        series->setVisible(strip.size() > 1);
+        if (strip.size() > 1) {
+            series->lowerSeries()->replace(QList{pointOf(strip.front().x(), 0), pointOf(strip.back().x(), 0)});
+            series->upperSeries()->replace(strip);
+        }
+    }
+}
+
+QColor DensityPlot::fillOf(IndexFile file)
+{
+    const bool isOffsetIndex = file == IndexFile::OffsetIndex;
+    QColor fill = Tints::current().color(isOffsetIndex ? Tint::Series1 : Tint::Series3);
+    fill.setAlphaF(isOffsetIndex ? 0.44F : 0.36F);
+    return fill;
 }
 
 void DensityPlot::resizeEvent(QResizeEvent* event)
@@ -118,27 +107,43 @@ void DensityPlot::resizeEvent(QResizeEvent* event)
     arrange();
 }
 
-double DensityPlot::yOf(std::int64_t bytes) const
+QRectF DensityPlot::laneOf(IndexFile file) const
 {
-    return std::round(plot_.bottom() - picture().heightOf(bytes) * plot_.height());
+    const double half = std::floor(plot_.height() / 2);
+    const double top = plot_.top() + (file == IndexFile::OffsetIndex ? 0 : half);
+    return QRectF(plot_.left(), top, plot_.width(), half).adjusted(0, scaled(kCaptionHeight), 0, 0);
+}
+
+QRectF DensityPlot::captionOf(IndexFile file) const
+{
+    const double height = scaled(kCaptionHeight);
+    return {plot_.left(), laneOf(file).top() - height + 1, plot_.width(), height};
+}
+
+const core::DensityVerdict& DensityPlot::verdictOf(IndexFile file) const
+{
+    return content_.verdicts.at(static_cast<std::size_t>(file));
+}
+
+/// `height` is a share of the lane.
+double DensityPlot::yOf(IndexFile file, double height) const
+{
+    const QRectF lane = laneOf(file);
+    return lane.bottom() - height * lane.height();
 }
 
 /// The y of the pins of this kind of index file.
 double DensityPlot::middleOf(IndexFile file) const
 {
-    if (file == IndexFile::OffsetIndex) {
-        return std::round(plot_.top() + plot_.height() * 0.48);
-    }
-    const double lanesBelowPlot = file == IndexFile::TimeIndex ? 0.5 : 1.5;
-    return plot_.bottom() + scaled(kLaneHeight) * lanesBelowPlot + 1;
+    return std::round(file == IndexFile::TxnIndex ? plot_.bottom() + scaled(kCaptionHeight) / 2.0 : yOf(file, 0.42));
 }
 
 IndexFile DensityPlot::fileAt(double y) const
 {
-    if (hasTxnLane_ && y > plot_.bottom() + scaled(kLaneHeight)) {
+    if (hasTxnLane_ && y > plot_.bottom()) {
         return IndexFile::TxnIndex;
     }
-    return y > plot_.bottom() ? IndexFile::TimeIndex : IndexFile::OffsetIndex;
+    return y > plot_.center().y() ? IndexFile::TimeIndex : IndexFile::OffsetIndex;
 }
 
 /// If the pin has room for a label, the glyph moves left so that both together are centred.
@@ -154,12 +159,12 @@ QRectF DensityPlot::placeOf(const Picture::Pin& pin) const
 QString DensityPlot::summary() const
 {
     QStringList parts;
-    std::int64_t largest = 0;
-    for (const Picture::Bar& bar : picture().bars) {
-        largest = std::max(largest, bar.bytes);
+    for (const IndexFile file : core::kSparseIndexes) {
+        if (!verdictOf(file).headline.empty()) {
+            parts << localized(core::nameOfIndex(file)) + QStringLiteral(": ") + localized(verdictOf(file).paragraph());
+        }
     }
     for (const Picture::Box& box : picture().boxes) {
-        largest = std::max(largest, box.bytes);
         parts << localized(box.label);
     }
     for (const Picture::Hole& hole : picture().holes) {
@@ -168,8 +173,10 @@ QString DensityPlot::summary() const
     for (const Picture::Pin& pin : picture().pins) {
         parts << localized(pin.label);
     }
+    for (const Picture::Stall& stall : picture().stalls) {
+        parts << localized(stall.note.paragraph());
+    }
     parts.removeAll(QString());
-    parts.prepend(tr("A fetch scans up to %1").arg(gapText(largest)));
     return parts.mid(0, 20).join(QStringLiteral("; "));
 }
 
@@ -180,198 +187,33 @@ QString DensityPlot::tipAt(const QPointF& point) const
             return QLatin1String(core::suffixOf(pin.file)) + QStringLiteral(": ") + localized(pin.label);
         }
     }
-    const auto bar = std::ranges::lower_bound(picture().bars, point.x() - 1, {}, &Picture::Bar::right);
-    if (bar == picture().bars.end() || bar->left > point.x() || !plot_.contains(point)) {
+    if (!plot_.contains(point)) {
         return {};
     }
-    return (bar->kind == Picture::Bar::Kind::Estimated ? tr("From offset %1: %2 on average; not read yet")
-                                                       : tr("From offset %1: up to %2"))
-        .arg(formatOffset(bar->offset), gapText(bar->bytes));
-}
 
-void DensityPlot::drawBackground(QPainter* painter, const QRectF& rect)
-{
-    painter->fillRect(rect, Tints::current().color(Tint::Base));
-    drawTitle(*painter);
-    drawGrid(*painter);
-    drawLanes(*painter);
-}
-
-/// The legend of the dashed line is at the right, and the title and the subtitle take what is left.
-void DensityPlot::drawTitle(QPainter& painter) const
-{
-    const Tints tints = Tints::current();
-    const QString legend = QStringLiteral("index.interval.bytes ") + formatCount(content_.interval);
-    const double legendWidth = QFontMetricsF(bold(smallFont())).horizontalAdvance(legend) + 1;
-    QRectF line(kEdgeMargin, 0, viewport()->width() - kEdgeMargin - scaled(40), scaled(kTitleHeight) - 6);
-    drawElided(&painter, line, legend, bold(smallFont()), tints.color(Tint::Series2), Qt::AlignRight);
-    line.setRight(line.right() - legendWidth - 36);
-    painter.setPen(intervalPen());
-    painter.drawLine(QLineF(line.right() + 4, line.center().y(), line.right() + 30, line.center().y()));
-
-    drawElided(&painter, line, accessibleName(), bold(bodyFont()), tints.color(Tint::Text));
-    line.setLeft(line.left() + painter.fontMetrics().horizontalAdvance(accessibleName()) + 10);
-    drawElided(&painter, line, tr("gap between index entries, logarithmic scale"), secondaryFont(),
-               tints.color(Tint::Text2));
-}
-
-/// A line at each power of four, labelled where there is room, and the borders between segments.
-void DensityPlot::drawGrid(QPainter& painter) const
-{
-    const Tints tints = Tints::current();
-    const double textHeight = QFontMetricsF(smallFont()).height();
-    double lastLabel = -textHeight;
-    for (std::int64_t bytes = picture().ceiling; bytes > picture().floor; bytes /= 4) {
-        const double y = yOf(bytes);
-        painter.fillRect(QRectF(plot_.left(), y, plot_.width(), 1), faded(tints.color(Tint::Line), 0.6F));
-        if (y - lastLabel >= textHeight - 2) {
-            drawElided(&painter, {0, y - textHeight, plot_.left() - 8, 2 * textHeight}, gapText(bytes), smallFont(),
-                       tints.color(Tint::Text2), Qt::AlignRight);
-            lastLabel = y;
+    const IndexFile file = fileAt(point.y());
+    const bool isCaption = point.y() < laneOf(file).top();
+    QStringList lines;
+    if (isCaption) {
+        lines << localized(verdictOf(file).paragraph());
+    } else if (const Picture::Bar* const actual = core::barAt(picture().of(file).actual, point.x())) {
+        lines << tr("From offset %1").arg(formatOffset(actual->offset))
+              << tr("Actual: %1 entries per MiB").arg(localized(core::densityArg(actual->density())));
+        if (const Picture::Bar* const expected = core::barAt(picture().of(file).expected, point.x())) {
+            lines << tr("Expected: %1 entries per MiB").arg(localized(core::densityArg(expected->density())));
+        }
+        if (actual->largestGap > 0) {
+            lines << tr("Largest gap: %1").arg(formatRoundBytes(actual->largestGap));
         }
     }
 
-    for (const double border : picture().borders) {
-        painter.fillRect(QRectF(std::round(border) - 1, plot_.top(), 1, viewport()->height() - plot_.top() - 4),
-                         faded(tints.color(Tint::Line), 0.6F));
+    const auto stall = std::ranges::find_if(picture().stalls, [&](const Picture::Stall& each) {
+        return isCaption || (point.x() >= each.left - 3 && point.x() <= each.right + 3);
+    });
+    if (file == IndexFile::TimeIndex && stall != picture().stalls.end()) {
+        lines << localized(stall->note.paragraph());
     }
-    painter.fillRect(QRectF(plot_.left(), plot_.bottom(), plot_.width(), 1), tints.color(Tint::LineStrong));
-}
-
-/// The names of the lanes below the plot, and the entries of the time index.
-void DensityPlot::drawLanes(QPainter& painter) const
-{
-    const Tints tints = Tints::current();
-    const double textHeight = QFontMetricsF(smallFont()).height();
-    const auto name = [&](IndexFile file, const QString& text) {
-        drawElided(&painter, {kEdgeMargin, middleOf(file) - textHeight, plot_.left() - kEdgeMargin, 2 * textHeight},
-                   text, smallFont(), tints.color(Tint::Text2));
-    };
-    name(IndexFile::TimeIndex, tr("Time index"));
-    name(IndexFile::TxnIndex, hasTxnLane_ ? QString::fromLatin1(core::suffixOf(IndexFile::TxnIndex)) : QString());
-
-    for (const Picture::Bar& tick : picture().times) {
-        painter.fillRect(
-            QRectF(tick.left, middleOf(IndexFile::TimeIndex) - scaled(5), tick.right - tick.left, scaled(10)),
-            tick.kind == Picture::Bar::Kind::Wrong ? tints.foreground(Look::Wrong)
-                                                   : faded(tints.color(Tint::Series3), 0.55F));
-    }
-}
-
-void DensityPlot::drawHoles(QPainter& painter)
-{
-    const Tints tints = Tints::current();
-    for (const Picture::Hole& hole : picture().holes) {
-        const QColor ink = hole.isLoss ? tints.foreground(Look::Loss) : tints.color(Tint::Text2);
-        const QRectF area(QPointF(std::round(hole.left), plot_.top()),
-                          QPointF(std::round(hole.right) - 1, plot_.bottom()));
-        drawRounded(&painter, area.translated(0.5, 0.5), QPen(ink, 1, Qt::DashLine), tints.color(Tint::Base), 0);
-
-        const QString label = localized(hole.label);
-        if (QFontMetricsF(bold(smallFont())).horizontalAdvance(label) + scaled(6) <= area.width()) {
-            drawElided(&painter, area, label, bold(smallFont()), ink, Qt::AlignHCenter);
-        }
-    }
-}
-
-void DensityPlot::drawBoxes(QPainter& painter)
-{
-    const Tints tints = Tints::current();
-    for (const Picture::Box& box : picture().boxes) {
-        const QColor ink = tints.foreground(lookOf(box.severity));
-        const QRectF area(QPointF(std::round(box.left), yOf(box.bytes)),
-                          QPointF(std::round(box.right) - 1, plot_.bottom()));
-        painter.fillRect(area, tints.background(lookOf(box.severity)));
-        painter.fillRect(area, QBrush(faded(ink, 0.4F), Qt::BDiagPattern));
-        drawRounded(&painter, area.translated(0.5, 0.5), ink, Qt::NoBrush, 0);
-        if (box.label.empty()) {
-            continue;
-        }
-
-        const QString title = localized(box.label);
-        const QFontMetricsF metrics(bold(smallFont()));
-        const double width = std::max(metrics.horizontalAdvance(title), metrics.horizontalAdvance(gapText(box.bytes)));
-        QRectF label(0, 0, std::min(width + 20, area.width() - 4), 2 * metrics.height() + 6);
-        label.moveCenter(
-            {area.center().x(), std::max(plot_.top() + label.height() / 2, area.top() + area.height() * 0.38)});
-        painter.fillRect(label, tints.color(Tint::Base));
-        const QRectF first(label.left(), label.top() + 3, label.width(), metrics.height());
-        drawElided(&painter, first, title, bold(smallFont()), ink, Qt::AlignHCenter);
-        drawElided(&painter, first.translated(0, first.height()), gapText(box.bytes), smallFont(), ink,
-                   Qt::AlignHCenter);
-        marks_.push_back({label, Chosen{box.row, IndexFile::OffsetIndex}});
-    }
-}
-
-/// Where glyphs collide the worst stays, and labels take the room that is left.
-void DensityPlot::drawPins(QPainter& painter)
-{
-    const Tints tints = Tints::current();
-    const auto isFree = [this](const QRectF& area) {
-        return std::ranges::none_of(marks_, [&area](const Mark& mark) { return mark.area.intersects(area); });
-    };
-
-    // Choose the glyphs; the pins come worst first. A pin at a single entry also gets a line down to the axis.
-    std::vector<const Picture::Pin*> drawn;
-    for (const Picture::Pin& pin : picture().pins) {
-        if (pin.file == IndexFile::OffsetIndex && pin.exact) {
-            painter.fillRect(QRectF(QPointF(std::round(pin.x) - 1, middleOf(pin.file)),
-                                    QPointF(std::round(pin.x) + 1, plot_.bottom())),
-                             tints.foreground(lookOf(pin.severity)));
-        }
-        const auto collides = [&](const Picture::Pin* other) {
-            return other->file == pin.file && std::abs(other->x - pin.x) < scaled(kPinSize) * 0.6;
-        };
-        if (std::ranges::none_of(drawn, collides)) {
-            drawn.push_back(&pin);
-            marks_.push_back({placeOf(pin), Chosen{pin.row, pin.file}});
-        }
-    }
-
-    // A label goes to the right of its glyph, or else to the left, or else nowhere.
-    const QFontMetricsF metrics(bold(smallFont()));
-    for (const Picture::Pin* const pin : drawn) {
-        const QRectF place = placeOf(*pin);
-        const QString words = localized(pin->label);
-        const double width = metrics.horizontalAdvance(words) + 7;
-        for (const double left : {place.right() + 3, place.left() - width - 3}) {
-            const QRectF label(left, place.top(), width, place.height());
-            if (label.left() >= plot_.left() && label.right() <= viewport()->width() && isFree(label)) {
-                painter.fillRect(label.united(place), faded(tints.color(Tint::Base), 0.92F));
-                drawElided(&painter, label, words, bold(smallFont()), tints.foreground(lookOf(pin->severity)),
-                           Qt::AlignHCenter);
-                marks_.push_back({label, Chosen{pin->row, pin->file}});
-                break;
-            }
-        }
-    }
-
-    // The glyphs are painted in reverse, so that the worst is on top.
-    for (auto pin = drawn.rbegin(); pin != drawn.rend(); ++pin) {
-        const QRectF place = placeOf(**pin);
-        if (content_.chosen == Chosen{(*pin)->row, (*pin)->file}) {
-            drawRounded(&painter, place.adjusted(-2.5, -2.5, 2.5, 2.5), QPen(tints.color(Tint::Accent), 1.5),
-                        tints.color(Tint::Selected), 5);
-        }
-        painter.drawPixmap(place.topLeft(), glyph(lookOf((*pin)->severity), scaled(kPinSize), devicePixelRatioF()));
-    }
-}
-
-void DensityPlot::drawForeground(QPainter* painter, const QRectF&)
-{
-    marks_.clear();
-    drawBoxes(*painter);
-    painter->setPen(intervalPen());
-    painter->drawLine(QLineF(plot_.left(), yOf(content_.interval), plot_.right(), yOf(content_.interval)));
-    drawHoles(*painter);
-    // Without a cursor, the first comparison is false.
-    if (const std::optional<double> x = content_.cursor; x >= plot_.left() && x <= plot_.right()) {
-        painter->fillRect(QRectF(std::round(*x), plot_.top(), 1, plot_.height()), Tints::current().color(Tint::Accent));
-    }
-    drawPins(*painter);
-    if (hasFocus() && window()->testAttribute(Qt::WA_KeyboardFocusChange)) {
-        drawFocus(painter, viewport()->rect(), false);
-    }
+    return lines.join(u'\n');
 }
 
 void DensityPlot::mousePressEvent(QMouseEvent* event)
@@ -402,6 +244,9 @@ void DensityPlot::mouseReleaseEvent(QMouseEvent* event)
     if (mark != marks_.end()) {
         const auto [row, file] = mark->file;
         emit faultChosen(row, file);
+    } else if (captionOf(IndexFile::TimeIndex).contains(point) && !picture().stalls.empty()) {
+        const Picture::Stall& noted = picture().stalls.front();
+        emit placeChosen((noted.left + noted.right) / 2, IndexFile::TimeIndex);
     } else if (point.x() >= plot_.left() && point.y() >= plot_.top()) {
         emit placeChosen(point.x(), fileAt(point.y()));
     }

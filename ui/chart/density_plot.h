@@ -1,9 +1,10 @@
 #pragma once
-// Draws the density chart of a partition: bars on a logarithmic scale, with what is wrong on top of them.
+// Draws the density chart of a partition: a lane for the offset index and one for the time index, each below its
+// verdict. The shapes come ready from core::indexPicture().
 //
-// A bar is the number of bytes between two entries of the offset index, which a fetch may have to scan. The shapes
-// come ready from core::indexPicture(). Qt Charts fills the bars. The grid and the lanes of the time index and the
-// transaction index are painted behind them, and these in front:
+// Qt Charts draws the actual density as an area. The grid is painted behind it, and these in front:
+// - the line of the expected density
+// - wrong entries, and stalls of the time index
 // - boxes, where a faulty index leaves offsets without entries
 // - holes, where the log has no bytes
 // - pins, for index files with a finding
@@ -21,6 +22,7 @@ public:
     using Chosen = std::pair<std::size_t, core::IndexFile>; // a row of IndexHealth::segments
     struct Content {
         core::IndexPicture picture = {};
+        std::array<core::DensityVerdict, core::kSparseIndexes.size()> verdicts = {};
         double left = 0; // of the axis, in this widget
         double right = 1;
         std::int64_t interval = 0;         // index.interval.bytes
@@ -35,6 +37,8 @@ public:
     QString summary() const override;
     /// Where the pin's glyph is.
     QRectF placeOf(const core::IndexPicture::Pin& pin) const;
+    QRectF laneOf(core::IndexFile file) const;
+    QString tipAt(const QPointF& point) const;
 
 signals:
     void faultChosen(std::size_t row, core::IndexFile file);
@@ -60,23 +64,35 @@ private:
     };
 
     void arrange();
-    double yOf(std::int64_t bytes) const;
+    void fillSeries(core::IndexFile file);
+    double yOf(core::IndexFile file, double height) const;
+    QRectF captionOf(core::IndexFile file) const;
+    const core::DensityVerdict& verdictOf(core::IndexFile file) const;
+    static QColor fillOf(core::IndexFile file);
     double middleOf(core::IndexFile file) const;
-    QString tipAt(const QPointF& point) const;
     core::IndexFile fileAt(double y) const;
+
+    // In density_painting.cpp:
     void drawTitle(QPainter& painter) const;
-    void drawGrid(QPainter& painter) const;
-    void drawLanes(QPainter& painter) const;
-    void drawHoles(QPainter& painter);
-    void drawBoxes(QPainter& painter);
+    void drawGrid(QPainter& painter, core::IndexFile file) const;
+    void drawCaption(QPainter& painter, core::IndexFile file) const;
+    double drawStallNote(QPainter& painter, const QRectF& room) const;
+    void drawStalls(QPainter& painter) const;
+    void drawOverBars(QPainter& painter, core::IndexFile file) const;
+    void drawExpected(QPainter& painter, core::IndexFile file) const;
+    void drawHoles(QPainter& painter, core::IndexFile file) const;
+    void drawBox(QPainter& painter, const core::IndexPicture::Box& box) const;
+    void drawBoxLabel(QPainter& painter, const core::IndexPicture::Box& box);
     void drawPins(QPainter& painter);
 
     Content content_;
-    // Each kind of bar is split into strips, because Qt's time to fill an outline grows with the square of its edges.
-    static constexpr std::size_t kBarKinds = 3; // of IndexPicture::Bar::Kind
-    static constexpr std::size_t kStrips = 8;
-    std::array<QAreaSeries*, (kBarKinds * kStrips)> series_ = {}; // by kind, and then by strip
-    QRectF plot_;
+    static constexpr int kTitleHeight = 22;
+    static constexpr int kCaptionHeight = 22;
+    static constexpr int kPinSize = 16;
+    // Each area is split into strips, because Qt's time to fill an outline grows with the square of its edges.
+    static constexpr std::size_t kStrips = 4;
+    std::array<std::array<QAreaSeries*, kStrips>, core::kSparseIndexes.size()> series_ = {};
+    QRectF plot_; // both lanes with their captions
     bool hasTxnLane_ = false;
     std::vector<Mark> marks_; // as last drawn
     std::optional<double> pressedX_;

@@ -20,6 +20,12 @@
 
 namespace ui {
 
+namespace {
+
+constexpr std::uint64_t kQuickLogBytes = std::uint64_t{32} << 20;
+
+} // namespace
+
 IndexChart::IndexChart(const ViewContext& context, QWidget* parent)
     : QWidget(parent)
     , context_(context)
@@ -74,7 +80,23 @@ void IndexChart::resizeEvent(QResizeEvent*)
 
 void IndexChart::setHealth(std::shared_ptr<const core::IndexHealth> health)
 {
+    constexpr std::uint64_t kLogBytesWithoutSummary = std::uint64_t{4} << 30;
     health_ = std::move(health);
+
+    const Document& document = context_.document;
+    const core::Coverage coverage = document.coverage();
+    const bool isWalked = coverage.progress == core::Coverage::Progress::Done && coverage.depth != core::Depth::Glance;
+    Comparison comparison{.interval = document.settings().indexIntervalBytes};
+    for (const core::SegmentIndexHealth& segment : health_->segments) {
+        for (const core::IndexFile file : core::kSparseIndexes) {
+            comparison.findings += segment.of(file).faults.size();
+        }
+    }
+    if (isWalked && comparison_ != comparison) {
+        comparison_ = comparison;
+        logBytesLeft_ = kLogBytesWithoutSummary;
+        readAgainFrom({INT64_MIN});
+    }
     readMore();
     draw();
 }
@@ -89,8 +111,21 @@ void IndexChart::setChosen(std::size_t row, core::IndexFile file)
 void IndexChart::forget(core::Offset from)
 {
     whole_.erase(whole_.lower_bound(from), whole_.end());
-    detail_.clear();
     health_.reset();
+    // A log that is being followed grows all the time, and would be read again and again.
+    logBytesLeft_ = std::min(logBytesLeft_, kQuickLogBytes);
+    if (from.value == INT64_MIN) {
+        comparison_.reset();
+        verdicts_ = {};
+        emit verdictsChanged(verdicts_);
+    }
+    readAgainFrom(from);
+}
+
+void IndexChart::readAgainFrom(core::Offset base)
+{
+    readUpTo_ = base <= readUpTo_ ? std::max(base, core::Offset{0}) + -1 : readUpTo_;
+    detail_.clear();
     readingAll_ = readingDetail_ = false;
     ++epoch_;
 }
@@ -104,7 +139,7 @@ TimelineSight IndexChart::sight() const
     if (!sight.pixelOf) {
         const std::int64_t from = health_ == nullptr ? 0 : health_->segments.front().base.value;
         const std::int64_t to = health_ == nullptr ? 1 : health_->segments.back().end.value;
-        const TimelineScale scale({from, to}, scaled(90), std::max(1, width() - scaled(102)));
+        const TimelineScale scale({from, to}, scaled(100), std::max(1, width() - scaled(112)));
         sight = {from,
                  to,
                  scale.left(),
@@ -140,8 +175,7 @@ void IndexChart::drawNow()
                                .left = seen.left,
                                .right = seen.right,
                                .pixelOf = seen.pixelOf,
-                               .pitch = 3,
-                               .labelWidth = static_cast<double>(scaled(76))};
+                               .labelWidth = static_cast<double>(scaled(84))};
 
     // The picture asks for the profile of each segment. It gets the best that is here, and what is too coarse is noted.
     // A read replaces all of detail_, so `requests` also has the segments whose detail is still good.
@@ -158,12 +192,12 @@ void IndexChart::drawNow()
             return coarse;
         }
 
-        // A profile suffices if it covers the view with a bucket for each column of the chart, or for each offset.
+        // A profile suffices if it covers the view with two buckets for each column of the chart, or for each offset.
         const double columns = (seen.pixelOf(to) - seen.pixelOf(from)) / axis.pitch;
         const auto suffices = [&](const Profiles& profiles, Profiles::const_iterator found) {
             return found != profiles.end() && found->second.from <= from && found->second.to >= to &&
                    (found->second.step == 1 ||
-                    static_cast<double>(found->second.step) * columns <= static_cast<double>(to - from));
+                    static_cast<double>(found->second.step) * 2 * columns <= static_cast<double>(to - from));
         };
         // A segment of only a few columns keeps its coarse profile.
         const bool isWide = columns > 8;
@@ -172,16 +206,15 @@ void IndexChart::drawNow()
         }
 
         // Ask for as much again on each side and twice the detail, so that small moves need no reading.
-        requests.push_back({.base = segment.base,
-                            .end = segment.end,
-                            .from = core::Offset{from - std::min(to - from, from - segment.base.value)},
-                            .to = core::Offset{to + std::min(to - from, segment.end.value - to)},
-                            .buckets = static_cast<std::size_t>(columns) * 6 + 6});
+        requests.push_back({row,
+                            {.from = core::Offset{from - std::min(to - from, from - segment.base.value)},
+                             .to = core::Offset{to + std::min(to - from, segment.end.value - to)},
+                             .buckets = static_cast<std::size_t>(columns + 1) * 12}});
         if (const auto detail = detail_.find(segment.base); suffices(detail_, detail)) {
-            core::IndexProfile& fine = detail->second;
-            // The largest gap sets the vertical scale. That of the whole segment keeps it steady while zooming.
-            fine.largest = std::max(fine.largest, coarse == nullptr ? 0 : coarse->largest);
-            return &fine;
+            if (coarse != nullptr) {
+                detail->second.takeMissingComparison(*coarse);
+            }
+            return &detail->second;
         }
         lacksDetail = true;
         return coarse;
@@ -189,7 +222,8 @@ void IndexChart::drawNow()
 
     const std::int64_t interval = context_.document.settings().indexIntervalBytes;
     const std::optional<core::Offset> cursor = context_.selection.current().offset;
-    plot_->setContent({core::indexPicture(*health_, profileOf, interval, axis), seen.left, seen.right, interval,
+    plot_->setContent({core::indexPicture(*health_, profileOf, verdicts_.stalls, interval, axis), verdicts_.files,
+                       seen.left, seen.right, interval,
                        cursor ? std::optional(seen.pixelOf(cursor->value)) : std::nullopt, chosen_});
     // One detail read runs at a time. Its end draws again, which asks for whatever is lacking by then.
     if (lacksDetail && !readingDetail_) {
@@ -200,22 +234,43 @@ void IndexChart::drawNow()
 /// Reads the next portion of the coarse profiles. Each portion refines the picture, and starts the next one.
 void IndexChart::readMore()
 {
-    constexpr std::size_t kBucketsInAll = 32'000;
+    constexpr std::size_t kBucketsInAll = 16'000;
     constexpr std::size_t kPortionEntries = 4'000'000;
     constexpr std::size_t kEntriesPerOpening = 10'000; // opening a segment's files costs as much as reading these
 
     std::vector<Request> requests;
     std::size_t entries = 0;
     for (std::size_t row = 0; !readingAll_ && row < health_->segments.size() && entries < kPortionEntries; ++row) {
-        if (const core::SegmentIndexHealth& segment = health_->segments[row]; !whole_.contains(segment.base)) {
-            requests.push_back({segment.base, segment.end, segment.base, segment.end,
-                                std::clamp<std::size_t>(kBucketsInAll / health_->segments.size(), 8, 1024)});
+        if (const core::SegmentIndexHealth& segment = health_->segments[row]; segment.base > readUpTo_) {
+            requests.push_back(
+                {row, {.buckets = std::clamp<std::size_t>(kBucketsInAll / health_->segments.size(), 2, 1024)}});
             entries += segment.of(core::IndexFile::OffsetIndex).entries + kEntriesPerOpening;
         }
     }
     if (!requests.empty()) {
         read(std::move(requests), /*detail=*/false);
+    } else if (!readingAll_) {
+        judge();
     }
+}
+
+void IndexChart::adoptWhole(const Profiles& profiles)
+{
+    for (const auto& [base, profile] : profiles) {
+        whole_[base] = profile;
+        logBytesLeft_ -= std::min(logBytesLeft_, profile.logBytesRead);
+    }
+    readUpTo_ = profiles.rbegin()->first;
+    readMore();
+}
+
+void IndexChart::judge()
+{
+    verdicts_ = core::judgeDensity(*health_, [this](std::size_t row) {
+        const auto found = whole_.find(health_->segments[row].base);
+        return found == whole_.end() ? nullptr : &found->second;
+    });
+    emit verdictsChanged(verdicts_);
 }
 
 void IndexChart::read(std::vector<Request> requests, bool detail)
@@ -227,18 +282,20 @@ void IndexChart::read(std::vector<Request> requests, bool detail)
     (detail ? readingDetail_ : readingAll_) = true;
     context_.document.run<Profiles>(
         this, detail ? QStringLiteral("detail") : QStringLiteral("whole"), {},
-        [partition = context_.document.sharedPartition(),
+        [partition = context_.document.sharedPartition(), health = health_, settings = context_.document.settings(),
+         compares = comparison_.has_value(), mostLogBytes = detail ? kQuickLogBytes : logBytesLeft_,
          requests = std::move(requests)](const core::RunContext& run) -> core::Result<Profiles> {
             Profiles profiles;
-            for (const Request& each : requests) {
-                const core::Segment* const segment = partition->segment(each.base);
-                auto profile = segment == nullptr ? core::IndexProfile{}
-                                                  : core::indexProfile(*partition, *segment, each.end, each.from,
-                                                                       each.to, each.buckets, run);
+            std::uint64_t logBytesRead = 0;
+            for (auto [row, request] : requests) {
+                request.compares = compares;
+                request.mostLogBytes = mostLogBytes - logBytesRead;
+                auto profile = core::indexProfile(*partition, health->segments[row], settings, request, run);
                 if (!profile) {
                     return profile.error();
                 }
-                profiles[each.base] = std::move(profile).value();
+                logBytesRead += profile.value().logBytesRead;
+                profiles[health->segments[row].base] = std::move(profile).value();
             }
             return profiles;
         },
@@ -250,8 +307,7 @@ void IndexChart::read(std::vector<Request> requests, bool detail)
             if (result && detail) {
                 detail_ = result.value();
             } else if (result) {
-                whole_.insert(result.value().begin(), result.value().end());
-                readMore();
+                adoptWhole(result.value());
             }
             if (result) {
                 draw();

@@ -1,6 +1,7 @@
 #pragma once
 // The density chart under the timeline. It begins with averages from the file sizes, reads the index files in the
-// background, and reads those in sight again when zooming needs more detail.
+// background, and reads those in sight again when zooming needs more detail. Once the check has ended, it reads
+// them once more, beside the summaries of the walk. That adds the expected density and the verdicts.
 //
 // What is read of a segment is a profile: its index entries, summed up in buckets of offsets. There are two sets of
 // them: a coarse one for every segment (whole_), and fine ones for the offsets around the view (detail_).
@@ -33,6 +34,7 @@ public:
 signals:
     void loadedChanged();
     void drawRequested();
+    void verdictsChanged(const core::DensityVerdicts& verdicts);
     void faultChosen(std::size_t row, core::IndexFile file);
     void offsetChosen(core::Offset offset, core::IndexFile file);
 
@@ -42,18 +44,24 @@ protected:
 private:
     using Profiles = std::map<core::Offset, core::IndexProfile>;
     struct Request {
-        core::Offset base; // of the segment
-        core::Offset end;
-        core::Offset from; // the offsets to read
-        core::Offset to;
-        std::size_t buckets = 1;
+        std::size_t row = 0;
+        core::ProfileRequest profile = {};
+    };
+    /// What the profiles were compared with. They are outdated when any of it changes.
+    struct Comparison {
+        std::int32_t interval = 0;
+        std::size_t findings = 0;
+        friend bool operator==(const Comparison&, const Comparison&) = default;
     };
 
     /// What the timeline shows, in pixels of this widget. Without a timeline, it is the whole partition.
     TimelineSight sight() const;
     void draw();
     void drawNow();
+    void readAgainFrom(core::Offset base);
     void readMore();
+    void judge();
+    void adoptWhole(const Profiles& profiles);
     void read(std::vector<Request> requests, bool detail);
 
     ViewContext context_;
@@ -63,10 +71,14 @@ private:
     std::optional<std::pair<std::size_t, core::IndexFile>> chosen_;
     Profiles whole_;
     Profiles detail_;
+    std::optional<Comparison> comparison_; // nothing until the check has ended
+    core::Offset readUpTo_ = {-1};         // `whole_` is absent or outdated for the segments after this one
+    std::uint64_t logBytesLeft_ = 0;       // to read of the segments that have no summary
+    core::DensityVerdicts verdicts_;
     bool drawing_ = false;
     bool readingAll_ = false;
     bool readingDetail_ = false;
-    int epoch_ = 0; // forget() counts it up, so that the results of earlier reads are dropped
+    int epoch_ = 0; // counted up so that the results of earlier reads are dropped
 };
 
 } // namespace ui

@@ -15,6 +15,7 @@
 
 #include "ui/document/change_work.h"
 #include "ui/document/document.h"
+#include "ui/indexes/gaps_panel.h"
 #include "ui/indexes/index_advice.h"
 #include "ui/indexes/indexes_table.h"
 #include "ui/look/elided_label.h"
@@ -78,6 +79,14 @@ void IndexHealthModel::setHealth(std::shared_ptr<const core::IndexHealth> health
     endResetModel();
 }
 
+void IndexHealthModel::setRemarks(std::map<core::Offset, core::DensityRemark> remarks)
+{
+    remarks_ = std::move(remarks);
+    if (!order_.empty()) {
+        emit dataChanged(index(0, kState), index(rowCount() - 1, kState));
+    }
+}
+
 QVariant IndexHealthModel::fileData(const core::SegmentIndexHealth& segment, core::IndexFile which, int role) const
 {
     const core::IndexFileHealth& file = segment.of(which);
@@ -129,16 +138,22 @@ QVariant IndexHealthModel::data(const QModelIndex& index, int role) const
     }
 
     // The state column describes the worst index file, or the corrupt log if no index has a problem of its own.
+    const auto remark = remarks_.find(segment.base);
+    const core::DensityRemark words =
+        remark != remarks_.end() ? remark->second : core::DensityRemark{worst.headline, worst.detail};
     switch (role) {
     case Qt::DisplayRole:
-        return ofLog ? tr("Corrupt log") : localized(worst.headline);
+        return ofLog ? tr("Corrupt log") : localized(words.headline);
     case RemarkDelegate::kRemarkRole:
-        return ofLog ? tr("see Health") : localized(worst.detail);
+        return ofLog ? tr("see Health") : localized(words.detail);
     case RemarkDelegate::kLookRole:
         if (ofLog) {
             return static_cast<int>(lookOf(*segment.logFault));
         }
-        return worst.hasProblem() ? static_cast<int>(lookOf(worst.worst()->finding.severity)) : QVariant();
+        if (worst.hasProblem()) {
+            return static_cast<int>(lookOf(worst.worst()->finding.severity));
+        }
+        return remark != remarks_.end() ? static_cast<int>(Look::Info) : QVariant();
     case Qt::FontRole:
         return secondaryFont();
     default:
@@ -168,6 +183,7 @@ IndexHealthPanel::IndexHealthPanel(const ViewContext& context, QWidget* parent)
     , undo_(new LinkButton(this))
     , note_(new ElidedLabel(this))
     , advice_(new IndexAdvice(context, this))
+    , gaps_(new GapsPanel(context, this))
 {
     count_->setObjectName(QStringLiteral("indexes.count"));
     table_->setObjectName(QStringLiteral("indexes.health"));
@@ -180,7 +196,7 @@ IndexHealthPanel::IndexHealthPanel(const ViewContext& context, QWidget* parent)
     table_->setMinimumHeight(1);
     note_->setWrapping(3);
     QBoxLayout* const actions = layRow(nullptr, {button_, plan_, undo_, boxStretch()}, {}, 16);
-    layColumn(this, {header_, {table_, 1}, layColumn(nullptr, {advice_, actions, note_}, {12, 6, 12, 6}, 4)},
+    layColumn(this, {header_, {table_, 1}, layColumn(nullptr, {advice_, actions, note_}, {12, 6, 12, 6}, 4), gaps_},
               {1, 0, 0, 0});
     setGround(this, Tint::Base, Qt::LeftEdge);
 
@@ -195,6 +211,8 @@ IndexHealthPanel::IndexHealthPanel(const ViewContext& context, QWidget* parent)
     connect(table_, &RowTable::rowChosen, this, choose);
     connect(table_, &RowTable::clicked, this, choose);
     connect(advice_, &IndexAdvice::loadedChanged, this, &IndexHealthPanel::loadedChanged);
+    connect(gaps_, &GapsPanel::loadedChanged, this, &IndexHealthPanel::loadedChanged);
+    onEvent(this, {QEvent::Resize, QEvent::LayoutRequest}, [this] { shareHeight(); });
     connect(plan_, &LinkButton::clicked, this, &IndexHealthPanel::plan);
     connect(undo_, &LinkButton::clicked, rebuild_, &QuickRebuild::undo);
     connect(rebuild_, &QuickRebuild::changed, this, &IndexHealthPanel::refresh);
@@ -215,17 +233,33 @@ void IndexHealthPanel::setCompact(bool compact)
 {
     if (header_->isHidden() != compact) {
         header_->setVisible(!compact);
+        gaps_->setVisible(!compact);
         refresh();
     }
 }
 
 bool IndexHealthPanel::isLoaded() const
 {
-    return advice_->isLoaded();
+    return advice_->isLoaded() && gaps_->isLoaded();
 }
 
-void IndexHealthPanel::showSegment(std::size_t row)
+/// The gaps get what the first rows of the table leave.
+void IndexHealthPanel::shareHeight()
 {
+    constexpr int kLeastRows = 5;
+    const int rows = std::min(model_->rowCount(), kLeastRows) * table_->verticalHeader()->defaultSectionSize();
+    gaps_->offerHeight(
+        gaps_->isHidden() ? 0 : table_->height() + gaps_->height() - table_->horizontalHeader()->height() - rows);
+}
+
+void IndexHealthPanel::forgetFile()
+{
+    gaps_->setFile(nullptr, core::IndexFile::OffsetIndex);
+}
+
+void IndexHealthPanel::showFile(std::size_t row, core::IndexFile file)
+{
+    gaps_->setFile({health_, &health_->segments.at(row)}, file);
     table_->showRow(static_cast<int>(std::ranges::find(model_->order(), row) - model_->order().begin()));
 }
 
@@ -290,6 +324,7 @@ void IndexHealthPanel::refresh()
     refreshTable();
     refreshButtons(quickFiles.size());
     refreshNote(quickFiles.size());
+    shareHeight();
 }
 
 QString IndexHealthPanel::countText(std::size_t quickFiles) const
@@ -319,7 +354,10 @@ void IndexHealthPanel::refreshTable()
     table_->setAccessibleName(tr("Index health"));
     table_->horizontalHeader()->setFixedHeight(scaled(27));
     table_->setColumnHidden(IndexHealthModel::kTxnIndex, std::ranges::none_of(health_->segments, hasTxnIndex));
-    table_->setWidths({static_cast<int>(formatSegment(health_->segments.back().base.value).size()) + 1, 2, 2, 2, 0});
+    // Widths are counted in digits of the fixed font, and the name of a segment with a problem is bold.
+    const int name =
+        QFontMetrics(bold(bodyFont())).horizontalAdvance(formatSegment(health_->segments.back().base.value));
+    table_->setWidths({name / QFontMetrics(fixedFont()).horizontalAdvance(u'0') + 2, 2, 2, 2, 0});
     table_->verticalHeader()->setDefaultSectionSize(scaled(32));
 }
 

@@ -5,7 +5,7 @@
 
 #include <memory>
 
-#include "core/report/indexes/index_health.h"
+#include "core/report/indexes/density_verdict.h"
 #include "ui/document/view.h"
 #include "ui/look/table_model.h"
 
@@ -14,6 +14,7 @@ class QPushButton;
 namespace ui {
 
 class ElidedLabel;
+class GapsPanel;
 class IndexAdvice;
 class LinkButton;
 class PanelHeader;
@@ -32,6 +33,7 @@ public:
 
     /// `checked`: everything was read, so a file without findings is healthy.
     void setHealth(std::shared_ptr<const core::IndexHealth> health, bool checked);
+    void setRemarks(std::map<core::Offset, core::DensityRemark> remarks);
     /// Of each row, its place in IndexHealth::segments. A long list begins with the segments that have findings.
     const std::vector<std::size_t>& order() const { return order_; }
     QVariant data(const QModelIndex& index, int role) const override;
@@ -44,6 +46,7 @@ private:
 
     std::shared_ptr<const core::IndexHealth> health_;
     std::vector<std::size_t> order_;
+    std::map<core::Offset, core::DensityRemark> remarks_;
     bool checked_ = false;
 };
 
@@ -53,8 +56,11 @@ public:
     IndexHealthPanel(const ViewContext& context, QWidget* parent);
 
     void setHealth(std::shared_ptr<const core::IndexHealth> health);
-    void showSegment(std::size_t row);
-    /// Leaves out the title and the advice.
+    void setVerdicts(const core::DensityVerdicts& verdicts) { model_->setRemarks(verdicts.remarks); }
+    void showFile(std::size_t row, core::IndexFile file);
+    /// The partition is being read again.
+    void forgetFile();
+    /// Leaves out the title, the advice and the gaps.
     void setCompact(bool compact);
     bool isLoaded() const;
 
@@ -72,6 +78,7 @@ private:
     void refresh();
     QString countText(std::size_t quickFiles) const;
     void refreshTable();
+    void shareHeight();
     void refreshButtons(std::size_t quickFiles);
     void refreshNote(std::size_t quickFiles);
     QString rebuildHint(std::size_t quickFiles) const;
@@ -91,6 +98,7 @@ private:
     LinkButton* undo_;
     ElidedLabel* note_;
     IndexAdvice* advice_;
+    GapsPanel* gaps_;
 };
 
 } // namespace ui

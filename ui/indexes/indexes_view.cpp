@@ -7,6 +7,7 @@
 
 #include <algorithm>
 
+#include "core/fetch/effect_text.h"
 #include "ui/document/document.h"
 #include "ui/document/names.h"
 #include "ui/document/navigator.h"
@@ -126,6 +127,7 @@ void IndexesView::connectParts()
     };
     const auto chooseEntry = [this](std::size_t slot) { choose(row(), {focus_.file, slot}); };
     connect(chart_, &IndexChart::faultChosen, this, chooseFault);
+    connect(chart_, &IndexChart::verdictsChanged, panel_, &IndexHealthPanel::setVerdicts);
     connect(panel_, &IndexHealthPanel::chosen, this, chooseFault);
     connect(files_, &ChoiceButtons::chose, this, [this](int number) {
         const IndexFile file = core::kIndexFiles.at(static_cast<std::size_t>(number));
@@ -203,7 +205,7 @@ void IndexesView::showOnly(Parts parts)
 
 void IndexesView::resizeEvent(QResizeEvent*)
 {
-    chart_->setFixedHeight(std::clamp(height() * 29 / 100, scaled(height() < scaled(360) ? 104 : 124), scaled(260)));
+    chart_->setFixedHeight(std::clamp(height() / 3, scaled(height() < scaled(360) ? 124 : 150), scaled(300)));
     diagram_->setFixedHeight(std::clamp(height() * 26 / 100, scaled(156), scaled(210)));
     panel_->setFixedWidth(std::clamp(std::min(width() - scaled(600), std::max(width() * 35 / 100, scaled(480))),
                                      scaled(300), scaled(540)));
@@ -234,6 +236,7 @@ void IndexesView::restart(core::Offset changedFrom)
     then_ = stays ? Then::Select : Then::Nothing;
     health_.reset();
     chart_->forget(changedFrom);
+    panel_->forgetFile();
     model_->setFile({}, focus_.file);
     if (reloaded) {
         lookup_->askAgain();
@@ -414,7 +417,7 @@ void IndexesView::open(std::size_t segment, core::IndexFocus focus, Then then)
     then_ = then;
     reading_ = true;
     model_->setFile(shown, focus_.file);
-    panel_->showSegment(segment);
+    panel_->showFile(segment, focus_.file);
     chart_->setChosen(segment, focus_.file);
     refresh();
     context_.document.run<core::IndexScene>(
@@ -535,6 +538,12 @@ void IndexesView::showEffect()
     std::vector<core::Text> texts = {fault != nullptr && !wrong ? fault->finding.sentence
                                      : entry != nullptr         ? entry->effect
                                                                 : core::Text()};
+    const bool isSlow =
+        own != nullptr && own->kind == core::IndexFault::Kind::Gap && own->isProblem() && shown.replay == nullptr;
+    if (isSlow && own->finding.consumers != nullptr) {
+        const core::FetchEffect* const slow = own->finding.consumers->first(core::FetchEffect::Kind::Slow);
+        texts.front() = slow != nullptr && slow->contains(entry->offset) ? core::effectSentence(*slow) : texts.front();
+    }
     if (shown.replay != nullptr && shown.frame + 1 < shown.replay->frames.size()) {
         texts = {shown.replay->frames[shown.frame].text};
         look.reset();
@@ -549,8 +558,8 @@ void IndexesView::showEffect()
     const bool intact = wrong && (entry->batch || entry->right) && texts.front() == entry->effect &&
                         !shown.segment->logFault && context_.document.coverage().isComplete() &&
                         !lacksRecords(context_.document.findings());
-    aside_->setText(tr("The log is intact."));
-    aside_->setVisible(intact && width() >= scaled(kNarrowWidth));
+    aside_->setText(isSlow ? tr("Slow, but correct.") : tr("The log is intact."));
+    aside_->setVisible((intact || isSlow) && width() >= scaled(kNarrowWidth));
     const QString otherwise = shown.scene.file != IndexFile::TxnIndex
                                   ? tr("No entry applies, so reading starts at position 0.")
                                   : tr("No aborted transaction is indexed here.");
@@ -594,7 +603,7 @@ void IndexesView::refresh()
     files_->setChosen(static_cast<int>(focus_.file));
     const int offset = static_cast<int>(formatOffset(segment.end.value).size()) + 2;
     const int position = static_cast<int>(formatCount(segment.logBytes).size()) + 2;
-    std::vector<int> widths = focus_.file == IndexFile::OffsetIndex ? std::vector{offset, position, 9, 0}
+    std::vector<int> widths = focus_.file == IndexFile::OffsetIndex ? std::vector{offset, position, 10, 0}
                               : focus_.file == IndexFile::TimeIndex ? std::vector{24, offset, 0}
                                                                     : std::vector{8, offset, offset, offset, 0};
     widths.insert(widths.begin(), {2, static_cast<int>(formatCount(file.entries).size()) + 2});

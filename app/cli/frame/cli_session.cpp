@@ -125,7 +125,8 @@ void Session::print(core::Sheet sheet, const char* more)
 core::RunContext Session::context()
 {
     if (summaries_ == nullptr) {
-        summaries_ = std::make_shared<core::SegmentSummaries>();
+        const bool showsDensity = arguments_.command == "report" || arguments_.command == "index";
+        summaries_ = std::make_shared<core::SegmentSummaries>(core::SummaryLimits{.withExpectedIndexes = showsDensity});
     }
     core::RunContext context;
     // Someone who watches a disk wants each round to read it.

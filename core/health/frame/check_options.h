@@ -41,6 +41,7 @@ struct CheckOptions {
     std::vector<OpenGap> openGaps = {};
     /// The batches of other closed segments are not read; null: all are. It outlives the check.
     const std::set<Offset>* segments = nullptr;
+    bool alwaysReadsActiveSegment = true; // false: only if `segments` has it
 };
 
 /// Findings stream as they are known: glance ones first, then segment by segment, and last what takes the whole

@@ -150,7 +150,9 @@ private:
     {
         const std::int64_t position = at<OffsetEntry>(row.slot).position;
         const std::int64_t gap = endOfScan(row.slot, position) - position;
-        row.values = {arg::offset(row.offset.value), arg::byte(position), arg::count(gap)};
+        constexpr std::int64_t kLongNumber = 1'000'000;
+        row.values = {arg::offset(row.offset.value), arg::byte(position),
+                      gap < kLongNumber ? arg::count(gap) : arg::size(gap)};
         row.position = position;
         row.batch = locator_.containing(position);
 

@@ -109,10 +109,10 @@ void wordWorst(IndexFileHealth& file, std::uint64_t logBytes)
     const auto logged = numberOf(finding, "logTimestamp");
 
     file.detail = indexBrief(finding);
-    if (fault.kind == IndexFault::Kind::Gap) {
-        wordGap(file, finding, logBytes);
-    } else if (finding.harmless) {
+    if (finding.harmless) {
         file.headline = sentence(CORE_TEXT("core", "Normal"));
+    } else if (fault.kind == IndexFault::Kind::Gap) {
+        wordGap(file, finding, logBytes);
     } else if (fault.isCutOff()) {
         file.headline = sentence(CORE_TEXT("core", "Cut off"));
         file.detail = sentence(CORE_TEXT("core", "entries after offset %1 are missing"),
@@ -197,6 +197,15 @@ std::optional<std::size_t> IndexFault::firstFrom(std::size_t slot) const
     const auto run =
         std::ranges::partition_point(runs, [slot](const EntryRun& each) { return each.first + each.count <= slot; });
     return run == runs.end() ? std::nullopt : std::optional(std::max<std::size_t>(run->first, slot));
+}
+
+bool IndexFileHealth::hasEntriesForAppends() const
+{
+    // The only other normal state of single entries is that they are too close, and it has their distance.
+    return std::ranges::any_of(faults, [](const IndexFault& fault) {
+        return fault.finding.harmless && fault.kind == IndexFault::Kind::Entries &&
+               !numberOf(fault.finding, "distanceBytes");
+    });
 }
 
 const IndexFault* IndexFileHealth::faultOf(std::size_t slot) const

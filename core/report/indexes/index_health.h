@@ -48,6 +48,8 @@ struct IndexFileHealth {
 
     const IndexFault* worst() const { return faults.empty() ? nullptr : &faults.front(); }
     bool hasProblem() const { return !faults.empty() && faults.front().isProblem(); }
+    /// Some entries stand for several batches, as followers and the cleaner wrote them before Kafka 3.9.1.
+    bool hasEntriesForAppends() const;
     /// The worst fault that names the entry; null if none does.
     const IndexFault* faultOf(std::size_t slot) const;
     /// Whether an entry in the slots [from, to) is wrong.

@@ -1,11 +1,9 @@
 // PictureMaker goes through the segments in sight, and turns each into shapes:
-//   - a bar for each gap between two entries of the offset index, as high as the bytes that a fetch must scan there.
-//     A segment whose profile has not been read yet gets one bar of its average gap;
-//   - a box instead of the bar where a faulty index is the cause of the gap;
-//   - a tick for each entry of the time index;
+//   - bars for the gaps of the offset index and the time index, as high as their entries per MiB of log, and the same
+//     for a rebuilt index. A segment whose profile has not been read yet gets one bar of its average;
+//   - a box where a faulty index is the cause of a gap;
 //   - a pin for each index file with a finding, unless a box already has that label.
-// Bars and ticks are reduced to columns of a few pixels. At the end, the holes of the log are cut out of the bars, and
-// the scale is chosen.
+// Narrow bars are joined into columns. At the end, the scale is fitted to them.
 
 #include "core/report/indexes/index_picture.h"
 
@@ -18,75 +16,34 @@ namespace {
 
 using PictureBar = IndexPicture::Bar;
 
-constexpr double kNarrowestBox = 5; // pixels
+constexpr double kNarrowestFinding = 5; // pixels
 /// In a segment of fewer pixels, offsets are placed linearly: asking the axis for each gap would cost too much.
 constexpr double kLinearBelow = 100;
 
-/// Columns of equal width that keep the largest gap and the worst kind, so that neither vanishes at any zoom.
-class BarColumns {
-public:
-    explicit BarColumns(const IndexAxis& axis)
-        : left_(axis.left)
-        , pitch_(axis.pitch)
-        , columns_(static_cast<std::size_t>(std::max(1.0, std::ceil((axis.right - axis.left) / axis.pitch))))
-    {
-    }
+bool touches(const PictureBar& before, const PictureBar& bar)
+{
+    return bar.left <= before.right + 1;
+}
 
-    void add(const PictureBar& bar)
-    {
-        ++added_;
-        const std::size_t first = std::min(columnAt(bar.left), columns_.size() - 1);
-        for (std::size_t at = first, end = std::max(columnAt(bar.right), first + 1); at < end; ++at) {
-            Column& column = columns_[at];
-            const bool isMoreImportant =
-                column.source == 0 || std::pair(bar.kind == PictureBar::Kind::Wrong, bar.bytes) >
-                                          std::pair(column.bar.kind == PictureBar::Kind::Wrong, column.bar.bytes);
-            const std::int64_t bytes = std::max(column.bar.bytes, bar.bytes);
-            if (isMoreImportant) {
-                column = {bar, added_};
-            }
-            column.bar.bytes = bytes;
+void joinBars(PictureBar& bar, const PictureBar& next)
+{
+    bar.right = std::max(bar.right, next.right);
+    bar.entries += next.entries;
+    bar.bytes += next.bytes;
+    bar.largestGap = std::max(bar.largestGap, next.largestGap);
+}
+
+/// The next number whose half is round too.
+double roundCeiling(double density)
+{
+    const double power = std::pow(10.0, std::floor(std::log10(density)));
+    for (const double factor : {1.2, 1.6, 2.0, 2.4, 3.0, 4.0, 5.0, 6.0, 8.0}) {
+        if (factor * power >= density) {
+            return factor * power;
         }
     }
-
-    /// A gap that spans several columns is one bar.
-    std::vector<PictureBar> bars() const
-    {
-        std::vector<PictureBar> all;
-        for (std::size_t at = 0; at < columns_.size(); ++at) {
-            const Column& column = columns_[at];
-            if (column.source == 0) {
-                continue;
-            }
-            const bool continuesLastBar =
-                at > 0 && columns_[at - 1].source == column.source && all.back().bytes == column.bar.bytes;
-            if (!continuesLastBar) {
-                all.push_back(column.bar);
-                all.back().left = left_ + static_cast<double>(at) * pitch_;
-            }
-            // The last third of a column stays free, to set the bar off from the next one.
-            all.back().right = left_ + static_cast<double>(at + 1) * pitch_ - pitch_ / 3;
-        }
-        return all;
-    }
-
-private:
-    struct Column {
-        PictureBar bar = {};
-        std::size_t source = 0; // which call of add() supplied the bar, counted from 1; 0: the column is empty
-    };
-
-    std::size_t columnAt(double x) const
-    {
-        return static_cast<std::size_t>(
-            std::clamp((x - left_) / pitch_ + 0.5, 0.0, static_cast<double>(columns_.size())));
-    }
-
-    double left_;
-    double pitch_;
-    std::vector<Column> columns_;
-    std::size_t added_ = 0;
-};
+    return 10 * power;
+}
 
 /// The parts of the bars that lie outside the hole.
 std::vector<PictureBar> barsAround(const IndexPicture::Hole& hole, const std::vector<PictureBar>& bars)
@@ -110,8 +67,8 @@ public:
     PictureMaker(const IndexAxis& axis, std::int64_t interval)
         : axis_(axis)
         , interval_(interval)
-        , bars_(axis)
-        , times_(axis)
+        , legalDensity_(entriesPerMib(1, static_cast<double>(std::max<std::int64_t>(interval, 1))))
+        , densityLimit_(legalDensity_)
     {
     }
 
@@ -129,19 +86,22 @@ public:
             picture_.borders.push_back(left_);
         }
         spots_ = {};
-        hasLabelledBox_ = false;
+        hasLabelledBox_ = {};
 
         const IndexFileHealth& offsets = segment.of(IndexFile::OffsetIndex);
-        const auto average = static_cast<std::int64_t>(segment.logBytes / (offsets.entries + 1));
-        if (profile != nullptr) {
-            addSpans(*profile);
-        } else if (segment.logBytes > 0 && offsets.entries == 0) {
-            // Without entries, the whole segment is one gap. That is no estimate, and can become a box.
-            addGap({from_, to_, average});
-        } else if (segment.logBytes > 0) {
-            bars_.add({left_, right_, average, PictureBar::Kind::Estimated, from_});
+        const double average =
+            entriesPerMib(static_cast<double>(offsets.entries), static_cast<double>(segment.logBytes));
+        if (!offsets.hasProblem() && average > legalDensity_) { // it was written with a smaller interval
+            densityLimit_ = std::max(densityLimit_, 2 * average);
         }
 
+        for (const IndexFile file : kSparseIndexes) {
+            if (profile != nullptr) {
+                addProfile(profile->of(file), file);
+            } else if (segment.logBytes > 0) {
+                addAverage(file);
+            }
+        }
         for (const IndexFile file : kIndexFiles) {
             addPin(file);
         }
@@ -162,29 +122,52 @@ public:
         }
     }
 
-    IndexPicture finish(std::int64_t largest)
+    void addStall(const StallNote& note)
     {
-        picture_.bars = bars_.bars();
-        for (const IndexPicture::Hole& hole : picture_.holes) {
-            picture_.bars = barsAround(hole, picture_.bars);
+        constexpr std::size_t kMostStalls = 32;
+        if (note.to.value > axis_.from && note.from.value < axis_.to && picture_.stalls.size() < kMostStalls) {
+            const double left =
+                std::clamp(axis_.pixelOf(std::max(note.from.value, axis_.from)), axis_.left, axis_.right);
+            const double right = std::clamp(axis_.pixelOf(std::min(note.to.value, axis_.to)), left, axis_.right);
+            picture_.stalls.push_back({left, right, note});
         }
-        picture_.times = times_.bars();
-        std::ranges::stable_sort(picture_.pins, {}, &IndexPicture::Pin::severity);
+    }
 
-        // The floor of the scale is a power of four well below index.interval.bytes, so that a normal gap has a
-        // visible bar. The ceiling holds the largest gap.
-        constexpr std::int64_t kLeastRange = 1024;
-        while (picture_.floor * 16 <= std::max<std::int64_t>(interval_, 64)) {
-            picture_.floor *= 4;
+    IndexPicture finish()
+    {
+        for (const IndexPicture::Hole& hole : picture_.holes) {
+            for (IndexPicture::Lane& lane : picture_.lanes) {
+                lane.actual = barsAround(hole, lane.actual);
+            }
         }
-        picture_.ceiling = picture_.floor * kLeastRange;
-        while (picture_.ceiling < largest && picture_.ceiling < INT64_MAX / 4) {
-            picture_.ceiling *= 4;
+        std::ranges::stable_sort(picture_.pins, {}, &IndexPicture::Pin::severity);
+        picture_.ceiling = roundCeiling(highestDensity() * 1.04);
+
+        for (IndexPicture::Lane& lane : picture_.lanes) {
+            for (PictureBar& bar : lane.actual) {
+                const PictureBar* const expected = barAt(lane.expected, (bar.left + bar.right) / 2);
+                bar.isFarBelowLine = bar.entries > 0 && expected != nullptr && expected->density() > 4 * bar.density();
+            }
         }
         return std::move(picture_);
     }
 
 private:
+    /// A wrong entry or a restart can leave a tiny gap. Such a peak is cut off, so that it does not flatten the rest.
+    double highestDensity() const
+    {
+        double highest = 0;
+        for (const IndexPicture::Lane& lane : picture_.lanes) {
+            for (const std::vector<PictureBar>* const bars : {&lane.actual, &lane.expected}) {
+                for (const PictureBar& bar : *bars) {
+                    const bool isSliver = bar.right - bar.left < axis_.pitch / 3;
+                    highest = std::max(highest, isSliver ? 0 : std::min(bar.density(), densityLimit_));
+                }
+            }
+        }
+        return highest > 0 ? std::max(highest, 0.1) : legalDensity_;
+    }
+
     double xOf(std::int64_t offset) const
     {
         if (offset <= from_ || offset >= to_) {
@@ -194,105 +177,128 @@ private:
         return right_ - left_ < kLinearBelow ? left_ + part * (right_ - left_) : axis_.pixelOf(offset);
     }
 
-    /// Also notes the place of a bar with a wrong entry, for the pin of its file.
-    PictureBar barOf(const IndexSpan& span, IndexFile file)
+    IndexPicture::Lane& laneOf(IndexFile file) { return picture_.lanes.at(static_cast<std::size_t>(file)); }
+
+    PictureBar barOf(const IndexSpan& span) const
     {
-        PictureBar bar{xOf(span.from), xOf(span.to), span.bytes, PictureBar::Kind::Read, std::max(span.from, from_)};
-        if (segment_->of(file).anyWrong(span.firstSlot, span.endSlot)) {
-            bar.kind = PictureBar::Kind::Wrong;
-            spots_.at(static_cast<std::size_t>(file)).push_back((bar.left + bar.right) / 2);
+        return {.left = xOf(span.from),
+                .right = xOf(span.to),
+                .entries = span.entries,
+                .bytes = static_cast<double>(span.bytes),
+                .largestGap = span.largestGap,
+                .offset = std::max(span.from, from_)};
+    }
+
+    /// A bar joins the column in which its middle lies, unless one of them is wider than a column.
+    void addToColumns(std::vector<PictureBar>& columns, const PictureBar& bar) const
+    {
+        if (!columns.empty() && touches(columns.back(), bar) && bar.right - bar.left < axis_.pitch) {
+            const double lastColumn = std::round((columns.back().left - axis_.left) / axis_.pitch);
+            if ((bar.left + bar.right) / 2 < axis_.left + (lastColumn + 1) * axis_.pitch) {
+                joinBars(columns.back(), bar);
+                return;
+            }
         }
+        columns.push_back(bar);
+    }
+
+    std::span<const IndexSpan> spansInSight(const std::vector<IndexSpan>& spans) const
+    {
+        const auto first = std::ranges::upper_bound(spans, from_, {}, &IndexSpan::to);
+        return {first, std::ranges::lower_bound(first, spans.end(), to_, {}, &IndexSpan::from)};
+    }
+
+    /// Spans that share a pixel are joined first, so that a frame costs by its width.
+    void addSpans(std::vector<PictureBar>& columns, std::span<const IndexSpan> spans) const
+    {
+        const double offsetsInPixel = static_cast<double>(to_ - from_) / std::max(1.0, right_ - left_);
+        for (auto next = spans.begin(); next != spans.end();) {
+            IndexSpan joined = *next++;
+            for (; next != spans.end() && static_cast<double>(next->to - joined.from) <= offsetsInPixel; ++next) {
+                joined.join(*next);
+            }
+            addToColumns(columns, barOf(joined));
+        }
+    }
+
+    void addProfile(const DensityProfile& density, IndexFile file)
+    {
+        const std::span<const IndexSpan> actual = spansInSight(density.actual);
+        addSpans(laneOf(file).actual, actual);
+        addSpans(laneOf(file).expected, density.isAsRebuilt ? actual : spansInSight(density.expected));
+        if (segment_->of(file).hasProblem()) {
+            for (const IndexSpan& span : actual) {
+                markWrongEntries(span, file);
+                markFaultyGap(span, file);
+            }
+        }
+    }
+
+    void addAverage(IndexFile file)
+    {
+        const std::size_t entries = segment_->of(file).entries;
+        const IndexSpan whole{.from = from_,
+                              .to = to_,
+                              .bytes = static_cast<std::int64_t>(segment_->logBytes),
+                              .entries = static_cast<double>(entries)};
+        addToColumns(laneOf(file).actual, barOf(whole));
+        picture_.isEstimated = true;
+    }
+
+    PictureBar widenedBarOf(const IndexSpan& span) const
+    {
+        PictureBar bar = barOf(span);
+        bar.left = std::min(bar.left, axis_.right - kNarrowestFinding);
+        bar.right = std::max(bar.right, bar.left + kNarrowestFinding);
         return bar;
     }
 
-    /// Spans that share half a column are joined first, so that a frame costs by its width.
-    void addSpans(const IndexProfile& profile)
+    void markWrongEntries(IndexSpan span, IndexFile which)
     {
-        const double halfColumns = std::max(1.0, 2 * (right_ - left_) / axis_.pitch);
-        const auto joined = static_cast<std::int64_t>(std::min(static_cast<double>(to_ - from_) / halfColumns, 1e18));
-        addGaps(profile, joined);
-        addTimeTicks(profile, joined);
-    }
-
-    /// Adds the gaps in sight. Neighbours within `joined` offsets become one bar.
-    void addGaps(const IndexProfile& profile, std::int64_t joined)
-    {
-        // The gaps of a faulty index stay apart, since any one of them may become a box.
-        const bool mayHaveBoxes = segment_->of(IndexFile::OffsetIndex).hasProblem();
-        const IndexSpan* const end = profile.gaps.data() + profile.gaps.size();
-        for (const IndexSpan* next = std::ranges::upper_bound(profile.gaps.data(), end, from_, {}, &IndexSpan::to);
-             next != end && next->from < to_;) {
-            IndexSpan gap = *next++;
-            for (; !mayHaveBoxes && next != end && next->to - gap.from <= joined; ++next) {
-                gap = {gap.from, next->to, std::max(gap.bytes, next->bytes), gap.firstSlot, next->endSlot};
-            }
-            addGap(gap);
-        }
-    }
-
-    /// Adds the entries of the time index in sight. Neighbours within `joined` offsets become one tick.
-    void addTimeTicks(const IndexProfile& profile, std::int64_t joined)
-    {
-        const IndexSpan* const last = profile.times.data() + profile.times.size();
-        for (const IndexSpan* next = profile.times.data(); next != last;) {
-            IndexSpan time = *next++;
-            if (time.from < from_ || time.from >= to_) {
-                continue;
-            }
-            for (; next != last && next->from >= time.from && next->from - time.from < joined; ++next) {
-                time.endSlot = next->endSlot;
-            }
-            PictureBar tick = barOf(time, IndexFile::TimeIndex);
-            tick.right = tick.left;
-            times_.add(tick);
-        }
-    }
-
-    /// The problem that leaves this span without entries; null if the gap is legal.
-    const IndexFault* causeOf(const IndexSpan& span) const
-    {
-        constexpr std::int64_t kFarAbove = 16; // times index.interval.bytes
-        const IndexFileHealth& file = segment_->of(IndexFile::OffsetIndex);
-        // A problem causes the gap if the index has no entries at all, or if it reports a gap at this span's entries.
-        // Those entries can also border on a normal gap, so the span must be far above the interval too.
-        for (const IndexFault& fault : file.faults) {
-            const std::size_t lastSlot = std::min(span.endSlot, file.entries - 1);
-            const bool isThisGap = fault.kind == IndexFault::Kind::Gap && span.bytes > kFarAbove * interval_ &&
-                                   fault.firstFrom(span.firstSlot).value_or(SIZE_MAX) <= lastSlot;
-            if (fault.isProblem() && (file.entries == 0 || isThisGap)) {
-                return &fault;
-            }
-        }
-        return nullptr;
-    }
-
-    /// Adds a bar, or a box if a fault has caused the gap.
-    void addGap(const IndexSpan& span)
-    {
-        const IndexFault* const cause = causeOf(span);
-        if (cause == nullptr) {
-            bars_.add(barOf(span, IndexFile::OffsetIndex));
+        const IndexFileHealth& file = segment_->of(which);
+        if (!file.anyWrong(span.firstSlot, span.endSlot)) {
             return;
         }
 
-        const IndexFileHealth& file = segment_->of(IndexFile::OffsetIndex);
-        const double left = std::min(xOf(span.from), axis_.right - kNarrowestBox);
-        const double right = std::max(xOf(span.to), left + kNarrowestBox);
-        Text label;
-        if (cause == file.worst() && right - left >= axis_.labelWidth) {
-            label = file.exists ? file.headline : sentence(CORE_TEXT("core", "No index"));
-            hasLabelledBox_ = true;
+        // An entry that is out of order lies inside a span, and misleads only the lookups from its offset on.
+        if (const auto& places = file.worst()->finding.places; file.wrong == 1 && !places.empty()) {
+            const std::int64_t offset = places.front().offset.value_or(Offset{span.from}).value;
+            span.from = offset < std::min(span.to, to_) ? std::max(span.from, offset) : span.from;
         }
-        picture_.boxes.push_back({left, right, span.bytes, cause->finding.severity, label, row_});
-        // `spots_` is in the order of IndexFile, so the first element is that of the offset index.
-        spots_.front().push_back((left + right) / 2);
+
+        const PictureBar bar = widenedBarOf(span);
+        std::vector<PictureBar>& wrong = laneOf(which).wrong;
+        if (!wrong.empty() && bar.left < wrong.back().left + kNarrowestFinding) {
+            joinBars(wrong.back(), bar);
+        } else {
+            wrong.push_back(bar);
+        }
+        spots_.at(static_cast<std::size_t>(which)).push_back((bar.left + bar.right) / 2);
+    }
+
+    void markFaultyGap(const IndexSpan& span, IndexFile which)
+    {
+        const IndexFileHealth& file = segment_->of(which);
+        const IndexFault* const cause = causeOfGap(file, span, interval_);
+        if (cause == nullptr) {
+            return;
+        }
+
+        const PictureBar bar = widenedBarOf(span);
+        Text label;
+        if (cause == file.worst() && bar.right - bar.left >= axis_.labelWidth) {
+            label = file.exists ? file.headline : sentence(CORE_TEXT("core", "No index"));
+            hasLabelledBox_.at(static_cast<std::size_t>(which)) = true;
+        }
+        picture_.boxes.push_back({bar.left, bar.right, span.largestGap, cause->finding.severity, label, row_, which});
+        spots_.at(static_cast<std::size_t>(which)).push_back((bar.left + bar.right) / 2);
     }
 
     void addPin(IndexFile which)
     {
         const IndexFileHealth& file = segment_->of(which);
         const IndexFault* const fault = file.worst();
-        if (fault == nullptr || fault->finding.harmless || (which == IndexFile::OffsetIndex && hasLabelledBox_)) {
+        if (fault == nullptr || fault->finding.harmless || hasLabelledBox_.at(static_cast<std::size_t>(which))) {
             return;
         }
 
@@ -325,13 +331,13 @@ private:
                                       (!fault->isWrong() && finding.count > finding.places.size());
         const double x = isAboutWholeFile ? (left_ + right_) / 2 : spots[spots.size() / 2];
         const double room = isAboutWholeFile ? right_ - left_ : 0;
-        picture_.pins.push_back({x, which, finding.severity, file.headline, row_, exact, room});
+        picture_.pins.push_back({x, which, finding.severity, file.headline, row_, room});
     }
 
     const IndexAxis& axis_;
     std::int64_t interval_; // index.interval.bytes
-    BarColumns bars_;
-    BarColumns times_;
+    double legalDensity_;   // the highest that this interval gives
+    double densityLimit_;   // of the scale
     IndexPicture picture_;
     // Of the segment at hand, as far as it is in sight:
     const SegmentIndexHealth* segment_ = nullptr;
@@ -341,7 +347,7 @@ private:
     double left_ = 0;
     double right_ = 0;
     std::array<std::vector<double>, kIndexFiles.size()> spots_; // where each file is at fault
-    bool hasLabelledBox_ = false;
+    std::array<bool, kIndexFiles.size()> hasLabelledBox_ = {};
 };
 
 /// A segment without offsets is a point, which also counts at either end of the axis.
@@ -355,35 +361,68 @@ bool isSegmentInSight(const SegmentIndexHealth& segment, const IndexAxis& axis)
 
 } // namespace
 
-double IndexPicture::heightOf(std::int64_t bytes) const
+double IndexPicture::heightOf(const Bar& bar) const
 {
-    const auto above = [this](std::int64_t value) {
-        return std::log2(static_cast<double>(std::max(value, floor)) / static_cast<double>(floor));
-    };
-    return std::clamp(above(bytes) / above(ceiling), 0.04, 1.0);
+    return std::clamp(bar.density() / ceiling, bar.isFarBelowLine ? 0.08 : 0.0, 1.0);
 }
 
-IndexPicture indexPicture(const IndexHealth& health, const std::function<const IndexProfile*(std::size_t)>& profileOf,
+double IndexPicture::heightOfWrong(const Bar& bar) const
+{
+    return std::max(heightOf(bar), 0.75);
+}
+
+std::vector<std::vector<IndexPicture::Point>> IndexPicture::outlinesOf(const std::vector<Bar>& bars) const
+{
+    constexpr double kSlope = 1.5; // pixels on each side of a step
+    constexpr double kInvisibleStep = 0.004;
+    std::vector<std::vector<Point>> outlines;
+    for (std::size_t at = 0; at < bars.size(); ++at) {
+        const Bar& bar = bars[at];
+        const bool isFirst = at == 0 || !touches(bars[at - 1], bar);
+        const bool isLast = at + 1 == bars.size() || !touches(bar, bars[at + 1]);
+        const double slope = std::min(kSlope, (bar.right - bar.left) / 2);
+        if (isFirst) {
+            outlines.emplace_back();
+        }
+
+        std::vector<Point>& outline = outlines.back();
+        const double right = isLast ? bar.right : bar.right - slope;
+        if (!isFirst && std::abs(outline.back().height - heightOf(bar)) < kInvisibleStep) {
+            outline.back().x = right;
+        } else {
+            outline.push_back({isFirst ? bar.left : bar.left + slope, heightOf(bar)});
+            outline.push_back({right, heightOf(bar)});
+        }
+    }
+    return outlines;
+}
+
+const IndexPicture::Bar* barAt(const std::vector<IndexPicture::Bar>& bars, double x)
+{
+    const auto bar = std::ranges::lower_bound(bars, x, {}, &PictureBar::right);
+    return bar != bars.end() && bar->left <= x ? &*bar : nullptr;
+}
+
+IndexPicture indexPicture(const IndexHealth& health, const ProfileOfRow& profileOf, std::span<const StallNote> stalls,
                           std::int64_t interval, const IndexAxis& axis)
 {
-    PictureMaker maker(axis, interval);
-    std::int64_t largest = 0; // of the whole partition, so that the scale stays while zooming
-    for (std::size_t row = 0; row < health.segments.size() && axis.right > axis.left; ++row) {
-        const SegmentIndexHealth& segment = health.segments[row];
-        const IndexProfile* const profile = profileOf(row);
-        const auto average = static_cast<std::int64_t>(segment.logBytes / (segment.files.front().entries + 1));
-        largest = std::max({largest, average, profile == nullptr ? 0 : profile->largest});
-        if (isSegmentInSight(segment, axis)) {
-            maker.add(segment, row, profile);
-        }
+    if (axis.right <= axis.left) {
+        return {};
     }
 
-    if (axis.right > axis.left) {
-        for (const IndexHole& hole : health.holes) {
-            maker.addHole(hole);
+    PictureMaker maker(axis, interval);
+    for (std::size_t row = 0; row < health.segments.size(); ++row) {
+        if (isSegmentInSight(health.segments[row], axis)) {
+            maker.add(health.segments[row], row, profileOf(row));
         }
     }
-    return maker.finish(largest);
+    for (const IndexHole& hole : health.holes) {
+        maker.addHole(hole);
+    }
+    for (const StallNote& stall : stalls) {
+        maker.addStall(stall);
+    }
+    return maker.finish();
 }
 
 } // namespace core

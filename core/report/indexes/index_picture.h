@@ -3,8 +3,7 @@
 
 #include <functional>
 
-#include "core/report/indexes/index_health.h"
-#include "core/report/indexes/index_profile.h"
+#include "core/report/indexes/density_verdict.h"
 
 namespace core {
 
@@ -14,18 +13,35 @@ struct IndexAxis {
     double left = 0;
     double right = 0;
     std::function<double(std::int64_t)> pixelOf = {};
-    double pitch = 3;       // of the narrowest bars
+    double pitch = 6;       // narrower gaps are joined into columns of about this width
     double labelWidth = 76; // a narrower box gets a pin instead of a label
 };
 
 struct IndexPicture {
     struct Bar {
-        enum class Kind : std::uint8_t { Read, Estimated, Wrong }; // estimated: the average, from the file sizes
         double left = 0;
         double right = 0;
-        std::int64_t bytes = 0;
-        Kind kind = Kind::Read;
-        std::int64_t offset = 0; // the first that it stands for
+        double entries = 0;
+        double bytes = 0;
+        std::int64_t largestGap = 0; // 0: not known
+        std::int64_t offset = 0;     // the first that it stands for
+        bool isFarBelowLine = false; // it keeps a visible height, so that a sparse index does not look absent
+
+        double density() const { return entriesPerMib(entries, bytes); }
+    };
+    struct Lane { // each list goes from left to right
+        std::vector<Bar> actual;
+        std::vector<Bar> expected;
+        std::vector<Bar> wrong; // over the actual ones
+    };
+    struct Stall {
+        double left = 0;
+        double right = 0;
+        StallNote note = {};
+    };
+    struct Point {
+        double x = 0;
+        double height = 0; // from 0 to 1
     };
     struct Box { // offsets that a faulty index leaves without entries
         double left = 0;
@@ -34,6 +50,7 @@ struct IndexPicture {
         Severity severity = Severity::Degraded;
         Text label = {};
         std::size_t row = 0; // in IndexHealth::segments
+        IndexFile file = IndexFile::OffsetIndex;
     };
     struct Pin { // a file with a finding
         double x = 0;
@@ -41,30 +58,36 @@ struct IndexPicture {
         Severity severity = Severity::Wrong;
         Text label = {};
         std::size_t row = 0;
-        bool exact = false; // it stands at one entry
-        double room = 0;    // the width of what it stands for, around `x`
+        double room = 0; // the width of what it stands for, around `x`
     };
-    struct Hole { // no bar reaches into it
+    struct Hole { // no actual bar reaches into it
         double left = 0;
         double right = 0;
         Text label = {};
         bool isLoss = true;
     };
-    std::vector<Bar> bars;
-    std::vector<Bar> times; // without bytes
+    std::array<Lane, kSparseIndexes.size()> lanes;
+    std::vector<Stall> stalls; // the longest first
     std::vector<Box> boxes;
     std::vector<Hole> holes;
     std::vector<Pin> pins;       // worst first
     std::vector<double> borders; // between segments that are wide enough
-    std::int64_t floor = 1;      // of the logarithmic scale; powers of four
-    std::int64_t ceiling = 4;
+    double ceiling = 1;          // entries per MiB at the top of both lanes
+    bool isEstimated = false;    // a segment has only its average, from the file sizes
 
-    /// From 0 to 1. The smallest gap still has a visible bar.
-    double heightOf(std::int64_t bytes) const;
+    const Lane& of(IndexFile file) const { return lanes.at(static_cast<std::size_t>(file)); }
+    /// From 0 to 1.
+    double heightOf(const Bar& bar) const;
+    /// A wrong entry must be seen, even where the density is low.
+    double heightOfWrong(const Bar& bar) const;
+    /// The upper edge of each run of bars that touch.
+    std::vector<std::vector<Point>> outlinesOf(const std::vector<Bar>& bars) const;
 };
 
-/// `profileOf`: of a row of `health`; null while it has not been read.
-IndexPicture indexPicture(const IndexHealth& health, const std::function<const IndexProfile*(std::size_t)>& profileOf,
+/// Null if there is none.
+const IndexPicture::Bar* barAt(const std::vector<IndexPicture::Bar>& bars, double x);
+
+IndexPicture indexPicture(const IndexHealth& health, const ProfileOfRow& profileOf, std::span<const StallNote> stalls,
                           std::int64_t interval, const IndexAxis& axis);
 
 } // namespace core

@@ -1,125 +1,245 @@
-// An offset index is sparse, so a fetch scans the log from one entry up to the next. A gap here is that distance in
-// bytes, and not a range of missing offsets. addGaps() makes a span of each gap, and joins neighbours that together
-// cover at most `step` offsets, which is the width of one bucket of the chart. addTimes() adds the entries of the time
-// index as points. A slot is the number of an entry in its index file.
+// ProfileReader works in three steps:
+//   1. It gets what a rebuild would write, from the segment's summary or else from its log.
+//   2. It reads the gaps of each index file, and joins neighbours that together cover at most one bucket of offsets.
+//   3. It compares the two. Most indexes equal the rebuilt one, which their digest shows. The actual spans then stand
+//      for the expected ones too, at any zoom, although the summary has only a few samples.
 
 #include "core/report/indexes/index_profile.h"
 
 #include <algorithm>
 
-#include "core/health/indexes/offset_index_glance.h"
-#include "core/segment/entry_confirmation.h"
+#include "core/base/hash.h"
+#include "core/segment/decode.h"
 
 namespace core {
 
 namespace {
 
-constexpr std::size_t kEntriesBetweenStops = std::size_t{1} << 16;
-
-/// Appends a gap, or joins it to the last one if both together span at most `step` offsets.
-void appendProfileGap(IndexProfile& profile, const IndexSpan& span, std::int64_t step)
+template <class Entry>
+std::uint64_t digestOfIndex(const IndexView<Entry>& index, const auto& keyOf)
 {
-    // The walk begins at the start of the segment, so it passes gaps before the offsets that were asked for.
-    if (span.to <= profile.from || span.to <= span.from) {
-        return;
+    std::uint64_t digest = 0;
+    for (std::size_t slot = 0, entries = index.entries(); slot < entries; ++slot) {
+        digest += mixed(static_cast<std::uint64_t>(keyOf(index.at(slot))));
     }
-    profile.largest = std::max(profile.largest, span.bytes);
-    IndexSpan* const last = profile.gaps.empty() ? nullptr : &profile.gaps.back();
-    if (last != nullptr && span.to - last->from <= step) {
-        *last = {last->from, span.to, std::max(last->bytes, span.bytes), last->firstSlot, span.endSlot};
-        profile.step = step;
-    } else {
-        profile.gaps.push_back(span);
-    }
+    return digest;
 }
 
-/// Walks the entries of the offset index that are usable and in order. Returns false if it was stopped.
-bool addGaps(IndexProfile& profile, const OffsetIndexView& view, const PartitionDir& partition, const Segment& segment,
-             Offset end, std::int64_t step, const RunContext& context)
+ProfiledStall withItsRecord(const TimeStall& stall, const FileContent& log)
 {
-    // OrderedEntries leaves out entries that are out of order, and reports them to the empty callback. Where two
-    // entries disagree, the confirmation reads the log to tell which one is right.
-    const OffsetIndexFaults faults(view, segment.log.size);
-    OrderedEntries<OffsetEntry> entries(
-        view, faults.entries(),
-        [&](const IndexSlot<OffsetEntry>& slot) {
-            return faults.isUsable(slot) && slot.entry.offset >= segment.base && slot.entry.offset < end;
-        },
-        [](const IndexSlot<OffsetEntry>&, const OffsetEntry&, const OffsetEntry&) {},
-        offsetEntryConfirmation(partition, segment));
-
-    // Each entry closes one gap and opens the next. The first gap opens at the start of the segment, and the last one
-    // is closed by its end.
-    IndexSpan open{segment.base.value};
-    std::int64_t position = 0;
-    const auto close = [&](std::int64_t offset, std::int64_t next, std::size_t slot) {
-        appendProfileGap(profile, {open.from, offset, next - position, open.firstSlot, slot}, step);
-        open = {offset, 0, 0, slot};
-        position = next;
-    };
-    for (std::size_t seen = 0; open.from < profile.to; ++seen) {
-        if (seen % kEntriesBetweenStops == 0 && context.stopRequested()) {
+    ProfiledStall profiled{.stall = stall, .largestBeforeRecord = stall.largestBefore};
+    const TimestampMs halfway = stall.peak.maxTimestamp + -stall.dropMs() / 2;
+    BatchDecoder().decode(log.bytes(), stall.peak, [&](const Record& record) {
+        if (record.timestamp > halfway) {
+            profiled.record = record.offset;
+            profiled.recordTime = record.timestamp;
             return false;
         }
-        const std::optional<IndexSlot<OffsetEntry>> slot = entries.next();
-        if (!slot) {
-            close(end.value, static_cast<std::int64_t>(segment.log.size), faults.entries());
-            break;
-        }
-        close(slot->entry.offset.value, slot->entry.position, slot->slot);
-    }
-    return true;
+        profiled.largestBeforeRecord = std::max(profiled.largestBeforeRecord, record.timestamp);
+        return true;
+    });
+    return profiled;
 }
 
-/// Adds the entries of the time index in the profile's range, or every n-th of them if they are too many.
-void addTimes(IndexProfile& profile, const TimeIndexView& view, std::int64_t step, std::size_t buckets)
-{
-    const std::size_t entries = view.entries();
-    const auto firstFrom = [&](std::int64_t offset) { // the first slot with this offset or a higher one
-        std::size_t low = 0;
-        for (std::size_t high = entries; low < high;) {
-            const std::size_t middle = low + (high - low) / 2;
-            if (view.at(middle).offset.value < offset) {
-                low = middle + 1;
-            } else {
-                high = middle;
+class ProfileReader {
+public:
+    ProfileReader(const SegmentIndexHealth& health, const Settings& settings, const ProfileRequest& request,
+                  const RunContext& context)
+        : health_(health)
+        , settings_(settings)
+        , request_(request)
+        , context_(context)
+        , profile_{.from = std::max(request.from, health.base).value, .to = std::min(request.to, health.end).value}
+        , bucket_(std::max<std::int64_t>(1, (profile_.to - profile_.from) / static_cast<std::int64_t>(request.buckets)))
+    {
+    }
+
+    IndexProfile read(const PartitionDir& partition, const Segment& segment)
+    {
+        if (request_.compares) {
+            findExpected(partition, segment);
+        }
+
+        const IndexGaps gaps(partition, segment, health_.end, expected_ ? expected_->logBytes : segment.log.size);
+        readGaps(gaps, IndexFile::OffsetIndex);
+        readGaps(gaps, IndexFile::TimeIndex);
+        if (const std::size_t entries = profile_.of(IndexFile::TimeIndex).entries; entries > 0) {
+            profile_.lastIndexedTime = gaps.timeIndex().at(entries - 1).timestamp;
+        }
+
+        if (expected_) {
+            compareOffsetIndex(gaps.offsetIndex());
+            compareTimeIndex(gaps.timeIndex(), segment.isActive());
+        }
+        return std::move(profile_);
+    }
+
+private:
+    void findExpected(const PartitionDir& partition, const Segment& segment)
+    {
+        const Result<FileContent> log = openFile(partition, segment.log.name);
+        if (!log) {
+            return;
+        }
+        expected_ = findExpectedIndexes(log.value(), segment.base, settings_, context_);
+
+        // In a small segment, the chart shows single gaps, and the line beside a faulty index must be as fine.
+        constexpr std::uint64_t kSmallLog = std::uint64_t{4} << 20;
+        constexpr std::uint64_t kFineSamples = 4096;
+        const bool wantsDetail = segment.log.size <= kSmallLog && health_.of(health_.worstFile()).hasProblem();
+        if ((!expected_ || wantsDetail) && segment.log.size <= request_.mostLogBytes) {
+            ExpectedIndexesBuilder builder(segment, settings_, kFineSamples);
+            const auto walked = walkLog(log.value(), {}, context_.withoutProgress(), [&](const WalkBlock& block) {
+                builder.take(block);
+                return true;
+            });
+            expected_ = walked ? builder.finish() : nullptr;
+            profile_.logBytesRead = segment.log.size;
+        }
+
+        if (!expected_ || expected_->isCorrupt) {
+            expected_ = nullptr;
+            return;
+        }
+        for (const TimeStall& stall : expected_->stalls) {
+            profile_.stalls.push_back(withItsRecord(stall, log.value()));
+        }
+    }
+
+    void append(std::vector<IndexSpan>& spans, const IndexSpan& span)
+    {
+        if (span.to <= profile_.from || span.from >= profile_.to || span.to <= span.from) {
+            return;
+        }
+        if (!spans.empty() && span.to - spans.back().from <= bucket_) {
+            spans.back().join(span);
+            profile_.step = bucket_;
+        } else {
+            spans.push_back(span);
+        }
+    }
+
+    bool isInStall(const IndexSpan& span) const
+    {
+        return std::ranges::any_of(profile_.stalls, [&span](const ProfiledStall& each) {
+            return span.from < each.stall.end.value && span.to >= each.stall.end.value;
+        });
+    }
+
+    void readGaps(const IndexGaps& gaps, IndexFile file)
+    {
+        DensityProfile& density = profile_.of(file);
+        const bool isTimeIndex = file == IndexFile::TimeIndex;
+        // An entry for a whole append has the position of its first batch and the offset of its last. So a scan from
+        // there can reach through the next gap too.
+        const bool scansTwoGaps = health_.of(IndexFile::OffsetIndex).hasEntriesForAppends();
+        std::int64_t bytesBefore = 0;
+
+        gaps.forEach(file, context_, [&](const IndexGap& gap) {
+            append(density.actual, gap.span);
+            density.entries = gap.span.endSlot;
+
+            const bool isFaulty = causeOfGap(health_.of(file), gap.span, settings_.indexIntervalBytes) != nullptr;
+            if (isFaulty && !isTimeIndex) {
+                smallestFaultyGap_ = std::min(smallestFaultyGap_, gap.span.bytes);
             }
-        }
-        return low;
-    };
-
-    const std::size_t first = firstFrom(profile.from);
-    const std::size_t end = std::max(first, firstFrom(profile.to));
-    const std::size_t stride = (end - first) / (2 * buckets) + 1;
-    // A step above 1 tells the caller that the profile has lost detail.
-    profile.step = stride > 1 ? step : profile.step;
-    for (std::size_t slot = first; slot < end; slot += stride) {
-        const std::int64_t offset = std::clamp(view.at(slot).offset.value, profile.from, profile.to - 1);
-        profile.times.push_back({offset, offset + 1, 0, slot, std::min(end, slot + stride)});
+            const std::int64_t before = std::exchange(bytesBefore, 0);
+            if (isFaulty || (isTimeIndex && gap.scanBytes >= smallestFaultyGap_)) {
+                density.hasFaultyGap = true;
+            } else if (!isTimeIndex || !isInStall(gap.span)) {
+                density.longestScan = std::max(density.longestScan, gap.scanBytes + before);
+                bytesBefore = scansTwoGaps ? gap.span.bytes : 0;
+            }
+        });
     }
-}
+
+    std::vector<IndexSpan> spansOf(const ExpectedIndex& index)
+    {
+        std::vector<IndexSpan> spans;
+        ExpectedIndex::Sample before;
+        double averageGap = 0;
+        const auto offsetOf = [this](const ExpectedIndex::Sample& at) {
+            return (health_.base + at.relativeOffset).value;
+        };
+        for (const ExpectedIndex::Sample& sample : index.samples) {
+            const std::int64_t bytes = sample.position - before.position;
+            const double entries = sample.entries - before.entries;
+            append(spans, {.from = offsetOf(before), .to = offsetOf(sample), .bytes = bytes, .entries = entries});
+            averageGap = static_cast<double>(bytes) / entries;
+            before = sample;
+        }
+
+        const auto rest = static_cast<std::int64_t>(expected_->logBytes - before.position);
+        append(spans, {.from = offsetOf(before),
+                       .to = health_.end.value,
+                       .bytes = rest,
+                       .entries = entriesOfLastGap(rest, averageGap)});
+        return spans;
+    }
+
+    void compareOffsetIndex(const OffsetIndexView& index)
+    {
+        DensityProfile& density = profile_.of(IndexFile::OffsetIndex);
+        const std::uint64_t digest = digestOfIndex(index, [](const OffsetEntry& entry) { return entry.position; });
+        density.expectedEntries = expected_->offsets.entries();
+        density.isAsRebuilt = digest == expected_->offsets.digest && health_.of(IndexFile::OffsetIndex).wrong == 0;
+        if (!density.isAsRebuilt) {
+            density.expected = spansOf(expected_->offsets);
+        }
+    }
+
+    void compareTimeIndex(const TimeIndexView& index, bool isActive)
+    {
+        DensityProfile& density = profile_.of(IndexFile::TimeIndex);
+        const std::optional<TimestampMs> closing = expected_->closingTime;
+        const bool isClosed = closing && (!isActive || profile_.lastIndexedTime == *closing);
+        const std::uint64_t expectedDigest =
+            expected_->times.digest + (isClosed ? mixed(static_cast<std::uint64_t>(closing->value)) : 0);
+
+        const std::uint64_t digest = digestOfIndex(index, [](const TimeEntry& entry) { return entry.timestamp.value; });
+        density.expectedEntries = expected_->times.entries() + std::size_t{isClosed};
+        density.isAsRebuilt = digest == expectedDigest && health_.of(IndexFile::TimeIndex).wrong == 0;
+        if (!density.isAsRebuilt) {
+            density.expected = spansOf(expected_->times);
+        } else if (health_.of(IndexFile::OffsetIndex).hasProblem()) {
+            // The actual entries were placed by a faulty offset index, and the summary knows where they really are.
+            density.actual = spansOf(expected_->times);
+        }
+    }
+
+    const SegmentIndexHealth& health_;
+    const Settings& settings_;
+    const ProfileRequest& request_;
+    const RunContext& context_;
+    IndexProfile profile_;
+    std::int64_t bucket_; // offsets
+    std::shared_ptr<const ExpectedIndexes> expected_;
+    std::int64_t smallestFaultyGap_ = INT64_MAX; // of the offset index, through which lookups by time go too
+};
 
 } // namespace
 
-Result<IndexProfile> indexProfile(const PartitionDir& partition, const Segment& segment, Offset end, Offset from,
-                                  Offset to, std::size_t buckets, const RunContext& context)
+void IndexProfile::takeMissingComparison(const IndexProfile& whole)
 {
-    IndexProfile profile{std::max(from, segment.base).value, std::min(to, end).value};
-    if (profile.to <= profile.from) {
-        return profile;
+    for (const IndexFile file : kSparseIndexes) {
+        if (DensityProfile& own = of(file); !own.expectedEntries) {
+            own.expected = whole.of(file).expected;
+            own.isAsRebuilt = whole.of(file).isAsRebuilt;
+            own.expectedEntries = whole.of(file).expectedEntries;
+        }
     }
+}
 
-    const std::int64_t step =
-        std::max<std::int64_t>(1, (profile.to - profile.from) / static_cast<std::int64_t>(buckets));
-    const auto open = [&](const std::optional<DirEntry>& entry) {
-        return entry ? openFile(partition, entry->name) : FileContent();
-    };
-    if (const Result<FileContent> index = open(segment.index);
-        index && !addGaps(profile, {index.value(), segment.base}, partition, segment, end, step, context)) {
-        return Error{Errc::Cancelled, "reading the index was cancelled"};
+Result<IndexProfile> indexProfile(const PartitionDir& partition, const SegmentIndexHealth& health,
+                                  const Settings& settings, const ProfileRequest& request, const RunContext& context)
+{
+    const Segment* const segment = partition.segment(health.base);
+    if (segment == nullptr) {
+        return IndexProfile{};
     }
-    if (const Result<FileContent> index = open(segment.timeIndex)) {
-        addTimes(profile, {index.value(), segment.base}, step, buckets);
+    IndexProfile profile = ProfileReader(health, settings, request, context).read(partition, *segment);
+    if (context.stopRequested()) {
+        return Error{Errc::Cancelled, "reading the index was cancelled"};
     }
     return profile;
 }

@@ -1,34 +1,63 @@
 #pragma once
-// How many bytes a fetch must scan, by offset: the gaps between the entries of an offset index, reduced for a chart.
+// The density of a segment's offset index and time index, beside what a rebuild would write. The chart, the report and
+// the command line all take their figures from here. Its size does not depend on the number of entries.
 
-#include <vector>
-
-#include "core/base/run_context.h"
-#include "core/segment/partition.h"
+#include "core/report/indexes/index_gaps.h"
+#include "core/start/expected_indexes.h"
 
 namespace core {
 
-/// Offsets, and the entries that a lookup of them can take. Entries that are out of order belong to the span before.
-struct IndexSpan {
-    std::int64_t from = 0;
-    std::int64_t to = 0;    // exclusive
-    std::int64_t bytes = 0; // the largest gap in it
-    std::size_t firstSlot = 0;
-    std::size_t endSlot = 0;
+/// The index files that have a density. Arrays of this size are in this order.
+inline constexpr std::array kSparseIndexes = {IndexFile::OffsetIndex, IndexFile::TimeIndex};
+
+struct DensityProfile {
+    std::vector<IndexSpan> actual = {};
+    std::vector<IndexSpan> expected = {}; // empty if it is unknown, or if `isAsRebuilt`
+    bool isAsRebuilt = false;             // entry for entry
+    std::size_t entries = 0;
+    std::optional<std::size_t> expectedEntries = {};
+    std::int64_t longestScan = 0; // outside stalls, and gaps that a problem has caused
+    bool hasFaultyGap = false;
+};
+
+struct ProfiledStall {
+    TimeStall stall = {};
+    // The first record of the peak that is dated far later than the batch after it, if there is one:
+    std::optional<Offset> record = {};
+    TimestampMs recordTime = {-1};
+    TimestampMs largestBeforeRecord = {-1}; // in its segment
 };
 
 struct IndexProfile {
-    std::int64_t from = 0; // the offsets that were asked for
+    std::int64_t from = 0; // the offsets that the spans cover
     std::int64_t to = 0;
-    std::int64_t step = 1;    // spans of fewer offsets were joined; 1: none was
-    std::int64_t largest = 0; // gap
-    std::vector<IndexSpan> gaps = {};
-    std::vector<IndexSpan> times = {}; // entries of the time index, or an even sample of them
+    std::int64_t step = 1; // spans of fewer offsets were joined; 1: none was
+    std::array<DensityProfile, kSparseIndexes.size()> files = {};
+    std::vector<ProfiledStall> stalls = {};
+    TimestampMs lastIndexedTime = {-1};
+    std::uint64_t logBytesRead = 0;
+
+    /// For a finer profile of a segment that has no summary, so that its log is not read at each zoom.
+    void takeMissingComparison(const IndexProfile& whole);
+    const DensityProfile& of(IndexFile file) const { return files.at(static_cast<std::size_t>(file)); }
+    DensityProfile& of(IndexFile file) { return files.at(static_cast<std::size_t>(file)); }
 };
 
-/// Of the offsets [from, to) of a segment that ends at `end`, in at most about twice `buckets` spans. Reads the log
-/// only where entries are out of order. An index that cannot be read has no spans. Error: Cancelled.
-Result<IndexProfile> indexProfile(const PartitionDir& partition, const Segment& segment, Offset end, Offset from,
-                                  Offset to, std::size_t buckets, const RunContext& context);
+/// Gives the profile of a row of IndexHealth::segments, or null while it has not been read.
+using ProfileOfRow = std::function<const IndexProfile*(std::size_t)>;
+
+struct ProfileRequest {
+    Offset from = {INT64_MIN};
+    Offset to = {INT64_MAX};
+    std::size_t buckets = 1; // the result has at most about twice as many spans
+    /// The check has ended, so the index can be compared with the summary of its walk.
+    bool compares = false;
+    /// A log up to this size is read if it has no summary.
+    std::uint64_t mostLogBytes = 0;
+};
+
+/// Error: Cancelled.
+Result<IndexProfile> indexProfile(const PartitionDir& partition, const SegmentIndexHealth& health,
+                                  const Settings& settings, const ProfileRequest& request, const RunContext& context);
 
 } // namespace core

@@ -1,6 +1,6 @@
-// Shows how far apart the offset index entries of a partition are, which is how many bytes a fetch must scan.
+// Shows how dense the offset and time indexes of a partition are, beside what a rebuild would write.
 //   1. readIndexes() sorts the findings of the check by segment and index file (IndexHealth).
-//   2. readIndexPicture() reads the offset indexes, condenses each into buckets of offsets (IndexProfile), and has
+//   2. readIndexPicture() reads the indexes, condenses each into buckets of offsets (IndexProfile), and has
 //      indexPicture() turn those into shapes with positions in pixels.
 //   3. IndexChartWriter draws the shapes.
 // A box covers offsets that a faulty index leaves without entries. A hole is a range of offsets that the log lacks.
@@ -17,27 +17,15 @@ namespace core {
 
 namespace {
 
-constexpr double kChartLeft = 72;
+constexpr double kChartLeft = 112;
 constexpr double kChartTop = 44;
-constexpr double kChartBottom = 144;
-constexpr double kChartLane = 20;
+constexpr double kChartLane = 72;
+constexpr double kChartLaneGap = 16;
+constexpr double kChartBottom = kChartTop + 2 * kChartLane + kChartLaneGap;
+constexpr double kChartPinRow = 20;
 
-/// A power of two, without decimals.
-std::string powerText(std::int64_t bytes)
-{
-    constexpr std::array kUnits = {"B", "KiB", "MiB", "GiB", "TiB", "PiB", "EiB"};
-    std::size_t unit = 0;
-    for (; bytes >= 1024; bytes /= 1024) {
-        ++unit;
-    }
-    return fmt::format("{} {}", bytes, kUnits.at(unit));
-}
-
-/// Draws an IndexPicture as SVG. Offsets run from left to right, and there is a lane for each kind of index file:
-///
-///   offset index       the chart itself: bars of the bytes between two entries, on a logarithmic scale
-///   time index         a row of ticks below the chart
-///   transaction index  a further row, only if it has a pin
+/// Draws an IndexPicture as SVG. Offsets run from left to right. The offset index and the time index have a lane each,
+/// and the transaction index has a row below them if it has a pin.
 ///
 /// A pin marks a file with a finding. Labels are placed in the order of drawing, and left out where there is no room.
 class IndexChartWriter {
@@ -51,59 +39,48 @@ public:
 
     std::string write()
     {
-        const std::string title = language_.text(sentence(CORE_TEXT("core", "Bytes a fetch must scan")));
+        const std::string title = language_.text(sentence(CORE_TEXT("core", "Index density")));
         out_ += svgText(0, 12, title, kInk.light, R"( font-size="13" font-weight="bold")");
-        out_ += svgText(kPictureWidth, 12,
-                        translated(arg::name(fmt::format("- - index.interval.bytes {}", indexes_.interval))),
-                        intervalInk(), R"( text-anchor="end")");
-        writeAxes();
-
-        for (const IndexPicture::Bar& bar : picture_.bars) {
-            writeBar(bar, yOf(bar.bytes), kChartBottom, kChartBar.light);
+        out_ += svgText(kChartLeft, 12, language_.text(sentence(CORE_TEXT("core", "entries per MiB of log"))),
+                        kQuietInk.light);
+        if (!picture_.of(IndexFile::OffsetIndex).expected.empty()) {
+            out_ += svgText(kPictureWidth, 12, "— " + language_.text(expectedDensityLegend(indexes_.interval)),
+                            kInk.light, R"( text-anchor="end")");
         }
-        for (const IndexPicture::Bar& tick : picture_.times) {
-            writeBar(tick, kChartBottom + 6, kChartBottom + 15, kChartBar.light);
+
+        writeSegmentNames();
+        for (const IndexFile file : kSparseIndexes) {
+            writeLane(file);
         }
         for (const IndexPicture::Hole& hole : picture_.holes) {
             out_ += fmt::format(
-                R"(<path d="M{:.0f} {}V{}H{:.0f}V{}z" fill="none" stroke="#{:06X}" stroke-dasharray="3 2"/>)",
-                hole.left, kChartBottom, kChartTop, hole.right, kChartBottom,
+                R"(<path d="M{:.0f} {}V{}H{:.0f}V{}z" fill="#{:06X}" stroke="#{:06X}" stroke-dasharray="3 2"/>)",
+                hole.left, kChartBottom, kChartTop, hole.right, kChartBottom, kPaper.light,
                 hole.isLoss ? coloursOf(Severity::Loss).foreground.light : kQuietInk.light);
         }
-        for (const IndexPicture::Box& box : picture_.boxes) {
-            writeBox(box);
-        }
-
-        // The line of index.interval.bytes and the pins are drawn over the bars.
-        out_ += fmt::format(R"(<path d="M{} {:.1f}H{}" stroke="#{:06X}" stroke-dasharray="4 3"/>)", kChartLeft,
-                            yOf(indexes_.interval), kPictureWidth, intervalInk());
         for (const IndexPicture::Pin& pin : picture_.pins) {
             writePin(pin);
         }
+        for (const IndexPicture::Stall& stall : picture_.stalls) {
+            writeCentred(sentence(CORE_TEXT("core", "Stalled")), {stall.left, stall.right}, IndexFile::TimeIndex,
+                         Severity::Info);
+        }
 
-        const int lanesBelow = takenIn(IndexFile::TxnIndex).empty() ? 1 : 2;
-        return svgPicture(title, kChartBottom + kChartLane * lanesBelow + 4, out_);
+        const double below = takenIn(IndexFile::TxnIndex).empty() ? 0 : kChartPinRow;
+        return svgPicture(title, kChartBottom + below + 6, out_);
     }
 
 private:
-    static std::uint32_t intervalInk() { return coloursOf(Severity::Loss).foreground.light; }
-    double yOf(std::int64_t bytes) const
+    /// `height` is a share of the lane.
+    static double yOf(IndexFile lane, double height)
     {
-        return std::round(kChartBottom - picture_.heightOf(bytes) * (kChartBottom - kChartTop));
+        return (lane == IndexFile::OffsetIndex ? kChartTop + kChartLane : kChartBottom) - height * kChartLane;
     }
     std::string translated(const TextArg& value) const { return language_.text(cell::asText(value)); }
     std::vector<Extent>& takenIn(IndexFile lane) { return taken_.at(static_cast<std::size_t>(lane)); }
 
-    void writeAxes()
+    void writeSegmentNames()
     {
-        // Floor and ceiling are powers of four. A scale with more than six of them labels only every second one.
-        const std::int64_t step = picture_.ceiling / picture_.floor > 4096 ? 16 : 4;
-        for (std::int64_t bytes = picture_.ceiling; bytes > picture_.floor; bytes /= step) {
-            out_ += svgText(kChartLeft - 6, yOf(bytes) + 4, translated(arg::name(powerText(bytes))), kQuietInk.light,
-                            R"( text-anchor="end")");
-        }
-        out_ +=
-            svgText(0, kChartBottom + 15, language_.text(sentence(CORE_TEXT("core", "Time index"))), kQuietInk.light);
         out_ += svgText(0, kChartTop - 14, language_.text(sentence(CORE_TEXT("core", "Segment"))), kQuietInk.light);
 
         // A segment gets a line and its base offset if the label has room.
@@ -123,26 +100,50 @@ private:
         }
     }
 
-    void writeBar(const IndexPicture::Bar& bar, double top, double bottom, std::uint32_t colour)
+    static std::string pointsOf(const std::vector<IndexPicture::Point>& outline, IndexFile lane)
     {
-        using Kind = IndexPicture::Bar::Kind;
-        // An estimated bar is the average that follows from the file sizes.
-        if (bar.kind == Kind::Wrong) {
-            colour = coloursOf(Severity::Wrong).foreground.light;
-        } else if (bar.kind == Kind::Estimated) {
-            colour = kIntact.light;
+        std::string points;
+        for (const IndexPicture::Point& point : outline) {
+            points += fmt::format(" {:.0f} {:.0f}", point.x, yOf(lane, point.height));
         }
-        out_ += fmt::format(R"(<path d="M{:.0f} {}V{:.0f}H{:.0f}V{}z" fill="#{:06X}"/>)", bar.left, bottom, top,
-                            bar.right, bottom, colour);
+        return points;
     }
 
-    void writeBox(const IndexPicture::Box& box)
+    void writeLane(IndexFile file)
     {
-        out_ += hatchedBox("/", box.severity, {box.left, box.right}, yOf(box.bytes), kChartBottom - yOf(box.bytes));
-        if (!box.label.empty()) {
-            const std::string words = language_.text(box.label);
-            writeLabel(words, (box.left + box.right - textWidth(words, 11) - 8) / 2, (kChartTop + kChartBottom) / 2,
-                       box.severity, takenIn(IndexFile::OffsetIndex));
+        const IndexPicture::Lane& lane = picture_.of(file);
+        const double bottom = yOf(file, 0);
+        out_ += svgText(0, yOf(file, 0.75) + 4, language_.text(nameOfIndex(file)), kQuietInk.light);
+        for (const double height : {0.0, 0.5, 1.0}) {
+            out_ += svgText(kChartLeft - 6, yOf(file, height) + 4, translated(densityArg(picture_.ceiling * height)),
+                            kQuietInk.light, R"( text-anchor="end")");
+        }
+
+        for (const auto& outline : picture_.outlinesOf(lane.actual)) {
+            out_ += fmt::format(R"(<path d="M{:.0f} {}{}V{}z" fill="#{:06X}"/>)", outline.front().x, bottom,
+                                pointsOf(outline, file), bottom, kChartBar.light);
+        }
+        for (const IndexPicture::Bar& bar : lane.wrong) {
+            const double top = std::round(yOf(file, picture_.heightOfWrong(bar)));
+            out_ += svgBox({bar.left, bar.right}, top, bottom - top, coloursOf(Severity::Wrong).foreground.light);
+        }
+        for (const IndexPicture::Box& box : picture_.boxes) {
+            if (box.file == file) {
+                out_ += hatchedBox("/", box.severity, {box.left, box.right}, yOf(file, 1), kChartLane);
+                writeCentred(box.label, {box.left, box.right}, file, box.severity);
+            }
+        }
+        for (const auto& outline : picture_.outlinesOf(lane.expected)) {
+            out_ += fmt::format(R"(<path d="M{}" fill="none" stroke="#{:06X}"/>)", pointsOf(outline, file), kInk.light);
+        }
+    }
+
+    void writeCentred(const Text& label, Extent extent, IndexFile lane, Severity severity)
+    {
+        if (!label.empty()) {
+            const std::string words = language_.text(label);
+            writeLabel(words, (extent.left + extent.right - textWidth(words, 11) - 8) / 2, yOf(lane, 0.4), severity,
+                       takenIn(lane));
         }
     }
 
@@ -161,10 +162,8 @@ private:
 
     void writePin(const IndexPicture::Pin& pin)
     {
-        const auto lane = static_cast<std::size_t>(pin.file);
-        const bool inChart = pin.file == IndexFile::OffsetIndex;
-        const double middle =
-            inChart ? (kChartTop + kChartBottom) / 2 : kChartBottom + kChartLane * (static_cast<double>(lane) - 0.5);
+        const bool inChart = pin.file != IndexFile::TxnIndex;
+        const double middle = inChart ? std::round(yOf(pin.file, 0.4)) : kChartBottom + kChartPinRow / 2;
         std::vector<Extent>& taken = takenIn(pin.file);
 
         // The label goes to the right of the pin, or else to its left. In the chart it can also go one row up.
@@ -175,11 +174,9 @@ private:
             writeLabel(words, pin.x - textWidth(words, 11) / 2 - 4, middle - 18, pin.severity, above_);
         }
 
-        // The pin is a diamond. Below the chart, it gets a blank background first.
+        // The pin is a diamond on a blank background.
         reserve(taken, {pin.x - 6, pin.x + 6});
-        if (!inChart) {
-            out_ += svgBox({pin.x - 8, pin.x + 8}, middle - 8, 16, kPaper.light);
-        }
+        out_ += svgBox({pin.x - 8, pin.x + 8}, middle - 8, 16, kPaper.light);
         out_ += fmt::format(R"(<path d="M{:.1f} {}l6 6l-6 6l-6 -6z" fill="#{:06X}"/>)", pin.x, middle - 6,
                             coloursOf(pin.severity).foreground.light);
     }
@@ -194,26 +191,32 @@ private:
 
 } // namespace
 
-void readIndexPicture(ReportIndexes& indexes, const PartitionDir& partition, std::uint64_t limitBytes,
-                      const RunContext& context)
+void readIndexPicture(ReportIndexes& indexes, const PartitionDir& partition, const Settings& settings, bool isChecked,
+                      std::uint64_t limitBytes, const RunContext& context)
 {
     constexpr std::size_t kMostPins = 100;
     constexpr std::size_t kBuckets = 2000; // shared among the segments
+    constexpr std::uint64_t kLogBytesWithoutSummary = std::uint64_t{256} << 20;
 
     const std::vector<SegmentIndexHealth>& segments = indexes.health.segments;
     std::vector<std::optional<IndexProfile>> profiles(segments.size());
+    ProfileRequest request{
+        .buckets = kBuckets / segments.size() + 2, .compares = isChecked, .mostLogBytes = kLogBytesWithoutSummary};
     std::uint64_t bytes = 0;
     for (std::size_t row = 0; row < segments.size(); ++row) {
         const SegmentIndexHealth& each = segments[row];
-        const Segment* const segment = partition.segment(each.base);
-        const IndexFileHealth& offsetIndex = each.of(IndexFile::OffsetIndex);
-        bytes += offsetIndex.entries * kOffsetEntryBytes;
-        if (segment != nullptr && (bytes <= limitBytes || offsetIndex.hasProblem())) {
-            Result<IndexProfile> profile = indexProfile(partition, *segment, each.end, each.base, each.end,
-                                                        kBuckets / segments.size() + 2, context);
-            profiles[row] = profile ? std::optional(std::move(profile).value()) : std::nullopt;
+        bytes += each.of(IndexFile::OffsetIndex).entries * (kOffsetEntryBytes + kTimeEntryBytes);
+        if (bytes > limitBytes && !each.of(each.worstFile()).hasProblem()) {
+            continue;
+        }
+        if (Result<IndexProfile> profile = indexProfile(partition, each, settings, request, context)) {
+            request.mostLogBytes -= profile.value().logBytesRead;
+            profiles[row] = std::move(profile).value();
         }
     }
+    const auto profileOf = [&profiles](std::size_t row) { return profiles[row] ? &*profiles[row] : nullptr; };
+    indexes.interval = settings.indexIntervalBytes;
+    indexes.verdicts = judgeDensity(indexes.health, profileOf);
 
     const std::int64_t from = segments.front().base.value;
     const std::int64_t to = segments.back().end.value;
@@ -222,8 +225,7 @@ void readIndexPicture(ReportIndexes& indexes, const PartitionDir& partition, std
                static_cast<double>(offset - from) / static_cast<double>(to - from) * (kPictureWidth - kChartLeft);
     };
     indexes.picture = indexPicture(
-        indexes.health, [&profiles](std::size_t row) { return profiles[row] ? &*profiles[row] : nullptr; },
-        indexes.interval,
+        indexes.health, profileOf, indexes.verdicts.stalls, indexes.interval,
         {.from = from, .to = to, .left = kChartLeft, .right = kPictureWidth, .pixelOf = pixelOf, .labelWidth = 56});
     // The pins are sorted worst first.
     indexes.picture.pins.resize(std::min(indexes.picture.pins.size(), kMostPins));
@@ -247,8 +249,8 @@ std::shared_ptr<const ReportIndexes> readIndexes(const Report& report, const Rep
     }
 
     nameCopiedIndexes(indexes.health, files.partition);
-    indexes.interval = settingsOf(report, partition).indexIntervalBytes;
-    readIndexPicture(indexes, files.partition, input.limitBytes(), input.context);
+    readIndexPicture(indexes, files.partition, settingsOf(report, partition), report.depth != Depth::Glance,
+                     input.limitBytes(), input.context);
     return std::make_shared<const ReportIndexes>(std::move(indexes));
 }
 
@@ -266,8 +268,11 @@ SheetTable indexTable(const ReportIndexes& indexes)
     for (const SegmentIndexHealth& segment : indexes.health.segments) {
         for (const IndexFile kind : kIndexFiles) {
             if (const IndexFileHealth& file = segment.of(kind); file.hasProblem()) {
+                const auto remark = indexes.verdicts.remarks.find(segment.base);
+                const bool hasRemark = remark != indexes.verdicts.remarks.end() && kind == segment.worstFile();
+                const Text& detail = hasRemark ? remark->second.detail : file.detail;
                 table.rows.push_back({{arg::number(segment.base.value), arg::name(suffixOf(kind)), file.headline,
-                                       file.detail.empty() ? SheetCell() : SheetCell(file.detail)}});
+                                       detail.empty() ? SheetCell() : SheetCell(detail)}});
             }
         }
     }

@@ -10,13 +10,14 @@ namespace core {
 struct ReportIndexes {
     IndexHealth health;
     IndexPicture picture = {};
+    DensityVerdicts verdicts = {};
     std::int64_t interval = 0; // index.interval.bytes
 };
 
-/// Fills `indexes.picture`. Requires segments with offsets. Beyond `limitBytes` of index files, only those with a
-/// problem are read.
-void readIndexPicture(ReportIndexes& indexes, const PartitionDir& partition, std::uint64_t limitBytes,
-                      const RunContext& context);
+/// Fills all but `indexes.health`, which must have segments with offsets. Beyond `limitBytes` of index files, only
+/// those with a problem are read. `isChecked`: a check has walked the logs, so the indexes can be compared with them.
+void readIndexPicture(ReportIndexes& indexes, const PartitionDir& partition, const Settings& settings, bool isChecked,
+                      std::uint64_t limitBytes, const RunContext& context);
 /// Null for a partition without records, and for one of several whose indexes have no problem.
 std::shared_ptr<const ReportIndexes> readIndexes(const Report& report, const ReportPartition& partition,
                                                  const ReportInput& input);

@@ -452,6 +452,12 @@ private:
         pairs(partitionFacts(info));
         if (partition.indexes != nullptr) {
             picture(indexChartSvg(*partition.indexes, language_));
+            for (const IndexFile file : kSparseIndexes) {
+                if (const Text verdict = partition.indexes->verdicts.paragraphOf(file); !verdict.empty()) {
+                    add(Kind::Paragraph,
+                        sentence(CORE_TEXT("core", "%1: %2"), {arg::text(nameOfIndex(file)), arg::text(verdict)}));
+                }
+            }
             table(indexTable(*partition.indexes));
         }
 

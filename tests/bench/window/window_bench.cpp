@@ -108,6 +108,7 @@ public:
         }
         if (wants("indexes")) {
             indexChart();
+            indexesOfFullSegments();
         }
         if (wants("partitions")) {
             threeBrokers();
@@ -428,6 +429,83 @@ private:
         printTimes("  batches after a jump", 50, times);
     }
 
+    void timeIndexFrames()
+    {
+        auto& plot = child<ui::DensityPlot>();
+        QWidget& page = *window_->workspace()->view(u"indexes"_s);
+        const double middle = plot.width() / 2.0;
+        // Twenty halvings lead from the partition to single entries.
+        timeFrames("  frame of Indexes, zooming", page,
+                   [&](int frame) { emit plot.zoomed(middle, frame % kFramesPerRepeat == 0 ? 0 : 0.5); });
+        emit plot.zoomed(middle, 0);
+        emit plot.zoomed(middle, 0.01);
+        timeFrames("  frame of Indexes, panning", page,
+                   [&](int frame) { emit plot.panned(frame % 10 < 5 ? 200 : -200); });
+        timeFrames("  frame of Indexes, all segments", page,
+                   [&](int frame) { emit plot.zoomed(middle, frame % 2 == 0 ? 0 : 0.9); });
+    }
+
+    /// A terabyte does not fit the disk. So each log is a hole after its first batch, and all share their index files.
+    static void writeFullSegments(const std::string& dir, std::int64_t segments, std::uint64_t bytesEach)
+    {
+        constexpr std::int64_t kOffsetsInGap = 10;
+        constexpr std::int64_t kTime = 1'741'000'000'000;
+        test::FileMap indexes;
+        std::int64_t offsets = kOffsetsInGap;
+        for (std::int64_t position = 5000; std::cmp_less(position + 5000, bytesEach); offsets += kOffsetsInGap) {
+            test::putOffsetEntry(indexes[".index"], offsets, position);
+            test::putTimeEntry(indexes[".timeindex"], kTime + offsets, offsets);
+            position += 4097 + position % 1999;
+        }
+
+        for (std::int64_t number = 0; number <= segments; ++number) {
+            const std::int64_t base = number * offsets;
+            const bool isActive = number == segments;
+            const std::string log = test::segmentName(base, ".log");
+            test::writeFiles(dir, {{log, test::SegmentBuilder(base).timestamps(kTime, 1).records(1).build()}});
+            const std::filesystem::path folder = dir;
+            if (!isActive) {
+                std::filesystem::resize_file(folder / log, bytesEach);
+            }
+            for (const auto& [suffix, entries] : indexes) {
+                const std::string name = test::segmentName(base, suffix.c_str());
+                if (number == 0 || isActive) {
+                    test::writeFiles(dir, {{name, isActive ? test::ByteVector() : entries}});
+                } else {
+                    std::filesystem::create_hard_link(folder / test::segmentName(0, suffix.c_str()), folder / name);
+                }
+            }
+        }
+    }
+
+    /// The check is stopped, so all that is drawn comes from the index files.
+    void indexesOfFullSegments()
+    {
+        const std::string dir = root_ + "/full/orders-0";
+        const std::uint64_t bytesEach = sized(std::uint64_t{1} << 30);
+        writeFullSegments(dir, static_cast<std::int64_t>(sized(1000)), bytesEach);
+        open(dir);
+        waitUntil([this] { return document().hasSettings(); });
+        document().stopAll();
+        settle();
+
+        const std::uint64_t kibBefore = processKib("RssAnon:");
+        const double seconds = secondsOf([this] {
+            window_->showPage(u"indexes"_s);
+            waitUntil(
+                [this] { return !child<ui::DensityPlot>().picture().of(core::IndexFile::OffsetIndex).actual.empty(); });
+            paint();
+        });
+        printTimes(fmt::format("density of {} unread logs of {} MiB", sized(1000), bytesEach >> 20U), 150, {seconds});
+        fmt::print("{:<44} {:7.1f} ms\n", "  refined from all index files", secondsOf([this] { settle(); }) * 1000);
+        timeIndexFrames();
+        const std::uint64_t grownKib = processKib("RssAnon:") - std::min(kibBefore, processKib("RssAnon:"));
+        fmt::print("{:<44} {:7} MiB  goal   20 MiB\n", "  memory taken meanwhile", grownKib / 1024);
+        window_->closePath();
+        settle();
+        std::filesystem::remove_all(dir);
+    }
+
     void indexChart()
     {
         const std::string logDir = root_ + "/indexes";
@@ -437,24 +515,17 @@ private:
         const std::uint64_t before = std::exchange(peakKib_, 0);
         const auto hasPicture = [this](bool read) {
             const auto* const plot = window_->findChild<ui::DensityPlot*>();
-            return plot != nullptr && !plot->picture().bars.empty() &&
-                   (!read || std::ranges::count(plot->picture().bars, core::IndexPicture::Bar::Kind::Estimated,
-                                                &core::IndexPicture::Bar::kind) == 0);
+            return plot != nullptr && !plot->picture().of(core::IndexFile::OffsetIndex).actual.empty() &&
+                   (!read || !plot->picture().isEstimated);
         };
         const std::vector<double> times = timesToShow(workload, u"indexes"_s, [&] { return hasPicture(false); });
         printTimes(fmt::format("index chart of {} segments drawn", workload.logs.size()), 150, times);
         fmt::print("{:<44} {:7.1f} ms\n", "  refined from all index files",
                    secondsOf([&] { waitUntil([&] { return hasPicture(true); }); }) * 1000);
         timeEventLoop();
-        auto& plot = child<ui::DensityPlot>();
-        const double middle = plot.width() / 2.0;
-        // Twenty halvings lead from the partition to single entries.
-        timeFrames("  frame, zooming the chart", *plot.viewport(),
-                   [&](int frame) { emit plot.zoomed(middle, frame % kFramesPerRepeat == 0 ? 0 : 0.5); });
-        emit plot.zoomed(middle, 0);
-        emit plot.zoomed(middle, 0.01);
-        timeFrames("  frame, panning it", *plot.viewport(),
-                   [&](int frame) { emit plot.panned(frame % 10 < 5 ? 200 : -200); });
+        expect(!child<ui::DensityPlot>().picture().of(core::IndexFile::OffsetIndex).expected.empty(),
+               "the chart lacks the expected density");
+        timeIndexFrames();
         fmt::print("{:<44} {:7} MiB  goal  400 MiB\n", "  peak memory",
                    std::max(peakKib_, processKib("RssAnon:")) / 1024);
         peakKib_ = std::max(peakKib_, before);

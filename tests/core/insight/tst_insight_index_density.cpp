@@ -245,19 +245,20 @@ void TestInsightIndexDensity::aProfileKeepsTheLargestGapAtAnyResolution()
     const PartitionDir partition = test::glanced(files, builder.dir());
     const IndexHealth health = healthOf(partition);
     for (const std::size_t buckets : {1UL, 3UL, 20UL, 5000UL}) {
-        const IndexProfile profile =
-            indexProfile(partition, partition.segments[0], {1000}, {0}, {1000}, buckets, {}).value();
-        QVERIFY(profile.gaps.size() <= 2 * buckets + 1);
-        const IndexSpan largest = std::ranges::max(profile.gaps, {}, &IndexSpan::bytes);
-        QCOMPARE(largest.bytes, to.position - from.position);
+        const IndexProfile profile = indexProfile(partition, health.segments[0], {}, {.buckets = buckets}, {}).value();
+        const std::vector<IndexSpan>& gaps = profile.of(IndexFile::OffsetIndex).actual;
+        QVERIFY(gaps.size() <= 2 * buckets + 1);
+        const IndexSpan largest = std::ranges::max(gaps, {}, &IndexSpan::largestGap);
+        QCOMPARE(largest.largestGap, to.position - from.position);
         QVERIFY(largest.from <= from.offset.value && largest.to >= to.offset.value);
         for (const double width : {1.0, 30.0, 3000.0}) {
-            const IndexPicture picture = indexPicture(health, [&](std::size_t) { return &profile; }, 4096,
+            const IndexPicture picture = indexPicture(health, [&](std::size_t) { return &profile; }, {}, 4096,
                                                       {0, 1000, 0, width, [width](std::int64_t offset) {
                                                            return static_cast<double>(offset) * width / 1000;
                                                        }});
-            QCOMPARE(std::ranges::max(picture.bars, {}, &IndexPicture::Bar::bytes).bytes, largest.bytes);
-            QVERIFY(std::ranges::count(picture.bars, IndexPicture::Bar::Kind::Wrong, &IndexPicture::Bar::kind) > 0);
+            const IndexPicture::Lane& lane = picture.of(IndexFile::OffsetIndex);
+            QCOMPARE(std::ranges::max(lane.actual, {}, &IndexPicture::Bar::largestGap).largestGap, largest.largestGap);
+            QVERIFY(lane.wrong.at(0).right - lane.wrong.at(0).left >= 4);
             QCOMPARE(picture.pins.size(), std::size_t{1});
         }
     }
