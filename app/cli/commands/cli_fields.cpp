@@ -1,5 +1,6 @@
 #include <algorithm>
 
+#include "app/cli/commands/checked_index.h"
 #include "app/cli/commands/cli_commands.h"
 #include "app/cli/frame/cli_start_options.h"
 #include "app/cli/frame/cli_targets.h"
@@ -176,14 +177,24 @@ void showInside(Session& session, const FieldFile& file, std::uint64_t at)
     list.finish();
 }
 
-void showFile(Session& session, const FieldFile& file)
+void showFile(Session& session, const FieldFile& file, CheckedIndex checked)
 {
     FieldList list(session, file.content.bytes(), file.schemas);
     core::FieldStreamOptions options;
     options.at = session.arguments().at;
-    const core::Status done = core::streamFields(file.content, file.name, file.shown, options, session.context(),
-                                                 {[&](const core::Field& field) { return list.add(field); },
-                                                  [&](const core::DamagedRange& range) { return list.addGap(range); }});
+    const auto addField = [&](const core::Field& field) {
+        core::Text note = checked.noteAtPosition(field.pos);
+        if (note.empty()) {
+            return list.add(field);
+        }
+        core::Field marked = field;
+        marked.note = std::move(note);
+        marked.damaged = true;
+        return list.add(marked);
+    };
+    const core::Status done =
+        core::streamFields(file.content, file.name, file.shown, options, session.context(),
+                           {addField, [&](const core::DamagedRange& range) { return list.addGap(range); }});
     if (!done) {
         session.fail(done.error());
     } else if (options.at && list.added() == 0) {
@@ -226,7 +237,7 @@ void runFields(Session& session)
     if (inside) {
         showInside(session, file, session.arguments().at.value_or(0));
     } else {
-        showFile(session, file);
+        showFile(session, file, CheckedIndex(session, *path, subject));
     }
     session.document().endRows();
 }

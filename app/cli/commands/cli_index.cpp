@@ -1,5 +1,6 @@
 #include <algorithm>
 
+#include "app/cli/commands/checked_index.h"
 #include "app/cli/commands/cli_commands.h"
 #include "app/cli/frame/cli_targets.h"
 #include "core/report/tables/entry_rows.h"
@@ -24,7 +25,7 @@ void writeFacts(Session& session, const OpenedPath& path, const core::FileName& 
     document.line();
 }
 
-void writeEntries(Session& session, const core::EntryTable& table)
+void writeEntries(Session& session, const core::EntryTable& table, CheckedIndex& checked)
 {
     core::RowFormat format = session.rowFormat(table.columns());
     core::Row row(table.columns().size(), session.format());
@@ -44,6 +45,11 @@ void writeEntries(Session& session, const core::EntryTable& table)
     for (std::size_t i = 0; i < most && !session.mustEnd(); ++i) {
         table.fill(row, i);
         format.append(text, row);
+        if (const core::Text note = checked.noteOn(i); !note.empty()) {
+            const std::string mark =
+                core::toned("<- " + session.say(note), core::Tone::Bad, session.document().colour());
+            text.insert(text.rfind('\n'), "  " + mark);
+        }
         session.document().rows(text);
         text.clear();
     }
@@ -70,8 +76,11 @@ void runIndex(Session& session)
         session.fail(list.error());
         return;
     }
+    LazyCase subject(session);
+    CheckedIndex checked(session, *path, subject);
     writeFacts(session, *path, name, list.value());
-    writeEntries(session, *list.value().table);
+    writeEntries(session, *list.value().table, checked);
+    checked.printClosingLine();
 }
 
 } // namespace app
