@@ -172,7 +172,9 @@ const ReplicaProof kProofsOfReplica[] = {
     // The metadata never shows this, because a killed broker stays the leader there. The leader has this
     // replica's records if every peer was in sync with it. Otherwise only a comparison rules out a forced election.
     {"another in-sync replica leads",
-     [](const ReplicaAtStart& r) { return r.hasOtherLeader && (!r.hadLaggingPeer || r.wasCompared || r.isAbsent); }},
+     [](const ReplicaAtStart& r) {
+         return r.hasOtherLeader && (!r.mayHaveLaggingPeer || r.wasCompared || r.isAbsent);
+     }},
 };
 
 /// Keeps the reason of the first objection among those that are worst.

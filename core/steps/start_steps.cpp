@@ -172,14 +172,17 @@ private:
             return followedBy(condition, startWithoutProof(brokers_));
         }
         if (!first.hasPeers) {
-            return sentence(CORE_TEXT("core", "Start the broker if it is the only one, or if kafka-topics --describe "
-                                              "now shows another broker leading each of its replicated partitions. "
-                                              "Otherwise, merge each host's seglens check --depth glance --jsonl."));
+            return sentence(CORE_TEXT(
+                "core",
+                "Start the broker if it is the only one, or if kafka-topics --describe "
+                "now shows another broker leading each of its replicated partitions. "
+                "Otherwise, or after an unclean election, merge each host's seglens check --depth glance --jsonl."));
         }
         const Text condition = sentence(
             CORE_TEXT("core",
                       "Start %1 only if kafka-topics --describe now shows another broker leading each replicated "
-                      "partition. Otherwise, merge each host's seglens check --depth glance --jsonl."),
+                      "partition. Otherwise, or after an unclean election, merge each host's seglens check --depth "
+                      "glance --jsonl."),
             {namesOf(needs.conditional)});
         return isClusterDown() && needs.free.empty() ? followedBy(condition, startWithoutProof(brokers_)) : condition;
     }
@@ -284,7 +287,8 @@ private:
                 CORE_TEXT(
                     "core",
                     "If there is no other broker, or kafka-topics --describe now shows others leading each replicated "
-                    "partition: %1 Otherwise, merge each host's seglens check --depth glance --jsonl."),
+                    "partition: %1 Otherwise, or after an unclean election, merge each host's seglens check --depth "
+                    "glance --jsonl."),
                 {arg::text(start.text)});
         }
         steps_.push_back(std::move(start));

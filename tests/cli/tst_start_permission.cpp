@@ -46,9 +46,15 @@ void keepSmallFiles()
 }
 
 /// Judges broker 1 alone, with output of kafka-topics in which broker 2 leads everything.
-Json peersBesideOtherLeader(const std::string& name)
+Json peersBesideOtherLeader(const std::string& name, bool isZooKeeper = false)
 {
     const CopiedCase copied(name);
+    if (isZooKeeper) {
+        fs::remove_all("case/kafka-1/__cluster_metadata-0");
+        fs::remove("case/kafka-1/bootstrap.checkpoint");
+        writeFile("case/kafka-1/meta.properties", ofText("version=0\nbroker.id=1\n"));
+    }
+
     std::string described;
     for (const fs::directory_entry& entry : fs::directory_iterator("case/kafka-1")) {
         const auto dir = core::parsePartitionDirName(entry.path().filename().string());
@@ -104,6 +110,7 @@ private Q_SLOTS:
     {
         QVERIFY(peersBesideOtherLeader("drills/k-ordinary-failover") == "safe");
         QVERIFY(peersBesideOtherLeader("drills/h-unclean-election") == "unknown");
+        QVERIFY(peersBesideOtherLeader("drills/h-unclean-election", /*isZooKeeper=*/true) == "unknown");
     }
 
     void hidingFilesMakesNoStartSafe_data()

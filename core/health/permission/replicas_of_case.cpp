@@ -259,11 +259,11 @@ private:
                std::ranges::none_of(cluster_.brokers, isStoppedLeader);
     }
 
-    /// In ZooKeeper mode no file has the ISR of that time, and the answer names its assumption.
-    bool hadLaggingPeer(const PartitionReplicas& partition, const Broker& broker) const
+    /// In ZooKeeper mode no file has the ISR from the time when the broker stopped.
+    bool mayHaveLaggingPeer(const PartitionReplicas& partition, const Broker& broker) const
     {
         if (cluster_.metadata == nullptr || !partition.assignment) {
-            return false;
+            return true;
         }
         const ClusterPartition& state = partition.assignment->state;
         return std::ranges::any_of(state.replicas, [&](std::int32_t node) {
@@ -402,7 +402,7 @@ private:
         for (const HeldReplica& held : replicas) {
             ReplicaAtStart& facts = all.emplace_back(comparedFactsOf(compared, held, replicas.size()));
             facts.hasOtherLeader = hasOtherLeader(partition, *held.broker);
-            facts.hadLaggingPeer = hadLaggingPeer(partition, *held.broker);
+            facts.mayHaveLaggingPeer = mayHaveLaggingPeer(partition, *held.broker);
             facts.isOnlyReplica = hasNoPeers(partition, held, replicas.size());
             if (held.absence == nullptr) {
                 continue;

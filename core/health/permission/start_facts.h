@@ -20,9 +20,9 @@ struct ReplicaAtStart {
     Tri electable = Tri::Unknown;
     /// The output of kafka-topics.sh --describe, from after this broker left the ISR, shows another leader.
     bool hasOtherLeader = false;
-    /// By the metadata at hand, a peer was out of the ISR. It can since have been elected by force, without records
-    /// that only this replica has.
-    bool hadLaggingPeer = false;
+    /// No metadata shows that all peers were in the ISR. One that was not can since have been elected by force, without
+    /// records that only this replica has.
+    bool mayHaveLaggingPeer = false;
 
     bool wasCompared = false; // with all other replicas, by topic IDs, leader epochs, starts and ends
     /// Another replica has records that were or may have been acknowledged, and would discard them to follow this one.
