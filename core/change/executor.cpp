@@ -244,7 +244,8 @@ private:
         std::vector<Preparation> all;
         all.reserve(plans_.size());
         for (std::size_t i = 0; i < plans_.size(); ++i) {
-            total += plans_[i]->backupBytes() + plans_[i]->newBytes();
+            // The new bytes are read back after the last step, so the work does not end with their writing.
+            total += plans_[i]->backupBytes() + 2 * plans_[i]->newBytes();
             all.emplace_back(*plans_[i], changes_[i], backups_, context_,
                              [&](std::uint64_t bytes) { context_.report(written += bytes, total); });
         }

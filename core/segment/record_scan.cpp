@@ -4,6 +4,7 @@
 
 #include "core/io/pages_behind.h"
 #include "core/segment/batch_finder.h"
+#include "core/segment/walk_once.h"
 
 namespace core {
 
@@ -180,7 +181,11 @@ Result<std::optional<RecordPlace>> RecordScan::byWalking(std::size_t first)
     std::optional<FileContent> log;
     const Segment* opened = nullptr;
     std::optional<Error> error;
-    const Status status = walkPartition(
+
+    // An outline says which few megabytes have an offset. It does not have the times of its merged batches.
+    const OutlineUse use{
+        .needsBatches = [this](const BatchHeader& merged) { return !wanted_.offset || wanted_.mayBeIn(merged); }};
+    const Status status = walkPartitionOnce(
         partition_, std::span(partition_.segments).subspan(std::min(first, partition_.segments.size())), context_,
         [&](const Segment& segment, const WalkBlock& block) {
             for (const WalkedBatch& batch : block.batches) {
@@ -208,7 +213,8 @@ Result<std::optional<RecordPlace>> RecordScan::byWalking(std::size_t first)
                 error = summary.error();
             }
             return !error;
-        });
+        },
+        use);
     if (error) {
         return *error;
     }

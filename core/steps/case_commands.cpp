@@ -18,6 +18,7 @@
 #include "core/health/adoption/log_dir_names.h"
 #include "core/health/incident_text.h"
 #include "core/steps/fix_advice.h"
+#include "core/steps/stranded_steps.h"
 
 namespace core {
 
@@ -192,6 +193,7 @@ CaseCommands::CaseCommands(const Case& subject, const AssessOptions& options)
 {
     if (areStepsForOrigin(subject, options)) {
         origins_ = originsOf(subject);
+        assumeNewLogDirs(origins_, subject);
     }
 }
 
@@ -227,10 +229,10 @@ std::string CaseCommands::backupWords() const
     return optionWords("backup", case_.backupRoot() == defaultBackupRoot() ? "" : case_.backupRoot());
 }
 
-Command CaseCommands::check() const
+Command CaseCommands::checkOf(const std::set<std::string>& partitions) const
 {
     Command command("seglens check %1", {word::paths(paths())});
-    for (const std::string& partition : options_.partitions) {
+    for (const std::string& partition : partitions) {
         command.add("--partition %1", {word::value(partition)});
     }
 

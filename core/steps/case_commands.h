@@ -43,7 +43,9 @@ public:
     const std::vector<Origin>& origins() const { return origins_; }
 
     /// Returns the `seglens check` that repeats this one.
-    Command check() const;
+    Command check() const { return checkOf(options_.partitions); }
+    /// The same for these partitions, or for all if none is named.
+    Command checkOf(const std::set<std::string>& partitions) const;
     /// Returns the `seglens preview` of the same brokers. For a partition or a file, it is that of its log directory.
     Command preview() const;
     /// Returns a request to repair all findings, with the options of the case. The caller narrows it down.

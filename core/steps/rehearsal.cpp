@@ -10,6 +10,7 @@
 #include <algorithm>
 #include <new>
 
+#include "core/start/start_loss.h"
 #include "core/steps/joint_repair.h"
 #include "core/steps/repair_attempts.h"
 #include "core/steps/segment_rebuilds.h"
@@ -60,27 +61,6 @@ RepairExtent extentOfRepairs(const Case& subject, const Assessment& assessment,
     return extent;
 }
 
-/// Returns the size of the partition's .log files in this log directory, or 0 if it is absent or cannot be listed.
-std::uint64_t logBytesOfReplica(const Directory& logDir, const std::string& partition)
-{
-    const auto found = logDir.find(partition);
-    if (!found || !found.value()) {
-        return 0;
-    }
-    const Result<std::vector<DirEntry>> entries = logDir.list(partition);
-    if (!entries) {
-        return 0;
-    }
-
-    std::uint64_t bytes = 0;
-    for (const DirEntry& entry : entries.value()) {
-        if (entry.name.ends_with(".log")) {
-            bytes += entry.size;
-        }
-    }
-    return bytes;
-}
-
 /// Returns how much a rehearsal reads when it assesses these partitions again.
 std::uint64_t bytesToReassess(const Case& subject, const Assessment& assessment,
                               const std::set<std::string>& partitions)
@@ -93,7 +73,7 @@ std::uint64_t bytesToReassess(const Case& subject, const Assessment& assessment,
     std::uint64_t bytes = 0;
     for (const CaseLogDir& logDir : subject.logDirs()) {
         for (const std::string& partition : partitions) {
-            bytes += logBytesOfReplica(*logDir.directory, partition);
+            bytes += logBytesFrom(*logDir.directory, partition, Offset{0});
         }
     }
     return bytes;

@@ -122,6 +122,9 @@ void checkAfterStart(std::vector<Step>& procedure, std::span<StepBroker> brokers
 
     if (fullCheck && !runsCheck(steps.back())) {
         fullCheck->text = sentence(CORE_TEXT("core", "Check again after startup."));
+        if (commandOfStep(*fullCheck).has("--partition")) {
+            setCommand(*fullCheck, ofCase.commands().checkOf({}));
+        }
         fullCheck->startsBroker = false;
         fullCheck->needsCluster = true;
         steps.push_back(*fullCheck);

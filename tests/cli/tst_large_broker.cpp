@@ -12,21 +12,11 @@ namespace fs = std::filesystem;
 
 namespace {
 
-/// It has the same fault in orders-0 and orders-1. Hard links to payments-0 bring it above 256 MiB.
 struct LargeBroker : FaultyBroker {
     explicit LargeBroker(BrokerFault fault)
         : FaultyBroker(fault)
     {
-        fs::copy(logDir() + "/orders-0", logDir() + "/orders-1");
-        std::string ends = "0\n67\norders 0 45000\norders 1 45000\npayments 0 25000\n";
-        for (int i = 1; i <= 64; ++i) {
-            fs::copy(logDir() + "/payments-0", logDir() + "/payments-" + std::to_string(i),
-                     fs::copy_options::recursive | fs::copy_options::create_hard_links);
-            ends += "payments " + std::to_string(i) + " 25000\n";
-        }
-        for (const char* const file : {"/recovery-point-offset-checkpoint", "/replication-offset-checkpoint"}) {
-            writeFile(logDir() + file, ofText(ends));
-        }
+        enlarge();
     }
 
     StepBench bench;
@@ -151,6 +141,24 @@ private Q_SLOTS:
         QCOMPARE(std::ranges::max(totals), logBytes + 2 * fs::file_size(broker.logDir() + '/' + broker.damagedLog));
     }
 
+    void aPreviewNamesFewOfManyTruncations()
+    {
+        const StepBench bench;
+        PartitionBuilder builder("orders");
+        for (int i = 0; i < 12; ++i) {
+            builder.segment().records(2);
+        }
+        FileMap files = builder.files();
+        for (int base = 0; base < 24; base += 2) {
+            files.at(builder.path(base, ".log")).push_back(std::byte{1});
+            files.erase(builder.path(base, ".index"));
+        }
+        writeFiles("logs", files);
+
+        const std::string preview = StepBench::run("preview logs").out;
+        QVERIFY2(outputHas(preview, "Add --verbose to see 7 more."), preview.c_str());
+    }
+
     void aCheckOfOnePartitionLeavesTheOthersAlone()
     {
         LargeBroker broker(BrokerFault::FlippedBit);
@@ -158,6 +166,7 @@ private Q_SLOTS:
         const Json answer = StepBench::run(check + "orders-1 --json").json();
         QCOMPARE(excessOf(broker.passes(), {}), QString());
         QVERIFY(answer.at("startPermission").at("state") == "unknown");
+        QVERIFY(answer.at("steps").back().at("command") == "seglens check " + broker.logDir());
 
         QCOMPARE(StepBench::follow({{"steps", stepsUpToStart(answer)}}), "");
         const CliRun repaired = StepBench::run(check + "orders-1");
@@ -165,6 +174,10 @@ private Q_SLOTS:
         QVERIFY2(outputHas(repaired.out, "is not proven safe"), repaired.out.c_str());
         QCOMPARE(StepBench::run(check + "orders-0").exitCode, 1);
         QCOMPARE(StepBench::run(check + "order-0").exitCode, 2);
+
+        fs::remove_all(broker.logDir() + "/orders-1");
+        const CliRun gone = StepBench::run(check + "orders-1");
+        QVERIFY2(outputHas(gone.out, "orders-1"), gone.err.c_str());
     }
 };
 

@@ -4,6 +4,8 @@
 #include <QTemporaryDir>
 
 #include <algorithm>
+#include <filesystem>
+#include <fstream>
 
 #include "core/io/read_counter.h"
 #include "tests/support/damage.h"
@@ -74,6 +76,22 @@ public:
 
     std::string path(const std::string& name) const { return folder_.path().toStdString() + '/' + name; }
     std::string logDir() const { return path("logs"); }
+
+    /// Repeats the fault in orders-1. Hard links to payments-0 bring the broker above 256 MiB.
+    void enlarge() const
+    {
+        namespace fs = std::filesystem;
+        fs::copy(logDir() + "/orders-0", logDir() + "/orders-1");
+        std::string ends = "0\n67\norders 0 45000\norders 1 45000\npayments 0 25000\n";
+        for (int i = 1; i <= 64; ++i) {
+            fs::copy(logDir() + "/payments-0", logDir() + "/payments-" + std::to_string(i),
+                     fs::copy_options::recursive | fs::copy_options::create_hard_links);
+            ends += "payments " + std::to_string(i) + " 25000\n";
+        }
+        for (const char* const file : {"/recovery-point-offset-checkpoint", "/replication-offset-checkpoint"}) {
+            std::ofstream(logDir() + file) << ends;
+        }
+    }
 
     /// Since the last call.
     Passes passes()

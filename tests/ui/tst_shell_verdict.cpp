@@ -109,7 +109,7 @@ void TestShellVerdict::nothingIsWrong()
 void TestShellVerdict::stillChecking()
 {
     QCOMPARE(words({}, true).headline, u"No problems found so far"_s);
-    QCOMPARE(words({}, true).adviceText, u"Wait for the check to finish"_s);
+    QCOMPARE(words({}, true).adviceText, u"The check is still running"_s);
     const VerdictWords said = words({finding(Severity::Wrong)}, true);
     QVERIFY(said.headline.startsWith(u"So far: "_s));
     QCOMPARE(said.button, Button::None); // worse may come

@@ -1,5 +1,6 @@
 // How often the window reads each segment.
 
+#include <QLabel>
 #include <QPushButton>
 #include <QTest>
 
@@ -54,6 +55,52 @@ private Q_SLOTS:
         shown.window->writeReport({.language = u"en"_s, .file = report});
         QTRY_VERIFY_WITH_TIMEOUT(QFile::exists(report) && shown.isReady(), kPatienceMs);
         QCOMPARE(excessOf(broker.passes(), {.damaged = 3}), QString());
+    }
+
+    void thePreviewBeforeAStartReadsNothingAgain()
+    {
+        test::FaultyBroker broker(BrokerFault::CorruptIndex);
+        broker.enlarge();
+        const test::ShownWindow shown(broker.logDir(), broker.path("backups"));
+        QTRY_VERIFY_WITH_TIMEOUT(shown.isReady(), kPatienceMs);
+
+        auto* const preview = shown.window->findChild<QPushButton*>(u"step.check"_s);
+        QVERIFY(preview != nullptr);
+        const quint64 before = shown.document().generation();
+        broker.passes();
+        preview->click();
+        QTRY_VERIFY_WITH_TIMEOUT(shown.document().generation() > before && shown.isReady(), kPatienceMs);
+        QVERIFY(broker.passes().third < test::Passes::kGlances); // the first segments are sampled for the Overview
+    }
+
+    void aPreliminaryProblemLeadsToItsRepairAndTheStart()
+    {
+        const test::FaultyBroker broker(BrokerFault::WrongIndexPosition);
+        const test::ShownWindow shown(broker.logDir(), broker.path("backups"));
+        QTRY_VERIFY_WITH_TIMEOUT(shown.isReady(), kPatienceMs);
+
+        // However quick the check is, its findings arrive before its result.
+        bool wasOffered = false;
+        const auto watching = connect(&shown.document(), &ui::Document::verdictChanged, shown.window.get(), [&] {
+            wasOffered = wasOffered || shown.window->findChild<QPushButton*>(u"preliminary.open"_s) != nullptr;
+        });
+        shown.document().reload();
+        QTRY_VERIFY_WITH_TIMEOUT(wasOffered && shown.isReady(), kPatienceMs);
+        disconnect(watching);
+
+        shown.document().openPartition(u"orders-0"_s);
+        QTRY_VERIFY_WITH_TIMEOUT(shown.document().partition() != nullptr && shown.isReady(), kPatienceMs);
+        shown.workspace().showPage(u"health"_s);
+        auto* const rebuild = shown.window->findChild<QPushButton*>(u"health.rebuild"_s);
+        QTRY_VERIFY_WITH_TIMEOUT(rebuild->isVisible() && shown.isReady(), kPatienceMs);
+        rebuild->click();
+        QTRY_VERIFY_WITH_TIMEOUT(shown.document().hasWritten() && shown.isReady(), kPatienceMs);
+
+        shown.document().openPartition({});
+        QTRY_VERIFY_WITH_TIMEOUT(shown.document().isLogDir() && shown.isReady(), kPatienceMs);
+        QVERIFY(!shown.document().verdict().problem.severity);
+        QTRY_VERIFY(
+            std::ranges::any_of(shown.window->findChildren<QLabel*>(u"overview.permission"_s), &QLabel::isVisible));
     }
 
     /// Views read the first segment, and those from the damaged one on. So only the third tells of checks.

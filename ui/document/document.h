@@ -179,6 +179,8 @@ public:
     bool usesCaseAssessment() const { return isLogDir() || filtered_; }
     /// The check and the rehearsal of its steps have ended, or were stopped.
     bool isAssessed() const;
+    /// The worst problem that the check of the case has found before its end, or null.
+    const core::Finding* worstSoFar() const { return worstSoFar_.empty() ? nullptr : &worstSoFar_.front(); }
     /// What replicasChecked() refers to; null until the case is shown. Its content is that of caseMap().
     std::shared_ptr<const CaseMap> checkedMap() const { return checkedMap_; }
 

@@ -70,7 +70,7 @@ VerdictWords wordVerdict(const core::Verdict& verdict, const core::Coverage& cov
     const bool reading = coverage.progress == Progress::Reading;
     const auto say = [](const char* text) { return localized(core::sentence(text)); };
     words.adviceText = coverage.live ? say(CORE_TEXT("core", "Broker is running: do not modify files"))
-                       : reading     ? say(CORE_TEXT("core", "Wait for the check to finish"))
+                       : reading     ? say(CORE_TEXT("core", "The check is still running"))
                        : first != steps.end() && !first->repair          ? splitSentence(localized(first->text)).first
                        : verdict.problem.rating == core::Rating::Healthy ? besideAllClear(verdict, coverage, words)
                                                                          : QString();

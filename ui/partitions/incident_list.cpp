@@ -25,6 +25,7 @@
 #include "ui/partitions/deletion_section.h"
 #include "ui/partitions/incident_card.h"
 #include "ui/partitions/log_events.h"
+#include "ui/partitions/preliminary_section.h"
 #include "ui/partitions/question_section.h"
 #include "ui/partitions/side_section.h"
 #include "ui/partitions/step_list.h"
@@ -112,6 +113,11 @@ void IncidentList::refresh(bool aboveSizes)
     takeAssessment();
     replaceContent();
 
+    if (assessment_ == nullptr && !aboveSizes && document.worstSoFar() != nullptr) {
+        column_->addWidget(new PreliminarySection(context_, *document.worstSoFar(), content_));
+        content_->show();
+    }
+
     // Until the check ends, the bar tells how far it is. A user who turns from a problem to the sizes wants only those.
     if (assessment_ == nullptr || (aboveSizes && document.verdict().problem.severity)) {
         return;
@@ -137,6 +143,9 @@ void IncidentList::refresh(bool aboveSizes)
         column_->addWidget(new DeletionSection(context_, *assessment_->deletions, content_));
     }
     if (aboveSizes) {
+        if (document.hasWritten()) {
+            addPermission();
+        }
         addLeadingNote(notes);
     } else if (problems.empty() && question_ == nullptr) {
         addNotes(notes);
@@ -148,8 +157,12 @@ void IncidentList::refresh(bool aboveSizes)
 
 void IncidentList::addPermission()
 {
+    // A repair that succeeds takes the steps away with the problem, although the start is still to come.
+    const bool isRepaired = context_.document.hasWritten() && !assessment_->verdict.problem.severity;
+    const std::vector<core::Text> sentences =
+        isRepaired ? core::permissionSentences(assessment_->startPermission) : core::shownPermission(*assessment_);
+
     // The steps can still ask to keep a broker stopped, or put a question in the place of a hold.
-    const std::vector<core::Text> sentences = core::shownPermission(*assessment_);
     if (sentences.empty() || !context_.document.isAssessed()) {
         return;
     }

@@ -251,7 +251,7 @@ void PartitionsView::connectDocument()
         }
         if (shown_.lock() != document->assessment()) {
             load();
-        } else if (side_ != sideForVerdict()) {
+        } else if (side_ != sideForVerdict() || (showsCheck() && document->assessment() == nullptr)) {
             showSide(sideForVerdict());
         }
     });

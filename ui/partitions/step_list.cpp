@@ -16,6 +16,7 @@
 
 #include "core/health/incident_text.h"
 #include "core/health/listed_steps.h"
+#include "core/health/step_command.h"
 #include "core/io/path.h"
 #include "ui/document/document.h"
 #include "ui/document/names.h"
@@ -278,6 +279,10 @@ QPushButton* StepList::helperButton(const core::Step& step)
         return [action = context_.actions.action(QString::fromLatin1(id))] { action->trigger(); };
     };
 
+    // The broker is down until the preview has answered, so that must not read everything again as Reload does.
+    if (core::commandOfStep(step).isSeglens("preview")) {
+        return made("step.check", tr("Check now"), [this] { context_.document.reloadChangedFiles(); });
+    }
     if (step.kind == core::StepSpec::Check || step.kind == core::StepSpec::Recheck) {
         return made("step.check", tr("Check now"), trigger("file.reload"));
     }

@@ -7,6 +7,7 @@
 #include "core/change/preflight.h"
 #include "core/change/write_copy.h"
 #include "core/format/file_name.h"
+#include "core/health/case_progress.h"
 #include "core/io/copy_tree.h"
 #include "core/io/disk_file.h"
 #include "core/io/path.h"
@@ -173,10 +174,8 @@ std::vector<std::string> unusedCopies(const core::Case& subject, const core::Pla
     return paths;
 }
 
-} // namespace
-
-core::Result<PlannedRepair> makePlan(const PlanSource& source, const RepairRequest& request,
-                                     const core::RunContext& context)
+core::Result<PlannedRepair> planAndSummarize(const PlanSource& source, const RepairRequest& request,
+                                             const core::RunContext& context)
 {
     core::PlanNotes notes;
     core::Result<PlannedRepair> made =
@@ -212,6 +211,25 @@ core::Result<PlannedRepair> makePlan(const PlanSource& source, const RepairReque
     planned.offered = unusedCopies(*source.subject, *planned.summary, request);
     planned.checks = checkPlan(planned, source.backupRoot);
     return made;
+}
+
+} // namespace
+
+core::Result<PlannedRepair> makePlan(const PlanSource& source, const RepairRequest& request,
+                                     const core::RunContext& context)
+{
+    if (!isStaged(request) || source.found == nullptr) {
+        return planAndSummarize(source, request, context);
+    }
+
+    // After the check, only the segments with a problem are read. Each of those walks would fill the bar by itself.
+    core::CaseProgress progress(/*logBytes=*/0, context);
+    for (const core::Finding& finding : source.found->findings) {
+        if (finding.logDir < source.subject->logDirs().size()) { // a replica can show findings of its whole case
+            progress.expectRepairOf(finding, *source.subject);
+        }
+    }
+    return planAndSummarize(source, request, progress.context());
 }
 
 bool isStaged(const RepairRequest& request)

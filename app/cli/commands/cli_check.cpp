@@ -11,6 +11,7 @@
 #include "core/base/escape.h"
 #include "core/base/shell_word.h"
 #include "core/case/case_evidence.h"
+#include "core/case/expected_replicas.h"
 #include "core/health/case_progress.h"
 #include "core/health/catalogue/named_facts.h"
 #include "core/health/dirs/disk_room.h"
@@ -86,7 +87,12 @@ bool hasNamedPartitions(Session& session, const core::Case& subject, const std::
         const auto hasIt = [&dir](const core::CaseLogDir& each) {
             return each.viewOf(dir) != nullptr && each.directory->names(dir);
         };
-        if (!core::parsePartitionDirName(dir) || std::ranges::none_of(subject.logDirs(), hasIt)) {
+        const auto hasLostIt = [&](const core::Broker& broker) {
+            return core::absentReplicas(subject, broker, broker.cluster.get()).all.contains(dir);
+        };
+        const bool isKnown = core::parsePartitionDirName(dir) && (std::ranges::any_of(subject.logDirs(), hasIt) ||
+                                                                  std::ranges::any_of(subject.brokers(), hasLostIt));
+        if (!isKnown) {
             session.failUsage(CORE_TEXT("core", "--partition: these paths have no partition %1"),
                               {core::arg::path(dir)});
             return false;

@@ -8,6 +8,7 @@
 #include "core/health/replicas/replica_survey.h"
 #include "core/io/disk_file.h"
 #include "core/report/ticket/finding_list.h"
+#include "core/segment/lookup.h"
 #include "core/segment/segment_summaries.h"
 #include "core/segment/walk_once.h"
 #include "core/steps/advise.h"
@@ -224,6 +225,22 @@ private Q_SLOTS:
             checkOf(broker.logDir(), settings, context);
             QCOMPARE(excessOf(broker.passes(), {.damaged = 1}), QString());
         }
+    }
+
+    void aLookupReadsOnlyAroundItsOffset()
+    {
+        FaultyBroker broker(BrokerFault::TornTail, /*transactional=*/true);
+        const core::RunContext context = withSummaries({});
+        checkOf(broker.logDir(), {}, context);
+        const auto directory = core::diskDirectory(broker.logDir(), true);
+        const core::PartitionDir partition =
+            core::glancePartition(directory, "orders-0", core::readRoot(*directory).value()).value();
+        broker.passes();
+
+        const core::Offset nearEndOfThird{broker.damagedBase - 250};
+        const core::LookupResult found = core::findOffset(partition, nearEndOfThird, context).value();
+        QVERIFY(found.truth && found.truth->offset == nearEndOfThird && found.truth == found.broker);
+        QVERIFY(broker.passes().third < Passes::kGlances);
     }
 
     void aWriteThatKeepsSizeAndTimeIsNoticed()

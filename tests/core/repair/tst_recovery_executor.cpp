@@ -52,6 +52,7 @@ private Q_SLOTS:
         core::RunContext context;
         context.progress = [&](std::uint64_t done, std::uint64_t total) {
             QVERIFY(done > reported && done <= total);
+            QVERIFY(done < total || bench_->isRepaired());
             reported = done;
         };
         const auto done = core::execute(three, bench_->backups, context);
