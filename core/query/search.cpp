@@ -64,6 +64,20 @@ bool batchMayMatch(Bytes, const BatchHeader& header, const FromProducer& target)
     return header.magic >= 2 && header.producerId == target.producerId;
 }
 
+// These need no bytes of the batch, which may not be whole.
+bool matchesAlone(const auto& target, const BatchRow& batch, const Record& record)
+{
+    return !batch.header.isControl() && recordMatches(record, target);
+}
+bool matchesAlone(const BatchFilter& filter, const BatchRow& batch, const Record& record)
+{
+    return filter.matches(batch, record);
+}
+bool matchesAlone(const FromProducer& target, const BatchRow& batch, const Record& record)
+{
+    return batchMayMatch(Bytes(), batch.header, target) && record.offset == batch.header.baseOffset;
+}
+
 using HitSink = std::function<bool(const SearchHit&)>;
 
 struct SearchedBatch {
@@ -102,7 +116,7 @@ public:
     {
         return unverified_.read(range, [&](const UnverifiedRecord& found) {
             row_ = unverified_.batchRowOf(found, outcomes);
-            if (!std::visit([&](const auto& target) { return matchesAlone(target, found.record); }, target_)) {
+            if (!isSearchHit(target_, row_, found.record)) {
                 return true;
             }
             RecordPlace place = placeOf(segment_, log_, found.batch, found.record);
@@ -116,17 +130,6 @@ public:
     }
 
 private:
-    /// For a record whose batch is not whole, so that mayMatch() cannot be asked.
-    bool matchesAlone(const auto& target, const Record& record) const
-    {
-        return !row_.header.isControl() && recordMatches(record, target);
-    }
-    bool matchesAlone(const BatchFilter& filter, const Record& record) const { return filter.matches(row_, record); }
-    bool matchesAlone(const FromProducer& target, const Record& record) const
-    {
-        return batchMayMatch(log_, row_.header, target) && record.offset == row_.header.baseOffset;
-    }
-
     DecodeOutcome decodeBatch(const std::function<bool(const Record&)>& sink)
     {
         if (row_.crcValid) {
@@ -395,6 +398,11 @@ private:
 };
 
 } // namespace
+
+bool isSearchHit(const SearchTarget& target, const BatchRow& batch, const Record& record)
+{
+    return std::visit([&](const auto& wanted) { return matchesAlone(wanted, batch, record); }, target);
+}
 
 Result<SearchGaps> searchRecords(const PartitionDir& partition, const SearchTarget& target, const RunContext& context,
                                  const HitSink& sink, const SearchScope& scope)

@@ -23,6 +23,9 @@ struct FromProducer {
 };
 using SearchTarget = std::variant<KeyEquals, HoldsBytes, FromProducer, BatchFilter>;
 
+/// Whether a search finds this record. A filter must have its decoder, and the row its transaction's outcome.
+bool isSearchHit(const SearchTarget& target, const BatchRow& batch, const Record& record);
+
 /// A record, a batch without readable records, or a corrupt range. The pointers are valid until the sink returns.
 struct SearchHit {
     RecordPlace place = {};

@@ -10,6 +10,7 @@
 #include "app/cli/frame/cli_targets.h"
 #include "core/base/escape.h"
 #include "core/query/committed_reader.h"
+#include "core/query/last_records.h"
 #include "core/report/tables/record_rows.h"
 #include "core/segment/offset_doubts.h"
 #include "core/segment/walk.h"
@@ -25,6 +26,8 @@ struct Found {
     const core::WalkedBatch* batch = nullptr;
     const core::DamagedRange* damage = nullptr;
     core::TxnOutcome transaction = core::TxnOutcome::None;
+
+    core::FilePos pos() const { return batch != nullptr ? batch->header.pos : damage->from; }
 };
 
 /// Pieces for the threads: about so many bytes of log each.
@@ -66,6 +69,11 @@ public:
                 "records takes only one of --key, --bytes and --filter; a filter can combine conditions with 'and'"));
             return false;
         }
+        if (arguments.last && (arguments.from || arguments.offset || !arguments.timestamp.empty())) {
+            session_.failUsage(CORE_TEXT(
+                "core", "--last counts from the end, and cannot be combined with --from, --offset or --timestamp"));
+            return false;
+        }
         if (!arguments.timestamp.empty()) {
             since_ = readTimeOption(session_, "--timestamp", arguments.timestamp);
         }
@@ -86,7 +94,7 @@ public:
         decoder_ = needsTopicNames ? rowDecoderOf(session_, case_, target)
                                    : core::InternalDecoder(topicOf(target), {}, case_.schemasOf(target.partition));
         beginTable(target);
-        if (!chooseRange(target)) {
+        if (!chooseRange(target) || !chooseLast(target)) {
             return goOn();
         }
         if (wanted_) {
@@ -191,6 +199,33 @@ private:
         return true;
     }
 
+    /// Finds where the records of --last begin. False after a failure, which has been told.
+    bool chooseLast(const Target& target)
+    {
+        const Arguments& arguments = session_.arguments();
+        tail_.reset();
+        if (!arguments.last) {
+            return true;
+        }
+        const core::LastRecordsQuery query{.count = *arguments.last,
+                                           .upToOffset = arguments.to,
+                                           .producerId = arguments.producer,
+                                           .search = wanted_,
+                                           .readCommitted = arguments.readCommitted};
+        const auto found =
+            core::findLastRecords(target.partition, target.segments, query, decoder_, session_.context());
+        if (!found) {
+            session_.fail(found.error());
+            return false;
+        }
+
+        tail_ = found.value();
+        if (tail_) {
+            from_ = tail_->segment.value; // selects the segments
+        }
+        return true;
+    }
+
     bool isOfProducer(const core::BatchHeader& header) const
     {
         const std::optional<std::int64_t>& producer = session_.arguments().producer;
@@ -211,6 +246,9 @@ private:
         std::optional<core::Offset> segment;
         const auto take = [&](const core::SearchHit& hit) {
             const core::RecordPlace& place = hit.place;
+            if (tail_ && tail_->liesBehind(hit)) {
+                return goOn();
+            }
             if (std::exchange(segment, place.segment) != place.segment) {
                 writer.emplace(core::Bytes(), target.origin(place.segment), format_, range_, decoder_, payload_);
             }
@@ -316,18 +354,23 @@ private:
         const core::RunContext context = session_.context();
         const core::Bytes bytes = log.value().bytes();
         // Where a limit is reached depends on all rows before.
-        const bool serial = session_.arguments().limit || core::threadCount(context) == 1;
+        const bool hasTailStart = tail_ && tail_->segment == segment.base;
+        const bool serial = hasTailStart || session_.arguments().limit || core::threadCount(context) == 1;
         const core::UnverifiedRecords unverified(target.partition, segment, log.value(), context);
         core::RecordRowWriter writer(bytes, origin, format_, range_, decoder_, payload_);
         core::TextOut out(core::kTextPieceBytes, [this](std::string& text) { return write(text); });
+        const core::WalkOptions walk{.from = hasTailStart && !consumer_ ? tail_->walkFrom : 0};
         const core::Result<core::WalkSummary> summary =
-            core::walkLog(log.value(), {}, context, [&](const core::WalkBlock& block) {
+            core::walkLog(log.value(), walk, context, [&](const core::WalkBlock& block) {
                 for (const core::WalkedBatch& batch : block.batches) {
                     if (batch.crcValid()) {
                         doubts_.take(target.partition, segment, batch.header);
                     }
                 }
                 select(segment, block, context);
+                if (hasTailStart) {
+                    appendTailStart(bytes, origin, out, unverified);
+                }
                 if (serial) {
                     append(writer, out, found_, unverified, left_, context);
                     write(out.text());
@@ -340,6 +383,18 @@ private:
             session_.fail(summary.error());
         } else if (summary.value().fileChanged) {
             session_.note(CORE_TEXT("core", "%1 changed while it was being read"), {core::arg::path(segment.log.name)});
+        }
+    }
+
+    /// Takes all up to the first batch of --last out of `found_`, and lists the wanted part of that batch.
+    void appendTailStart(core::Bytes log, const core::RowOrigin& origin, core::TextOut& out,
+                         const core::UnverifiedRecords& unverified)
+    {
+        std::erase_if(found_, [this](const Found& each) { return each.pos() < tail_->pos; });
+        if (!found_.empty() && found_.front().pos() == tail_->pos) {
+            core::RecordRowWriter writer(log, origin, format_, {tail_->offset.value, range_.to}, decoder_, payload_);
+            append(writer, out, std::span(found_).first(1), unverified, left_, session_.context());
+            found_.erase(found_.begin());
         }
     }
 
@@ -400,6 +455,7 @@ private:
     std::optional<core::TimestampMs> since_;
     std::optional<std::int64_t> from_; // as asked for; a consumer can start later
     core::OffsetRange range_;
+    std::optional<core::TailStart> tail_; // with --last, unless the log has no more records than that
     core::InternalDecoder decoder_{std::string_view()};
     std::uint64_t left_;
     std::optional<core::TxnOutcomes> outcomes_;
@@ -418,7 +474,9 @@ void runRecords(Session& session)
 {
     session.document().beginRows("rows");
     RecordList records(session, payloadForm(session.arguments()));
-    if (session.arguments().limit != std::uint64_t{0} && records.prepare()) {
+    const bool wantsRows =
+        session.arguments().limit != std::uint64_t{0} && session.arguments().last != std::uint64_t{0};
+    if (wantsRows && records.prepare()) {
         forEachTarget(session, true, [&](const Target& target) { return records.list(target); });
     }
     session.document().endRows();

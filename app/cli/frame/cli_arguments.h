@@ -25,6 +25,7 @@ struct Arguments {
     // What to look at.
     std::optional<std::int64_t> from = {};
     std::optional<std::int64_t> to = {};
+    std::optional<std::uint64_t> last = {};
     std::optional<std::uint64_t> at = {};
     std::optional<std::uint64_t> record = {};
     bool decompressed = false;

@@ -60,6 +60,7 @@ CommandSpec recordsSpec()
         {"offset", "O", &Arguments::offset, CORE_TEXT("core", "Only the record with offset O")},
         {"timestamp", "T", &Arguments::timestamp,
          CORE_TEXT("core", "Start at the first record at or after T: ms since 1970, or ISO 8601")},
+        {"last", "N", &Arguments::last, CORE_TEXT("core", "Only the last N records of each partition")},
     };
     return {.name = "records",
             .help = CORE_TEXT("core", "List records: all, or by offset, time, key, content or producer"),
