@@ -4,6 +4,7 @@
 
 #include "core/case/broker_disks.h"
 #include "core/case/case_evidence.h"
+#include "core/case/known_copies.h"
 #include "core/health/files_read.h"
 #include "core/health/node_roles.h"
 #include "core/health/permission/replicas_of_case.h"
@@ -132,7 +133,11 @@ StartFacts startFactsOf(const Case& subject, const Assessment& assessment,
             .broker = index, .node = broker.nodeId, .isController = isDedicatedController(subject, broker)};
         added.logDirs = broker.logDirs;
         added.isRunning = broker.wasRunning();
-        if (const char* const why = whyStartupIsUnread(subject, assessment, broker, reading)) {
+        added.identity.isRepairedCopy =
+            std::ranges::any_of(broker.logDirs, [&](std::size_t i) { return isRepairedCopy(subject.logDirs()[i]); });
+        if (added.identity.isRepairedCopy) {
+            added.startup.reason = sentence(kOnlyCopyWasRepaired);
+        } else if (const char* const why = whyStartupIsUnread(subject, assessment, broker, reading)) {
             added.startup.reason = sentence(why);
         } else {
             added.startup.state = StartState::Safe;

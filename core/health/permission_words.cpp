@@ -3,7 +3,9 @@
 #include <algorithm>
 
 #include "core/base/paragraph.h"
+#include "core/case/known_copies.h"
 #include "core/health/assessment.h"
+#include "core/health/permission/start_facts.h"
 #include "core/health/replicas/replica_phrases.h"
 
 namespace core {
@@ -112,6 +114,11 @@ std::vector<Text> shownPermission(const Assessment& assessment)
     // The question whether the brokers were running has its own hold.
     const bool hasReadAll = assessment.verdict.complete && assessment.coverage.otherPartitions == 0;
     const bool isAllClear = hasReadAll && !hasProblem && !isUnsafe;
+    const auto isOfCopy = [](const BrokerAtStart& each) { return each.identity.isRepairedCopy; };
+    if (!hasProblem && !isUnsafe && assessment.startFacts &&
+        std::ranges::any_of(assessment.startFacts->brokers, isOfCopy)) {
+        return {sentence(kOnlyCopyWasRepaired)};
+    }
     if (isAllClear || assessment.question != nullptr || assessment.coverage.filtered) {
         return {};
     }
@@ -127,7 +134,11 @@ std::vector<Text> shownPermission(const Assessment& assessment)
     if (permission.brokers.empty() || permission.state() == StartState::Safe) {
         return {};
     }
-    return {sentenceOfState(permission, permission.state(), /*givesReason=*/!hasProblem)};
+
+    // By itself, "not proven safe" would seem to contradict the start at the end of the steps.
+    const Text verdict = sentenceOfState(permission, permission.state(), /*givesReason=*/!hasProblem);
+    return {hasProblem && !isUnsafe ? followedBy(verdict, sentence(CORE_TEXT("core", "Follow the steps first.")))
+                                    : verdict};
 }
 
 } // namespace core

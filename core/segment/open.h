@@ -20,6 +20,7 @@ struct OpenedArchive {
     std::string name = {};            // without its directories
     std::vector<Text> notes = {};     // what is not shown of it, and why
     std::optional<Error> damage = {}; // why not all of it could be read
+    bool isCollected = false;         // by the collector, or in several rounds with file lists
 };
 
 class LogDirSet;

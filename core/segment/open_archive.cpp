@@ -144,6 +144,9 @@ public:
         auto facts = std::make_shared<OpenedArchive>();
         facts->name = lastPart(tree_->name());
         facts->damage = tree_->damage();
+        facts->isCollected = std::ranges::any_of(tree_->directories(), [this](const std::string& dir) {
+            return tree_->entryAt(joinPath(dir, "manifest.txt")) && tree_->entryAt(joinPath(dir, "files.txt"));
+        });
         if (tree_->leftOut() > 0) {
             facts->notes.push_back(noteOfSkippedEntries());
         }

@@ -286,6 +286,7 @@ void addEarlierArchive(Opened& later, const Opened& earlier)
     // Of an archive that was found in a folder, only the notes are shown.
     OpenedArchive facts = *later.archive;
     facts.notes.push_back(note);
+    facts.isCollected = true;
     later.archive = std::make_shared<const OpenedArchive>(std::move(facts));
 }
 

@@ -1,13 +1,16 @@
 // Archives in the window: what it says of them, and that everything that only looks works as on disk.
 
-#include <QLabel>
+#include <QDropEvent>
 #include <QFileDialog>
+#include <QLabel>
+#include <QMimeData>
 #include <QPushButton>
 
 #include <map>
 
 #include "tests/support/archives.h"
 #include "tests/support/bytes.h"
+#include "tests/support/fixtures.h"
 #include "tests/ui/window_bench.h"
 #include "ui/document/recent.h"
 #include "ui/look/banner.h"
@@ -56,6 +59,8 @@ private Q_SLOTS:
     void partitionsOfALogDirAreWalked();
     void nothingIsWrittenIntoOne();
     void theBannerExtractsIt();
+    void theCollectorsInvitesNoRepair();
+    void aDroppedOneReplacesTheDemo();
     void severalLogDirsAreToldOf();
     void aCutOneIsShownAndTold();
     void whatIsNoneIsSaid();
@@ -116,7 +121,9 @@ void TestShellArchive::nothingIsWrittenIntoOne()
 
 void TestShellArchive::theBannerExtractsIt()
 {
-    const test::FileMap files = logDir("");
+    test::FileMap files = logDir("var/lib/kafka/");
+    files["server.properties"] = test::ofText("log.dirs=/var/lib/kafka\n");
+    files["var/log/kafka/notes.txt"] = test::ofText("The disk was full.\n");
     bench_->open(write("bundle.tar.gz", files));
     QTest::mouseClick(window().banner()->button(), Qt::LeftButton);
     auto* dialog = window().findChild<QFileDialog*>();
@@ -129,6 +136,29 @@ void TestShellArchive::theBannerExtractsIt()
     for (const auto& [name, bytes] : files) {
         QCOMPARE(test::readFile(extracted.toStdString() + "/" + name), bytes);
     }
+}
+
+void TestShellArchive::theCollectorsInvitesNoRepair()
+{
+    const std::string ticket = test::fixture("ticket/extract-forgets-origin");
+    bench_->open(QString::fromStdString(ticket + "/extract-forgets-origin/second.tgz"));
+    QVERIFY(window().banner()->text().contains(u"collector's copy"));
+    QCOMPARE(window().banner()->button()->text(), u"Report…"_s);
+}
+
+void TestShellArchive::aDroppedOneReplacesTheDemo()
+{
+    bench_->open(write("first.tgz", logDir("data/"))); // makes the window
+    window().openDemo();
+    QTRY_VERIFY_WITH_TIMEOUT(window().windowTitle().contains(u"demo"), 60'000);
+    const QString path = write("dropped.tgz", logDir("data/"));
+    QMimeData dropped;
+    dropped.setUrls({QUrl::fromLocalFile(path)});
+    QDragEnterEvent enter({9, 9}, Qt::LinkAction, &dropped, {}, {});
+    QDropEvent drop({9, 9}, Qt::LinkAction, &dropped, {}, {});
+    QCoreApplication::sendEvent(&window(), &enter);
+    QCoreApplication::sendEvent(&window(), &drop);
+    QCOMPARE(document().paths(), QStringList{path});
 }
 
 void TestShellArchive::severalLogDirsAreToldOf()

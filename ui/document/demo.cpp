@@ -20,6 +20,12 @@ QString demoCopyPath(const QString& name)
     return cache.filePath(QStringLiteral("seglens/") + name);
 }
 
+bool isInDemoCopy(const QString& path, const QString& name)
+{
+    const QString copy = demoCopyPath(name);
+    return path == copy || path.startsWith(copy + QLatin1Char('/'));
+}
+
 } // namespace
 
 QString demoSource(Demo demo)
@@ -67,10 +73,14 @@ core::Result<QString> prepareDemo(const QString& source, const core::RunContext&
     return isCluster ? target : QDir(target).filePath(QStringLiteral("orders-0"));
 }
 
+bool isInDemo(const QString& path)
+{
+    return isInDemoCopy(path, QStringLiteral("demo")) || isInDemoCluster(path);
+}
+
 bool isInDemoCluster(const QString& path)
 {
-    const QString copy = demoCopyPath(QStringLiteral("demo-cluster"));
-    return path == copy || path.startsWith(copy + QLatin1Char('/'));
+    return isInDemoCopy(path, QStringLiteral("demo-cluster"));
 }
 
 } // namespace ui

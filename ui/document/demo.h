@@ -15,6 +15,8 @@ enum class Demo { Partition, Cluster };
 QString demoSource(Demo demo = Demo::Partition);
 /// Copies it; the path to open.
 core::Result<QString> prepareDemo(const QString& source, const core::RunContext& context);
+/// Whether this is the copy of either demo, or lies in it.
+bool isInDemo(const QString& path);
 /// Whether this is the copy of the demo cluster, or lies in it. Its brokers were killed, which its files cannot show.
 bool isInDemoCluster(const QString& path);
 

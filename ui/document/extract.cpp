@@ -1,12 +1,16 @@
 #include "ui/document/extract.h"
 
+#include <QCoreApplication>
 #include <QDateTime>
 #include <QDir>
 #include <QFile>
 
+#include <algorithm>
+
+#include "core/io/archive_tree.h"
 #include "core/io/copy_tree.h"
+#include "core/io/file_writer.h"
 #include "core/io/path.h"
-#include "core/segment/open_input.h"
 #include "ui/document/names.h"
 
 namespace ui {
@@ -18,65 +22,106 @@ core::Error cannotExtractTo(const std::string& path)
     return core::makeError(core::Errc::Io, CORE_TEXT("core", "%1 cannot be written"), {core::arg::path(path)});
 }
 
-bool writeWithTime(const std::string& path, core::Bytes bytes, std::int64_t mtimeMs)
+core::Status writeWithTime(const std::string& path, core::Bytes bytes, std::int64_t mtimeMs)
 {
+    // In pieces, so that the zeros of a preallocated index become a hole.
+    constexpr std::size_t kPieceBytes = std::size_t{1} << 20;
+    core::FileWriter writer(path);
+    for (std::size_t pos = 0; pos < bytes.size(); pos += kPieceBytes) {
+        if (!writer.append(bytes.subspan(pos, std::min(kPieceBytes, bytes.size() - pos)))) {
+            break;
+        }
+    }
+    if (core::Status written = writer.finish(); !written) {
+        return written;
+    }
+
     QFile file(decodedName(path));
-    if (!file.open(QIODevice::WriteOnly)) {
-        return false;
-    }
-    if (!bytes.empty() &&
-        file.write(reinterpret_cast<const char*>(bytes.data()), std::ssize(bytes)) != std::ssize(bytes)) {
-        return false;
-    }
-    // Flush first, or the buffered bytes would change the time again.
-    return file.flush() && file.setFileTime(QDateTime::fromMSecsSinceEpoch(mtimeMs), QFile::FileModificationTime);
+    const bool hasTime = file.open(QIODevice::ReadOnly) &&
+                         file.setFileTime(QDateTime::fromMSecsSinceEpoch(mtimeMs), QFile::FileModificationTime);
+    return hasTime ? core::Status(core::Done{}) : cannotExtractTo(path);
 }
 
-/// `dir` is empty for the log dir itself. Directories below its partitions are left out.
-core::Status extractDir(const core::Directory& logDir, const std::string& dir, const std::string& to,
-                        const core::RunContext& context)
+/// Writes the files in one folder of the archive into `to`.
+core::Status extractFiles(const core::ArchiveTree& tree, const std::string& dir, const std::string& to,
+                          const core::RunContext& context)
 {
-    const core::Result<std::vector<core::DirEntry>> entries = logDir.list(dir);
+    const core::Result<std::vector<core::DirEntry>> entries = tree.list(dir);
     if (!entries) {
         return entries.error();
     }
-    if (!QDir().mkpath(decodedName(core::joinPath(to, dir)))) {
-        return cannotExtractTo(core::joinPath(to, dir));
+    if (!QDir().mkpath(decodedName(to))) {
+        return cannotExtractTo(to);
     }
 
+    // A server log at which the archive breaks off can be left out. A missing file of the broker would look lost.
+    const core::DirEvidence kinds = core::evidenceOf(entries.value());
+    const bool mustBeComplete = kinds.segmentFiles || kinds.partitionFiles || kinds.rootFiles;
     for (const core::DirEntry& entry : entries.value()) {
-        const std::string name = core::joinPath(dir, entry.name);
         if (context.stopRequested()) {
             return core::Error{core::Errc::Cancelled, "stopped"};
         }
-        if (entry.kind == core::EntryKind::Directory && dir.empty()) {
-            if (core::Status done = extractDir(logDir, name, to, context); !done) {
+        if (entry.kind != core::EntryKind::File) {
+            continue;
+        }
+
+        if (const core::Result<core::FileContent> content = tree.open(core::joinPath(dir, entry.name))) {
+            core::Status done = writeWithTime(core::joinPath(to, entry.name), content.value().bytes(), entry.mtimeMs);
+            if (!done) {
                 return done;
             }
-        } else if (entry.kind == core::EntryKind::File) {
-            const core::Result<core::FileContent> content = logDir.open(name);
-            if (!content) {
-                return content.error();
-            }
-            if (!writeWithTime(core::joinPath(to, name), content.value().bytes(), entry.mtimeMs)) {
-                return cannotExtractTo(core::joinPath(to, name));
-            }
+        } else if (mustBeComplete) {
+            return content.error();
         }
     }
     return core::Done{};
 }
 
+/// A link to a folder, such as a partition on another disk, becomes a folder with its files. Nothing below it is
+/// followed, since links can form a circle.
+std::vector<std::string> foldersToExtract(const core::ArchiveTree& tree)
+{
+    std::vector<std::string> folders = {""};
+    for (const std::string& dir : tree.directories()) {
+        const core::Result<std::vector<core::DirEntry>> entries = tree.list(dir);
+        for (const core::DirEntry& entry : entries ? entries.value() : std::vector<core::DirEntry>()) {
+            if (entry.kind == core::EntryKind::Directory) {
+                folders.push_back(core::joinPath(dir, entry.name));
+            }
+        }
+    }
+    return folders;
+}
+
 } // namespace
 
-core::Status extractLogDirs(const core::Opened& opened, const std::string& to, const core::RunContext& context)
+core::Status extractArchive(const core::Opened& opened, const std::string& to, const core::RunContext& context)
 {
+    const core::ArchiveTree* const tree = opened.surroundings ? core::archiveTreeOf(*opened.surroundings) : nullptr;
+    if (tree == nullptr) {
+        return cannotExtractTo(to);
+    }
+
+    // The files of a partition that were packed without their directory need it back.
+    const bool isBarePartition = core::evidenceOf(tree->list("").value()).segmentFiles;
+    const std::string top = isBarePartition ? core::joinPath(to, opened.partitionDir) : to;
+
     core::Status done = core::mayWriteDirectory(to);
-    for (const core::LogDirSet::Member& member : core::logDirsIn(core::selectPartition(opened, {}).directory)) {
+    for (const std::string& dir : foldersToExtract(*tree)) {
         if (done) {
-            done = extractDir(*member.directory, {}, core::joinPath(to, member.path), context);
+            done = extractFiles(*tree, dir, core::joinPath(top, dir), context);
         }
     }
     return done;
+}
+
+QString archiveRefusalText(const core::Opened& opened)
+{
+    if (opened.archive != nullptr && opened.archive->isCollected) {
+        return QCoreApplication::translate(
+            "ui::MainWindow", "These files are the collector's copy. The report has the steps for the broker's host.");
+    }
+    return QCoreApplication::translate("ui::MainWindow", "These files are in an archive. Extract it first.");
 }
 
 } // namespace ui

@@ -1,5 +1,7 @@
 #pragma once
-// Writes the log dirs of an archive to disk, where they can be repaired.
+// Writes all of an archive to disk, where it can be repaired. Its settings and server logs say whose files these are.
+
+#include <QString>
 
 #include <string>
 
@@ -9,6 +11,9 @@
 namespace ui {
 
 /// `to` must be absent or empty. Files keep their times, which retention depends on. Blocks: for a job.
-core::Status extractLogDirs(const core::Opened& opened, const std::string& to, const core::RunContext& context);
+core::Status extractArchive(const core::Opened& opened, const std::string& to, const core::RunContext& context);
+
+/// Says why the files in an archive cannot be repaired, and what to do instead.
+QString archiveRefusalText(const core::Opened& opened);
 
 } // namespace ui

@@ -34,7 +34,7 @@ QString predictedStartup(const core::Assessment& assessment)
 QStringList smallPrintOf(const core::Assessment& assessment, const Document& document, bool belowSizes)
 {
     const core::Verdict& verdict = assessment.verdict;
-    QStringList caveats;
+    QStringList caveats{localized(assessment.onlyCopyNote)};
 
     // The bar says either what was read or what the startup does. The other one stands here.
     if (!belowSizes) {

@@ -181,7 +181,10 @@ void PlanView::makePlan()
         return;
     }
     if (isInArchive()) {
-        failure_ = tr("the files are in an archive and cannot be modified; extract it first");
+        const auto& archive = document.glance().opened.archive;
+        failure_ = archive != nullptr && archive->isCollected
+                       ? tr("the files are the collector's copy; the report has the steps for the broker's host")
+                       : tr("the files are in an archive and cannot be modified; extract it first");
         setState(State::Failed);
         return;
     }

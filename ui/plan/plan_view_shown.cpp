@@ -10,6 +10,7 @@
 
 #include "core/case/case.h"
 #include "ui/document/document.h"
+#include "ui/document/extract.h"
 #include "ui/document/names.h"
 #include "ui/document/offered_steps.h"
 #include "ui/look/elided_label.h"
@@ -284,7 +285,7 @@ void PlanView::refreshButtons()
     execute_->setProperty("destructive", asksFirst());
     execute_->update();
     execute_->setEnabled(canExecute());
-    execute_->setToolTip(sealed ? tr("These files are in an archive. Extract it first.")
+    execute_->setToolTip(sealed ? archiveRefusalText(context_.document.glance().opened)
                                 : literalToolTip(checks_->objection()));
     const std::optional<core::ChangeRecord> last = lastChange();
     const QString against = last && outlook_ && outlook_->undo ? localized(*outlook_->undo) : QString();

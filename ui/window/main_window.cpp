@@ -26,6 +26,7 @@
 #include "core/health/loss_headline.h"
 #include "core/io/path.h"
 #include "core/segment/open_paste.h"
+#include "ui/document/extract.h"
 #include "ui/document/names.h"
 #include "ui/document/preferences.h"
 #include "ui/document/recent.h"
@@ -527,13 +528,21 @@ void MainWindow::tellOfArchive()
         return;
     }
     const QString name = escapedName(archive->name);
-    banner_->show({QStringLiteral("archive"),
-                   tr("These files are in the archive %1, which is read-only. Extract it to repair them.").arg(name),
-                   tr("Extract…"),
-                   [this] { repairs_->askToExtract(); },
-                   {},
-                   {},
-                   true});
+    if (archive->isCollected) {
+        banner_->show({.id = QStringLiteral("archive"),
+                       .text = archiveRefusalText(workspace_->document().glance().opened),
+                       .button = tr("Report…"),
+                       .press = [this] { actions_->action(QStringLiteral("file.report"))->trigger(); },
+                       .stays = true,
+                       .warning = false});
+    } else {
+        banner_->show(
+            {.id = QStringLiteral("archive"),
+             .text = tr("These files are in the archive %1, which is read-only. Extract it to repair them.").arg(name),
+             .button = tr("Extract…"),
+             .press = [this] { repairs_->askToExtract(); },
+             .stays = true});
+    }
     int number = 0;
     for (const core::Text& note : archive->notes) {
         banner_->show({QStringLiteral("archive.note%1").arg(++number), localized(note), {}});
@@ -1102,7 +1111,8 @@ void MainWindow::dropEvent(QDropEvent* event)
         }
     }
     event->accept();
-    if (workspace_ == nullptr || workspace_->document().isPrediction()) {
+    // Nothing joins a demo, whose faults would then stand in the report about the user's files.
+    if (workspace_ == nullptr || workspace_->document().isPrediction() || isInDemo(workspace_->document().path())) {
         openAll(paths);
         return;
     }

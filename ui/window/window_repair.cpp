@@ -10,6 +10,7 @@
 
 #include "core/base/release_rules.h"
 #include "core/base/typed_value.h"
+#include "core/case/known_copies.h"
 #include "ui/document/extract.h"
 #include "ui/document/names.h"
 #include "ui/document/selection.h"
@@ -222,13 +223,19 @@ void RepairActions::askToExtract()
         newFileDialog(&window_, MainWindow::tr("Folder for the extracted files"), QFileDialog::Directory);
     connect(dialog, &QFileDialog::fileSelected, workspace(), [this](const QString& folder) {
         Document& document = workspace()->document();
-        const QString to = QDir(folder).filePath(QFileInfo(document.path()).baseName() + QStringLiteral(".extracted"));
+        const QString archive = decodedName(document.glance().dataPaths.front());
+        const QString to =
+            QDir(folder).filePath(QFileInfo(archive).baseName() + QString::fromUtf8(core::kExtractedSuffix));
+        QStringList paths = document.paths(); // server logs and settings that were added stay in the case
+        paths.removeAll(archive);
+        paths.prepend(to);
+
         document.run<core::Done>(workspace(), {QStringLiteral("extract"), JobSlot::Lasting},
                                  MainWindow::tr("Extracting"),
-                                 std::bind_front(extractLogDirs, document.glance().opened, encodedName(to)),
-                                 [this, to](const core::Status& done) {
+                                 std::bind_front(extractArchive, document.glance().opened, encodedName(to)),
+                                 [this, to, paths](const core::Status& done) {
                                      if (done) { // opening destroys the document whose job this is
-                                         QTimer::singleShot(0, this, [this, to] { window_.open(to); });
+                                         QTimer::singleShot(0, this, [this, paths] { window_.openAll(paths); });
                                      } else {
                                          workspace()->pages().tellWritten(to, done);
                                      }

@@ -1,5 +1,8 @@
 #include "core/report/plan/permission_after_plan.h"
 
+#include <algorithm>
+
+#include "core/case/known_copies.h"
 #include "core/health/permission_of_case.h"
 #include "core/repair/planner/case_repair.h"
 
@@ -7,15 +10,11 @@ namespace core {
 
 namespace {
 
-void withdrawProofOfStartup(StartPermission& permission)
+void withdrawProofOfStartup(StartPermission& permission, const char* reason)
 {
     for (BrokerPermission& broker : permission.brokers) {
         if (broker.ownStartup.state != StartState::Unsafe) {
-            broker.ownStartup = {
-                .state = StartState::Unknown,
-                .reason = sentence(CORE_TEXT(
-                    "core",
-                    "This repair was for a part of the files. Run seglens preview on the whole log directory."))};
+            broker.ownStartup = {.state = StartState::Unknown, .reason = sentence(reason)};
         }
     }
 }
@@ -43,8 +42,14 @@ void listenForPermission(StartPermission& permission, RepairEvents& events, cons
         std::stable_partition(findings.begin(), findings.end(),
                               [](const Finding& each) { return each.cost.records > 0; });
         permission = permissionAfter(*before, {repair.current(), findings, repair.surveys()}, quiet);
-        if (isPartial) {
-            withdrawProofOfStartup(permission);
+        const auto isChangedCopy = [](const CaseLogDir& each) { return each.wasChangedHere() && isKnownCopy(each); };
+        if (std::ranges::any_of(repair.current().logDirs(), isChangedCopy)) {
+            withdrawProofOfStartup(permission, kOnlyCopyWasRepaired);
+        } else if (isPartial) {
+            withdrawProofOfStartup(
+                permission,
+                CORE_TEXT("core",
+                          "This repair was for a part of the files. Run seglens preview on the whole log directory."));
         }
     };
 }

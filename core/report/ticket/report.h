@@ -105,6 +105,7 @@ struct ReportLogDir {
     Broker broker = {};
     std::vector<ReportVersion> versions = {}; // newest first
     Text versionScope = {};
+    bool isRepairedCopy = false; // see known_copies.h
 };
 
 struct ReportFiles {

@@ -6,6 +6,7 @@
 #include "core/base/escape.h"
 #include "core/base/kafka_names.h"
 #include "core/case/case_evidence.h"
+#include "core/case/known_copies.h"
 #include "core/input/frozen_dir.h"
 #include "core/report/sheets/sheet.h"
 #include "core/report/ticket/group_marks.h"
@@ -84,6 +85,7 @@ private:
             report_.logDirs.push_back({prefix.empty() ? logDir.directory->displayPath({}) : prefix, prefix,
                                        logDir.directory, root ? root.value() : std::make_shared<const RootState>(), i,
                                        case_.brokerOf(i)});
+            report_.logDirs.back().isRepairedCopy = isRepairedCopy(logDir);
         }
         return Done{};
     }

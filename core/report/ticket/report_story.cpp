@@ -14,6 +14,7 @@
 #include <map>
 #include <tuple>
 
+#include "core/case/known_copies.h"
 #include "core/health/catalogue/check_row.h"
 #include "core/health/catalogue/manual_fixes.h"
 #include "core/health/replicas/replica_findings.h"
@@ -61,8 +62,8 @@ public:
         // It shows the repairs that change no records, such as a rebuilt index.
         // Of a repair on another host there is only the journal.
         const bool wasRepairedElsewhere = files_ > 0 && !report_.input->diskPath();
-        const bool repaired =
-            !replicas_.empty() || wasRepairedElsewhere || (report_.beforeRepair && report_.beforeRepair->severity);
+        const bool repaired = isOfCopy_ || !replicas_.empty() || wasRepairedElsewhere ||
+                              (report_.beforeRepair && report_.beforeRepair->severity);
         addRecords();
         if (!repaired) {
             return;
@@ -71,9 +72,14 @@ public:
 
         // A problem that is still there remains the subject of the page.
         if (needsFurtherWork()) {
+            if (isOfCopy_) {
+                page_.outlook.insert(page_.outlook.begin(), sentence(kOnlyCopyWasRepaired));
+            }
             return;
         }
-        if (report_.verdict.problem.rating == Rating::Healthy) {
+        if (isOfCopy_) {
+            addHeadlineOfCopy();
+        } else if (report_.verdict.problem.rating == Rating::Healthy) {
             addHeadline();
         } else {
             addHeadlineWithoutAllClear();
@@ -293,6 +299,16 @@ private:
         return names;
     }
 
+    /// Neither the colour nor the next startup of the repaired files holds for the broker.
+    void addHeadlineOfCopy()
+    {
+        page_.headline = sentence(kOnlyCopyWasRepaired);
+        page_.outlook.clear();
+        if (givenUp_.empty()) {
+            page_.style = severityName(Severity::Degraded);
+        }
+    }
+
     /// The archive that closes a ticket rarely has all segments. The journals still show that a repair was made.
     void addHeadlineWithoutAllClear()
     {
@@ -463,7 +479,8 @@ private:
         }
         if (report_.verdict.problem.rating == Rating::Healthy) {
             page_.done.push_back({OffsetState::Readable, sentence(CORE_TEXT("core", "The files were checked again.")),
-                                  sentence(CORE_TEXT("core", "No problems remain."))});
+                                  sentence(isOfCopy_ ? CORE_TEXT("core", "No problems remain in the copy.")
+                                                     : CORE_TEXT("core", "No problems remain."))});
         }
     }
 
@@ -507,6 +524,11 @@ private:
 
     void addStartStep()
     {
+        if (isOfCopy_) {
+            addStep(sentence(CORE_TEXT("core", "Run seglens check on the broker's own files, and follow its steps.")));
+            return;
+        }
+
         const auto isStopped = [](const RepairedReplica& each) { return !each.logDir->broker.running; };
         const StartPermission& permission = report_.assessment->startPermission;
         if (permission.state() == StartState::Safe && permission.brokers.size() == report_.brokers) {
@@ -558,6 +580,7 @@ private:
 
     FrontPage& page_;
     const Report& report_;
+    const bool isOfCopy_ = std::ranges::any_of(report_.logDirs, &ReportLogDir::isRepairedCopy);
     std::vector<DamagedRecords> damaged_ = damagedRanges(report_.assessment->accounts);
     std::map<Key, RepairedReplica> replicas_;
     std::vector<DamagedRecords> givenUp_; // and still lost
