@@ -136,7 +136,7 @@ class Page(Chromium):
         self.call("Input.insertText", text=text)
 
     def run_command(self, name: str) -> None:
-        self.press("Ctrl+Shift+P")
+        self.press("Ctrl+P")
         self.type(name)
         self.press("Enter")
 

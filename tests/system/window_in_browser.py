@@ -24,6 +24,8 @@ from web_session import Session, until
 SOURCE = Path(__file__).resolve().parents[2]
 DEMO = SOURCE / "resources/demo"
 FAULTY_INDEX = "orders-0/00000000000000001700.index"
+COLLECTOR = SOURCE / "packaging/seglens-collect"
+PREALLOCATED_BYTES = 10 << 20
 BAR_HEIGHT = 32
 LEAST_WINDOW_WIDTH = 900
 UNKNOWN_USER = 54321
@@ -149,6 +151,12 @@ def check_downloads(page: Page) -> None:
     with tarfile.open(downloaded) as archive:
         index = archive.extractfile(f"{made.name}/{FAULTY_INDEX}")
         assert index is not None and index.read() == (DEMO / FAULTY_INDEX).read_bytes()
+
+    assert page.texts("#tool-list a") == ["seglens", "seglens-collect"]
+    assert f"Linux on {os.uname().machine} " in page.texts("#tool-list p")[0]
+    page.click("#tool-list li:last-child a")
+    collector = page.downloads / COLLECTOR.name
+    until("the collector is here", lambda: collector.exists() and collector.read_bytes() == COLLECTOR.read_bytes())
     page.click("#show-offers")
 
 
@@ -156,6 +164,9 @@ def check_uploads(page: Page, work: Path) -> None:
     session = page.session
     folder = copy_of_demo(work / "broker 一")
     (folder / "empty-0").mkdir()
+    active_index = max(folder.glob("orders-0/*.index"))
+    os.truncate(active_index, PREALLOCATED_BYTES)
+    os.utime(active_index, ns=(0, 0))
     page.value("""window.progressTexts = [];
         new MutationObserver(changes => progressTexts.push(...changes.map(each => each.addedNodes[0].data)))
             .observe(document.getElementById('upload-text'), {childList: true})""")
@@ -166,6 +177,8 @@ def check_uploads(page: Page, work: Path) -> None:
     _, first, *_, last = page.value("progressTexts")
     total = first.removeprefix("Uploading: 0 B of ")
     assert last == f"Uploading: {total} of {total}", (first, last)
+    sent_index = uploaded(session, folder.name) / active_index.relative_to(folder)
+    assert sent_index.stat().st_blocks * 512 < PREALLOCATED_BYTES / 10, "the zeros were uploaded"
 
     # What joins the case is in the case's report.
     (work / "server.log").write_text(STACK_TRACE)
@@ -201,6 +214,13 @@ def check_upload_limits(page: Page, work: Path) -> None:
     page.wait_for_notice("huge.log was not uploaded. It needs")
     page.click("#notice button")
     (work / "huge.log").unlink()
+
+    # A log directory as Safari lists it.
+    page.value("void Object.defineProperty(navigator, 'vendor', {value: 'Apple Computer, Inc.', configurable: true})")
+    page.drop(shutil.copytree(DEMO, work / "safari", ignore=shutil.ignore_patterns(".*")))
+    page.wait_for_notice("Upload an archive of the folder")
+    page.click("#notice button")
+    page.value("delete navigator.vendor")
 
     half = bytes(range(256)) * 4096
     number = int(session.ask("POST", session.path(f"uploads?bytes={2 * len(half)}&files=1"))[1])
@@ -357,8 +377,11 @@ def install(programs: Path, novnc: Path, prefix: Path) -> list[str | Path]:
     shutil.copytree(DEMO, prefix / "share/seglens/demo")
     (prefix / "bin").mkdir()
     shutil.copy(programs / "seglens-gui", prefix / "bin")
+    shutil.copy(COLLECTOR, prefix)
+    shutil.copy("/bin/true", prefix / "seglens")  # of the static program, the launcher reads only the processor
     subprocess.run(["chmod", "-R", "a+rX", prefix.parent], check=True)
-    return [prefix / "web/seglens-web", "--port=0", f"--program={prefix}/bin/seglens-gui", f"--novnc={prefix}/novnc"]
+    return [prefix / "web/seglens-web", "--port=0", f"--program={prefix}/bin/seglens-gui", f"--novnc={prefix}/novnc",
+            f"--static={prefix}/seglens", f"--collector={prefix}/seglens-collect"]
 
 
 def main(programs: Path, novnc: Path) -> None:

@@ -167,7 +167,8 @@ std::span<const ActionSpec> ActionRegistry::ofWindow()
         {.id = "view.resetLayout", .text = QT_TR_NOOP("&Reset Layout")},
 
         {.id = "go.to", .text = QT_TR_NOOP("Go t&o…"), .shortcut = "Ctrl+G", .icon = "find"},
-        {.id = "go.palette", .text = QT_TR_NOOP("Run a Comman&d…"), .shortcut = "Ctrl+Shift+P"},
+        // The menu shows the first key. Firefox keeps the second for itself.
+        {.id = "go.palette", .text = QT_TR_NOOP("Run a Comman&d…"), .shortcut = "Ctrl+P; Ctrl+Shift+P"},
         {.id = "go.back",
          .text = QT_TR_NOOP("&Back"),
          .shortcut = "Alt+Left",

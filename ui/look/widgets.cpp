@@ -2,8 +2,10 @@
 
 #include <QAccessibleWidget>
 #include <QClipboard>
+#include <QGridLayout>
 #include <QGuiApplication>
 #include <QHelpEvent>
+#include <QLabel>
 #include <QPainter>
 #include <QTimer>
 #include <QToolTip>
@@ -246,6 +248,16 @@ QFileDialog* newFileDialog(QWidget* parent, const QString& title, QFileDialog::F
     auto* const dialog = new QFileDialog(parent, title, folder, filter);
     dialog->setAttribute(Qt::WA_DeleteOnClose);
     dialog->setFileMode(mode);
+
+    // In a browser, the user expects the files of their own computer here.
+    auto* const grid = qobject_cast<QGridLayout*>(dialog->layout());
+    if (grid != nullptr && mode != QFileDialog::AnyFile && qEnvironmentVariableIsSet("SEGLENS_SESSION_DIR")) {
+        auto* const hint = new QLabel(QCoreApplication::translate(
+            "ui::MainWindow", "These are the files of the host on which Seglens runs. For files on your own computer, "
+                              "cancel, and use Upload in the bar below."));
+        hint->setWordWrap(true);
+        grid->addWidget(hint, grid->rowCount(), 0, 1, grid->columnCount());
+    }
     return dialog;
 }
 

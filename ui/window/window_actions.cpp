@@ -147,17 +147,16 @@ void WindowActions::connectAnalyseActions()
 
 void WindowActions::connectFileActions()
 {
-    const auto openIfChosen = [this](const QString& path) {
-        if (!path.isEmpty()) {
-            window_.open(path);
-        }
+    const auto askToOpen = [this](const QString& title, QFileDialog::FileMode mode) {
+        QFileDialog* const dialog = newFileDialog(&window_, title, mode);
+        dialog->setOption(QFileDialog::ShowDirsOnly, mode == QFileDialog::Directory);
+        connect(dialog, &QFileDialog::filesSelected, &window_, &MainWindow::openAll);
+        dialog->open();
     };
-    on(u"file.openFolder"_s, [=, this] {
-        openIfChosen(QFileDialog::getExistingDirectory(&window_, MainWindow::tr("Open a partition or log directory")));
-    });
-    on(u"file.openFile"_s, [=, this] {
-        openIfChosen(QFileDialog::getOpenFileName(&window_, MainWindow::tr("Open a Kafka file or an archive")));
-    });
+    on(u"file.openFolder"_s,
+       [=] { askToOpen(MainWindow::tr("Open a partition or log directory"), QFileDialog::Directory); });
+    on(u"file.openFile"_s,
+       [=] { askToOpen(MainWindow::tr("Open a Kafka file or an archive"), QFileDialog::ExistingFile); });
     on(u"file.openPaste"_s, [this] { window_.openPaste(); });
     for (const auto& [id, demo] :
          {std::pair{u"file.demo"_s, Demo::Partition}, {u"file.demoCluster"_s, Demo::Cluster}}) {

@@ -25,7 +25,20 @@ function tabOf(link, { id, title, in_front: isInFront }, hasOthers) {
     return tab;
 }
 
+async function listHostTools() {
+    const tools = await (await fetch('tools')).json();
+    const items = tools.map(({ name, processor }) => element('li', {},
+        element('a', { href: `tools/${name}`, download: '' }, name),
+        element('p', {}, processor === null ? words.collector : words.staticProgram(processor))));
+    if (!tools.some(tool => tool.name === 'seglens')) {
+        items.push(element('li', {}, element('p', {}, words.noStaticProgram)));
+    }
+    document.getElementById('tool-list').replaceChildren(...items);
+}
+
 export function setUpBar(link, keyboard) {
+    listHostTools().catch(() => {}); // the link tells of a lost connection
+
     link.on('windows', ({ windows }) => {
         document.getElementById('tabs').replaceChildren(...windows.map(each => tabOf(link, each, windows.length > 1)));
         document.title = windows.find(each => each.in_front)?.title ?? 'Seglens';

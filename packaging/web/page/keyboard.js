@@ -120,6 +120,10 @@ export class Keyboard {
             return;
         }
 
+        if (event.key === 'F11' && modifiersOf(event).length === 0) {
+            return; // the window fills the page already, so full screen is the browser's job
+        }
+
         const isControlV = hasControl(event) && !event.altKey && shortcutCharacter(event) === 'v';
         const isShiftInsert = event.shiftKey && event.key === 'Insert';
         if ((isControlV && !event.shiftKey) || isShiftInsert) {

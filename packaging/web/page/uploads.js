@@ -1,6 +1,7 @@
 // Files that are dropped on the page or chosen in its bar. They are listed, announced with their size, sent, and then
 // dropped on the window at the same point; routes.py has the requests.
 import { showNotice } from './notice.js';
+import { contentToSend, mayLackHiddenFiles } from './upload_items.js';
 import { sizeInWords, words } from './words.js';
 
 const FILES_AT_ONCE = 4; // a partition has many small files, and each costs a round trip
@@ -101,7 +102,12 @@ class Upload {
         progress.removeAttribute('value');
         panelText.textContent = words.listing;
         try {
-            await this.#send(await listItems(signal));
+            const items = await listItems(signal);
+            if (mayLackHiddenFiles(items)) {
+                showNotice(words.needsArchive(this.#name));
+                return;
+            }
+            await this.#send(items);
             while (!await this.#drop(pixel())) {
                 await this.#waitForUser();
             }
@@ -120,7 +126,10 @@ class Upload {
     }
 
     async #send(items) {
-        this.#totalBytes = items.reduce((sum, item) => sum + (item.file?.size ?? 0), 0);
+        for (const item of items.filter(each => each.file !== undefined)) {
+            item.content = await contentToSend(item.file, this.#canceller.signal);
+            this.#totalBytes += item.content.size;
+        }
         this.#address = `uploads/${await request('POST', 'uploads', { bytes: this.#totalBytes, files: items.length })}`;
         this.#advance(0);
 
@@ -133,7 +142,7 @@ class Upload {
         await Promise.all(Array.from({ length: FILES_AT_ONCE }, sendWaiting));
     }
 
-    async #sendItem({ path, file }) {
+    async #sendItem({ path, file, content }) {
         const signal = this.#canceller.signal;
         if (file === undefined) {
             await request('PUT', `${this.#address}/folder`, { path }, { signal });
@@ -145,8 +154,8 @@ class Upload {
             this.#advance(sent - counted);
             counted = sent;
         };
-        const query = { path, modified: file.lastModified };
-        await request('PUT', `${this.#address}/file`, query, { signal, body: file, onProgress });
+        const query = { path, modified: file.lastModified, zeros: file.size - content.size };
+        await request('PUT', `${this.#address}/file`, query, { signal, body: content, onProgress });
     }
 
     #advance(bytes) {

@@ -12,6 +12,12 @@ const ENGLISH = {
     downloads: 'Downloads',
     downloadsHint: 'Files that you save in the folder "downloads" are sent to your browser and listed here. ' +
         'Seglens deletes its copies when the session ends.',
+    tools: "For the broker's host",
+    staticProgram: processor => `the static program, for Linux on ${processor} (see uname -m)`,
+    noStaticProgram: 'For the static program, run packaging/dev static, and start this session again.',
+    collector: 'the collector, a shell script for any host',
+    needsArchive: name => `${name} was not uploaded. This browser leaves hidden files out of a folder, so a stopped ` +
+        'broker would look crashed. Upload an archive of the folder instead: in the Finder, choose File > Compress.',
     listing: 'Listing the files…',
     uploading: (sent, total) => `Uploading: ${sent} of ${total}`,
     uploadBusy: 'Another upload is still running. Drop these files again when it has ended.',
@@ -51,6 +57,12 @@ const CHINESE = {
     chooseFolder: '上传文件夹…',
     downloads: '下载',
     downloadsHint: '保存到“downloads”文件夹的文件会发送给浏览器，并列在这里。会话结束时，Seglens 会删除它保留的副本。',
+    tools: '用于 broker 所在的主机',
+    staticProgram: processor => `静态程序，适用于 ${processor} 上的 Linux（见 uname -m）`,
+    noStaticProgram: '如需静态程序，请运行 packaging/dev static，再重新启动此会话。',
+    collector: '收集脚本，适用于任何主机的 shell 脚本',
+    needsArchive: name => `${name} 未上传：此浏览器会漏掉文件夹中的隐藏文件，正常关闭的 broker 会因此看起来像是崩溃了。` +
+        '请改为上传该文件夹的归档：在访达中选择“文件 > 压缩”。',
     listing: '正在列出文件…',
     uploading: (sent, total) => `正在上传：${sent} / ${total}`,
     uploadBusy: '另一项上传尚未结束。请等它结束后再拖入这些文件。',

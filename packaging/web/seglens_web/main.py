@@ -11,6 +11,7 @@ from pathlib import Path
 
 from .desktop import Desktop
 from .downloads import Downloads
+from .host_tools import host_tools
 from .page_link import PageLink
 from .processes import Processes, StartError
 from .program import Program, usual_state_home
@@ -30,6 +31,10 @@ def parse_options() -> argparse.Namespace:
     parser.add_argument("--port", type=int, help=f"default: {USUAL_PORT}, or a free port if that one is in use")
     parser.add_argument("--program", default="seglens-gui", help="the window's program (default: %(default)s)")
     parser.add_argument("--novnc", default="/usr/share/novnc", type=Path, help="noVNC's folder (default: %(default)s)")
+    parser.add_argument("--static", default="/usr/lib/seglens-static/seglens", type=Path,
+                        help="the static program that the page offers (default: %(default)s)")
+    parser.add_argument("--collector", default="/usr/share/seglens/seglens-collect", type=Path,
+                        help="the collector that the page offers (default: %(default)s)")
     parser.add_argument("--container", action="store_true",
                         help=f"for the image only: listen on all addresses, open {CONTAINER_DATA} if it exists, and "
                              f"keep backups in {CONTAINER_BACKUP}")
@@ -70,7 +75,7 @@ async def serve(options: argparse.Namespace, listener: socket.socket, folder: Se
 
         # The secret is in the path and not in a cookie, because a browser sends a cookie to every port of the host.
         secret = secrets.token_urlsafe(24)
-        routes = Routes(secret, options.novnc, link, uploads, downloads)
+        routes = Routes(secret, options.novnc, link, uploads, downloads, host_tools(options.static, options.collector))
         with contextlib.closing(await routes.serve(listener)):
             print("Open this address in your browser. Whoever has it controls the session. Ctrl+C ends it.",
                   file=sys.stderr, flush=True)

@@ -4,10 +4,11 @@
     GET     /link                              the WebSocket
     POST    /uploads?bytes=&files=             begins an upload, and answers with its number
     PUT     /uploads/N/folder?path=
-    PUT     /uploads/N/file?path=&modified=    the time is in milliseconds
+    PUT     /uploads/N/file?path=&modified=    the time is in milliseconds; &zeros= appends that many to the body
     POST    /uploads/N/drop?left=&top=         ends the upload; 409 if the window can't take it now
     DELETE  /uploads/N
     GET     /downloads/N
+    GET     /tools, /tools/NAME                the programs for a broker's host
 
 An upload that does not fit gets 507, with the number of free bytes.
 """
@@ -22,7 +23,8 @@ from pathlib import Path
 from aiohttp import web
 
 from . import guard
-from .downloads import Downloads
+from .downloads import Downloads, Offer
+from .host_tools import HostTool
 from .page_link import PageLink
 from .uploads import NoRoom, Uploads
 
@@ -43,11 +45,13 @@ def number_in(request: web.Request) -> int:
 
 
 class Routes:
-    def __init__(self, secret: str, novnc: Path, link: PageLink, uploads: Uploads, downloads: Downloads) -> None:
+    def __init__(self, secret: str, novnc: Path, link: PageLink, uploads: Uploads, downloads: Downloads,
+                 tools: dict[str, HostTool]) -> None:
         self._secret = secret
         self._link = link
         self._uploads = uploads
         self._downloads = downloads
+        self._tools = tools
         # A request only selects from this table, and never becomes part of a path.
         self._files = {"": PAGE / "index.html"} | files_below(PAGE, "page")
         for part in ("core", "vendor"):
@@ -71,6 +75,8 @@ class Routes:
             web.post(upload + "/drop", self._drop),
             web.delete(upload, self._discard_upload),
             web.get(r"/{secret}/downloads/{number:\d+}", self._download, allow_head=False),
+            web.get("/{secret}/tools", self._list_tools),
+            web.get("/{secret}/tools/{name}", self._download_tool, allow_head=False),
             web.get("/{secret}/{name:.*}", self._page_file),
         ])
         runner = web.AppRunner(application, read_bufsize=UPLOAD_BLOCK_BYTES, access_log=None)  # a log shows the secret
@@ -94,7 +100,7 @@ class Routes:
 
     async def _add_file(self, request: web.Request) -> web.Response:
         await self._uploads.add_file(number_in(request), request.query["path"], int(request.query["modified"]),
-                                     request.content.iter_any())
+                                     request.content.iter_any(), int(request.query.get("zeros", 0)))
         return web.Response()
 
     async def _drop(self, request: web.Request) -> web.Response:
@@ -109,7 +115,15 @@ class Routes:
         return web.Response()
 
     async def _download(self, request: web.Request) -> web.StreamResponse:
-        offer = self._downloads.offers[number_in(request)]
+        return await self._send(request, self._downloads.offers[number_in(request)])
+
+    async def _list_tools(self, _: web.Request) -> web.Response:
+        return web.json_response([{"name": name, "processor": tool.processor} for name, tool in self._tools.items()])
+
+    async def _download_tool(self, request: web.Request) -> web.StreamResponse:
+        return await self._send(request, Offer(self._tools[request.match_info["name"]].path, is_folder=False))
+
+    async def _send(self, request: web.Request, offer: Offer) -> web.StreamResponse:
         if not os.access(offer.path, os.R_OK):
             raise web.HTTPNotFound()
 

@@ -9,6 +9,7 @@ from collections.abc import AsyncIterable
 from pathlib import Path
 
 BYTES_PER_FILE = 4096  # a file takes up to one block more than its size
+LARGEST_INDEX_BYTES = 1 << 31
 SPARE_BYTES = 64 << 20  # for the window's reports and settings
 
 
@@ -38,13 +39,18 @@ class Uploads:
         """An empty partition directory means something to a check, so folders are sent too."""
         self._place(number, path).mkdir(parents=True, exist_ok=True)
 
-    async def add_file(self, number: int, path: str, modified_ms: int, content: AsyncIterable[bytes]) -> None:
+    async def add_file(self, number: int, path: str, modified_ms: int, content: AsyncIterable[bytes],
+                       zeros_at_end: int) -> None:
+        """The zeros are not part of `content`, and take no room."""
+        if not 0 <= zeros_at_end <= LARGEST_INDEX_BYTES:
+            raise ValueError(f"no index ends in {zeros_at_end} zeros")
         place = self._place(number, path)
         try:
             place.parent.mkdir(parents=True, exist_ok=True)
             with place.open("xb") as file:
                 async for block in content:
                     await asyncio.to_thread(file.write, block)  # a slow disk must not hold up the screen
+                file.truncate(file.tell() + zeros_at_end)
         except OSError as error:
             if error.errno not in (errno.ENOSPC, errno.EDQUOT):
                 raise

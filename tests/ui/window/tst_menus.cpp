@@ -48,6 +48,7 @@ constexpr auto kReleasedKeys = std::to_array<std::pair<const char*, const char*>
     {"Ctrl+M", "view.enlargePane"},
     {"F11", "view.fullScreen"},
     {"Ctrl+G", "go.to"},
+    {"Ctrl+P", "go.palette"},
     {"Ctrl+Shift+P", "go.palette"},
     {"Alt+Left", "go.back"},
     {"Alt+Right", "go.forward"},
