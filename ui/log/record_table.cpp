@@ -28,6 +28,7 @@ constexpr int kScrollSteps = 1'000'000'000;
 constexpr int kMaxFittedCharacters = 28;
 constexpr int kHeaderRowHeight = 27;
 constexpr int kValueCharacters = 64;
+constexpr int kValueCharactersOfBatch = 14;
 constexpr int kDateCharacters = 11; // "2026-12-27 "
 constexpr int kWidthForDates = 900;
 constexpr int kWidthForTimes = 640;
@@ -51,7 +52,7 @@ std::vector<int> initialColumnWidths()
         8,  // Headers
         8,  // ValueSize
         8,  // Segment
-        10, // Position
+        6,  // Position
         6,  // Codec
         12, // Sequence
         4,  // Epoch
@@ -334,6 +335,17 @@ void RecordTable::showFilledColumns()
 {
     using Model = RecordListModel;
     // The first to give way comes first.
+    if (listsBatches_) {
+        // The key and value are only those of a batch's first record, so the fields of its header have precedence.
+        std::vector<int> optional = {Model::Key, Model::Transaction, Model::Time,     Model::Codec,
+                                     Model::Crc, Model::Producer,    Model::Position, Model::Batch};
+        if (!filled_.contains(Model::Transaction)) {
+            std::erase(optional, Model::Transaction);
+        }
+        setOptionalColumns(optional, kValueCharactersOfBatch);
+        return;
+    }
+
     std::vector<int> optional = {Model::Batch, Model::Producer, Model::Headers};
     if (isTiny_) {
         optional.push_back(Model::Time);
@@ -349,14 +361,30 @@ void RecordTable::showFilledColumns()
     setOptionalColumns(optional, keepsDates_ ? kValueCharacters - kDateCharacters : kValueCharacters);
 }
 
+/// Records and batches each begin with their own columns.
+void RecordTable::followKindOfRows()
+{
+    using Model = RecordListModel;
+    const bool listsBatches = model_.listing().query.rows == core::ListQuery::Rows::Batches;
+    if (std::exchange(listsBatches_, listsBatches) == listsBatches) {
+        return;
+    }
+
+    for (const int column : {Model::Headers, Model::Producer, Model::Position, Model::Codec, Model::Crc}) {
+        setColumnHidden(column, column != sortColumn());
+    }
+    setColumnHidden(Model::Key, false);
+    setColumnHidden(Model::Time, false);
+    showFilledColumns();
+}
+
 /// Columns only appear and grow, so that they stand still while the list scrolls.
 void RecordTable::fitColumns()
 {
     using Model = RecordListModel;
+    followKindOfRows();
     const std::size_t filled = filled_.size();
     const bool hadBatchRemarks = hasBatchRemarks_;
-    // In a list of batches, too, the Batch column is the last to be hidden.
-    hasBatchRemarks_ = hasBatchRemarks_ || model_.listing().query.rows == core::ListQuery::Rows::Batches;
     const auto widen = [this](int column, qsizetype length) {
         int& characters = characters_.at(static_cast<std::size_t>(column));
         characters = std::max(characters, static_cast<int>(length) + 1);

@@ -55,6 +55,7 @@ private:
     bool holdsAll() const { return model_.hasStart() && model_.hasEnd(); }
     void syncScrollBar();
     void moveBy(int action);
+    void followKindOfRows();
     void fitColumns();
     void showFilledColumns();
     bool hasRoomForDates() const;
@@ -72,6 +73,7 @@ private:
     QString placeholder_;
     bool hasBatchRemarks_ = false; // the Batch column tells of corruption
     bool isTiny_ = false;          // even the times give way
+    bool listsBatches_ = false;
     bool userScrolled_ = false;
     bool keepsDates_ = false;
     QDate firstDay_; // of the first row with a time since restart()

@@ -102,6 +102,11 @@ private Q_SLOTS:
         p.clickButton(u"Batches"_s);
         QCOMPARE(p.offsets(), u"0 – 1 2 3 – 4 5 6 7 8"_s);
         QCOMPARE(cells(p.records(), Records::Transaction), u"committed control aborted  control open "_s);
+        for (const int column : {Records::Position, Records::Codec, Records::Producer, Records::Crc}) {
+            QVERIFY(!p.records()->isColumnHidden(column));
+        }
+        p.clickButton(u"As read_committed"_s);
+        QVERIFY(p.records()->isColumnHidden(Records::Crc) && !p.records()->isColumnHidden(Records::Key));
     }
 
     void followsAKeyAProducerOrATransaction()
