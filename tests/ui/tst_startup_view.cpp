@@ -306,6 +306,9 @@ void TestStartupView::matrixIsChosenFrom()
         before = *row;
     }
     QCOMPARE(before, model.rowCount() - 1);
+    // The versions that cannot read magic 2 share the last row, which raises no alarm.
+    QVERIFY(model.lineOfRow(before) + 3 <= core::releaseLines().size());
+    QCOMPARE(model.index(before, StartMatrixModel::kClean).data().toString(), u"would fail"_s);
     QVERIFY(model.chosen().data(Qt::AccessibleTextRole).toString().contains(u"selected"_s));
     matrix.setFocus();
     QTest::keyClick(&matrix, Qt::Key_Down);

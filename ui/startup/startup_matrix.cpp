@@ -5,6 +5,8 @@
 #include <QPainter>
 #include <QStyledItemDelegate>
 
+#include <algorithm>
+
 #include "ui/document/document.h"
 #include "ui/look/fonts.h"
 #include "ui/look/icons.h"
@@ -69,6 +71,11 @@ public:
 
 } // namespace
 
+bool StartMatrixModel::Row::alwaysFails() const
+{
+    return std::ranges::all_of(cells, [](const auto& cell) { return cell && cell->rating == core::Rating::Blocked; });
+}
+
 void StartMatrixModel::refresh(const Document& document)
 {
     const Starts& starts = document.starts();
@@ -90,6 +97,15 @@ void StartMatrixModel::refresh(const Document& document)
         }
         rows.push_back(std::move(row));
     }
+
+    // The versions that are too old for the files each fail in their own way, which says nothing about the files.
+    const auto isOlderAndFails = [&starts](const Row& row) { return row.first > starts.line() && row.alwaysFails(); };
+    while (rows.size() > 1 && isOlderAndFails(rows.back()) && isOlderAndFails(rows[rows.size() - 2])) {
+        rows[rows.size() - 2].last = rows.back().last;
+        rows.pop_back();
+    }
+    rows.back().isOnlyHypothetical = isOlderAndFails(rows.back());
+
     const bool sameRows = rows.size() == rows_.size();
     if (!sameRows) {
         beginResetModel();
@@ -143,6 +159,9 @@ QVariant StartMatrixModel::data(const QModelIndex& index, int role) const
     const bool chosen = index == this->chosen();
     switch (role) {
     case Qt::DisplayRole:
+        if (row.isOnlyHypothetical) {
+            return tr("would fail");
+        }
         return cell ? localized(cell->brief) : QStringLiteral("…");
     case Qt::ToolTipRole:
     case Qt::AccessibleTextRole: {
@@ -153,7 +172,7 @@ QVariant StartMatrixModel::data(const QModelIndex& index, int role) const
         return chosen && role == Qt::AccessibleTextRole ? tr("%1, selected").arg(spoken) : spoken;
     }
     case kLookRole:
-        return static_cast<int>(cell ? lookOf(cell->rating) : Look::Info);
+        return static_cast<int>(cell && !row.isOnlyHypothetical ? lookOf(cell->rating) : Look::Info);
     case kChosenRole:
         return chosen;
     default:

@@ -39,6 +39,9 @@ private:
         std::size_t first = 0; // lines, newest first
         std::size_t last = 0;
         std::array<std::optional<core::NextStartup>, 2> cells = {}; // unclean, clean
+        bool isOnlyHypothetical = false; // the oldest versions, which fail and were not chosen: no cause for alarm
+
+        bool alwaysFails() const;
     };
     QString releasesOf(const Row& row) const;
 
