@@ -199,7 +199,11 @@ bool BytesPanel::isLoaded() const
 
 void BytesPanel::applyPreferences()
 {
-    hex_->setPerRow(context_.preferences.bytesPerRow());
+    // The entries of a time index would not line up in the usual rows of 16 bytes.
+    constexpr int kTimeEntryRow = 12;
+    const int chosen = context_.preferences.bytesPerRow();
+    const bool isTimeIndex = source_.file != nullptr && source_.file->name.kind == core::FileKind::TimeIndex;
+    hex_->setPerRow(chosen == 0 && isTimeIndex ? kTimeEntryRow : chosen);
     hex_->setColored(context_.preferences.fieldTints());
 }
 
@@ -247,6 +251,7 @@ void BytesPanel::follow()
         userRange_ = {};
         cache_.reset(source_.bytes().size());
         hex_->resetContent();
+        applyPreferences();
         findRanges();
         keepPlace_ = false;
     }

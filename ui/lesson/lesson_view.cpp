@@ -51,11 +51,6 @@ bool isBrokerWarning(const QString& line)
     return line.startsWith(u"WARN ");
 }
 
-QString transcriptLine(const QString& text, const QColor& colour)
-{
-    return u"<div style='color:%1'>%2</div>"_s.arg(colour.name(), text.toHtmlEscaped());
-}
-
 /// Only these lessons show their number. It would mean nothing to the audience of the talk.
 bool isInCourse(int lessonNumber)
 {
@@ -134,6 +129,7 @@ void LessonView::buildLayout()
     steps_->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
     steps_->setWordWrap(true);
     steps_->setSpacing(4);
+    transcript_->setObjectName(u"transcript"_s);
     transcript_->setFrameShape(QFrame::NoFrame);
     kafka_->setTextInteractionFlags(Qt::TextSelectableByMouse);
     kafka_->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Preferred);
@@ -459,20 +455,21 @@ void LessonView::showStep()
 
 void LessonView::showTranscript()
 {
-    constexpr qsizetype kMaxLines = 1'100;
+    constexpr std::size_t kMaxLines = 1'100;
     constexpr qsizetype kShownChars = 100;
     using Outcome = core::LabReply::Outcome;
     const Tints tints = Tints::current();
-    QStringList lines;
+    using Kind = TranscriptLine::Kind;
+    std::vector<TranscriptLine> lines;
     for (const auto& [command, reply] : player_.frame()->transcript) {
         const QString typed = QString::fromStdString(command.text);
-        lines << transcriptLine(kTranscriptPrompt.toString() + typed.left(kShownChars) +
-                                    (typed.size() > kShownChars ? u"…"_s : QString()),
-                                tints.color(Tint::Accent));
+        const QString shown = typed.left(kShownChars) + (typed.size() > kShownChars ? u"…"_s : QString());
+        lines.push_back({Kind::Command, kTranscriptPrompt.toString() + shown, tints.color(Tint::Accent)});
         for (auto line = reply.lines.begin(); line != reply.lines.end() && lines.size() < kMaxLines; ++line) {
             const QString text = localized(*line);
             const bool routine = reply.outcome == Outcome::Done && !isBrokerWarning(text);
-            lines << transcriptLine(text, routine ? tints.color(Tint::Text) : tints.foreground(Look::Loss));
+            lines.push_back({isBrokerWarning(text) ? Kind::Warning : Kind::Reply, text,
+                             routine ? tints.color(Tint::Text) : tints.foreground(Look::Loss)});
         }
 
         // An `expect` of the lesson did not hold. Its author needs to know the line.
@@ -483,10 +480,9 @@ void LessonView::showTranscript()
         }
     }
 
-    transcript_->document()->setDocumentMargin(scaled(8));
-    transcript_->setHtml(lines.mid(0, kMaxLines).join(QString()));
+    lines.resize(std::min(lines.size(), kMaxLines));
+    transcriptLines_ = std::move(lines);
     fitSizes();
-    scrollTranscript();
 }
 
 /// A remote can't scroll, so the result of the step has to come into view by itself. That is the last reply, unless the
@@ -561,24 +557,41 @@ void LessonView::fitSizes()
     panel_->setFixedWidth(side);
     console_->setFixedWidth(std::max(side, console_->minimumSizeHint().width()));
     next_->setMinimumWidth(scaled(110));
+    fitTranscript(width() - side - (withSteps ? steps_->width() : 0) - scaled(20));
+}
 
+void LessonView::fitTranscript(int textWidth)
+{
     // The transcript gives way to the real views, which need the room and mostly say the same.
     const bool roomy =
         player_.isFree() || stage_->view() == u"diagram" || stage_->view() == u"timeline" || height() >= scaled(850);
-    const std::unique_ptr<QTextDocument> text(transcript_->document()->clone()); // the view resets its own width
-    text->setTextWidth(width() - side - (withSteps ? steps_->width() : 0) - scaled(20));
+    transcript_->document()->setDocumentMargin(scaled(8));
+    const auto heightOf = [&](const QString& html) {
+        QTextDocument text; // the view resets the width of its own
+        text.setDefaultFont(transcript_->font());
+        text.setDocumentMargin(transcript_->document()->documentMargin());
+        text.setHtml(html);
+        text.setTextWidth(textWidth);
+        return static_cast<int>(text.size().height()) + 2;
+    };
+    const QString whole = transcriptHtml(transcriptLines_);
     const bool ofDiagram = stage_->view() == u"diagram";
-    int wanted = player_.isFree() ? scaled(130) : static_cast<int>(text->size().height()) + 2;
+    int wanted = player_.isFree() ? scaled(130) : heightOf(whole);
 
     // A class watches the diagram change, so the text below it has the same room in every step.
-    const bool reserved =
-        presenting_ && ofDiagram && player_.isOpen() && !player_.isFree() && !player_.frame()->isPuzzle;
+    const bool isProjected = presenting_ && player_.isOpen() && !player_.isFree() && !player_.frame()->isPuzzle;
+    const bool reserved = isProjected && ofDiagram;
     if (reserved) {
-        const int command = kafka_->heightForWidth(width() - side) + scene_->layout()->itemAt(0)->layout()->spacing();
+        const int command =
+            kafka_->heightForWidth(width() - panel_->width()) + scene_->layout()->itemAt(0)->layout()->spacing();
         wanted = std::max(height() / 6 - (kafka_->isHidden() ? 0 : command), scaled(20));
     }
-    transcript_->setVisible(reserved || (roomy && !text->isEmpty()));
+    transcript_->setVisible(reserved || (roomy && !whole.isEmpty()));
     transcript_->setFixedHeight(std::min(wanted, height() / (ofDiagram ? 4 : 8)));
+
+    const auto fits = [&](const QString& html) { return heightOf(html) <= transcript_->height(); };
+    transcript_->setHtml(isProjected ? shortenedTranscriptHtml(transcriptLines_, fits) : whole);
+    scrollTranscript();
 }
 
 void LessonView::refresh()

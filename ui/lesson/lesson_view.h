@@ -5,6 +5,7 @@
 #include <QWidget>
 
 #include "ui/lesson/lesson_player.h"
+#include "ui/lesson/transcript.h"
 
 class QLabel;
 class QListWidget;
@@ -58,6 +59,7 @@ private:
     void showSlide();
     void showNotes();
     void showTranscript();
+    void fitTranscript(int textWidth);
     void scrollTranscript();
     void showControls();
     QString nextButtonText() const;
@@ -94,6 +96,7 @@ private:
     QList<QShortcut*> presenterKeys_;
     QHash<int, int> answers_; // by step
     std::string askedView_;   // by the frame that was shown last
+    std::vector<TranscriptLine> transcriptLines_;
     QString failure_;
     bool presenting_ = false;
     int extraPercent_ = 0; // of text size, by the keys + and - of presenter mode

@@ -377,6 +377,19 @@ private Q_SLOTS:
         QVERIFY(room.stepText().contains(objection));
     }
 
+    void aSmallProjectorCutsNoLineOfTheTalk()
+    {
+        Classroom room({.name = u"14"_s, .presenting = true});
+        room.window.setWindowState(Qt::WindowNoState);
+        room.window.resize(1366, 768);
+        const auto* const transcript = room.window.findChild<QTextBrowser*>(u"transcript"_s);
+        while (!room.player().isAtEnd()) {
+            room.press(Qt::Key_PageDown);
+            QTRY_VERIFY2(!transcript->isVisible() || transcript->verticalScrollBar()->maximum() == 0,
+                         qPrintable(transcript->toPlainText()));
+        }
+    }
+
     void aProjectorShowsTheWholeWarningOfTheBroker()
     {
         Classroom room({.name = u"12"_s, .step = 2, .presenting = true});
