@@ -131,4 +131,13 @@ std::optional<AccountRange> openGapAfter(std::span<const OpenGap> gaps, Offset l
     return std::nullopt;
 }
 
+OpenGapsOfReplica journalEntryOf(const PartitionDir& partition, std::vector<OpenGap> kept,
+                                 std::span<const OpenGap> added)
+{
+    std::ranges::copy(added, std::back_inserter(kept));
+    std::ranges::sort(kept, {}, &OpenGap::from);
+    const bool hasTopicId = partition.metadata && isTopicId(partition.metadata->topicId);
+    return {.dir = partition.dir, .topicId = hasTopicId ? partition.metadata->topicId : "", .gaps = std::move(kept)};
+}
+
 } // namespace core

@@ -36,4 +36,8 @@ std::optional<AccountRange> openGapBefore(std::span<const OpenGap> gaps, Offset 
 /// The gap that begins where the log ends. Once new records have taken its offsets, there is none.
 std::optional<AccountRange> openGapAfter(std::span<const OpenGap> gaps, Offset logEnd);
 
+/// The journal's entry for a replica with these open gaps.
+OpenGapsOfReplica journalEntryOf(const PartitionDir& partition, std::vector<OpenGap> kept,
+                                 std::span<const OpenGap> added);
+
 } // namespace core

@@ -234,16 +234,17 @@ private Q_SLOTS:
         QVERIFY(core::parseJournal(test::ofText(core::journalText(journal))) == journal);
     }
 
-    void aRebuildNamesTheLossWhoseEvidenceItReplaces()
+    void aRebuildKeepsOpenTheLossWhoseEvidenceItReplaces()
     {
         const CutPartition cut;
         cut.removeLastSnapshot();
         const test::CliRun rebuilt = cut.run({"rebuild", "--yes"});
         QCOMPARE(rebuilt.exitCode, 0);
-        verifyInOrder(rebuilt.out, {"14395 to 14662 are lost", "already missing", "seglens undo"});
+        verifyInOrder(rebuilt.out, {"14395 to 14662", "stay missing", "seglens undo"});
 
-        QCOMPARE(cut.offsetsThatAre("given-up"), 268);
-        verifyInOrder(cut.run({"report", "-o", "-"}).out, {"accepted", "268 missing records"});
+        QCOMPARE(cut.offsetsThatAre("given-up"), 0);
+        QCOMPARE(cut.offsetsThatAre("missing"), 268);
+        QCOMPARE(cut.run({"check"}).exitCode, 1);
 
         QCOMPARE(cut.run({"undo", "--yes"}).exitCode, 0);
         QCOMPARE(cut.offsetsThatAre("missing"), 268);
@@ -442,8 +443,10 @@ private Q_SLOTS:
         QCOMPARE(lostOffsetsOf(indexes), "");
         QCOMPARE(cut.run({"check"}).exitCode, 1);
 
-        QCOMPARE(lostOffsetsOf(cut.run({"rebuild", "--only", "snapshot", "--yes", "--json"})), "14395 to 14716");
-        QCOMPARE(cut.offsetsThatAre("given-up"), 322);
+        QVERIFY(indexes.out.find("stay missing") == std::string::npos);
+
+        verifyInOrder(cut.run({"rebuild", "--only", "snapshot", "--yes"}).out, {"14395 to 14716", "stay missing"});
+        QCOMPARE(cut.offsetsThatAre("missing"), 322);
     }
 };
 

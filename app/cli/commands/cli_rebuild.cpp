@@ -7,7 +7,6 @@
 #include "core/change/plan.h"
 #include "core/health/repair_command.h"
 #include "core/repair/planner/loss_evidence.h"
-#include "core/report/plan/summarize_plans.h"
 
 namespace app {
 
@@ -75,15 +74,10 @@ private:
         }
         core::RepairPlan& plan = made.value();
         const core::RunContext quiet = session_.context().withoutProgress();
-        if (const core::Status announced = core::announceErasedLoss(plan, partition, case_.get(), quiet); !announced) {
-            return announced.error();
-        }
-
-        // A report takes the times of the lost records from the former account. The journal names the loss without it.
-        if (!plan.lost.empty()) {
-            if (const auto summary = core::checkAndSummarize({&plan, 1}, case_.get(), {}, quiet)) {
-                plan.formerLogs = summary.value().formerLogsOf(plan);
-            }
+        const auto how =
+            session_.arguments().outputDir.empty() ? core::ErasedLoss::StaysOpen : core::ErasedLoss::IsListedAsLost;
+        if (const core::Status told = core::announceErasedLoss(plan, partition, case_.get(), how, quiet); !told) {
+            return told.error();
         }
         return made;
     }

@@ -238,16 +238,9 @@ public:
 
         // A restore closes the gaps that it fills, even if compaction has left no batch in them on its source.
         const std::vector<OpenGap> earlier = openGapsIn(after_.files, replica_.logDir, *files);
-        std::vector<OpenGap> gaps = openGapsWithout(earlier, restored | reportedOffsetsOf(added));
-        std::ranges::copy(added, std::back_inserter(gaps));
-        if (gaps == earlier) {
-            return std::nullopt;
-        }
-
-        std::ranges::sort(gaps, {}, &OpenGap::from);
-        const bool hasTopicId = files->metadata && isTopicId(files->metadata->topicId);
-        return OpenGapsOfReplica{
-            .dir = replica_.name, .topicId = hasTopicId ? files->metadata->topicId : "", .gaps = std::move(gaps)};
+        OpenGapsOfReplica entry =
+            journalEntryOf(*files, openGapsWithout(earlier, restored | reportedOffsetsOf(added)), added);
+        return entry.gaps != earlier ? std::optional(std::move(entry)) : std::nullopt;
     }
 
 private:

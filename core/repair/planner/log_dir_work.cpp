@@ -16,6 +16,7 @@
 #include "core/health/replicas/replica_findings.h"
 #include "core/offsets/journaled_gaps.h"
 #include "core/repair/plan_changes.h"
+#include "core/repair/planner/loss_evidence.h"
 
 namespace core {
 
@@ -188,12 +189,7 @@ void LogDirWork::addOpenGapsTo(RepairPlan& plan) const
             plan.omissions.push_back({.segment = {}, .file = {}, .why = why});
         }
         if (!missing.empty()) {
-            const Text why = sentence(CORE_TEXT("core", "The records at %2 of %1 stay missing. This plan replaces the "
-                                                        "evidence of this with its journal. Run later checks and "
-                                                        "repairs as the same user and with the same --backup option, "
-                                                        "or they will not see the loss."),
-                                      {arg::path(dir), arg::text(offsetsPhrase(missing))});
-            plan.omissions.push_back({.segment = {}, .file = {}, .why = why});
+            plan.omissions.push_back(noteOfOpenLoss(dir, missing));
         }
     }
 }

@@ -11,6 +11,7 @@
 
 #include "core/change/plan_after.h"
 #include "core/health/replicas/replica_findings.h"
+#include "core/offsets/journaled_gaps.h"
 #include "core/offsets/make_account.h"
 #include "core/offsets/tally_segments.h"
 #include "core/offsets/witnesses.h"
@@ -99,8 +100,8 @@ Result<PartitionDir> partitionAfter(const RepairPlan& plan, const PartitionDir& 
 }
 
 /// Returns the missing offsets that no file will show after the plan.
-Result<OffsetSet> erasedLoss(const RepairPlan& plan, const PartitionDir& before, const GapCauses& gapCauses,
-                             const RunContext& context)
+Result<std::vector<OpenGap>> erasedLoss(const RepairPlan& plan, const PartitionDir& before, const GapCauses& gapCauses,
+                                        ErasedLoss how, const RunContext& context)
 {
     const Result<PartitionDir> after = partitionAfter(plan, before);
     if (!after) {
@@ -116,18 +117,36 @@ Result<OffsetSet> erasedLoss(const RepairPlan& plan, const PartitionDir& before,
         return Error{Errc::Cancelled, "planning was cancelled"};
     }
 
-    // A loss that other files still prove after the plan is left out. Once the plan is executed, all offsets in
-    // `plan.lost` count as given up. Later checks would stop reporting that loss, although the user has not accepted
-    // it.
-    const OffsetSet missingBefore =
-        offsetsWhere(accountOf(before, tally, gapCauses, context), isMissingByIndexOrSnapshot);
+    std::vector<OpenGap> missingBefore;
+    for (const AccountRange& range : accountOf(before, tally, gapCauses, context).ranges) {
+        if (isMissingByIndexOrSnapshot(range)) {
+            const auto certainty = range.inferred ? OpenGap::Certainty::Inferred : OpenGap::Certainty::Proven;
+            missingBefore.push_back({.from = range.offsets.from, .to = range.offsets.to, .certainty = certainty});
+        }
+    }
+
+    // A journal shows a lost end only from the log end on. So a gap is kept whole, even if other files show a part.
     const OffsetSet missingAfter = offsetsWhere(accountOf(after.value(), tally, gapCauses, context), isMissing);
-    return missingBefore - missingAfter - offsetsAlreadyListedAsLost(plan, before.dir);
+    std::erase_if(missingBefore, [&](const OpenGap& gap) {
+        return (OffsetSet({{gap.from, gap.to}}) - missingAfter).empty();
+    });
+    const OffsetSet listed = offsetsAlreadyListedAsLost(plan, before.dir);
+    return openGapsWithout(missingBefore, how == ErasedLoss::StaysOpen ? listed : listed | missingAfter);
 }
 
 } // namespace
 
-Status announceErasedLoss(RepairPlan& plan, const PartitionDir& partition, const Case& subject,
+PlanOmission noteOfOpenLoss(const std::string& dir, const OffsetSet& missing)
+{
+    const Text why =
+        sentence(CORE_TEXT("core", "The records at %2 of %1 stay missing. This plan replaces the evidence "
+                                   "of this with its journal. Run later checks and repairs as the same "
+                                   "user and with the same --backup option, or they will not see the loss."),
+                 {arg::path(dir), arg::text(offsetsPhrase(missing))});
+    return {.segment = {}, .file = {}, .why = why};
+}
+
+Status announceErasedLoss(RepairPlan& plan, const PartitionDir& partition, const Case& subject, ErasedLoss how,
                           const RunContext& context)
 {
     const RunContext quiet = context.withoutProgress();
@@ -136,16 +155,23 @@ Status announceErasedLoss(RepairPlan& plan, const PartitionDir& partition, const
     }
 
     // Unlike gapCausesOf() in the quick test, gapCausesIn() asks the whole case, and may read __remote_log_metadata.
-    const Result<OffsetSet> lost = erasedLoss(plan, partition, gapCausesIn(subject, partition, quiet), quiet);
-    if (!lost) {
-        return lost.error();
+    const GapCauses gapCauses = gapCausesIn(subject, partition, quiet);
+    const Result<std::vector<OpenGap>> erased = erasedLoss(plan, partition, gapCauses, how, quiet);
+    if (!erased) {
+        return erased.error();
     }
-    if (lost.value().empty()) {
+    const OffsetSet lost = reportedOffsetsOf(erased.value());
+    if (lost.empty()) {
+        return Done{};
+    }
+    if (how == ErasedLoss::StaysOpen) {
+        plan.openGaps.push_back(journalEntryOf(partition, openGapsWithout(gapCauses.openGaps, lost), erased.value()));
+        plan.omissions.push_back(noteOfOpenLoss(partition.dir, lost));
         return Done{};
     }
 
-    // The loss goes into the journal, and the omission tells the user that it is not the plan which loses the records.
-    for (const OffsetSpan& span : lost.value().spans()) {
+    // The omission tells the user that it is not the plan which loses the records.
+    for (const OffsetSpan& span : lost.spans()) {
         plan.lost.push_back({.from = span.from, .to = span.to, .dir = partition.dir});
     }
     plan.omissions.push_back(
@@ -155,7 +181,7 @@ Status announceErasedLoss(RepairPlan& plan, const PartitionDir& partition, const
              CORE_TEXT(
                  "core",
                  "The records at %2 of %1 are already missing. This plan replaces the only files that show this loss."),
-             {arg::path(partition.dir), arg::text(offsetsPhrase(lost.value()))})});
+             {arg::path(partition.dir), arg::text(offsetsPhrase(lost))})});
     return Done{};
 }
 

@@ -115,7 +115,9 @@ Status announceLossesThatCopyHides(RepairPlan& plan, const TargetedRequest& job)
         if (!partition) {
             return partition.error();
         }
-        if (Status announced = announceErasedLoss(plan, partition.value(), job.subject, job.context); !announced) {
+        if (Status announced =
+                announceErasedLoss(plan, partition.value(), job.subject, ErasedLoss::IsListedAsLost, job.context);
+            !announced) {
             return announced;
         }
     }

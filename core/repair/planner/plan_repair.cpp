@@ -125,9 +125,9 @@ Result<RequestedPlan> planIndexRebuild(const TargetedRequest& job)
         return plan.error();
     }
 
-    // The old indexes may be the only evidence that the log has lost records. The rebuild erases it, so the plan lists
-    // those offsets as lost, and its journal keeps them.
-    if (const Status announced = announceErasedLoss(plan.value(), partition.value(), job.subject, job.context);
+    // The old indexes may be the only evidence that the log has lost records. The rebuild erases it.
+    const ErasedLoss how = job.request.output.empty() ? ErasedLoss::StaysOpen : ErasedLoss::IsListedAsLost;
+    if (const Status announced = announceErasedLoss(plan.value(), partition.value(), job.subject, how, job.context);
         !announced) {
         return announced.error();
     }
