@@ -63,7 +63,10 @@ std::vector<Text> scopeOf(const Coverage& coverage)
                                      ? CORE_TEXT("core", "Other replicas were not compared.")
                                      : CORE_TEXT("core", "Other replicas, if any, were not compared.")));
     }
-    if (coverage.remoteSegments) {
+    if (coverage.confluentTier) {
+        scope.push_back(sentence(CORE_TEXT("core", "Seglens cannot read Confluent's tiered storage, so it cannot tell "
+                                                   "whether the offsets before the local segments are there.")));
+    } else if (coverage.remoteSegments) {
         scope.push_back(sentence(CORE_TEXT("core", "The segments in tiered storage were not read.")));
     }
     return scope;

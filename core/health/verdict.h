@@ -34,6 +34,7 @@ struct Coverage {
     std::size_t otherPartitions = 0; // of the same brokers, which were not asked about
     Tri uncompared = Tri::No;        // partitions have replicas on brokers that are not in the case
     bool remoteSegments = false;     // some offsets are only in tiered storage
+    bool confluentTier = false;      // some of those are in Confluent's own tiered storage
     bool withoutTopics = false;      // there is no partition, and the root files show that there should be none
 
     /// There is no partition, and nothing shows that this is right.

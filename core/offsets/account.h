@@ -117,6 +117,7 @@ struct AccountRange {
     std::optional<TimestampMs> writtenAfter = {};
     std::optional<TimestampMs> writtenBefore = {};
     std::vector<Witness> witnesses = {};
+    bool inConfluentTier = false; // tiered in Confluent's own format, so no upload can be verified
 
     /// The first witness of this kind, or null.
     const Witness* witness(Witness::Kind kind) const;

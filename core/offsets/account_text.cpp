@@ -32,7 +32,8 @@ constexpr auto kStateWords = std::to_array<StateWords>({
     {"tiered", CORE_TEXT("core", "%1 in tiered storage"),
      CORE_TEXT("core", "Offset %1 is in tiered storage, which holds offsets %2 to %3.")},
     {"compacted", CORE_TEXT("core", "%1 removed by compaction"),
-     CORE_TEXT("core", "Offset %1 was removed by log compaction.")},
+     // A segment that was deleted by hand leaves the same gap.
+     CORE_TEXT("core", "Offset %1 is absent, probably because log compaction removed it.")},
     {"given-up", CORE_TEXT("core", "%1 accepted as lost in a repair"),
      CORE_TEXT("core", "Offset %1 is gone: a repair accepted the loss of offsets %2 to %3.")},
     {"not-sent", CORE_TEXT("core", "%1 not sent"),
@@ -74,6 +75,9 @@ const char* fateWordsOf(const Account& account, const AccountRange& range, Offse
 {
     if (range.unless != AccountRange::Unless::Nothing) {
         return wordsOf(range.unless).fate;
+    }
+    if (range.inConfluentTier) {
+        return CORE_TEXT("core", "Offset %1 is probably in Confluent's tiered storage, which Seglens cannot read.");
     }
     // Only the first gaps of a segment get ranges of their own, and the others are holes. The usual sentences for
     // corrupt and missing offsets would give the ends of the whole readable range as those of the damage. So both get
@@ -180,7 +184,8 @@ Text fateSentence(const Account& account, Offset offset)
     Text fate = sentence(words, {arg::offset(offset.value), arg::offset(range->offsets.from.value),
                                  arg::offset((range->offsets.to + -1).value)});
 
-    if (range->inferred) {
+    const bool isWordedAsLikely = state == OffsetState::Compacted || range->inConfluentTier;
+    if (range->inferred && !isWordedAsLikely) {
         fate = joinedSentences(fate, sentence(CORE_TEXT("core", "The files suggest this, but do not prove it.")));
     }
     if (range->uploaded && state != OffsetState::Tiered) {

@@ -19,6 +19,7 @@
 #include "core/offsets/partial_copy.h"
 #include "core/offsets/witnesses.h"
 #include "core/payload/cluster_state.h"
+#include "core/segment/setting_value.h"
 
 namespace core {
 
@@ -158,6 +159,7 @@ GapCauses gapCausesOf(const PartitionDir& partition, const Settings& settings, c
     GapCauses causes{.brokerStop = brokerStopOf(partition, cleanShutdown),
                      .policy = cleanupPolicyOf(partition, settings),
                      .tiered = tieringOf(settings, topicKnown)};
+    causes.enablesConfluentTier = !isMetadataLog && givenFlag(settings, {"confluent.tier.enable"}).value_or(false);
 
     // This is set even if the known policy is "compact". GapCauses::compacted() looks at the policy first.
     if (causes.policy.known || isMetadataLog) {

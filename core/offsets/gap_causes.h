@@ -48,7 +48,8 @@ struct GapCauses {
     std::vector<OpenGap> openGaps = {}; // losses that only a journal still shows (journaled_gaps.h)
     /// The offsets after the last segment at hand are in files that this copy leaves out, and so are no lost end.
     bool notSent = false;
-    std::vector<Segment> unsent = {}; // the segments that a file list shows and this copy lacks (partial_copy.h)
+    std::vector<Segment> unsent = {};  // the segments that a file list shows and this copy lacks (partial_copy.h)
+    bool enablesConfluentTier = false; // by the settings
 
     /// Whether compaction touches or touched the partition.
     Tri compacted() const;

@@ -102,12 +102,33 @@ Beginning tieredBeginning(Offset recordedStart, Offset firstBase, const GapCause
     return beginning;
 }
 
+/// Confluent Server has its own tiered storage, and keeps its state in a file such as "0….tierstate.adler".
+bool usesConfluentTier(const PartitionDir& partition, const GapCauses& causes)
+{
+    const auto isTierState = [](const NamedFile& file) {
+        return file.entry.name.find(".tierstate") != std::string::npos;
+    };
+    return causes.enablesConfluentTier || std::ranges::any_of(partition.files, isTierState);
+}
+
 /// Neither retention nor DeleteRecords applies to a topic that is only compacted, and the cleaner keeps the first base
 /// offset. So the leader epochs cannot lag behind a deletion.
 bool keepsItsFirstOffset(const GapCauses& causes)
 {
     const bool topicKnown = causes.policy.known && causes.tiered == Tri::No;
     return topicKnown && causes.policy.compacts && !causes.policy.deletes;
+}
+
+/// Whether a running broker has had time to trim the epochs since a file last came or went in this directory. It writes
+/// a checkpoint every few seconds, which serves as its clock.
+bool hasRunOnSinceLastDeletion(const PartitionDir& partition)
+{
+    constexpr std::int64_t kTimeToTrimMs = 10'000;
+    const Result<std::optional<DirEntry>> found = partition.directory->find(partition.dir);
+    const std::optional<DirEntry> dir = found ? found.value() : std::nullopt;
+    return dir && std::ranges::any_of(partition.root->files, [&dir](const NamedFile& file) {
+               return TimestampMs{file.entry.mtimeMs} - TimestampMs{dir->mtimeMs} >= kTimeToTrimMs;
+           });
 }
 
 /// Whether the leader epochs can lag behind a deletion. Retention renames segments to .deleted, trims the epochs
@@ -119,8 +140,8 @@ bool mayBeDeleting(const PartitionDir& partition, const GapCauses& causes)
 {
     const bool isLiveDataPartition = liveKeyOf(partition.name) && partition.dir != kClusterMetadataDir;
     const auto isRenamedForDeletion = [](const NamedFile& file) { return file.name.state == FileState::Deleted; };
-    return !isLiveDataPartition || causes.brokerStop == BrokerStop::StillRunning ||
-           std::ranges::any_of(partition.files, isRenamedForDeletion);
+    const bool mayBeAtWork = causes.brokerStop == BrokerStop::StillRunning && !hasRunOnSinceLastDeletion(partition);
+    return !isLiveDataPartition || mayBeAtWork || std::ranges::any_of(partition.files, isRenamedForDeletion);
 }
 
 /// Step 4. The leader epochs cover the offsets `absent`, which end at the first segment.
@@ -173,6 +194,16 @@ Beginning beginningOf(const PartitionDir& partition, const GapCauses& causes)
     const std::vector<EpochEntry> epochs = checkpointedEpochs(partition);
     const Offset epochsStart =
         epochs.empty() ? firstBase : std::clamp(epochs.front().startOffset, checkpointedStart, firstBase);
+
+    // That format is not public, so nothing can tell an upload from a loss.
+    if (epochsStart < firstBase && usesConfluentTier(partition, causes)) {
+        return {.logStart = epochsStart,
+                .ranges = {{.offsets = {epochsStart, firstBase},
+                            .state = OffsetState::Tiered,
+                            .location = AccountRange::Location::Beginning,
+                            .inferred = true,
+                            .inConfluentTier = true}}};
+    }
 
     if (isHighWatermarkBelow(firstBase, partition, causes)) {
         // Say the first segment is 500 and the high watermark 300. Then 300 to 499 are missing for certain. If the

@@ -13,8 +13,8 @@ namespace core {
 
 namespace {
 
-// KafkaConfig.configDef() and LogConfig.configKeys() of 3.9.2 and 4.4.0 without the type PASSWORD, and the three
-// replication quotas. Every name has a space on both sides.
+// KafkaConfig.configDef() and LogConfig.configKeys() of 3.9.2 and 4.4.0 without the type PASSWORD, the three
+// replication quotas, and Confluent's switch for tiering. Every name has a space on both sides.
 constexpr std::string_view kPublicNames =
     " "
     "add.partitions.to.txn.retry.backoff.max.ms add.partitions.to.txn.retry.backoff.ms advertised.listeners "
@@ -23,7 +23,7 @@ constexpr std::string_view kPublicNames =
     "authorizer.class.name auto.create.topics.enable auto.include.jmx.reporter auto.leader.rebalance.enable "
     "background.threads broker.heartbeat.interval.ms broker.id broker.id.generation.enable broker.rack "
     "broker.session.timeout.ms cleanup.policy client.quota.callback.class compression.gzip.level "
-    "compression.lz4.level compression.type compression.zstd.level config.providers "
+    "compression.lz4.level compression.type compression.zstd.level config.providers confluent.tier.enable "
     "connection.failed.authentication.delay.ms connections.max.idle.ms connections.max.reauth.ms "
     "control.plane.listener.name controlled.shutdown.enable controlled.shutdown.max.retries "
     "controlled.shutdown.retry.backoff.ms controller.listener.names controller.performance.always.log.threshold.ms "

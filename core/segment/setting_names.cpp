@@ -16,6 +16,7 @@ constexpr std::string_view kKnownSettingNames[] = {
     "compression.lz4.level",
     "compression.type",
     "compression.zstd.level",
+    "confluent.tier.enable",
     "delete.retention.ms",
     "errors.deadletterqueue.group.enable",
     "file.delete.delay.ms",

@@ -125,7 +125,8 @@ class TestCollector : public QObject {
                                                      "controller.quorum.bootstrap.servers"};
         // The table of topic settings also has the broker's defaults for them, most of which begin with "log.".
         const bool isOfBroker = core::isBrokerSettingName(name) || name.starts_with("compression.") ||
-                                name == "producer.id.expiration.ms" || name == "remote.log.storage.system.enable";
+                                name == "producer.id.expiration.ms" || name == "remote.log.storage.system.enable" ||
+                                name == "confluent.tier.enable";
         const bool isMistake = !core::settingMeantBy(name).empty();
         return core::isUsedSetting(name) || (core::isSettingName(name) && isOfBroker) || isMistake ||
                readElsewhere.contains(name);

@@ -36,55 +36,66 @@ CORE_TABLE CheckRow kSegmentSetRows[] = {
               .cause = CORE_TEXT("core", "The first segments were deleted manually."),
               .effect = BrokerEffect::DoesNotNotice,
               .inService = CORE_TEXT("core", "This broker cannot serve offsets below {firstBase}."),
-              .fix = {RepairVerb::Propose, false,
-                      CORE_TEXT("core", "Restore the segments from a backup, or copy the partition from a replica "
-                                        "that has these offsets and all later ones intact."),
-                      CORE_TEXT("core", "The records before the first segment.")},
+              .fix = orIfAlone(
+                  {RepairVerb::Propose, false,
+                   CORE_TEXT("core", "Restore the segments from a backup, or copy the partition from a replica "
+                                     "that has these offsets and all later ones intact."),
+                   CORE_TEXT("core", "The missing records, but only if no replica or backup has them.")},
+                  CORE_TEXT("core", "This is the only replica, so only a backup can have these records.")),
               .consequence = {CORE_TEXT(
                   "core", "The records of {dir} below offset {firstBase} are missing from this replica.")}},
-     .variants =
-         {{.variant = "leader-epoch",
-           .message = {CORE_TEXT("core",
-                                 "Earlier segments are missing: the first segment starts at offset {firstBase}, but "
-                                 "leader epoch {epoch} still starts at offset {firstEpochStart}.")}},
-          {.variant = "journal",
-           .message = {CORE_TEXT("core", "Offsets {firstMissing} to {lastMissing} are still missing, as the journal of "
+     .variants = {{.variant = "leader-epoch",
+                   .message = {CORE_TEXT(
+                       "core", "Earlier segments are missing: the first segment starts at offset {firstBase}, but "
+                               "leader epoch {epoch} still starts at offset {firstEpochStart}.")}},
+                  {.variant = "journal",
+                   .message = {CORE_TEXT("core",
+                                         "Offsets {firstMissing} to {lastMissing} are still missing, as the journal of "
                                          "an earlier repair shows.")},
-           .cause = kShownByJournal},
-          {.variant = "after-crash",
-           .confirm = {CORE_TEXT(
-               "core", "Confirm in the server log that the broker was not deleting these segments when it stopped.")}},
-          {.variant = "unless",
-           .message = {CORE_TEXT("core", "Offsets {firstMissing} to {lastMissing} are missing, unless only the "
-                                         "newest segments were copied or the topic is tiered.")},
-           .fix = {.how = CORE_TEXT("core", "If these offsets matter, check the whole log directory.")},
-           .traits = Trait::Unsettled,
-           .consequence = {CORE_TEXT("core", "This copy of {dir} lacks its first segments.")}},
-          {.variant = "not-uploaded", .message = kNotUploaded, .consequence = kNeitherLocalNorRemote},
-          {.variant = "not-uploaded-inferred",
-           .message = kNotUploaded,
-           .consequence = kNeitherLocalNorRemote,
-           .confirm = {CORE_TEXT("core", "Confirm that these offsets were not deleted shortly before the "
-                                         "broker stopped. Its checkpoint of the log start offset can lag.")}},
-          {.variant = "in-snapshot",
-           .message = {CORE_TEXT("core", "The segments below offset {firstBase} are gone, but the snapshot at "
-                                         "offset {snapshotOffset} has all of their metadata.")},
-           .effect = BrokerEffect::LeavesIt,
-           .inService = CORE_TEXT("core", "The node loads the snapshot and keeps its topics."),
-           .fix =
-               {.how = CORE_TEXT(
-                    "core",
-                    "Nothing needs to be repaired. Make sure that no cleanup job deletes files in the log directory.")},
-           .traits = Trait::Symptom,
-           .consequence = {CORE_TEXT("core", "Old segments of the metadata log were deleted without loss.")}},
-          {.variant = "deleted",
-           .message = {CORE_TEXT(
-               "core", "Normal: the first segment starts at offset {firstBase}. Earlier records have been deleted.")},
-           .cause = CORE_TEXT("core", "Retention or a DeleteRecords request."),
-           .effect = BrokerEffect::Normal},
-          {.variant = "tiered",
-           .message = {CORE_TEXT("core", "Normal: the local log starts at offset {firstBase}. Earlier records, "
-                                         "from offset {logStart}, are in tiered storage.")}}}},
+                   .cause = kShownByJournal},
+                  {.variant = "after-crash",
+                   .confirm = {CORE_TEXT(
+                       "core",
+                       "Confirm in the server log that the broker was not deleting these segments when it stopped.")}},
+                  // Stopping the broker would end the last chance to get the records back.
+                  {.variant = "while-running",
+                   .confirm = {CORE_TEXT("core",
+                                         "Before you stop the broker, look for the deleted .log files with "
+                                         "ls -l /proc/PID/fd. If it still has them open, copy them from there to "
+                                         "another folder, and put them back under their names once it has stopped.")}},
+                  {.variant = "unless",
+                   .message = {CORE_TEXT("core", "Offsets {firstMissing} to {lastMissing} are missing, unless only the "
+                                                 "newest segments were copied or the topic is tiered.")},
+                   .fix = {.how = CORE_TEXT("core", "If these offsets matter, check the whole log directory.")},
+                   .traits = Trait::Unsettled,
+                   .consequence = {CORE_TEXT("core", "This copy of {dir} lacks its first segments.")}},
+                  {.variant = "not-uploaded", .message = kNotUploaded, .consequence = kNeitherLocalNorRemote},
+                  {.variant = "not-uploaded-inferred",
+                   .message = kNotUploaded,
+                   .consequence = kNeitherLocalNorRemote,
+                   .confirm = {CORE_TEXT("core", "Confirm that these offsets were not deleted shortly before the "
+                                                 "broker stopped. Its checkpoint of the log start offset can lag.")}},
+                  {.variant = "in-snapshot",
+                   .message = {CORE_TEXT("core", "The segments below offset {firstBase} are gone, but the snapshot at "
+                                                 "offset {snapshotOffset} has all of their metadata.")},
+                   .effect = BrokerEffect::LeavesIt,
+                   .inService = CORE_TEXT("core", "The node loads the snapshot and keeps its topics."),
+                   .fix = {.how = CORE_TEXT("core", "Nothing needs to be repaired. Make sure that no cleanup job "
+                                                    "deletes files in the log directory.")},
+                   .traits = Trait::Symptom,
+                   .consequence = {CORE_TEXT("core", "Old segments of the metadata log were deleted without loss.")}},
+                  {.variant = "deleted",
+                   .message = {CORE_TEXT(
+                       "core",
+                       "Normal: the first segment starts at offset {firstBase}. Earlier records have been deleted.")},
+                   .cause = CORE_TEXT("core", "Retention or a DeleteRecords request."),
+                   .effect = BrokerEffect::Normal},
+                  {.variant = "tiered",
+                   .message = {CORE_TEXT("core", "Normal: the local log starts at offset {firstBase}. Earlier records, "
+                                                 "from offset {logStart}, are in tiered storage.")}},
+                  {.variant = "probably-tiered",
+                   .message = {CORE_TEXT("core", "Normal: the local log starts at offset {firstBase}. Earlier records, "
+                                                 "from offset {logStart}, are probably in tiered storage.")}}}},
     {.info =
          {"seg-active-missing", Depth::Walk, CORE_TEXT("core", "End of the log is missing"),
           CORE_TEXT(
@@ -109,11 +120,13 @@ CORE_TABLE CheckRow kSegmentSetRows[] = {
           .effect = BrokerEffect::DoesNotNotice,
           .inService = CORE_TEXT("core", "If this replica becomes leader, it reuses offsets starting at {logEnd}, and "
                                          "followers truncate their logs to match."),
-          .fix = {RepairVerb::Propose, false,
-                  CORE_TEXT("core", "Before this broker starts, copy the partition from a replica that has the missing "
-                                    "records. It is safe to let the broker fetch those records only while another "
-                                    "in-sync replica is running as the leader."),
-                  CORE_TEXT("core", "The missing records, but only if no replica or backup has them.")},
+          .fix = orIfAlone(
+              {RepairVerb::Propose, false,
+               CORE_TEXT("core", "Before this broker starts, copy the partition from a replica that has the missing "
+                                 "records. It is safe to let the broker fetch those records only while another "
+                                 "in-sync replica is running as the leader."),
+               CORE_TEXT("core", "The missing records, but only if no replica or backup has them.")},
+              CORE_TEXT("core", "This is the only replica, so only a backup can have these records.")),
           .consequence = {CORE_TEXT_N("core", "The last %n records of {dir} are missing from this replica."),
                           "The last record of {dir} is missing from this replica."}},
      .variants =
@@ -177,11 +190,14 @@ CORE_TABLE CheckRow kSegmentSetRows[] = {
                    .cause = CORE_TEXT("core", "A tool that rotates or truncates *.log files, or an incomplete copy."),
                    .effect = BrokerEffect::DoesNotNotice,
                    .inService = CORE_TEXT("core", "Consumers skip the missing offsets without an error."),
-                   .fix = {RepairVerb::Salvage, false,
-                           CORE_TEXT("core",
-                                     "Restore the .log files from a backup, or copy the partition from a replica that "
-                                     "has these offsets. If neither exists, remove the empty segments."),
-                           CORE_TEXT("core", "The missing records, but only if no replica or backup has them.")},
+                   .fix = orIfAlone(
+                       {RepairVerb::Salvage, false,
+                        CORE_TEXT("core",
+                                  "Restore the .log files from a backup, or copy the partition from a replica that "
+                                  "has these offsets. If neither exists, remove the empty segments."),
+                        CORE_TEXT("core", "The missing records, but only if no replica or backup has them.")},
+                       CORE_TEXT("core",
+                                 "Restore the .log files from a backup. If there is none, remove the empty segments.")),
                    .traits = Trait::MissingRecords | Trait::OffsetGap,
                    .consequence = {CORE_TEXT_N("core", "%n records of {dir} are missing from this replica."),
                                    "%n record of {dir} is missing from this replica."}},

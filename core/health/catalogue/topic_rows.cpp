@@ -144,7 +144,8 @@ CORE_TABLE CheckRow kTopicRows[] = {
                kTopicCommitted,
                kTopicCommand,
                {"nextGoodOffset", FactKind::LogOffset, CORE_TEXT("core", "Base offset of the next valid batch")},
-               {"lastSkipped", FactKind::LogOffset}},
+               {"lastSkipped", FactKind::LogOffset},
+               {"otherGroups", FactKind::Name}},
      .text = {.message = {CORE_TEXT("core",
                                     "Group {group} is stuck there, at offset {committedOffset}. The first valid "
                                     "offset after the corrupt data is {nextGoodOffset}.")},
@@ -159,7 +160,13 @@ CORE_TABLE CheckRow kTopicRows[] = {
                      "If group {group} cannot wait for the repair, stop it and reset it to offset {nextGoodOffset}."),
                  "{command}",
                  CORE_TEXT("core", "The records at offsets {committedOffset} to {lastSkipped}, but only for this "
-                                   "group, which skips them.")}}}}},
+                                   "group, which skips them.")}}},
+          {.variant = "skip-several",
+           .steps = {{CORE_TEXT("core", "If group {group} cannot wait for the repair, stop it and reset it to offset "
+                                        "{nextGoodOffset}. The same goes for {otherGroups}."),
+                      "{command}",
+                      CORE_TEXT("core", "The records at offsets {committedOffset} to {lastSkipped}, but only for this "
+                                        "group, which skips them.")}}}}},
     {.info = {"group-offsets-expired", Depth::Walk, CORE_TEXT("core", "Expired group offsets"),
               CORE_TEXT("core", "The coordinator removes the offsets of an inactive group after "
                                 "offsets.retention.minutes. The old values stay in the log until it is compacted."),

@@ -41,7 +41,7 @@ void reportStart(CheckContext& context)
     if (!missing) {
         finding.variant("deleted");
         if (range != nullptr) {
-            finding.variant("tiered").fact("logStart", beginning.logStart);
+            finding.variant(range->inConfluentTier ? "probably-tiered" : "tiered").fact("logStart", beginning.logStart);
         }
         context.report(std::move(finding));
         return;
@@ -60,7 +60,8 @@ void reportStart(CheckContext& context)
         const EpochEntry& entry = partition.leaderEpochs->entries.front();
         finding.variant("leader-epoch").fact("epoch", entry.epoch).fact("firstEpochStart", entry.startOffset);
         if (range->inferred) {
-            finding.variant("after-crash");
+            const bool isRunning = context.gapCauses().brokerStop == BrokerStop::StillRunning;
+            finding.variant(isRunning ? "while-running" : "after-crash");
         }
     }
     if (range->unless != AccountRange::Unless::Nothing) {

@@ -71,12 +71,41 @@ void SnapshotWalk::visit(const SnapshotFile& file)
         return;
     }
     if (replay_.isExact()) {
-        if (file.offset > context_.partition().logStart().value_or(firstBase_)) { // else no start reads it
+        if (snapshot->entries.empty() && wasResetByBroker(file)) {
+            replay_.keepOnly({});
+        } else if (file.offset > context_.partition().logStart().value_or(firstBase_)) { // else no start reads it
             compare(file, *snapshot);
         }
     } else {
         replay_.load(*snapshot);
     }
+}
+
+/// A broker that finds no snapshot after a clean shutdown writes empty ones, and forgets its producers. It can have
+/// deleted them itself just before, when it recovered a single segment or finished the cleaner's swap. So the oldest
+/// snapshots may be empty, if no later one remembers more. Only a transaction that is forgotten so does lasting harm.
+bool SnapshotWalk::wasResetByBroker(const SnapshotFile& empty)
+{
+    if (replay_.state().size() == 0 || !replay_.state().openTransactions().empty()) {
+        return false;
+    }
+
+    // It writes at most three: for the last two segments and the log end.
+    constexpr std::size_t kWrittenAtOnce = 3;
+    const auto number = static_cast<std::size_t>(&empty - files_.data());
+    if (number >= kWrittenAtOnce) {
+        return false;
+    }
+    const auto isFromBefore = [&empty](const ProducerEntry& entry) {
+        return entry.lastOffset >= Offset{0} && entry.lastOffset < empty.offset;
+    };
+    for (std::size_t i = 0; i < std::min(files_.size(), kWrittenAtOnce + 1); ++i) {
+        const std::optional<ProducerSnapshot> other = readSnapshot(context_, files_[i]);
+        if (other && std::ranges::any_of(other->entries, isFromBefore)) {
+            return false;
+        }
+    }
+    return true;
 }
 
 /// Releases differ in what an end marker does to an entry (indexes 3), and forget what was idle for long.

@@ -41,6 +41,7 @@ private:
 
     void visit(const SnapshotFile& file);
     void compare(const SnapshotFile& file, const ProducerSnapshot& snapshot);
+    bool wasResetByBroker(const SnapshotFile& empty);
     bool agrees(const ProducerEntry& stored, const ProducerState::Producer& producer) const;
     void lookForMissing(const SnapshotFile& file, const ProducerSnapshot& snapshot, PlaceList& places,
                         std::optional<Difference>& first);

@@ -75,6 +75,29 @@ FindingDraft belowStart(const TopicContext& topic, const Group& group, const Gro
     return finding;
 }
 
+/// The steps are those of the first group, so applications come before console consumers.
+std::vector<GroupPosition> groupsStuckAt(const TopicContext& topic, OffsetSpan unreadable)
+{
+    std::vector<GroupPosition> stuck;
+    std::ranges::copy_if(topic.positions, std::back_inserter(stuck), [unreadable](const GroupPosition& each) {
+        const bool isAtDamage = each.at->offset == unreadable.from || unreadable.contains(each.at->offset);
+        return isAtDamage && each.group->type != "share";
+    });
+    std::stable_partition(stuck.begin(), stuck.end(),
+                          [](const GroupPosition& each) { return !isDisposable(*each.group); });
+    return stuck;
+}
+
+std::string namesOfGroups(std::span<const GroupPosition> positions)
+{
+    constexpr std::size_t kMostNames = 5;
+    std::string names;
+    for (const GroupPosition& each : positions.first(std::min(positions.size(), kMostNames))) {
+        names.append(names.empty() ? "" : ", ").append(escapeName(each.group->id));
+    }
+    return positions.size() > kMostNames ? names + ", …" : names;
+}
+
 FindingDraft archivedRecords(const TopicContext& topic, const PartitionKey& key, const GroupOffset& at)
 {
     FindingDraft finding = topic.draft("share-records-archived", Severity::Info);
@@ -226,11 +249,8 @@ void checkBlockedGroups(const TopicContext& topic, const std::vector<Finding>& f
         if (!next || (!nextGood && *next == first)) {
             continue;
         }
-        for (const auto& [group, at] : topic.positions) {
-            const bool isAtDamage = at->offset == first || (at->offset > first && at->offset < *next);
-            if (group->type == "share" || !isAtDamage) {
-                continue;
-            }
+        const std::vector<GroupPosition> stuck = groupsStuckAt(topic, {first, *next});
+        for (const auto& [group, at] : stuck) {
             FindingDraft finding = topic.check.draft("group-blocked", Severity::Degraded, segment, segment->log.name);
             finding.fact("committedOffset", at->offset).fact("nextGoodOffset", *next);
             // With broken framing the broker cannot even find the next offset, so a reset would not help.
@@ -238,6 +258,9 @@ void checkBlockedGroups(const TopicContext& topic, const std::vector<Finding>& f
                 finding.variant("skip").fact("lastSkipped", *next + -1);
                 finding.phrase("command",
                                commandFact(topic.resetCommand(*group, "--to-offset " + std::to_string(next->value))));
+                if (stuck.size() > 1 && group == stuck.front().group) {
+                    finding.variant("skip-several").fact("otherGroups", namesOfGroups(std::span(stuck).subspan(1)));
+                }
             }
             findings.add(*group, std::move(finding));
         }

@@ -71,6 +71,7 @@ public:
     Sheet build(const SheetQuery* query, const RunContext& context)
     {
         answer();
+        explainExpiredRecords();
         explainFutureTimestamp(context);
         addFacts();
         sheet_.tables = {segments()};
@@ -115,10 +116,34 @@ private:
         }
     }
 
+    /// Records outlive the limit until the newest one in their segment has expired too.
+    void explainExpiredRecords()
+    {
+        if (firstKept_ == nullptr || firstKept_->rule != RetentionRule::Young || !firstKept_->goesAt ||
+            isFuture(*firstKept_)) {
+            return;
+        }
+        const auto oldest = glanceSegment(partition_, *partition_.segment(firstKept_->segment)).firstTimestamp;
+        if (!oldest || oldest->value < 0 || forecast_.now - *oldest <= forecast_.limitMs) {
+            return;
+        }
+
+        partlyExpired_ = firstKept_;
+        sheet_.answer.push_back(
+            sentence(CORE_TEXT("core", "Segment %1 still has expired records from %2, because a segment is deleted "
+                                       "only when its newest record has expired."),
+                     {cell::offset(firstKept_->segment), arg::time(oldest->value)}));
+        sheet_.answer.push_back(
+            sentence(CORE_TEXT("core", "A segment can span segment.ms, here %1. Lower that to delete records sooner."),
+                     {arg::duration(segmentMsOf(settings_))}));
+    }
+
     void addFacts()
     {
         const auto add = [&](const char* name, const Text& value, bool builtIn = false) {
-            const SettingSource source = builtIn ? SettingSource::Default : settings_.sourceOf(name);
+            const SettingSource ofTopicOrBroker =
+                std::max(settings_.sourceOf(name), settings_.sourceOf(std::string("log.") + name));
+            const SettingSource source = builtIn ? SettingSource::Default : ofTopicOrBroker;
             sheet_.facts.push_back({sentence(name), withSource(value, source)});
         };
         const auto time = [](std::int64_t ms) {
@@ -263,6 +288,9 @@ private:
         case RetentionRule::Young:
             break;
         }
+        if (&fate == partlyExpired_) {
+            return CORE_TEXT("core", "only partly expired");
+        }
         return isFuture(fate) ? CORE_TEXT("core", "timestamp in the future") : CORE_TEXT("core", "within the limits");
     }
 
@@ -386,6 +414,7 @@ private:
     const RetentionForecast& forecast_;
     const std::vector<SegmentRoll>& rolls_;
     const SegmentFate* firstKept_;
+    const SegmentFate* partlyExpired_ = nullptr;
     Sheet sheet_;
 };
 
