@@ -1,15 +1,25 @@
 #include "core/fetch/effect_text.h"
 
-#include <array>
-
 namespace core {
 
 namespace {
 
-constexpr std::array kEffectsWorstFirst{FetchEffect::Kind::Skips,        FetchEffect::Kind::HidesCommitted,
-                                        FetchEffect::Kind::ShowsAborted, FetchEffect::Kind::Stops,
-                                        FetchEffect::Kind::Fails,        FetchEffect::Kind::Stalls,
-                                        FetchEffect::Kind::MissedByTime, FetchEffect::Kind::Slow};
+struct ArrivalTitle {
+    const char* ofLog;
+    const char* ofReplica; // its last argument is the broker
+};
+
+constexpr ArrivalTitle kBlockedTitle{
+    CORE_TEXT("core", "Consumers of %1 cannot get past offset %2."),
+    CORE_TEXT("core", "Consumers of %1 cannot get past offset %2 whenever %3 is the leader.")};
+constexpr ArrivalTitle kFailingTitle{CORE_TEXT("core", "Consumers of %1 fail at offset %2."),
+                                     CORE_TEXT("core", "Consumers of %1 fail at offset %2 whenever %3 is the leader.")};
+constexpr ArrivalTitle kSkippingTitle{
+    CORE_TEXT("core", "Consumers of %1 silently skip from offset %2 to %3."),
+    CORE_TEXT("core", "Consumers of %1 silently skip from offset %2 to %3 whenever %4 is the leader.")};
+constexpr ArrivalTitle kFailingThenSkippingTitle{
+    CORE_TEXT("core", "Consumers of %1 fail at offset %2, and skip to %3 after a restart."),
+    CORE_TEXT("core", "Consumers of %1 fail at offset %2 whenever %4 is the leader, and skip to %3 after a restart.")};
 
 TextArg offsetsBelow(Offset from, Offset to)
 {
@@ -92,6 +102,9 @@ std::vector<Text> effectSentences(const ConsumerEffects& effects)
             sentences.push_back(effectSentence(*all));
         }
     }
+    if (effects.isPartial) {
+        sentences.push_back(sentence(CORE_TEXT("core", "Only the intact parts of the segment were simulated.")));
+    }
     if (effects.delayedFrom) {
         sentences.push_back(sentence(CORE_TEXT("core", "For now, an open transaction holds them at offset %1."),
                                      {arg::offset(effects.delayedFrom->value)}));
@@ -136,25 +149,29 @@ const FetchEffect* effectOnArrival(const ConsumerEffects& effects)
     return first;
 }
 
-Text titleOfLogEffects(const ConsumerEffects& effects, const TextArg& partition)
+Text titleOfLogEffects(const ConsumerEffects& effects, const TextArg& partition, const std::optional<TextArg>& leader)
 {
     const FetchEffect* const first = effectOnArrival(effects);
     if (first == nullptr) {
         return {};
     }
 
-    const TextArg offset = arg::offset(first->from.value);
-    if (const FetchEffect* const skip = effects.at(first->from, FetchEffect::Kind::Skips)) {
-        return sentence(first->kind == FetchEffect::Kind::Stops
-                            ? CORE_TEXT("core", "Consumers of %1 fail at offset %2, and skip to %3 after a restart.")
-                            : CORE_TEXT("core", "Consumers of %1 silently skip from offset %2 to %3."),
-                        {partition, offset, arg::offset(skip->resumesAt.value)});
-    }
+    const FetchEffect* const skip = effects.at(first->from, FetchEffect::Kind::Skips);
     const bool blocksEveryFetch = effects.at(first->from, FetchEffect::Kind::Fails) != nullptr ||
                                   effects.at(first->from, FetchEffect::Kind::Stalls) != nullptr;
-    return sentence(blocksEveryFetch ? CORE_TEXT("core", "Consumers of %1 cannot get past offset %2.")
-                                     : CORE_TEXT("core", "Consumers of %1 fail at offset %2."),
-                    {partition, offset});
+    ArrivalTitle title = blocksEveryFetch ? kBlockedTitle : kFailingTitle;
+    if (skip != nullptr) {
+        title = first->kind == FetchEffect::Kind::Stops ? kFailingThenSkippingTitle : kSkippingTitle;
+    }
+
+    std::vector<TextArg> args{partition, arg::offset(first->from.value)};
+    if (skip != nullptr) {
+        args.push_back(arg::offset(skip->resumesAt.value));
+    }
+    if (leader) {
+        args.push_back(*leader);
+    }
+    return sentence(leader ? title.ofReplica : title.ofLog, args);
 }
 
 Text differenceWarning(const Text& effect)

@@ -14,7 +14,9 @@ std::vector<Text> effectSentences(const ConsumerEffects& effects);
 /// The headline for a wrong offset or transaction index. Empty unless the effects are harmful.
 Text titleOfIndexEffects(const ConsumerEffects& effects, const TextArg& partition, Offset segment);
 /// The headline for corrupt bytes: what happens to a consumer that arrives there. Empty if it reads on.
-Text titleOfLogEffects(const ConsumerEffects& effects, const TextArg& partition);
+/// `leader` names the broker that has these bytes, if other replicas are intact.
+Text titleOfLogEffects(const ConsumerEffects& effects, const TextArg& partition,
+                       const std::optional<TextArg>& leader = {});
 /// What a consumer that arrives at corrupt bytes meets first; null if nothing.
 const FetchEffect* effectOnArrival(const ConsumerEffects& effects);
 

@@ -1,6 +1,7 @@
 #pragma once
 // What a fault does to consumers, in numbers.
 
+#include <array>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -38,6 +39,11 @@ struct FetchEffect {
     Offset endOfRecords() const { return kind == Kind::Skips ? from + records : to; }
 };
 
+inline constexpr std::array kEffectsWorstFirst{FetchEffect::Kind::Skips,        FetchEffect::Kind::HidesCommitted,
+                                               FetchEffect::Kind::ShowsAborted, FetchEffect::Kind::Stops,
+                                               FetchEffect::Kind::Fails,        FetchEffect::Kind::Stalls,
+                                               FetchEffect::Kind::MissedByTime, FetchEffect::Kind::Slow};
+
 /// For JSON: "skips", "shows-aborted".
 std::string_view fetchEffectName(FetchEffect::Kind kind);
 
@@ -51,6 +57,8 @@ struct ConsumerEffects {
     std::vector<std::string> groups = {};
     /// The last stable offset, if an open transaction still keeps consumers from some of the ranges.
     std::optional<Offset> delayedFrom = {};
+    /// Of an index whose log has corrupt or missing batches. What depends on those is unknown, and left out.
+    bool isPartial = false;
 
     /// Joins the effect to the last of its kind if it continues that one, or if there are kMostRanges.
     void add(const FetchEffect& effect);

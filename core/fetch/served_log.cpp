@@ -80,7 +80,7 @@ FetchResponse ServedLog::fetch(const FetchRequest& request)
         return {.error = FetchError::OffsetOutOfRange};
     }
     const bool endsAtOpenTransaction = request.readCommitted && bounds_.lastStable;
-    const Offset limit = endsAtOpenTransaction ? *bounds_.lastStable : bounds_.end;
+    const Offset limit = endsAtOpenTransaction ? locateLastStable() : bounds_.end;
     if (request.offset == limit || request.offset == bounds_.end) {
         return {};
     }
@@ -91,9 +91,6 @@ FetchResponse ServedLog::fetch(const FetchRequest& request)
         return {.error = response.error};
     }
     if (endsAtOpenTransaction && response.segment != nullptr) {
-        if (!atLastStable_) {
-            atLastStable_ = fetchFrom(partition_.segmentOf(*bounds_.lastStable), {.offset = *bounds_.lastStable});
-        }
         endAtLastStable(response);
     }
     if (request.readCommitted && response.segment != nullptr) {
@@ -132,7 +129,19 @@ FetchResponse ServedLog::fetchFrom(const Segment* first, const FetchRequest& req
     return {};
 }
 
-/// The broker finds the position of the last stable offset by a search too, which a wrong index can mislead.
+/// The broker finds the position of the last stable offset by a search too, which a wrong index can mislead. One
+/// that searches by base offset also takes over the offset that it finds there, which is higher if records are missing.
+Offset ServedLog::locateLastStable()
+{
+    const Offset stable = *bounds_.lastStable;
+    if (!atLastStable_) {
+        const Segment* const segment = partition_.segmentOf(stable);
+        atLastStable_ = segment != nullptr ? fetchFrom(segment, {.offset = stable}) : FetchResponse();
+    }
+    const std::optional<BatchHeader> found = readBatchHeader(atLastStable_->log.bytes(), atLastStable_->position);
+    return found && rules_.searchByBaseOffset ? std::max(stable, found->baseOffset) : stable;
+}
+
 void ServedLog::endAtLastStable(FetchResponse& response) const
 {
     const FetchResponse& stable = *atLastStable_;

@@ -76,6 +76,7 @@ private:
 
     FileContent contentOf(const std::optional<DirEntry>& file);
     FetchResponse fetchFrom(const Segment* first, const FetchRequest& request);
+    Offset locateLastStable();
     void endAtLastStable(FetchResponse& response) const;
     Offset upperBoundOf(const FetchResponse& response);
     void addAborted(FetchResponse& response, Offset from);

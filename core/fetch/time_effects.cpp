@@ -48,6 +48,12 @@ Offset endOfLaterOffsetsUpTo(const ServedLog& log, const Segment& segment, Times
     return log.bounds().end;
 }
 
+/// A running broker has the largest timestamp of its active segment in memory.
+bool isTimeIndexConsulted(const ServedLog& log, const Segment& segment)
+{
+    return !segment.isActive() || log.partition().root->cleanMarker;
+}
+
 class TimeSweep {
 public:
     TimeSweep(ServedLog& log, const Segment& segment)
@@ -66,19 +72,43 @@ public:
             judge(batch);
             return log_.isReliable();
         });
+        return finish(/*hasSeenEnd=*/!part.to);
+    }
+
+    std::optional<ConsumerEffects> runBesideDamage(const std::set<std::size_t>& wrongSlots,
+                                                   const std::set<std::uint64_t>& misnumbered) &&
+    {
+        WalkOptions part = narrowTo(wrongSlots);
+        if (!validBatchAt(files_.log.bytes(), part.from)) {
+            part.from = 0;
+        }
+        const auto take = [&](const WalkBlock& block) {
+            for (const WalkedBatch& batch : block.batches) {
+                if (batch.crcValid() && !misnumbered.contains(static_cast<std::uint64_t>(batch.header.pos.value))) {
+                    judge(batch.header);
+                }
+            }
+            return log_.isReliable();
+        };
+        effects_.isPartial = true;
+        return walkLog(files_.log, part, log_.context(), take) ? finish(next_ == segment_.nextBase) : std::nullopt;
+    }
+
+private:
+    std::optional<ConsumerEffects> finish(bool hasSeenEnd)
+    {
         // Messages of format 0 have no timestamps.
         if (files_.log.changedWhileReading() || !log_.isReliable() || reached_.value < 0) {
             return std::nullopt;
         }
 
         // The broker searches this segment for later times too, and gives up when it finds nothing.
-        if (!part.to && largest_ > reached_ && segment_.nextBase) {
+        if (hasSeenEnd && largest_ > reached_ && segment_.nextBase) {
             addMissed(*segment_.nextBase, endOfLaterOffsetsUpTo(log_, segment_, largest_), /*isExact=*/false);
         }
         return std::move(effects_);
     }
 
-private:
     std::uint64_t positionOfSlot(std::size_t slot) const
     {
         return searchStartOf(files_.index, index_.at(slot).offset, log_.rules()).position;
@@ -159,11 +189,15 @@ private:
 std::optional<ConsumerEffects> effectsOfTimeIndex(ServedLog& log, const Segment& segment,
                                                   const std::set<std::size_t>& wrongSlots)
 {
-    // A running broker has the largest timestamp of its active segment in memory.
-    if (segment.isActive() && !log.partition().root->cleanMarker) {
-        return std::nullopt;
-    }
-    return TimeSweep(log, segment).run(wrongSlots);
+    return isTimeIndexConsulted(log, segment) ? TimeSweep(log, segment).run(wrongSlots) : std::nullopt;
+}
+
+std::optional<ConsumerEffects> partialEffectsOfTimeIndex(ServedLog& log, const Segment& segment,
+                                                         const std::set<std::size_t>& wrongSlots,
+                                                         const std::set<std::uint64_t>& misnumbered)
+{
+    return isTimeIndexConsulted(log, segment) ? TimeSweep(log, segment).runBesideDamage(wrongSlots, misnumbered)
+                                              : std::nullopt;
 }
 
 } // namespace core

@@ -12,5 +12,10 @@ namespace core {
 /// it if they are not known. Nothing if the effects cannot be told.
 std::optional<ConsumerEffects> effectsOfTimeIndex(ServedLog& log, const Segment& segment,
                                                   const std::set<std::size_t>& wrongSlots);
+/// The same for the intact batches of a log that has corrupt or missing ones. `misnumbered` has the positions of valid
+/// batches with a wrong offset.
+std::optional<ConsumerEffects> partialEffectsOfTimeIndex(ServedLog& log, const Segment& segment,
+                                                         const std::set<std::size_t>& wrongSlots,
+                                                         const std::set<std::uint64_t>& misnumbered);
 
 } // namespace core

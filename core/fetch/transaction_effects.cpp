@@ -74,6 +74,19 @@ private:
     std::uint64_t bytesBehind_ = 0;
 };
 
+/// Behind corrupt bytes, the broker's search can go astray until the next index entry.
+Offset firstFetchableOffset(ServedLog& log, Offset from)
+{
+    const FetchResponse response = log.fetch({.offset = from});
+    const std::optional<BatchHeader> batch = readBatchHeader(response.log.bytes(), response.position);
+    const Segment* const segment = log.partition().segmentOf(from);
+    if (segment == nullptr ||
+        (batch && batch->baseOffset <= from && validBatchAt(response.log.bytes(), response.position))) {
+        return from;
+    }
+    return searchStartOf(log.open(*segment).index, from, log.rules()).sameBelow;
+}
+
 } // namespace
 
 std::optional<CommittedRead> readAsCommitted(ServedLog& log, const CommittedRange& range)
@@ -85,6 +98,27 @@ std::optional<CommittedRead> readAsCommitted(ServedLog& log, const CommittedRang
         return std::nullopt;
     }
     return std::move(comparison).finish(end);
+}
+
+std::optional<ConsumerEffects> readIntactPartsAsCommitted(ServedLog& log, std::span<const CommittedRange> intact)
+{
+    ConsumerEffects effects{.isPartial = true};
+    for (const CommittedRange& range : intact) {
+        MarkerComparison comparison(range);
+        Offset next = firstFetchableOffset(log, range.from);
+        const auto take = [&](const ConsumedBatch& batch) {
+            // The header behind the range is corrupt, so its own offsets cannot tell that the range has ended.
+            const bool isIntact = std::exchange(next, batch.header.nextOffset()) < range.to && next <= range.to;
+            return isIntact && comparison.take(batch);
+        };
+        consume(log, {.offset = next, .readCommitted = true}, {.batch = take});
+
+        const CommittedRead read = std::move(comparison).finish({ConsumerEnd::Reason::Stopped});
+        for (const FetchEffect& each : read.effects.ranges) {
+            effects.add(each);
+        }
+    }
+    return log.isReliable() ? std::optional(std::move(effects)) : std::nullopt;
 }
 
 } // namespace core

@@ -27,5 +27,8 @@ inline constexpr std::uint64_t kMostBytesAroundRange = std::uint64_t{4} << 20;
 
 /// Reads batch headers and markers. Nothing if the effects cannot be told.
 std::optional<CommittedRead> readAsCommitted(ServedLog& log, const CommittedRange& range);
+/// For a log with corrupt or missing batches, in which any marker can be lost. So only the transactions count that end
+/// in the same one of the `intact` ranges, and each range gets a consumer of its own.
+std::optional<ConsumerEffects> readIntactPartsAsCommitted(ServedLog& log, std::span<const CommittedRange> intact);
 
 } // namespace core

@@ -333,6 +333,7 @@ private:
         loss_.discarded = {.offsets = std::move(offsets), .count = discardedByElection(*worst)};
         loss_.intactDiscarded = loss_.discarded.count;
         loss_.cause = PartitionLoss::Cause::Election;
+        loss_.discardsAtMost = countsAtMost(*worst);
         loss_.isAcknowledged = !worst->has(Trait::DiscardsOwnRecords) && !acknowledged.empty();
     }
 

@@ -4,6 +4,7 @@
 
 #include "core/base/kafka_names.h"
 #include "core/fetch/effect_text.h"
+#include "core/fetch/misnumbered_wrappers.h"
 #include "core/fetch/segment_effects.h"
 #include "core/fetch/time_effects.h"
 #include "core/fetch/transaction_effects.h"
@@ -23,6 +24,8 @@ struct SegmentProblems {
     std::vector<Finding*> offsetIndex = {};
     std::vector<Finding*> timeIndex = {};
     std::vector<Finding*> txnIndex = {};
+    std::vector<Finding*> outOfOrder = {}; // they join `log` if a wrapper explains them
+    std::set<std::uint64_t> misnumberedWrappers = {};
 };
 
 bool isMisnumberedBatch(const Finding& finding)
@@ -41,6 +44,8 @@ std::map<Offset, SegmentProblems> problemsBySegment(std::vector<Finding>& findin
         const bool isOfLog = finding.file == segment->log.name && !finding.places.empty();
         if (isOfLog && (finding.has(Trait::CorruptLog) || isMisnumberedBatch(finding))) {
             all[segment->base].log.push_back(&finding);
+        } else if (isOfLog && kOffsetsOutOfOrder.contains(finding.id)) {
+            all[segment->base].outOfOrder.push_back(&finding);
         } else if (finding.has(Trait::OffsetIndex) && segment->index && finding.file == segment->index->name) {
             all[segment->base].offsetIndex.push_back(&finding);
         } else if (finding.has(Trait::TimeIndex) && segment->timeIndex &&
@@ -55,7 +60,7 @@ std::map<Offset, SegmentProblems> problemsBySegment(std::vector<Finding>& findin
 
 SegmentFaults faultsOf(const SegmentProblems& problems)
 {
-    SegmentFaults faults;
+    SegmentFaults faults{.logPositions = problems.misnumberedWrappers, .misnumbered = problems.misnumberedWrappers};
     const auto placesOf = [&faults](const Finding* finding) -> const std::vector<FindingPlace>& {
         faults.areAllListed = faults.areAllListed && finding->count <= finding->places.size();
         return finding->places;
@@ -179,12 +184,13 @@ public:
 
     void run()
     {
-        for (const auto& [base, problems] : problems_) {
+        for (auto& [base, problems] : problems_) {
             const Segment* const segment = log_.partition().segment(base);
             if (segment == nullptr || rewritten_.contains(base) || !log_.isReliable()) {
                 continue;
             }
 
+            findMisnumberedWrappers(*segment, problems);
             const auto isWrong = [](const Finding* each) { return isAtLeast(each->severity, Severity::Wrong); };
             if (!problems.log.empty() || std::ranges::any_of(problems.offsetIndex, isWrong)) {
                 sweep(*segment, problems);
@@ -193,21 +199,64 @@ public:
             }
 
             // The other indexes are compared with markers and timestamps, which must all be at hand.
-            if (!hasWholeLog(*segment, problems) || !replica_.unsent.empty()) {
-                continue;
+            if (!problems.txnIndex.empty() && replica_.unsent.empty()) {
+                compareTransactions(*segment, problems);
             }
-            if (!problems.txnIndex.empty()) {
-                compareTransactions(*segment, problems.txnIndex);
+            if (!problems.timeIndex.empty() && replica_.unsent.empty()) {
+                compareTimes(*segment, problems);
             }
-            if (!problems.timeIndex.empty() && problems.offsetIndex.empty()) {
-                if (auto effects = effectsOfTimeIndex(log_, *segment, wrongTimeSlots(problems.timeIndex))) {
-                    give(problems.timeIndex, std::move(*effects));
-                }
-            }
+            rateHarmlessIndexes(*segment, problems);
         }
     }
 
 private:
+    void findMisnumberedWrappers(const Segment& segment, SegmentProblems& problems)
+    {
+        std::set<std::uint64_t> suspects;
+        for (const Finding* const finding : problems.outOfOrder) {
+            std::ranges::transform(finding->places, std::inserter(suspects, suspects.end()), &FindingPlace::filePos);
+        }
+        if (!suspects.empty() && problems.log.empty()) {
+            problems.misnumberedWrappers = misnumberedWrappers(log_, segment, suspects);
+        }
+        if (!problems.misnumberedWrappers.empty()) {
+            problems.log = problems.outOfOrder;
+        }
+    }
+
+    /// An index that misleads nobody gives no wrong results. That is not certain while its segment can still grow, or
+    /// if there are aborted transactions, which the broker selects with the help of the offset index.
+    void rateHarmlessIndexes(const Segment& segment, const SegmentProblems& problems) const
+    {
+        const auto rate = [&segment](Finding* finding) {
+            const bool isHarmless = finding->consumers != nullptr && !finding->consumers->isHarmful();
+            if (isHarmless && !segment.isActive() && finding->severity == Severity::Wrong) {
+                finding->severity = Severity::Degraded;
+            }
+        };
+        const auto hasAborts = [](const Segment& each) { return each.txnIndex && each.txnIndex->size > 0; };
+        std::ranges::for_each(problems.timeIndex, rate);
+        if (!problems.offsetIndex.empty() && std::ranges::none_of(replica_.files.segments, hasAborts)) {
+            std::ranges::for_each(problems.offsetIndex, rate);
+        }
+    }
+
+    void compareTimes(const Segment& segment, const SegmentProblems& problems)
+    {
+        // A lookup also uses the offset index. Entries that only point into the damage do not mislead it elsewhere.
+        const std::set<std::size_t> slots = wrongTimeSlots(problems.timeIndex);
+        const auto misleads = [](const Finding* each) { return misleadsFetches(*each); };
+        std::optional<ConsumerEffects> effects;
+        if (hasWholeLog(segment, problems)) {
+            effects = problems.offsetIndex.empty() ? effectsOfTimeIndex(log_, segment, slots) : std::nullopt;
+        } else if (std::ranges::none_of(problems.offsetIndex, misleads)) {
+            effects = partialEffectsOfTimeIndex(log_, segment, slots, faultsOf(problems).misnumbered);
+        }
+        if (effects) {
+            give(problems.timeIndex, std::move(*effects));
+        }
+    }
+
     bool hasWholeLog(const Segment& segment, const SegmentProblems& problems) const
     {
         return problems.log.empty() &&
@@ -216,6 +265,9 @@ private:
 
     void give(const std::vector<Finding*>& findings, ConsumerEffects effects) const
     {
+        if (effects.isPartial && !effects.isHarmful()) { // the harm may lie in what was left out
+            return;
+        }
         const FetchEffect* missed = effects.first(FetchEffect::Kind::Skips);
         missed = missed != nullptr ? missed : effects.first(FetchEffect::Kind::HidesCommitted);
         if (missed != nullptr && replica_.groupsFrom) {
@@ -266,7 +318,9 @@ private:
             }
         }
         for (auto& [finding, all] : byFinding) {
-            give({finding}, std::move(all));
+            // One wrapper can be out of order in several ways.
+            const bool isOfAll = byFinding.size() == 1 && !problems.misnumberedWrappers.empty();
+            give(isOfAll ? problems.log : std::vector{finding}, std::move(all));
         }
     }
 
@@ -280,8 +334,9 @@ private:
         return bytes - std::min(bytes, searchStartOf(log_.open(*first).index, from, log_.rules()).position);
     }
 
-    void compareTransactions(const Segment& segment, const std::vector<Finding*>& findings)
+    void compareTransactions(const Segment& segment, const SegmentProblems& problems)
     {
+        const std::vector<Finding*>& findings = problems.txnIndex;
         const PartitionDir& files = log_.partition();
         const Offset from = std::max(
             {firstTransactionOffset(files, segment, findings), log_.bounds().start, files.segments.front().base});
@@ -294,12 +349,33 @@ private:
             const auto other = problems_.find(ofMarker.base);
             return ofMarker.base == segment.base || other == problems_.end() || other->second.txnIndex.empty();
         };
-        std::optional<CommittedRead> read =
-            readAsCommitted(log_, {from, segment.nextBase.value_or(log_.bounds().end), counts});
-        if (read && (read->isComplete || read->effects.first(FetchEffect::Kind::Stalls) != nullptr)) {
-            noteOpenTransaction(read->effects);
-            give(findings, std::move(read->effects));
+        const CommittedRange range{from, segment.nextBase.value_or(log_.bounds().end), counts};
+        std::optional<ConsumerEffects> effects;
+        if (!hasWholeLog(segment, problems)) {
+            effects = readIntactPartsAsCommitted(log_, intactPartsOf(range, problems));
+        } else if (std::optional<CommittedRead> read = readAsCommitted(log_, range);
+                   read && (read->isComplete || read->effects.first(FetchEffect::Kind::Stalls) != nullptr)) {
+            effects = std::move(read->effects);
         }
+        if (effects) {
+            noteOpenTransaction(*effects);
+            give(findings, std::move(*effects));
+        }
+    }
+
+    std::vector<CommittedRange> intactPartsOf(const CommittedRange& range, const SegmentProblems& problems) const
+    {
+        // Other damage ends a response, but a consumer reads through a wrong base offset and remembers its aborts.
+        const std::size_t most = faultsOf(problems).misnumbered.empty() ? ConsumerEffects::kMostRanges : 1;
+        const OffsetSet intact =
+            OffsetSet({{range.from, range.to}}) - missing_ - offsetsIn(replica_.account, OffsetState::Corrupt);
+        std::vector<CommittedRange> parts;
+        for (const OffsetSpan& span : intact.spans()) {
+            if (parts.size() < most) {
+                parts.push_back({span.from, span.to, range.counts});
+            }
+        }
+        return parts;
     }
 
     /// An open transaction only delays the effects, usually until its timeout.
@@ -374,12 +450,40 @@ Text consumersText(const Finding& finding)
                                           "the right records. Other fetches were not simulated."));
     }
 
+    // rateHarmlessIndexes() has the reasons for which an index that misleads nobody now still counts as wrong.
+    const bool mayMisleadLater = finding.severity == Severity::Wrong;
+    if (finding.has(Trait::TimeIndex) && !finding.consumers->isHarmful()) {
+        return sentence(mayMisleadLater ? CORE_TEXT("core", "It can mislead lookups by time once the segment grows.")
+                                        : CORE_TEXT("core", "Lookups by time still find the right records."));
+    }
+    if (finding.has(Trait::OffsetIndex) && !finding.consumers->isHarmful() && mayMisleadLater) {
+        return sentence(CORE_TEXT("core", "It can mislead fetches only if the segment grows, or with read_committed."));
+    }
+
     // The first sentence is about the records that the groups may have missed.
     std::vector<Text> sentences = effectSentences(*finding.consumers);
     if (!sentences.empty()) {
         sentences.insert(sentences.begin() + 1, groupsToReadAgain(finding.consumers->groups));
     }
     return sentencesAsOneText(sentences);
+}
+
+std::shared_ptr<const ConsumerEffects> effectsOnReplica(const FindingAt& at, const Incident& incident,
+                                                        const Finding& ofReplica)
+{
+    std::shared_ptr<const ConsumerEffects> earliest = ofReplica.consumers;
+    const auto consider = [&](std::size_t i) {
+        const Finding& each = at(i);
+        const bool isOfItsLog = each.logDir == ofReplica.logDir && each.has(Trait::CorruptLog);
+        const FetchEffect* const met = isOfItsLog && each.consumers ? effectOnArrival(*each.consumers) : nullptr;
+        const FetchEffect* const known = earliest ? effectOnArrival(*earliest) : nullptr;
+        if (met != nullptr && (known == nullptr || met->from < known->from)) {
+            earliest = each.consumers;
+        }
+    };
+    consider(incident.cause);
+    std::ranges::for_each(incident.related, consider);
+    return earliest;
 }
 
 bool misleadsFetches(const Finding& finding)

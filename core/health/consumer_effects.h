@@ -3,6 +3,7 @@
 // such a problem are read, so a healthy partition costs nothing.
 
 #include "core/health/catalogue/finding.h"
+#include "core/health/incident_text.h"
 #include "core/offsets/account.h"
 #include "core/segment/partition.h"
 #include "core/start/start.h"
@@ -25,6 +26,11 @@ void addConsumerEffects(std::vector<Finding>& findings, const ServedReplica& rep
 
 /// All effects of the finding, and the groups that they may concern. Empty if they were not simulated.
 Text consumersText(const Finding& finding);
+
+/// `ofReplica` is a finding of the comparison of replicas. Returns the effects of the first corrupt bytes that the
+/// incident has in that replica, or null.
+std::shared_ptr<const ConsumerEffects> effectsOnReplica(const FindingAt& at, const Incident& incident,
+                                                        const Finding& ofReplica);
 
 /// Whether the finding is about an offset index that misleads fetches by itself, whatever is wrong with its log.
 bool misleadsFetches(const Finding& finding);

@@ -17,6 +17,7 @@
 #include "core/fetch/effect_text.h"
 #include "core/health/catalogue/finding_draft.h"
 #include "core/health/catalogue/finding_sets.h"
+#include "core/health/catalogue/named_facts.h"
 #include "core/health/consumer_effects.h"
 #include "core/health/loss_words.h"
 #include "core/health/title_in_case.h"
@@ -54,6 +55,8 @@ constexpr auto kFamilyTitles = std::to_array<FamilyTitle>({
     {Trait::LeaderEpochs, Severity::Wrong, CORE_TEXT("core", "Replicas of {dir} can diverge after a leader change.")},
 });
 
+constexpr const char* kWrongOffsetsTitle = CORE_TEXT("core", "The broker serves a batch of {dir} with wrong offsets.");
+
 bool stopsStartup(std::optional<BrokerEffect> effect)
 {
     return effect && *effect <= BrokerEffect::DirOffline;
@@ -78,6 +81,28 @@ std::optional<Text> catalogueTitle(const Finding& finding)
         return std::nullopt;
     }
     return boundText(finding.titleFrom->consequence, finding);
+}
+
+/// The catalogue says only what holds without a simulation. With one, the title tells what consumers do there.
+std::optional<Text> catalogueTitleWithEffects(const FindingAt& at, const Incident& incident, const Finding& finding)
+{
+    std::optional<Text> general = catalogueTitle(finding);
+    const std::string_view variant = general ? finding.titleFrom->variant : "";
+    const TextArg partition = arg::path(std::string(partitionNameOf(finding)));
+
+    if (finding.has(Trait::Replicas) && variant == "corrupt") {
+        const std::shared_ptr<const ConsumerEffects> effects = effectsOnReplica(at, incident, finding);
+        const Text title = effects ? titleOfLogEffects(*effects, partition, factOf(finding, "broker")) : Text();
+        return title.empty() ? general : title;
+    }
+    if (finding.consumers == nullptr || stopsStartup(finding.effect)) {
+        return general;
+    }
+    if (kOffsetsOutOfOrder.contains(finding.id)) {
+        return boundText({kWrongOffsetsTitle}, finding);
+    }
+    const Text effect = variant == "only-text" ? titleOfLogEffects(*finding.consumers, partition) : Text();
+    return effect.empty() ? general : sentence(CORE_TEXT("core", "%1 %2"), {arg::text(*general), arg::text(effect)});
 }
 
 Text failureTitle(const Finding& cause)
@@ -131,14 +156,11 @@ std::optional<Text> simulatedIndexTitle(const Finding& cause)
                                    cause.segment.value_or(Offset{}));
     }
     if (cause.has(Trait::TimeIndex)) {
-        return boundText({CORE_TEXT("core", "The time index of segment {segment} of {dir} is corrupt, but lookups find "
-                                            "the right records.")},
-                         cause);
+        return boundText({CORE_TEXT("core", "The time index of segment {segment} of {dir} is corrupt.")}, cause);
     }
     return boundText({cause.has(Trait::TxnIndex)
                           ? CORE_TEXT("core", "The transaction index of segment {segment} of {dir} is corrupt.")
-                          : CORE_TEXT("core", "The offset index of segment {segment} of {dir} is corrupt, but fetches "
-                                              "get the right records.")},
+                          : CORE_TEXT("core", "The offset index of segment {segment} of {dir} is corrupt.")},
                      cause);
 }
 
@@ -177,13 +199,15 @@ std::optional<Text> familyTitle(const Finding& cause)
     if (cause.has(Trait::CorruptHeader) && isAtLeast(cause.severity, Severity::Degraded)) {
         const bool isBaseOffset = cause.evidence.find("expectedBaseOffset").has_value();
         return boundText({isBaseOffset
-                              ? CORE_TEXT("core", "The broker serves a batch of {dir} with wrong offsets.")
+                              ? kWrongOffsetsTitle
                               : CORE_TEXT("core", "The broker serves a batch of {dir} with a wrong leader epoch.")},
                          cause);
     }
     // A time index that misleads lookups keeps its general title, which also covers retention.
-    const bool isSimulated = cause.consumers != nullptr && cause.severity == Severity::Wrong;
-    if (isSimulated && !(cause.has(Trait::TimeIndex) && cause.consumers->isHarmful())) {
+    const bool isSimulated =
+        cause.consumers != nullptr && !cause.consumers->isPartial && !isAtLeast(cause.severity, Severity::Loss);
+    if (isSimulated &&
+        (cause.has(Trait::TimeIndex) ? !cause.consumers->isHarmful() : cause.severity == Severity::Wrong)) {
         return simulatedIndexTitle(cause);
     }
     const auto* const row = std::ranges::find_if(kFamilyTitles, [&](const FamilyTitle& each) {
@@ -251,7 +275,7 @@ std::optional<Text> consequenceOf(const FindingAt& at, const Incident& incident,
 {
     const Finding& cause = at(incident.cause);
     const TextArg partition = arg::path(std::string(partitionNameOf(cause)));
-    std::optional<Text> own = catalogueTitle(cause);
+    std::optional<Text> own = catalogueTitleWithEffects(at, incident, cause);
 
     // The worst outcome leads.
     if (const std::int64_t discarded = discardedByRecovery(at, incident); discarded > 0) {
@@ -277,7 +301,7 @@ std::optional<Text> consequenceOf(const FindingAt& at, const Incident& incident,
                     *corrupt};
     }
     // The finding with the fix may state a consequence although the cause does not.
-    std::optional<Text> missing = catalogueTitle(at(incident.fix));
+    std::optional<Text> missing = catalogueTitleWithEffects(at, incident, at(incident.fix));
     return missing ? missing : familyTitle(cause);
 }
 
@@ -446,7 +470,10 @@ std::vector<Text> incidentReasons(const FindingAt& at, const Incident& incident,
     if (const auto logged =
             std::ranges::find_if(incident.related, [&](std::size_t i) { return at(i).has(Trait::Logged); });
         logged != incident.related.end()) {
-        add(at(*logged).sentence, /*essential=*/true);
+        // Of the lines of one log recovery, this one says what happened to the records.
+        const auto truncation = std::ranges::find_if(
+            incident.related, [&](std::size_t i) { return quotesMessage(at(i), "recovery-truncated"); });
+        add(at(truncation != incident.related.end() ? *truncation : *logged).sentence, /*essential=*/true);
     }
     if (const auto affected =
             std::ranges::find_if(incident.related, [&](std::size_t i) { return namesWhoIsAffected(at(i)); });

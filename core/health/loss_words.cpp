@@ -39,8 +39,18 @@ Sentence discardPatternFor(const std::vector<const PartitionLoss*>& partitions)
 {
     using Cause = PartitionLoss::Cause;
     const auto countWith = [&](Cause cause) { return std::ranges::count(partitions, cause, &PartitionLoss::cause); };
+    const bool isUpperBound = std::ranges::any_of(partitions, &PartitionLoss::discardsAtMost);
+    const bool areAcknowledged = std::ranges::all_of(partitions, &PartitionLoss::isAcknowledged);
 
-    if (std::ranges::all_of(partitions, &PartitionLoss::isAcknowledged)) {
+    if (isUpperBound && areAcknowledged) {
+        return {CORE_TEXT_N("core", "Starting the cluster now can discard up to %n acknowledged records of %1."),
+                "Starting the cluster now can discard up to %n acknowledged record of %1."};
+    }
+    if (isUpperBound && countWith(Cause::Election) > 0) {
+        return {CORE_TEXT_N("core", "Starting the cluster now can discard up to %n records of %1."),
+                "Starting the cluster now can discard up to %n record of %1."};
+    }
+    if (areAcknowledged) {
         return {CORE_TEXT_N("core", "Starting the cluster now can discard %n acknowledged records of %1."),
                 "Starting the cluster now can discard %n acknowledged record of %1."};
     }
@@ -49,7 +59,7 @@ Sentence discardPatternFor(const std::vector<const PartitionLoss*>& partitions)
                 "Starting the cluster now can discard %n record of %1."};
     }
     return recoveryDiscardPattern(countWith(Cause::UncleanRecovery) > 0 ? Cause::UncleanRecovery : Cause::Recovery,
-                                  std::ranges::any_of(partitions, &PartitionLoss::discardsAtMost));
+                                  isUpperBound);
 }
 
 /// Only log recovery discards corrupt batches, which then count as missing too.

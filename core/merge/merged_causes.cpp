@@ -13,6 +13,7 @@
 #include <algorithm>
 
 #include "core/health/catalogue/manual_fixes.h"
+#include "core/health/consumer_effects.h"
 #include "core/health/incident_text.h"
 #include "core/merge/step_brokers.h"
 
@@ -41,7 +42,6 @@ struct MergedCauseRank {
     bool isNote = false;
     bool canWait = false; // false for a cause that the others must wait for, such as an interrupted repair
     bool endsByItself = false;
-    bool yieldsToProven = false; // what the files prove comes before what they suggest, whatever its severity
     Severity severity = Severity::Info;
     bool inferred = false;
     std::ptrdiff_t minusHosts = 0; // negated, so that the cause on more hosts comes first
@@ -53,15 +53,10 @@ struct MergedCauseRank {
 MergedCauseRank rankOf(const MergedCause& cause, std::span<const Finding> findings)
 {
     const Incident& first = cause.incident.first;
-
-    // A loss of replicas that no live copy explains is too grave to be listed below a milder problem.
     const Finding& finding = findings[first.cause];
-    const bool isLossOfReplicas =
-        first.severity == Severity::Loss && finding.has(Trait::Replicas) && !finding.copyExplains;
     return {.isNote = first.kind != Incident::Kind::Problem,
             .canWait = !finding.has(Trait::ComesFirst),
             .endsByItself = first.severity == Severity::Degraded && needsNoAction(finding),
-            .yieldsToProven = cause.incident.inferred && !isLossOfReplicas,
             .severity = first.severity,
             .inferred = cause.incident.inferred,
             .minusHosts = -std::ssize(cause.lastFindingOnHost)};
@@ -107,6 +102,8 @@ MergedCause& MergedCauses::addCompared(const std::vector<Finding>& findings, con
                           .title = checkRow(cause.id).info.title,
                           .path = cause.dir,
                           .why = incidentReasons(findingAt, incident, incidentTitle(findingAt, {&incident}))};
+    // The hosts' own findings are not kept, but that title needs their effects.
+    compared.findings.front().consumers = effectsOnReplica(findingAt, incident, cause);
     for (const std::size_t related : incident.related) {
         if (related < comparedCount && isProblem(findings[related])) {
             compared.findings.push_back(findings[related]);

@@ -18,6 +18,7 @@
 #include "core/health/catalogue/stored_wording.h"
 #include "core/health/incident.h"
 #include "core/io/path.h"
+#include "core/merge/stored_effects.h"
 #include "core/steps/fix_advice.h"
 #include "core/steps/stored_step.h"
 
@@ -123,6 +124,7 @@ void ResultFindings::add(const JsonNode& json, Severity severity)
     finding.repair.how = storedTextOf(json["repair"]["how"]);
     finding.variantTraits = traitsOfStoredTitle(finding.id, title);
     finding.copyExplains = isTrue(json["copyExplains"]);
+    finding.consumers = storedConsumerEffects(json["consumers"]);
 
     // Of an absent replica, only its finding has the high watermark, which is the only measure of what it held.
     const std::optional<std::int64_t> highWatermark = naturalOf(json["evidence"]["highWatermark"]);
@@ -169,7 +171,7 @@ void ResultFindings::addIncidentTexts(const JsonNode& incident)
         return;
     }
     const std::size_t cause = indexAtPosition_.at(*position);
-    // An inferred cause is one that the files do not prove. The report ranks it below the proven ones.
+    // An inferred cause is one that the files do not prove. The report ranks it below proven ones of its severity.
     findings_[cause].inferred = textOf(incident["certainty"]) == "inferred";
 
     HostIncident& described = incidentOfCause_[cause];

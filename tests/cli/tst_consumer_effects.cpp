@@ -6,6 +6,7 @@
 #include <filesystem>
 
 #include "tests/cli/check_answer.h"
+#include "tests/cli/scratch_copy.h"
 #include "tests/support/paths.h"
 #include "tests/support/recorded_fetches.h"
 
@@ -17,6 +18,14 @@ namespace {
 std::string fetchCase(const std::string& name)
 {
     return test::fixture("fetches/" + name) + '/' + name + "/orders-0";
+}
+
+/// `name` begins with the Kafka version.
+Json checkOfSample(const std::string& name)
+{
+    return runCli({"check", test::fixture("fetches/sample") + '/' + name + "/data", "--json", "--release",
+                   name.substr(0, name.find('-')), "--config", "retention.ms=-1"})
+        .json();
 }
 
 std::string demoLogDir()
@@ -122,6 +131,40 @@ private Q_SLOTS:
         }
     }
 
+    /// effectsAreThoseRecorded() compares the figures of these cases with the recordings.
+    void rareFaultsHaveTheirEffects_data()
+    {
+        QTest::addColumn<QString>("expected");
+        QTest::newRow("4.4.0-seed84/014-old-log-text") << "no batch. Consumers of case014-0 fail at offset 115.";
+        QTest::newRow("4.4.0-seed84/018-oldgzip-log-baseoffset") << R"("resumesAt":1099511628324)";
+        QTest::newRow("4.4.0-seed84/021-snappy-timeindex-offset+log-length") << R"("missed-by-time")";
+        QTest::newRow("4.4.0-seed84/031-open-txnindex-zeros+log-text") << R"("shows-aborted")";
+    }
+    void rareFaultsHaveTheirEffects()
+    {
+        QFETCH(const QString, expected);
+        const std::string answer = checkOfSample(QTest::currentDataTag()).dump();
+        QVERIFY2(test::mentions(answer, expected.toStdString()), answer.c_str());
+    }
+
+    void anIndexThatMisleadsNobodyGivesNoWrongResults()
+    {
+        const auto severityOf = [](const char* name) -> Json { return checkOfSample(name)["verdict"]["severity"]; };
+        QCOMPARE(severityOf("3.9.2-seed3/011-dense-index-offset"), Json("degraded"));
+        QCOMPARE(severityOf("3.9.2-seed3/014-dense-timeindex-offset"), Json("degraded"));
+        QCOMPARE(severityOf("3.9.2-seed3/013-dense-timeindex-time"), Json("wrong")); // of the active segment
+    }
+
+    void aCountOfLostRecordsSaysIfItIsAnUpperBound()
+    {
+        const auto isUpTo = [](const char* name) -> bool {
+            return runCli({"check", fetchCase(name), "--json"})
+                .json()["verdict"]["loss"]["partitions"][0]["missing"]["upTo"];
+        };
+        QVERIFY(isUpTo("index-behind-crc")); // some of its offsets can be transaction markers
+        QVERIFY(!isUpTo("old-wrapper-offset"));
+    }
+
     void theDemoSkipsToTheNextSegment()
     {
         const test::CheckAnswer answer(runCli({"check", demoLogDir(), "--json"}));
@@ -131,6 +174,26 @@ private Q_SLOTS:
         QCOMPARE(consumers["groups"], Json::array({"invoices", "warehouse"}));
         QVERIFY(titleOfIncident(answer.json()).contains(u"skip up to 314 records"));
         QVERIFY(answer.steps().dump().find("reset-offsets") == std::string::npos);
+    }
+
+    void aReplicaHasItsSimulatedTitleAlsoInAMerge()
+    {
+        // Bytes that claim to reach beyond the file move a fetch to the next segment.
+        const test::ScratchCopy cluster(test::fixture("drills/healthy"));
+        const std::string log = cluster.path + "/kafka-1/orders-0/00000000000000002020.log";
+        std::vector<std::byte> bytes = test::readFile(log);
+        std::fill_n(bytes.begin(), 100, std::byte{1});
+        test::writeFile(log, bytes);
+
+        std::vector<std::string> merge{"report", "--json", "--from"};
+        for (const std::string host : {"kafka-1", "kafka-2", "kafka-3"}) {
+            merge.push_back(cluster.temporary.path().toStdString() + '/' + host + ".jsonl");
+            test::writeFile(merge.back(), test::ofText(runCli({"check", cluster.path + '/' + host, "--jsonl"}).out));
+        }
+        for (const test::CliRun& run : {runCli({"check", cluster.path, "--json"}), runCli(merge)}) {
+            QVERIFY2(test::mentions(run.out, "silently skip from offset 2020 to 4040 whenever broker 1"),
+                     run.out.c_str());
+        }
     }
 
     void aCorruptBatchHidesNoWrongIndex()
@@ -164,6 +227,12 @@ private Q_SLOTS:
     {
         const Json answer = runCli({"check", fetchCase("old-wrapper-offset"), "--json"}).json();
         QVERIFY(titleOfIncident(answer).contains(u"cannot get past offset 14."));
+
+        const QTemporaryDir scratch;
+        const std::string report = scratch.path().toStdString() + "/report.md";
+        runCli({"report", fetchCase("old-wrapper-offset"), "-o", report});
+        const std::string text = test::asText(test::readFile(report));
+        QVERIFY(test::mentions(text, "| Batch 14 | corrupt") && test::mentions(text, "| Batch 35 | CRC valid"));
     }
 
     void aFetchGetsTheBatchWhoseEndWasCompacted()

@@ -15,6 +15,9 @@ inline constexpr FindingSet kFailedStartup{.ids = "startup-fails"};
 inline constexpr FindingSet kDivergedReplica{.ids = "replica-diverged"};
 inline constexpr FindingSet kAbsentReplica{.ids = "replica-absent"};
 inline constexpr FindingSet kEmptyLogDir{.ids = "replica-log-dir-empty"};
+inline constexpr FindingSet kLogDirLeftBehind{.ids = "dir-left-behind"};
+inline constexpr FindingSet kDuplicatePartition{.ids = "dir-duplicate-partition"};
+inline constexpr FindingSet kNoHighWatermark{.ids = "ck-hw-zero"};
 inline constexpr FindingSet kLargestTopic{.ids = "disk-largest-topic"};
 inline constexpr FindingSet kGroupBelowLogStart{.ids = "group-offset-below-start"};
 inline constexpr FindingSet kShortLivedProducers{.ids = "producers-short-lived"};
@@ -41,6 +44,10 @@ inline constexpr FindingSet kTopicsVanish{.ids = "kraft-topics-lost"};
 
 /// If the file that they are about stops the startup, their own sentence says why.
 inline constexpr FindingSet kExplainsItsFailure{.ids = "pmeta-empty pmeta-malformed seg-name-not-canonical"};
+
+/// A valid batch does not stand where its offset belongs.
+inline constexpr FindingSet kOffsetsOutOfOrder{
+    .ids = "batch-offset-backwards batch-offset-below-base batch-offset-overflow batch-overlaps-next-segment"};
 
 /// A group has committed the offset of corrupt bytes.
 inline constexpr FindingSet kStuckGroup{.ids = "group-blocked"};

@@ -25,11 +25,13 @@ constexpr FactSpec kLogFileSize{"logSize", FactKind::Size, CORE_TEXT("core", "Lo
 constexpr FixSpec kDamageTruncate{
     RepairVerb::Truncate, true,
     CORE_TEXT("core", "Truncate the segment after its last valid batch and rebuild its indexes.")};
-constexpr FixSpec kDamageSalvage{RepairVerb::Salvage, false,
-                                 CORE_TEXT("core", "Copy the partition from a replica that has these offsets and "
-                                                   "all later ones intact. If there is none, remove only the "
-                                                   "corrupt bytes and keep the batches after them."),
-                                 CORE_TEXT("core", "The records in the corrupt bytes. They leave an offset gap.")};
+constexpr FixSpec kDamageSalvage =
+    orIfAlone({RepairVerb::Salvage, false,
+               CORE_TEXT("core", "Copy the partition from a replica that has these offsets and "
+                                 "all later ones intact. If there is none, remove only the "
+                                 "corrupt bytes and keep the batches after them."),
+               CORE_TEXT("core", "The records in the corrupt bytes. They leave an offset gap.")},
+              CORE_TEXT("core", "Remove the corrupt data, and keep the batches after it."));
 constexpr FindingText kDamageGapFollows{.variant = "gap-follows", .fix = kDamageSalvage};
 constexpr FindingText kDamageNotRecovered{
     .variant = "not-recovered",
@@ -37,12 +39,14 @@ constexpr FindingText kDamageNotRecovered{
     .inService = CORE_TEXT("core", "The broker does not validate these bytes for a fetch.")};
 constexpr FindingText kSingleBitFlip{
     .variant = "single-bit",
-    .fix = {
-        RepairVerb::Salvage, false,
+    .fix = orIfAlone(
+        {RepairVerb::Salvage, false,
+         CORE_TEXT("core",
+                   "Copy the partition from a replica that has these offsets and all later ones intact. If there is "
+                   "none, correct the flipped bit at position {flippedByte}, and remove any batch that stays corrupt."),
+         CORE_TEXT("core", "Only the records of batches that have to be removed, which leaves an offset gap.")},
         CORE_TEXT("core",
-                  "Copy the partition from a replica that has these offsets and all later ones intact. If there is "
-                  "none, correct the flipped bit at position {flippedByte}, and remove any batch that stays corrupt."),
-        CORE_TEXT("core", "Only the records of batches that have to be removed, which leaves an offset gap.")}};
+                  "Correct the flipped bit at position {flippedByte}, and remove any batch that stays corrupt."))};
 constexpr FindingText kDamageRecovered{.variant = "recovered", .effect = BrokerEffect::MakesWorse};
 constexpr FindingText kDamageTailRecovered{.variant = "tail-recovered", .effect = BrokerEffect::Repairs};
 // Startup cannot be predicted without the files of the log dir, so these two describe both possibilities.
@@ -140,25 +144,26 @@ CORE_TABLE CheckRow kLogRows[] = {
               .fix = {RepairVerb::Truncate, true,
                       CORE_TEXT("core", "Truncate the incomplete batch and rebuild the indexes of the segment."),
                       CORE_TEXT("core", "The incomplete batch.")}},
-     .variants = {kDamageNotRecovered,
-                  kDamageRecovered,
-                  kDamageTailRecovered,
-                  kDamageMaybeRecovered,
-                  kDamageTailMaybeRecovered,
-                  {.variant = "partial-header",
-                   .message = {CORE_TEXT("core", "Incomplete last batch in segment {segment}: only {bytes} at position "
-                                                 "{from}, less than a batch header.")}},
-                  {.variant = "appended-to",
-                   .effect = BrokerEffect::MakesWorse,
-                   .inService = CORE_TEXT(
-                       "core",
-                       "The broker appends new batches after the incomplete one, where consumers cannot read them.")},
-                  {.variant = "gap-follows",
-                   .fix = {RepairVerb::Salvage, false,
-                           CORE_TEXT("core", "Offsets are missing before the next segment, and replication never "
-                                             "fills a gap. Copy the partition from a replica that has these "
-                                             "offsets. If there is none, remove the incomplete batch."),
-                           CORE_TEXT("core", "The missing records, but only if no replica or backup has them.")}}}},
+     .variants =
+         {kDamageNotRecovered,
+          kDamageRecovered,
+          kDamageTailRecovered,
+          kDamageMaybeRecovered,
+          kDamageTailMaybeRecovered,
+          {.variant = "partial-header",
+           .message = {CORE_TEXT("core", "Incomplete last batch in segment {segment}: only {bytes} at position "
+                                         "{from}, less than a batch header.")}},
+          {.variant = "appended-to",
+           .effect = BrokerEffect::MakesWorse,
+           .inService = CORE_TEXT(
+               "core", "The broker appends new batches after the incomplete one, where consumers cannot read them.")},
+          {.variant = "gap-follows",
+           .fix = orIfAlone({RepairVerb::Salvage, false,
+                             CORE_TEXT("core", "Offsets are missing before the next segment, and replication never "
+                                               "fills a gap. Copy the partition from a replica that has these "
+                                               "offsets. If there is none, remove the incomplete batch."),
+                             CORE_TEXT("core", "The missing records, but only if no replica or backup has them.")},
+                            CORE_TEXT("core", "Remove only the incomplete batch and keep the batches after it."))}}},
     {.info = {"log-zero-tail", Depth::Walk, CORE_TEXT("core", "Segment ends in zeros"),
               CORE_TEXT("core", "Zeros follow the last batch. Log recovery truncates them. In the active segment after "
                                 "a clean shutdown, the broker reads them as a batch of size 0 and fails to start."),
@@ -194,11 +199,11 @@ CORE_TABLE CheckRow kLogRows[] = {
                   kDamageMaybeRecovered,
                   kDamageTailMaybeRecovered,
                   {.variant = "counted",
-                   .message = {CORE_TEXT_N("core", "Segment {segment} has {zeros}. %n records are lost."),
-                               "Segment {segment} has {zeros}. %n record is lost."}},
+                   .message = {CORE_TEXT_N("core", "Segment {segment} has {zeros}. %n records are affected."),
+                               "Segment {segment} has {zeros}. %n record is affected."}},
                   {.variant = "at-most",
-                   .message = {CORE_TEXT_N("core", "Segment {segment} has {zeros}. Up to %n records are lost."),
-                               "Segment {segment} has {zeros}. Up to %n record is lost."}}}},
+                   .message = {CORE_TEXT_N("core", "Segment {segment} has {zeros}. Up to %n records are affected."),
+                               "Segment {segment} has {zeros}. Up to %n record is affected."}}}},
     {.info = {"batch-crc-mismatch", Depth::Walk, CORE_TEXT("core", "CRC mismatch"),
               CORE_TEXT("core", "The content of a batch does not match its CRC. The broker serves it unchecked, and "
                                 "consumers fail on it. Log recovery truncates the log at this batch."),
@@ -224,13 +229,13 @@ CORE_TABLE CheckRow kLogRows[] = {
                       "CRC mismatch in the batch at position {position} of segment {segment}: stored {storedCrc}, "
                       "computed {computedCrc}."},
           .cause = CORE_TEXT("core", "A bit flip in memory, on disk or on the network, or a partly overwritten file."),
-          .fix =
+          .fix = orIfAlone(
               {RepairVerb::Salvage, false,
-               CORE_TEXT(
-                   "core",
-                   "Copy the partition from a replica that has these offsets and all later ones intact. If there "
-                   "is none, remove only the corrupt batches."),
-               CORE_TEXT("core", "The records of the removed batches. They leave an offset gap.")}},
+               CORE_TEXT("core",
+                         "Copy the partition from a replica that has these offsets and all later ones intact. If there "
+                         "is none, remove only the corrupt batches."),
+               CORE_TEXT("core", "The records of the removed batches. They leave an offset gap.")},
+              CORE_TEXT("core", "Remove the corrupt data, and keep the batches after it."))},
      .variants = {kSingleBitFlip,
                   kDamageNotRecovered,
                   kDamageRecovered,
@@ -411,11 +416,13 @@ CORE_TABLE CheckRow kLogRows[] = {
      .text = {.message = {CORE_TEXT(
                   "core", "Segment {segment} ends in {bytes} of unreadable data, starting at position {from}.")},
               .cause = CORE_TEXT("core", "The end of the file was overwritten, or contains blocks of another file."),
-              .fix = {RepairVerb::Truncate, false,
-                      CORE_TEXT("core", "Copy the partition from a replica that has these offsets and all later "
-                                        "ones intact. If there is none, truncate the segment after its last valid "
-                                        "batch."),
-                      CORE_TEXT("core", "Any records in the unreadable bytes.")}},
+              .fix = orIfAlone(
+                  {RepairVerb::Truncate, false,
+                   CORE_TEXT("core", "Copy the partition from a replica that has these offsets and all later "
+                                     "ones intact. If there is none, truncate the segment after its last valid "
+                                     "batch."),
+                   CORE_TEXT("core", "Any records in the unreadable bytes.")},
+                  CORE_TEXT("core", "Truncate the segment after its last valid batch."))},
      .variants = {kDamageNotRecovered,
                   kDamageRecovered,
                   kDamageTailRecovered,
@@ -432,8 +439,7 @@ CORE_TABLE CheckRow kLogRows[] = {
                            CORE_TEXT("core", "Remove the text from the end of the segment."),
                            CORE_TEXT("core", "Only the text.")},
                    .traits = Trait::CorruptTail,
-                   .consequence = {CORE_TEXT(
-                       "core", "{dir} contains text that is no batch, and consumers cannot read past it.")}},
+                   .consequence = {CORE_TEXT("core", "{dir} contains text that is no batch.")}},
                   kDamageHasZeros}},
     {.info = {"batch-misdirected", Depth::Walk, CORE_TEXT("core", "Batches from another log"),
               CORE_TEXT("core",
@@ -455,10 +461,12 @@ CORE_TABLE CheckRow kLogRows[] = {
                                             "exact copy of batches in {original}.")},
               .cause = CORE_TEXT("core", "The disk wrote a page to the wrong file."),
               .effect = BrokerEffect::DoesNotNotice,
-              .fix = {RepairVerb::Salvage, false,
-                      CORE_TEXT("core", "Copy the partition from an intact replica. If there is none, remove these "
-                                        "batches and the corrupt bytes."),
-                      CORE_TEXT("core", "The records that the misplaced page overwrote. They leave an offset gap.")},
+              .fix = orIfAlone(
+                  {RepairVerb::Salvage, false,
+                   CORE_TEXT("core", "Copy the partition from an intact replica. If there is none, remove these "
+                                     "batches and the corrupt bytes."),
+                   CORE_TEXT("core", "The records that the misplaced page overwrote. They leave an offset gap.")},
+                  CORE_TEXT("core", "Remove these batches and the corrupt bytes.")),
               .consequence = {CORE_TEXT("core", "A disk page from another log has overwritten records in {dir}.")}},
      .variants = {{.variant = "beyond-end",
                    .message = {CORE_TEXT(
@@ -554,9 +562,10 @@ CORE_TABLE CheckRow kLogRows[] = {
               .consequence = {CORE_TEXT("core", "Fetches from {dir} can return the wrong records.")}},
      .variants = {kLogStopsStartup,
                   {.variant = "name-taken",
-                   .fix = {RepairVerb::Propose, false,
-                           CORE_TEXT("core", "Segment {firstOffset} already exists. Compare the two segments with "
-                                             "seglens compare, and move the unneeded one out of the directory.")}}}},
+                   .fix = fixByRemoval(
+                       {RepairVerb::Propose, false,
+                        CORE_TEXT("core", "Segment {firstOffset} already exists. Compare the two segments with "
+                                          "seglens compare, and move the unneeded one out of the directory.")})}}},
 };
 
 CORE_TABLE CheckRow kReadingRows[] = {

@@ -208,7 +208,7 @@ CORE_TABLE CheckRow kReplicaRows[] = {
           {.variant = "corrupt",
            .fix = kRestoreFix,
            .consequence = {CORE_TEXT(
-               "core", "Consumers of {dir} cannot get past offset {offset} whenever {broker} is the leader.")}},
+               "core", "Consumers of {dir} cannot read offset {offset} whenever {broker} is the leader.")}},
           {.variant = "foreign",
            .cause =
                CORE_TEXT("core", "The disk wrote a page to the wrong file, or a file was copied to the wrong place."),

@@ -105,6 +105,7 @@ void writeConsumerEffects(JsonWriter& json, const ConsumerEffects& effects)
     json.endArray();
 
     json.member("stopsAtCrc", effects.stopsAtCrc);
+    json.member("partial", effects.isPartial);
     json.member("delayedFrom", valueOf(effects.delayedFrom));
     json.key("groups").beginArray();
     for (const std::string& group : effects.groups) {
@@ -160,12 +161,15 @@ void writeFinding(JsonWriter& json, const FindingOrigin& origin, const Finding& 
     writePlaces(json, finding.places);
 }
 
-static void writeLostRecords(JsonWriter& json, const LostRecords& lost)
+static void writeLostRecords(JsonWriter& json, const PartitionLoss& partition, LossKind kind)
 {
+    const LostRecords& lost = partition.*kind;
+    const bool isUpperBound = kind == &PartitionLoss::discarded ? partition.discardsAtMost : !partition.onlyRecords;
     constexpr std::size_t kMostRanges = 100;
     const std::span<const OffsetSpan> spans = lost.offsets.spans();
     json.beginObject();
     json.member("count", lost.count);
+    json.member("upTo", lost.count > 0 && isUpperBound);
     json.key("ranges").beginArray();
     for (const OffsetSpan& span : spans.first(std::min(spans.size(), kMostRanges))) {
         json.beginObject();
@@ -193,7 +197,7 @@ void writeLoss(JsonWriter& json, const Loss& loss)
         json.member("partition", escapeName(partition.partition));
         for (const auto& [name, kind] : kFigures) {
             json.key(name);
-            writeLostRecords(json, partition.*kind);
+            writeLostRecords(json, partition, kind);
         }
         json.endObject();
     }

@@ -5,6 +5,7 @@
 #include <map>
 
 #include "core/base/whole_name.h"
+#include "core/health/loss_words.h"
 #include "core/health/replicas/replica_phrases.h"
 #include "core/report/plan/damage_phrases.h"
 #include "core/report/sheets/sheet.h"
@@ -130,6 +131,24 @@ ReportBlock fatesTable(std::span<const PartitionRecords> partitions, bool namesP
     return table;
 }
 
+/// The headline counts the records of corrupt batches together, and the table divides them.
+Text sumOfFates(const PartitionRecords& partition)
+{
+    const auto gone = std::ranges::find(partition.fates, RecordFate::Gone, &FatedRecords::fate);
+    const auto unverified = std::ranges::find(partition.fates, RecordFate::Unverified, &FatedRecords::fate);
+    std::vector<Text> sentences;
+    if (gone != partition.fates.end() && unverified != partition.fates.end()) {
+        const std::int64_t sum = gone->count + std::min(unverified->count, INT64_MAX - gone->count);
+        sentences.push_back(sentence(CORE_TEXT("core", "Together, %1 are gone or unverified."),
+                                     {arg::text(recordCountPhrase(sum, !gone->isExact))}));
+    }
+    if (const std::int64_t intact = partition.intact.value_or(0); intact > 0) {
+        sentences.push_back(
+            {{CORE_TEXT_N("core", "The other %n records are intact."), "The other record is intact."}, {}, intact});
+    }
+    return sentencesAsOneText(sentences);
+}
+
 /// Empty unless each range has a time, since the reader may send the records of these times again.
 Text writeTimesSentence(const PartitionRecords& partition)
 {
@@ -193,9 +212,8 @@ std::vector<ReportBlock> recordsBlocks(std::span<const PartitionRecords> partiti
 
     const PartitionRecords& worst = partitions.front();
     blocks.push_back(fatesTable(partitions, areSeveral || !hasWholeName(headline, worst.name), language));
-    if (const std::int64_t intact = worst.intact.value_or(0); !areSeveral && intact > 0) {
-        blocks.back().text = language.text(
-            {{CORE_TEXT_N("core", "The other %n records are intact."), "The other record is intact."}, {}, intact});
+    if (!areSeveral) {
+        blocks.back().text = language.text(sumOfFates(worst));
     }
 
     for (const PartitionRecords& partition : partitions.first(std::min(partitions.size(), kMostDrawnPartitions))) {

@@ -97,7 +97,7 @@ void addCorruptRanges(std::vector<HarmedRange>& ranges, const Finding& finding, 
 /// The records that a wrong index keeps from consumers or wrongly gives them. Without a simulation, any of its segment.
 std::vector<OffsetSpan> misindexedOffsets(const Finding& finding, OffsetSpan segment)
 {
-    if (finding.consumers == nullptr) {
+    if (finding.consumers == nullptr || finding.consumers->isPartial) {
         return {segment};
     }
     std::vector<OffsetSpan> spans;

@@ -126,7 +126,8 @@ StepsOutcome outcomeOfRebuild(const PartitionFacts& facts)
         return std::ranges::any_of(facts.problems, [kind](const Finding* each) {
             // Without a simulation, nothing is ruled out.
             return bearsOnFate(*each, RecordFate::Misindexed) && each->severity == Severity::Wrong &&
-                   (each->consumers == nullptr || each->consumers->first(kind) != nullptr);
+                   (each->consumers == nullptr || each->consumers->isPartial ||
+                    each->consumers->first(kind) != nullptr);
         });
     };
     if (anyIndex(FetchEffect::Kind::Skips) || anyIndex(FetchEffect::Kind::HidesCommitted) ||

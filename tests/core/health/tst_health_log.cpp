@@ -201,7 +201,7 @@ void TestHealthLog::zeroHole()
     QCOMPARE(finding.places.at(0), placeAt(places[2].pos, bytes, 10));
     QCOMPARE(text(english(finding.sentence)),
              text("Segment 0 has " + std::to_string(bytes) + " bytes of zeros at position " +
-                  std::to_string(places[2].pos) + ". 10 records are lost."));
+                  std::to_string(places[2].pos) + ". 10 records are affected."));
     QCOMPARE(text(evidence(finding, "nextGoodPosition")), text(std::to_string(places[4].pos)));
     QCOMPARE(text(evidence(finding, "nextGoodOffset")), text("20"));
     QCOMPARE(text(evidence(finding, "expectedOffset")), text("10"));
@@ -214,7 +214,7 @@ void TestHealthLog::zeroHoleOfACompactedTopic()
     const Checked result = run(logs, optionsWith({{"cleanup.policy", "compact"}}));
     QCOMPARE(text(english(result.only("log-zero-hole").sentence)),
              text("Segment 0 has " + std::to_string(logs.places[0][2].size) + " bytes of zeros at position " +
-                  std::to_string(logs.places[0][2].pos) + ". Up to 5 records are lost."));
+                  std::to_string(logs.places[0][2].pos) + ". Up to 5 records are affected."));
 }
 
 void TestHealthLog::badChecksum()

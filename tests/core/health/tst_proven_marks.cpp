@@ -327,8 +327,9 @@ private Q_SLOTS:
         for (const test::PlacedBatch& second : {batches[1], batches[4], batches[7]}) {
             test::zeroRange(files[kLog], second.pos / kPage * kPage, kPage);
         }
-        QCOMPARE(english(test::checked(files, kDir).only("log-zero-hole").sentence),
-                 "Segment 0 has 12288 bytes of zeros in 3 places, the first at position 8192. 60 records are lost.");
+        QCOMPARE(
+            english(test::checked(files, kDir).only("log-zero-hole").sentence),
+            "Segment 0 has 12288 bytes of zeros in 3 places, the first at position 8192. 60 records are affected.");
     }
 
     void paddedValuesBesideALostPageAreReadable()
