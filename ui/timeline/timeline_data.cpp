@@ -274,6 +274,7 @@ void addFindings(TimelineData& data, std::span<const core::Finding> findings, co
     for (TimelineSegment& segment : data.segments) {
         segment.worst.reset();
         segment.indexFinding.reset();
+        segment.skips.reset();
         for (IndexState& index : segment.indexes) {
             if (index.form == IndexState::Form::Broken) {
                 index.form = IndexState::Form::Fine;
@@ -293,6 +294,9 @@ void addFindings(TimelineData& data, std::span<const core::Finding> findings, co
             segment != nullptr && file ? &segment->indexes.at(static_cast<std::size_t>(*file)) : nullptr;
         if (segment != nullptr && look < Look::Ok) {
             segment->worst = std::min(segment->worst.value_or(look), look);
+            if (finding.has(core::Trait::OffsetIndex) && finding.consumers != nullptr) {
+                segment->skips = finding.consumers->total(core::FetchEffect::Kind::Skips);
+            }
             if (index != nullptr && !segment->indexFinding) {
                 segment->indexFinding = i;
             }

@@ -11,6 +11,7 @@
 #include <string>
 #include <vector>
 
+#include "core/fetch/fetch_effect.h"
 #include "core/health/catalogue/finding.h"
 #include "core/insight/segment_roll.h"
 #include "core/query/close_up.h"
@@ -51,6 +52,7 @@ struct TimelineSegment {
     std::optional<std::size_t> indexFinding = {}; // the worst about one of its indexes
     std::optional<core::SegmentRoll> roll = {};
     std::optional<std::int64_t> wrongName = {};
+    std::optional<core::FetchEffect> skips = {}; // all that its offset index causes
 
     std::int64_t name() const { return wrongName.value_or(base); }
 };

@@ -323,6 +323,7 @@ void TimelinePainter::segments()
     std::vector<QRectF> boxes;
     for (std::size_t row = rows.first; row < rows.last; ++row) {
         boxes.push_back(segmentBox(row, band));
+        skippable(scene_.data.segments[row], boxes.back());
     }
     holes(band);
     harms(band);
@@ -365,6 +366,42 @@ QRectF TimelinePainter::segmentBox(std::size_t row, const TimelineBand& band)
     drawRounded(&painter_, box.adjusted(0.5, 0.5, -0.5, -0.5), QPen(tints_.color(Tint::SegmentOutline), 1), fill,
                 box.width() > 8 ? 3 : 0);
     return box;
+}
+
+/// Tints the records that a wrong offset index can hide. Its words make way for the segment's own.
+void TimelinePainter::skippable(const TimelineSegment& segment, const QRectF& box)
+{
+    if (!segment.skips) {
+        return;
+    }
+    QRectF part = box;
+    part.setLeft(std::max(box.left(), scene_.pixelOf(segment.skips->from.value)));
+    part.setRight(std::min(box.right(), scene_.pixelOf(segment.skips->resumesAt.value)));
+    if (part.width() <= 0) {
+        return;
+    }
+    const QColor ink = tints_.foreground(Look::Wrong);
+    painter_.fillRect(part.adjusted(0, 1, -1, -1), tints_.background(Look::Wrong));
+
+    const QString size =
+        segment.active ? tr("%1 · active").arg(formatBytes(segment.bytes)) : formatBytes(segment.bytes);
+    const double ownEnd = std::max(box.left(), scene_.scale.left()) + 6 +
+                          std::max(QFontMetricsF(boldFont_).horizontalAdvance(formatSegment(segment.name())),
+                                   QFontMetricsF(font_).horizontalAdvance(size));
+    if (part.left() > ownEnd) {
+        painter_.fillRect(QRectF(part.left(), part.top(), 1, part.height()), ink);
+    }
+    const double left = std::max(part.left(), ownEnd) + 6;
+    const QRectF second(left, box.center().y(), part.right() - left - 3, scaled(16));
+    const QRectF first = second.translated(0, -scaled(14)).adjusted(0, 0, -scaled(kGlyph) - 4, 0);
+    const QString count = tr("up to %1").arg(formatCount(segment.skips->records));
+    const bool coversDamage = std::ranges::any_of(scene_.data.harms, [&](const core::HarmedRange& each) {
+        return hasLostRecords(each.harm) && each.to > segment.base && each.from < segment.skips->resumesAt.value;
+    });
+    if (!coversDamage && QFontMetricsF(boldFont_).horizontalAdvance(count) <= first.width() &&
+        write(second, tr("can be skipped"), font_, ink)) {
+        write(first, count, boldFont_, ink);
+    }
 }
 
 void TimelinePainter::segmentLabels(std::size_t row, QRectF box)

@@ -28,7 +28,7 @@
 #include "ui/look/words.h"
 #include "ui/timeline/account_legend.h"
 #include "ui/timeline/axis_button.h"
-#include "ui/timeline/group_lane.h"
+#include "ui/timeline/consumer_lane.h"
 #include "ui/timeline/match_lane.h"
 #include "ui/timeline/painted_log.h"
 #include "ui/timeline/range_bar.h"
@@ -72,7 +72,7 @@ TimelineView::TimelineView(const ViewContext& context, QWidget* parent)
     , canvas_(new TimelineCanvas(this))
     , axis_(new AxisButton(*canvas_))
     , matchLane_(new MatchLane(*canvas_, this))
-    , groupLane_(new GroupLane(*canvas_, this))
+    , consumerLane_(new ConsumerLane(*canvas_, this))
     , sum_(new AccountLegend(this))
     , overview_(new TimelineOverview(*canvas_, header_))
     , expand_(newIconButton(header_, "chevron-down", "timeline.expand",
@@ -86,7 +86,7 @@ TimelineView::TimelineView(const ViewContext& context, QWidget* parent)
            {12, 2, 8, 0}, 8);
     header_->layout()->setSizeConstraint(QLayout::SetNoConstraint);
     header_->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Fixed);
-    layColumn(this, {header_, {canvas_, 1}, matchLane_, groupLane_, sum_, topic_}, {0, 0, 0, 1});
+    layColumn(this, {header_, {canvas_, 1}, matchLane_, consumerLane_, sum_, topic_}, {0, 0, 0, 1});
     matchLane_->hide();
     setGround(this, Tint::Base, Qt::BottomEdge);
     onRestyle(this, [this] { retranslate(); });
@@ -147,7 +147,10 @@ TimelineView::TimelineView(const ViewContext& context, QWidget* parent)
         chooseOffset(offset);
         context_.pages.show(QStringLiteral("log"));
     });
-    connect(groupLane_, &GroupLane::offsetChosen, this, &TimelineView::openRecord);
+    connect(consumerLane_, &ConsumerLane::offsetChosen, this, &TimelineView::openRecord);
+    connect(consumerLane_, &ConsumerLane::markChosen, this, [this](std::size_t mark) {
+        choose({TimelineLane::Findings, mark});
+    });
     connect(&context.document, &Document::findingsChanged, this, &TimelineView::takeFindings);
     connect(&context.document, &Document::verdictChanged, this, &TimelineView::takeHarms);
     connect(&context.document.starts(), &Starts::predicted, this, &TimelineView::takeStart);
@@ -201,9 +204,9 @@ void TimelineView::reload()
     const bool isSamePlace = std::exchange(place_, place) == place;
     const bool repaired = isSamePlace && document.hasWritten();
     if (!isSamePlace) { // otherwise the lane would vanish for a moment
-        groupLane_->setGroups({});
+        consumerLane_->setGroups({});
     }
-    groupLane_->setLogEnd(document.hasGlance() ? core::valueOf(document.glance().logEnd) : std::nullopt);
+    consumerLane_->setLogEnd(document.hasGlance() ? core::valueOf(document.glance().logEnd) : std::nullopt);
     const std::optional<ValueRange> zoom =
         repaired && canvas_->isZoomed() ? std::optional(canvas_->offsets()) : std::nullopt;
     canvas_->setData(std::move(shown));
@@ -221,7 +224,7 @@ void TimelineView::reload()
 /// Keeps the transactions, because reading them again would scan the whole log.
 void TimelineView::grow()
 {
-    groupLane_->setLogEnd(core::valueOf(context_.document.glance().logEnd));
+    consumerLane_->setLogEnd(core::valueOf(context_.document.glance().logEnd));
     if (canvas_->isZoomed() || canvas_->selected()) {
         return;
     }
@@ -349,7 +352,7 @@ void TimelineView::loadTransactions()
                 transactions_ = Loading::Done;
                 if (spans) {
                     canvas_->setTransactions(spans.value().first);
-                    groupLane_->setGroups(spans.value().second);
+                    consumerLane_->setGroups(spans.value().second);
                     fitHeight();
                 }
                 emit loadedChanged();
@@ -436,7 +439,7 @@ void TimelineView::setExpanded(bool expanded)
 void TimelineView::fitHeight()
 {
     if (!topic_->isHidden()) {
-        for (QWidget* const lane : std::initializer_list<QWidget*>{matchLane_, groupLane_, sum_}) {
+        for (QWidget* const lane : std::initializer_list<QWidget*>{matchLane_, consumerLane_, sum_}) {
             lane->hide();
         }
         topic_->fitHeight();
@@ -446,11 +449,12 @@ void TimelineView::fitHeight()
 
     const core::Account* const account = account_.account().get();
     sum_->setVisible(isInWorkspace() && account != nullptr && AccountLegend::isNeededFor(*account));
-    groupLane_->setVisible(!groupLane_->isEmpty());
+    const bool isSlim = !expanded_ && height() < scaled(kCompactHeight + ConsumerLane::kHeight); // as in a lesson
+    consumerLane_->setVisible(!consumerLane_->isEmpty() && !isSlim);
 
     int lanesHeight = 0;
     for (const auto& [lane, laneHeight] : std::initializer_list<std::pair<QWidget*, int>>{
-             {matchLane_, MatchLane::kHeight}, {groupLane_, GroupLane::kHeight}, {sum_, kSumHeight}}) {
+             {matchLane_, MatchLane::kHeight}, {consumerLane_, ConsumerLane::kHeight}, {sum_, kSumHeight}}) {
         lane->setFixedHeight(scaled(laneHeight));
         lanesHeight += lane->isHidden() ? 0 : scaled(laneHeight);
     }
@@ -503,6 +507,8 @@ void TimelineView::takeFindings()
         }
     }
     canvas_->setFindings(findings, context_.preferences.showNormal(), witnesses);
+    consumerLane_->setFindings(partition != nullptr ? findings : std::span<const core::Finding>());
+    fitHeight();
     refreshSigns();
     followSelection();
 }
@@ -518,6 +524,7 @@ void TimelineView::followSelection()
 {
     const Selection& selection = context_.selection.current();
     const core::PartitionDir* partition = context_.document.partition();
+    consumerLane_->update(); // it labels the chosen problem
     TimelineChoice choice;
     for (const auto& [file, ranges] : stepChanges(this).files) {
         choice.changed.insert(core::valueOf(core::parseFileName(file).base).value_or(-1));
@@ -734,7 +741,7 @@ void TimelineView::retranslate()
     expand_->setVisible(isInWorkspace());
     sum_->setAccount(account_.account().get());
     matchLane_->setAccessibleName(MatchLane::tr("Matches"));
-    groupLane_->setAccessibleName(GroupLane::tr("Groups"));
+    consumerLane_->setAccessibleName(ConsumerLane::tr("Consumers"));
     fitHeight();
     refreshSigns();
     overview_->setAccessibleName(tr("The visible part of the partition"));
@@ -754,6 +761,9 @@ void TimelineView::resizeEvent(QResizeEvent* event)
 {
     View::resizeEvent(event);
     header_->setVisible(topic_->isHidden() && height() >= scaled(kCompactHeight));
+    if (!expanded_) {
+        fitHeight();
+    }
     layout()->activate(); // at once: the canvas draws by the height that it has
     retranslate();
 }

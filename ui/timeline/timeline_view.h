@@ -13,7 +13,7 @@ namespace ui {
 class AccountLegend;
 class AxisButton;
 class ElidedLabel;
-class GroupLane;
+class ConsumerLane;
 class MatchLane;
 class RangeBar;
 class SelectedUnit;
@@ -81,7 +81,7 @@ private:
     TimelineCanvas* canvas_;
     AxisButton* axis_;
     MatchLane* matchLane_;
-    GroupLane* groupLane_;
+    ConsumerLane* consumerLane_;
     AccountLegend* sum_;
     TimelineOverview* overview_;
     QToolButton* expand_;

@@ -10,7 +10,7 @@
 #include "tests/ui/explore/explorer.h"
 #include "tests/ui/window/painted_text.h"
 #include "ui/timeline/account_legend.h"
-#include "ui/timeline/group_lane.h"
+#include "ui/timeline/consumer_lane.h"
 #include "ui/timeline/match_lane.h"
 #include "ui/timeline/timeline_canvas.h"
 
@@ -133,13 +133,13 @@ private Q_SLOTS:
     void aFlagOpensTheRecordOfItsGroup()
     {
         test::Explorer e;
-        QVERIFY(!e.child<ui::GroupLane>()->isVisible());
+        QVERIFY(!e.child<ui::ConsumerLane>()->isVisible());
         e.open(QString::fromStdString(test::fixture("internal/4.4.0-groups") + "/orders-1"));
         e.idle();
 
         // The group meter is at offset 9 of 82, etl at 12, and the others at the end.
-        auto* const lane = e.child<ui::GroupLane>();
-        const std::vector<ui::GroupLane::Flag> flags = lane->flags();
+        auto* const lane = e.child<ui::ConsumerLane>();
+        const std::vector<ui::ConsumerLane::Flag> flags = lane->flags();
         QVERIFY(lane->isVisible() && flags.size() == 2);
         QCOMPARE(flags[0].count, 2U);
         QVERIFY2(flags[0].name.contains(u"meter") && flags[0].name.contains(u"1 more"), qPrintable(flags[0].name));

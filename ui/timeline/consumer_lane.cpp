@@ -1,4 +1,4 @@
-#include "ui/timeline/group_lane.h"
+#include "ui/timeline/consumer_lane.h"
 
 #include <QMouseEvent>
 #include <QPainter>
@@ -6,6 +6,8 @@
 #include <algorithm>
 #include <cmath>
 
+#include "core/fetch/effect_text.h"
+#include "core/health/incident.h"
 #include "ui/look/style_paint.h"
 #include "ui/look/widgets.h"
 #include "ui/look/words.h"
@@ -21,7 +23,7 @@ constexpr int kGapBetweenFlags = 8;
 constexpr int kWidestGroupName = 240;
 constexpr std::size_t kMostDescribedGroups = 15;
 
-void paintFlag(QPainter& painter, const GroupLane::Flag& flag)
+void paintFlag(QPainter& painter, const ConsumerLane::Flag& flag)
 {
     const Tints tints = Tints::current();
     const QColor ink = tints.color(Tint::Text2);
@@ -39,40 +41,127 @@ void paintFlag(QPainter& painter, const GroupLane::Flag& flag)
     drawElided(&painter, text, flag.lag, smallFont(), ink);
 }
 
+/// A dashed arrow from the last group before the selected stop, unless another sign lies on its way.
+void paintWayToStop(QPainter& painter, std::span<const ConsumerLane::Flag> flags, std::span<const FetchSign> signs)
+{
+    const auto stop = std::ranges::find_if(signs, [](const FetchSign& each) {
+        return each.effect.kind == core::FetchEffect::Kind::Stops && !each.labels.empty();
+    });
+    if (stop == signs.end()) {
+        return;
+    }
+    const auto behind = std::ranges::upper_bound(flags, stop->box.left(), {}, &ConsumerLane::Flag::pole);
+    if (behind == flags.begin()) {
+        return;
+    }
+    const QRectF& flag = std::prev(behind)->box;
+    const double reach = scaled(4);
+    const QPointF tip(std::min(stop->box.left(), stop->labels.front().box.left()) - 2, flag.center().y());
+    const QPointF start(flag.right() + scaled(kFlagTextGap), tip.y());
+    const auto isOnWay = [&](const FetchSign& each) {
+        return each.box.right() > flag.left() && each.starts.right() < tip.x();
+    };
+    if (tip.x() - start.x() < 4 * reach || std::ranges::any_of(signs, isOnWay)) {
+        return;
+    }
+
+    const QColor ink = Tints::current().color(Tint::Text2);
+    painter.setPen(QPen(ink, 1, Qt::DashLine));
+    painter.drawLine(start, tip);
+    painter.setPen(Qt::NoPen);
+    painter.setBrush(ink);
+    painter.drawPolygon(QPolygonF({tip, tip + QPointF(-2 * reach, -reach), tip + QPointF(-2 * reach, reach)}));
+}
+
+bool touchesSign(const QRectF& box, const FetchSign& sign)
+{
+    return box.intersects(sign.box) ||
+           std::ranges::any_of(sign.labels, [&box](const FetchSign::Label& each) { return box.intersects(each.box); });
+}
+
 } // namespace
 
-GroupLane::GroupLane(const TimelineCanvas& canvas, QWidget* parent)
+ConsumerLane::ConsumerLane(const TimelineCanvas& canvas, QWidget* parent)
     : QWidget(parent)
     , canvas_(canvas)
 {
     setSpokenValue(this, QAccessible::Chart, [this] {
         const std::vector<Flag> shown = flags();
-        return focused_ < shown.size() ? describe(shown[focused_]) : QString();
+        QStringList lines;
+        if (focused_ < shown.size()) {
+            lines << describe(shown[focused_]);
+        }
+        for (const FetchSign& sign : signs()) {
+            if (!sign.labels.empty()) {
+                lines << localized(core::effectSentence(sign.effect));
+            }
+        }
+        return lines.join(u'\n');
     });
-    setObjectName(QStringLiteral("timeline.groups"));
+    setObjectName(QStringLiteral("timeline.consumers"));
     setFocusPolicy(Qt::TabFocus);
     setMouseTracking(true);
     connect(&canvas, &TimelineCanvas::rangeChanged, this, qOverload<>(&QWidget::update));
     onToolTip(this, [this](const QPoint& place) {
-        const std::optional<Flag> flag = flagAt(place);
-        return flag ? describe(*flag) : QString();
+        if (const std::optional<Flag> flag = flagAt(place)) {
+            return describe(*flag);
+        }
+        const std::optional<FetchSign> sign = signAt(place);
+        return sign ? localized(core::effectSentence(sign->effect)) : QString();
     });
 }
 
-void GroupLane::setGroups(std::vector<core::GroupMark> groups)
+void ConsumerLane::setFindings(std::span<const core::Finding> findings)
+{
+    faults_ = fetchFaultsOf(findings);
+    startupFails_ = std::ranges::any_of(findings, [](const core::Finding& each) {
+        return each.effect == core::BrokerEffect::WillNotStart && core::isProblem(each);
+    });
+    update();
+}
+
+std::vector<FetchSign> ConsumerLane::signs() const
+{
+    return placeFetchSigns(faults_, {canvas_, height(), startupFails_});
+}
+
+std::optional<FetchSign> ConsumerLane::signAt(const QPointF& place) const
+{
+    const std::vector<FetchSign> shown = signs();
+    const QRectF around(place - QPointF(3, 3), QSizeF(6, 6));
+    const auto found = std::ranges::find_if(shown, [&around](const FetchSign& each) {
+        return touchesSign(around, each) || around.intersects(each.starts);
+    });
+    return found != shown.end() ? std::optional(*found) : std::nullopt;
+}
+
+/// A problem has a mark for each of its places.
+void ConsumerLane::chooseSign(const FetchSign& sign)
+{
+    const std::vector<TimelineMark>& marks = canvas_.data().marks;
+    const auto nearest = std::ranges::min_element(marks, {}, [&sign](const TimelineMark& each) {
+        return std::pair(each.finding != sign.finding,
+                         std::abs(static_cast<double>(core::Offset{each.offset} - sign.effect.from)));
+    });
+    if (nearest != marks.end()) {
+        emit markChosen(static_cast<std::size_t>(nearest - marks.begin()));
+    }
+}
+
+void ConsumerLane::setGroups(std::vector<core::GroupMark> groups)
 {
     groups_ = std::move(groups);
     focused_ = 0;
     update();
 }
 
-void GroupLane::setLogEnd(std::optional<std::int64_t> logEnd)
+void ConsumerLane::setLogEnd(std::optional<std::int64_t> logEnd)
 {
     logEnd_ = logEnd;
     update();
 }
 
-std::optional<double> GroupLane::poleOf(const core::GroupMark& group) const
+std::optional<double> ConsumerLane::poleOf(const core::GroupMark& group) const
 {
     // An offset outside the log stands at the nearer end.
     const TimelineScale scale = canvas_.scale();
@@ -84,7 +173,7 @@ std::optional<double> GroupLane::poleOf(const core::GroupMark& group) const
     return std::floor(std::min(pixel, scale.right() - 1)) + 0.5;
 }
 
-QString GroupLane::lagText(std::int64_t offset, bool isLargest) const
+QString ConsumerLane::lagText(std::int64_t offset, bool isLargest) const
 {
     const QString at = formatOffset(offset);
     if (!logEnd_) {
@@ -96,7 +185,7 @@ QString GroupLane::lagText(std::int64_t offset, bool isLargest) const
     return (isLargest ? tr("at %1 · lag up to %2") : tr("at %1 · lag %2")).arg(at, formatCount(*logEnd_ - offset));
 }
 
-GroupLane::Flag GroupLane::flagOf(std::size_t first, std::size_t count, double pole) const
+ConsumerLane::Flag ConsumerLane::flagOf(std::size_t first, std::size_t count, double pole) const
 {
     const QFontMetricsF nameMetrics(bold(smallFont()));
     const core::GroupMark& group = groups_[first];
@@ -117,7 +206,35 @@ GroupLane::Flag GroupLane::flagOf(std::size_t first, std::size_t count, double p
     return flag;
 }
 
-std::vector<GroupLane::Flag> GroupLane::flags() const
+std::vector<ConsumerLane::Flag> ConsumerLane::flags() const
+{
+    return flagsBeside(signs());
+}
+
+/// A label that would touch a sign goes to the left of its pole. Without room there, only the pennant stays.
+std::vector<ConsumerLane::Flag> ConsumerLane::flagsBeside(std::span<const FetchSign> signs) const
+{
+    const auto isFree = [signs](const QRectF& box) {
+        return std::ranges::none_of(signs, std::bind_front(touchesSign, box.adjusted(2, 0, -2, 0)));
+    };
+    std::vector<Flag> shown = mergedFlags();
+    double takenTo = TimelinePainter::gutter();
+    for (Flag& flag : shown) {
+        if (!isFree(flag.box)) {
+            flag.box.moveRight(flag.pole);
+            flag.pointsLeft = true;
+            if (!isFree(flag.box) || flag.box.left() < takenTo) {
+                flag.box.setLeft(flag.pole - scaled(kPennantWidth));
+                flag.name.clear();
+                flag.lag.clear();
+            }
+        }
+        takenTo = flag.box.right() + scaled(kGapBetweenFlags);
+    }
+    return shown;
+}
+
+std::vector<ConsumerLane::Flag> ConsumerLane::mergedFlags() const
 {
     std::vector<Flag> shown;
     const auto touchesLast = [&shown](double pixel) {
@@ -149,7 +266,7 @@ std::vector<GroupLane::Flag> GroupLane::flags() const
     return shown;
 }
 
-std::optional<GroupLane::Flag> GroupLane::flagAt(const QPointF& place) const
+std::optional<ConsumerLane::Flag> ConsumerLane::flagAt(const QPointF& place) const
 {
     for (const Flag& flag : flags()) {
         if (flag.box.adjusted(-3, -3, 3, 3).contains(place)) {
@@ -159,7 +276,7 @@ std::optional<GroupLane::Flag> GroupLane::flagAt(const QPointF& place) const
     return std::nullopt;
 }
 
-QString GroupLane::describe(const Flag& flag) const
+QString ConsumerLane::describe(const Flag& flag) const
 {
     QStringList lines;
     for (const core::GroupMark& group :
@@ -173,34 +290,43 @@ QString GroupLane::describe(const Flag& flag) const
     return lines.join(u'\n');
 }
 
-void GroupLane::paintEvent(QPaintEvent* /*event*/)
+void ConsumerLane::paintEvent(QPaintEvent* /*event*/)
 {
     QPainter painter(this);
-    TimelinePainter::paintLaneName(painter, tr("Groups"), height() - scaled(3));
+    TimelinePainter::paintLaneName(painter, tr("Consumers"), height() - scaled(3));
     painter.setRenderHint(QPainter::Antialiasing);
-    const std::vector<Flag> shown = flags();
+    const std::vector<FetchSign> placed = signs();
+    const std::vector<Flag> shown = flagsBeside(placed);
     for (const Flag& flag : shown) {
         paintFlag(painter, flag);
     }
+    paintWayToStop(painter, shown, placed);
+
+    painter.setClipRect(rect().adjusted(TimelinePainter::gutter() - 2, 0, 0, 0));
+    paintFetchSigns(painter, placed);
+    painter.setClipping(false);
     if (hasFocus()) {
         drawFocus(&painter, focused_ < shown.size() ? shown[focused_].box.toRect().adjusted(-4, 0, 4, 1) : rect(),
                   false);
     }
 }
 
-void GroupLane::mousePressEvent(QMouseEvent* event)
+void ConsumerLane::mousePressEvent(QMouseEvent* event)
 {
     if (const std::optional<Flag> flag = flagAt(event->position()); flag && event->button() == Qt::LeftButton) {
         emit offsetChosen(groups_[flag->first].offset);
+    } else if (const std::optional<FetchSign> sign = signAt(event->position());
+               sign && event->button() == Qt::LeftButton) {
+        chooseSign(*sign);
     }
 }
 
-void GroupLane::mouseMoveEvent(QMouseEvent* event)
+void ConsumerLane::mouseMoveEvent(QMouseEvent* event)
 {
-    setCursor(flagAt(event->position()) ? Qt::PointingHandCursor : Qt::ArrowCursor);
+    setCursor(flagAt(event->position()) || signAt(event->position()) ? Qt::PointingHandCursor : Qt::ArrowCursor);
 }
 
-void GroupLane::keyPressEvent(QKeyEvent* event)
+void ConsumerLane::keyPressEvent(QKeyEvent* event)
 {
     const std::vector<Flag> shown = flags();
     const int key = event->key();

@@ -1,5 +1,6 @@
 #pragma once
-// The lane with a flag at the committed offset of each consumer group. Flags whose labels would touch become one.
+// The lane that shows where consumers stop or jump (fetch_signs.h), with a flag at the committed offset of each group.
+// Flags whose labels would touch become one.
 
 #include <QWidget>
 
@@ -7,12 +8,13 @@
 #include <vector>
 
 #include "core/report/ticket/report_timeline.h"
+#include "ui/timeline/fetch_signs.h"
 
 namespace ui {
 
 class TimelineCanvas;
 
-class GroupLane : public QWidget {
+class ConsumerLane : public QWidget {
     Q_OBJECT
 public:
     static constexpr int kHeight = 24; // at a text size of 100 %
@@ -29,18 +31,23 @@ public:
     };
 
     /// The lane lies below `canvas`, is as wide, and follows its zoom.
-    GroupLane(const TimelineCanvas& canvas, QWidget* parent);
+    ConsumerLane(const TimelineCanvas& canvas, QWidget* parent);
 
     /// A mark for each group, the lowest offset first.
     void setGroups(std::vector<core::GroupMark> groups);
     void setLogEnd(std::optional<std::int64_t> logEnd);
-    bool isEmpty() const { return groups_.empty(); }
+    /// The same findings as the canvas has.
+    void setFindings(std::span<const core::Finding> findings);
+    bool isEmpty() const { return groups_.empty() && faults_.empty(); }
+    std::vector<FetchSign> signs() const;
     /// The flags in view, from left to right.
     std::vector<Flag> flags() const;
 
 signals:
     /// The next record that the group would read. It may lie outside the log.
     void offsetChosen(qint64 offset);
+    /// A row of the canvas's marks.
+    void markChosen(std::size_t mark);
 
 protected:
     void paintEvent(QPaintEvent* event) override;
@@ -52,6 +59,10 @@ private:
     /// Nothing if the group is out of view.
     std::optional<double> poleOf(const core::GroupMark& group) const;
     Flag flagOf(std::size_t first, std::size_t count, double pole) const;
+    std::vector<Flag> mergedFlags() const;
+    std::vector<Flag> flagsBeside(std::span<const FetchSign> signs) const;
+    std::optional<FetchSign> signAt(const QPointF& place) const;
+    void chooseSign(const FetchSign& sign);
     std::optional<Flag> flagAt(const QPointF& place) const;
 
     /// `isLargest`: the flag also stands for groups with less lag.
@@ -61,6 +72,8 @@ private:
 
     const TimelineCanvas& canvas_;
     std::vector<core::GroupMark> groups_;
+    std::vector<FetchFault> faults_;
+    bool startupFails_ = false;
     std::optional<std::int64_t> logEnd_;
     std::size_t focused_ = 0; // in flags()
 };

@@ -1,0 +1,260 @@
+#include "ui/timeline/fetch_signs.h"
+
+#include <QPainter>
+#include <QPainterPath>
+
+#include <algorithm>
+#include <map>
+
+#include "core/fetch/effect_text.h"
+#include "core/health/incident.h"
+#include "ui/look/style_paint.h"
+#include "ui/look/words.h"
+#include "ui/timeline/timeline_canvas.h"
+
+namespace ui {
+
+namespace {
+
+using EffectKind = core::FetchEffect::Kind;
+
+constexpr int kStopBarWidth = 4;
+constexpr int kStartsHeight = 6;
+constexpr int kLeastArrowWidth = 12;
+constexpr int kArrowHeadReach = 5;
+constexpr int kSignLabelGap = 7;
+
+class SignWords {
+    Q_DECLARE_TR_FUNCTIONS(ui::ConsumerLane)
+};
+
+bool hasSign(const core::FetchEffect& effect)
+{
+    return effect.kind == EffectKind::Skips || effect.kind == EffectKind::Stops || effect.kind == EffectKind::Fails ||
+           effect.kind == EffectKind::Stalls;
+}
+
+/// What a consumer meets first at the selected place of a problem. Nothing if another problem is selected.
+std::optional<core::FetchEffect> selectedEffectOf(const FetchFault& fault, const TimelineCanvas& canvas)
+{
+    const std::vector<TimelineMark>& marks = canvas.data().marks;
+    const std::size_t row = canvas.choice().mark.value_or(marks.size());
+    if (row >= marks.size() || std::ranges::count(fault.findings, marks[row].finding) == 0) {
+        return std::nullopt;
+    }
+
+    core::ConsumerEffects ahead = *fault.effects;
+    std::erase_if(ahead.ranges, std::not_fn(hasSign));
+    const auto endsBefore = [&](const core::FetchEffect& each) { return each.to.value <= marks[row].offset; };
+    if (!std::ranges::all_of(ahead.ranges, endsBefore)) {
+        std::erase_if(ahead.ranges, endsBefore);
+    }
+    return *core::effectOnArrival(ahead);
+}
+
+/// Nothing if it is out of view.
+std::optional<FetchSign> signOfEffect(const core::FetchEffect& effect, const TimelineScene& timeline, int height)
+{
+    const auto pixelOf = [&timeline](core::Offset offset) {
+        return timeline.pixelOf(std::clamp(offset.value, timeline.data.from, timeline.data.to));
+    };
+    FetchSign sign{.effect = effect};
+    const double left = pixelOf(effect.from);
+    const double end = pixelOf(sign.isSkip() ? effect.resumesAt : effect.to);
+    if (end < timeline.scale.left() || left > timeline.scale.right() + 1) {
+        return std::nullopt;
+    }
+
+    sign.starts = {left, 0, std::max<double>(pixelOf(effect.to) - left, scaled(kStopBarWidth)),
+                   1.0 * scaled(kStartsHeight)};
+    const double right = sign.isSkip() ? std::max(end, left + scaled(kLeastArrowWidth)) + scaled(kArrowHeadReach)
+                                       : left + scaled(kStopBarWidth);
+    sign.box = {left, 0, right - left, 1.0 * (height - scaled(3))};
+    return sign;
+}
+
+QString fetchStartsText(const core::FetchEffect& effect)
+{
+    const QString first = formatOffset(effect.from.value);
+    const QString last = formatOffset((effect.to + -1).value);
+    return first == last ? SignWords::tr("A fetch that starts at %1").arg(first)
+                         : SignWords::tr("A fetch that starts at %1 to %2").arg(first, last);
+}
+
+FetchSign::Label measuredLabel(const FetchSign& sign, const QString& words, const QString& remark = {})
+{
+    const double width = QFontMetricsF(bold(smallFont())).horizontalAdvance(words + u' ') +
+                         QFontMetricsF(smallFont()).horizontalAdvance(remark) + 2;
+    return {{sign.box.right() + scaled(kSignLabelGap), 1, width, sign.box.height() - 2}, words, remark};
+}
+
+std::vector<FetchSign::Label> labelsOfSign(const FetchSign& sign, std::span<const FetchSign> all,
+                                           const FetchFault& fault, const FetchSignScene& scene)
+{
+    const core::FetchEffect& effect = sign.effect;
+    const double left = TimelinePainter::gutter();
+    const double right = scene.canvas.width();
+    const double before = sign.box.left() - scaled(kSignLabelGap);
+    const auto hasRoom = [&](const FetchSign::Label& label) {
+        return label.box.left() >= left && label.box.right() <= right &&
+               std::ranges::none_of(all, [&label](const FetchSign& each) { return each.box.intersects(label.box); });
+    };
+    QString words = localized(core::effectSentence(effect));
+    QString remark = scene.startupFails ? SignWords::tr("once the broker runs") : QString();
+
+    if (sign.isSkip() && effect.isExact) {
+        // The sentence is read along the arrow, if both of its ends have room.
+        FetchSign::Label start = measuredLabel(sign, fetchStartsText(effect));
+        start.box.moveRight(before);
+        const FetchSign::Label end =
+            measuredLabel(sign, SignWords::tr("jumps to %1").arg(formatOffset(effect.resumesAt.value)), remark);
+        if (hasRoom(start) && hasRoom(end)) {
+            return {start, end};
+        }
+        words = start.words + u' ' + end.words;
+    } else if (!sign.isSkip() && !fault.isOfIndex) {
+        words = SignWords::tr("Consumers stop at %1").arg(formatOffset(effect.from.value));
+        if (const core::FetchEffect* const skip = fault.effects->at(effect.from, EffectKind::Skips)) {
+            remark = SignWords::tr("and jump to %1 after a restart").arg(formatOffset(skip->resumesAt.value));
+        }
+    } else {
+        remark.clear();
+    }
+
+    // It stands after the sign or before it, if need be without its remark, or else over other signs.
+    for (const QString& shownRemark : {remark, QString()}) {
+        FetchSign::Label label = measuredLabel(sign, words, shownRemark);
+        if (!hasRoom(label)) {
+            label.box.moveRight(before);
+        }
+        if (hasRoom(label)) {
+            return {label};
+        }
+    }
+    FetchSign::Label label = measuredLabel(sign, words);
+    label.box.moveLeft(std::max(std::min(label.box.left(), right - label.box.width()), left));
+    return {label};
+}
+
+/// So that labels stand beside a tangle of signs, and not in it.
+FetchSign widenedOverNeighbours(FetchSign sign, std::span<const FetchSign> all)
+{
+    const double gap = scaled(kSignLabelGap);
+    for (const FetchSign& other : all) {
+        if (other.box.intersects(sign.box.adjusted(-gap, 0, gap, 0))) {
+            sign.box |= other.box;
+        }
+    }
+    return sign;
+}
+
+QColor inkOfSign(const FetchSign& sign)
+{
+    return Tints::current().foreground(sign.isSkip() ? Look::Wrong : Look::Loss);
+}
+
+void paintSkipArrow(QPainter& painter, const FetchSign& sign, const QColor& ink)
+{
+    const double reach = scaled(kArrowHeadReach);
+    const double from = sign.starts.center().x();
+    const double to = sign.box.right() - reach;
+    const double bottom = sign.box.bottom() - scaled(2);
+    const double bend = std::min<double>((to - from) / 2, scaled(16));
+    QPainterPath path({from, sign.starts.bottom()});
+    path.quadTo(from, bottom, from + bend, bottom);
+    path.lineTo(to - bend, bottom);
+    path.quadTo(to, bottom, to, sign.starts.bottom());
+    painter.strokePath(path, QPen(ink, 1.6));
+
+    painter.setPen(Qt::NoPen);
+    painter.setBrush(ink);
+    painter.drawPolygon(QPolygonF({{to, 0}, {to + reach, 1.6 * reach}, {to - reach, 1.6 * reach}}));
+}
+
+} // namespace
+
+std::vector<FetchFault> fetchFaultsOf(std::span<const core::Finding> findings)
+{
+    std::vector<FetchFault> faults;
+    std::map<const core::ConsumerEffects*, std::size_t> rows;
+    for (std::size_t i = 0; i < findings.size(); ++i) {
+        const core::Finding& finding = findings[i];
+        if (finding.consumers == nullptr || !core::isProblem(finding) ||
+            std::ranges::none_of(finding.consumers->ranges, hasSign)) {
+            continue;
+        }
+        const auto [row, isNew] = rows.try_emplace(finding.consumers.get(), faults.size());
+        if (isNew) {
+            faults.push_back({.effects = finding.consumers,
+                              .isOfIndex = finding.has(core::Trait::OffsetIndex | core::Trait::TxnIndex)});
+        }
+        faults[row->second].findings.push_back(i);
+    }
+    return faults;
+}
+
+std::vector<FetchSign> placeFetchSigns(std::span<const FetchFault> faults, const FetchSignScene& scene)
+{
+    const TimelineScene timeline = scene.canvas.scene();
+    std::vector<FetchSign> signs;
+    std::size_t labelled = 0;
+    const FetchFault* labelledFault = nullptr;
+    std::set<std::tuple<int, int, int>> taken;
+    const auto columnOf = [](double pixel) { return static_cast<int>(pixel / kMergePixels); };
+
+    for (const FetchFault& fault : faults) {
+        const std::optional<core::FetchEffect> selected = selectedEffectOf(fault, scene.canvas);
+        for (const core::FetchEffect& effect : fault.effects->ranges) {
+            std::optional<FetchSign> sign =
+                hasSign(effect) ? signOfEffect(effect, timeline, scene.height) : std::nullopt;
+            if (!sign) {
+                continue;
+            }
+            sign->finding = fault.findings.front();
+            const bool isSelected = selected && selected->kind == effect.kind && selected->from == effect.from;
+            if (isSelected) {
+                labelled = signs.size();
+                labelledFault = &fault;
+            }
+            const std::tuple columns(columnOf(sign->box.left()), columnOf(sign->starts.right()),
+                                     columnOf(sign->box.right()));
+            if (taken.insert(columns).second || isSelected) {
+                signs.push_back(std::move(*sign));
+            }
+        }
+    }
+
+    if (labelledFault != nullptr) {
+        signs[labelled].labels =
+            labelsOfSign(widenedOverNeighbours(signs[labelled], signs), signs, *labelledFault, scene);
+    }
+    return signs;
+}
+
+void paintFetchSigns(QPainter& painter, std::span<const FetchSign> signs)
+{
+    for (const FetchSign& sign : signs) {
+        const QColor ink = inkOfSign(sign);
+        if (sign.isSkip()) {
+            painter.fillRect(sign.starts, ink);
+            paintSkipArrow(painter, sign, ink);
+        } else {
+            painter.fillRect(sign.box, ink);
+            painter.fillRect(sign.starts.adjusted(0, 0, 0, -sign.starts.height() / 2), ink);
+        }
+    }
+
+    // A label hides the middle of the signs under it, and leaves their tops in sight.
+    const Tints tints = Tints::current();
+    const QFont font = bold(smallFont());
+    for (const FetchSign& sign : signs) {
+        for (const FetchSign::Label& label : sign.labels) {
+            painter.fillRect(label.box.adjusted(-2, scaled(3), 0, -scaled(3)), tints.color(Tint::Base));
+            drawElided(&painter, label.box, label.words, font, inkOfSign(sign));
+            drawElided(&painter, label.box.adjusted(QFontMetricsF(font).horizontalAdvance(label.words + u' '), 0, 0, 0),
+                       label.remark, smallFont(), tints.color(Tint::Text2));
+        }
+    }
+}
+
+} // namespace ui
