@@ -62,6 +62,17 @@ std::vector<ByteField> entryFields(Bytes log, ByteSpan span, BlockState state)
     return fields;
 }
 
+std::optional<TimestampMs> timeByDelta(const std::vector<ByteField>& fields, const BatchHeader& batch)
+{
+    const auto field = std::ranges::find(fields, &specOf(kRecord, "timestampDelta"),
+                                         [](const ByteField& each) { return each.field.spec; });
+    const auto* const delta = field != fields.end() ? std::get_if<std::int64_t>(&field->field.value) : nullptr;
+    if (delta == nullptr || batch.maxTimestamp.value < 0) {
+        return std::nullopt;
+    }
+    return batch.timestampType() == TimestampType::LogAppendTime ? batch.maxTimestamp : batch.baseTimestamp + *delta;
+}
+
 Text zerosHeadline(ByteSpan span)
 {
     constexpr std::uint64_t kPageBytes = 4096;
@@ -145,7 +156,8 @@ ByteBlock BlockMaker::begin(BlockKind kind, const BytePlace& place, ByteSpan spa
     if (const auto chosen = folding.isOpen.find(block.id); chosen != folding.isOpen.end()) {
         block.isOpen = chosen->second;
     } else {
-        block.isOpen = isFault || !block.wrong.empty() || folding.openUnits.contains({segment, unit});
+        const bool showsFault = folding.faults == FaultDetail::Fields && (isFault || !block.wrong.empty());
+        block.isOpen = showsFault || folding.openUnits.contains({segment, unit});
     }
     return block;
 }
@@ -189,6 +201,13 @@ ByteBlock BlockMaker::header(ByteSpan span, const std::optional<BatchRow>& batch
         each.isInSummary = each.field.pos == span.from || each.field.spec->kind == FieldKind::Crc;
         // Only an unverified length says that a later header of a corrupt range begins here.
         each.field.damaged = each.field.damaged && (span.from == unit || each.field.spec->kind == FieldKind::Crc);
+        if (each.field.damaged && each.field.spec->kind == FieldKind::Crc && !block.isOpen) {
+            block.headline = sentence(CORE_TEXT("core", "CRC does not match."));
+            block.note = {};
+        }
+    }
+    if (request.consumersStop == block.id.place) {
+        block.loss = sentence(CORE_TEXT("core", "Consumers stop here."));
     }
     return finish(std::move(block), log.bytes());
 }
@@ -267,6 +286,16 @@ ByteBlock BlockMaker::run(const RecordSource& source, const LocatedRecord& first
     return finish(std::move(block), source.bytes);
 }
 
+ByteBlock BlockMaker::foldedParts(ByteSpan span, std::int64_t readable) const
+{
+    ByteBlock block = begin(BlockKind::Run, {segment, span.from}, span, false);
+    block.title = sentence(CORE_TEXT("core", "More bytes"));
+    if (readable > 0) {
+        block.note = {{CORE_TEXT_N("core", "with %n readable records"), "with %n readable record"}, {}, readable};
+    }
+    return finish(std::move(block), log.bytes());
+}
+
 ByteBlock BlockMaker::undecodable(const RecordSource& source, ByteSpan span, Text why) const
 {
     ByteBlock block = begin(BlockKind::Invalid, placeOf(source, span.from), span, false);
@@ -292,6 +321,9 @@ ByteBlock BlockMaker::brokenRecord(const CorruptPart& part) const
 
     std::uint64_t missing = 0;
     block.fields = brokenRecordFields(log.bytes(), part.bytes, missing);
+    if (part.batch && part.offset) { // the offset delta is as expected, so the bytes before it are believed too
+        block.time = timeByDelta(block.fields, *part.batch);
+    }
     if (missing > 0) {
         const std::uint64_t present = block.fields.back().field.length;
         block.loss = sentence(

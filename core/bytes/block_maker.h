@@ -51,6 +51,8 @@ struct BlockMaker {
     /// Stands for the `count` records from `first` to `last`.
     ByteBlock run(const RecordSource& source, const LocatedRecord& first, const LocatedRecord& last, std::int64_t count,
                   bool followsRecords) const;
+    /// Stands for several parts of a corrupt range.
+    ByteBlock foldedParts(ByteSpan span, std::int64_t readable) const;
     /// The bytes after the last record that can be decoded.
     ByteBlock undecodable(const RecordSource& source, ByteSpan span, Text why) const;
 

@@ -108,11 +108,20 @@ struct ByteBlock {
     Text exportText() const; // "Export 22 records…"
 };
 
+/// How much of a fault is shown unless the user opens more. Each takes fewer rows than the one before.
+enum class FaultDetail : std::uint8_t {
+    Fields, // of corrupt headers and records
+    Blocks, // one row for each of those, and for the first readable record of a run
+    Runs,   // one row for a whole run
+    Edges   // one row for all that lies between the first part, the first zeros and the end
+};
+
 /// What the user has opened and folded. Otherwise faults are open, and everything else is folded.
 struct ByteFolding {
     std::map<BlockId, bool> isOpen = {};
     std::set<BytePlace> openUnits = {};                // batches and corrupt ranges with all their blocks open
     std::map<BytePlace, std::uint64_t> moreBytes = {}; // of long fields, by their start
+    FaultDetail faults = FaultDetail::Fields;
 };
 
 struct ByteRowShape {
@@ -127,9 +136,10 @@ struct ByteRowsRequest {
     std::size_t rowsAfter = 0;
     ByteRowShape shape = {};
     ByteFolding folding = {};
-    BatchFilter filter = {};                // hides the batches without a match
-    std::uint64_t maxBytes = UINT64_MAX;    // searched for matches in each direction
-    std::multimap<Offset, Mark> marks = {}; // of the findings, by segment
+    BatchFilter filter = {};                     // hides the batches without a match
+    std::uint64_t maxBytes = UINT64_MAX;         // searched for matches in each direction
+    std::multimap<Offset, Mark> marks = {};      // of the findings, by segment
+    std::optional<BytePlace> consumersStop = {}; // at this corrupt batch
 };
 
 struct ByteRows {

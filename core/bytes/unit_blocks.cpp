@@ -11,6 +11,7 @@
 #include "core/bytes/block_maker.h"
 #include "core/codec/cut_stream.h"
 #include "core/format/batch_layout.h"
+#include "core/report/indexes/batch_locator.h"
 #include "core/segment/bit_flip.h"
 #include "core/segment/proven_zeros.h"
 #include "core/segment/record_stream.h"
@@ -26,10 +27,30 @@ constexpr std::uint64_t kMostShownDecompressed = std::uint64_t{256} << 20;
 struct RunFolding {
     std::int64_t count = 0; // 0: the run is not folded
     std::int64_t shownFirst = 0;
+    std::int64_t shownLast = 1;
 
-    std::int64_t folded() const { return count - shownFirst - 1; } // the last record is always shown
-    bool folds(std::int64_t index) const { return folded() > 1 && index >= shownFirst && index < count - 1; }
+    std::int64_t folded() const { return count - shownFirst - shownLast; }
+    bool folds(std::int64_t index) const { return folded() > 1 && index >= shownFirst && index < count - shownLast; }
 };
+
+/// A compressed message of the old formats stores its last offset, but every batch is named after its first.
+BatchRow namedByFirstOffset(BatchRow batch, std::optional<Offset> first)
+{
+    if (first && batch.header.isLegacy() && batch.header.codec() != CodecId::None) {
+        batch.header.baseOffset = *first;
+    }
+    return batch;
+}
+
+std::optional<Offset> firstOffsetIn(const RecordStream& stream)
+{
+    std::optional<Offset> first;
+    stream.forEach(0, [&first](std::uint64_t /*number*/, const Record& record) {
+        first = record.offset;
+        return false;
+    });
+    return first;
+}
 
 class OutlineBuilder {
 public:
@@ -52,19 +73,21 @@ public:
         });
     }
 
-    /// A batch that has all its bytes, although it may fail its CRC.
-    void addWholeBatch(const BatchRow& batch, const std::shared_ptr<const RecordStream>& stream, bool isNearFault)
+    /// A batch that has all its bytes, although it may fail its CRC. `expected` follows from the batches before it.
+    void addWholeBatch(const BatchRow& batch, const std::shared_ptr<const RecordStream>& stream, Offset expected,
+                       bool isNearFault)
     {
         const BatchHeader& header = batch.header;
         const BlockState state = batch.crcValid ? BlockState::CrcValid : BlockState::Corrupt;
 
         // An old message that is not compressed is a batch and its record at once.
         const bool standsAlone = header.isLegacy() && !stream->isCompressed();
+        const BatchRow named = namedByFirstOffset(batch, batch.crcValid ? firstOffsetIn(*stream) : expected);
         if (!standsAlone) {
-            addHeader({maker_->unit, stream->filePos()}, batch, state);
+            addHeader({maker_->unit, stream->filePos()}, named, state);
         }
         if (stream->isCompressed()) {
-            addCompressed({stream->filePos(), header.end()}, header, decompressionNote(*stream));
+            addCompressed({stream->filePos(), header.end()}, named.header, decompressionNote(*stream));
         }
 
         const BlockState recordState = batch.crcValid ? BlockState::None : BlockState::Unverified;
@@ -95,16 +118,25 @@ public:
         }
     }
 
-    void addCorruptParts(const std::vector<CorruptPart>& parts, bool isTornTail)
+    void addCorruptParts(const std::vector<CorruptPart>& parts, Offset expected, bool isTornTail)
     {
+        const auto firstZeros = static_cast<std::size_t>(
+            std::ranges::find(parts, CorruptPart::Kind::Zeros, &CorruptPart::kind) - parts.begin());
         for (std::size_t i = 0; i < parts.size() && !isFull(); ++i) {
+            // One fold can follow the first part, and one the first zeros.
+            const std::size_t foldEnd = i <= firstZeros ? firstZeros : parts.size();
+            if ((i == 1 || i == firstZeros + 1) && addAsOneRow(std::span(parts).subspan(i, foldEnd - i))) {
+                i = foldEnd - 1;
+                continue;
+            }
+
             const CorruptPart& part = parts[i];
             const BytePlace place = placeInFile(part.bytes.from);
             const bool followsHeader = i > 0 && parts[i - 1].kind == CorruptPart::Kind::Header;
             switch (part.kind) {
             case CorruptPart::Kind::Header:
             case CorruptPart::Kind::OldMessage:
-                addCorruptHeader(part, isTornTail ? BlockState::Incomplete : BlockState::Corrupt);
+                addCorruptHeader(part, expected, isTornTail ? BlockState::Incomplete : BlockState::Corrupt);
                 break;
             case CorruptPart::Kind::Compressed:
                 addCompressed(part.bytes, *part.batch, {});
@@ -149,11 +181,30 @@ private:
         add(placeInFile(span.from), [=](const BlockMaker& maker) { return maker.header(span, batch, state); });
     }
 
-    void addCorruptHeader(const CorruptPart& part, BlockState state)
+    void addCorruptHeader(const CorruptPart& part, Offset expected, BlockState state)
     {
-        const auto batch =
-            part.batch ? std::optional(BatchRow{.header = *part.batch, .crcValid = false}) : std::nullopt;
+        // Where an old message begins is known only at the start of the range.
+        std::optional<BatchRow> batch;
+        if (part.batch && (!part.batch->isLegacy() || part.bytes.from == maker_->unit)) {
+            batch = namedByFirstOffset({.header = *part.batch, .crcValid = false}, expected);
+        }
         addHeader(part.bytes, batch, state);
+    }
+
+    /// Returns false if these parts keep their own rows.
+    bool addAsOneRow(std::span<const CorruptPart> parts)
+    {
+        if (request_.folding.faults != FaultDetail::Edges || parts.size() < 2 ||
+            maker_->isRunOpen(placeInFile(parts.front().bytes.from))) {
+            return false;
+        }
+        const ByteSpan span{parts.front().bytes.from, parts.back().bytes.to};
+        std::int64_t readable = 0;
+        for (const CorruptPart& part : parts) {
+            readable += part.run.count;
+        }
+        add(placeInFile(span.from), [=](const BlockMaker& maker) { return maker.foldedParts(span, readable); });
+        return true;
     }
 
     void addCompressed(ByteSpan span, const BatchHeader& header, const Text& note)
@@ -219,6 +270,10 @@ private:
     {
         folding_ = folding;
         index_ = 0;
+        if (const FaultDetail detail = request_.folding.faults; maker_->isInFault && detail != FaultDetail::Fields) {
+            folding_.shownFirst = detail == FaultDetail::Blocks ? 1 : 0;
+            folding_.shownLast = 0;
+        }
     }
 
     /// Takes the next record of the run. Returns whether more are wanted.
@@ -282,6 +337,15 @@ bool isPreallocatedTail(const LogUnit& unit)
 {
     return unit.damage && unit.damage->kind == DamageKind::ZeroTail && unit.damage->zeroBytes == unit.damage->bytes &&
            unit.segment->isActive();
+}
+
+Offset offsetAfterPreviousBatch(const LogUnit& unit, const FileContent& log, const RunContext& context)
+{
+    if (unit.place.pos == 0) {
+        return unit.segment->base;
+    }
+    const std::optional<BatchHeader> previous = BatchLocator(log, context).containing(unit.batch.header.pos.value - 1);
+    return previous ? previous->nextOffset() : unit.batch.header.baseOffset;
 }
 
 /// The first offset after a corrupt unit.
@@ -404,6 +468,8 @@ UnitOutline UnitBlocks::outline(const LogUnit& unit)
     const UnverifiedRecords unverified(partition_.dir, *unit.segment, log_, context_);
     const CorruptRange range =
         unit.damage ? unverified.corruptRangeOf(*unit.damage) : unverified.corruptRangeOf(header);
+    const bool hidesFirstOffset = isCorrupt && !unit.damage && header.isLegacy();
+    const Offset expected = hidesFirstOffset ? offsetAfterPreviousBatch(unit, log_, context_) : range.firstOffset;
     BatchDecoder decoder(kMostShownDecompressed);
     const auto hasZeros = [&] { return !provenZerosOf(log_, header, 1, context_).empty(); };
     if (unit.damage || (isCorrupt && (unverified.hasLostBytes(header, decoder) || hasZeros()))) {
@@ -411,7 +477,7 @@ UnitOutline UnitBlocks::outline(const LogUnit& unit)
         if (maker.isInFault) {
             addCorruptHeading(builder, unit, range, *parts);
         }
-        builder.addCorruptParts(parts->parts, unit.damage && unit.damage->kind == DamageKind::TornTail);
+        builder.addCorruptParts(parts->parts, expected, unit.damage && unit.damage->kind == DamageKind::TornTail);
     } else if (const auto stream = RecordStream::read(log_, header, kMostShownDecompressed, context_)) {
         const auto records = static_cast<std::int64_t>(stream.value()->records());
         if (isCorrupt) {
@@ -421,7 +487,7 @@ UnitOutline UnitBlocks::outline(const LogUnit& unit)
         }
         // A fold must not hide a match.
         const bool isNearFault = filter_.empty() && (isCorrupt || precedesFault(unit, log_.bytes()));
-        builder.addWholeBatch(unit.batch, stream.value(), isNearFault);
+        builder.addWholeBatch(unit.batch, stream.value(), expected, isNearFault);
     }
     return builder.take();
 }

@@ -18,7 +18,9 @@ constexpr int kWheelAnglePerRow = 40;              // three rows for each notch
 
 void ByteRowsView::choose(const Spot& spot)
 {
-    const bool isNew = std::exchange(current_, spot) != spot;
+    const bool isNew = std::exchange(current_, spot) != spot || dragged_;
+    dragged_.reset();
+    fault_.reset();
     updateExplanation();
     makeVisible(lineOf(current_));
     if (isNew) {
@@ -67,11 +69,11 @@ bool ByteRowsView::stepField(int direction)
     return false;
 }
 
-void ByteRowsView::setOpen(const core::ByteBlock& block, bool isOpen)
+void ByteRowsView::setOpen(const core::ByteBlock& block, bool isOpen, Arrival arrival)
 {
     if (block.canOpen && block.isOpen != isOpen) {
         folding_.isOpen[block.id] = isOpen;
-        ask(block.id.place, Arrival::ShowCurrent);
+        ask(block.id.place, arrival);
     }
 }
 
@@ -230,7 +232,8 @@ void ByteRowsView::mousePressEvent(QMouseEvent* event)
 {
     const QPoint point = event->position().toPoint();
     const int number = lineAt(point.y());
-    if (number < 0) {
+    const bool opensMenuOfDragged = dragged_ && event->button() == Qt::RightButton;
+    if (number < 0 || opensMenuOfDragged) {
         return;
     }
 
@@ -248,11 +251,13 @@ void ByteRowsView::mousePressEvent(QMouseEvent* event)
         return;
     }
     if (hit.part == LineHit::Part::FoldMark) {
-        setOpen(block, !block.isOpen);
+        setOpen(block, !block.isOpen, Arrival::UnderPointer);
     } else if (hit.part == LineHit::Part::HiddenCount) {
         showHiddenBytes(line);
     } else if (hit.part == LineHit::Part::ExportButton) {
         emit exportWanted(block.id.place);
+    } else if (hit.field && point.x() < painter_->bytesRight()) {
+        dragStart_ = painter_->positionNear(line, point.x());
     }
 }
 
@@ -271,13 +276,58 @@ void ByteRowsView::mouseDoubleClickEvent(QMouseEvent* event)
         mousePressEvent(event);
         explainCurrent();
     } else if (hit.part == LineHit::Part::Row) {
-        setOpen(*line.block, !line.block->isOpen);
+        setOpen(*line.block, !line.block->isOpen, Arrival::UnderPointer);
     }
 }
 
 void ByteRowsView::mouseMoveEvent(QMouseEvent* event)
 {
-    hoverAt(event->position().toPoint());
+    if (dragStart_ && event->buttons().testFlag(Qt::LeftButton)) {
+        dragTo(event->position().toPoint());
+    } else {
+        hoverAt(event->position().toPoint());
+    }
+}
+
+void ByteRowsView::mouseReleaseEvent(QMouseEvent* /*event*/)
+{
+    dragStart_.reset();
+}
+
+/// Positions count in one file, or in the decompressed records of one batch.
+bool ByteRowsView::countsLikeCurrent(const core::ByteBlock& block) const
+{
+    const core::BytePlace& own = block.id.place;
+    const core::BytePlace* const current = current_ ? &current_->block.place : nullptr;
+    return current != nullptr && own.segment == current->segment &&
+           own.inner.has_value() == current->inner.has_value() && (!own.inner || own.pos == current->pos);
+}
+
+void ByteRowsView::dragTo(const QPoint& point)
+{
+    // Beyond an edge the rows scroll, as long as those in which the drag began are held.
+    const int top = rectOfLine(top_).top();
+    const int y = std::max(top, std::min(point.y(), viewport()->height() - 1));
+    const int step = point.y() < y ? -1 : 1;
+    if (y != point.y() && std::abs(top_ + step - lineOf(current_)) < 2 * rowsInView()) {
+        scrollByRows(step);
+    }
+    const int number = lineAt(y);
+    const ByteLine* const line = number >= 0 ? &lines_[static_cast<std::size_t>(number)] : nullptr;
+    if (line == nullptr || line->block->length == 0 || !countsLikeCurrent(*line->block)) {
+        return;
+    }
+
+    const std::uint64_t pos = painter_->positionNear(*line, point.x());
+    const core::ByteSpan span{std::min(pos, *dragStart_), std::max(pos, *dragStart_) + 1};
+    if (dragged_ ? span.from != dragged_->from || span.to != dragged_->to : pos != *dragStart_) {
+        dragged_ = span;
+        current_->isField = false;
+        hovered_.reset();
+        updateExplanation();
+        viewport()->update();
+        emit currentChanged();
+    }
 }
 
 bool ByteRowsView::viewportEvent(QEvent* event)

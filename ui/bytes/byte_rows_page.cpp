@@ -55,8 +55,11 @@ ByteRowsPage::ByteRowsPage(const ViewContext& context, QWidget* parent)
     connect(rows_, &ByteRowsView::exportWanted, this,
             [this](const core::BytePlace& unit) { emit exportWanted({.segment = unit.segment, .pos = unit.pos}); });
 
-    connect(&context.selection, &SelectionModel::changed, this,
-            [this](const Selection&, QObject* origin) { selectionMoved_ = origin != this; });
+    connect(&context.selection, &SelectionModel::changed, this, [this](const Selection&, QObject* origin) {
+        if (!fault_) {
+            selectionMoved_ = origin != this;
+        }
+    });
     // Queued, because the unit may change before the slot above has heard who moved the selection.
     connect(&unit_, &SelectedUnit::changed, this, &ByteRowsPage::followSelection, Qt::QueuedConnection);
     connect(&context.document, &Document::glanceReady, this, &ByteRowsPage::restart);
@@ -102,6 +105,14 @@ void ByteRowsPage::setFilter(core::BatchFilter filter)
         // Going to a record that the filter hides removes the filter, perhaps only after the rows have missed it.
         selectionMoved_ = selectionMoved_ || filter_.empty();
         readAgain();
+    }
+}
+
+void ByteRowsPage::setFault(const ShownFault& fault)
+{
+    if (std::exchange(fault_, fault) != fault) {
+        selectionMoved_ = true;
+        later_.start();
     }
 }
 
@@ -153,6 +164,7 @@ void ByteRowsPage::read()
     core::ByteRowsRequest request = rows_->request();
     request.filter = filter_;
     request.marks = marks_;
+    request.consumersStop = fault_ && fault_->stopsConsumers ? std::optional(fault_->place) : std::nullopt;
     rows_->setPlaceholder(filter_.empty() ? QString() : tr("Filtering…"));
 
     context_.document.run<Rows>(
@@ -184,7 +196,11 @@ void ByteRowsPage::followSelection()
     }
     const Unit& unit = unit_.unit();
     const bool isInLog = unit.file != nullptr && unit.file->segment;
-    if (std::exchange(selectionMoved_, false) && isInLog) {
+    const bool hasMoved = std::exchange(selectionMoved_, false);
+    if (hasMoved && fault_) {
+        isStale_ = false;
+        rows_->showFault(fault_->place);
+    } else if (hasMoved && isInLog) {
         ByteTarget target = targetOfUnit(unit, context_.selection.current(), *unit.file->segment);
         target.isTaught = std::exchange(teaches_, false);
         rows_->reveal(target);
@@ -205,20 +221,31 @@ void ByteRowsPage::selectCurrent()
         return;
     }
 
+    Selection chosen{.dir = decodedName(partition->dir),
+                     .file = decodedName(segment->log.name),
+                     .segment = segment->base,
+                     .decompressed = block->isDecompressed(),
+                     .finding = fault_ && block->isInFault && !block->isDecompressed() ? fault_->finding : QString()};
     const core::ByteField* const field = rows_->currentField();
-    const bool hasBatch = block->isDecompressed() || !block->isInFault;
-    context_.selection.select(
-        {.dir = decodedName(partition->dir),
-         .file = decodedName(segment->log.name),
-         .segment = segment->base,
-         .pos = field != nullptr ? field->field.pos : block->pos,
-         .length = field != nullptr ? field->field.length : block->length,
-         .decompressed = block->isDecompressed(),
-         .batch = hasBatch ? std::optional(block->isDecompressed() ? block->id.place.pos : block->unit) : std::nullopt,
-         .record = block->record,
-         .offset = block->offset,
-         .time = block->time},
-        this);
+    const core::ByteSpan whole{block->pos, block->pos + block->length};
+    const core::ByteSpan bytes =
+        rows_->draggedBytes().value_or(field != nullptr ? core::ByteSpan{field->field.pos, field->field.end()} : whole);
+    chosen.pos = bytes.from;
+    chosen.length = bytes.to - bytes.from;
+
+    // Bytes that were dragged over backwards can begin in another record or batch.
+    const bool beginsInBlock = bytes.from >= block->pos;
+    if (block->isDecompressed()) {
+        chosen.batch = block->id.place.pos;
+    } else if (beginsInBlock && !block->isInFault) {
+        chosen.batch = block->unit;
+    }
+    if (beginsInBlock) {
+        chosen.record = block->record;
+        chosen.offset = block->offset;
+        chosen.time = block->time;
+    }
+    context_.selection.select(chosen, this);
 }
 
 void ByteRowsPage::registerActions()

@@ -1,6 +1,6 @@
 #pragma once
-// Bytes beside their decoded fields: the fourth mode of the Records page, and the bytes of a lesson. It reads the rows
-// in jobs, follows the selection and sets it.
+// Bytes beside their decoded fields: the fourth mode of the Records page, the corrupt bytes on Health, and the bytes of
+// a lesson. It reads the rows in jobs, follows the selection and sets it.
 
 #include <QTimer>
 
@@ -12,6 +12,14 @@
 namespace ui {
 
 class ByteRowsView;
+
+/// One corrupt place of a finding.
+struct ShownFault {
+    core::BytePlace place = {};
+    QString finding = {}; // its id
+    bool stopsConsumers = false;
+    friend bool operator==(const ShownFault&, const ShownFault&) = default;
+};
 
 class ByteRowsPage : public View {
     Q_OBJECT
@@ -26,6 +34,8 @@ public:
     void setFilter(core::BatchFilter filter);
     /// For a lesson: what is selected at first is also unfolded and explained.
     void teachSelection() { teaches_ = true; }
+    /// For Health. The page then stays at this fault, and no longer follows the selection.
+    void setFault(const ShownFault& fault);
 
 signals:
     /// For the readable records of a corrupt batch or range.
@@ -52,6 +62,7 @@ private:
     bool isStale_ = true;                  // nothing is read while the page is hidden
     bool selectionMoved_ = true;           // by someone else, and the rows have not followed yet
     bool teaches_ = false;
+    std::optional<ShownFault> fault_;
 };
 
 } // namespace ui

@@ -133,7 +133,8 @@ void ByteRowsPainter::fitColumns(int mostBytes, const LargestNumbers& largest)
         bytesRight_ = bytesLeft_ + static_cast<int>(cellWidth_ * static_cast<double>(shape_.bytes));
         titleLeft_ = bytesRight_ + scaled(kFoldMarkWidth);
         decodedLeft_ = titleLeft_ + scaled(isLast ? kNarrowTitleWidth : kFullTitleWidth) + moreDigits;
-        if (shape_.bytes <= most && decodedRight_ - decodedLeft_ >= scaled(choice.decodedWidth)) {
+        // Long offsets also widen the fields. Their names stay whole if a row has fewer of them.
+        if (shape_.bytes <= most && decodedRight_ - decodedLeft_ >= scaled(choice.decodedWidth) + 2 * moreDigits) {
             break;
         }
     }
@@ -390,15 +391,19 @@ void ByteRowsPainter::paintFieldBytes(QPainter& painter, const ByteLine& line, c
         painter.setPen(ink);
         for (; pos < to; ++pos) {
             const QRect cell = cellsRect(run.cell + (pos - run.pos), 1, row);
+            const bool isDragged = pos >= marks.dragged.from && pos < marks.dragged.to;
             const bool isWrong = std::ranges::any_of(
                 block.wrong, [pos](const core::ByteSpan& span) { return pos >= span.from && pos < span.to; });
             if (isWrong) {
                 fillBlunted(painter, cell, tints_.foreground(lookOfCorruption()));
                 painter.setPen(tints_.color(Tint::Base));
+            } else if (isDragged) {
+                painter.fillRect(cell.adjusted(0, 0, 1, 0), tints_.color(Tint::Accent));
+                painter.setPen(tints_.color(Tint::OnAccent));
             }
             drawPrepared(painter, cell.left() + (cell.width() - digitsWidth_) / 2, row,
                          digits_[std::to_integer<std::size_t>(run.bytes[pos - run.pos])], digitsHeight);
-            if (isWrong) {
+            if (isWrong || isDragged) {
                 painter.setPen(ink);
             }
         }
@@ -547,6 +552,16 @@ LineHit ByteRowsPainter::hitAt(const ByteLine& line, int x) const
         }
     }
     return {};
+}
+
+std::uint64_t ByteRowsPainter::positionNear(const ByteLine& line, int x) const
+{
+    const auto cell = std::min(static_cast<std::size_t>(std::max(x - bytesLeft_, 0) / cellWidth_), shape_.bytes - 1);
+    const auto [head, tail] = runsOf(line.bytes());
+    if (cell < head.bytes.size()) {
+        return head.pos + cell;
+    }
+    return cell >= tail.cell ? tail.pos + (cell - tail.cell) : std::max(tail.pos, head.pos + 1) - 1;
 }
 
 int ByteRowsPainter::bytesX(const ByteLine& line, std::size_t field) const

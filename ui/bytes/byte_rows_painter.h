@@ -33,6 +33,7 @@ struct LineMarks {
     std::optional<std::size_t> selected = {};
     std::optional<std::size_t> hovered = {};
     std::vector<core::ByteSpan> changed = {}; // by a step of a lesson
+    core::ByteSpan dragged = {};
 };
 
 struct LineHit {
@@ -57,11 +58,14 @@ public:
     int rowHeight() const { return rowHeight_; }
     int heightOf(const ByteLine& line) const;
     int bytesLeft() const { return bytesLeft_; }
+    int bytesRight() const { return bytesRight_; }
 
     void paintTitles(QPainter& painter, const QRect& area, const QString& file) const;
     void paint(QPainter& painter, const ByteLine& line, int top, const LineMarks& marks) const;
 
     LineHit hitAt(const ByteLine& line, int x) const;
+    /// The position of the line's byte that is nearest to `x`. Hidden bytes count as their last one.
+    std::uint64_t positionNear(const ByteLine& line, int x) const;
     /// The middle of the first byte that the field has in this line.
     int bytesX(const ByteLine& line, std::size_t field) const;
     std::optional<int> chipX(const ByteLine& line, std::size_t field) const;

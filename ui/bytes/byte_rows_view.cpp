@@ -108,6 +108,9 @@ void ByteRowsView::clear()
     folding_ = {};
     anchor_ = {};
     top_ = 0;
+    fault_.reset();
+    dragStart_.reset();
+    dragged_.reset();
     current_.reset();
     hovered_.reset();
     isWaiting_ = false;
@@ -218,7 +221,14 @@ void ByteRowsView::setRows(std::shared_ptr<const core::ByteRows> rows)
     top_ = std::max(nearestLine(top), 0);
     updateExplanation();
 
-    arrive(std::exchange(arrival_, Arrival::Stay));
+    // A row that was clicked does not move, even if that leaves room below the end of the log.
+    const Arrival arrival = std::exchange(arrival_, Arrival::Stay);
+    if (arrival == Arrival::UnderPointer) {
+        updateScrollBar();
+        viewport()->update();
+        return;
+    }
+    arrive(arrival);
     scrollTo(top_);
 }
 
@@ -227,6 +237,7 @@ void ByteRowsView::arrive(Arrival arrival)
     const int atAnchor = std::max(nearestLine({.block = {anchor_, core::BlockKind::Segment}}), 0);
     switch (arrival) {
     case Arrival::Stay:
+    case Arrival::UnderPointer:
         break;
     case Arrival::ShowCurrent:
         // What was unfolded at the bottom of the view comes into it, as far as the current line stays there too.
@@ -246,6 +257,10 @@ void ByteRowsView::arrive(Arrival arrival)
     case Arrival::Anchor:
         top_ = atAnchor;
         break;
+    case Arrival::Fault:
+        top_ = atAnchor;
+        placeFault();
+        break;
     case Arrival::FirstRow:
         chooseLine(0);
         break;
@@ -258,6 +273,8 @@ void ByteRowsView::arrive(Arrival arrival)
 void ByteRowsView::reveal(const ByteTarget& target)
 {
     target_ = target;
+    dragStart_.reset();
+    dragged_.reset();
     const bool isJumping = isWaiting_ && arrival_ != Arrival::Stay;
     if (isJumping || !showTarget()) {
         maxBytes_ = kFirstSearchedBytes;
@@ -315,6 +332,43 @@ void ByteRowsView::placeTarget(int line)
         top_ = std::max(isFarIntoFault ? line - rowsInView() / 3 : wanted, 0);
     }
     makeVisible(line);
+}
+
+void ByteRowsView::showFault(const core::BytePlace& place)
+{
+    clear();
+    fault_ = place;
+    fitFault();
+}
+
+void ByteRowsView::fitFault()
+{
+    folding_.faults = core::FaultDetail::Blocks;
+    ask(*fault_, Arrival::Fault);
+}
+
+/// The fault reaches from its heading to the first row after it. If that is too high, it is read again with less
+/// detail.
+void ByteRowsView::placeFault()
+{
+    if (lines_.empty() || !fault_) {
+        return;
+    }
+    const core::ByteBlock& inFault = *lines_[static_cast<std::size_t>(top_)].block;
+    const auto isOfFault = [&inFault](const ByteLine& line) {
+        return line.block->unit == inFault.unit && line.block->id.place.segment == inFault.id.place.segment;
+    };
+    const auto heading = std::ranges::find_if(lines_, isOfFault);
+    const auto after = std::find_if_not(heading, std::prev(lines_.end()), isOfFault);
+    const auto first = static_cast<int>(heading - lines_.begin());
+    const int neededTop = topThatShows(static_cast<int>(after - lines_.begin()));
+    top_ = neededTop < first ? first - 1 : first;
+
+    using Detail = core::FaultDetail;
+    if (neededTop > first && folding_.faults != Detail::Edges) {
+        folding_.faults = folding_.faults == Detail::Blocks ? Detail::Runs : Detail::Edges;
+        ask(*fault_, Arrival::Fault);
+    }
 }
 
 void ByteRowsView::goToEnd(int direction)
@@ -416,6 +470,7 @@ void ByteRowsView::makeVisible(int line)
 
 void ByteRowsView::scrollByRows(int rows)
 {
+    fault_.reset();
     scrollTo(top_ + rows);
 }
 
@@ -451,6 +506,7 @@ void ByteRowsView::updateScrollBar()
 void ByteRowsView::followScrollBar(int action)
 {
     const QScrollBar* const bar = verticalScrollBar();
+    fault_.reset();
     switch (action) {
     case QAbstractSlider::SliderSingleStepAdd:
     case QAbstractSlider::SliderSingleStepSub:
@@ -544,6 +600,8 @@ void ByteRowsView::resizeEvent(QResizeEvent* /*event*/)
     scrollTo(top_);
     if (showedCurrent) {
         makeVisible(lineOf(current_));
+    } else if (fault_) {
+        fitFault();
     }
 }
 
@@ -575,7 +633,8 @@ void ByteRowsView::paintEvent(QPaintEvent* /*event*/)
         const LineMarks marks{.isCurrent = number == current,
                               .selected = fieldOf(current_),
                               .hovered = fieldOf(hovered_),
-                              .changed = changedBytesOf(*line.block)};
+                              .changed = changedBytesOf(*line.block),
+                              .dragged = dragged_ && countsLikeCurrent(*line.block) ? *dragged_ : core::ByteSpan()};
         painter_->paint(painter, line, y, marks);
         if (explanation_ && number == explainedLine_ && marks.selected) {
             explanation_->paint(painter, {painter_->bytesLeft(), y + painter_->heightOf(line)},

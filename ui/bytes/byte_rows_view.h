@@ -44,6 +44,8 @@ public:
     bool isWaiting() const { return isWaiting_; }
 
     void reveal(const ByteTarget& target);
+    /// Shows the corrupt range that has this byte, folded until both of its edges are in view.
+    void showFault(const core::BytePlace& place);
     void goToEnd(int direction);
     void scrollByRows(int rows);
     /// Unfolds all blocks of the current batch, or folds them if that was done last.
@@ -52,6 +54,8 @@ public:
 
     const core::ByteBlock* currentBlock() const;
     const core::ByteField* currentField() const;
+    /// They count as the positions of the current block do, in which the drag began.
+    const std::optional<core::ByteSpan>& draggedBytes() const { return dragged_; }
     const core::ByteField* hoveredField() const;
     /// Empty unless a field is explained.
     QString explanationText() const;
@@ -79,6 +83,7 @@ protected:
     void mousePressEvent(QMouseEvent* event) override;
     void mouseDoubleClickEvent(QMouseEvent* event) override;
     void mouseMoveEvent(QMouseEvent* event) override;
+    void mouseReleaseEvent(QMouseEvent* event) override;
     void wheelEvent(QWheelEvent* event) override;
     void scrollContentsBy(int /*dx*/, int /*dy*/) override {}
 
@@ -91,7 +96,7 @@ private:
         friend bool operator==(const Spot&, const Spot&) = default;
     };
     /// Where the view goes when the rows arrive.
-    enum class Arrival : std::uint8_t { Stay, ShowCurrent, Target, Anchor, FirstRow, LastRow };
+    enum class Arrival : std::uint8_t { Stay, UnderPointer, ShowCurrent, Target, Anchor, FirstRow, LastRow, Fault };
 
     // Rows and scrolling, in byte_rows_view.cpp.
     void restyle();
@@ -101,6 +106,8 @@ private:
     void arrive(Arrival arrival);
     bool showTarget();
     void placeTarget(int line);
+    void fitFault();
+    void placeFault();
     Spot spotOfLine(int line) const;
     int nearestLine(const Spot& spot) const;
     int lineOf(const std::optional<Spot>& spot) const;
@@ -120,10 +127,12 @@ private:
     void choose(const Spot& spot);
     void chooseLine(int line);
     bool stepField(int direction);
-    void setOpen(const core::ByteBlock& block, bool isOpen);
+    void setOpen(const core::ByteBlock& block, bool isOpen, Arrival arrival = Arrival::ShowCurrent);
     void showHiddenBytes(const ByteLine& line);
     void unfoldCurrent();
     void foldCurrent();
+    void dragTo(const QPoint& point);
+    bool countsLikeCurrent(const core::ByteBlock& block) const;
     void hoverAt(const std::optional<QPoint>& point);
     QString toolTipAt(const QPoint& point) const;
 
@@ -139,6 +148,7 @@ private:
     bool isWaiting_ = false;
     Arrival arrival_ = Arrival::Stay;
     ByteTarget target_;
+    std::optional<core::BytePlace> fault_; // it is kept in view until the user scrolls or chooses a row
 
     std::shared_ptr<const core::ByteRows> rows_;
     std::vector<ByteLine> lines_; // they point into `rows_`
@@ -146,6 +156,8 @@ private:
     int wheelRest_ = 0;
     std::optional<Spot> current_;
     std::optional<Spot> hovered_;
+    std::optional<std::uint64_t> dragStart_; // the byte on which the button went down
+    std::optional<core::ByteSpan> dragged_;
 
     bool explains_ = false; // whichever field is current
     std::optional<ExplanationBox> explanation_;

@@ -3,23 +3,30 @@
 #include <QAction>
 #include <QLabel>
 #include <QPushButton>
+#include <QScrollArea>
 #include <QStackedWidget>
 
 #include <string_view>
 
+#include "core/fetch/effect_text.h"
 #include "core/format/batch_layout.h"
 #include "core/health/check.h"
 #include "core/health/consumer_effects.h"
 #include "core/health/step.h"
+#include "ui/bytes/byte_rows_page.h"
 #include "ui/details/absence_panel.h"
 #include "ui/document/document.h"
 #include "ui/document/file_marks.h"
 #include "ui/document/health_words.h"
 #include "ui/document/names.h"
+#include "ui/document/navigator.h"
 #include "ui/document/range_cause.h"
 #include "ui/document/selection.h"
 #include "ui/document/shown_account.h"
+#include "ui/document/start_words.h"
 #include "ui/health/place_picture.h"
+#include "ui/health/problem_row.h"
+#include "ui/log/record_actions.h"
 #include "ui/look/elided_label.h"
 #include "ui/look/fonts.h"
 #include "ui/look/harm_paint.h"
@@ -86,12 +93,14 @@ FindingDetail::FindingDetail(const ViewContext& context, QWidget* parent)
                       [this] { context_.actions.action(QStringLiteral("edit.copyPicture"))->trigger(); }))
     , headline_(plainLabel({}, this))
     , sentence_(plainLabel({}, this))
+    , effects_(plainLabel({}, this))
     , fix_(plainLabel({}, this))
     , rebuild_(newButton(this, "health.rebuild", [this] { emit rebuildWanted(); }))
     , plan_(newButton(this, "health.plan", [this] { emit planWanted(); }))
     , command_(newButton(this, "health.command", [this] { copyText(commandOf(*finding_)); }))
     , replica_(newButton(this, "health.replica", [this] { askForReplica(context_); }))
     , records_(newButton(this, "health.records", [this] { emit recordsWanted(); }))
+    , bytes_(newButton(this, "health.bytes", [this] { emit bytesWanted(); }))
     , explain_(newButton(this, "health.explain", [this] { showHelp(this, helpTopicOf(this)); }))
     , picture_(new PlacePicture(this))
     , facts_(new FactList(this))
@@ -110,12 +119,14 @@ FindingDetail::FindingDetail(const ViewContext& context, QWidget* parent)
     side_->addWidget(picture_);
     side_->addWidget(factsPage_);
     auto* const words = new QWidget(this);
-    auto* const buttons = layRow(nullptr, {rebuild_, plan_, command_, replica_, records_, explain_, boxStretch()},
-                                 {scaled(kDetailMargin), scaled(6), scaled(8), scaled(12)}, 8);
-    layColumn(words, {{scrolledColumn(this, {headline_, sentence_, fix_}, 0), 1}, buttons}, {0, 0, 1, 0});
-    setGround(words, Tint::Base, Qt::RightEdge);
+    buttons_ = layRow(nullptr, {rebuild_, plan_, command_, replica_, records_, bytes_, explain_, boxStretch()},
+                      {scaled(kDetailMargin), scaled(10), scaled(8), scaled(12)}, 8);
+    sentences_ = scrolledColumn(this, {headline_, sentence_, effects_, fix_}, 0);
+    words_ = layColumn(words, {{sentences_, 1}, buttons_}, {0, 0, 1, 1});
+    words_->setAlignment(buttons_, Qt::AlignTop);
+    setGround(words, Tint::Base, Qt::RightEdge | Qt::BottomEdge);
     auto* const both = new QWidget(this);
-    layRow(both, {{words, 3}, {side_, 7}});
+    both_ = layRow(both, {{words, 3}, {side_, 7}});
     body_->addWidget(both);
     body_->addWidget(absence_);
     layColumn(this, {header_, {body_, 1}});
@@ -156,7 +167,7 @@ void FindingDetail::setFinding(const FindingModel& model, const QModelIndex& ind
                           before->file == finding_->file &&
                           core::placeAt(*finding_, picture_->place().mark.pos) == place_;
         if (!same) {
-            picture_->setPlace({}, nullptr);
+            picture_->setPlace({});
         }
         readPlace();
     }
@@ -174,7 +185,7 @@ void FindingDetail::readPlace()
             [this, finding = finding_](const core::Result<core::MarkedPlace>& read) {
                 if (finding == finding_) { // a file that can't be read leaves the facts
                     reading_ = false;
-                    picture_->setPlace(read ? read.value() : core::MarkedPlace(), finding.get());
+                    picture_->setPlace(read ? read.value() : core::MarkedPlace());
                     refresh();
                     emit loadedChanged();
                 }
@@ -183,11 +194,65 @@ void FindingDetail::readPlace()
     emit loadedChanged();
 }
 
+bool FindingDetail::isLoaded() const
+{
+    return !reading_ && (rows_ == nullptr || rows_->isLoaded());
+}
+
+/// A value that is proved has its close-up instead, and foreign text its lines.
+bool FindingDetail::showsRows() const
+{
+    const core::Finding& finding = *finding_;
+    if (!finding.has(core::Trait::CorruptLog | core::Trait::WrongCrc) || place_ >= finding.places.size() ||
+        !finding.segment || !ByteRowsPage::canShow(selectionOf(finding, place_), context_.document)) {
+        return false;
+    }
+    const core::Mark mark = core::markOf(finding, place_);
+    return !mark.right && !mark.flippedBit && picture_->place().form != core::MarkedPlace::Form::Lines;
+}
+
+QWidget* FindingDetail::rowsAt(const core::Finding& finding, const core::AccountRange* range)
+{
+    if (rows_ == nullptr) {
+        rows_ = new ByteRowsPage(context_, this);
+        rows_->setObjectName(QStringLiteral("health.rows"));
+        side_->addWidget(rows_);
+        connect(rows_, &View::loadedChanged, this, &FindingDetail::loadedChanged);
+        connect(rows_, &ByteRowsPage::exportWanted, new RecordActions(context_, this), &RecordActions::exportReadable);
+    }
+    const core::ConsumerEffects effects = effectsInRange(finding, range);
+    const core::FetchEffect* const met = core::effectOnArrival(effects);
+    rows_->setFault({.place = {*finding.segment, finding.places[place_].filePos},
+                     .finding = QString::fromStdString(finding.id),
+                     .stopsConsumers = met != nullptr && met->kind != core::FetchEffect::Kind::Skips});
+    return rows_;
+}
+
+/// The rows need the whole width, so the words then stand above them, and take at most a third of the height.
+void FindingDetail::arrangeWords(bool areAbove)
+{
+    both_->setDirection(areAbove ? QBoxLayout::TopToBottom : QBoxLayout::LeftToRight);
+    words_->setDirection(areAbove ? QBoxLayout::LeftToRight : QBoxLayout::TopToBottom);
+    QLayout* const column = sentences_->widget()->layout();
+    column->setSpacing(scaled(areAbove ? 3 : 10));
+    column->setContentsMargins(scaled(kDetailMargin), scaled(areAbove ? 8 : 14), scaled(14), scaled(areAbove ? 8 : 0));
+
+    QWidget* const words = words_->parentWidget();
+    if (areAbove) {
+        const int needed = column->heightForWidth(width() - buttons_->sizeHint().width() - 1) + 1;
+        words->setFixedHeight(std::max(std::min(needed, height() / 3), buttons_->sizeHint().height()));
+    } else {
+        words->setMinimumHeight(0);
+        words->setMaximumHeight(QWIDGETSIZE_MAX);
+    }
+}
+
 void FindingDetail::enter()
 {
-    for (QPushButton* button : {plan_, command_, replica_, records_, explain_, details_}) {
+    for (QPushButton* button : {plan_, command_, replica_, records_, bytes_, explain_, details_}) {
         if (button->isVisible() && button->isEnabled()) {
-            button->setFocus(Qt::OtherFocusReason);
+            window()->setAttribute(Qt::WA_KeyboardFocusChange); // or the style would draw no focus
+            button->setFocus(Qt::TabFocusReason);
             return;
         }
     }
@@ -242,11 +307,27 @@ void FindingDetail::showWords(const core::Finding& finding, const core::AccountR
         headline = tr("One bit is flipped in the %1 field.").arg(QLatin1String(cell->field.spec->name));
     }
     const QString story = lengthStory(picture_->place());
-    const int room = height() - header_->sizeHint().height();
+    // Above the rows, the words have only a part of the height.
+    const bool areAbove = showsRows();
+    const int room = (height() - header_->sizeHint().height()) * (areAbove ? 2 : 3) / 3;
     headline_->setFont(explainingFont(headlineFont(), room));
     sentence_->setFont(explainingFont(bodyFont(), room));
+
+    QString found = story.isEmpty() ? localized(finding.sentence) : story;
+    const int line = width() - buttons_->sizeHint().width() - 2 * scaled(kDetailMargin);
+    if (areAbove && headline_->fontMetrics().horizontalAdvance(found) <= line) {
+        headline = std::exchange(found, {});
+    }
+    const QString effects = finding.has(core::Trait::CorruptLog)
+                                ? paragraphOf(localizedAll(core::effectSentences(effectsInRange(finding, range))))
+                                : localized(core::consumersText(finding));
     headline_->setText(headline);
-    sentence_->setText(story.isEmpty() ? localized(finding.sentence) : story);
+    sentence_->setText(paragraphOf({found, areAbove ? effects : QString()}));
+    sentence_->setVisible(!sentence_->text().isEmpty());
+    effects_->setFont(sentence_->font());
+    effects_->setText(effects);
+    effects_->setVisible(!areAbove && !effects.isEmpty());
+
     const QString cost = steps_.isEmpty() && !finding.repair.loses.empty()
                              ? localized(core::lossSentence(finding.repair.loses))
                              : QString();
@@ -270,7 +351,8 @@ void FindingDetail::showButtons(const core::Finding& finding, const core::Accoun
     offerButton(command_, commandOf(finding).isEmpty() ? QString() : tr("Copy command"));
     const bool isLoss = needsReplica(finding) || (incident_.fix != nullptr && needsReplica(*incident_.fix));
     offerButton(replica_, range != nullptr && needsReplica(*range) && isLoss ? addCopyLabel(context_.document) : QString());
-    offerButton(records_, hasRecords && !offers_.plan ? tr("Show records") : QString());
+    offerButton(records_, hasRecords && !offers_.plan && !showsRows() ? tr("Show records") : QString());
+    offerButton(bytes_, showsRows() ? tr("Show in Bytes") : QString());
     copy_->setText(tr("Copy picture"));
     copy_->setIcon(icon(QStringLiteral("copy")));
     explain_->setText(tr("Explain"));
@@ -295,25 +377,33 @@ void FindingDetail::refresh()
         harmedRange(finding, place_, ShownAccount::of(context_.document).account().get());
     const bool isAbsent = range != nullptr && range->state != core::OffsetState::Corrupt &&
                           !finding.has(core::Trait::CorruptLog | core::Trait::CorruptHeader);
-    const bool isPictured = !isAbsent && (reading_ || !place.cells.empty());
-    showWords(finding, range);
+    const bool hasRows = showsRows();
+    const bool isPictured = !isAbsent && (hasRows || reading_ || !place.cells.empty());
     showButtons(finding, range);
+    buttons_->invalidate(); // the words are fitted beside them
+    showWords(finding, range);
+    arrangeWords(hasRows);
     facts_->setFacts(factsOf(finding));
     if (isAbsent) {
         absence_->setAdvice(fixOf(finding));
         absence_->setOffset(range->offsets.from);
     }
     const QString file = escapedName(finding.file.empty() ? finding.dir : finding.file);
-    header_->setTitle(
-        isAbsent     ? tr("Where are offsets %1?").arg(rangeText(range->offsets.from.value, range->offsets.to.value))
-        : isPictured ? localized(place.title)
-                     : tr("Finding"));
-    where_->setText(isAbsent              ? QString()
-                    : place.cells.empty() ? file
-                                          : tr("%1 · position %2").arg(file, formatCount(place.pos)));
+    if (isAbsent) {
+        header_->setTitle(
+            tr("Where are offsets %1?").arg(rangeText(range->offsets.from.value, range->offsets.to.value)));
+        where_->setText({});
+    } else if (hasRows) {
+        header_->setTitle(tr("Corrupt bytes"));
+        where_->setText(tr("%1 · position %2").arg(file, formatCount(finding.places[place_].filePos)));
+    } else {
+        header_->setTitle(isPictured ? localized(place.title) : tr("Finding"));
+        where_->setText(place.cells.empty() ? file : tr("%1 · position %2").arg(file, formatCount(place.pos)));
+    }
     setQuiet(where_, bodyFont());
     offerButton(details_, isAbsent || isPictured ? tr("All facts") : QString());
-    side_->setCurrentWidget(isPictured && !details_->isChecked() ? picture_ : factsPage_);
+    QWidget* const pictured = hasRows ? rowsAt(finding, range) : picture_;
+    side_->setCurrentWidget(isPictured && !details_->isChecked() ? pictured : factsPage_);
     body_->setCurrentIndex(isAbsent && !details_->isChecked() ? 1 : 0);
     //: the detail of a finding, as a screen reader speaks it
     setAccessibleName(tr("Detail: %1").arg(headline(finding)));

@@ -1,6 +1,6 @@
 #pragma once
-// The lower half of the health page: the place of one finding, with a few words on it. A missing range has its
-// witnesses instead. All other facts open on request.
+// The lower half of the health page: the place of one finding, with a few words on it. Corrupt bytes have the rows
+// of Bytes, a wrong value has its close-up, and a missing range its witnesses. All other facts open on request.
 
 #include <QWidget>
 
@@ -11,12 +11,15 @@
 #include "ui/health/health_model.h"
 #include "ui/look/fact_list.h"
 
+class QBoxLayout;
 class QPushButton;
+class QScrollArea;
 class QStackedWidget;
 
 namespace ui {
 
 class AbsencePanel;
+class ByteRowsPage;
 class ElidedLabel;
 class PanelHeader;
 class PlacePicture;
@@ -37,7 +40,7 @@ public:
     /// `steps` replace the general fix of its kind.
     void setFinding(const FindingModel& model, const QModelIndex& index, const QString& steps, const Offers& offers);
     const PlacePicture& picture() const { return *picture_; }
-    bool isLoaded() const { return !reading_; }
+    bool isLoaded() const;
     /// The focus goes to the first button.
     void enter();
 
@@ -45,12 +48,16 @@ signals:
     void planWanted();
     void rebuildWanted();
     void recordsWanted();
+    void bytesWanted();
     void placeWanted(int step);
     void loadedChanged();
 
 private:
     void readPlace();
     void refresh();
+    bool showsRows() const;
+    QWidget* rowsAt(const core::Finding& finding, const core::AccountRange* range);
+    void arrangeWords(bool areAbove);
     void showWords(const core::Finding& finding, const core::AccountRange* range);
     void showButtons(const core::Finding& finding, const core::AccountRange* range);
     QString fixOf(const core::Finding& finding) const;
@@ -70,18 +77,25 @@ private:
     QPushButton* copy_;
     QLabel* headline_;
     QLabel* sentence_;
+    QLabel* effects_;
     QLabel* fix_;
     QPushButton* rebuild_;
     QPushButton* plan_;
     QPushButton* command_;
     QPushButton* replica_;
     QPushButton* records_;
+    QPushButton* bytes_;
     QPushButton* explain_;
     PlacePicture* picture_;
     FactList* facts_;
     QPushButton* lesson_;
     QWidget* factsPage_ = nullptr;
-    QStackedWidget* side_; // the picture or the facts
+    ByteRowsPage* rows_ = nullptr; // made when it is first needed
+    QScrollArea* sentences_ = nullptr;
+    QBoxLayout* buttons_ = nullptr;
+    QBoxLayout* words_ = nullptr; // the sentences and the buttons
+    QBoxLayout* both_ = nullptr;  // the words and the side
+    QStackedWidget* side_;        // the picture, the rows or the facts
     AbsencePanel* absence_;
     QStackedWidget* body_; // words and side, or the absence
 };

@@ -8,15 +8,16 @@
 #include <QStackedWidget>
 
 #include "core/health/catalogue/marks.h"
+#include "core/health/source_question.h"
 #include "core/report/indexes/index_health.h"
 #include "core/report/ticket/finding_list.h"
 #include "ui/document/actions.h"
 #include "ui/document/change_work.h"
-#include "core/health/source_question.h"
 #include "ui/document/document.h"
-#include "ui/document/offered_steps.h"
+#include "ui/document/extract.h"
 #include "ui/document/names.h"
 #include "ui/document/navigator.h"
+#include "ui/document/offered_steps.h"
 #include "ui/document/preferences.h"
 #include "ui/document/range_cause.h"
 #include "ui/document/shown_account.h"
@@ -136,6 +137,7 @@ HealthView::HealthView(const ViewContext& context, QWidget* parent)
     connect(list_, &FindingList::detailWanted, detail_, &FindingDetail::enter);
     connect(list_, &FindingList::planWanted, this, &HealthView::plan);
     connect(list_, &FindingList::bytesWanted, this, &HealthView::showBytes);
+    connect(detail_, &FindingDetail::bytesWanted, this, &HealthView::showBytes);
     connect(detail_, &FindingDetail::planWanted, this, &HealthView::plan);
     rebuild_ = new QuickRebuild(context, this);
     connect(detail_, &FindingDetail::rebuildWanted, this, [this] {
@@ -317,7 +319,7 @@ void HealthView::fitList()
 {
     constexpr int kPlaceHeight = 300;
     constexpr int kNoteHeight = 230;
-    constexpr int kLeastRows = 2;
+    const int leastRows = split_->height() < scaled(kPlaceHeight) ? 1 : 2;
     const auto* const above = rows_->findChild<FindingCaptions*>();
     const int captions = above->isHidden() ? 0 : above->height();
     int room = split_->height() - stack_->minimumHeight();
@@ -326,7 +328,7 @@ void HealthView::fitList()
     } else if (stack_->currentWidget() == detail_) {
         room = split_->height() - scaled(kNoteHeight);
     }
-    const int most = std::max(kLeastRows * FindingDelegate::rowHeight(), room - captions);
+    const int most = std::max(leastRows * FindingDelegate::rowHeight(), room - captions);
     const int height = captions + std::min(most, list_->contentHeight(most));
     if (!splitByUser_) {
         split_->setSizes({height, std::max(1, split_->height() - height - split_->handleWidth())});
@@ -337,7 +339,7 @@ QString HealthView::reasonAgainstPlan() const
 {
     if (!context_.document.glance().opened.directory->diskPath()) {
         return context_.document.glance().opened.archive != nullptr
-                   ? tr("These files are in an archive. Extract it first.")
+                   ? archiveRefusalText(context_.document.glance().opened)
                    : tr("Open the partition directory to repair it.");
     }
     return {};

@@ -2,8 +2,8 @@
 // the range of bytes at fault. Where known, the mark also has the `field` of Kafka's format, its `stored` value and its
 // `right` (correct) value, or the `flippedBit`. An exact mark covers at most one field or entry, not whole batches.
 //
-// The form of a place says what its cells are: Fields of a batch, Entries of an index, Lines of a text file, or
-// Stretches (regions) of a log. A cell of a long field has only a few of its bytes, which begin at `from`.
+// The form of a place says what its cells are: Fields of a batch, Entries of an index, or Lines of text.
+// A cell of a long field has only a few of its bytes, which begin at `from`.
 
 #include "ui/health/place_picture.h"
 
@@ -156,37 +156,22 @@ PlacePicture::PlacePicture(QWidget* parent)
     setGround(this, Tint::Base);
     onToolTip(this, [this](const QPoint& point) {
         const core::PlaceCell* const cell = cellAt(point);
-        // Stretches are whole regions of a log, not fields that could be explained.
-        return cell == nullptr || place_.form == PlaceForm::Stretches
-                   ? QString()
-                   : fieldNameText(cell->field) + u' ' + fieldValueText(cell->field) + u'\n' +
-                         localizedSource(cell->field.spec->doc);
+        return cell == nullptr ? QString()
+                               : fieldNameText(cell->field) + u' ' + fieldValueText(cell->field) + u'\n' +
+                                     localizedSource(cell->field.spec->doc);
     });
 }
 
-void PlacePicture::setPlace(core::MarkedPlace place, const core::Finding* finding)
+void PlacePicture::setPlace(core::MarkedPlace place)
 {
     place_ = std::move(place);
-
-    // A finding has the computed CRC of its first place only.
-    const bool isFirst = finding != nullptr && core::placeAt(*finding, place_.mark.pos) == 0;
-    // An exact mark is a field or a flipped bit, which explains the mismatch better than two CRCs.
-    const auto computed = isFirst && !place_.mark.isExact() ? finding->evidence.find("computedCrc") : std::nullopt;
-    computedCrc_ = computed ? std::optional(computed->number) : std::nullopt;
-
     setAccessibleName(tr("Close-up of the bytes"));
     update();
 }
 
-/// With a computed CRC this is the CRC field. Otherwise it is the marked cell, if the mark names a field or a bit.
 const core::PlaceCell* PlacePicture::calloutCell() const
 {
-    if (!computedCrc_) {
-        return place_.mark.field != nullptr || place_.mark.flippedBit ? place_.markedCell() : nullptr;
-    }
-    const auto crc = std::ranges::find(place_.cells, core::FieldKind::Crc,
-                                       [](const core::PlaceCell& cell) { return cell.field.spec->kind; });
-    return crc == place_.cells.end() ? nullptr : &*crc;
+    return place_.mark.field != nullptr || place_.mark.flippedBit ? place_.markedCell() : nullptr;
 }
 
 std::vector<PlacePicture::Reading> PlacePicture::readings() const
@@ -195,11 +180,6 @@ std::vector<PlacePicture::Reading> PlacePicture::readings() const
     const core::Mark& mark = place_.mark;
     if (cell == nullptr) {
         return {};
-    }
-
-    // There are three kinds of callout: for a CRC mismatch, for a flipped bit, and for a field with a wrong value.
-    if (computedCrc_) {
-        return {{tr("stored"), cell->bytes}, {tr("computed"), bigEndian(*computedCrc_, cell->bytes.size())}};
     }
 
     if (mark.flippedBit) {
@@ -229,8 +209,8 @@ bool PlacePicture::isMarked(const core::PlaceCell& cell) const
     const core::Mark& mark = place_.mark;
     const bool touches = mark.length > 0 && cell.field.pos < mark.end() && mark.pos < cell.field.end();
     // If the mark is a whole batch, a frame around every field would say nothing, so only the damaged ones get one.
-    const bool coversAll = (place_.form == PlaceForm::Fields && !mark.isExact()) || computedCrc_;
-    return coversAll || place_.form == PlaceForm::Stretches ? cell.field.damaged : touches;
+    const bool coversAll = place_.form == PlaceForm::Fields && !mark.isExact();
+    return coversAll ? cell.field.damaged : touches;
 }
 
 QString PlacePicture::labelOf(const core::PlaceCell& cell) const
@@ -340,15 +320,6 @@ QRectF PlacePicture::byteRect(const Layout& layout, const Box& box, std::uint64_
     return {left + slot * layout.byteWidth, box.rect.top(), layout.byteWidth, box.rect.height()};
 }
 
-QColor PlacePicture::groundOf(const core::PlaceCell& cell) const
-{
-    const Tints tints = Tints::current();
-    if (place_.form != PlaceForm::Stretches) {
-        return tints.field(cell.field.spec->kind);
-    }
-    return isMarked(cell) ? tints.background(lookOf(core::Harm::Corrupt)) : tints.color(Tint::Segment);
-}
-
 /// The wrong bytes are picked out, but only if their correct value is known.
 void PlacePicture::paintBytes(QPainter& painter, const Layout& layout, const Box& box) const
 {
@@ -388,7 +359,7 @@ void PlacePicture::paintCell(QPainter& painter, const Layout& layout, const Box&
     const core::PlaceCell& cell = *box.cell;
     const QColor ink = tints.foreground(lookOf(core::Harm::Corrupt));
     const bool marked = isMarked(cell);
-    drawRounded(&painter, box.rect, Qt::NoPen, groundOf(cell), 3);
+    drawRounded(&painter, box.rect, Qt::NoPen, tints.field(cell.field.spec->kind), 3);
     paintBytes(painter, layout, box);
     if (marked) {
         drawRounded(&painter, box.rect.adjusted(1, 1, -1, -1), QPen(ink, 2), Qt::NoBrush, 3);
@@ -411,8 +382,7 @@ void PlacePicture::paintCallout(QPainter& painter, const Layout& layout, const B
     const Tints tints = Tints::current();
     const std::vector<Reading> lines = readings();
     const Look look = lookOf(core::Harm::Corrupt);
-    const core::Mark wrong =
-        computedCrc_ ? core::Mark{box.cell->field.pos, box.cell->field.length} : place_.mark.wrongBytes();
+    const core::Mark wrong = place_.mark.wrongBytes();
     const QFont words = bold(zoomed(bodyFont(), layout.zoom));
     const QFont digits = bold(zoomed(fixedFont(), layout.zoom * 1.08));
     const QFont bits = zoomed(fixedFont(), layout.zoom);

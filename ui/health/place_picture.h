@@ -1,8 +1,8 @@
 #pragma once
 // Draws the close-up of a finding: its bytes field by field, and above the marked one what it is and should be.
 //
-// core::MarkedPlace supplies the cells: the fields of a batch, the entries of an index, the lines of a checkpoint, or
-// regions of a log. They flow into rows like words, each with its bytes and a caption below. arranged() tries this at
+// core::MarkedPlace supplies the cells: the fields of a batch, the entries of an index, or the lines of a
+// checkpoint. They flow into rows like words, each with its bytes and a caption below. arranged() tries this at
 // ever smaller zooms until it fits. Room is made between the rows for one of two additions:
 // - the callout, above the row of the wrong field, with the lines "is" and "should be" (the "readings")
 // - the "absence", a dashed box where an index lacks entries
@@ -26,7 +26,7 @@ public:
 
     explicit PlacePicture(QWidget* parent);
 
-    void setPlace(core::MarkedPlace place, const core::Finding* finding);
+    void setPlace(core::MarkedPlace place);
     const core::MarkedPlace& place() const { return place_; }
     /// "is" and "should be", as far as they are known.
     std::vector<Reading> readings() const;
@@ -65,14 +65,12 @@ private:
     bool isMarked(const core::PlaceCell& cell) const;
     QString labelOf(const core::PlaceCell& cell) const;
     QRectF byteRect(const Layout& layout, const Box& box, std::uint64_t pos) const;
-    QColor groundOf(const core::PlaceCell& cell) const;
     void paintBytes(QPainter& painter, const Layout& layout, const Box& box) const;
     void paintCell(QPainter& painter, const Layout& layout, const Box& box) const;
     void paintCallout(QPainter& painter, const Layout& layout, const Box& box) const;
     void paintAbsence(QPainter& painter, const Layout& layout) const;
 
     core::MarkedPlace place_;
-    std::optional<std::int64_t> computedCrc_; // where no single bit explains the mismatch
 };
 
 } // namespace ui

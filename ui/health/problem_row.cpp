@@ -84,10 +84,19 @@ constexpr auto kFamilyEffects = std::to_array<FamilyEffect>({
      QT_TRANSLATE_NOOP("ui::ProblemRow", "The broker serves the wrong value.")},
 });
 
+std::optional<core::FetchEffect> skipsOfIndex(const core::Finding& finding)
+{
+    return core::misleadsFetches(finding) ? finding.consumers->total(core::FetchEffect::Kind::Skips) : std::nullopt;
+}
+
 QString simulatedEffectText(const core::Finding& finding, const core::AccountRange* range)
 {
     if (finding.consumers == nullptr) {
         return {};
+    }
+    if (const std::optional<core::FetchEffect> skips = skipsOfIndex(finding)) {
+        return RowText::tr("Consumers can skip up to %Ln record(s), with no error.", nullptr,
+                           pluralCount(static_cast<std::uint64_t>(skips->records)));
     }
     if (!finding.has(core::Trait::CorruptLog)) {
         const std::vector<core::Text> sentences = core::effectSentences(*finding.consumers);
@@ -95,10 +104,7 @@ QString simulatedEffectText(const core::Finding& finding, const core::AccountRan
     }
 
     // Each corrupt place of a finding has its own row.
-    core::ConsumerEffects here = *finding.consumers;
-    std::erase_if(here.ranges, [range](const core::FetchEffect& each) {
-        return range != nullptr && (each.to <= range->offsets.from || each.from >= range->offsets.to);
-    });
+    const core::ConsumerEffects here = effectsInRange(finding, range);
     const core::FetchEffect* const met = core::effectOnArrival(here);
     if (met == nullptr) {
         return {};
@@ -194,7 +200,7 @@ FixWords fixText(const core::Finding& finding, const core::AccountRange* range, 
                 .lossless = true};
     }
     if (copies == OtherCopies::BackupOnly) {
-        return {.text = RowText::tr("There is no other replica, so only a backup can have these records.")};
+        return {.text = RowText::tr("No other replica: add a backup, or accept the loss.")};
     }
     return {.text = onlyRecords
                         ? RowText::tr("%Ln record(s) must be recovered from another replica.", nullptr, count)
@@ -204,6 +210,15 @@ FixWords fixText(const core::Finding& finding, const core::AccountRange* range, 
 
 } // namespace
 
+core::ConsumerEffects effectsInRange(const core::Finding& finding, const core::AccountRange* range)
+{
+    core::ConsumerEffects here = finding.consumers != nullptr ? *finding.consumers : core::ConsumerEffects();
+    std::erase_if(here.ranges, [range](const core::FetchEffect& each) {
+        return range != nullptr && (each.to <= range->offsets.from || each.from >= range->offsets.to);
+    });
+    return here;
+}
+
 ProblemRow problemRow(const core::Finding& finding, std::size_t place, const core::Account* account,
                       const core::Finding* fix, OtherCopies copies)
 {
@@ -211,6 +226,8 @@ ProblemRow problemRow(const core::Finding& finding, std::size_t place, const cor
     ProblemRow row{.problem = problemText(finding, place, range), .effect = effectText(finding, range)};
     if (range != nullptr) {
         row.offsets = rangeText(range->offsets.from.value, range->offsets.to.value);
+    } else if (const std::optional<core::FetchEffect> skips = skipsOfIndex(finding)) {
+        row.offsets = rangeText(skips->from.value, skips->resumesAt.value);
     } else if (place < finding.places.size() && finding.places[place].offset) {
         row.offsets = formatOffset(finding.places[place].offset->value);
     } else if (finding.segment) {

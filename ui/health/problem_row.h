@@ -3,6 +3,7 @@
 
 #include <QString>
 
+#include "core/fetch/fetch_effect.h"
 #include "core/health/catalogue/finding.h"
 #include "core/offsets/account.h"
 
@@ -22,5 +23,8 @@ enum class OtherCopies : std::uint8_t { ReplicaOrBackup, BackupOnly };
 /// `account` may be null. `fix` is the finding whose fix comes first, if that is another one.
 ProblemRow problemRow(const core::Finding& finding, std::size_t place, const core::Account* account,
                       const core::Finding* fix = nullptr, OtherCopies copies = OtherCopies::ReplicaOrBackup);
+
+/// Those of one corrupt place of the finding, or all of them if `range` is null.
+core::ConsumerEffects effectsInRange(const core::Finding& finding, const core::AccountRange* range);
 
 } // namespace ui

@@ -195,13 +195,6 @@ void LogView::showExportMenu()
     popUpBelow(menu, exportButton_);
 }
 
-void LogView::exportReadable(const core::ListPlace& unit)
-{
-    QMenu menu;
-    const auto places = std::make_shared<std::set<core::ListPlace>>(std::set{unit});
-    recordActions_->addExport(menu, tr("Export Readable Records…"), {.places = places})->trigger();
-}
-
 /// One record is copied whole; several rows are copied as they are shown.
 void LogView::copyRows()
 {

@@ -123,7 +123,7 @@ LogView::LogView(const ViewContext& context, QWidget* parent)
     connect(&context.pages, &Pages::findRequested, this, &LogView::find);
     connect(rows_, &ChoiceButtons::chose, this, &LogView::chooseMode);
     connect(bytes_, &View::loadedChanged, this, &View::loadedChanged);
-    connect(bytes_, &ByteRowsPage::exportWanted, this, &LogView::exportReadable);
+    connect(bytes_, &ByteRowsPage::exportWanted, recordActions_, &RecordActions::exportReadable);
     connect(help_, &QAction::triggered, this, [this] { showHelp(this, helpTopicOf(filter_)); });
     connect(&context.document, &Document::glanceReady, this, &LogView::restart);
     connect(&context.pages, &Pages::columnRequested, this, &LogView::addField);
@@ -152,6 +152,7 @@ LogView::LogView(const ViewContext& context, QWidget* parent)
     });
     connect(&context.selection, &SelectionModel::changed, this, [this](const Selection& place, QObject* origin) {
         selectionMoved_ = origin != this;
+        selectedElsewhere_ = !isVisible();
         keeping_ = false;
         choosesFirst_ = choosesFirst_ && origin == nullptr;
         const bool isNavigation = qobject_cast<Navigator*>(origin) != nullptr;
@@ -858,13 +859,16 @@ void LogView::showSelection()
     }
 }
 
-/// A finding about an index leads to its entry. On this page, bytes and fields belong to the record that it is about.
+/// A finding about an index, or a click on Indexes, selects an entry. On this page, the list, the bytes and the fields
+/// belong to the record that the entry is about.
 void LogView::leaveOtherFile()
 {
     const Unit& unit = unit_.unit();
     const core::PartitionDir* const partition = context_.document.partition();
+    const bool isAboutRecord =
+        !unit.place.finding.isEmpty() || (selectedElsewhere_ && context_.selection.current().offset);
     if (isVisible() && partition != nullptr && !unit_.isLoading() && unit.file != nullptr && !unit.file->isLog() &&
-        !unit.place.finding.isEmpty() && unit.place.offset && partition->segmentOf(*unit.place.offset) != nullptr &&
+        isAboutRecord && unit.place.offset && partition->segmentOf(*unit.place.offset) != nullptr &&
         unit.place.offset < context_.document.glance().logEnd) {
         context_.selection.replace({.dir = unit.place.dir, .offset = unit.place.offset, .finding = unit.place.finding});
     }

@@ -124,7 +124,6 @@ private:
     void showExportMenu();
     void addSelectionExport(QMenu& menu);
     void copyRows();
-    void exportReadable(const core::ListPlace& unit);
 
     SelectedUnit& unit_;
     ShownMatches& matches_;
@@ -170,6 +169,7 @@ private:
     bool choosesMatch_ = false; // unless the selected record is one
     bool keeping_ = false;      // the selected record is being looked up in another replica
     Arrival arrival_ = Arrival::Scroll;
+    bool selectedElsewhere_ = true; // while another page was shown
     bool selectionMoved_ = true; // by someone else, and the list has not followed yet
     bool mustShow_ = false;      // the user went to this record, so no filter may hide it
 };

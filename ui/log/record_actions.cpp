@@ -311,10 +311,18 @@ void RecordActions::read(const RecordAddress& record, const Format& format,
 
 QAction* RecordActions::addExport(QMenu& menu, const QString& title, const ExportScope& scope)
 {
-    return menu.addAction(title, this, [this, scope] {
-        askForExportFile(owner_, tr("Export records"), context_.document.title(),
-                         [this, scope](const QString& file) { exportTo(file, scope); });
-    });
+    return menu.addAction(title, this, [this, scope] { askAndExport(scope); });
+}
+
+void RecordActions::exportReadable(const core::ListPlace& unit)
+{
+    askAndExport({.places = std::make_shared<std::set<core::ListPlace>>(std::set{unit})});
+}
+
+void RecordActions::askAndExport(const ExportScope& scope)
+{
+    askForExportFile(owner_, tr("Export records"), context_.document.title(),
+                     [this, scope](const QString& file) { exportTo(file, scope); });
 }
 
 void RecordActions::exportTo(const QString& file, const ExportScope& scope)

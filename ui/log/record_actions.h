@@ -38,6 +38,8 @@ public:
     void copyAsJson(const RecordAddress& record);
     /// Adds an entry that asks for a file and writes the records to it.
     QAction* addExport(QMenu& menu, const QString& title, const ExportScope& scope);
+    /// Asks for a file, and writes the readable records of a corrupt batch or range to it.
+    void exportReadable(const core::ListPlace& unit);
 
 private:
     /// Empty if everything was read.
@@ -47,6 +49,7 @@ private:
     void read(const RecordAddress& record, const Format& format, const std::function<void(const QString&)>& use);
     void copy(const RecordAddress& record, const Format& format);
     void followTransaction(const RecordAddress& record);
+    void askAndExport(const ExportScope& scope);
     void exportTo(const QString& file, const ExportScope& scope);
 
     ViewContext context_;

@@ -507,9 +507,9 @@ bool Workspace::leadsToBytesMode(const QString& id) const
 
 bool Workspace::isTimelineShown() const
 {
-    // With large text on a small screen, the timeline would leave no room for a single record.
+    // With large text on a small screen, the timeline would leave no room for a single record or problem.
     constexpr int kHeightForTimelineAndRecords = 450;
-    if (page_ == u"log" && window()->height() < scaled(kHeightForTimelineAndRecords)) {
+    if ((page_ == u"log" || page_ == u"health") && window()->height() < scaled(kHeightForTimelineAndRecords)) {
         return false;
     }
 

@@ -35,6 +35,9 @@ bool blamesEntryOffset(const Mark& mark)
 /// The values of an entry of an offset or time index, once its marked field is right.
 std::vector<TextArg> correctedValues(const IndexRow& row, const Mark& mark, Offset base)
 {
+    if (mark.field == &specOf(kTimeIndexEntry, "relativeOffset")) {
+        return {row.values.front(), cell::offset(base + *mark.right)};
+    }
     if (!row.position) {
         return {arg::time(*mark.right), cell::offset(row.offset)};
     }

@@ -1,7 +1,6 @@
 // readMarkedPlace() takes the mark of a finding, which is a byte range and perhaps a field. PlaceReader parses the
 // file around it into a tree of fields, and picks the cells to show by the kind of file:
-//   - of a log, the fields of the record or batch header at the mark, or else the parts of the corrupt range;
-//     if that range is text, its first lines;
+//   - of a log, the fields of the record or batch header at the mark, or the first lines of foreign text;
 //   - of an index or a producer snapshot, the entry at the mark and its neighbours;
 //   - of a text file, the line at the mark and the lines around it.
 // A finding that blames a record of an intact batch shows that record instead (readBlamedRecord()).
@@ -17,6 +16,7 @@
 #include "core/format/index_layout.h"
 #include "core/io/path.h"
 #include "core/report/indexes/batch_locator.h"
+#include "core/report/sheets/right_entry_values.h"
 #include "core/segment/decode.h"
 #include "core/segment/field_tree.h"
 #include "core/segment/lookup.h"
@@ -27,10 +27,9 @@ namespace core {
 namespace {
 
 // The most bytes that a cell shows:
-constexpr std::uint64_t kCellBytes = 12;   // of a field
-constexpr std::uint64_t kValueBytes = 20;  // of the value that a finding is about
-constexpr std::uint64_t kStretchBytes = 6; // of a valid batch beside a corrupt range
-constexpr std::uint64_t kLineBytes = 48;   // of a field in a text file
+constexpr std::uint64_t kCellBytes = 12;  // of a field
+constexpr std::uint64_t kValueBytes = 20; // of the value that a finding is about
+constexpr std::uint64_t kLineBytes = 48;  // of a field in a text file
 
 constexpr std::size_t kMostCells = 32; // of a text file or a record
 constexpr int kLinesAround = 2;
@@ -128,9 +127,8 @@ private:
         if (isDamage && unit == nullptr && tree.children.size() == 1 && failsCrc(tree.children.front())) {
             unit = &tree.children.front();
         }
-        // Nothing at the mark can be divided into fields, so the corrupt range is shown as a whole.
+        // Nothing at the mark can be divided into fields, so there are no cells.
         if (unit == nullptr || unit->children.size() < 2) {
-            readStretches(tree);
             return;
         }
 
@@ -166,28 +164,6 @@ private:
             }
             from += length + 1;
         }
-    }
-
-    /// The parts of a damaged range, between the valid batches around it.
-    void readStretches(const Field& tree)
-    {
-        place_.form = MarkedPlace::Form::Stretches;
-        place_.title = sentence(CORE_TEXT("core", "Corrupt bytes"));
-        place_.pos = tree.pos;
-        const auto addValid = [this](std::uint64_t pos, std::uint64_t end, const char* label) {
-            if (pos < end) {
-                add({.spec = &kBatchGroup, .pos = pos, .length = end - pos}, kStretchBytes).label = sentence(label);
-            }
-        };
-        addValid(tree.pos - std::min(tree.pos, kStretchBytes), tree.pos,
-                 CORE_TEXT("core", "end of the previous batch"));
-        for (const Field& part : tree.children) {
-            PlaceCell& cell = add(part, kStretchBytes * 2);
-            cell.label = part.note;
-            // The bytes beside zeros are unreadable, but not wrong.
-            cell.field.damaged = tree.children.size() == 1 || part.spec == &partSpec(DamagePart::Kind::Zeros);
-        }
-        addValid(tree.end(), of_.file.size(), CORE_TEXT("core", "next valid batch"));
     }
 
     /// The entry at the mark and its neighbours. The header of a snapshot counts as one.
@@ -434,6 +410,10 @@ Result<MarkedPlace> readMarkedPlace(const Directory& directory, const Finding& f
     } else if (of.name.kind == FileKind::OffsetIndex && mark.field != nullptr) {
         const std::optional<FileContent> log = sibling(".log");
         mark.right = log ? rightOfOffsetEntry(mark, of, *log, context) : std::nullopt;
+    } else if (const std::optional<FileContent> log = sibling(".log"); log && of.name.kind == FileKind::TimeIndex) {
+        mark = withRightTimeValue(mark, {of.file, *of.name.base}, BatchLocator(*log, context));
+    } else if (log && of.name.kind == FileKind::TxnIndex) {
+        mark = withRightTransactionValue(mark, {of.file, *of.name.base}, BatchLocator(*log, context));
     }
     Result<MarkedPlace> read = PlaceReader(of, mark).read(context);
 

@@ -8,24 +8,24 @@
 
 namespace core {
 
-/// A field, or a stretch of a log.
+/// A field, or a line of foreign text.
 struct PlaceCell {
     Field field = {};                  // without children
-    Text label = {};                   // of a stretch, in place of the field's name
+    Text label = {};                   // of such a line, in place of the field's name
     std::uint64_t from = 0;            // where `bytes` begin
     std::vector<std::byte> bytes = {}; // of a long field only a few: those at the mark, or else the first
     bool startsRow = false;            // it begins an entry or a line
 };
 
 struct MarkedPlace {
-    enum class Form : std::uint8_t { Fields, Entries, Lines, Stretches };
+    enum class Form : std::uint8_t { Fields, Entries, Lines };
     Form form = Form::Fields;
     Text title = {};       // "Batch header"
     std::uint64_t pos = 0; // of what the title names
     /// The finding's, completed by what the files tell: the stored value, the extent of a line, and the value that an
-    /// entry of an offset index should have.
+    /// index entry should have.
     Mark mark = {};
-    std::vector<PlaceCell> cells = {}; // empty if the file is
+    std::vector<PlaceCell> cells = {}; // empty if the file is, or if the bytes have no structure
     bool isDecompressed = false;       // the cells' positions count in the decompressed records of the batch at `pos`
     /// Of a time index that is cut off: the first entries that the log calls for, and how many there are in all.
     std::vector<TimeEntry> missingEntries = {};

@@ -6,8 +6,10 @@
 #include "core/report/indexes/index_entries.h"
 #include "core/report/indexes/index_picture.h"
 #include "core/report/sheets/marked_place.h"
+#include "tests/support/bytes.h"
 #include "tests/support/checked.h"
 #include "tests/support/damage.h"
+#include "tests/support/fixtures.h"
 #include "tests/support/walked.h"
 
 namespace {
@@ -93,6 +95,45 @@ private Q_SLOTS:
         QVERIFY(std::ranges::count(checked.findings, "idx-positions-not-increasing", &core::Finding::id) == 1);
     }
 
+    void aFlippedFieldShouldBeWhatTheBrokerWrote_data()
+    {
+        QTest::addColumn<IndexFile>("file");
+        QTest::addColumn<int>("lastByteOfField");
+        QTest::newRow("timestamp") << IndexFile::TimeIndex << 7;
+        QTest::newRow("offset of a time") << IndexFile::TimeIndex << 11;
+        QTest::newRow("version") << IndexFile::TxnIndex << 1;
+        QTest::newRow("producer") << IndexFile::TxnIndex << 9;
+        QTest::newRow("first offset") << IndexFile::TxnIndex << 17;
+        QTest::newRow("last offset") << IndexFile::TxnIndex << 25;
+        QTest::newRow("last stable offset") << IndexFile::TxnIndex << 33;
+    }
+
+    void aFlippedFieldShouldBeWhatTheBrokerWrote()
+    {
+        QFETCH(IndexFile, file);
+        QFETCH(int, lastByteOfField);
+        const std::string segment = "/00000000000000000000";
+        const std::string real =
+            test::fixture("fetches/sample") + "/4.4.0-seed83/080-open-log-cut/data/case080-0" + segment;
+        const std::string copy = "orders-0" + segment;
+        for (const int bit : {4, 6, 9}) {
+            test::FileMap files;
+            for (const char* const suffix : {".log", ".index", ".timeindex", ".txnindex"}) {
+                files[copy + suffix] = test::readFile(real + suffix);
+            }
+            const std::size_t last = 2 * core::entryBytesOf(file) + static_cast<std::size_t>(lastByteOfField);
+            files.at(copy + std::string(core::suffixOf(file))).at(last - static_cast<std::size_t>(bit / 8)) ^=
+                std::byte{1} << (bit % 8);
+
+            const CheckedIndexes checked(files);
+            QVERIFY(checked.first(file).worst() != nullptr);
+            const core::Finding& finding = checked.first(file).worst()->finding;
+            const core::Mark mark = core::readMarkedPlace(*checked.partition.directory, finding, 0, {}).value().mark;
+            QVERIFY2(mark.end() == last + 1 && mark.stored && mark.right, finding.id.c_str());
+            QCOMPARE(*mark.stored ^ *mark.right, 1 << bit);
+        }
+    }
+
     void aCutTimeIndexShowsTheEntriesThatItLacks()
     {
         const test::PartitionBuilder builder = threeSegments();
@@ -155,10 +196,10 @@ private Q_SLOTS:
         const CheckedIndexes checked(files);
         const core::IndexAxis axis{0, 300, 0, 300, [](std::int64_t offset) { return static_cast<double>(offset); }};
         const core::IndexPicture picture = core::indexPicture(
-            checked.health, [](std::size_t) { return nullptr; }, 4096, axis);
+            checked.health, [](std::size_t) { return nullptr; }, {}, 4096, axis);
         QCOMPARE(picture.holes.size(), 1U);
-        QVERIFY(!picture.bars.empty());
-        for (const core::IndexPicture::Bar& bar : picture.bars) {
+        QVERIFY(!picture.of(core::IndexFile::OffsetIndex).actual.empty());
+        for (const core::IndexPicture::Bar& bar : picture.of(core::IndexFile::OffsetIndex).actual) {
             QVERIFY(bar.right <= 100 || bar.left >= 200);
         }
     }

@@ -1,3 +1,4 @@
+#include <QClipboard>
 #include <QScrollBar>
 
 #include "tests/ui/explore/explorer.h"
@@ -25,7 +26,19 @@ public:
         idle();
     }
 
-    ui::ByteRowsView& rows() { return *child<ui::ByteRowsView>(); }
+    ui::ByteRowsView& rows() { return *workspace().view(workspace().page())->findChild<ui::ByteRowsView*>(); }
+    /// Clicks the button in the heading of the fault, and returns the file.
+    QByteArray exportReadable()
+    {
+        const int heading = lineWhere([](const core::ByteBlock& block) { return block.exportable > 0; });
+        click(rows().viewport(), partOf(heading, ui::LineHit::Part::ExportButton));
+        const QString path = demo() + u"-readable.jsonl"_s;
+        auto* const name = window().findChildren<QFileDialog*>().last()->findChild<QLineEdit*>(u"fileNameEdit"_s);
+        name->setText(path);
+        QTest::keyClick(name, Qt::Key_Return);
+        idle();
+        return QByteArray::fromStdString(test::asText(test::readFile(path.toStdString())));
+    }
     const ui::Selection& selection() { return workspace().selection().current(); }
     QString title()
     {
@@ -53,9 +66,9 @@ public:
         }
         return point;
     }
-    void hover(const QPoint& point)
+    void hover(const QPoint& point, Qt::MouseButtons held = {})
     {
-        QMouseEvent move(QEvent::MouseMove, point, rows().viewport()->mapToGlobal(point), {}, {}, {});
+        QMouseEvent move(QEvent::MouseMove, point, rows().viewport()->mapToGlobal(point), {}, held, {});
         QApplication::sendEvent(rows().viewport(), &move);
     }
 };
@@ -250,14 +263,66 @@ private Q_SLOTS:
         QVERIFY(b.rows().isVisible() && b.rows().hasFocus());
         QCOMPARE(b.title(), u"Batch 14,235"_s);
 
-        const int heading = b.lineWhere([](const core::ByteBlock& block) { return block.exportable > 0; });
-        b.click(b.rows().viewport(), b.partOf(heading, ui::LineHit::Part::ExportButton));
-        const QString path = b.demo() + u"-readable.jsonl"_s;
-        auto* const name = b.window().findChildren<QFileDialog*>().last()->findChild<QLineEdit*>(u"fileNameEdit"_s);
-        name->setText(path);
-        QTest::keyClick(name, Qt::Key_Return);
+        QCOMPARE(b.exportReadable().count("\"p-16"), 22);
+    }
+
+    void healthShowsBothEdgesOfAFaultAndExportsIt()
+    {
+        BytesMode b;
+        b.openZeroPage(u"payments-0"_s);
+        b.window().showPage(u"health"_s);
+        for (const QSize size : {QSize(1366, 768), QSize(1440, 900)}) {
+            b.window().resize(size);
+            b.idle();
+            for (const QString& title : {u"Batch 14,235"_s, u"Zeros"_s, u"Batch 14,280"_s}) {
+                QTRY_VERIFY2(b.rows().viewport()->rect().contains(b.rows().rectOfLine(b.lineOf(title))),
+                             qPrintable(title));
+            }
+        }
+        QTRY_VERIFY(b.lineOf(u"Record 14,249"_s) >= 0);
+        QCOMPARE(ui::localized(b.line(b.lineOf(u"Batch 14,235"_s)).block->loss), u"Consumers stop here."_s);
+        QCOMPARE(b.exportReadable().count("\"p-16"), 22);
+
+        b.click(b.child<QWidget>(u"health.bytes"_s));
+        QCOMPARE(b.workspace().page(), u"log"_s);
+        QCOMPARE(b.title(), u"Batch 14,235"_s);
+    }
+
+    void aRowStaysUnderThePointerThatFoldsIt()
+    {
+        BytesMode b;
+        b.openZeroPage(u"payments-0"_s);
+        b.window().showPage(u"bytes"_s);
         b.idle();
-        QCOMPARE(QByteArray::fromStdString(test::asText(test::readFile(path.toStdString()))).count("\"p-16"), 22);
+        for (const QString& title :
+             {u"Record 14,249"_s, u"Batch 14,235"_s, u"Zeros"_s, u"11 more records"_s, u"Record 14,234"_s}) {
+            const QPoint mark = b.partOf(b.lineOf(title), ui::LineHit::Part::FoldMark);
+            for (int click = 0; click < 2; ++click) {
+                b.click(b.rows().viewport(), mark);
+                QVERIFY2(b.rows().rectOfLine(b.lineOf(title)).contains(mark), qPrintable(title));
+            }
+        }
+    }
+
+    void draggingSelectsBytesAcrossRows()
+    {
+        BytesMode b;
+        b.enterMode();
+        const auto firstByteOf = [&b](const QString& title) {
+            return b.partOf(b.lineOf(title), ui::LineHit::Part::Field);
+        };
+        QTest::mousePress(b.rows().viewport(), Qt::LeftButton, {}, firstByteOf(u"Record 0"_s));
+        b.hover(firstByteOf(u"Batch 0"_s), Qt::LeftButton);
+        b.hover(firstByteOf(u"Record 3"_s), Qt::LeftButton); // decompressed, so its positions are not the file's
+        QTest::mouseRelease(b.rows().viewport(), Qt::LeftButton);
+        b.idle();
+
+        // A batch header has 61 bytes.
+        QVERIFY(b.selection().pos == 0 && b.selection().length == 62);
+        b.press(Qt::Key_C, Qt::ControlModifier);
+        QCOMPARE(QByteArray::fromHex(QApplication::clipboard()->text().toLatin1()).size(), 62);
+        b.press(Qt::Key_Down);
+        QVERIFY(!b.rows().draggedBytes());
     }
 
     void aRecordInAFoldIsReachedAndTheScrollBarSpansTheLog()

@@ -21,6 +21,7 @@
 #include "ui/look/words.h"
 #include "ui/overview/topic_list.h"
 #include "ui/partitions/partitions_view.h"
+#include "ui/timeline/consumer_lane.h"
 #include "ui/timeline/timeline_canvas.h"
 
 using namespace Qt::StringLiterals;
@@ -207,6 +208,40 @@ private Q_SLOTS:
         QTEST(blamed.join(u' '), "blamed");
         QCOMPARE(w.wrongBytes().size(), 1U);
         QVERIFY(static_cast<std::uint64_t>(position) - w.wrongBytes().front().from < w.wrongBytes().front().length);
+    }
+
+    void theLaneLabelsOnlyTheSelectedProblem()
+    {
+        MarkedWindow w;
+        w.open(QString::fromStdString(test::fixture("ticket/zero-page")) + u"/zero-page/dmg/payments-0"_s);
+        w.idle();
+        auto* const lane = w.child<ui::ConsumerLane>();
+        const auto labels = [lane] {
+            QStringList words;
+            for (const ui::FetchSign& sign : lane->signs()) {
+                std::ranges::transform(sign.labels, std::back_inserter(words), &ui::FetchSign::Label::words);
+            }
+            return words.join(u' ');
+        };
+        QCOMPARE(labels(), u"Consumers stop at 14,235"_s);
+
+        const std::vector<ui::FetchSign> signs = lane->signs();
+        const auto skip = std::ranges::find_if(signs, &ui::FetchSign::isSkip);
+        QVERIFY(skip != signs.end());
+        w.click(lane, skip->box.center().toPoint());
+        QVERIFY2(labels().startsWith(u"A fetch that starts at 25,364") && labels().endsWith(u"jumps to 29,730"),
+                 qPrintable(labels()));
+        QCOMPARE(w.health().model().cells(w.health().list().currentIndex()).offsets, u"25,364 – 29,729"_s);
+    }
+
+    void enterShowsWhereTheFocusWent()
+    {
+        MarkedWindow w;
+        w.openPictured();
+        w.health().list().setFocus();
+        w.press(Qt::Key_Return);
+        QVERIFY(w.health().detail().isAncestorOf(QApplication::focusWidget()));
+        QVERIFY(w.window().testAttribute(Qt::WA_KeyboardFocusChange));
     }
 
     void theListMarksTheRecordsOfAWrongHeader()
