@@ -127,6 +127,9 @@ def check_keyboard_and_clipboard(page: Page) -> None:
     until("the typed text is copied", lambda: page.clipboard_text() == f'key:A-1 {chinese}Z"~订单Üß😀é.@!')
     page.press("Escape")
 
+    assert page.value("""document.getElementById('keys').dispatchEvent(
+        new KeyboardEvent('keydown', {key: 'F11', code: 'F11', cancelable: true}))"""), "the browser does not get F11"
+
     page.press("Ctrl+Alt+C")
     until("the picture is copied", lambda: page.value("""navigator.clipboard.read().then(async ([item]) =>
         item.types.includes('image/png') && (await createImageBitmap(await item.getType('image/png'))).width > 500)
@@ -166,7 +169,7 @@ def check_uploads(page: Page, work: Path) -> None:
     (folder / "empty-0").mkdir()
     active_index = max(folder.glob("orders-0/*.index"))
     os.truncate(active_index, PREALLOCATED_BYTES)
-    os.utime(active_index, ns=(0, 0))
+    os.utime(active_index, times=(0, 1_700_000_000))
     page.value("""window.progressTexts = [];
         new MutationObserver(changes => progressTexts.push(...changes.map(each => each.addedNodes[0].data)))
             .observe(document.getElementById('upload-text'), {childList: true})""")
