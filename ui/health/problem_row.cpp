@@ -212,7 +212,10 @@ FixWords fixText(const core::Finding& finding, const core::AccountRange* range, 
 
 core::ConsumerEffects effectsInRange(const core::Finding& finding, const core::AccountRange* range)
 {
-    core::ConsumerEffects here = finding.consumers != nullptr ? *finding.consumers : core::ConsumerEffects();
+    if (finding.consumers == nullptr || finding.copyExplains) { // the broker may not have these bytes
+        return {};
+    }
+    core::ConsumerEffects here = *finding.consumers;
     std::erase_if(here.ranges, [range](const core::FetchEffect& each) {
         return range != nullptr && (each.to <= range->offsets.from || each.from >= range->offsets.to);
     });

@@ -179,7 +179,8 @@ std::vector<FetchFault> fetchFaultsOf(std::span<const core::Finding> findings)
     std::map<const core::ConsumerEffects*, std::size_t> rows;
     for (std::size_t i = 0; i < findings.size(); ++i) {
         const core::Finding& finding = findings[i];
-        if (finding.consumers == nullptr || !core::isProblem(finding) ||
+        // What a copy can have caused may not be on the broker at all.
+        if (finding.consumers == nullptr || finding.copyExplains || !core::isProblem(finding) ||
             std::ranges::none_of(finding.consumers->ranges, hasSign)) {
             continue;
         }
