@@ -42,6 +42,20 @@ struct ReplicaCopy {
 };
 using ReplicaCopies = std::map<std::string, std::vector<ReplicaCopy>>; // by the partition dir that they are copies of
 
+/// Whether its broker opens a log dir, by the settings or the last logged start (log_dir_use.h).
+struct LogDirUse {
+    enum class State : std::uint8_t { Unknown, InUse, NotInUse };
+    State state = State::Unknown;
+    std::string path = {}; // by which the broker opens it, or would; empty: unknown
+
+    std::vector<std::string> configured = {}; // all paths that the broker opens
+    std::string settingsFile = {};            // that names them; empty if the server log does
+    /// The broker was last started on the folder above, as when a volume is mounted one level off.
+    bool isNested = false;
+    /// The server log shows that the broker has left this log dir, and found no data in its new place.
+    bool wasAbandoned = false;
+};
+
 /// One log dir of a case. It is there once, however many inputs lead to it.
 struct CaseLogDir {
     std::shared_ptr<const Directory> directory;
@@ -57,6 +71,9 @@ struct CaseLogDir {
     std::vector<FileKind> kindsNotInArchive = {};
     bool isCutOff = false;
 
+    LogDirUse use = {};
+
+    bool isUnused() const { return use.state == LogDirUse::State::NotInUse; }
     bool isInView() const { return !views.empty(); }
     /// Whether Seglens has changed these very files, and not only those that they were copied from.
     bool wasChangedHere() const;

@@ -10,7 +10,7 @@
 // A group of log dirs has a "successor" if its broker has begun anew in another log dir, as when a new container has
 // created /kafka/kafka-logs-NEW_ID beside /kafka/kafka-logs-OLD_ID. The old files then still have the IDs of the node
 // and the cluster, but no broker will start on them again. So has a log dir that the settings no longer name
-// (unused_log_dirs.h).
+// (log_dir_use.h).
 
 #include <algorithm>
 #include <charconv>
@@ -19,7 +19,7 @@
 #include "core/case/broker_disks.h"
 #include "core/case/case.h"
 #include "core/case/case_evidence.h"
-#include "core/case/unused_log_dirs.h"
+#include "core/case/log_dir_use.h"
 #include "core/input/frozen_dir.h"
 
 namespace core {
@@ -72,42 +72,6 @@ void joinByLogDirsSetting(std::vector<BrokerDirs>& groups, const std::vector<Cas
             ++other;
         }
     }
-}
-
-/// Takes each log dir that its broker no longer uses out of its group, and gives it one of its own. Returns whether
-/// there was any.
-bool separateUnusedLogDirs(std::vector<BrokerDirs>& groups, const std::vector<CaseLogDir>& logDirs,
-                           const CaseEvidence& evidence)
-{
-    std::map<std::string, std::vector<std::size_t>> byNode;
-    for (const BrokerDirs& group : groups) {
-        std::ranges::copy(group.logDirs, std::back_inserter(byNode[group.nodeId]));
-    }
-
-    std::vector<BrokerDirs> unused;
-    for (BrokerDirs& group : groups) {
-        const std::optional<std::int32_t> nodeId = parsedNodeId(group.nodeId);
-        const std::vector<std::size_t>& ofNode = byNode[group.nodeId];
-        if (!nodeId || group.successor || ofNode.size() == 1) {
-            continue;
-        }
-        for (const std::size_t logDir : std::exchange(group.logDirs, {})) {
-            if (const auto replacement = replacementOfLogDir(logDirs, logDir, ofNode, evidence, *nodeId)) {
-                unused.push_back({.logDirs = {logDir},
-                                  .clusterId = group.clusterId,
-                                  .nodeId = group.nodeId,
-                                  .kraft = group.kraft,
-                                  .rootFiles = true,
-                                  .successor = replacement});
-            } else {
-                group.logDirs.push_back(logDir);
-            }
-        }
-    }
-
-    std::erase_if(groups, [](const BrokerDirs& group) { return group.logDirs.empty(); });
-    std::ranges::copy(unused, std::back_inserter(groups));
-    return !unused.empty();
 }
 
 /// A log dir without an ID passes for a further disk of the only known broker, unless the settings beside it are those
@@ -198,7 +162,8 @@ void Case::groupBrokers()
     }
     const bool wereJoined = groups.size() < groupsByIds;
     const bool hadOtherHosts = separateLogDirsOfOtherHosts(groups, logDirs_, *evidence_);
-    const bool wereSeparated = separateUnusedLogDirs(groups, logDirs_, *evidence_) || hadOtherHosts;
+    decideUseOfLogDirs(logDirs_, groups, inputs_, *evidence_);
+    const bool wereSeparated = separateUnusedLogDirs(groups, logDirs_) || hadOtherHosts;
     // `takenAs` is a line for the user, such as "Reading 2 log dirs as the disks of broker 1." A single input got its
     // line when it was opened, before the settings were known, so that line is wrong once groups have changed.
     if ((wereJoined || wereSeparated) && inputs_.size() == 1) {

@@ -2,8 +2,8 @@
 
 #include <algorithm>
 
-#include "core/base/pieces.h"
 #include "core/case/case_evidence.h"
+#include "core/settings/broker_settings.h"
 
 namespace core {
 
@@ -11,17 +11,9 @@ namespace {
 
 bool namesLogDir(const std::map<std::string, std::string>& settings, const std::string& path)
 {
-    const auto isThisPath = [&path](std::string_view listed) {
-        const std::string name(withoutBlanks(listed));
-        return name.starts_with('/') && realPath(name) == path;
-    };
-    for (const char* const name : {"log.dirs", "log.dir", "metadata.log.dir"}) {
-        const auto value = settings.find(name);
-        if (value != settings.end() && std::ranges::any_of(piecesOf(value->second, ",[]"), isThisPath)) {
-            return true;
-        }
-    }
-    return false;
+    return std::ranges::any_of(configuredDirsIn(settings), [&path](const std::string& listed) {
+        return listed.starts_with('/') && realPath(listed) == path;
+    });
 }
 
 } // namespace

@@ -31,7 +31,6 @@ namespace {
 
 /// The work grows with the square of their number. A bundle with more files is read without hosts.
 constexpr std::size_t kMostNodeFiles = 1'000;
-constexpr std::size_t kMostConfiguredDirs = 256;
 
 /// A settings file or a server log, as far as it describes a node.
 struct NodeFile {
@@ -60,42 +59,10 @@ std::string pathWithoutDigits(std::string path)
     return path;
 }
 
-std::vector<std::string> pathsInSetting(const std::map<std::string, std::string>& values, const std::string& name)
-{
-    std::vector<std::string> paths;
-    if (!values.contains(name)) {
-        return paths;
-    }
-    for (const std::string_view piece : piecesOf(bareValue(values.at(name)), ",")) {
-        std::string path(withoutBlanks(piece));
-        std::ranges::replace(path, '\\', '/');
-        path.resize(path.find_last_not_of('/') + 1);
-        if (!path.empty() && paths.size() < kMostConfiguredDirs) {
-            paths.push_back(std::move(path));
-        }
-    }
-    return paths;
-}
-
-std::vector<std::string> configuredDirsIn(const std::map<std::string, std::string>& values)
-{
-    std::vector<std::string> dirs = pathsInSetting(values, "log.dirs");
-    if (dirs.empty()) {
-        dirs = pathsInSetting(values, "log.dir");
-    }
-    for (const std::string& dir : pathsInSetting(values, "metadata.log.dir")) {
-        if (std::ranges::count(dirs, dir) == 0) {
-            dirs.push_back(dir);
-        }
-    }
-    return dirs;
-}
-
 /// Tells whether the file has the log dir of a sample in Kafka's config folder.
 bool mayBeSample(const NodeFile& file)
 {
-    const std::string& dir = file.configuredDirs.front();
-    return file.settings != nullptr && (dir == "/tmp/kafka-logs" || dir.starts_with("/tmp/kraft-"));
+    return file.settings != nullptr && isLogDirOfSample(file.configuredDirs.front());
 }
 
 /// Step 1 for the settings. Samples count only if there is nothing else, as after Kafka's quickstart.

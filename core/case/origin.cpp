@@ -8,8 +8,8 @@
 #include "core/base/pieces.h"
 #include "core/case/case_evidence.h"
 #include "core/case/local_origin.h"
+#include "core/case/log_dir_use.h"
 #include "core/case/unsent_files.h"
-#include "core/case/unused_log_dirs.h"
 
 namespace core {
 
@@ -144,17 +144,12 @@ void takeManifest(Origin& origin, const Case& subject, const CollectorManifest& 
     origin.logsPath = usableHostPath(folderOfPackedLogs(subject, manifest));
 }
 
-/// Counts the names at the end of both paths that are equal.
-std::ptrdiff_t equalLastNames(const std::string& one, const std::string& other)
-{
-    const std::vector<std::string_view> a = piecesOf(one, "/");
-    const std::vector<std::string_view> b = piecesOf(other, "/");
-    return std::mismatch(a.rbegin(), a.rend(), b.rbegin(), b.rend()).first - a.rbegin();
-}
-
 /// A copy can have any name. Among several disks, only a name that fits one of them best tells which it is.
-std::string configuredPathOfCopy(const Origin& origin, const Broker& broker, const Directory& copy)
+std::string configuredPathOfCopy(const Origin& origin, const Broker& broker, const CaseLogDir& copy)
 {
+    if (copy.isUnused()) {
+        return usableHostPath(copy.use.path);
+    }
     if (origin.logDirs.size() == 1 && broker.logDirs.size() == 1) {
         return origin.logDirs.front();
     }
@@ -162,7 +157,7 @@ std::string configuredPathOfCopy(const Origin& origin, const Broker& broker, con
     std::string best;
     std::ptrdiff_t bestFit = 0;
     for (const std::string& path : origin.logDirs) {
-        const std::ptrdiff_t fit = equalLastNames(path, copy.displayPath(""));
+        const std::ptrdiff_t fit = equalLastNames(path, copy.directory->displayPath(""));
         if (fit > bestFit) {
             best = path;
             bestFit = fit;
@@ -286,7 +281,7 @@ Origin originOf(const Case& subject, const Broker& broker)
     Origin origin = host != nullptr ? originOfHost(subject, *host) : originOfNode(subject, nodeId);
     if (broker.manifest != nullptr) {
         takeManifest(origin, subject, *broker.manifest, collectedLogDirOf(subject, broker.logDirs.front()));
-    } else if (broker.successor || isUnusedLogDir(subject, broker)) {
+    } else if (broker.successor && !isUnusedLogDir(subject, broker)) {
         return origin; // the settings name the directory that has replaced this one
     } else if (const std::optional<std::string> onDisk = firstLogDir.diskPath()) {
         addFactsOfThisHost(origin, subject, *onDisk);
@@ -298,7 +293,7 @@ Origin originOf(const Case& subject, const Broker& broker)
         if (ownHost != nullptr && ownHost->nodeId != nodeId) {
             return {}; // the files of two hosts were taken for one broker
         }
-        const std::string path = logDir.collectedPath.empty() ? configuredPathOfCopy(origin, broker, *logDir.directory)
+        const std::string path = logDir.collectedPath.empty() ? configuredPathOfCopy(origin, broker, logDir)
                                                               : usableHostPath(logDir.collectedPath);
         if (!path.empty()) {
             origin.pathOfLogDir[index] = path;

@@ -156,8 +156,9 @@ bool isPartOfLoggedLoss(const JudgedLine& line, const LoggedLine& loss)
     const LogMatch& match = line.logged.match;
     const bool isSameRecovery =
         line.logged.story == loss.story && wasLoggedBeside(match, loss.match) && nameSamePartition(match, loss.match);
-    return line.outcome.state == LineOutcome::State::OverWithLoss && loss.match.message->impact == Impact::Loss &&
-           isSameRecovery;
+    const LogMessage& message = *loss.match.message;
+    const bool discards = message.impact == Impact::Loss || endOfMessage(message) == EndedBy::Truncation;
+    return line.outcome.state == LineOutcome::State::OverWithLoss && discards && isSameRecovery;
 }
 
 /// Whether a message that is harmless by itself is a symptom of the problem that `other` reports.
@@ -192,6 +193,25 @@ bool quotesMatch(const Finding& finding, const LogMatch& match)
            fact("source").text == escapeName(match.last.source);
 }
 
+/// A long line is mostly paths and numbers. The words by which it was recognised are enough to find it again.
+std::string wordsForHeading(const LogAnswer& answer)
+{
+    constexpr std::size_t kLongestWholeLine = 70;
+    constexpr std::size_t kFewestChars = 15;
+    const std::string_view known = withoutBlanks(decisiveWords(logMessage(answer.message), answer.line));
+    if (answer.line.size() <= kLongestWholeLine || known.size() < kFewestChars) {
+        return answer.line;
+    }
+    // Words from between two values, such as ", largestRecordTimestamp=", remind nobody of the line. Its start does.
+    if (known.front() == ',' || known.front() == ')') {
+        const std::size_t end = std::min(answer.line.rfind(' ', kLongestWholeLine), answer.line.find(" ..."));
+        return answer.line.substr(0, end) + " ...";
+    }
+    // The words can stop in front of a value, as in "stored crc =".
+    const bool endsWithWord = known.back() >= 'a' && known.back() <= 'z';
+    return std::string(known) + (endsWithWord ? "" : " ...");
+}
+
 /// "pasted; in server.log 6 times, last at 2025-12-31 05:28; orders-0 and 5 more"
 Text originOfAnswer(const LogAnswer& answer, const Text& author)
 {
@@ -213,8 +233,10 @@ Text originOfAnswer(const LogAnswer& answer, const Text& author)
                                      args));
         }
     }
-    // The line itself names one partition.
-    if (answer.partitions.size() > 1) {
+    const auto isInHeading = [&answer](const std::string& dir) {
+        return wordsForHeading(answer).find(dir) != std::string::npos;
+    };
+    if (!std::ranges::all_of(answer.partitions, isInHeading)) {
         parts.push_back(ownTopicsFirstPhrase(answer.partitions, /*most=*/1));
     }
 
@@ -223,25 +245,6 @@ Text originOfAnswer(const LogAnswer& answer, const Text& author)
         origin = origin.empty() ? part : sentence(CORE_TEXT("core", "%1; %2"), {arg::text(origin), arg::text(part)});
     }
     return origin;
-}
-
-/// A long line is mostly paths and numbers. The words by which it was recognised are enough to find it again.
-std::string wordsForHeading(const LogAnswer& answer)
-{
-    constexpr std::size_t kLongestWholeLine = 70;
-    constexpr std::size_t kFewestChars = 15;
-    const std::string_view known = withoutBlanks(decisiveWords(logMessage(answer.message), answer.line));
-    if (answer.line.size() <= kLongestWholeLine || known.size() < kFewestChars) {
-        return answer.line;
-    }
-    // Words from between two values, such as ", largestRecordTimestamp=", remind nobody of the line. Its start does.
-    if (known.front() == ',' || known.front() == ')') {
-        const std::size_t end = std::min(answer.line.rfind(' ', kLongestWholeLine), answer.line.find(" ..."));
-        return answer.line.substr(0, end) + " ...";
-    }
-    // The words can stop in front of a value, as in "stored crc =".
-    const bool endsWithWord = known.back() >= 'a' && known.back() <= 'z';
-    return std::string(known) + (endsWithWord ? "" : " ...");
 }
 
 /// The case does not show which host has these partitions, so the call names none.

@@ -53,6 +53,7 @@
 #include "core/health/source_question.h"
 #include "core/health/summarize_replicas.h"
 #include "core/health/title_in_case.h"
+#include "core/health/unique_records.h"
 #include "core/health/unread_data.h"
 #include "core/input/log_dir_set.h"
 #include "core/input/lone_file.h"
@@ -405,6 +406,7 @@ private:
         proposeTopicIdOfReplicas(finding, case_);
         notePartialMetadata(finding, case_);
         noteAnnouncedGap(finding, case_);
+        dropAdviceAboutPeers(finding, case_);
         agreeWithOutcome(finding);
         if (admit(finding)) {
             if (events_.finding) {
@@ -445,6 +447,7 @@ private:
         }
         noteUncompared(one);
         result_.coverage.remoteSegments |= one.account.count(OffsetState::Tiered) > 0;
+        result_.coverage.confluentTier |= std::ranges::any_of(one.account.ranges, &AccountRange::inConfluentTier);
 
         if (!events_.partition) {
             return true;

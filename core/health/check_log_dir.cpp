@@ -11,10 +11,8 @@
 #include "core/case/named_partitions.h"
 #include "core/case/origin_commands.h"
 #include "core/case/unsent_files.h"
-#include "core/case/unused_log_dirs.h"
 #include "core/health/cached_reads.h"
 #include "core/health/catalogue/named_facts.h"
-#include "core/health/catalogue/node_id_settings.h"
 #include "core/health/consumer_effects.h"
 #include "core/health/dirs/disk_room.h"
 #include "core/health/dirs/root_check.h"
@@ -25,6 +23,7 @@
 #include "core/health/replicas/earlier_reading.h"
 #include "core/health/replicas/missing_log_dirs.h"
 #include "core/health/startup_reading.h"
+#include "core/health/stranded_records.h"
 #include "core/health/topics/topic_checks.h"
 #include "core/input/frozen_dir.h"
 #include "core/io/syscalls.h"
@@ -252,30 +251,6 @@ private:
         }
     }
 
-    Finding leftBehind() const
-    {
-        const auto nameOf = [this](std::size_t i) {
-            const CaseLogDir& logDir = case_.logDirs()[i];
-            return escapeName(logDir.path.empty() ? logDir.directory->displayPath("") : logDir.path);
-        };
-        const std::int64_t withRecords = std::ranges::count_if(logDirs_.front().partitions, [](const auto& each) {
-            return each.logBytes > 0 && each.dir != kClusterMetadataDir;
-        });
-        const bool lost = broker_.inContainer && withRecords > 0;
-        FindingDraft finding = draftOfLogDir("dir-left-behind", lost ? Severity::Degraded : Severity::Info, {}, {});
-        finding.fact("earlier", nameOf(broker_.logDirs.front())).fact("current", nameOf(*broker_.successor));
-        finding.fact("partitions", withRecords).plural(withRecords);
-        if (broker_.inContainer) {
-            finding.variant("container");
-            if (broker_.nodeId) {
-                finding.variant("container-with-id").phrase("settings", nodeIdSettings(*broker_.nodeId, broker_.kraft));
-            }
-        } else if (isUnusedLogDir(case_, broker_)) {
-            finding.variant("not-in-log-dirs");
-        }
-        return std::move(finding).finish();
-    }
-
     bool isOfLeftOutKind(std::size_t logDir, const Finding& finding)
     {
         return leftOut_.explain(finding, broker_.logDirs[logDir],
@@ -318,9 +293,6 @@ private:
         }
         checkRootFiles(logDirs_, options_, sink);
         checkAcrossDirs(logDirs_, options_, sink);
-        if (broker_.successor) {
-            sink(0, leftBehind());
-        }
         for (Finding& finding : emptyDiskFindings(case_, broker_)) {
             sink(0, std::move(finding));
         }
@@ -331,6 +303,10 @@ private:
             }
         }
         for (std::size_t i = 0; i < logDirs_.size(); ++i) {
+            // The prediction is for a start on these files, and so says nothing about log.dirs.
+            if (std::optional<Finding> unused = checkUseOfLogDir(case_, broker_.logDirs[i])) {
+                tell(events_.finding, i, std::move(*unused));
+            }
             for (Finding& finding : found[i]) {
                 rootFailure_ = std::min(rootFailure_, isProblem(finding) ? finding.effect : rootFailure_);
                 if (finding.has(Trait::ForeignTopicId) && finding.severity <= Severity::Loss) {

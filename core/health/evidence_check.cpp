@@ -20,6 +20,7 @@
 #include "core/base/pieces.h"
 #include "core/case/case_evidence.h"
 #include "core/case/configured_path.h"
+#include "core/case/log_dir_use.h"
 #include "core/case/read_evidence.h"
 #include "core/health/catalogue/finding_draft.h"
 #include "core/health/catalogue/finding_sets.h"
@@ -34,6 +35,7 @@
 #include "core/health/incident.h"
 #include "core/health/line_in_case.h"
 #include "core/health/removed_cause.h"
+#include "core/health/same_event.h"
 #include "core/health/settings_check.h"
 #include "core/health/step_command.h"
 #include "core/health/stored_identity.h"
@@ -238,7 +240,7 @@ public:
 
         for (const LogStory& story : evidence_.stories) {
             const auto owner = std::ranges::find_if(case_.brokers(), [&](const Broker& broker) {
-                return evidence_.storyOf(broker.nodeId, isOnlyBroker_) == &story;
+                return evidence_.storyOf(broker.nodeId, isOnlyBroker_) == &story && !isUnusedLogDir(case_, broker);
             });
             const Broker* const broker = owner == case_.brokers().end() ? nullptr : &*owner;
             if (broker == nullptr || broker->inView) {
@@ -386,15 +388,13 @@ private:
         report(std::move(finding), logDirOf(&broker));
     }
 
-    /// The worst finding of a kind that produces this message, in a place that it names; null if there is none.
+    /// The worst finding of a kind that produces this message, in a place that it names, or that is about the same
+    /// event. Null if there is none.
     const Finding* counterpartOf(const LoggedLine& line) const
     {
         const LogMatch& match = line.match;
         const Broker* const broker = line.broker;
         const LogMessage& message = *match.message;
-        if (message.findings.empty()) {
-            return nullptr;
-        }
 
         // Followers and consumers report the damage of their leader. A finding with the fact "needed" is about the
         // state of the whole cluster (cluster_check.cpp).
@@ -410,15 +410,20 @@ private:
         // Each log dir has a largest topic, and only that of the full one explains the line.
         const auto isOfOtherDisk = [&](const Finding& finding) {
             return kLargestTopic.contains(finding.id) &&
-                   logDirOfFailedWrite(match, case_, broker).value_or(finding.logDir) != finding.logDir;
+                   logDirOfLine(line, case_).value_or(finding.logDir) != finding.logDir;
+        };
+
+        const auto producesLine = [&](const Finding& finding) {
+            return !message.findings.empty() && message.findings.contains(finding.id) && concernsAuthor(finding) &&
+                   namesPlaceOf(match, finding) && !isOfOtherDisk(finding);
         };
 
         const Finding* worst = nullptr;
         for (const std::span<const Finding> list : {ofFiles_, std::span<const Finding>(found_)}) {
             for (const Finding& finding : list) {
                 const bool isWorse = worst == nullptr || isWorseThan(finding.severity, worst->severity);
-                if (isWorse && message.findings.contains(finding.id) && concernsAuthor(finding) &&
-                    namesPlaceOf(match, finding) && !isOfOtherDisk(finding)) {
+                if (isWorse &&
+                    (producesLine(finding) || (isProblem(finding) && areOfSameEvent(line, finding, case_)))) {
                     worst = &finding;
                 }
             }
@@ -428,7 +433,8 @@ private:
 
     bool isIntact(const Broker* broker) const
     {
-        return broker != nullptr && complete_ && showBrokerIntact(ofFiles_, case_, *broker);
+        return broker != nullptr && complete_ && !case_.logDirs()[broker->logDirs.front()].isUnused() &&
+               showBrokerIntact(ofFiles_, case_, *broker);
     }
 
     /// The log ends with a failure that these files would show and no longer do, so it was repaired since.
@@ -558,13 +564,17 @@ private:
             return CORE_TEXT("core", "Get the files that this error is about, and check again with them. Do not delete "
                                      "or change any file before that.");
         }
+        if (history && isAboutFormerLogDirs(line.logged, case_)) {
+            return CORE_TEXT("core", "log.dirs has been changed since.");
+        }
         if (history && hasRoomAgain(match, broker, case_)) {
             return CORE_TEXT("core", "The disk has free space and free inodes again.");
         }
         const bool needsNoRepair =
             line.outcome.state == LineOutcome::State::Over || isIntact(broker) || isRepaired(line.logged);
-        if (history && needsNoRepair && isRepairable(*match.message) &&
-            match.message->fix != std::string_view(kFixRescue)) {
+        const bool isRepairOutdated = history && needsNoRepair && isRepairable(*match.message) &&
+                                      match.message->fix != std::string_view(kFixRescue);
+        if (isRepairOutdated || (history && isTopicIdSettled(line.logged, case_))) {
             return CORE_TEXT(
                 "core", "No repair is needed. If the broker logs this again, rerun the check with the new server log.");
         }
@@ -579,7 +589,8 @@ private:
         if (keptBrokerDown(match.role) && counterpart == nullptr && broker != nullptr && isRepaired(line)) {
             return true;
         }
-        return !confirmed && (precedesRepair(match, broker, case_) || hasRoomAgain(match, broker, case_));
+        return !confirmed && (precedesRepair(match, broker, case_) || hasRoomAgain(match, broker, case_) ||
+                              isAboutFormerLogDirs(line, case_) || isTopicIdSettled(line, case_));
     }
 
     /// A finding about the files has the exact steps, so it leads. The log line does if it shows something worse, or if
@@ -589,7 +600,8 @@ private:
         if (ofLine == Severity::Info) {
             return true;
         }
-        return (!counterpart.inferred || counterpart.evidence.find("command")) &&
+        const bool hasCommand = counterpart.evidence.find("command") || counterpart.has(Trait::ForeignTopicId);
+        return (!counterpart.inferred || hasCommand) &&
                isAtLeast(counterpart.severity, milderOf(ofLine, Severity::Loss));
     }
 
@@ -696,14 +708,14 @@ private:
         if (failure && waitsForFiles(line)) {
             finding.variant("not-sent");
         }
-        if (finding.severity == Severity::Info && !joins && case_.hasData()) {
+        if (finding.severity == Severity::Info && !joins && (case_.hasData() || outdated)) {
             finding.variant(outdated ? "past" : kindOfNote(match));
         }
         if (match.message == &kUnknownError) {
             finding.cause = {};
         }
 
-        const std::size_t ownLogDir = logDirOfFailedWrite(match, case_, broker).value_or(logDirOf(broker));
+        const std::size_t ownLogDir = logDirOfLine(line.logged, case_).value_or(logDirOf(broker));
         report(std::move(finding), confirmed ? counterpart->logDir : ownLogDir);
     }
 
@@ -818,14 +830,8 @@ Step collectionStep(const Case& subject)
                            [](const SettingsFile& each) { return &each.properties; });
     std::vector<std::string> logDirs;
     for (const auto* const settings : sources) {
-        for (const char* const name : {"log.dirs", "log.dir"}) {
-            const auto found = settings->find(name);
-            if (!logDirs.empty() || found == settings->end() || found->second == "null") {
-                continue;
-            }
-            for (const std::string_view dir : piecesOf(bareValue(found->second), ",")) {
-                logDirs.emplace_back(withoutBlanks(dir));
-            }
+        if (logDirs.empty()) {
+            logDirs = configuredDirsIn(*settings);
         }
     }
     const Text text = sentence(CORE_TEXT(

@@ -20,9 +20,10 @@ namespace {
 
 std::optional<PartitionDir> replicaOn(const Broker& broker, const std::string& dir, const Case& subject)
 {
-    for (const auto& directory : subject.directoriesOf(broker.logDirs)) {
+    for (const std::size_t logDir : broker.logDirs) {
+        const std::shared_ptr<const Directory>& directory = subject.logDirs()[logDir].directory;
         const auto root = readRoot(*directory);
-        if (!root || dir.empty()) {
+        if (!root || dir.empty() || subject.logDirs()[logDir].isUnused()) {
             continue;
         }
         if (Result<PartitionDir> partition = glancePartition(directory, dir, root.value());

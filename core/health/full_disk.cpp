@@ -162,24 +162,4 @@ void blameFullDisk(Finding& finding, const Case& subject)
     }
 }
 
-std::optional<std::size_t> logDirOfFailedWrite(const LogMatch& match, const Case& subject, const Broker* broker)
-{
-    if (broker == nullptr || std::string_view(match.message->id) != "disk-full") {
-        return std::nullopt;
-    }
-    for (const LogPlace& place : match.places) {
-        for (const std::size_t logDir : broker->logDirs) {
-            const CaseLogDir& candidate = subject.logDirs()[logDir];
-            if (place.dir.empty() || !candidate.isInView()) {
-                continue;
-            }
-            const auto entry = candidate.directory->find(place.dir);
-            if (entry && entry.value()) {
-                return logDir;
-            }
-        }
-    }
-    return std::nullopt;
-}
-
 } // namespace core

@@ -30,7 +30,4 @@ std::vector<Finding> checkRoomForReplicas(const Case& subject, std::span<const S
 /// Replaces the likely cause of an incomplete write if the broker has logged that its disk was full.
 void blameFullDisk(Finding& finding, const Case& subject);
 
-/// If the message is about a full disk, returns the broker's log dir in view that has the partition which it names.
-std::optional<std::size_t> logDirOfFailedWrite(const LogMatch& match, const Case& subject, const Broker* broker);
-
 } // namespace core

@@ -48,8 +48,7 @@ bool keepsItsOwnFix(const Finding& cause)
 /// Whether the finding quotes an unclean election, and stands for no other line, which might be of another partition.
 bool quotesOneElection(const Finding& finding)
 {
-    const auto message = finding.has(Trait::Logged) ? finding.evidence.find("message") : std::nullopt;
-    if (!message || message->text != "unclean-election") {
+    if (!quotesMessage(finding, "unclean-election")) {
         return false;
     }
     const auto occurrences = finding.evidence.find("occurrences");
@@ -92,9 +91,9 @@ public:
         }
 
         // A full disk leads, because no other problem can be repaired before there is room.
-        // An inference never outranks a proven problem. Among equals, corruption leads because it is the likeliest
-        // reason for the call, and root files come last because they usually follow from a partition. A problem that
-        // ends by itself yields even to an inference.
+        // Otherwise the worst comes first, and of two that are equally bad, the proven one. Then corruption leads
+        // because it is the likeliest reason for the call, and root files come last because they usually follow from a
+        // partition. A problem that ends by itself yields even to an inference.
         std::ranges::stable_sort(all, {}, [this](const Incident& incident) {
             const Finding& cause = findings_[incident.cause];
             const bool ofProblem = incident.kind == Incident::Kind::Problem;
@@ -103,7 +102,7 @@ public:
                 ofProblem ? cause.has(Trait::CorruptLog | Trait::CorruptHeader) : cause.has(Trait::Symptom);
             const bool isProblemOfRoot = ofProblem && cause.dir.empty();
             return std::tuple(incident.kind, !cause.has(Trait::ComesFirst), !isFullDiskProblem(cause), endsByItself,
-                              cause.inferred, incident.severity, !isLikelyComplaint, isProblemOfRoot);
+                              incident.severity, cause.inferred, !isLikelyComplaint, isProblemOfRoot);
         });
         putInLogOrder(all);
         putHoldsBeforeOutages(all);
@@ -133,6 +132,13 @@ private:
         std::ranges::copy_if(order_, std::back_inserter(ofIndexes),
                              [&](std::size_t i) { return findings_[i].has(kIndexFamilies); });
         explain(ofIndexes, kWithinIndex);
+
+        // A broker checkpoints no high watermark for a replica that it refuses.
+        std::vector<std::size_t> refusals;
+        std::ranges::copy_if(order_, std::back_inserter(refusals), [&](std::size_t i) {
+            return isProblem(findings_[i]) && quotesMessage(findings_[i], "topic-id-mismatch");
+        });
+        explain(refusals, {Explains::SameLogDir, kNoHighWatermark});
     }
 
     /// The cause's fix comes first, unless finding `i` shows missing records, or Seglens can repair it while the cause

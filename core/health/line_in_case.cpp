@@ -21,6 +21,7 @@
 #include "core/format/file_name.h"
 #include "core/format/java_text.h"
 #include "core/health/cluster_id_check.h"
+#include "core/health/node_roles.h"
 #include "core/server_log/messages/log_words.h"
 
 namespace core {
@@ -256,7 +257,7 @@ LogMatch withoutSecondStart(LogMatch match, const LogStory& story, const Case& s
     // A killed broker logs no end either, and its lock can outlive it on a network file system. So something must show
     // that it lived on.
     const auto isRunningAuthor = [&story](const Broker& broker) {
-        return story.nodeId && broker.nodeId == story.nodeId && broker.running;
+        return story.nodeId && broker.nodeId == story.nodeId && broker.wasRunning();
     };
     const bool livedOn = std::ranges::any_of(subject.brokers(), isRunningAuthor) ||
                          worksOnPartitionsAfter(match.last.at, story, subject);
@@ -294,6 +295,19 @@ bool isClusterIdOfZooKeeperBroker(const LogMatch& match, const Case& subject)
     return !match.inServerLog && !isOfFormatTool && std::ranges::any_of(subject.brokers(), hasRejectedId);
 }
 
+/// A KRaft broker sets a directory without partition.metadata aside as a stray.
+const LogMessage& topicIdMismatchWithKraft()
+{
+    static const LogMessage message = [] {
+        LogMessage copy = logMessage("topic-id-mismatch");
+        copy.fix = CORE_TEXT("core", "If the error persists, compare the ID that seglens info shows with kafka-topics "
+                                     "--describe. Move the directory out of the log directory only if its topic was "
+                                     "deleted on purpose. Do not remove partition.metadata.");
+        return copy;
+    }();
+    return message;
+}
+
 } // namespace
 
 LogMatch heldAgainstCase(LogMatch match, const LogStory& story, const Case& subject)
@@ -315,6 +329,9 @@ LogMatch heldAgainstCase(LogMatch match, const LogStory& story, const Case& subj
     }
     if (match.message == &logMessage("out-of-direct-memory") && match.last.event == RunEvent::CleanerFailed) {
         match.message = &cleanerOutOfDirectMemory();
+    }
+    if (match.message == &logMessage("topic-id-mismatch") && showsKraftOrMigration(subject)) {
+        match.message = &topicIdMismatchWithKraft();
     }
     if (match.message == &logMessage("undecodable-for-consumer")) {
         match.message = &undecodableInIntactFiles();

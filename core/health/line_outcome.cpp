@@ -73,7 +73,8 @@ bool needsRecords(const LogMessage& message)
 std::optional<std::size_t> logDirWithPartition(const Case& subject, const Broker& broker, const std::string& dir)
 {
     for (const std::size_t logDir : broker.logDirs) {
-        if (!dir.empty() && subject.logDirs()[logDir].directory->names(dir)) {
+        const CaseLogDir& candidate = subject.logDirs()[logDir];
+        if (!dir.empty() && !candidate.isUnused() && candidate.directory->names(dir)) {
             return logDir;
         }
     }
@@ -267,7 +268,7 @@ LineOutcome LineJudge::outcomeOf(const LoggedLine& line) const
     const LogMessage& message = *match.message;
     const EndedBy end = endOfMessage(message);
     if (!case_.hasData()) {
-        return {};
+        return end == EndedBy::Age ? outcomeOfLoss(line) : LineOutcome();
     }
     if (end == EndedBy::Itself) {
         return {.state = LineState::Intended, .reasons = {sentence(message.meaning), detailOf(match, match.last)}};
@@ -389,7 +390,8 @@ bool LineJudge::mayRecordsBeSaved(const LoggedLine& line) const
 {
     // A directory that has vanished may be on a volume that can be mounted again.
     const LogMatch& match = line.match;
-    if (line.broker == nullptr || match.last.values.lostLog || !areDeletedFilesGone(line)) {
+    const bool lacksFilesOfAuthor = line.broker == nullptr && case_.hasData();
+    if (lacksFilesOfAuthor || match.last.values.lostLog || !areDeletedFilesGone(line)) {
         return true;
     }
     // A replica that has not followed the leader since may still have the records.
@@ -595,8 +597,14 @@ const char* LineJudge::fixWithoutExpiredStep(const LoggedLine& line) const
 {
     const LogMessage& message = *line.match.message;
     const bool onlyRescues = std::string_view(message.fix) == kFixRescue;
-    if (!case_.hasData() || !(onlyRescues || &message == &kDeletedForZeroTime) || !areDeletedFilesGone(line)) {
+    if (!(onlyRescues || &message == &kDeletedForZeroTime) || !areDeletedFilesGone(line)) {
         return nullptr;
+    }
+    const auto isOnlyReplica = [this](const LogPlace& place) {
+        return assignedReplicasOf(case_, place.dir).value_or(ClusterPartition()).replicas.size() == 1;
+    };
+    if (onlyRescues && !line.match.places.empty() && std::ranges::all_of(line.match.places, isOnlyReplica)) {
+        return CORE_TEXT("core", "This is the only replica, so only a backup can have the removed records.");
     }
     if (onlyRescues) {
         return CORE_TEXT("core", "The removed records are no longer in this replica. If it is a follower, it fetches "

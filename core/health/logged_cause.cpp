@@ -32,6 +32,21 @@ bool isAtFinding(const LogPlace& place, const LogQuote& quote, const Finding& fi
     return finding.segment == place.segment;
 }
 
+/// An act names the messages with which the broker logs it, and the findings that it leaves behind.
+const LogQuote* quoteOfAct(const BrokerAct& act, const LogMatch& match, const Finding& finding)
+{
+    if (!act.leaves.contains(finding.id) || std::ranges::count(piecesOf(act.messages, " "), match.message->id) == 0) {
+        return nullptr;
+    }
+    for (std::size_t i = 0; i < match.places.size(); ++i) {
+        const LogQuote& quote = i < match.byPartition.size() ? match.byPartition[i] : match.last;
+        if (match.places[i].dir == lastName(finding.partition()) && isAtFinding(match.places[i], quote, finding)) {
+            return &quote;
+        }
+    }
+    return nullptr;
+}
+
 } // namespace
 
 void takeCauseFromLog(Finding& finding, const Case& subject)
@@ -45,22 +60,20 @@ void takeCauseFromLog(Finding& finding, const Case& subject)
         return;
     }
 
-    // An act names the messages with which the broker logs it, and the findings that it leaves behind.
     for (const BrokerAct& act : brokerActs()) {
         for (const LogMatch& match : story->matches) {
-            if (!act.leaves.contains(finding.id) ||
-                std::ranges::count(piecesOf(act.messages, " "), match.message->id) == 0) {
-                continue;
-            }
-            for (std::size_t i = 0; i < match.places.size(); ++i) {
-                const LogQuote& quote = i < match.byPartition.size() ? match.byPartition[i] : match.last;
-                if (match.places[i].dir == finding.partition() && isAtFinding(match.places[i], quote, finding)) {
-                    finding.cause = sentence(act.cause, {arg::path(quote.source)});
-                    return;
-                }
+            if (const LogQuote* const quote = quoteOfAct(act, match, finding)) {
+                finding.cause = sentence(act.cause, {arg::path(quote->source)});
+                return;
             }
         }
     }
+}
+
+bool isLeftByLoggedAct(const Finding& finding, const LogMatch& match)
+{
+    return std::ranges::any_of(brokerActs(),
+                               [&](const BrokerAct& act) { return quoteOfAct(act, match, finding) != nullptr; });
 }
 
 } // namespace core

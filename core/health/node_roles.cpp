@@ -3,7 +3,9 @@
 #include <algorithm>
 
 #include "core/base/kafka_names.h"
+#include "core/case/case_evidence.h"
 #include "core/payload/cluster_state.h"
+#include "core/settings/broker_settings.h"
 
 namespace core {
 
@@ -37,6 +39,24 @@ bool isDedicatedController(const Case& subject, const Broker& node)
     const QuorumFacts& quorum = node.cluster->quorum;
     const bool isController = quorum.voters.contains(*node.nodeId) || quorum.controllers.contains(*node.nodeId);
     return isController && !quorum.brokers.empty() && !quorum.brokers.contains(*node.nodeId);
+}
+
+bool showsKraftOrMigration(const Case& subject)
+{
+    // A broker in ZooKeeper mode needs the controllers' address to be migrated, and then gets a metadata log.
+    const auto namesControllers = [](const std::map<std::string, std::string>& values) {
+        const auto isSet = [&values](const char* name) {
+            return values.contains(name) && !bareValue(values.at(name)).empty();
+        };
+        return isSet("controller.quorum.voters") || isSet("controller.quorum.bootstrap.servers");
+    };
+    const auto hasMetadataLog = [](const CaseLogDir& logDir) {
+        return static_cast<bool>(logDir.directory->names(kClusterMetadataDir));
+    };
+    return std::ranges::any_of(subject.brokers(), &Broker::kraft) ||
+           std::ranges::any_of(subject.logDirs(), hasMetadataLog) ||
+           std::ranges::any_of(subject.evidence().stories, namesControllers, &LogStory::printed) ||
+           std::ranges::any_of(subject.evidence().settings, namesControllers, &SettingsFile::properties);
 }
 
 } // namespace core

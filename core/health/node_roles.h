@@ -12,4 +12,7 @@ bool hasLoadedLogs(const Case& subject, const Broker& broker);
 /// Whether the settings or the cluster metadata show that the node is only a KRaft controller.
 bool isDedicatedController(const Case& subject, const Broker& node);
 
+/// Whether the files, settings or server logs show that any node uses KRaft, or is being migrated to it.
+bool showsKraftOrMigration(const Case& subject);
+
 } // namespace core

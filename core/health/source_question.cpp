@@ -11,7 +11,7 @@
 #include <algorithm>
 #include <array>
 
-#include "core/case/unused_log_dirs.h"
+#include "core/case/log_dir_use.h"
 #include "core/health/loss_headline.h"
 #include "core/health/loss_words.h"
 #include "core/health/node_roles.h"
@@ -399,7 +399,10 @@ std::vector<Step> stepsBeforeAnswer(const Assessment& assessment)
         if (step.kind != StepSpec::Hold) {
             std::erase_if(step.incidents, [&waiting](std::size_t incident) { return waiting.contains(incident); });
         }
-        if (!step.incidents.empty()) {
+        // "If you have restored any file" would refer to advice that waits for the answer.
+        const bool lacksItsAdvice = step.role == StepRole::AsksForCheck && step.command.empty() && !shown.empty() &&
+                                    shown.back().kind == StepSpec::Stop;
+        if (!step.incidents.empty() && !lacksItsAdvice) {
             shown.push_back(std::move(step));
         }
     }

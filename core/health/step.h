@@ -43,6 +43,13 @@ struct Step {
     std::shared_ptr<const Command> runs = {}; // `command` as data; null if there is none
     StepRole role = {};
 
+    /// A partition directory that the broker no longer has after the step, or has only in part.
+    struct Removal {
+        std::size_t logDir = 0;
+        std::string dir = {};
+    };
+    std::vector<Removal> removes = {}; // by hand; only_copy.h says what that costs
+
     /// Whether the step belongs to the procedure as a whole, rather than to the advice of one incident.
     bool isShared() const
     {

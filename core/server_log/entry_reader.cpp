@@ -62,6 +62,42 @@ bool isShuttingDown(const LogDigest& digest)
     return latest == RunEvent::Signal || latest == RunEvent::Stopping;
 }
 
+/// Adds the list of settings that was printed last, once it is complete.
+void notePrintedLogDirs(LogDigest& digest)
+{
+    constexpr std::size_t kMostChanges = 8;
+    std::vector<std::string> paths = configuredDirsIn(digest.printed);
+    if (paths.empty()) {
+        return;
+    }
+
+    if (digest.logDirs.empty() || digest.logDirs.back().paths != paths) {
+        digest.logDirs.push_back({.paths = std::move(paths), .first = digest.printedAt});
+    }
+    digest.logDirs.back().last = digest.printedAt;
+    if (digest.logDirs.size() > kMostChanges) {
+        digest.logDirs.erase(digest.logDirs.begin());
+    }
+}
+
+/// People paste a line about a file, and right below it an exception from elsewhere in the log. As one entry, they
+/// would get one answer.
+bool isPastedAfterOtherLine(std::string_view exception, const LoggedEntry& entry)
+{
+    if (entry.text.empty() || entry.hasException) {
+        return false;
+    }
+    const LogMessage* const first = matchEntry(entry.text, Fallbacks::Skip).message;
+    const LogMessage* const second = matchEntry(exception, Fallbacks::Skip).message;
+    if (first == nullptr || second == nullptr || isCatchAll(first->impact) || isCatchAll(second->impact)) {
+        return false;
+    }
+
+    // Work on a file can also fail for want of memory or the like. Such a cause is listed before its error.
+    const bool mayBeCause = isErrorOrFatal(entry.level) && rankOfMessage(second) < rankOfMessage(first);
+    return !first->file.empty() && second->file.empty() && second->findings.empty() && !mayBeCause;
+}
+
 } // namespace
 
 void LogEntryReader::takeLine(std::string_view line)
@@ -104,6 +140,11 @@ bool LogEntryReader::readLine(std::string_view line, AppendedLog appended)
     const LineHead head = isException ? LineHead() : headOf(line);
     if (!isException && head.level == LogLevel::None && takeSetting(line)) {
         return true;
+    }
+
+    if (isException && !isCausedBy && line_ <= kLongestExcerpt && isPastedAfterOtherLine(line, entry_)) {
+        endEntry();
+        entry_.level = LogLevel::None;
     }
 
     // An entry has one exception, with any number of causes. A second exception is an entry of its own.
@@ -332,6 +373,7 @@ void LogEntryReader::takeEvent(RunEvent event)
     // What the broker prints about itself is stored as a fact, and not as an event.
     switch (event) {
     case RunEvent::PrintsSettings:
+        notePrintedLogDirs(digest_);
         inSettings_ = true;
         digest_.ofBroker = true;
         digest_.printedAt = entry_.at;
@@ -417,6 +459,7 @@ void LogEntryReader::takeTopicSettings()
 LogDigest LogEntryReader::finish()
 {
     endEntry();
+    notePrintedLogDirs(digest_);
     MatchCounter::keepOneNamePerMessage(digest_);
 
     // The starts of several brokers would look like the restarts of one, so only their failures are kept.

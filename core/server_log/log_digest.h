@@ -120,6 +120,13 @@ struct LogMatch {
     Text conclusion = {};  // what the runs or the data files add, such as "The last 3 runs all failed."
 };
 
+/// The starts in a row at which a broker printed the same log.dirs.
+struct PrintedLogDirs {
+    std::vector<std::string> paths = {};
+    LogMoment first = {};
+    LogMoment last = {};
+};
+
 struct LogDigest {
     struct Event {
         LogMoment at;
@@ -157,6 +164,7 @@ struct LogDigest {
     LogMoment releaseAt = {};
     std::map<std::string, std::string> printed = {}; // the settings that Seglens uses, as last printed
     LogMoment printedAt = {};
+    std::vector<PrintedLogDirs> logDirs = {}; // the latest, oldest first
     LoggedIdentity identity = {};
     std::map<std::string, std::map<std::string, std::string>> topics = {}; // their own settings, as last logged
 };

@@ -28,6 +28,7 @@ struct LogStory {
     std::map<std::string, std::map<std::string, std::string>> topics = {}; // their own settings, by topic and name
     bool usesZooKeeper = false;
     std::vector<LoggedRun> runs = {};
+    std::vector<PrintedLogDirs> logDirs = {}; // oldest first
 
     // The moments that a line is held against. Each is that of no line if the log does not show it.
     LogMoment end = {};           // the last line

@@ -181,11 +181,35 @@ bool replacesEnding(const LoggedEntry& entry, const LogQuote& ending, const RunT
     return isAnotherFailure || addsCause;
 }
 
+/// Whether a group rebalances because a consumer has joined it, or has left it of its own accord.
+bool isOrderlyRebalance(const LogMatch& match, const LoggedEntry& entry)
+{
+    static const LogMessage* const rebalance = &logMessage("group-rebalances");
+    if (match.message != rebalance) {
+        return false;
+    }
+
+    // Older brokers do not log why a consumer leaves, so only the rate shows one that keeps failing.
+    constexpr std::int64_t kFewestOfStorm = 40;
+    constexpr std::int64_t kLongestMeanPauseMs = 180'000;
+    if (match.count >= kFewestOfStorm &&
+        (entry.at.time - match.bursts.front().first.time) / match.count < kLongestMeanPauseMs) {
+        return false;
+    }
+    // A consumer that exceeds max.poll.interval.ms leaves too, and says so.
+    return containsText(entry.text, "Adding new member") ||
+           (containsText(entry.text, "LeaveGroup") && !containsText(entry.text, "poll timeout"));
+}
+
 void countOccurrence(LogMatch& match, EntryMatch found, const LoggedEntry& entry, const RunTracker& runs)
 {
     ++match.count;
     if (match.count == 1) {
         match.firstLine = entry.at.lineInFile();
+    }
+    // Such a line is explained if someone asks, but makes no recurring error.
+    if (match.count > 1 && isOrderlyRebalance(match, entry)) {
+        return;
     }
     match.over = false; // trackLeaders() may have declared the outage over, but here it is again
     addToBursts(match.bursts, entry.at, runs);

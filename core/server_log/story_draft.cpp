@@ -108,7 +108,9 @@ void takeLatestSettings(StoryDraft& draft)
             draft.story.printed = log->printed;
             printedAt = log->printedAt;
         }
+        std::ranges::copy(log->logDirs, std::back_inserter(draft.story.logDirs));
     }
+    std::ranges::stable_sort(draft.story.logDirs, {}, &PrintedLogDirs::last);
 }
 
 void takeLatestRelease(StoryDraft& draft)

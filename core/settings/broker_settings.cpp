@@ -105,7 +105,44 @@ std::map<std::string, std::string_view> usedSettingsByStems()
     return names;
 }
 
+std::vector<std::string> pathsInSetting(const std::map<std::string, std::string>& values, const std::string& name)
+{
+    constexpr std::size_t kMostConfiguredDirs = 256;
+    std::vector<std::string> paths;
+    if (!values.contains(name)) {
+        return paths;
+    }
+    for (const std::string_view piece : piecesOf(bareValue(values.at(name)), ",")) {
+        std::string path(withoutBlanks(piece));
+        std::ranges::replace(path, '\\', '/');
+        path.resize(path.find_last_not_of('/') + 1);
+        if (!path.empty() && paths.size() < kMostConfiguredDirs) {
+            paths.push_back(std::move(path));
+        }
+    }
+    return paths;
+}
+
 } // namespace
+
+std::vector<std::string> configuredDirsIn(const std::map<std::string, std::string>& values)
+{
+    std::vector<std::string> dirs = pathsInSetting(values, "log.dirs");
+    if (dirs.empty()) {
+        dirs = pathsInSetting(values, "log.dir");
+    }
+    for (const std::string& dir : pathsInSetting(values, "metadata.log.dir")) {
+        if (std::ranges::count(dirs, dir) == 0) {
+            dirs.push_back(dir);
+        }
+    }
+    return dirs;
+}
+
+bool isLogDirOfSample(std::string_view path)
+{
+    return path == "/tmp/kafka-logs" || path.starts_with("/tmp/kraft-");
+}
 
 bool isUsedSetting(std::string_view name)
 {

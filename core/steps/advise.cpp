@@ -21,6 +21,7 @@
 
 #include "core/case/case_evidence.h"
 #include "core/case/configured_path.h"
+#include "core/case/known_copies.h"
 #include "core/health/adoption/adoption_paths.h"
 #include "core/health/case_progress.h"
 #include "core/health/catalogue/named_facts.h"
@@ -42,6 +43,7 @@
 #include "core/steps/step_order.h"
 #include "core/steps/step_rules.h"
 #include "core/steps/stop_warning.h"
+#include "core/steps/stranded_steps.h"
 
 namespace core {
 
@@ -282,7 +284,8 @@ bool fillInSteps(Assessment& assessment, const CaseFacts& facts, ChosenRepairs r
 
     // Each problem shows the steps of the common procedure that serve it.
     std::vector<StepBroker> brokers = stepBrokersOf(facts.subject(), ofProblems);
-    addStartProofs(brokers, facts, repairs, afterMoves(facts.commands().preview(), facts, workingDir));
+    addStartProofs(brokers, facts, repairs,
+                   previewWithNewLogDirs(facts).value_or(afterMoves(facts.commands().preview(), facts, workingDir)));
     assessment.steps = orderSteps(ofProblems, std::move(repairs.steps), brokers,
                                   afterMoves(facts.commands().check(), facts, workingDir));
     showStepsOfNotesWithFirstProblem(assessment.steps, problemCount);
@@ -352,6 +355,9 @@ Text noteOnChangedCopy(const Case& subject, const Assessment& assessment)
             !isAtConfiguredPath(subject, logDir)) {
             return sentence(CORE_TEXT("core", "These commands change only this copy, not the broker's %1."),
                             {arg::path(origin.pathOfLogDir.at(logDir))});
+        }
+        if (isKnownCopy(subject.logDirs()[logDir])) {
+            return sentence(CORE_TEXT("core", "These commands change only this copy, not the broker's own files."));
         }
     }
     return {};

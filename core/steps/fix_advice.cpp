@@ -29,21 +29,6 @@ Step adviceFromServerLog(const Text& text, FixEffect effect)
             .fromServerLog = true};
 }
 
-/// Returns the row's text or variant that has the finding's fix, or null.
-const FindingText* textWithFixOf(const Finding& finding)
-{
-    const CheckRow* const row = findRow(finding.id);
-    if (row == nullptr) {
-        return nullptr;
-    }
-    if (finding.fixVariant == 0) {
-        return &row->text;
-    }
-    // Variants are counted from 1. A higher number stands for a text of no row, and none of those starts a broker.
-    const std::span<const FindingText> variants(row->variants);
-    return finding.fixVariant <= variants.size() ? &variants[finding.fixVariant - 1] : nullptr;
-}
-
 } // namespace
 
 Step adviceOfFix(const Finding& finding)

@@ -1,4 +1,5 @@
-// Enlarging the volume always comes first, because it costs no data. The rest depends on how the disk is known:
+// A broker with a spare disk moves partitions there (spare_disk.h). Otherwise enlarging the volume comes first, because
+// it costs no data. The rest depends on how the disk is known:
 //
 //   seen to be full here      what can go (room_plan.h), and a check. Repairs wait for that check, which sees the room.
 //   full by the collector     a command that lists the largest files, and a check on the broker's host.
@@ -23,6 +24,7 @@
 #include "core/inventory/file_system.h"
 #include "core/io/path.h"
 #include "core/steps/room_plan.h"
+#include "core/steps/spare_disk.h"
 #include "core/steps/step_parts.h"
 
 namespace core {
@@ -70,6 +72,12 @@ public:
 
     std::vector<Step> steps() const
     {
+        if (lacksRoomToStart(finding_) && !isInService() && !isCollected()) {
+            if (std::optional<Step> move = moveToSpareDisk(ofCase_, finding_.logDir)) {
+                return {std::move(*move)};
+            }
+        }
+
         std::vector<Step> all{enlargeStep()};
         if (lacksRoomOnlyToFetch(finding_)) {
             appendRoomSteps(all, reassignAndStart());
@@ -177,8 +185,11 @@ private:
                                        "of %1 (%2). It cannot become leader, and the in-sync replicas have "
                                        "all its records. Do not start the broker before the next check."),
                      {arg::text(namesOfDirs(replicas.words)), arg::fileSize(replicas.bytes)});
-        return withCommand({.text = text, .kind = StepSpec::Hold},
-                           Command("rm -r %1", {wordsOfDirs(path_, replicas.words)}));
+        Step step{.text = text, .kind = StepSpec::Hold};
+        for (const std::string& dir : replicas.words) {
+            step.removes.push_back({.logDir = finding_.logDir, .dir = dir});
+        }
+        return withCommand(step, Command("rm -r %1", {wordsOfDirs(path_, replicas.words)}));
     }
 
     /// The partitions stay in their log dir, so they keep their checkpoints and the clean shutdown file applies.
@@ -346,6 +357,15 @@ Text whereDiskWasFull(const IncidentFacts& incident)
     return nodesPhrase(std::vector<std::int32_t>(nodes.begin(), nodes.end()));
 }
 
+std::optional<Step> moveOffLoggedDisk(const IncidentFacts& incident)
+{
+    const Case& subject = incident.ofCase().subject();
+    const std::size_t logDir = incident.cause().logDir;
+    const bool isOneKnownDisk =
+        incident.occurrences().size() == 1 && loggedFullDisk(subject, subject.brokerOf(logDir)) != nullptr;
+    return isOneKnownDisk ? moveToSpareDisk(incident.ofCase(), logDir) : std::nullopt;
+}
+
 std::vector<Step> stepsForLoggedFullDisk(const IncidentFacts& incident)
 {
     const CaseFacts& ofCase = incident.ofCase();
@@ -363,6 +383,9 @@ std::vector<Step> stepsForLoggedFullDisk(const IncidentFacts& incident)
                             "core", "The disk has free space again. If nobody has freed space since the failure, the "
                                     "broker ran out of inodes or quota. This command shows the free inodes."))});
         setCommand(work.back(), Command("df -i %1", {word::path(logDir)}));
+    } else if (std::optional<Step> move = moveOffLoggedDisk(incident)) {
+        return {give::stop(incident).front(), std::move(*move), give::repair(incident).front(),
+                give::startAfterChange(incident).front()};
     } else {
         work.push_back(
             {.text =

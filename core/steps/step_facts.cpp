@@ -20,11 +20,14 @@
 #include "core/health/catalogue/named_facts.h"
 #include "core/health/files_read.h"
 #include "core/health/incident_text.h"
+#include "core/health/node_roles.h"
 #include "core/health/replicas/replica_check.h"
 #include "core/health/replicas/replica_peers.h"
+#include "core/health/unique_records.h"
 #include "core/repair/planner/case_repair.h"
 #include "core/steps/identity_steps.h"
 #include "core/steps/left_to_startup.h"
+#include "core/steps/only_copy.h"
 
 namespace core {
 
@@ -316,7 +319,18 @@ bool IncidentFacts::isFixedOnCluster() const
 {
     // has() asks for any of the traits. Trait::Topic is also set for errors from a server log and for wrong settings.
     // Their fixes may be needed before a broker can start, so they must not be put off until the cluster runs.
-    return fix().has(Trait::Topic | Trait::OpenTransaction) && !fix().has(Trait::Logged | Trait::DependsOnSettings);
+    if (!fix().has(Trait::Topic | Trait::OpenTransaction) || fix().has(Trait::Logged)) {
+        return false;
+    }
+
+    // But no tool can change a topic's settings while another problem holds the start.
+    const auto connects = [this](const StepSpec& spec) {
+        const std::optional<Step> step = ofCase_.commands().fromRow(spec, fix());
+        return step && commandOfStep(*step).has(kBootstrapServerPlaceholder);
+    };
+    const bool isHeld = !isNote() && ofCase_.assessment().startPermission.state() == StartState::Unsafe;
+    return !fix().has(Trait::DependsOnSettings) ||
+           (isHeld && fix().stepsFrom != nullptr && std::ranges::any_of(fix().stepsFrom->steps, connects));
 }
 
 /// Whether records are missing that only another replica or a backup has, and that no repair of this case restores. The
@@ -435,6 +449,30 @@ bool IncidentFacts::hasLostZooKeeperData() const
     const std::string message = fix().has(Trait::Logged) ? factOf(fix(), "message").value_or(TextArg()).text : "";
     const bool isLogged = message == "zookeeper-cluster-changed" || message == "metadata-lost";
     return isLogged && !isNote() && isStoppedZooKeeperCluster(ofCase_.subject());
+}
+
+bool IncidentFacts::isOfUnusedLogDir() const
+{
+    return !isNote() && kLogDirLeftBehind.contains(fix().id) && ofCase_.subject().logDirs()[fix().logDir].isUnused();
+}
+
+bool IncidentFacts::mayHaveLostTopicId() const
+{
+    // A mismatch has a repair if the metadata or another replica decides it.
+    const bool isDescribed = fix().has(Trait::ForeignTopicId) && hasNoFixInFiles();
+    const bool isLogged = quotesMessage(fix(), "topic-id-mismatch");
+    if (isNote() || !(isDescribed || isLogged)) {
+        return false;
+    }
+    const Case& subject = ofCase_.subject();
+    const bool isModeKnown = subject.brokerOf(fix().logDir).nodeId.has_value();
+    const std::vector<Step::Removal> replicas = partitionDirsOf(*this);
+    UniqueRecordsFinder finder(subject);
+    const auto hasPeerWithOtherId = [&finder](const Step::Removal& each) {
+        return finder.in(each.logDir, each.dir).isOfOtherTopic;
+    };
+    return isModeKnown && !showsKraftOrMigration(subject) && !replicas.empty() &&
+           std::ranges::none_of(replicas, hasPeerWithOtherId);
 }
 
 bool IncidentFacts::hasLostKnownIdentity() const

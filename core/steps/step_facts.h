@@ -170,6 +170,11 @@ public:
     /// A server log says that ZooKeeper does not know these files, and the case has the stopped brokers.
     bool hasLostZooKeeperData() const;
 
+    /// The problem is a log directory that is known not to be in use.
+    bool isOfUnusedLogDir() const;
+    /// In ZooKeeper mode, the cluster has another topic ID than these replicas, and none is known to have the new one.
+    bool mayHaveLostTopicId() const;
+
     /// Each occurrence is a lost meta.properties, and the case shows what was in it.
     bool hasLostKnownIdentity() const;
     /// A log directory is empty, and nothing shows that its node has ever run.

@@ -406,6 +406,12 @@ std::vector<Step> give::fixFirstProblem(const IncidentFacts& /*incident*/)
     return {Step{.text = text, .role = StepRole::AsksForCheck}};
 }
 
+std::vector<Step> give::startAfterChange(const IncidentFacts& /*incident*/)
+{
+    const Text text = sentence(CORE_TEXT("core", "Start %1."), {arg::text(sentence(CORE_TEXT("core", "the broker")))});
+    return {Step{.text = text, .kind = StepSpec::Start, .role = StepRole::PlainStart}};
+}
+
 std::vector<Step> give::startToRepair(const IncidentFacts& incident)
 {
     const Text text = sentence(CORE_TEXT("core", "Start the broker. It repairs this problem itself."));

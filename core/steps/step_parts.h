@@ -45,6 +45,8 @@ std::vector<Step> extractFirst(const IncidentFacts& incident);
 std::vector<Step> grantAccess(const IncidentFacts& incident);
 /// Fix the problem that leads the answer, such as an interrupted repair, and check again.
 std::vector<Step> fixFirstProblem(const IncidentFacts& incident);
+/// Start the broker after a change by hand, which gives the start a preview.
+std::vector<Step> startAfterChange(const IncidentFacts& incident);
 /// Start the broker, whose log recovery repairs the problem.
 std::vector<Step> startToRepair(const IncidentFacts& incident);
 

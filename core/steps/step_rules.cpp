@@ -2,6 +2,7 @@
 //   1. The first rule of kCaseRules that applies gives the list. If none does, the first of kFixRules does.
 //   2. Each of kAdditions that applies completes that list, unless the rule is final.
 //   3. For a problem, each of kSafeguards that applies keeps the user from a start or a repair that loses records.
+//   4. A step that takes away the only copy of records is made to say so (only_copy.h).
 // kUnrepairedRules serves one of the steps: it says what the user is told about a problem that the repairs leave.
 //
 // Rules marked kBarsRepair or kBarsLoss also limit which repairs the rehearsal may try. So the reason for withholding a
@@ -23,9 +24,12 @@
 
 #include "core/base/table_constant.h"
 #include "core/steps/identity_steps.h"
+#include "core/steps/only_copy.h"
 #include "core/steps/room_steps.h"
 #include "core/steps/step_adjustments.h"
 #include "core/steps/step_parts.h"
+#include "core/steps/stranded_steps.h"
+#include "core/steps/topic_id_steps.h"
 #include "core/steps/zookeeper_steps.h"
 
 namespace core {
@@ -86,6 +90,10 @@ CORE_TABLE StepRule kCaseRules[] = {
     {"ends by itself", &If::endsByItself, {}, kFinal},
     // The log's advice has no commands, which take the files of all brokers. The list has its own ending.
     {"ZooKeeper lost its data", &If::hasLostZooKeeperData, {give::rebuildZooKeeperData}, kFinal},
+    // The way back depends on what the broker has written in its new place.
+    {"unused log directory", &If::isOfUnusedLogDir, {give::serveStrandedRecords}},
+    // The general advice has no command, and must allow for KRaft.
+    {"topic ID changed in ZooKeeper", &If::mayHaveLostTopicId, {give::adoptNewTopicId}, kFinal},
     // The catalogue cannot know the values, which come from the settings, the logs and the other nodes.
     {"lost meta.properties", &If::hasLostKnownIdentity, {give::stopOwnBrokers, give::writeMetaProperties, give::check}},
     // Records are missing, and no repair restores them. The catalogue says to look for another replica, but the case
@@ -245,6 +253,7 @@ std::vector<Step> stepsOfIncident(const IncidentFacts& incident)
     if (!incident.isNote()) {
         applyAdjustments(kSafeguards, incident, steps);
     }
+    adjust::warnOfOnlyCopies(incident, steps);
     return steps;
 }
 

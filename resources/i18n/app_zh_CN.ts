@@ -598,10 +598,6 @@
         <translation>第一个日志段的基准偏移量</translation>
     </message>
     <message>
-        <source>The records before the first segment.</source>
-        <translation>第一个日志段之前的消息。</translation>
-    </message>
-    <message>
         <source>Log starts above offset 0</source>
         <translation>日志起始偏移量高于偏移量 0</translation>
     </message>
@@ -12412,10 +12408,6 @@
         <translation>请用 kafka-topics --describe 核对主题 ID，仅当主题确实是有意删除或重新分配时才删除该目录。如果许多主题都不见了，说明控制器丢失了元数据：请保留这些目录并对其运行 seglens check。</translation>
     </message>
     <message>
-        <source>The ID in partition.metadata is not the one in the request. The topic was recreated, perhaps after ZooKeeper lost its data, or the directory was copied from another cluster.</source>
-        <translation>partition.metadata 中的 ID 与请求中的不同。主题被重新创建过（可能是在 ZooKeeper 丢失数据之后），或该目录复制自其他集群。</translation>
-    </message>
-    <message>
         <source>The metadata log creates a topic that already exists, so the controller stops. Two quorums wrote to this log, for example after controllers were added to controller.quorum.voters.</source>
         <translation>元数据日志创建了一个已存在的主题，因此控制器会停止。有两个仲裁组写入过该日志，例如在向 controller.quorum.voters 添加控制器之后。</translation>
     </message>
@@ -12546,10 +12538,6 @@
     <message>
         <source>Back up __cluster_metadata-0 on every controller, and run seglens check on their log directories together. Do not delete __cluster_metadata-0: it may be the newest copy.</source>
         <translation>请在每个控制器上备份 __cluster_metadata-0，并对它们的日志目录一起运行 seglens check。不要删除 __cluster_metadata-0：它可能是最新的一份。</translation>
-    </message>
-    <message>
-        <source>If the error persists, compare the ID that seglens info shows with kafka-topics --describe. Move the directory out of the log directory only if it belongs to a deleted topic. If ZooKeeper lost its data, stop the broker, back the directory up and remove only partition.metadata.</source>
-        <translation>如果错误持续出现，请比较 seglens info 与 kafka-topics --describe 显示的 ID。只有当该目录属于已删除的主题时才把它移出日志目录。如果是 ZooKeeper 丢失了数据，请停止 broker，备份该目录，然后只删除 partition.metadata。</translation>
     </message>
     <message>
         <source>If it repeats for minutes, check that ZooKeeper still has the topics. Then restart the broker that sends the older epoch.</source>
@@ -12866,10 +12854,6 @@
     <message>
         <source>The broker adds 40 characters to the name when it deletes a partition, and file systems allow 255 (KAFKA-4893). The disk is intact.</source>
         <translation>删除分区时，broker 会在名称后追加 40 个字符，而文件系统只允许 255 个（KAFKA-4893）。磁盘没有问题。</translation>
-    </message>
-    <message>
-        <source>Move the directory out of the log directory. If it is lost+found or belongs to another program, move the log directory into a subdirectory of the volume instead. If it contains the partitions, point log.dirs at it.</source>
-        <translation>请将该目录移出日志目录。如果它是 lost+found 或属于其他程序，请改为把日志目录放到该卷的子目录中。如果它包含各分区，请将 log.dirs 指向它。</translation>
     </message>
     <message>
         <source>A partition has no topic ID</source>
@@ -14284,10 +14268,6 @@
     <message>
         <source>It is unknown whether the record&apos;s transaction was committed.</source>
         <translation>无法确定该消息所在的事务是否已提交。</translation>
-    </message>
-    <message>
-        <source>Bytes a fetch must scan</source>
-        <translation>一次拉取须扫描的字节数</translation>
     </message>
     <message>
         <source>Time index</source>
@@ -17458,10 +17438,6 @@
         <translation>首个损坏位置</translation>
     </message>
     <message>
-        <source>Corrupt bytes</source>
-        <translation>损坏的字节</translation>
-    </message>
-    <message>
         <source>Expected offset</source>
         <translation>预期偏移量</translation>
     </message>
@@ -17748,10 +17724,6 @@
     <message>
         <source>The records of the old topic. They remain in the backup.</source>
         <translation>旧主题的消息，它们会保留在备份中。</translation>
-    </message>
-    <message>
-        <source>Run kafka-topics --describe again to confirm that {topic} has the ID {expectedTopicId}.</source>
-        <translation>请重新运行 kafka-topics --describe，确认 {topic} 的 ID 是 {expectedTopicId}。</translation>
     </message>
     <message>
         <source>The leader failed, and the topic allows unclean elections.</source>
@@ -18832,10 +18804,6 @@
     <message>
         <source>Topic ID mismatch: partition.metadata has {topicId}, but kafka-topics shows {expectedTopicId} for topic {topic}.</source>
         <translation>主题 ID 不一致：partition.metadata 中为 {topicId}，而 kafka-topics 显示主题 {topic} 的 ID 为 {expectedTopicId}。</translation>
-    </message>
-    <message>
-        <source>Run kafka-topics --describe again to confirm the ID. If the topic was recreated, move this directory out of the log directory while the broker is stopped. This leaves the replica empty, so first start the brokers that host the other replicas.</source>
-        <translation>请重新运行 kafka-topics --describe 确认该 ID。如果主题是重新创建的，请在 broker 停止时将此目录移出日志目录。此后该副本为空，因此请先启动其他副本所在的 broker，再启动此 broker。</translation>
     </message>
     <message>
         <source>The broker can stop serving the records of {dir}.</source>
@@ -21350,10 +21318,6 @@
         <translation>%1 条被日志压实移除</translation>
     </message>
     <message>
-        <source>Offset %1 was removed by log compaction.</source>
-        <translation>偏移量 %1 已被日志压实移除。</translation>
-    </message>
-    <message>
         <source>%1 accepted as lost in a repair</source>
         <translation>%1 条在修复时已接受丢失</translation>
     </message>
@@ -21922,14 +21886,6 @@
     <message>
         <source>Batch header</source>
         <translation>批次头</translation>
-    </message>
-    <message>
-        <source>end of the previous batch</source>
-        <translation>前一个批次的末尾</translation>
-    </message>
-    <message>
-        <source>next valid batch</source>
-        <translation>下一个有效批次</translation>
     </message>
     <message>
         <source>Producer snapshot</source>
@@ -23254,10 +23210,6 @@
         <translation>确保 broker.id 设为 broker 原来的 ID。使用新生成的 ID 时，它不会为这些分区提供服务。ID 大于 1000 时还需要 broker.id.generation.enable=false。</translation>
     </message>
     <message>
-        <source>To serve these records again, stop the broker, point log.dirs (KAFKA_LOG_DIRS) to {earlier} only, and set {settings}. Move {current}, which holds the records written since then, to a backup location.</source>
-        <translation>要重新提供这些消息，请停止 broker，让 log.dirs（KAFKA_LOG_DIRS）只指向 {earlier}，并设置 {settings}。把 {current} 连同此后写入的消息移到别处作为备份。</translation>
-    </message>
-    <message>
         <source>If the running cluster shows the same offsets, stop the group and reset it to the earliest offset.</source>
         <translation>如果运行中的集群显示相同的偏移量，请停止该消费者组，并将其重置到最早的偏移量。</translation>
     </message>
@@ -23906,10 +23858,6 @@
     <message>
         <source>{damage} {intact}</source>
         <translation>{damage}{intact}</translation>
-    </message>
-    <message>
-        <source>Consumers of {dir} cannot get past offset {offset} whenever {broker} is the leader.</source>
-        <translation>只要 {broker} 担任 leader，{dir} 的消费者就无法越过偏移量 {offset}。</translation>
     </message>
     <message>
         <source>Whenever {broker} is the leader, consumers of {dir} get errors or another log&apos;s records, starting at offset {offset}.</source>
@@ -27126,10 +27074,6 @@
         <translation>broker 将无法启动，因为 controller.quorum.voters 与已保存的投票者不同。</translation>
     </message>
     <message>
-        <source>log.dirs names {current}, but not {earlier}. The broker&apos;s log directories have all partitions of {earlier}, at least as long.</source>
-        <translation>log.dirs 列出了 {current}，但没有 {earlier}。broker 的日志目录包含 {earlier} 的所有分区，且长度不短于它。</translation>
-    </message>
-    <message>
         <source>The data was copied to a new log directory, and the old one was kept.</source>
         <translation>数据被复制到了新的日志目录，旧目录仍然保留。</translation>
     </message>
@@ -27412,10 +27356,6 @@
     <message>
         <source>Text instead of batches</source>
         <translation>文本而非批次</translation>
-    </message>
-    <message>
-        <source>{dir} contains text that is no batch, and consumers cannot read past it.</source>
-        <translation>{dir} 中有不是批次的文本，消费者无法越过它继续读取。</translation>
     </message>
     <message>
         <source>These %1 bytes are not a batch.</source>
@@ -28814,18 +28754,6 @@
         <translation>日志段 {segment} 中有 {zeros}。该处的消息已丢失。</translation>
     </message>
     <message numerus="yes">
-        <source>Segment {segment} has {zeros}. %n records are lost.</source>
-        <translation>
-            <numerusform>日志段 {segment} 中有 {zeros}。%n 条消息已丢失。</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>Segment {segment} has {zeros}. Up to %n records are lost.</source>
-        <translation>
-            <numerusform>日志段 {segment} 中有 {zeros}。最多 %n 条消息已丢失。</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
         <source>CRC mismatch in %n batches of segment {segment}, the first at position {position}. They contain {zeros}.</source>
         <translation>
             <numerusform>日志段 {segment} 中有 %n 个批次的 CRC 不匹配，第一个位于物理位置 {position}。其中有 {zeros}。</numerusform>
@@ -29126,14 +29054,6 @@
         <translation>{dir} 的日志段 {segment} 的事务索引已损坏。</translation>
     </message>
     <message>
-        <source>The offset index of segment {segment} of {dir} is corrupt, but fetches get the right records.</source>
-        <translation>{dir} 的日志段 {segment} 的偏移量索引已损坏，但拉取到的消息仍然正确。</translation>
-    </message>
-    <message>
-        <source>The time index of segment {segment} of {dir} is corrupt, but lookups find the right records.</source>
-        <translation>{dir} 的日志段 {segment} 的时间索引已损坏，但查找到的消息仍然正确。</translation>
-    </message>
-    <message>
         <source>The next startup changes these files. The broker then finds offset %1.</source>
         <translation>下次启动会修改这些文件，之后 broker 会找到偏移量 %1。</translation>
     </message>
@@ -29318,10 +29238,6 @@
     <message>
         <source>The offset index of segment {segment} of {dir} is corrupt.</source>
         <translation>{dir} 的日志段 {segment} 的偏移量索引已损坏。</translation>
-    </message>
-    <message>
-        <source>Lookups by time find the records that the segment has now.</source>
-        <translation>按时间查找仍能找到该日志段现有的消息。</translation>
     </message>
     <message numerus="yes">
         <source>Segment {segment} has {zeros}. %n records are affected.</source>
@@ -29524,10 +29440,6 @@
         <translation>只修复了一份拷贝，broker 自己的文件没有改动。</translation>
     </message>
     <message>
-        <source>Repair the broker&apos;s own files. The report on the original archive has the steps.</source>
-        <translation>修复 broker 自己的文件。具体步骤见针对原始归档的报告。</translation>
-    </message>
-    <message>
         <source>No problems remain in the copy.</source>
         <translation>这份拷贝中已没有问题。</translation>
     </message>
@@ -29546,10 +29458,6 @@
     <message>
         <source>Segment %1 still has expired records from %2, because a segment is deleted only when its newest record has expired.</source>
         <translation>日志段 %1 中仍有 %2 的过期消息，因为日志段要等其中最新的消息过期后才会被删除。</translation>
-    </message>
-    <message>
-        <source>With segment.ms at %1, a segment can span more than the retention time. Lower it to delete records sooner.</source>
-        <translation>segment.ms 为 %1，一个日志段的时间跨度可能超过保留时间。调低它可以更早删除消息。</translation>
     </message>
     <message>
         <source>only partly expired</source>
@@ -29794,10 +29702,6 @@
         <translation>log.dirs 未指向 %1。</translation>
     </message>
     <message>
-        <source>Run seglens check for the steps. The next line holds only once log.dirs points there.</source>
-        <translation>运行 seglens check 可获得步骤。只有 log.dirs 指向该目录后，下一行才成立。</translation>
-    </message>
-    <message>
         <source>This preview holds only once it does. Run seglens check for the steps.</source>
         <translation>只有 log.dirs 指向该目录后，本预览才成立。运行 seglens check 可获得步骤。</translation>
     </message>
@@ -29860,6 +29764,26 @@
     <message>
         <source>Add --verbose to see %1 more.</source>
         <translation>添加 --verbose 可查看其余 %1 项。</translation>
+    </message>
+    <message>
+        <source>After the start, produce them again, except aborted records and transaction markers.</source>
+        <translation>启动后请重新生产这些消息，已中止的消息和事务标记除外。</translation>
+    </message>
+    <message>
+        <source>Unless that was done already, produce the exported records again, except aborted records and transaction markers. They get new offsets, and so replace any newer values of the same keys. Then leave the unused directory out of later checks.</source>
+        <translation>重新生产导出的消息（如已生产则跳过），已中止的消息和事务标记除外。它们会获得新的偏移量，因此会取代相同键的较新值。之后的检查不必再包含这个未使用的目录。</translation>
+    </message>
+    <message>
+        <source>Segment {segment} of {dir} has a wrong offset index, with unknown effects on consumers.</source>
+        <translation>{dir} 的日志段 {segment} 的偏移量索引有误，对消费者的影响未知。</translation>
+    </message>
+    <message>
+        <source>{dir} has a wrong transaction index, with unknown effects on read_committed consumers.</source>
+        <translation>{dir} 的事务索引有误，对 read_committed 消费者的影响未知。</translation>
+    </message>
+    <message>
+        <source>%1; the rest is unknown</source>
+        <translation>%1；其余未知</translation>
     </message>
 </context>
 <context>
@@ -31212,6 +31136,71 @@
     </message>
 </context>
 <context>
+    <name>ui::ConsumerLane</name>
+    <message>
+        <source>at %1</source>
+        <translation>出现在 %1</translation>
+    </message>
+    <message>
+        <source>no lag</source>
+        <translation>无积压</translation>
+    </message>
+    <message>
+        <source>at %1 · beyond the log end</source>
+        <translation>位于 %1 · 超出日志末尾</translation>
+    </message>
+    <message>
+        <source>at %1 · lag up to %2</source>
+        <translation>位于 %1 · 积压最多 %2</translation>
+    </message>
+    <message>
+        <source>at %1 · lag %2</source>
+        <translation>位于 %1 · 积压 %2</translation>
+    </message>
+    <message>
+        <source>%1 and %2 more</source>
+        <extracomment>consumer groups: &quot;billing and 2 more&quot;</extracomment>
+        <translation>%1 及另外 %2 个</translation>
+    </message>
+    <message>
+        <source>%1: %2</source>
+        <extracomment>a consumer group and its lag</extracomment>
+        <translation>%1：%2</translation>
+    </message>
+    <message>
+        <source>Consumers</source>
+        <translation>消费者</translation>
+    </message>
+    <message>
+        <source>A fetch that starts at %1</source>
+        <translation>从 %1 开始的拉取</translation>
+    </message>
+    <message>
+        <source>A fetch that starts at %1 to %2</source>
+        <translation>从 %1 至 %2 开始的拉取</translation>
+    </message>
+    <message>
+        <source>once the broker runs</source>
+        <translation>（broker 启动后）</translation>
+    </message>
+    <message>
+        <source>jumps to %1</source>
+        <translation>会跳到 %1</translation>
+    </message>
+    <message>
+        <source>Consumers stop at %1</source>
+        <translation>消费者会停在 %1</translation>
+    </message>
+    <message>
+        <source>and jump to %1 after a restart</source>
+        <translation>重启后会跳到 %1</translation>
+    </message>
+    <message>
+        <source>A fetch jumps to %1</source>
+        <translation>拉取会跳到 %1</translation>
+    </message>
+</context>
+<context>
     <name>ui::DeletionSection</name>
     <message>
         <source>Recent deletions</source>
@@ -31224,30 +31213,6 @@
 </context>
 <context>
     <name>ui::DensityPlot</name>
-    <message>
-        <source>Bytes a fetch must scan</source>
-        <translation>一次拉取须扫描的字节数</translation>
-    </message>
-    <message>
-        <source>A fetch scans up to %1</source>
-        <translation>一次拉取最多扫描 %1</translation>
-    </message>
-    <message>
-        <source>From offset %1: %2 on average; not read yet</source>
-        <translation>自偏移量 %1 起：平均 %2；尚未读取</translation>
-    </message>
-    <message>
-        <source>From offset %1: up to %2</source>
-        <translation>自偏移量 %1 起：最多 %2</translation>
-    </message>
-    <message>
-        <source>gap between index entries, logarithmic scale</source>
-        <translation>索引项之间的间距，对数刻度</translation>
-    </message>
-    <message>
-        <source>Time index</source>
-        <translation>时间索引</translation>
-    </message>
     <message>
         <source>From offset %1</source>
         <translation>从偏移量 %1 起</translation>
@@ -32110,6 +32075,82 @@ should be %3.</source>
     </message>
 </context>
 <context>
+    <name>ui::GapPlot</name>
+    <message>
+        <source>Gaps between index entries</source>
+        <translation>索引项之间的间隔</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln gap(s) of up to %1</source>
+        <translation>
+            <numerusform>%Ln 个间隔，最大 %1</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>median %1</source>
+        <translation>中位数 %1</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln gap(s) from %1 to below %2</source>
+        <translation>
+            <numerusform>%Ln 个间隔不小于 %1 且小于 %2</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln gap(s)</source>
+        <translation>
+            <numerusform>%Ln 个间隔</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>ui::GapsPanel</name>
+    <message>
+        <source>This index has no interval: each aborted transaction gets an entry.</source>
+        <translation>该索引没有间隔：每个中止的事务都有一个索引项。</translation>
+    </message>
+    <message>
+        <source>This index has no entries.</source>
+        <translation>该索引没有索引项。</translation>
+    </message>
+    <message>
+        <source>Gaps grow where the largest timestamp does not rise.</source>
+        <translation>最大时间戳不增长时，间隔会变大。</translation>
+    </message>
+    <message>
+        <source>Here, a normal gap is one append, which can have many batches.</source>
+        <translation>这里的正常间隔是一次追加，其中可以有多个批次。</translation>
+    </message>
+    <message>
+        <source>A normal gap is index.interval.bytes (%1) plus up to one batch.</source>
+        <translation>正常间隔为 index.interval.bytes（%1）加上至多一个批次。</translation>
+    </message>
+    <message>
+        <source>Gaps</source>
+        <translation>间隔</translation>
+    </message>
+    <message>
+        <source>Show the gaps</source>
+        <translation>显示间隔</translation>
+    </message>
+    <message>
+        <source>Hide the gaps</source>
+        <translation>隐藏间隔</translation>
+    </message>
+    <message>
+        <source>Bytes</source>
+        <translation>字节</translation>
+    </message>
+    <message>
+        <source>Offsets</source>
+        <translation>偏移量</translation>
+    </message>
+    <message>
+        <source>in the %1 of segment %2</source>
+        <translation>日志段 %2 的 %1</translation>
+    </message>
+</context>
+<context>
     <name>ui::GoField</name>
     <message>
         <source>Open a partition first.</source>
@@ -32171,71 +32212,6 @@ should be %3.</source>
         <source>Records written %1</source>
         <extracomment>%1 is &quot;from 14:32:00 to 14:32:59 UTC&quot;</extracomment>
         <translation>写入时间为 %1 的消息</translation>
-    </message>
-</context>
-<context>
-    <name>ui::ConsumerLane</name>
-    <message>
-        <source>at %1</source>
-        <translation>出现在 %1</translation>
-    </message>
-    <message>
-        <source>no lag</source>
-        <translation>无积压</translation>
-    </message>
-    <message>
-        <source>at %1 · beyond the log end</source>
-        <translation>位于 %1 · 超出日志末尾</translation>
-    </message>
-    <message>
-        <source>at %1 · lag up to %2</source>
-        <translation>位于 %1 · 积压最多 %2</translation>
-    </message>
-    <message>
-        <source>at %1 · lag %2</source>
-        <translation>位于 %1 · 积压 %2</translation>
-    </message>
-    <message>
-        <source>%1 and %2 more</source>
-        <extracomment>consumer groups: &quot;billing and 2 more&quot;</extracomment>
-        <translation>%1 及另外 %2 个</translation>
-    </message>
-    <message>
-        <source>%1: %2</source>
-        <extracomment>a consumer group and its lag</extracomment>
-        <translation>%1：%2</translation>
-    </message>
-    <message>
-        <source>Groups</source>
-        <translation>消费者组</translation>
-    </message>
-    <message>
-        <source>Consumers</source>
-        <translation>消费者</translation>
-    </message>
-    <message>
-        <source>A fetch that starts at %1</source>
-        <translation>从 %1 开始的拉取</translation>
-    </message>
-    <message>
-        <source>A fetch that starts at %1 to %2</source>
-        <translation>从 %1 至 %2 开始的拉取</translation>
-    </message>
-    <message>
-        <source>once the broker runs</source>
-        <translation>（broker 启动后）</translation>
-    </message>
-    <message>
-        <source>jumps to %1</source>
-        <translation>会跳到 %1</translation>
-    </message>
-    <message>
-        <source>Consumers stop at %1</source>
-        <translation>消费者会停在 %1</translation>
-    </message>
-    <message>
-        <source>and jump to %1 after a restart</source>
-        <translation>重启后会跳到 %1</translation>
     </message>
 </context>
 <context>
@@ -32336,10 +32312,6 @@ should be %3.</source>
     <message>
         <source>Markdown (*.md);;JSON (*.json);;CSV (*.csv)</source>
         <translation>Markdown (*.md);;JSON (*.json);;CSV (*.csv)</translation>
-    </message>
-    <message>
-        <source>These files are in an archive. Extract it first.</source>
-        <translation>这些文件在归档中，请先解压。</translation>
     </message>
     <message>
         <source>Batch headers and checksums were checked; records have not been decoded yet.</source>
@@ -33596,10 +33568,6 @@ should be %3.</source>
         <translation>搜索或筛选：refund、key = A-17、14:32…</translation>
     </message>
     <message>
-        <source>Export Readable Records…</source>
-        <translation>导出可读的消息…</translation>
-    </message>
-    <message>
         <source>Select a record first. Bytes then opens its partition.</source>
         <translation>请先选择一条消息，“字节”随后会打开它所在的分区。</translation>
     </message>
@@ -34095,14 +34063,6 @@ Uses Qt %1.</source>
     <message>
         <source>Close-up of the bytes</source>
         <translation>字节特写</translation>
-    </message>
-    <message>
-        <source>stored</source>
-        <translation>存储值</translation>
-    </message>
-    <message>
-        <source>computed</source>
-        <translation>计算值</translation>
     </message>
     <message>
         <source>“%1”</source>
@@ -34726,10 +34686,6 @@ Uses Qt %1.</source>
         <translation>无法为 %1 生成方案</translation>
     </message>
     <message>
-        <source>These files are in an archive. Extract it first.</source>
-        <translation>这些文件在归档中，请先解压。</translation>
-    </message>
-    <message>
         <source>Stopped: %1.</source>
         <translation>已中断：%1。</translation>
     </message>
@@ -34851,6 +34807,25 @@ Uses Qt %1.</source>
     </message>
 </context>
 <context>
+    <name>ui::PreliminarySection</name>
+    <message>
+        <source>Preliminary</source>
+        <translation>初步结果</translation>
+    </message>
+    <message>
+        <source>the worst problem so far</source>
+        <translation>目前最严重的问题</translation>
+    </message>
+    <message>
+        <source>To get its steps now, check only this partition.</source>
+        <translation>要立即获得处理步骤，请只检查这个分区。</translation>
+    </message>
+    <message>
+        <source>Open partition</source>
+        <translation>打开分区</translation>
+    </message>
+</context>
+<context>
     <name>ui::ProblemRow</name>
     <message>
         <source>Flipped bit in a batch length</source>
@@ -34953,10 +34928,6 @@ Uses Qt %1.</source>
         <translation>
             <numerusform>%Ln 条消息需从其他副本恢复。</numerusform>
         </translation>
-    </message>
-    <message>
-        <source>There is no other replica, so only a backup can have these records.</source>
-        <translation>没有其他副本，因此只有备份中可能还有这些消息。</translation>
     </message>
     <message>
         <source>The next startup discards up to %1 records.</source>
@@ -37859,101 +37830,6 @@ Uses Qt %1.</source>
     <message>
         <source>%1, offsets %2 to %3</source>
         <translation>%1，偏移量 %2 至 %3</translation>
-    </message>
-</context>
-<context>
-    <name>ui::GapsPanel</name>
-    <message>
-        <source>This index has no interval: each aborted transaction gets an entry.</source>
-        <translation>该索引没有间隔：每个中止的事务都有一个索引项。</translation>
-    </message>
-    <message>
-        <source>This index has no entries.</source>
-        <translation>该索引没有索引项。</translation>
-    </message>
-    <message>
-        <source>Gaps grow where the largest timestamp does not rise.</source>
-        <translation>最大时间戳不增长时，间隔会变大。</translation>
-    </message>
-    <message>
-        <source>Here, a normal gap is one append, which can have many batches.</source>
-        <translation>这里的正常间隔是一次追加，其中可以有多个批次。</translation>
-    </message>
-    <message>
-        <source>A normal gap is index.interval.bytes (%1) plus up to one batch.</source>
-        <translation>正常间隔为 index.interval.bytes（%1）加上至多一个批次。</translation>
-    </message>
-    <message>
-        <source>Gaps</source>
-        <translation>间隔</translation>
-    </message>
-    <message>
-        <source>Show the gaps</source>
-        <translation>显示间隔</translation>
-    </message>
-    <message>
-        <source>Hide the gaps</source>
-        <translation>隐藏间隔</translation>
-    </message>
-    <message>
-        <source>Bytes</source>
-        <translation>字节</translation>
-    </message>
-    <message>
-        <source>Offsets</source>
-        <translation>偏移量</translation>
-    </message>
-    <message>
-        <source>in the %1 of segment %2</source>
-        <translation>日志段 %2 的 %1</translation>
-    </message>
-</context>
-<context>
-    <name>ui::GapPlot</name>
-    <message>
-        <source>Gaps between index entries</source>
-        <translation>索引项之间的间隔</translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln gap(s) of up to %1</source>
-        <translation>
-            <numerusform>%Ln 个间隔，最大 %1</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>median %1</source>
-        <translation>中位数 %1</translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln gap(s) from %1 to below %2</source>
-        <translation>
-            <numerusform>%Ln 个间隔不小于 %1 且小于 %2</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln gap(s)</source>
-        <translation>
-            <numerusform>%Ln 个间隔</numerusform>
-        </translation>
-    </message>
-</context>
-<context>
-    <name>ui::PreliminarySection</name>
-    <message>
-        <source>Preliminary</source>
-        <translation>初步结果</translation>
-    </message>
-    <message>
-        <source>the worst problem so far</source>
-        <translation>目前最严重的问题</translation>
-    </message>
-    <message>
-        <source>To get its steps now, check only this partition.</source>
-        <translation>要立即获得处理步骤，请只检查这个分区。</translation>
-    </message>
-    <message>
-        <source>Open partition</source>
-        <translation>打开分区</translation>
     </message>
 </context>
 </TS>

@@ -217,9 +217,9 @@ private Q_SLOTS:
         addPartition(files, threeSegments(1));
         files.erase("orders-1/" + segmentName(0, ".index"));
         const QStringList titles = labelledLines(answerOnFiles(files));
-        QVERIFY2(titles.size() == 2 && titles.first().startsWith(u"DEGRADED  "_s), qPrintable(titles.join(u'\n')));
+        QVERIFY2(titles.size() == 2 && titles.last().startsWith(u"DEGRADED  "_s), qPrintable(titles.join(u'\n')));
         const Json verdict = Json::parse(answerOnFiles(files, {"--json"}).join(u' ').toStdString())["verdict"];
-        QCOMPARE(verdict["worstFinding"].get<std::string>(), "idx-missing");
+        QCOMPARE(verdict["worstFinding"].get<std::string>(), "batch-offset-gap");
         QCOMPARE(verdict["severity"].get<std::string>(), "loss");
     }
 

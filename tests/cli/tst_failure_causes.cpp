@@ -159,14 +159,23 @@ private Q_SLOTS:
             [](const auto& copy) {
                 copy.write("config/server.properties", "broker.id=0\nlog.dirs=/opt/kafka-new,/opt/not-sent\n");
             },
-            [](const auto& copy) { fs::remove_all(copy.path + "/config"); },
-            [](const auto& copy) { copy.write("kafka-new/t-0/00000000000000000000.log", ""); },
-            [](const auto& copy) { fs::copy(copy.path + "/kafka-old/t-0", copy.path + "/kafka-old/t-1"); }};
+            [](const auto& copy) { fs::remove_all(copy.path + "/config"); }};
         for (const auto& change : changes) {
             const test::ScratchCopy copy(oldLogDir());
             change(copy);
             QVERIFY(checked({copy.path}).has("dir-duplicate-partition"));
         }
+    }
+
+    void whatOnlyItHasIsStranded()
+    {
+        const test::ScratchCopy shorter(oldLogDir());
+        shorter.write("kafka-new/t-0/00000000000000000000.log", "");
+        QCOMPARE(checked({shorter.path}).finding("dir-left-behind").at("severity"), "loss");
+
+        const test::ScratchCopy fewer(oldLogDir());
+        fs::copy(fewer.path + "/kafka-old/t-0", fewer.path + "/kafka-old/t-1");
+        QCOMPARE(checked({fewer.path}).finding("dir-left-behind").at("severity"), "degraded");
     }
 
     void linesOfClientsAndOfTheKernel_data()

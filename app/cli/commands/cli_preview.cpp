@@ -14,8 +14,8 @@
 #include "core/base/escape.h"
 #include "core/base/kafka_names.h"
 #include "core/base/paragraph.h"
+#include "core/case/log_dir_use.h"
 #include "core/case/unsent_files.h"
-#include "core/case/unused_log_dirs.h"
 #include "core/health/catalogue/finding.h"
 #include "core/health/first_minutes.h"
 #include "core/health/frame/check_context.h"
@@ -481,6 +481,13 @@ private:
         const core::Sheet loss = lossSheet();
         const std::vector<Outcome> outcomes = isVerbose() ? outcomesOfLogDirs() : outcomesOfBrokers();
         const bool lossLeads = outcomes.size() > 1 && !previews_.front().prediction.failure && !loss.answer.empty();
+        if (const LogDirPreview* const unused = previewOfUnusedLogDir()) {
+            session_.print(unusedLogDirSheet(*unused));
+            if (outcomes.size() == 1 && !unused->prediction.failure && loss.answer.empty()) {
+                return; // "The broker will start" would be wrong
+            }
+            document_.line();
+        }
         if (showsLoggedFailure()) {
             session_.print(loggedFailureSheet());
             document_.line();
@@ -499,7 +506,8 @@ private:
         printOutcomes(outcomes, loss, lossLeads, shared);
 
         // Otherwise "The broker will start" would read as an all-clear.
-        const bool hasWarned = showsLoggedFailure() || !loss.answer.empty() || previews_.front().prediction.failure;
+        const bool hasWarned = showsLoggedFailure() || previewOfUnusedLogDir() != nullptr || !loss.answer.empty() ||
+                               previews_.front().prediction.failure;
         const bool showsOtherProblem =
             !hasWarned && !loss_.worstProblem().empty() && session_.arguments().whatIf.empty();
         if (showsOtherProblem) {
@@ -511,6 +519,23 @@ private:
             session_.print(core::Sheet{.explanation = shared});
         }
         hasAdvisedCheck_ = showsOtherProblem || showsLoggedFailure() || endangersRecords();
+    }
+
+    const LogDirPreview* previewOfUnusedLogDir() const
+    {
+        const auto isUnused = [this](const LogDirPreview& each) { return case_.logDirs()[each.index].isUnused(); };
+        const auto found = std::ranges::find_if(previews_, isUnused);
+        return found == previews_.end() ? nullptr : &*found;
+    }
+
+    core::Sheet unusedLogDirSheet(const LogDirPreview& preview) const
+    {
+        const std::string path = case_.logDirs()[preview.index].directory->displayPath("");
+        return {
+            .answer = {core::sentence(CORE_TEXT("core", "log.dirs does not point at %1."), {core::arg::path(path)})},
+            .explanation = {core::sentence(
+                CORE_TEXT("core", "This preview holds only once it does. Run seglens check for the steps."))},
+            .tone = core::SheetTone::Loss};
     }
 
     bool showsLoggedFailure() const { return !loss_.loggedFailure().empty() && !previews_.front().prediction.failure; }
@@ -775,8 +800,17 @@ private:
             }
             core::Text line =
                 core::sentence(CORE_TEXT("core", "%1: %2"), {subject, core::arg::text(sentences.front())});
-            for (const core::Text& further : std::span(sentences).subspan(1)) {
-                line = core::sentence(CORE_TEXT("core", "%1 %2"), {core::arg::text(line), core::arg::text(further)});
+
+            // Each of thousands of segments can be truncated.
+            constexpr std::size_t kMostSentences = 5;
+            const std::size_t shown = std::min(sentences.size(), kMostSentences);
+            for (const core::Text& further : std::span(sentences).first(shown).subspan(1)) {
+                line = core::followedBy(line, further);
+            }
+            if (shown < sentences.size()) {
+                const core::TextArg omitted = core::arg::count(static_cast<std::int64_t>(sentences.size() - shown));
+                line = core::followedBy(line,
+                                        core::sentence(CORE_TEXT("core", "Add --verbose to see %1 more."), {omitted}));
             }
             lines.push_back(std::move(line));
         };

@@ -126,6 +126,20 @@ bool FindingSet::contains(std::string_view id) const
     return row != nullptr && row->traits.hasAny(traits);
 }
 
+const FindingText* textWithFixOf(const Finding& finding)
+{
+    const CheckRow* const row = findRow(finding.id);
+    if (row == nullptr) {
+        return nullptr;
+    }
+    if (finding.fixVariant == 0) {
+        return &row->text;
+    }
+    // Variants are counted from 1. A higher number stands for a text of no row.
+    const std::span<const FindingText> variants(row->variants);
+    return finding.fixVariant <= variants.size() ? &variants[finding.fixVariant - 1] : nullptr;
+}
+
 bool offersVariant(const Finding& finding, std::string_view name)
 {
     return std::ranges::count(checkRow(finding.id).variants, name, &FindingText::variant) > 0;

@@ -42,7 +42,23 @@ struct FixSpec {
     const char* how = nullptr; // CORE_TEXT
     const char* loses = "";    // CORE_TEXT
     bool startsBroker = false; // `how` asks to start or restart a broker, so it is withheld while none may start
+    /// `how` has the user take the finding's partition or segment out of the log directory (core/steps/only_copy.h).
+    bool removesRecords = false;
+    /// CORE_TEXT: replaces `how` if the case shows that there is no other replica or voter.
+    const char* ifAlone = nullptr;
 };
+/// Returns the fix with FixSpec::removesRecords set.
+constexpr FixSpec fixByRemoval(FixSpec fix)
+{
+    fix.removesRecords = true;
+    return fix;
+}
+/// Returns the fix with FixSpec::ifAlone set.
+constexpr FixSpec orIfAlone(FixSpec fix, const char* how)
+{
+    fix.ifAlone = how;
+    return fix;
+}
 /// Returns the fix with FixSpec::startsBroker set.
 constexpr FixSpec fixByStart(FixSpec fix)
 {
@@ -203,6 +219,8 @@ inline constexpr FixSpec kMetadataGapFix{
 const CheckRow& checkRow(std::string_view id);
 /// Null for an id that this version does not know, as in a result from a newer one.
 const CheckRow* findRow(std::string_view id);
+/// Returns the row's text or variant that has the finding's fix, or null.
+const FindingText* textWithFixOf(const Finding& finding);
 bool offersVariant(const Finding& finding, std::string_view name);
 
 } // namespace core

@@ -89,17 +89,23 @@ CORE_TABLE CheckRow kLeftoverRows[] = {
                "core",
                "{file} is corrupt at position {position}. Records can be lost if it replaces the original segments.")},
            .effect = BrokerEffect::MakesWorse,
-           .fix = {RepairVerb::Propose, false,
-                   CORE_TEXT("core", "Back up the partition before startup. If all original segments remain, move the "
-                                     ".swap files out of the directory; otherwise restore from another replica.")}},
+           .fix = orIfAlone(
+               {RepairVerb::Propose, false,
+                CORE_TEXT("core", "Back up the partition before startup. If all original segments remain, move the "
+                                  ".swap files out of the directory; otherwise restore from another replica.")},
+               CORE_TEXT("core", "Back up the partition before startup. Move the .swap files out of the directory only "
+                                 "if all original segments remain."))},
           {.variant = "short",
            .message = {CORE_TEXT("core", "{file} is incomplete. When it replaces the original segment, the records "
                                          "from offset {firstDropped} to the end of that segment are lost.")},
            .cause = CORE_TEXT("core", "An incomplete copy, or a file system repair that shortened the file."),
            .effect = BrokerEffect::MakesWorse,
-           .fix = {RepairVerb::Propose, false,
-                   CORE_TEXT("core", "Back up the partition before startup. If all original segments remain, move the "
-                                     ".swap files out of the directory; otherwise restore from another replica.")}}}},
+           .fix = orIfAlone(
+               {RepairVerb::Propose, false,
+                CORE_TEXT("core", "Back up the partition before startup. If all original segments remain, move the "
+                                  ".swap files out of the directory; otherwise restore from another replica.")},
+               CORE_TEXT("core", "Back up the partition before startup. Move the .swap files out of the directory only "
+                                 "if all original segments remain."))}}},
     {.info = {"fs-unreadable", Depth::Glance, CORE_TEXT("core", "Files not readable by the broker"),
               CORE_TEXT("core", "At startup the broker checks that it can read every file in a partition directory. "
                                 "One unreadable file takes the log directory offline."),

@@ -114,6 +114,11 @@ std::optional<Command> checkOfNewLogDir(const Finding& finding)
     return commandOfFact(*command);
 }
 
+bool quotesMessage(const Finding& finding, std::string_view messageId)
+{
+    return finding.has(Trait::Logged) && finding.evidence.find("message").value_or(TextArg()).text == messageId;
+}
+
 bool saysDiskIsFull(const Finding& finding)
 {
     const std::optional<TextArg> message = finding.evidence.find("message");

@@ -53,6 +53,9 @@ Command kafkaCommandOf(const Finding& finding);
 /// checks this subdirectory. Returns nothing for all other findings.
 std::optional<Command> checkOfNewLogDir(const Finding& finding);
 
+/// Whether the finding quotes the known log message with this id.
+bool quotesMessage(const Finding& finding, std::string_view messageId);
+
 /// Whether the finding says that a disk is full, by its free space or by a write that the broker logged as failed.
 bool saysDiskIsFull(const Finding& finding);
 

@@ -11,10 +11,12 @@ constexpr FactSpec kGapRange{"range", FactKind::Words};
 constexpr FactSpec kGapFirst{"firstMissing", FactKind::LogOffset, CORE_TEXT("core", "First missing offset")};
 constexpr FactSpec kGapLast{"lastMissing", FactKind::LogOffset, CORE_TEXT("core", "Last missing offset")};
 constexpr FactSpec kGapSize{"missingOffsets", FactKind::Count, CORE_TEXT("core", "Missing offsets")};
-constexpr FixSpec kGapRestore{RepairVerb::Propose, false,
-                              CORE_TEXT("core", "Replication never fills a gap. Copy the partition from a replica "
-                                                "that has these offsets and all later ones intact."),
-                              CORE_TEXT("core", "The missing records, but only if no replica or backup has them.")};
+constexpr FixSpec kGapRestore =
+    orIfAlone({RepairVerb::Propose, false,
+               CORE_TEXT("core", "Replication never fills a gap. Copy the partition from a replica "
+                                 "that has these offsets and all later ones intact."),
+               CORE_TEXT("core", "The missing records, but only if no replica or backup has them.")},
+              CORE_TEXT("core", "This is the only replica, so only a backup can have these records."));
 constexpr const char* kGapSkipped = CORE_TEXT("core", "Consumers skip the missing offsets without an error.");
 constexpr StepSpec kConfirmNoCompaction{
     CORE_TEXT("core", "Confirm that cleanup.policy has never included compact. If it has, the gap is normal."),
@@ -72,13 +74,15 @@ CORE_TABLE CheckRow kOffsetRows[] = {
                                      "corrupt index, or mixed files from two replicas."),
           .effect = BrokerEffect::DoesNotNotice,
           .inService = CORE_TEXT("core", "Consumers can read some offsets twice."),
-          .fix = {RepairVerb::Salvage, false,
-                  CORE_TEXT(
-                      "core",
-                      "Copy the partition from a replica that has these offsets and all later ones intact. If there is "
-                      "none, keep the first batch for each offset and remove the batches that repeat that offset."),
-                  CORE_TEXT("core", "The records in the batches that repeat earlier offsets. These records may differ "
-                                    "from the ones that are kept.")},
+          .fix = orIfAlone(
+              {RepairVerb::Salvage, false,
+               CORE_TEXT(
+                   "core",
+                   "Copy the partition from a replica that has these offsets and all later ones intact. If there is "
+                   "none, keep the first batch for each offset and remove the batches that repeat that offset."),
+               CORE_TEXT("core", "The records in the batches that repeat earlier offsets. These records may differ "
+                                 "from the ones that are kept.")},
+              CORE_TEXT("core", "Remove the batches that repeat earlier offsets.")),
           .consequence = {CORE_TEXT("core", "Consumers of {dir} can read the same offsets twice.")}},
      .variants = {{.variant = "no-index",
                    .effect = BrokerEffect::WillNotStart,
@@ -109,12 +113,13 @@ CORE_TABLE CheckRow kOffsetRows[] = {
                       "offset {lastOffset}."},
           .cause = CORE_TEXT("core", "Files were renamed manually, or parts of two segments are mixed."),
           .effect = BrokerEffect::DoesNotNotice,
-          .fix = {RepairVerb::Propose, false,
-                  CORE_TEXT(
-                      "core",
-                      "Copy the partition from a replica that has these offsets and all later ones intact. If there "
-                      "is none, find the segment that these batches belong to."),
-                  CORE_TEXT("core", "The batches below the base offset.")}},
+          .fix = orIfAlone(
+              {RepairVerb::Propose, false,
+               CORE_TEXT("core",
+                         "Copy the partition from a replica that has these offsets and all later ones intact. If there "
+                         "is none, find the segment that these batches belong to."),
+               CORE_TEXT("core", "The batches below the base offset.")},
+              CORE_TEXT("core", "Find the segment that these batches belong to."))},
      .variants = {kLogStopsStartup}},
     {.info = {"batch-offset-overflow", Depth::Walk, CORE_TEXT("core", "Segment offset overflow"),
               CORE_TEXT("core", "Indexes store 32-bit offsets relative to the base offset of the segment, so a batch "
@@ -151,23 +156,25 @@ CORE_TABLE CheckRow kOffsetRows[] = {
                {"firstOverlap", FactKind::LogOffset, CORE_TEXT("core", "First overlapping offset")},
                {"lastOffset", FactKind::LogOffset, CORE_TEXT("core", "Last offset of the segment")},
                {"nextBase", FactKind::LogOffset, CORE_TEXT("core", "Base offset of the next segment")}},
-     .text = {.message = {CORE_TEXT(
-                  "core", "Segments overlap from offset {firstOverlap}: segment {segment} continues to offset "
-                          "{lastOffset}, but a fetch at offset {firstOverlap} reads segment {nextBase}.")},
-              .cause = CORE_TEXT("core",
-                                 "An interrupted segment swap, a restored segment, or mixed files from two replicas."),
-              .effect = BrokerEffect::DoesNotNotice,
-              .inService = CORE_TEXT("core", "Fetches for these offsets read the later segment. A fetch that starts "
-                                             "before them can return the records of the earlier one."),
-              .fix = {RepairVerb::Propose, false,
-                      CORE_TEXT("core",
-                                "Stop the broker, and check its log directory together with those of the other "
-                                "replicas. A repair then replaces this replica with an intact one. If no replica is "
-                                "intact, move the files of the outdated segment out of the directory."),
-                      CORE_TEXT("core", "The records of the removed range.")},
-              .consequence = {CORE_TEXT(
-                  "core",
-                  "Consumers of {dir} can get different records for the same offsets, starting at {firstOverlap}.")}}},
+     .text =
+         {.message = {CORE_TEXT("core",
+                                "Segments overlap from offset {firstOverlap}: segment {segment} continues to offset "
+                                "{lastOffset}, but a fetch at offset {firstOverlap} reads segment {nextBase}.")},
+          .cause =
+              CORE_TEXT("core", "An interrupted segment swap, a restored segment, or mixed files from two replicas."),
+          .effect = BrokerEffect::DoesNotNotice,
+          .inService = CORE_TEXT("core", "Fetches for these offsets read the later segment. A fetch that starts "
+                                         "before them can return the records of the earlier one."),
+          .fix = fixByRemoval(orIfAlone(
+              {RepairVerb::Propose, false,
+               CORE_TEXT("core", "Stop the broker, and check its log directory together with those of the other "
+                                 "replicas. A repair then replaces this replica with an intact one. If no replica is "
+                                 "intact, move the files of the outdated segment out of the directory."),
+               CORE_TEXT("core", "The records of the removed range.")},
+              CORE_TEXT("core", "Stop the broker, and move the files of the outdated segment out of the directory."))),
+          .consequence = {CORE_TEXT(
+              "core",
+              "Consumers of {dir} can get different records for the same offsets, starting at {firstOverlap}.")}}},
     {.info = {"batch-offset-gap", Depth::Walk, CORE_TEXT("core", "Offset gap between batches"),
               CORE_TEXT("core",
                         "Some offsets have no record. This is normal in a topic that has ever been compacted. In any "
@@ -269,11 +276,13 @@ CORE_TABLE CheckRow kOffsetRows[] = {
                                          "3.0 did not flush the directory)."),
               .effect = BrokerEffect::MakesWorse,
               .inService = kGapSkipped,
-              .fix = {RepairVerb::Propose, false,
-                      CORE_TEXT("core", "Replication never fills a gap. Before the broker starts, restore the "
-                                        ".log file from a backup, or copy the partition from a replica that has "
-                                        "these offsets and all later ones intact."),
-                      CORE_TEXT("core", "The missing records, but only if no replica or backup has them.")}},
+              .fix =
+                  orIfAlone({RepairVerb::Propose, false,
+                             CORE_TEXT("core", "Replication never fills a gap. Before the broker starts, restore the "
+                                               ".log file from a backup, or copy the partition from a replica that has "
+                                               "these offsets and all later ones intact."),
+                             CORE_TEXT("core", "The missing records, but only if no replica or backup has them.")},
+                            CORE_TEXT("core", "This is the only replica, so only a backup can have these records."))},
      .variants = {{.variant = "cut-off",
                    .message = {CORE_TEXT("core", "The end of segment {segment} is missing. Its indexes show records in "
                                                  "the offset gap {range}.")},

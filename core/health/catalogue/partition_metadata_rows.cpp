@@ -96,7 +96,7 @@ CORE_TABLE CheckRow kPartitionMetadataRows[] = {
                                 "directory with an unknown ID to -stray; older versions delete it."),
               kPartitionMetadataSection},
      .traits = Trait::ForeignTopicId | Trait::BeyondPrediction,
-     .explains = {{Explains::SamePartition, {.ids = "replica-diverged"}}},
+     .explains = {{Explains::SamePartition, {.ids = "replica-diverged ck-hw-zero"}}},
      .facts = {{"topicId", FactKind::Name, CORE_TEXT("core", "Topic ID")},
                {"expectedTopicId", FactKind::Name, CORE_TEXT("core", "Expected topic ID")},
                {"topic", FactKind::Name},
@@ -136,17 +136,23 @@ CORE_TABLE CheckRow kPartitionMetadataRows[] = {
           {.variant = "described",
            .message = {CORE_TEXT("core", "Topic ID mismatch: partition.metadata has {topicId}, but kafka-topics shows "
                                          "{expectedTopicId} for topic {topic}.")},
-           .fix = {.how = CORE_TEXT(
-                       "core", "Run kafka-topics --describe again to confirm the ID. If the topic was recreated, move "
-                               "this directory out of the log directory while the broker is stopped. This leaves the "
-                               "replica empty, so first start the brokers that host the other replicas.")}},
+           .cause = CORE_TEXT(
+               "core", "The topic was recreated, or it lost its ID in ZooKeeper, as after a change with an old tool."),
+           .inService =
+               CORE_TEXT("core", "The broker does not serve a replica whose topic ID differs from the cluster's."),
+           .fix = fixByRemoval(
+               {.how = CORE_TEXT("core", "Find out whether the topic was deleted on purpose. Only if it was, move this "
+                                         "directory out of the log directory while the broker is stopped.")}),
+           .consequence = {CORE_TEXT(
+               "core", "The broker does not serve {dir}, because its topic ID differs from the cluster's.")}},
           {.variant = "replicated",
            .fix = {RepairVerb::Clean, false,
                    CORE_TEXT("core",
                              "Move the old topic's directory into the backup, so that the replica can be repopulated."),
                    CORE_TEXT("core", "The records of the old topic. They remain in the backup.")},
-           .confirm = {CORE_TEXT(
-               "core", "Run kafka-topics --describe again to confirm that {topic} has the ID {expectedTopicId}.")}}}},
+           .confirm = {CORE_TEXT("core", "Confirm that {topic} was deleted on purpose, and that kafka-topics "
+                                         "--describe still shows the ID {expectedTopicId}. If it was not deleted, "
+                                         "change nothing, and check the files of all its replicas together.")}}}},
     {.info = {"pmeta-tmp-left", Depth::Glance, CORE_TEXT("core", "Leftover partition.metadata.tmp"),
               CORE_TEXT("core", "The broker writes partition.metadata to a temporary file and then renames it. A "
                                 "leftover temporary file is harmless."),

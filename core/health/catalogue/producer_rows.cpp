@@ -192,12 +192,13 @@ CORE_TABLE CheckRow kProducerRows[] = {
               .cause = CORE_TEXT("core", "Two producers with the same ID, or mixed files from two replicas."),
               .effect = BrokerEffect::DoesNotNotice,
               .inService = kPidServed,
-              .fix = {RepairVerb::Propose, false,
-                      CORE_TEXT(
-                          "core",
-                          "Copy the partition from a replica that has these offsets and all later ones intact. If "
-                          "there is none, remove the batch."),
-                      CORE_TEXT("core", "The records of the batch.")}},
+              .fix = orIfAlone(
+                  {RepairVerb::Propose, false,
+                   CORE_TEXT("core",
+                             "Copy the partition from a replica that has these offsets and all later ones intact. If "
+                             "there is none, remove the batch."),
+                   CORE_TEXT("core", "The records of the batch.")},
+                  CORE_TEXT("core", "Remove the batch before the broker starts."))},
      .variants = {kPidRecovered}},
     {.info = {"txn-marker-lost", Depth::Walk, CORE_TEXT("core", "Lost transaction marker"),
               CORE_TEXT("core",
@@ -218,19 +219,22 @@ CORE_TABLE CheckRow kProducerRows[] = {
      .text = {.message = {CORE_TEXT_N("core", "{lost} %n transactions are affected."), "{lost}"},
               .cause = CORE_TEXT("core", "A disk fault, a power failure or deleted files."),
               .effect = BrokerEffect::DoesNotNotice,
-              .fix = {RepairVerb::Salvage, false,
-                      CORE_TEXT("core", "Copy the partition from a replica that has the marker. If there is none, "
-                                        "write the marker again. {proof}"),
-                      CORE_TEXT("core", "Any records in the same corrupt or missing bytes.")},
+              .fix = orIfAlone(
+                  {RepairVerb::Salvage, false,
+                   CORE_TEXT("core", "Copy the partition from a replica that has the marker. If there is none, "
+                                     "write the marker again. {proof}"),
+                   CORE_TEXT("core", "Any records in the same corrupt or missing bytes.")},
+                  CORE_TEXT("core", "Write the marker again. {proof}")),
               .consequence = {CORE_TEXT(
                   "core", "read_committed consumers of {dir} can see aborted records or skip committed ones.")}},
      .variants = {{.variant = "undecided",
-                   .fix = {RepairVerb::Salvage, false,
-                           CORE_TEXT("core",
-                                     "Copy the partition from a replica that has these offsets. If there is "
-                                     "none, find out from the producing application how the transaction ended."),
-                           CORE_TEXT("core", "The outcome of the transaction, and any records in the same corrupt or "
-                                             "missing bytes.")}}}},
+                   .fix = orIfAlone(
+                       {RepairVerb::Salvage, false,
+                        CORE_TEXT("core", "Copy the partition from a replica that has these offsets. If there is "
+                                          "none, find out from the producing application how the transaction ended."),
+                        CORE_TEXT("core", "The outcome of the transaction, and any records in the same corrupt or "
+                                          "missing bytes.")},
+                       CORE_TEXT("core", "Find out from the producing application how the transaction ended."))}}},
     {.info = {"txn-open-hanging", Depth::Walk, CORE_TEXT("core", "Open or hanging transaction"),
               CORE_TEXT("core",
                         "A transaction has no COMMIT or ABORT marker. read_committed consumers and log compaction stop "

@@ -144,10 +144,12 @@ CORE_TABLE CheckRow kRootRows[] = {
               .effect = BrokerEffect::DoesNotNotice,
               .inService = CORE_TEXT("core", "The broker lowers the high watermark to the log end offset. If this "
                                              "replica becomes leader, its followers truncate the missing records too."),
-              .fix = {RepairVerb::Propose, false,
-                      CORE_TEXT("core", "Before this broker starts, copy the partition from a replica that has all "
-                                        "acknowledged records. It is safe to let the broker fetch those records only "
-                                        "while another in-sync replica is running as the leader.")},
+              .fix = orIfAlone(
+                  {RepairVerb::Propose, false,
+                   CORE_TEXT("core", "Before this broker starts, copy the partition from a replica that has all "
+                                     "acknowledged records. It is safe to let the broker fetch those records only "
+                                     "while another in-sync replica is running as the leader.")},
+                  CORE_TEXT("core", "This is the only replica, so only a backup can have these records.")),
               .consequence = {CORE_TEXT_N("core", "%n acknowledged records of {dir} are missing from this replica."),
                               "%n acknowledged record of {dir} is missing from this replica."}}},
     {.info =
@@ -187,10 +189,13 @@ CORE_TABLE CheckRow kRootRows[] = {
               .effect = BrokerEffect::Repairs,
               .inService = CORE_TEXT("core", "The node continues from the snapshot at offset {snapshotOffset}. Any "
                                              "later metadata has to come from the quorum."),
-              .fix = {RepairVerb::Propose, false,
-                      CORE_TEXT("core", "Keep the snapshot: never empty or reformat a single controller. This node "
-                                        "must not start before the other controllers. If there are none, restore the "
-                                        "missing segments from a backup if you have one.")}}},
+              .fix = orIfAlone(
+                  {RepairVerb::Propose, false,
+                   CORE_TEXT("core", "Keep the snapshot: never empty or reformat a single controller. This node "
+                                     "must not start before the other controllers. If there are none, restore the "
+                                     "missing segments from a backup if you have one.")},
+                  CORE_TEXT("core", "Keep the snapshot, and never empty or reformat this controller, which is the only "
+                                    "voter. Restore the missing segments from a backup if you have one."))}},
     {.info = {"ck-cleaner-out-of-range", Depth::Glance, CORE_TEXT("core", "Cleaner checkpoint out of range"),
               CORE_TEXT("core", "The log cleaner resumes at its checkpointed offset, or at the log start offset if the "
                                 "checkpoint is out of range. Some Kafka versions before 2.5 loop forever instead."),
@@ -448,9 +453,10 @@ CORE_TABLE CheckRow kRootRows[] = {
               .cause = CORE_TEXT(
                   "core", "A disk failed during a replica move, log.dirs was changed, or the directory was copied."),
               .effect = BrokerEffect::WillNotStart,
-              .fix = {RepairVerb::Propose, false,
-                      CORE_TEXT("core", "Keep the directory with the cluster's topic ID and the higher log end offset. "
-                                        "Move the other out of the log directory.")},
+              .fix = fixByRemoval(
+                  {RepairVerb::Propose, false,
+                   CORE_TEXT("core", "Keep the directory with the cluster's topic ID and the higher log end offset. "
+                                     "Move the other out of the log directory.")}),
               .consequence = {CORE_TEXT(
                   "core", "The broker will not start, because it has two directories for {topicPartition}.")}},
      .variants = {kRootHoldsPartitions}},
@@ -508,9 +514,10 @@ CORE_TABLE CheckRow kRootRows[] = {
               "The topic was deleted, recreated or reassigned while the broker was down, or the topic ID was lost."),
           .effect = BrokerEffect::LeavesIt,
           .inService = CORE_TEXT("core", "The broker does not serve these records, and retention never deletes them."),
-          .fix = {RepairVerb::Propose, false,
-                  CORE_TEXT("core", "If you need the records, write the correct topic ID and rename the directory "
-                                    "back. Otherwise delete it.")},
+          .fix = fixByRemoval(
+              {RepairVerb::Propose, false,
+               CORE_TEXT("core", "If you need the records, write the correct topic ID and rename the directory "
+                                 "back. Otherwise delete it.")}),
           .consequence = {CORE_TEXT("core", "The broker does not serve the records in {dir}.")}},
      .variants = {kRootHoldsPartitions}},
     {.info = {"dir-empty", Depth::Glance, CORE_TEXT("core", "Partition without log segments"),
@@ -534,9 +541,12 @@ CORE_TABLE CheckRow kRootRows[] = {
                                                  "held offsets {firstMissing} to at least {lastMissing}.")},
                    .cause = CORE_TEXT("core", "The files were mistaken for application logs and deleted, or a copy "
                                               "filter or .gitignore dropped *.log."),
-                   .fix = {RepairVerb::Propose, false,
-                           CORE_TEXT("core", "If only your copy lacks the .log files, copy them too. Otherwise restore "
-                                             "them from a replica or a backup before starting the broker.")},
+                   .fix = orIfAlone(
+                       {RepairVerb::Propose, false,
+                        CORE_TEXT("core", "If only your copy lacks the .log files, copy them too. Otherwise restore "
+                                          "them from a replica or a backup before starting the broker.")},
+                       CORE_TEXT("core", "If only your copy lacks the .log files, copy them too. Otherwise restore "
+                                         "them from a backup before starting the broker.")),
                    .consequence = {CORE_TEXT("core", "All records of {dir} are missing from this replica.")}},
                   {.variant = "no-logs-at-all",
                    .consequence = {CORE_TEXT("core", "No partition here has a .log file: they were left out of the "

@@ -161,12 +161,13 @@ CORE_TABLE CheckRow kStartupRows[] = {
          {// The corrupt file is bootstrap.checkpoint.
           {.variant = "bootstrap", .fix = {RepairVerb::Propose, false, kReplaceBootstrap}},
           {.variant = "quorum-state",
-           .fix =
+           .fix = orIfAlone(
                {RepairVerb::Propose, false,
                 CORE_TEXT(
                     "core",
                     "Move quorum-state out of the log directory, and the node will recreate it. On a controller this "
-                    "erases its recorded vote, so if there are other controllers, let them elect a leader first.")}},
+                    "erases its recorded vote, so if there are other controllers, let them elect a leader first.")},
+               CORE_TEXT("core", "Move quorum-state out of the log directory, and the node will recreate it."))},
           // partition.metadata of the metadata log has the wrong topic ID.
           {.variant = "topic-id",
            .message = {kMetadataTopicIdWrong},
@@ -270,19 +271,21 @@ CORE_TABLE CheckRow kStartupRows[] = {
                {"newClusterId", FactKind::Name},
                {"check", FactKind::Name},
                {"snapshotOffset", FactKind::LogOffset}},
-     .text = {.message = {CORE_TEXT("core",
-                                    "__cluster_metadata-0 has indexes or producer snapshots, but no .log file.")},
-              .cause = CORE_TEXT("core", "The files were mistaken for application logs and deleted, or a copy "
-                                         "filter or .gitignore dropped *.log."),
-              .effect = BrokerEffect::MakesWorse,
-              .inService = CORE_TEXT("core", "Unless other controllers have the metadata, the node forgets its topics. "
-                                             "It stops serving their partitions, and can delete them."),
-              .fix = {RepairVerb::Propose, false,
-                      CORE_TEXT("core", "Confirm that the .log files are missing on the node too, and not only in your "
-                                        "copy. Then restore them from a backup. Without one, this node may start only "
-                                        "while other controllers that have the metadata are running.")},
-              .consequence = {CORE_TEXT("core", "The files of the metadata log are missing, so this node no longer "
-                                                "knows its topics.")}},
+     .text =
+         {.message = {CORE_TEXT("core", "__cluster_metadata-0 has indexes or producer snapshots, but no .log file.")},
+          .cause = CORE_TEXT("core", "The files were mistaken for application logs and deleted, or a copy "
+                                     "filter or .gitignore dropped *.log."),
+          .effect = BrokerEffect::MakesWorse,
+          .inService = CORE_TEXT("core", "Unless other controllers have the metadata, the node forgets its topics. "
+                                         "It stops serving their partitions, and can delete them."),
+          .fix = orIfAlone(
+              {RepairVerb::Propose, false,
+               CORE_TEXT("core", "Confirm that the .log files are missing on the node too, and not only in your "
+                                 "copy. Then restore them from a backup. Without one, this node may start only "
+                                 "while other controllers that have the metadata are running.")},
+              CORE_TEXT("core", "This node is the only voter. Restore the old __cluster_metadata-0 before it starts.")),
+          .consequence = {CORE_TEXT("core", "The files of the metadata log are missing, so this node no longer "
+                                            "knows its topics.")}},
      .variants = {kBeginAdoption,
                   {.variant = "after-snapshot",
                    .message = {CORE_TEXT("core", "__cluster_metadata-0 has no .log file. The node starts from its "
@@ -290,12 +293,15 @@ CORE_TABLE CheckRow kStartupRows[] = {
                    .inService = CORE_TEXT("core",
                                           "Unless other controllers have the later changes, the node stops serving the "
                                           "topics and partitions that were created after the snapshot."),
-                   .fix = {RepairVerb::Propose, false,
-                           CORE_TEXT("core",
-                                     "Confirm that the .log files are missing on the node too, and not only in your "
-                                     "copy. Then restore them from a backup. Without one, this node must not start "
-                                     "before the other controllers. "
-                                     "Keep the snapshot, and never empty or reformat a single controller.")},
+                   .fix = orIfAlone(
+                       {RepairVerb::Propose, false,
+                        CORE_TEXT("core",
+                                  "Confirm that the .log files are missing on the node too, and not only in your "
+                                  "copy. Then restore them from a backup. Without one, this node must not start "
+                                  "before the other controllers. "
+                                  "Keep the snapshot, and never empty or reformat a single controller.")},
+                       CORE_TEXT("core", "Keep the snapshot, and never empty or reformat this controller, which is the "
+                                         "only voter. Restore the missing segments from a backup if you have one.")),
                    .traits = Trait::MissingRecords,
                    .consequence = {CORE_TEXT(
                        "core", "This node has lost the metadata changes at or after offset {snapshotOffset}.")}},
@@ -342,18 +348,22 @@ CORE_TABLE CheckRow kStartupRows[] = {
            .message =
                {CORE_TEXT_N("core", "The metadata log is empty, but there are %n partitions with records here."),
                 "The metadata log is empty, but there is %n partition with records here."},
-           .fix = {RepairVerb::Propose, false,
-                   CORE_TEXT("core",
-                             "This node may start only if other controllers still have the metadata. Otherwise "
-                             "restore the old __cluster_metadata-0 first.")}},
+           .fix = orIfAlone(
+               {RepairVerb::Propose, false,
+                CORE_TEXT("core",
+                          "This node may start only if other controllers still have the metadata. Otherwise "
+                          "restore the old __cluster_metadata-0 first.")},
+               CORE_TEXT("core",
+                         "This node is the only voter. Restore the old __cluster_metadata-0 before it starts."))},
           // The broker has already renamed all the old partitions to -stray.
           {.variant = "set-aside",
-           .fix = {RepairVerb::Propose, false,
-                   CORE_TEXT(
-                       "core",
-                       "Keep the -stray directories. With the broker stopped, restore the old __cluster_metadata-0 and "
-                       "its meta.properties. Move any new directory of the same partition out of the log directory. "
-                       "Only then rename the -stray directories back to TOPIC-PARTITION.")}},
+           .fix = fixByRemoval(
+               {RepairVerb::Propose, false,
+                CORE_TEXT(
+                    "core",
+                    "Keep the -stray directories. With the broker stopped, restore the old __cluster_metadata-0 and "
+                    "its meta.properties. Move any new directory of the same partition out of the log directory. "
+                    "Only then rename the -stray directories back to TOPIC-PARTITION.")})},
           {.variant = "controllers-empty",
            .title = CORE_TEXT("core", "The controllers have lost the metadata"),
            .message = {CORE_TEXT("core", "The controllers started a new metadata log at {created}. Only the brokers' "
@@ -573,6 +583,9 @@ CORE_TABLE CheckRow kStartupRows[] = {
                                 "broker starts with no data, and its earlier data stays on the disk unused."),
               kNodeSection},
      .facts = {{"earlier", FactKind::Name},
+               {"used", FactKind::Name},
+               {"where", FactKind::Words},
+               {"strandedOffsets", FactKind::Count, CORE_TEXT("core", "Stranded offsets")},
                {"settings", FactKind::Words},
                {"current", FactKind::Name, CORE_TEXT("core", "Newer log dir")},
                {"partitions", FactKind::Count, CORE_TEXT("core", "Partitions")}},
@@ -584,32 +597,77 @@ CORE_TABLE CheckRow kStartupRows[] = {
                           "core", "Never list both directories in log.dirs, and do not copy topic IDs between them.")},
               .consequence = {CORE_TEXT("core", "{earlier} is probably left over from an earlier cluster.")},
               .confirm = {CORE_TEXT("core", "Confirm that the broker's log.dirs lists {current}.")}},
-     .variants = {{.variant = "not-in-log-dirs",
-                   .message = {CORE_TEXT("core",
-                                         "log.dirs names {current}, but not {earlier}. The broker's log directories "
-                                         "have all partitions of {earlier}, at least as long.")},
-                   .cause = CORE_TEXT("core", "The data was copied to a new log directory, and the old one was kept."),
-                   .fix = {.how =
-                               CORE_TEXT("core", "Do not add {earlier} to log.dirs: a broker does not start with two "
-                                                 "directories for one partition.")},
-                   .consequence = {CORE_TEXT("core", "The broker no longer uses {earlier}.")}},
-                  {.variant = "container",
-                   .message = {CORE_TEXT("core",
-                                         "This log directory and the newer {current} are named after two containers.")},
-                   .cause = CORE_TEXT("core", "log.dirs contains the host name, which changes with each container."),
-                   .fix = {.how = CORE_TEXT("core", "Set log.dirs (KAFKA_LOG_DIRS) and the broker's ID to fixed values "
-                                                    "that match the directory whose records you need. Keep the other "
-                                                    "directory as a backup, and never list both.")},
-                   .consequence = {CORE_TEXT_N("core", "A new container started with an empty log directory, and left "
-                                                       "the records of %n partitions behind in {earlier}."),
-                                   "A new container started with an empty log directory, and left the records of %n "
-                                   "partition behind in {earlier}."}},
-                  // Added to "container" if the node ID of the earlier directory is known.
-                  {.variant = "container-with-id",
-                   .fix = {.how = CORE_TEXT("core",
-                                            "To serve these records again, stop the broker, point log.dirs "
+     .variants =
+         {{.variant = "not-in-log-dirs",
+           .message = {CORE_TEXT(
+               "core",
+               "log.dirs is {used}. The topics in {earlier} are empty, or are also in a log "
+               "directory that is in use.")},
+           .cause = CORE_TEXT("core", "The data was copied to a new log directory, and the old one was kept."),
+           .fix = {.how =
+                       CORE_TEXT("core",
+                                 "Do not add {earlier} to log.dirs: a broker does not start with two "
+                                 "directories for one partition.")},
+           .consequence = {CORE_TEXT("core", "The broker no longer uses {earlier}.")},
+           .confirm = {""}},
+          {.variant = "stranded",
+           .title = CORE_TEXT("core", "The broker does not use this log directory"),
+           .message = {CORE_TEXT(
+               "core",
+               "log.dirs is {used}, so the broker does not open {earlier}. The records are still there.")},
+           .cause = CORE_TEXT("core", "log.dirs or a mount was changed, and the data was not moved along."),
+           .inService = CORE_TEXT("core", "Consumers cannot read them."),
+           .fix = {RepairVerb::Propose, false, CORE_TEXT("core", "Keep {earlier}, and follow the steps of the check.")},
+           .consequence =
+               {CORE_TEXT_N(
+                    "core",
+                    "Up to %n records of {where} are stranded in a log directory that the broker does not use."),
+                "%n record of {where} is stranded in a log directory that the broker does not use."},
+           .confirm = {""}},
+          // These two are added to "stranded".
+          {.variant = "offsets-reused",
+           .message = {CORE_TEXT(
+               "core", "log.dirs is {used}, so the broker does not open {earlier}. The records are still there, but "
+                       "others now have the same offsets, so the logs cannot be merged.")}},
+          {.variant = "maybe-unwanted",
+           .confirm = {CORE_TEXT(
+               "core", "Confirm that {where} should still be on this broker. If not, nothing needs to be done.")}},
+          {.variant = "wrong-path",
+           .title = CORE_TEXT("core", "The broker does not use this log directory"),
+           .message = {CORE_TEXT("core", "log.dirs is {used}, but the broker's data is in {earlier}.")},
+           .cause = CORE_TEXT("core", "log.dirs or a mount was changed, and the data was not moved along."),
+           .effect = BrokerEffect::WillNotStart,
+           .fix = {RepairVerb::Propose, false,
+                   CORE_TEXT("core", "Point log.dirs at {earlier}. Do not move, delete or format anything.")},
+           .consequence = {CORE_TEXT("core",
+                                     "The broker will not start, because log.dirs does not point at its data.")},
+           .confirm = {""}},
+          // These two are added to "wrong-path".
+          {.variant = "nested",
+           .message = {CORE_TEXT(
+               "core", "log.dirs is {used}, but the broker's data is one level further down, in {earlier}.")},
+           .cause = CORE_TEXT("core", "The volume is mounted one level off.")},
+          {.variant = "nested-by-files",
+           .message = {CORE_TEXT(
+               "core", "The broker was last started on the folder above its data. log.dirs must point at {earlier}.")},
+           .cause = CORE_TEXT("core", "The volume is mounted one level off."),
+           .confirm = {CORE_TEXT("core", "Confirm that log.dirs still names the folder above {earlier}.")}},
+          {.variant = "container",
+           .message = {CORE_TEXT("core", "This log directory and the newer {current} are named after two containers.")},
+           .cause = CORE_TEXT("core", "log.dirs contains the host name, which changes with each container."),
+           .fix = {.how = CORE_TEXT("core", "Set log.dirs (KAFKA_LOG_DIRS) and the broker's ID to fixed values "
+                                            "that match the directory whose records you need. Keep the other "
+                                            "directory as a backup, and never list both.")},
+           .consequence = {CORE_TEXT_N("core", "A new container started with an empty log directory, and left "
+                                               "the records of %n partitions behind in {earlier}."),
+                           "A new container started with an empty log directory, and left the records of %n "
+                           "partition behind in {earlier}."}},
+          // Added to "container" if the node ID of the earlier directory is known.
+          {.variant = "container-with-id",
+           .fix = {.how = CORE_TEXT("core", "To serve these records again, stop the broker, point log.dirs "
                                             "(KAFKA_LOG_DIRS) to {earlier} only, and set {settings}. Move {current}, "
-                                            "which holds the records written since then, to a backup location.")}}}},
+                                            "which holds the records written since then, to a backup location. "
+                                            "Consumers lose those records.")}}}},
     {.info = {"dir-unknown-to-version", Depth::Glance, CORE_TEXT("core", "Directory from a newer Kafka version"),
               CORE_TEXT(
                   "core",

@@ -126,7 +126,8 @@ CORE_TABLE LogMessage kDirectoryMessages[] = {
      .fix = CORE_TEXT("core", "With the broker stopped, move the directories of that topic out of the log directory. "
                               "Kafka 2.3 and later do not have this problem."),
      .fixEffect = FixEffect::ChangesLogDir,
-     .impact = Impact::Problem},
+     .impact = Impact::Problem,
+     .fixRemovesRecords = true},
 
     // "writable] FAILED" is from the start script of Confluent's Docker image.
     {.id = "permission-denied",
@@ -221,10 +222,9 @@ CORE_TABLE LogMessage kDirectoryMessages[] = {
      .title = CORE_TEXT("core", "The log directory contains an unexpected directory"),
      .meaning = CORE_TEXT("core", "Every subdirectory of a log directory must be named TOPIC-PARTITION. Any other "
                                   "directory, such as lost+found or a backup, makes startup fail."),
-     .fix = CORE_TEXT(
-         "core",
-         "Move the directory out of the log directory. If it is lost+found or belongs to another program, move the log "
-         "directory into a subdirectory of the volume instead. If it contains the partitions, point log.dirs at it."),
+     .fix = CORE_TEXT("core", "If the directory contains the partitions, point log.dirs at it. If it is lost+found or "
+                              "belongs to another program, move the log directory into a subdirectory of the volume. "
+                              "Otherwise move the directory out of the log directory."),
      .fixEffect = FixEffect::ChangesLogDir,
      .impact = Impact::Problem},
 
@@ -251,7 +251,8 @@ CORE_TABLE LogMessage kDirectoryMessages[] = {
          "core",
          "Compare the two directories with seglens compare, and move the outdated one out of its log directory."),
      .fixEffect = FixEffect::ChangesLogDir,
-     .impact = Impact::Problem},
+     .impact = Impact::Problem,
+     .fixRemovesRecords = true},
 
     // --- The IDs of the cluster, the node and the topics ---
 
@@ -349,7 +350,8 @@ CORE_TABLE LogMessage kDirectoryMessages[] = {
                               "metadata. If the topic no longer exists, move the partition out of the log directory."),
      .fixEffect = FixEffect::ChangesLogDir,
      .impact = Impact::Problem,
-     .runEffect = RunEffect::Lasting},
+     .runEffect = RunEffect::Lasting,
+     .fixRemovesRecords = true},
 
     {.id = "stray-partition",
      .patterns = {"marked stray and renamed to", "Loaded stray log", "Found stray log dir"},
@@ -365,7 +367,8 @@ CORE_TABLE LogMessage kDirectoryMessages[] = {
                       "metadata: keep the directories and run seglens check on them."),
      .fixEffect = FixEffect::ChangesLogDir,
      .impact = Impact::Problem,
-     .runEffect = RunEffect::Lasting},
+     .runEffect = RunEffect::Lasting,
+     .fixRemovesRecords = true},
 
     {.id = "topic-id-mismatch",
      .patterns = {"Tried to assign topic ID *already contained topic ID", "Topic ID in memory: *match the topic ID",
@@ -376,15 +379,16 @@ CORE_TABLE LogMessage kDirectoryMessages[] = {
      .title =
          CORE_TEXT("core", "The broker does not serve a partition, because its topic ID differs from the cluster's"),
      .meaning = CORE_TEXT(
-         "core", "The ID in partition.metadata is not the one in the request. The topic was recreated, perhaps "
-                 "after ZooKeeper lost its data, or the directory was copied from another cluster."),
-     .fix = CORE_TEXT("core",
-                      "If the error persists, compare the ID that seglens info shows with kafka-topics --describe. "
-                      "Move the directory out of the log directory only if it belongs to a deleted topic. If ZooKeeper "
-                      "lost its data, stop the broker, back the directory up and remove only partition.metadata."),
+         "core",
+         "The ID in partition.metadata is not the one in the request. Either the topic was recreated, or ZooKeeper "
+         "lost the ID, as after a change with an old tool, or the directory is from another cluster."),
+     .fix = CORE_TEXT("core", "Find out whether the topic was deleted on purpose. If not, move only partition.metadata "
+                              "aside on every stopped replica, but never with KRaft or during a migration. If it was, "
+                              "move the directory out of the log directory."),
      .fixEffect = FixEffect::ChangesLogDir,
      .impact = Impact::Problem,
-     .runEffect = RunEffect::Lasting},
+     .runEffect = RunEffect::Lasting,
+     .fixRemovesRecords = true},
 
     // --- The files of KRaft ---
 

@@ -110,6 +110,8 @@ struct LogMessage {
     EndedBy endedBy = EndedBy::AsUsual;
     /// What has happened, for someone who asks about the line when it is over. If null, `meaning` is shown.
     const char* whenOver = nullptr;
+    /// The fix has the user take the partitions of the line out of the log directory (core/steps/only_copy.h).
+    bool fixRemovesRecords = false;
 };
 
 /// Returns the message's `endedBy`, but never AsUsual.

@@ -1,0 +1,19 @@
+#pragma once
+// The steps for a log dir that its broker does not use. core/health/stranded_records.h chooses the remedy.
+
+#include "core/steps/step_facts.h"
+
+namespace core {
+
+namespace give {
+std::vector<Step> serveStrandedRecords(const IncidentFacts& incident);
+} // namespace give
+
+/// If the steps change log.dirs, and the case's own paths would not show that: the preview of the log dirs that are in
+/// use afterwards.
+std::optional<Command> previewWithNewLogDirs(const CaseFacts& ofCase);
+
+/// Makes the commands on a host name the log dirs that its broker uses after those steps.
+void assumeNewLogDirs(std::vector<Origin>& origins, const Case& subject);
+
+} // namespace core

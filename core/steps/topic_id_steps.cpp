@@ -1,0 +1,51 @@
+#include "core/steps/topic_id_steps.h"
+
+#include <algorithm>
+
+#include "core/base/paragraph.h"
+#include "core/health/replicas/replica_phrases.h"
+#include "core/health/same_event.h"
+#include "core/health/unique_records.h"
+#include "core/steps/only_copy.h"
+#include "core/steps/step_parts.h"
+
+namespace core {
+
+std::vector<Step> give::adoptNewTopicId(const IncidentFacts& incident)
+{
+    const CaseFacts& ofCase = incident.ofCase();
+    const std::vector<Step::Removal> replicas = partitionDirsOf(incident);
+    std::set<std::string> topics;
+    std::map<std::size_t, std::vector<std::string>> pathsByLogDir;
+    bool mayHavePeers = false;
+    for (const auto& [logDir, dir] : replicas) {
+        topics.insert(dir.substr(0, dir.rfind('-')));
+        pathsByLogDir[logDir].push_back(joinPath(ofCase.commands().pathOfLogDir(logDir), dir));
+        mayHavePeers = mayHavePeers || hasOtherReplica(ofCase.subject(), logDir, dir) != Tri::No;
+    }
+
+    Command move;
+    for (const auto& [logDir, paths] : pathsByLogDir) {
+        move.andThen(Command(R"(for d in %1; do mv "$d/partition.metadata" "$d"/%2; done)",
+                             {word::paths(paths), word::value(kOldTopicIdFile)}));
+    }
+
+    const Text ask = sentence(
+        CORE_TEXT("core", "Find out whether %1 was deleted on purpose. If not, go on with the next step. If it was, "
+                          "stop the broker and move these partition directories out of the log directory instead."),
+        {arg::text(partitionDirsPhrase(topics))});
+    const Text adopt = followedBy(
+        sentence(CORE_TEXT("core",
+                           "Move partition.metadata aside. The broker then takes the new ID and keeps all records.")),
+        sentence(
+            mayHavePeers
+                ? CORE_TEXT("core",
+                            "Do this on every stopped replica with the old ID, and only if no replica has the new one.")
+                : ""));
+    return {{.text = ask, .removes = replicas},
+            give::stopOwnBrokers(incident).front(),
+            withCommand({.text = adopt, .changesLogDir = true}, move),
+            give::startAfterChange(incident).front()};
+}
+
+} // namespace core

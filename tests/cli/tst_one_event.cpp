@@ -1,0 +1,305 @@
+// Which log directories a broker uses, what a step by hand takes away, and that one event is one incident. Real brokers
+// wrote the fixtures.
+
+#include <QTest>
+
+#include <filesystem>
+#include <fmt/format.h>
+#include <fstream>
+
+#include "tests/cli/case_steps.h"
+#include "tests/cli/check_answer.h"
+#include "tests/cli/scratch_copy.h"
+
+using test::CheckAnswer;
+using test::Json;
+using test::mentions;
+using test::StepBench;
+
+namespace {
+
+namespace fs = std::filesystem;
+
+/// A working directory with a copy of the fixture, whose files keep their times.
+struct TicketBench : StepBench {
+    explicit TicketBench(const std::string& name)
+    {
+        const std::string from = test::fixture("ticket/" + name) + '/' + name;
+        test::copyTree(from, "ticket");
+        fs::current_path("ticket");
+        for (const auto& entry : fs::recursive_directory_iterator(from)) {
+            fs::last_write_time(entry.path().lexically_relative(from), entry.last_write_time());
+        }
+    }
+};
+
+CheckAnswer answerAbout(const std::string& paths)
+{
+    return CheckAnswer(StepBench::run("check --json " + paths));
+}
+
+/// The severity and the cause of each problem.
+std::string problemsOf(const CheckAnswer& answer)
+{
+    std::string all;
+    for (const Json& incident : answer.json().at("incidents")) {
+        if (incident.at("severity") != "info") {
+            all += fmt::format("{}{} {}", all.empty() ? "" : ", ", incident.at("severity").get<std::string>(),
+                               test::causeOf(incident, answer.json()).at("id").get<std::string>());
+        }
+    }
+    return all;
+}
+
+std::string commandStartingWith(const CheckAnswer& answer, std::string_view start)
+{
+    for (const Json& step : answer.steps()) {
+        if (step.at("command").is_string() && step.at("command").get<std::string>().starts_with(start)) {
+            return step.at("command");
+        }
+    }
+    return "false";
+}
+
+bool stepsSay(const CheckAnswer& answer, std::string_view words)
+{
+    return mentions(answer.steps().dump(), words);
+}
+
+void setLogDirs(const char* paths)
+{
+    std::ofstream("server.properties") << "log.dirs=" << paths << "\nzookeeper.connect=zk:2181\n";
+}
+
+CheckAnswer answerAboutLog(const std::string& lines)
+{
+    std::ofstream("server.log")
+        << "[2025-03-04 10:00:00,000] INFO [KafkaServer id=1] started (kafka.server.KafkaServer)\n"
+        << lines;
+    return answerAbout("server.log");
+}
+
+} // namespace
+
+class OneEventTest : public QObject {
+    Q_OBJECT
+
+private Q_SLOTS:
+    void recordsInAnUnusedLogDirAreStranded()
+    {
+        const TicketBench bench("log-dirs-changed");
+        for (const char* const paths :
+             {".", "data server.log server.properties", "data server.log", "data kafka-logs server.properties"}) {
+            const CheckAnswer answer = answerAbout(paths);
+            QCOMPARE(problemsOf(answer), "loss dir-left-behind");
+            QCOMPARE(answer.evidence("dir-left-behind").at("strandedOffsets"), 1000);
+            QVERIFY(!mentions(answer.json().dump(), "back in the files"));
+        }
+    }
+
+    void theSmallerSideIsExported()
+    {
+        const TicketBench bench("log-dirs-changed");
+        const CheckAnswer before = answerAbout(".");
+        QVERIFY(stepsSay(before, "kafka-logs/orders-0 --from 0") && stepsSay(before, "only copy"));
+        QVERIFY(stepsSay(before, "Set log.dirs to /var/lib/kafka/data alone"));
+
+        setLogDirs("/var/lib/kafka/data");
+        const CheckAnswer after = answerAbout(".");
+        QCOMPARE(after.evidence("dir-left-behind").at("strandedOffsets"), 40);
+        QVERIFY(!stepsSay(after, "Set log.dirs"));
+    }
+
+    void theCommandsOnTheHostNameTheLogDirToGoBackTo()
+    {
+        const TicketBench bench("log-dirs-changed");
+        QCOMPARE(std::system("tar -cf ../sent.tar ."), 0);
+        QVERIFY(stepsSay(answerAbout("../sent.tar"), "report /var/lib/kafka/data SETTINGS"));
+    }
+
+    void anOnlyReplicaGetsNoAdviceAboutOthers()
+    {
+        const CheckAnswer answer(test::runCli({"check", "--json", test::fixture("ticket/deleted-while-running")}));
+        QVERIFY(stepsSay(answer, "only a backup") && !stepsSay(answer, "from a replica"));
+    }
+
+    void aNameAloneProvesNothing()
+    {
+        const TicketBench bench("log-dirs-changed");
+        QCOMPARE(problemsOf(answerAbout("data server.properties")), "");
+
+        fs::remove_all("data");
+        fs::rename("kafka-logs", "data");
+        QCOMPARE(problemsOf(answerAbout(".")), "loss logged-error");
+    }
+
+    void aDuplicateIsMovedWithAWarningUnlessTheOtherHasItsRecords()
+    {
+        const TicketBench bench("log-dirs-changed");
+        QVERIFY(stepsSay(answerAbout("data kafka-logs"), "only copy"));
+
+        fs::remove_all("kafka-logs/orders-0");
+        test::copyTree("data/orders-0", "kafka-logs/orders-0");
+        const CheckAnswer identical = answerAbout("data kafka-logs");
+        QVERIFY(identical.has("dir-duplicate-partition") && !stepsSay(identical, "only copy"));
+    }
+
+    void aLogThatBeganAnewAndStartsLaterIsNoCopy()
+    {
+        const TicketBench bench("log-dirs-changed");
+        fs::remove_all("kafka-logs/orders-0");
+        fs::create_directory("kafka-logs/orders-0");
+        std::ofstream("kafka-logs/orders-0/00000000000000002000.log").close();
+        QCOMPARE(answerAbout(".").evidence("dir-left-behind").at("strandedOffsets"), 1000);
+    }
+
+    void aLaterCopyBesideABackupWithTheConfiguredNameStaysUnknown()
+    {
+        const TicketBench bench("log-dirs-changed");
+        setLogDirs("/var/lib/kafka/data");
+        QVERIFY(!answerAbout("data kafka-logs server.properties").has("dir-left-behind"));
+    }
+
+    void aVolumeIsMountedOneLevelOff()
+    {
+        const TicketBench bench("data-inside-data");
+        const CheckAnswer answer = answerAbout(".");
+        QCOMPARE(problemsOf(answer), "fatal dir-left-behind");
+        QVERIFY(stepsSay(answer, "Point log.dirs at /var/lib/kafka/data/data"));
+        QCOMPARE(StepBench::run("preview data").exitCode, 1);
+        QCOMPARE(StepBench::run("preview data/data").exitCode, 0);
+
+        setLogDirs("/var/lib/kafka/data/data");
+        QCOMPARE(problemsOf(answerAbout(".")), "");
+    }
+
+    void aKraftNodeFailsOnAMistypedPathWithoutPrintingIt()
+    {
+        const TicketBench bench("one-truncation-three-answers");
+        std::ofstream("server.log", std::ios::app)
+            << "\n[2027-01-01 03:00:00,000] INFO Registered kafka:type=kafka.Log4jController MBean "
+               "(kafka.utils.Log4jControllerRegistration$)\n"
+               "[2027-01-01 03:00:01,000] ERROR Exiting Kafka due to fatal exception (kafka.Kafka$)\n"
+               "java.lang.RuntimeException: No readable meta.properties files found.\n";
+        std::ofstream("server.properties") << "node.id=1\nlog.dirs=/var/lib/kafka/dta\n";
+        const CheckAnswer answer = answerAbout("data server.log server.properties");
+        QVERIFY(problemsOf(answer).starts_with("fatal dir-left-behind"));
+        QVERIFY(stepsSay(answer, "Point log.dirs at /var/lib/kafka/data."));
+    }
+
+    void aFailureIsOnTheDiskThatTheLineNames()
+    {
+        const TicketBench bench("disk-went-read-only");
+        const CheckAnswer answer = answerAbout(".");
+        QCOMPARE(problemsOf(answer), "offline logged-failure");
+        QCOMPARE(answer.finding("logged-failure").at("file"), "data1");
+    }
+
+    void partitionsMoveToTheEmptyDiskWithTheirCheckpointLines()
+    {
+        const TicketBench bench("second-disk-stays-empty");
+        std::ofstream("data/log-start-offset-checkpoint") << "0\n4\napplog 0 7\napplog 1 7\napplog 2 7\napplog 3 7\n";
+        std::ofstream("data1/.kafka_cleanshutdown").close();
+        QCOMPARE(std::system(commandStartingWith(answerAbout("."), "rm -f ").c_str()), 0);
+
+        std::string lines;
+        for (int partition = 0; partition < 4; ++partition) {
+            lines +=
+                fs::exists(fmt::format("data1/applog-{}", partition)) ? fmt::format("applog {} 7\n", partition) : "";
+        }
+        std::ostringstream written;
+        written << std::ifstream("data1/log-start-offset-checkpoint").rdbuf();
+        QCOMPARE(written.str(), fmt::format("0\n{}\n{}", std::ranges::count(lines, '\n'), lines));
+        QVERIFY(!fs::exists("data1/.kafka_cleanshutdown"));
+        QVERIFY(!stepsSay(answerAbout("."), "mv "));
+    }
+
+    void oneTruncationIsOneIncident()
+    {
+        const TicketBench bench("one-truncation-three-answers");
+        const CheckAnswer answer = answerAbout("data server.log");
+        QCOMPARE(problemsOf(answer), "offline ck-malformed, loss seg-active-missing");
+        QVERIFY(!mentions(answer.json().dump(), "This is over"));
+        QVERIFY(!stepsSay(answer, "follower"));
+    }
+
+    void aTopicIdThatZooKeeperLostIsTakenAnew()
+    {
+        const TicketBench bench("topic-id-after-cmak");
+        const CheckAnswer answer = answerAbout(".");
+        QCOMPARE(problemsOf(answer), "wrong pmeta-id-mismatch");
+        QVERIFY(stepsSay(answer, "on purpose") && stepsSay(answer, "only copy"));
+        QCOMPARE(problemsOf(answerAbout("data server.log")), "degraded logged-error");
+
+        QCOMPARE(std::system(commandStartingWith(answer, "for ").c_str()), 0);
+        QVERIFY(!fs::exists("data/orders-2/partition.metadata") && fs::exists("data/payments-0/partition.metadata"));
+        QVERIFY(!mentions(problemsOf(answerAbout(".")), "logged-error"));
+    }
+
+    void partitionMetadataStaysDuringAMigration()
+    {
+        const TicketBench bench("topic-id-after-cmak");
+        std::ofstream("server.properties", std::ios::app) << "\ncontroller.quorum.voters=3000@controller:9093\n";
+        for (const char* const paths : {".", "data server.log server.properties"}) {
+            const CheckAnswer answer = answerAbout(paths);
+            QVERIFY(!stepsSay(answer, "partition.metadata aside") && stepsSay(answer, "only copy"));
+        }
+    }
+
+    void aSecondStartOfARunningBrokerIsNoProblem()
+    {
+        const TicketBench bench("started-twice-live");
+        QCOMPARE(problemsOf(answerAbout(". --source live-copy")), "");
+    }
+
+    void twoPastedErrorsGetTwoAnswers()
+    {
+        const TicketBench bench("two-pasted-errors");
+        const std::string out = StepBench::run("check data pasted.txt").out;
+        QCOMPARE(QString::fromStdString(out).count(u"In your log"), 2);
+        QVERIFY(mentions(out, "pasted; __consumer_offsets-0"));
+    }
+
+    void theWorstComesFirstEvenIfItIsInferred()
+    {
+        const CheckAnswer answer(
+            test::runCli({"check", "--json", test::fixture("ticket/real-names") + "/real-names/data"}));
+        QVERIFY(problemsOf(answer).starts_with("loss replica-absent, degraded record-poison"));
+    }
+
+    void anOldLossIsADatedNote()
+    {
+        const StepBench bench;
+        const std::string loss =
+            "[2025-03-04 10:00:01,000] WARN [Log partition=orders-0, dir=/data] Found invalid offset during recovery. "
+            "Deleting the corrupt segment and creating an empty one with starting offset 500 (kafka.log.Log)\n";
+        QCOMPARE(problemsOf(answerAboutLog(loss)), "loss logged-error");
+
+        const CheckAnswer later = answerAboutLog(loss + "[2025-04-15 10:00:00,000] INFO Rolled new log segment\n");
+        QCOMPARE(problemsOf(later), "");
+        QVERIFY(mentions(later.finding("logged-error").dump(), "2025-03-04"));
+        QVERIFY(!mentions(later.json().dump(), "at once"));
+    }
+
+    void consumersMayJoinAndLeave()
+    {
+        const StepBench bench;
+        const auto problemsIfLeavingFor = [](const std::string& why, int minutes = 20) {
+            std::string lines;
+            for (int minute = 10; minute < 10 + minutes; ++minute) {
+                lines += fmt::format("[2025-03-04 10:{}:00,000] INFO [GroupCoordinator 1]: Preparing to rebalance "
+                                     "group g in state Stable with old generation 7 (reason: {})\n",
+                                     minute,
+                                     minute % 2 == 0 ? "Adding new member c-1"
+                                                     : "Removing member c-1 on LeaveGroup; client reason: " + why);
+            }
+            return problemsOf(answerAboutLog(lines));
+        };
+        QCOMPARE(problemsIfLeavingFor("the consumer is being closed"), "");
+        QCOMPARE(problemsIfLeavingFor("not provided", 50), "degraded logged-error");
+        QCOMPARE(problemsIfLeavingFor("consumer poll timeout has expired."), "degraded logged-error");
+    }
+};
+
+QTEST_GUILESS_MAIN(OneEventTest)
+#include "tst_one_event.moc"
