@@ -43,13 +43,13 @@ constexpr auto kFamilyTitles = std::to_array<FamilyTitle>({
     {Trait::OffsetIndex, Severity::Loss,
      CORE_TEXT("core", "The broker can lose records of {dir} and reuse their offsets.")},
     {Trait::OffsetIndex, Severity::Wrong,
-     CORE_TEXT("core", "Consumers of {dir} can skip records or get errors in segment {segment}.")},
+     CORE_TEXT("core", "Segment {segment} of {dir} has a wrong offset index, with unknown effects on consumers.")},
     {Trait::OffsetIndex, Severity::Degraded, CORE_TEXT("core", "Fetches from segment {segment} of {dir} can be slow.")},
     {Trait::TimeIndex, Severity::Loss, CORE_TEXT("core", "Retention can delete segment {segment} of {dir} too early.")},
     {Trait::TimeIndex, Severity::Degraded,
      CORE_TEXT("core", "Timestamp lookups and retention are unreliable for segment {segment} of {dir}.")},
     {Trait::TxnIndex, Severity::Wrong,
-     CORE_TEXT("core", "read_committed consumers of {dir} can see aborted records or skip committed ones.")},
+     CORE_TEXT("core", "{dir} has a wrong transaction index, with unknown effects on read_committed consumers.")},
     {Trait::Snapshot, Severity::Wrong,
      CORE_TEXT("core", "The broker can misjudge duplicates and open transactions in {dir}.")},
     {Trait::LeaderEpochs, Severity::Wrong, CORE_TEXT("core", "Replicas of {dir} can diverge after a leader change.")},
@@ -209,6 +209,12 @@ std::optional<Text> familyTitle(const Finding& cause)
     if (isSimulated &&
         (cause.has(Trait::TimeIndex) ? !cause.consumers->isHarmful() : cause.severity == Severity::Wrong)) {
         return simulatedIndexTitle(cause);
+    }
+    // A partial simulation proves the harm, but not its extent.
+    if (cause.has(Trait::TxnIndex) && cause.consumers != nullptr && cause.consumers->isHarmful()) {
+        return boundText(
+            {CORE_TEXT("core", "read_committed consumers of {dir} can see aborted records or skip committed ones.")},
+            cause);
     }
     const auto* const row = std::ranges::find_if(kFamilyTitles, [&](const FamilyTitle& each) {
         return cause.has(each.family) && isAtLeast(cause.severity, each.severity);

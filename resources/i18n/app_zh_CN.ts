@@ -14054,10 +14054,6 @@
         <translation>缺少中止事务的索引项</translation>
     </message>
     <message>
-        <source>closer than the interval</source>
-        <translation>间距小于索引间隔</translation>
-    </message>
-    <message>
         <source>not a batch&apos;s last offset</source>
         <translation>不是批次的末偏移量</translation>
     </message>
@@ -14200,14 +14196,6 @@
     <message>
         <source>last stable offset should be %1</source>
         <translation>最后稳定偏移量应为 %1</translation>
-    </message>
-    <message>
-        <source>Gap</source>
-        <translation>间距</translation>
-    </message>
-    <message>
-        <source>Large gap</source>
-        <translation>间距过大</translation>
     </message>
     <message>
         <source>%1 without an entry</source>
@@ -29785,6 +29773,42 @@
         <source>%1; the rest is unknown</source>
         <translation>%1；其余未知</translation>
     </message>
+    <message>
+        <source>not this batch&apos;s last offset</source>
+        <translation>不是该批次的末偏移量</translation>
+    </message>
+    <message>
+        <source>Before Kafka 3.9.1 and in 4.0.0, followers and the cleaner write one entry for many batches.</source>
+        <translation>在 Kafka 3.9.1 之前及 4.0.0 中，follower 和清理线程会为多个批次只写一个索引项。</translation>
+    </message>
+    <message>
+        <source>Likely cause: a larger index.interval.bytes, or a follower or the cleaner before Kafka 3.9.1 or in 4.0.0.</source>
+        <translation>可能的原因：index.interval.bytes 曾经更大，或由 Kafka 3.9.1 之前及 4.0.0 的 follower 或清理线程写入。</translation>
+    </message>
+    <message>
+        <source>Record %1 has the timestamp %2. The entry holds the last offset of its batch, %3, and a lookup scans that whole batch.</source>
+        <translation>消息 %1 的时间戳为 %2。索引项保存的是其所在批次的末偏移量 %3，查找时会扫描整个批次。</translation>
+    </message>
+    <message>
+        <source>The record is dated %1, ahead of later records. A lookup stops at the first record that reaches the time, so it lands early.</source>
+        <translation>该消息的时间戳为 %1，比其后的消息更晚。查找停在第一条达到目标时间的消息上，因此结果偏前。</translation>
+    </message>
+    <message>
+        <source>The record is dated %1.</source>
+        <translation>该消息的时间戳为 %1。</translation>
+    </message>
+    <message>
+        <source>closer than the interval</source>
+        <translation>间隔小于配置值</translation>
+    </message>
+    <message>
+        <source>Gap</source>
+        <translation>间隔</translation>
+    </message>
+    <message>
+        <source>Large gap</source>
+        <translation>间隔过大</translation>
+    </message>
 </context>
 <context>
     <name>ui::AbsenceCover</name>
@@ -30725,6 +30749,10 @@
     <message>
         <source>%1 bytes of zeros, preallocated</source>
         <translation>%1 字节的零，为预分配</translation>
+    </message>
+    <message>
+        <source>%1 bytes, all 0x%2</source>
+        <translation>%1 字节，均为 0x%2</translation>
     </message>
 </context>
 <context>
@@ -31969,6 +31997,22 @@ should be %3.</source>
     <message>
         <source>Corrupt bytes</source>
         <translation>损坏的字节</translation>
+    </message>
+    <message>
+        <source>Export any readable records first.</source>
+        <translation>如有可读的消息，请先导出。</translation>
+    </message>
+    <message>
+        <source>The plan&apos;s lossless repair alone ends the outage.</source>
+        <translation>仅执行计划中的无损修复即可恢复服务。</translation>
+    </message>
+    <message>
+        <source>Details</source>
+        <translation>详情</translation>
+    </message>
+    <message>
+        <source>Only occurrence 1 has further facts.</source>
+        <translation>只有第 1 处有更多信息。</translation>
     </message>
 </context>
 <context>
@@ -34941,6 +34985,18 @@ Uses Qt %1.</source>
         <source>No other replica: add a backup, or accept the loss.</source>
         <translation>没有其他副本：请添加备份，或接受丢失。</translation>
     </message>
+    <message>
+        <source>The effect on consumers is unknown.</source>
+        <translation>对消费者的影响未知。</translation>
+    </message>
+    <message>
+        <source>The effect on lookups by time is unknown.</source>
+        <translation>对按时间查找的影响未知。</translation>
+    </message>
+    <message>
+        <source>The effect on read_committed consumers is unknown.</source>
+        <translation>对 read_committed 消费者的影响未知。</translation>
+    </message>
 </context>
 <context>
     <name>ui::QuestionSection</name>
@@ -35147,6 +35203,18 @@ Uses Qt %1.</source>
     <message>
         <source>Unverified records in the file: %1. They come from corrupt data, and have crcValid false.</source>
         <translation>文件中未经校验的消息：%1 条。它们来自损坏的数据，crcValid 为 false。</translation>
+    </message>
+    <message>
+        <source>From All Corrupt Ranges of the Partition…</source>
+        <translation>从该分区的所有损坏范围导出…</translation>
+    </message>
+    <message>
+        <source>Only from This Range…</source>
+        <translation>仅从此范围导出…</translation>
+    </message>
+    <message>
+        <source>Unverified records in %1: %2. They come from corrupt data, and have crcValid false.</source>
+        <translation>%1 中未经校验的消息：%2 条。它们来自损坏的数据，crcValid 为 false。</translation>
     </message>
 </context>
 <context>

@@ -40,7 +40,9 @@ QString titleOfIncident(const Json& answer, std::size_t incident = 0)
 
 QJsonValue recordedFetchOf(const QJsonObject& recording, qint64 offset)
 {
-    for (QJsonValue each : recording[u"fetch"].toArray()) {
+    // What a fetch at the log end gets only shows once there are more records.
+    const bool isAppended = offset >= recording[u"end_offset"].toInteger() && recording.contains(u"fetch_after_append");
+    for (QJsonValue each : recording[isAppended ? u"fetch_after_append" : u"fetch"].toArray()) {
         if (each[u"offsets"][0].toInteger() <= offset && offset <= each[u"offsets"][1].toInteger()) {
             return each;
         }
@@ -135,6 +137,7 @@ private Q_SLOTS:
     void rareFaultsHaveTheirEffects_data()
     {
         QTest::addColumn<QString>("expected");
+        QTest::newRow("4.4.0-seed84/053-txn-log-text") << "Consumers of case053-0 cannot get past offset 454.";
         QTest::newRow("4.4.0-seed84/014-old-log-text") << "no batch. Consumers of case014-0 fail at offset 115.";
         QTest::newRow("4.4.0-seed84/018-oldgzip-log-baseoffset") << R"("resumesAt":1099511628324)";
         QTest::newRow("4.4.0-seed84/021-snappy-timeindex-offset+log-length") << R"("missed-by-time")";
@@ -145,6 +148,34 @@ private Q_SLOTS:
         QFETCH(const QString, expected);
         const std::string answer = checkOfSample(QTest::currentDataTag()).dump();
         QVERIFY2(test::mentions(answer, expected.toStdString()), answer.c_str());
+    }
+
+    void whatWasNotSimulatedIsCalledUnknown()
+    {
+        const std::string unsimulated = "4.4.0-seed84/023-txn-txnindex-first+log-baseoffset";
+        QVERIFY(titleOfIncident(checkOfSample(unsimulated), 1).contains(u"with unknown effects"));
+
+        const auto reportOf = [](const std::string& name) {
+            const QTemporaryDir scratch;
+            const std::string report = scratch.path().toStdString() + "/report.md";
+            runCli({"report", test::fixture("fetches/sample") + '/' + name + "/data", "-o", report, "--config",
+                    "retention.ms=-1"});
+            return test::asText(test::readFile(report));
+        };
+        QVERIFY(test::mentions(reportOf(unsimulated), "Offsets: unknown"));
+        QVERIFY(test::mentions(reportOf("4.4.0-seed84/031-open-txnindex-zeros+log-text"), "; the rest is unknown"));
+    }
+
+    void findGivesTheAnswerAfterTheStartup()
+    {
+        // The startup truncates the segment at offset 393.
+        const std::string folder = test::fixture("fetches/sample") + "/4.4.0-seed84/052-open-txnindex-zeros+log-length";
+        const QJsonObject recording = test::fetchRecordingIn(QString::fromStdString(folder));
+        for (const int offset : {393, 404}) {
+            const Json found =
+                runCli({"find", folder + "/data/case052-0", "--offset", std::to_string(offset), "--json"}).json();
+            QCOMPARE(found["brokerOffset"], Json(recordedFetchOf(recording, offset)[u"batch"][0].toInt()));
+        }
     }
 
     void anIndexThatMisleadsNobodyGivesNoWrongResults()

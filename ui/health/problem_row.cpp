@@ -75,11 +75,11 @@ struct FamilyEffect {
 /// For a running broker. The first row whose severity the finding has is used.
 constexpr auto kFamilyEffects = std::to_array<FamilyEffect>({
     {core::Trait::OffsetIndex, core::Severity::Wrong,
-     QT_TRANSLATE_NOOP("ui::ProblemRow", "Consumers can skip records or get errors.")},
+     QT_TRANSLATE_NOOP("ui::ProblemRow", "The effect on consumers is unknown.")},
     {core::Trait::TimeIndex, core::Severity::Wrong,
-     QT_TRANSLATE_NOOP("ui::ProblemRow", "Lookups by time can skip records.")},
+     QT_TRANSLATE_NOOP("ui::ProblemRow", "The effect on lookups by time is unknown.")},
     {core::Trait::TxnIndex, core::Severity::Wrong,
-     QT_TRANSLATE_NOOP("ui::ProblemRow", "read_committed consumers get wrong records.")},
+     QT_TRANSLATE_NOOP("ui::ProblemRow", "The effect on read_committed consumers is unknown.")},
     {core::Trait::CorruptHeader, core::Severity::Wrong,
      QT_TRANSLATE_NOOP("ui::ProblemRow", "The broker serves the wrong value.")},
 });

@@ -119,16 +119,29 @@ private:
         if (result.truth && result.truth == result.broker && result.truth->batch.isTransactional()) {
             noteWrongTxnIndex(target.partition, result.truth->offset, rules);
         }
+
+        std::optional<core::LookupResult> afterStart;
         const auto again = [&](const core::PartitionDir& files) {
-            return lookUpIn(files, {.withTruth = false, .rules = rules});
+            core::Result<core::LookupResult> later = lookUpIn(files, {.withTruth = false, .rules = rules});
+            if (later) {
+                afterStart = later.value();
+            }
+            return later;
         };
-        if (core::Text later = core::lookupAfterStart(case_.get(), target.partition, result, again, session_.context());
-            !later.empty()) {
-            unsearched_.push_back(std::move(later));
+        const core::Text change =
+            core::lookupAfterStart(case_.get(), target.partition, result, again, session_.context());
+        if (!change.empty()) {
+            unsearched_.push_back(change);
         }
         if (!lookup_) {
             lookup_ = result;
+            // A stopped broker answers nobody before its startup has changed the files.
+            if (afterStart && !change.empty()) {
+                lookup_->broker = afterStart->broker;
+                lookup_->fails = afterStart->fails;
+            }
         }
+
         if (!document_.isText()) {
             return;
         }

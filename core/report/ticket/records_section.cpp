@@ -57,6 +57,12 @@ Text spanCell(OffsetSpan span)
     return sentence(span.size() == 1 ? "%1" : "%1–%2", {arg::offset(span.from.value), arg::offset(span.to.value - 1)});
 }
 
+/// Whether a wrong index may concern more records than those whose offsets were simulated.
+bool hasUnsimulatedOffsets(const FatedRecords& records)
+{
+    return records.fate == RecordFate::Misindexed && records.count > records.offsets.size();
+}
+
 Text offsetsCell(const FatedRecords& records)
 {
     const std::span<const OffsetSpan> spans = records.offsets.spans();
@@ -68,8 +74,11 @@ Text offsetsCell(const FatedRecords& records)
     if (list.empty()) {
         return sentence(CORE_TEXT("core", "unknown"));
     }
-    return spans.size() > kMostListedRanges ? sentence(CORE_TEXT("core", "%1 and other ranges"), {arg::text(list)})
-                                            : list;
+    if (spans.size() > kMostListedRanges) {
+        list = sentence(CORE_TEXT("core", "%1 and other ranges"), {arg::text(list)});
+    }
+    return hasUnsimulatedOffsets(records) ? sentence(CORE_TEXT("core", "%1; the rest is unknown"), {arg::text(list)})
+                                          : list;
 }
 
 /// The records of all partitions that have one fate and one outcome.
@@ -166,10 +175,10 @@ Text writeTimesSentence(const PartitionRecords& partition)
     const char* pattern = CORE_TEXT("core", "The affected records were %1.");
     if (isLost(worst.fate)) {
         pattern = CORE_TEXT("core", "The lost records were %1.");
-    } else if (partition.fates.size() > 1) {
+    } else if (partition.fates.size() > 1 || hasUnsimulatedOffsets(worst)) {
         pattern = CORE_TEXT("core", "The records at offsets %2 were %1.");
     }
-    return sentence(pattern, {arg::text(listPhrase(times)), arg::text(offsetsCell(worst))});
+    return sentence(pattern, {arg::text(listPhrase(times)), arg::text(offsetsCell({.offsets = worst.offsets}))});
 }
 
 Text waitingGroupsSentence(const PartitionRecords& partition)

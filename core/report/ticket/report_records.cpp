@@ -137,6 +137,26 @@ StepsOutcome outcomeOfRebuild(const PartitionFacts& facts)
     return anyIndex(FetchEffect::Kind::ShowsAborted) ? StepsOutcome::MayHaveBeenRead : StepsOutcome::Saved;
 }
 
+/// An index that was not simulated in full has its whole segment counted. That is only an upper bound, and no offset
+/// is named without a simulated effect.
+void keepSimulatedOffsets(FatedRecords& misindexed, const PartitionFacts& facts)
+{
+    std::vector<OffsetSpan> simulated;
+    for (const Finding* const finding : facts.problems) {
+        if (finding->consumers == nullptr || !bearsOnFate(*finding, RecordFate::Misindexed)) {
+            continue;
+        }
+        for (const FetchEffect& effect : finding->consumers->ranges) {
+            if (effect.kind != FetchEffect::Kind::Slow) {
+                simulated.push_back({effect.from, effect.endOfRecords()});
+            }
+        }
+    }
+
+    misindexed.offsets = commonOffsets(misindexed.offsets, OffsetSet(std::move(simulated)));
+    misindexed.isExact = misindexed.isExact && misindexed.count == misindexed.offsets.size();
+}
+
 StepsOutcome outcomeOfSteps(const FatedRecords& records, const OffsetSet& lostBySteps, const PartitionFacts& facts,
                             std::span<const Step> steps)
 {
@@ -262,6 +282,9 @@ private:
         const OffsetSet lostBySteps = offsetsLostBySteps(steps, name);
         for (FatedRecords& each : records.fates) {
             each.outcome = outcomeOfSteps(each, lostBySteps, facts, steps);
+            if (each.fate == RecordFate::Misindexed) {
+                keepSimulatedOffsets(each, facts);
+            }
         }
         return records;
     }

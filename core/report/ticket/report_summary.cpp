@@ -103,9 +103,12 @@ std::vector<LogAnswer> answersOnFrontPage(const Assessment& assessment)
 /// The row of records that a wrong offset index endangers says all that its incident would.
 bool isToldByRecords(const FrontPage& page, const Finding& cause)
 {
+    if (cause.consumers == nullptr) { // the row then has no offsets, so only the incident names the segment
+        return false;
+    }
     const auto partition = std::ranges::find(page.records, lastName(cause.partition()), &PartitionRecords::name);
     // Records that also have a worse fate are not in that row.
-    const auto skips = cause.consumers != nullptr ? cause.consumers->total(FetchEffect::Kind::Skips) : std::nullopt;
+    const auto skips = cause.consumers->total(FetchEffect::Kind::Skips);
     const auto hasThemAll = [&skips](const FatedRecords& each) {
         return each.fate == RecordFate::Misindexed && (!skips || each.offsets.size() >= skips->records);
     };

@@ -128,10 +128,7 @@ private Q_SLOTS:
             delivered.resize(delivered.size() - static_cast<std::size_t>(end.withheldRecords));
 
             const std::vector<std::int64_t> real = test::offsetsOfRanges(seen[u"delivered"].toArray());
-            // The recorded consumer polled no more at the log end offset, so it never met corrupt bytes behind that.
-            const bool isAtEnd = end.position == log.bounds().end;
-            QCOMPARE(outcomeWord(isAtEnd ? core::ConsumerEnd::Reason::LogEnd : end.reason),
-                     seen[u"outcome"].toString());
+            QCOMPARE(outcomeWord(end.reason), seen[u"outcome"].toString());
             if (end.reason == core::ConsumerEnd::Reason::Loop) {
                 QCOMPARE(std::set(delivered.begin(), delivered.end()), std::set(real.begin(), real.end()));
             } else if (seen[u"errors"][0].toString().startsWith(u"OutOfMemoryError")) {
