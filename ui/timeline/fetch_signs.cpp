@@ -95,8 +95,13 @@ std::vector<FetchSign::Label> labelsOfSign(const FetchSign& sign, std::span<cons
     const double left = TimelinePainter::gutter();
     const double right = scene.canvas.width();
     const double before = sign.box.left() - scaled(kSignLabelGap);
+    const auto coversOtherProblem = [&](const FetchSign::Label& label) {
+        return std::ranges::any_of(all, [&](const FetchSign& each) {
+            return each.finding != sign.finding && label.box.intersects(each.box | each.starts);
+        });
+    };
     const auto hasRoom = [&](const FetchSign::Label& label) {
-        return label.box.left() >= left && label.box.right() <= right &&
+        return label.box.left() >= left && label.box.right() <= right && !coversOtherProblem(label) &&
                std::ranges::none_of(all, [&label](const FetchSign& each) { return each.box.intersects(label.box); });
     };
     QString words = localized(core::effectSentence(effect));
@@ -121,9 +126,14 @@ std::vector<FetchSign::Label> labelsOfSign(const FetchSign& sign, std::span<cons
         remark.clear();
     }
 
-    // It stands after the sign or before it, if need be without its remark, or else over other signs.
-    for (const QString& shownRemark : {remark, QString()}) {
-        FetchSign::Label label = measuredLabel(sign, words, shownRemark);
+    // The longest wording that has room stands after the sign or before it.
+    std::vector wordings{measuredLabel(sign, words, remark), measuredLabel(sign, words)};
+    if (sign.isSkip() && effect.isExact) {
+        const QString target = formatOffset(effect.resumesAt.value);
+        wordings.push_back(measuredLabel(sign, SignWords::tr("A fetch jumps to %1").arg(target)));
+        wordings.push_back(measuredLabel(sign, SignWords::tr("jumps to %1").arg(target)));
+    }
+    for (FetchSign::Label& label : wordings) {
         if (!hasRoom(label)) {
             label.box.moveRight(before);
         }
@@ -131,8 +141,13 @@ std::vector<FetchSign::Label> labelsOfSign(const FetchSign& sign, std::span<cons
             return {label};
         }
     }
+
+    // A label may cover the signs of its own problem. Over those of another, it would seem to describe them.
     FetchSign::Label label = measuredLabel(sign, words);
     label.box.moveLeft(std::max(std::min(label.box.left(), right - label.box.width()), left));
+    if (coversOtherProblem(label)) {
+        label.box = {sign.box.topLeft(), QSizeF(0, 0)}; // the tooltip and screen readers still have the sentence
+    }
     return {label};
 }
 
@@ -250,6 +265,9 @@ void paintFetchSigns(QPainter& painter, std::span<const FetchSign> signs)
     const QFont font = bold(smallFont());
     for (const FetchSign& sign : signs) {
         for (const FetchSign::Label& label : sign.labels) {
+            if (label.box.isEmpty()) {
+                continue;
+            }
             painter.fillRect(label.box.adjusted(-2, scaled(3), 0, -scaled(3)), tints.color(Tint::Base));
             drawElided(&painter, label.box, label.words, font, inkOfSign(sign));
             drawElided(&painter, label.box.adjusted(QFontMetricsF(font).horizontalAdvance(label.words + u' '), 0, 0, 0),

@@ -477,7 +477,10 @@ void TimelinePainter::findings()
             return placed;
         };
         const QString words = QStringList{title, more}.join(u' ').trimmed();
-        const bool nearEnd = !full && mark.pixel > scene_.scale.right() - 2 * scaled(kLeastTickPixels); // and its label
+        // The label of the log end needs its room too.
+        const double endRoom = scaled(kLeastTickPixels);
+        const double reach = std::max(endRoom, QFontMetricsF(boldFont_).horizontalAdvance(words) + size);
+        const bool nearEnd = !full && mark.pixel + reach > scene_.scale.right() - endRoom;
         if ((full || labels < kMostLabels) && (label(words, !nearEnd) || label(words, nearEnd))) {
             ++labels;
         } else {
