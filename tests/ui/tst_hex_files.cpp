@@ -269,7 +269,7 @@ void TestHexFiles::rangesOfASource()
     QVERIFY(found);
     QCOMPARE(found.value().size(), 2u);
     QCOMPARE(found.value()[0].range, (ui::HexRange{1000, 500, HexRangeKind::Equal, true}));
-    QCOMPARE(found.value()[0].title(), u"500 bytes FF · 1,000 to 1,499"_s);
+    QCOMPARE(found.value()[0].title(), u"500 bytes, all 0xFF · 1,000 to 1,499"_s);
     QCOMPARE(found.value()[1].range.from, 3900u + 61); // its header stays in sight
 }
 

@@ -99,10 +99,10 @@ void TestHexPanel::pathNamesThePlace()
     Shown shown(test::threeBatches().files());
     shown.select(kLog, 17, 4);
     QVERIFY(shown.loaded());
-    QCOMPARE(shown.panel.pathText(), u"segment 2000 › batch 0 › header › crc"_s);
+    QCOMPARE(shown.panel.pathText(), u"segment 2000 › batch 2,000 › header › crc"_s);
     shown.select(kLog, 66, 2);
     QVERIFY(shown.loaded());
-    QCOMPARE(shown.panel.pathText(), u"segment 2000 › batch 0 › record 2,000 › key"_s);
+    QCOMPARE(shown.panel.pathText(), u"segment 2000 › batch 2,000 › record 2,000 › key"_s);
     shown.select(u"00000000000000002000.timeindex"_s, 8, 4);
     QVERIFY(shown.loaded());
     QCOMPARE(shown.panel.pathText(), u"00000000000000002000.timeindex › entry 0 › relativeOffset"_s);
@@ -266,7 +266,7 @@ void TestHexPanel::batchSteps()
     shown.opened.trigger("go.nextBatch");
     QTRY_COMPARE(shown.selected().offset, std::optional(core::Offset{2003}));
     QVERIFY(shown.loaded());
-    QCOMPARE(shown.panel.pathText(), u"segment 2000 › batch 1"_s);
+    QCOMPARE(shown.panel.pathText(), u"segment 2000 › batch 2,003"_s);
     shown.opened.trigger("go.previousBatch");
     QTRY_COMPARE(shown.selected().offset, std::optional(core::Offset{2000}));
     // From an index file into the log that it belongs to.

@@ -86,7 +86,7 @@ void addRuns(std::vector<FoundRange>& found, const std::vector<core::ByteRun>& r
         const auto words = [padding, value = static_cast<unsigned>(run.value)](const QString& bytes) {
             return padding      ? ByteRangeWords::tr("%1 bytes of zeros, preallocated").arg(bytes)
                    : value == 0 ? ByteRangeWords::tr("%1 bytes of zeros").arg(bytes)
-                                : ByteRangeWords::tr("%1 bytes %2").arg(bytes, formatHex(value, 2));
+                                : ByteRangeWords::tr("%1 bytes, all 0x%2").arg(bytes, formatHex(value, 2));
         };
         merged.push_back(placed({run.from, run.length, padding ? HexRangeKind::Unparsed : HexRangeKind::Equal}, words));
     }

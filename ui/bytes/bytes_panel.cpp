@@ -416,9 +416,10 @@ void BytesPanel::refreshHeader()
     if (unit.file != nullptr && unit.file->segment) {
         parts.push_back(tr("segment %1").arg(formatSegment(unit.file->segment->value)));
         if (unit.batch) {
-            const auto number = batchNumber(context_.document, unit);
-            parts.push_back(number ? tr("batch %1").arg(formatCount(*number))
-                                   : tr("batch at position %1").arg(formatCount(unit.batch->pos.value)));
+            // The header of an old compressed message has its last offset, and an unlisted batch may be none at all.
+            const bool hasBaseOffset = !unit.batch->isLegacy() && batchNumber(context_.document, unit).has_value();
+            parts.push_back(hasBaseOffset ? tr("batch %1").arg(formatOffset(unit.batch->baseOffset.value))
+                                          : tr("batch at position %1").arg(formatCount(unit.batch->pos.value)));
         } else if (unit.damage && unit.stored != nullptr) {
             parts.push_back(localized(unit.stored->note));
         }

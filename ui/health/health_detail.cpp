@@ -41,6 +41,7 @@ namespace ui {
 namespace {
 
 constexpr int kDetailMargin = 22;
+constexpr int kLeastHeightWithRows = 190;
 
 int lessonOf(const core::Finding& finding)
 {
@@ -78,6 +79,14 @@ QString lengthStory(const core::MarkedPlace& place)
         {seems, FindingDetail::tr("With a length of %1, the CRC matches, so all %Ln record(s) are intact.", nullptr,
                                   pluralCount(static_cast<std::uint64_t>(*records)))
                     .arg(formatCount(*mark.right))});
+}
+
+/// Whether the simulated startup succeeds before any step that loses records.
+bool outageEndsWithoutLoss(const core::Assessment& assessment)
+{
+    const auto decisive = std::ranges::find_if(
+        assessment.steps, [](const core::Step& step) { return step.endsOutage || !step.loses.empty(); });
+    return decisive != assessment.steps.end() && decisive->repair != nullptr && decisive->loses.empty();
 }
 
 } // namespace
@@ -133,6 +142,7 @@ FindingDetail::FindingDetail(const ViewContext& context, QWidget* parent)
     rebuild_->setProperty("primary", true);
     connect(stepper_, &Stepper::stepped, this, &FindingDetail::placeWanted);
     connect(&ShownAccount::of(context.document), &ShownAccount::changed, this, &FindingDetail::refresh);
+    connect(&context.document, &Document::assessed, this, &FindingDetail::refresh);
     connect(picture_, &PlacePicture::bytesChosen, this, [this](quint64 pos, quint64 length) {
         const core::MarkedPlace& place = picture_->place();
         context_.selection.select({.dir = decodedName(finding_->dir),
@@ -237,8 +247,12 @@ void FindingDetail::arrangeWords(bool areAbove)
     column->setSpacing(scaled(areAbove ? 3 : 10));
     column->setContentsMargins(scaled(kDetailMargin), scaled(areAbove ? 8 : 14), scaled(14), scaled(areAbove ? 8 : 0));
 
+    // If neither would be readable, the words get all the room. "Show in Bytes" still leads to the rows.
+    const bool areAlone = areAbove && height() < scaled(kLeastHeightWithRows) && !details_->isChecked();
+    side_->setHidden(areAlone);
+
     QWidget* const words = words_->parentWidget();
-    if (areAbove) {
+    if (areAbove && !areAlone) {
         const int needed = column->heightForWidth(width() - buttons_->sizeHint().width() - 1) + 1;
         words->setFixedHeight(std::max(std::min(needed, height() / 3), buttons_->sizeHint().height()));
     } else {
@@ -286,6 +300,10 @@ FactList::Facts FindingDetail::factsOf(const core::Finding& finding) const
     }
     facts.emplace_back(tr("Location"), fullPlace(finding, place_));
     facts.emplace_back(tr("Finding id"), QString::fromStdString(finding.id));
+    if (place_ > 0) { // a finding keeps the evidence of its first place only
+        facts.emplace_back(tr("Details"), tr("Only occurrence 1 has further facts."));
+        return facts;
+    }
     for (const core::Evidence& evidence : core::labelledEvidence(finding)) {
         if (std::string_view(evidence.key) != "command") {
             facts.emplace_back(localized(evidence.label), localized(evidence.value));
@@ -332,6 +350,14 @@ void FindingDetail::showWords(const core::Finding& finding, const core::AccountR
                              ? localized(core::lossSentence(finding.repair.loses))
                              : QString();
     QStringList advice{fixOf(finding), cost};
+    if (areAbove && !finding.repair.loses.empty()) {
+        advice.prepend(tr("Export any readable records first."));
+        const SharedAssessment checked = context_.document.assessment();
+        if (finding.effect == core::BrokerEffect::WillNotStart && checked != nullptr &&
+            outageEndsWithoutLoss(*checked)) {
+            advice << tr("The plan's lossless repair alone ends the outage.");
+        }
+    }
     if (range != nullptr && range->correctable && mark.flippedBit) { // the finding's own advice fits any CRC mismatch
         advice = {tr("Restoring this bit makes the CRC match, and nothing is lost.")};
     }

@@ -9,6 +9,7 @@
 
 #include "ui/log/record_actions.h"
 
+#include <QCursor>
 #include <QFileDialog>
 #include <QMenu>
 #include <QSaveFile>
@@ -113,6 +114,17 @@ core::Result<QString> transactionFilter(const core::RecordList& list, const core
         return readAfter.error();
     }
     return QString::fromStdString(filter);
+}
+
+bool mayHaveSeveralCorruptPlaces(const Document& document)
+{
+    std::uint64_t places = 0;
+    for (const core::Finding& finding : document.findings()) {
+        if (finding.has(core::Trait::CorruptLog | core::Trait::WrongCrc)) {
+            places += finding.count;
+        }
+    }
+    return places > 1 || document.stage() != Document::Stage::Ready;
 }
 
 struct Exported {
@@ -316,7 +328,30 @@ QAction* RecordActions::addExport(QMenu& menu, const QString& title, const Expor
 
 void RecordActions::exportReadable(const core::ListPlace& unit)
 {
-    askAndExport({.places = std::make_shared<std::set<core::ListPlace>>(std::set{unit})});
+    // Each scope has its own file name, so that one export is not offered to overwrite another.
+    const auto exportAs = [this](const QString& suffix, const ExportScope& scope) {
+        return [this, suffix, scope] {
+            askForExportFile(owner_, tr("Export records"), context_.document.title() + suffix,
+                             [this, scope](const QString& file) { exportTo(file, scope); });
+        };
+    };
+    const auto exportUnit = exportAs(QStringLiteral("-unverified-%1-%2").arg(unit.segment.value).arg(unit.pos),
+                                     {.places = std::make_shared<std::set<core::ListPlace>>(std::set{unit})});
+    if (!mayHaveSeveralCorruptPlaces(context_.document)) {
+        exportUnit();
+        return;
+    }
+
+    // A repair removes all corrupt places, so the export of one must not pass for all that can be saved.
+    auto* const menu = new QMenu(owner_);
+    menu->setObjectName(QStringLiteral("export.readable"));
+    menu->setAttribute(Qt::WA_DeleteOnClose);
+    QAction* const all =
+        menu->addAction(tr("From All Corrupt Ranges of the Partition…"), this,
+                        exportAs(QStringLiteral("-unverified"), {.filter = core::parseBatchFilter("corrupt").filter}));
+    menu->addAction(tr("Only from This Range…"), this, exportUnit);
+    menu->popup(owner_->underMouse() ? QCursor::pos() : owner_->mapToGlobal(owner_->rect().center()));
+    menu->setActiveAction(all);
 }
 
 void RecordActions::askAndExport(const ExportScope& scope)
@@ -346,9 +381,8 @@ void RecordActions::exportTo(const QString& file, const ExportScope& scope)
                     << tr("%1 may be incomplete. Records written: %2. %3").arg(file, formatCount(done.records), gaps);
             }
             if (done.unverified > 0) {
-                caveats
-                    << tr("Unverified records in the file: %1. They come from corrupt data, and have crcValid false.")
-                           .arg(formatCount(done.unverified));
+                caveats << tr("Unverified records in %1: %2. They come from corrupt data, and have crcValid false.")
+                               .arg(file, formatCount(done.unverified));
             }
             if (!caveats.isEmpty()) {
                 emit pages->notified(paragraphOf(caveats));

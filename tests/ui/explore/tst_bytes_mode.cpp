@@ -1,4 +1,5 @@
 #include <QClipboard>
+#include <QMenu>
 #include <QScrollBar>
 
 #include "tests/ui/explore/explorer.h"
@@ -32,6 +33,9 @@ public:
     {
         const int heading = lineWhere([](const core::ByteBlock& block) { return block.exportable > 0; });
         click(rows().viewport(), partOf(heading, ui::LineHit::Part::ExportButton));
+        if (auto* const scopes = window().findChild<QMenu*>(u"export.readable"_s)) {
+            QTest::keyClick(scopes, Qt::Key_Return);
+        }
         const QString path = demo() + u"-readable.jsonl"_s;
         auto* const name = window().findChildren<QFileDialog*>().last()->findChild<QLineEdit*>(u"fileNameEdit"_s);
         name->setText(path);
@@ -286,6 +290,24 @@ private Q_SLOTS:
         b.click(b.child<QWidget>(u"health.bytes"_s));
         QCOMPARE(b.workspace().page(), u"log"_s);
         QCOMPARE(b.title(), u"Batch 14,235"_s);
+    }
+
+    void healthExportsAllCorruptRanges()
+    {
+        // A changed CRC makes the 15 records of the first batch unverified, in another segment than the zeros.
+        constexpr std::size_t kCrcPosition = 17;
+        BytesMode b;
+        const std::string copy = b.demo().toStdString() + "-twice";
+        test::copyTree(test::fixture("ticket/zero-page") + "/zero-page/dmg", copy);
+        const std::string log = copy + "/payments-0/00000000000000000000.log";
+        std::vector<std::byte> bytes = test::readFile(log);
+        bytes.at(kCrcPosition) ^= std::byte{0xFF};
+        test::writeFile(log, bytes);
+
+        b.open(QString::fromStdString(copy + "/payments-0"));
+        b.window().showPage(u"health"_s);
+        b.idle();
+        QCOMPARE(b.exportReadable().count('\n'), 22 + 15);
     }
 
     void aRowStaysUnderThePointerThatFoldsIt()
