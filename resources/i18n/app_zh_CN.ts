@@ -8914,10 +8914,6 @@
         <translation>broker 可能丢失 {dir} 的消息并重用其偏移量。</translation>
     </message>
     <message>
-        <source>Consumers of {dir} can skip records or get errors in segment {segment}.</source>
-        <translation>{dir} 的消费者可能在日志段 {segment} 中跳过消息或遇到错误。</translation>
-    </message>
-    <message>
         <source>Fetches from segment {segment} of {dir} can be slow.</source>
         <translation>从 {dir} 的日志段 {segment} 拉取可能变慢。</translation>
     </message>
@@ -14052,10 +14048,6 @@
     <message>
         <source>Missing abort entry</source>
         <translation>缺少中止事务的索引项</translation>
-    </message>
-    <message>
-        <source>not a batch&apos;s last offset</source>
-        <translation>不是批次的末偏移量</translation>
     </message>
     <message>
         <source>below the base offset</source>
@@ -29304,14 +29296,6 @@
         </translation>
     </message>
     <message>
-        <source>Followers and the cleaner of older Kafka versions write one entry for many batches.</source>
-        <translation>旧版 Kafka 的 follower 和清理线程会为多个批次只写一个索引项。</translation>
-    </message>
-    <message>
-        <source>Likely cause: a larger index.interval.bytes, or an older Kafka version that wrote one entry for many batches.</source>
-        <translation>可能的原因：index.interval.bytes 曾经更大，或旧版 Kafka 为多个批次只写了一个索引项。</translation>
-    </message>
-    <message>
         <source>Likely cause: a smaller index.interval.bytes when it was written.</source>
         <translation>可能的原因：写入时 index.interval.bytes 更小。</translation>
     </message>
@@ -29706,10 +29690,6 @@
         <translation>broker 未使用此日志目录</translation>
     </message>
     <message>
-        <source>Produce them again after the start.</source>
-        <translation>启动后请重新生产这些消息。</translation>
-    </message>
-    <message>
         <source>Back up the partition before startup. Move the .swap files out of the directory only if all original segments remain.</source>
         <translation>启动前请备份该分区。只有所有原始日志段都还在，才将 .swap 文件移出该目录。</translation>
     </message>
@@ -29744,10 +29724,6 @@
     <message>
         <source>These commands change only this copy, not the broker&apos;s own files.</source>
         <translation>这些命令只改动这份拷贝，不会改动 broker 自己的文件。</translation>
-    </message>
-    <message>
-        <source>Produce the exported records again, unless that was done already. They get new offsets, and so replace any newer values of the same keys. Then leave the unused directory out of later checks.</source>
-        <translation>重新生产导出的消息（如已生产则跳过）。它们会获得新的偏移量，因此会取代相同键的较新值。之后的检查不必再包含这个未使用的目录。</translation>
     </message>
     <message>
         <source>Add --verbose to see %1 more.</source>
@@ -30732,10 +30708,6 @@
     <message>
         <source>%1 bytes of zeros</source>
         <translation>%1 字节的零</translation>
-    </message>
-    <message>
-        <source>%1 bytes %2</source>
-        <translation>%1 字节 %2</translation>
     </message>
     <message>
         <source>%1 bytes of records without a valid checksum</source>
@@ -34940,18 +34912,6 @@ Uses Qt %1.</source>
         <translation>日志段 %1</translation>
     </message>
     <message>
-        <source>Consumers can skip records or get errors.</source>
-        <translation>消费者可能跳过消息或遇到错误。</translation>
-    </message>
-    <message>
-        <source>Lookups by time can skip records.</source>
-        <translation>按时间查找可能跳过消息。</translation>
-    </message>
-    <message>
-        <source>read_committed consumers get wrong records.</source>
-        <translation>read_committed 消费者会读到错误的消息。</translation>
-    </message>
-    <message>
         <source>The broker serves the wrong value.</source>
         <translation>broker 会返回错误的值。</translation>
     </message>
@@ -35199,10 +35159,6 @@ Uses Qt %1.</source>
     <message>
         <source>Save Batch…</source>
         <translation>保存批次…</translation>
-    </message>
-    <message>
-        <source>Unverified records in the file: %1. They come from corrupt data, and have crcValid false.</source>
-        <translation>文件中未经校验的消息：%1 条。它们来自损坏的数据，crcValid 为 false。</translation>
     </message>
     <message>
         <source>From All Corrupt Ranges of the Partition…</source>
