@@ -54,6 +54,41 @@ const core::Segment* filesOfRow(const core::PartitionDir* partition, const Timel
     return partition != nullptr && row ? partition->segment(core::Offset{data.segments[*row].name()}) : nullptr;
 }
 
+/// Whether absent offsets take nearly all of an offset axis, which leaves a few pixels for the records.
+/// Lost records do not count, because their extent is what the user must see.
+bool gapsDwarfSegments(const TimelineData& data)
+{
+    double absent = 0;
+    for (const AbsentRange& hole : data.holes) {
+        if (!hole.fate.isLoss() && hole.from >= data.from && hole.to <= data.to) {
+            absent += static_cast<double>(ValueRange{hole.from, hole.to}.span());
+        }
+    }
+    const bool hasBytes = std::ranges::any_of(data.segments, [](const auto& segment) { return segment.bytes > 0; });
+    return hasBytes && absent > 0.99 * static_cast<double>(ValueRange{data.from, data.to}.span());
+}
+
+/// The axis of bytes gives each segment its room, so it stands in while there are such gaps. The user can change it.
+class AxisFallback {
+public:
+    TimelineAxisKind axisFor(const TimelineData& data, TimelineAxisKind current)
+    {
+        const bool isNeeded = gapsDwarfSegments(data);
+        if (std::exchange(wasNeeded_, isNeeded) == isNeeded) {
+            return current;
+        }
+        if (isNeeded) {
+            hasSwitched_ = current == TimelineAxisKind::Offset;
+            return hasSwitched_ ? TimelineAxisKind::Bytes : current;
+        }
+        return hasSwitched_ && current == TimelineAxisKind::Bytes ? TimelineAxisKind::Offset : current;
+    }
+
+private:
+    bool wasNeeded_ = false;
+    bool hasSwitched_ = false;
+};
+
 } // namespace
 
 TimelineView::TimelineView(const ViewContext& context, QWidget* parent)
@@ -161,7 +196,15 @@ TimelineView::TimelineView(const ViewContext& context, QWidget* parent)
         retranslate();  // the time zone
     });
     reload();
-    setAxis(TimelineAxisKind::Offset);
+
+    AxisFallback fallback;
+    setAxis(fallback.axisFor(canvas_->data(), TimelineAxisKind::Offset));
+    connect(&account_, &ShownAccount::changed, this, [this, fallback]() mutable {
+        const TimelineAxisKind current = canvas_->axis().kind();
+        if (const TimelineAxisKind wanted = fallback.axisFor(canvas_->data(), current); wanted != current) {
+            setAxis(wanted);
+        }
+    });
 }
 
 TimelineView::~TimelineView()
