@@ -2,6 +2,7 @@
 #include <QClipboard>
 #include <QLineEdit>
 #include <QPushButton>
+#include <QScopeGuard>
 #include <QScrollArea>
 #include <QTemporaryDir>
 #include <QTest>
@@ -532,8 +533,70 @@ private Q_SLOTS:
         const Page page(folder);
         page.window->resize(900, 520);
         page.lookUp(u"1310"_s);
-        const auto* const area = page.child<QScrollArea>();
+        const auto* const area = page.child<QScrollArea>("indexes.file");
         QCOMPARE(area->widget()->width(), area->viewport()->width());
+    }
+
+    void largeTextKeepsEveryPartReachable()
+    {
+        const Folder folder(damagedOrders());
+        Page page(folder);
+        const auto restore = qScopeGuard([&page] { page.preferences.setTextPercent(100); });
+        page.preferences.setTextPercent(200);
+        page.window->resize(1366, 768);
+        page.settle();
+        for (ui::RowTable* const table : {page.entries(), page.health()}) {
+            page.child<QScrollArea>("indexes.page")->ensureWidgetVisible(table);
+            QVERIFY(table->visibleRegion().boundingRect().height() >= 2 * table->rowHeight(0));
+        }
+        page.lookUp(u"1310"_s);
+        QCOMPARE(page.child<QLineEdit>()->visibleRegion().boundingRect(), page.child<QLineEdit>()->rect());
+    }
+
+    void aStallLeadsToItsRecord()
+    {
+        const Folder folder(test::loadLogDir(test::fixture("indexes/kafka-3.9.0"), "leader-0"));
+        const Page page(folder.logDir + "/leader-0");
+        const core::IndexPicture::Stall stall = page.plot()->picture().stalls.at(0);
+        page.click(page.plot()->viewport(), {(stall.left + stall.right) / 2, page.plot()->height() - 20.0});
+        VERIFY_SAYS(page.effect(), "Record 13003 has the timestamp 2027-01-01 18:25:21.388");
+        QCOMPARE(page.selected().offset, core::Offset{13003});
+
+        page.lookUp(u"18:10:00"_s);
+        VERIFY_SAYS(page.effect(), "finds offset 13003");
+        VERIFY_SAYS(page.effect(), "18:25:21.388, ahead of later records");
+        page.lookUp(u"17:50"_s);
+        VERIFY_SAYS(page.effect(), "is dated 2027-01-01 17:50:00.388.");
+    }
+
+    void noIndexedBatchIsDrawnWithoutItsEntry()
+    {
+        test::PartitionBuilder made;
+        test::SegmentBuilder& segment = made.segment();
+        for (int batch = 0; batch < 400; ++batch) {
+            segment.records(3, 1500); // above the interval, so all but the first have an entry
+        }
+        const Folder folder(made.files());
+        const Page page(folder);
+        for (const QString& offset : {u"5"_s, u"1100"_s}) {
+            page.lookUp(offset);
+            const ui::IndexDiagram::Layout layout = page.diagram()->arranged();
+            const auto batches =
+                std::ranges::count_if(layout.cells, [](const auto& cell) { return cell.batch.has_value(); });
+            QCOMPARE(batches, std::ssize(layout.entries));
+        }
+    }
+
+    void aHugeGapLeavesRoomForTheSegments()
+    {
+        test::PartitionBuilder made;
+        for (const std::int64_t base : {0, 2'000'000'000}) {
+            made.segment(base).records(3, 1500).records(3, 1500);
+        }
+        const Folder folder(made.files());
+        const Page page(folder);
+        const ui::TimelineSight sight = page.workspace().selection().sight();
+        QVERIFY(sight.right - sight.pixelOf(2'000'000'000) > (sight.right - sight.left) / 3);
     }
 
     void lookupOfATimeGoesThroughBothIndexes()

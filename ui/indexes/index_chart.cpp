@@ -13,7 +13,6 @@
 #include <cmath>
 
 #include "ui/chart/density_plot.h"
-#include "ui/chart/timeline_scale.h"
 #include "ui/document/document.h"
 #include "ui/look/fonts.h"
 #include "ui/look/widgets.h"
@@ -70,6 +69,41 @@ IndexChart::IndexChart(const ViewContext& context, QWidget* parent)
 const core::IndexPicture& IndexChart::picture() const
 {
     return plot_->picture();
+}
+
+std::vector<ValueRange> IndexChart::shownTimes() const
+{
+    std::vector<ValueRange> times;
+    if (!context_.document.hasGlance()) {
+        return times;
+    }
+    for (const auto& [base, profile] : whole_) {
+        for (const core::ProfiledStall& each : profile.stalls) {
+            if (!picture().stalls.empty() && each.stall.end == picture().stalls.front().note.to) {
+                times.push_back({each.stall.firstInside.value, each.stall.peak.maxTimestamp.value});
+            }
+        }
+    }
+
+    std::optional<ValueRange> all;
+    const std::vector<core::SegmentGlance>& segments = context_.document.glance().segments;
+    for (const core::SegmentGlance& segment : segments) {
+        const core::TimestampMs first = segment.firstTimestamp.value_or(core::TimestampMs{-1});
+        if (first.value < 0) {
+            continue;
+        }
+        const ValueRange own{first.value, std::max(first, segment.lastTimestamp.value_or(first)).value};
+        const bool isChosen = health_ != nullptr && chosen_ && segment.firstBatch &&
+                              health_->rowOf(segment.firstBatch->lastOffset) == chosen_->first;
+        if (isChosen) {
+            times.push_back(own);
+        }
+        all = all ? ValueRange{std::min(all->from, own.from), std::max(all->to, own.to)} : own;
+    }
+    if (all) {
+        times.push_back(*all);
+    }
+    return times;
 }
 
 void IndexChart::resizeEvent(QResizeEvent*)

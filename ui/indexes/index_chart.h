@@ -12,6 +12,7 @@
 #include <memory>
 
 #include "core/report/indexes/index_picture.h"
+#include "ui/chart/timeline_scale.h"
 #include "ui/document/selection.h"
 #include "ui/document/view.h"
 
@@ -30,6 +31,9 @@ public:
     void forget(core::Offset from);
     bool isLoaded() const { return !readingAll_ && !readingDetail_ && !drawing_; }
     const core::IndexPicture& picture() const;
+    /// The timestamps of the stall in the caption, of the chosen segment and of the partition, as far as they are
+    /// known.
+    std::vector<ValueRange> shownTimes() const;
 
 signals:
     void loadedChanged();

@@ -326,8 +326,8 @@ QString IndexDiagram::recordNote(const core::RecordPlace& place) const
     return tr("%1; transaction %2").arg(note, localized(core::outcomeText(outcome)));
 }
 
-/// As many of the scene's batches as fit, with a break wherever others are left out.
-std::vector<IndexCell> IndexDiagram::cells(const QRectF& lane) const
+/// As many of the batches as fit, with a break wherever others are left out.
+std::vector<IndexCell> IndexDiagram::cells(std::vector<core::BatchHeader> batches, const QRectF& lane) const
 {
     const core::IndexScene& scene = content_.scene;
     double least = scaled(60);
@@ -336,7 +336,7 @@ std::vector<IndexCell> IndexDiagram::cells(const QRectF& lane) const
     }
 
     // The scene lists the more important batches first, so the last one is dropped until the rest fit.
-    for (std::vector<core::BatchHeader> batches = scene.batches;; batches.pop_back()) {
+    for (;; batches.pop_back()) {
         std::vector<IndexCell> cells = cellsWithBreaks(batches, scene.logBytes);
         const std::size_t breaks = cells.size() - batches.size();
         const double room = lane.width() - static_cast<double>(breaks) * scaled(kBreakWidth);
@@ -409,6 +409,21 @@ std::vector<Chip> IndexDiagram::comparisons(const QRectF& lane) const
     return chips;
 }
 
+/// Whether the batch is drawn without the entry that points to it, and nothing else that is drawn needs it.
+bool IndexDiagram::lacksItsEntry(const core::BatchHeader& batch, const Layout& layout) const
+{
+    const std::vector<core::IndexRow>& rows = content_.scene.rows;
+    const auto isSame = [&batch](const std::optional<core::BatchHeader>& other) {
+        return other && other->pos == batch.pos;
+    };
+    const bool isIndexed = std::ranges::any_of(rows, isSame, &core::IndexRow::batch);
+    const bool hasChip = std::ranges::any_of(layout.entries, [&](const Chip& chip) {
+        return isSame(rows[chip.number].batch) || isSame(rows[chip.number].right);
+    });
+    const std::optional<core::RecordPlace> record = wanted();
+    return cellOf(layout.cells, batch) != nullptr && isIndexed && !hasChip && !(record && isSame(record->batch));
+}
+
 IndexDiagram::Layout IndexDiagram::arranged() const
 {
     if (content_.segment == nullptr) {
@@ -418,9 +433,16 @@ IndexDiagram::Layout IndexDiagram::arranged() const
     QRectF lane(scaled(kGutter), scaled(6), width() - scaled(kGutter) - 12, scaled(kChipHeight));
     Layout layout;
     layout.comparisons = comparisons(lane);
-    layout.cells = cells({lane.left(), height() - 1.0 * scaled(kCellHeight + 2 * kTextLine + 4), lane.width(),
-                          1.0 * scaled(kCellHeight)});
-    layout.entries = entries(layout.cells, lane.translated(0, scaled(searches ? kChipHeight + 6 : 6)));
+    const QRectF logLane(lane.left(), height() - scaled(kCellHeight + 2 * kTextLine + 4), lane.width(),
+                         scaled(kCellHeight));
+
+    // Entries are wider than batches. A batch whose entry finds no room is left out too, or it would look unindexed.
+    std::vector<core::BatchHeader> batches = content_.scene.batches;
+    for (bool isSettled = false; !isSettled;) {
+        layout.cells = cells(batches, logLane);
+        layout.entries = entries(layout.cells, lane.translated(0, scaled(searches ? kChipHeight + 6 : 6)));
+        isSettled = std::erase_if(batches, [&](const auto& batch) { return lacksItsEntry(batch, layout); }) == 0;
+    }
     return layout;
 }
 

@@ -74,7 +74,8 @@ private:
     /// Null unless the entry gives wrong results.
     const core::IndexFault* faultOf(const core::IndexRow& row) const;
 
-    std::vector<Cell> cells(const QRectF& lane) const;
+    std::vector<Cell> cells(std::vector<core::BatchHeader> batches, const QRectF& lane) const;
+    bool lacksItsEntry(const core::BatchHeader& batch, const Layout& layout) const;
     std::vector<Chip> entries(const std::vector<Cell>& cells, const QRectF& lane) const;
     std::vector<Chip> comparisons(const QRectF& lane) const;
 

@@ -5,6 +5,7 @@
 
 #include "ui/indexes/index_lookup.h"
 
+#include <QDate>
 #include <QLineEdit>
 #include <QToolButton>
 
@@ -18,6 +19,31 @@
 #include "ui/look/words.h"
 
 namespace ui {
+
+namespace {
+
+/// Dates a time such as 18:10:00 so that it lies in the first of the ranges that has it, as late as possible. If none
+/// has it, the date is that on which the last range ends.
+GoTarget parseTimeOfDay(const QString& text, const std::vector<ValueRange>& ranges, bool localZone)
+{
+    constexpr std::int64_t kSlackMs = 60'000; // labels leave out milliseconds, and users leave out seconds
+    const auto onDate = [&](QDate date) { return parseGo(date.toString(Qt::ISODate) + u' ' + text, localZone); };
+
+    QDate lastDate;
+    for (const ValueRange& range : ranges) {
+        lastDate = QDate::fromString(formatTime(range.to).section(u' ', 0, 0), Qt::ISODate);
+        for (const QDate date : {lastDate, lastDate.addDays(-1)}) {
+            GoTarget dated = onDate(date);
+            if (dated.kind == GoTarget::Kind::Time && dated.number + kSlackMs > range.from &&
+                dated.number <= range.to) {
+                return dated;
+            }
+        }
+    }
+    return onDate(lastDate);
+}
+
+} // namespace
 
 IndexLookup::IndexLookup(const ViewContext& context, QWidget* parent)
     : QWidget(parent)
@@ -73,7 +99,13 @@ void IndexLookup::togglePlayer()
 
 void IndexLookup::askForTyped()
 {
-    const GoTarget typed = parseGo(field_->text(), context_.preferences.zone() == ZoneChoice::Local);
+    const QString text = field_->text().trimmed();
+    const bool localZone = context_.preferences.zone() == ZoneChoice::Local;
+    GoTarget typed = parseGo(text, localZone);
+    if (typed == GoTarget{} && text.contains(u':') && shownTimes_) {
+        typed = parseTimeOfDay(text, shownTimes_(), localZone);
+    }
+
     if (typed.kind == GoTarget::Kind::Offset || typed.kind == GoTarget::Kind::Time) {
         ask(typed);
     } else {
@@ -107,6 +139,9 @@ void IndexLookup::ask(const GoTarget& target)
     reading_ = true;
     player_.stop();
     field_->setText(target.kind == GoTarget::Kind::Time ? formatTime(target.number) : formatOffset(target.number));
+    if (target.kind == GoTarget::Kind::Time) {
+        field_->setCursorPosition(0); // a narrow field must show the date, which the user may not have typed
+    }
     refresh();
 
     // The broker's steps take milliseconds and are shown at once. The scan that verifies them may read the whole log,

@@ -4,9 +4,11 @@
 #include <QTimer>
 #include <QWidget>
 
+#include <functional>
 #include <memory>
 
 #include "core/report/sheets/lookup_replay.h"
+#include "ui/chart/timeline_scale.h"
 #include "ui/document/view.h"
 
 class QLineEdit;
@@ -22,6 +24,8 @@ class IndexLookup : public QWidget {
 public:
     IndexLookup(const ViewContext& context, QWidget* parent);
 
+    /// A time that is typed without a date is looked for in these ranges of timestamps, in their order.
+    void setShownTimes(std::function<std::vector<ValueRange>()> times) { shownTimes_ = std::move(times); }
     void ask(const GoTarget& target);
     void askAgain() { ask(GoTarget(target_)); }
     void clear();
@@ -50,6 +54,7 @@ private:
     Stepper* stepper_;
     QLineEdit* field_;
     QTimer player_;
+    std::function<std::vector<ValueRange>()> shownTimes_;
     GoTarget target_;
     std::shared_ptr<const core::LookupReplay> replay_;
     std::size_t frame_ = 0;

@@ -1,8 +1,10 @@
 #include "ui/indexes/indexes_view.h"
 
+#include <QBoxLayout>
 #include <QHeaderView>
 #include <QPushButton>
 #include <QScrollArea>
+#include <QScrollBar>
 #include <QShortcut>
 
 #include <algorithm>
@@ -39,9 +41,10 @@ constexpr int kTightWidth = 660; // beside the health panel
 
 IndexesView::IndexesView(const ViewContext& context, QWidget* parent)
     : View(context, parent)
-    , area_(newScrollArea(this, new QWidget))
-    , state_(new StatePage(this))
-    , chart_(new IndexChart(context, this))
+    , page_(newScrollArea(this, new QWidget))
+    , area_(newScrollArea(page_->widget(), new QWidget))
+    , state_(new StatePage(page_->widget()))
+    , chart_(new IndexChart(context, page_->widget()))
     , header_(new PanelHeader(area_->widget()))
     , subtitle_(new ElidedLabel(header_))
     , lookup_(new IndexLookup(context, header_))
@@ -56,8 +59,10 @@ IndexesView::IndexesView(const ViewContext& context, QWidget* parent)
     , next_(newButton(area_->widget(), "indexes.next", [this] { stepProblem(1); }))
     , table_(new RowTable(area_->widget()))
     , model_(new IndexEntriesModel(context.document, this))
-    , panel_(new IndexHealthPanel(context, this))
+    , panel_(new IndexHealthPanel(context, page_->widget()))
 {
+    page_->setObjectName(QStringLiteral("indexes.page"));
+    area_->setObjectName(QStringLiteral("indexes.file"));
     files_->setObjectName(QStringLiteral("indexes.files"));
     bytes_->setObjectName(QStringLiteral("indexes.bytes"));
     batch_->setObjectName(QStringLiteral("indexes.batch"));
@@ -71,11 +76,15 @@ IndexesView::IndexesView(const ViewContext& context, QWidget* parent)
     auto* const controls = new QWidget(area_->widget());
     layRow(controls, {files_, {count_, 1}, bytes_, batch_, previous_, next_}, {12, 4, 12, 5}, 10);
     setGround(controls, Tint::Window, Qt::BottomEdge);
-    // Only the entries scroll in a low window, so the chart and the Rebuild button are always in sight.
+    // Only the entries scroll in a low window, so the chart and the Rebuild button stay in sight.
     layColumn(area_->widget(), {header_, diagram_, effect_, controls, {table_, 1}});
     area_->setFocusPolicy(Qt::NoFocus);
     area_->setMinimumHeight(1);
-    layColumn(this, {chart_, newRule(QFrame::HLine), {layRow(nullptr, {{area_, 1}, panel_}), 1}, {state_, 1}});
+    belowChart_ = layRow(nullptr, {{area_, 1}, panel_});
+    layColumn(page_->widget(), {chart_, newRule(QFrame::HLine), {belowChart_, 1}, {state_, 1}});
+    page_->widget()->setMinimumWidth(1);
+    page_->setFocusPolicy(Qt::NoFocus);
+    layColumn(this, {page_});
     state_->hide();
     QWidget* before = nullptr; // the parts were not made in the order in which they stand
     for (QWidget* const part : std::initializer_list<QWidget*>{chart_, lookup_, diagram_, files_, bytes_, batch_,
@@ -115,7 +124,7 @@ IndexesView::IndexesView(const ViewContext& context, QWidget* parent)
     connect(&context.preferences, &Preferences::changed, this, &IndexesView::refresh); // the time zone
     afterRestyle(this, [this] {
         model_->retranslate();
-        refresh();
+        resizeEvent(nullptr); // the sizes depend on the font
     });
     restart(core::Offset{INT64_MIN});
 }
@@ -164,6 +173,7 @@ void IndexesView::connectParts()
             showBatch(core::BatchHeader(shown->batch ? *shown->batch : *shown->right));
         }
     });
+    lookup_->setShownTimes([this] { return chart_->shownTimes(); });
     connect(lookup_, &IndexLookup::changed, this, &IndexesView::followLookup);
     connect(lookup_, &IndexLookup::failed, this, [this](const QString& sentence) {
         effect_->setAnswer(sentence, Look::Info);
@@ -199,7 +209,7 @@ void IndexesView::showEvent(QShowEvent*)
 void IndexesView::showOnly(Parts parts)
 {
     parts_ = parts;
-    layout()->findChild<QBoxLayout*>()->setDirection(QBoxLayout::TopToBottom);
+    belowChart_->setDirection(QBoxLayout::TopToBottom);
     table_->setVisible(parts == Parts::Entries);
 }
 
@@ -212,12 +222,30 @@ void IndexesView::resizeEvent(QResizeEvent*)
     if (parts_ != Parts::All) {
         chart_->setFixedHeight(height() * 3 / 5);
         diagram_->setFixedHeight(scaled(parts_ == Parts::Entries ? 210 : 156));
+    }
+    table_->setMinimumHeight(scaled(72));
+    fitPage();
+    refresh();
+}
+
+/// With large text, the chart alone can fill the page. The other parts then keep a usable size, and the page scrolls.
+void IndexesView::fitPage()
+{
+    const bool scrolls = parts_ == Parts::All && height() - chart_->height() < scaled(110);
+    const bool isStacked = parts_ != Parts::All || (scrolls && width() < scaled(860));
+    belowChart_->setDirection(isStacked ? QBoxLayout::TopToBottom : QBoxLayout::LeftToRight);
+    panel_->setCompact((height() < scaled(360) && !scrolls) || parts_ != Parts::All);
+    if (isStacked) {
         panel_->setMinimumWidth(1);
         panel_->setMaximumWidth(QWIDGETSIZE_MAX);
     }
-    table_->setMinimumHeight(scaled(72));
-    panel_->setCompact(height() < scaled(360) || parts_ != Parts::All);
-    refresh();
+
+    const int fileHeight = diagram_->height() + scaled(230); // with its header, answer, buttons and a few entries
+    const int panelHeight = isStacked ? scaled(360) : 0;
+    area_->setMinimumHeight(scrolls ? fileHeight : 1);
+    area_->setMaximumHeight(scrolls ? fileHeight : QWIDGETSIZE_MAX);
+    page_->widget()->setFixedHeight(scrolls ? chart_->height() + fileHeight + panelHeight : height());
+    page_->setVerticalScrollBarPolicy(scrolls ? Qt::ScrollBarAlwaysOn : Qt::ScrollBarAlwaysOff);
 }
 
 void IndexesView::restart(core::Offset changedFrom)
@@ -359,6 +387,7 @@ void IndexesView::lookUp(const GoTarget& target)
     const std::optional<core::Offset> selected = context_.selection.current().offset;
     lookup_->ask(target == GoTarget{} && selected ? GoTarget{GoTarget::Kind::Offset, selected->value} : target);
     lookup_->focus();
+    page_->verticalScrollBar()->setValue(area_->y());
 }
 
 void IndexesView::followLookup()
@@ -470,13 +499,26 @@ void IndexesView::selectShown()
                    .segment = base_,
                    .pos = entry == nullptr ? 0 : entry->slot * bytes,
                    .length = entry == nullptr ? 0 : bytes,
-                   .offset = entry == nullptr ? focus_.offset : entry->offset};
+                   .offset = entry == nullptr ? focus_.offset : offsetToSelect(*entry)};
     if (shown.replay != nullptr && shown.replay->result.broker && !shown.replay->result.indexWrong) {
         next = selectionOf(*shown.replay->result.broker, partition, partition.dir);
     } else if (entry == nullptr && !focus_.offset && file.worst() != nullptr) {
         next = selectionOf(file.worst()->finding);
     }
     context_.selection.select(next, this);
+}
+
+/// The entry before a stall has the last offset of a batch, whereas the chart names a record inside that batch.
+core::Offset IndexesView::offsetToSelect(const core::IndexRow& entry) const
+{
+    if (focus_.file == IndexFile::TimeIndex && entry.batch) {
+        for (const core::IndexPicture::Stall& stall : chart_->picture().stalls) {
+            if (stall.note.from >= entry.batch->baseOffset && stall.note.from <= entry.offset) {
+                return stall.note.from;
+            }
+        }
+    }
+    return entry.offset;
 }
 
 void IndexesView::showBatch(const core::BatchHeader& batch)

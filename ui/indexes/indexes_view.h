@@ -8,6 +8,7 @@
 #include "core/report/indexes/index_entries.h"
 #include "ui/document/view.h"
 
+class QBoxLayout;
 class QPushButton;
 class QScrollArea;
 
@@ -58,6 +59,7 @@ private:
     };
 
     void connectParts();
+    void fitPage();
     void restart(core::Offset changedFrom);
     void judge();
     void present(std::shared_ptr<const core::IndexHealth> health);
@@ -70,6 +72,7 @@ private:
     core::IndexFocus focusOnFault(std::size_t row, core::IndexFile file) const;
     void open(std::size_t row, core::IndexFocus focus, Then then);
     void selectShown();
+    core::Offset offsetToSelect(const core::IndexRow& entry) const;
     void showBatch(const core::BatchHeader& batch);
     std::optional<Problem> nextProblem(int direction) const;
     void stepProblem(int direction);
@@ -77,6 +80,8 @@ private:
     void refresh();
     std::size_t row() const { return health_->rowOf(*base_); }
 
+    QScrollArea* page_;                // everything; it scrolls only if the chart leaves too little room
+    QBoxLayout* belowChart_ = nullptr; // area_ and panel_
     QScrollArea* area_;
     StatePage* state_;
     IndexChart* chart_;

@@ -25,7 +25,7 @@ constexpr auto kIndexBriefs = std::to_array<IndexBrief>({
     {{{}, "idx-unindexable idx-active-larger-than-config"}, CORE_TEXT("core", "Over the size limit")},
     {{{}, "xidx-missing-entry"}, CORE_TEXT("core", "Missing abort entry")},
     {{{}, "idx-too-dense"}, CORE_TEXT("core", "closer than the interval")},
-    {{{}, "idx-offset-mismatch"}, CORE_TEXT("core", "not a batch's last offset")},
+    {{{}, "idx-offset-mismatch"}, CORE_TEXT("core", "not this batch's last offset")},
     {{{}, "idx-last-offset-below-base tidx-offset-below-base xidx-last-below-base"},
      CORE_TEXT("core", "below the base offset")},
     {{{}, "idx-last-offset-not-above-base"}, CORE_TEXT("core", "at the base offset")},

@@ -116,12 +116,13 @@ private:
     Text reason() const
     {
         if (count(DensityState::Sparser) > 0 && hasAppends_) {
-            return sentence(CORE_TEXT("core", "Followers and the cleaner of older Kafka versions write one entry for "
-                                              "many batches."));
+            return sentence(CORE_TEXT(
+                "core",
+                "Before Kafka 3.9.1 and in 4.0.0, followers and the cleaner write one entry for many batches."));
         }
         if (count(DensityState::Sparser) > 0) {
-            return sentence(CORE_TEXT("core", "Likely cause: a larger index.interval.bytes, or an older Kafka "
-                                              "version that wrote one entry for many batches."));
+            return sentence(CORE_TEXT("core", "Likely cause: a larger index.interval.bytes, or a follower or the "
+                                              "cleaner before Kafka 3.9.1 or in 4.0.0."));
         }
         if (count(DensityState::Denser) > 0) {
             return sentence(CORE_TEXT("core", "Likely cause: a smaller index.interval.bytes when it was written."));

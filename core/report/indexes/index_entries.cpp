@@ -13,6 +13,7 @@
 #include "core/health/catalogue/index_briefs.h"
 #include "core/health/incident_text.h"
 #include "core/report/indexes/batch_locator.h"
+#include "core/segment/decode.h"
 #include "core/segment/lookup.h"
 
 namespace core {
@@ -94,6 +95,28 @@ public:
                 isFirstEntryOf(*wrong, slot) ? wrong->sentence : sentence("%1.", {arg::text(findingTitle(*wrong))});
         }
         return row;
+    }
+
+    /// A time entry usually has the last offset of a batch, even if its timestamp is that of an earlier record. Finding
+    /// that record decodes the batch, which would be too slow for every row of a table.
+    void nameRecordOfTimeEntry(IndexRow& row) const
+    {
+        const IndexFileHealth& file = segment_.of(file_);
+        const bool isSound = file.faultOf(row.slot) == nullptr && row.slot < file.listedUpTo;
+        if (file_ != IndexFile::TimeIndex || !isSound || !row.batch || row.batch->lastOffset != row.offset) {
+            return;
+        }
+
+        const TimestampMs time = at<TimeEntry>(row.slot).timestamp;
+        BatchDecoder().decode(locator_.log().bytes(), *row.batch, [&](const Record& record) {
+            if (record.timestamp == time && record.offset != row.offset) {
+                row.effect =
+                    sentence(CORE_TEXT("core", "Record %1 has the timestamp %2. The entry holds the last "
+                                               "offset of its batch, %3, and a lookup scans that whole batch."),
+                             {arg::offset(record.offset.value), arg::time(time.value), arg::offset(row.offset.value)});
+            }
+            return record.timestamp != time;
+        });
     }
 
 private:
@@ -319,8 +342,9 @@ private:
 };
 
 /// Lists the batches of a scene whose rows are read, the more important first.
-void addSceneBatches(IndexScene& scene, const IndexFocus& focus, const BatchLocator& locator)
+void addSceneBatches(IndexScene& scene, const IndexFocus& focus, const EntryReader& reader)
 {
+    const BatchLocator& locator = reader.locator();
     const std::size_t middle = scene.slot.value_or(0);
     SceneBatches batches(scene.batches, locator);
     const auto addTargets = [&](std::size_t distance) {
@@ -348,8 +372,10 @@ void addSceneBatches(IndexScene& scene, const IndexFocus& focus, const BatchLoca
         batches.grow(distance == 1 ? 4 : 6, batches.last());
     }
 
-    // Last, more batches that follow any of these.
-    batches.grow(12, FilePos{INT64_MAX});
+    // Last, more batches that follow any of these. Those of entries outside the scene would look unindexed.
+    const std::size_t nextSlot = middle + kSceneNeighbours + 1;
+    const std::optional<BatchHeader> next = nextSlot < reader.entries() ? reader.row(nextSlot).batch : std::nullopt;
+    batches.grow(12, next && next->pos > batches.last() ? next->pos : FilePos{INT64_MAX});
 }
 
 } // namespace
@@ -414,9 +440,12 @@ Result<IndexScene> readIndexScene(const PartitionDir& partition, const SegmentIn
         if (slot < reader.entries() || slot == scene.slot) { // a broker can take trailing zeros for an entry
             scene.rows.push_back(reader.row(slot));
         }
+        if (slot == scene.slot) {
+            reader.nameRecordOfTimeEntry(scene.rows.back());
+        }
     }
 
-    addSceneBatches(scene, focus, reader.locator());
+    addSceneBatches(scene, focus, reader);
     if (context.stopRequested()) {
         return Error{Errc::Cancelled, "reading the index was cancelled"};
     }

@@ -82,6 +82,10 @@ private:
             sheet_.answer.push_back(sentence(CORE_TEXT("core", "This batch is corrupt, so consumers fail on it.")));
         }
 
+        if (query_.time && found && !isRefused && !differs) {
+            sheet_.answer.push_back(timestampSentence(*found));
+        }
+
         if (differs) {
             sheet_.answer.push_back(result_.steps.back().text);
             // Below the log start offset, the broker is right not to find a record that is still on disk.
@@ -97,6 +101,32 @@ private:
         } else {
             sheet_.answer.push_back(sentence(CORE_TEXT("core", "Not yet verified by a scan.")));
         }
+    }
+
+    Text timestampSentence(const RecordPlace& place) const
+    {
+        return sentence(isFollowedByOlderBatch(place)
+                            ? CORE_TEXT("core", "The record is dated %1, ahead of later records. A lookup stops at the "
+                                                "first record that reaches the time, so it lands early.")
+                            : CORE_TEXT("core", "The record is dated %1."),
+                        {arg::time(place.timestamp.value)});
+    }
+
+    /// Whether a batch soon after the record lies wholly before the time that was asked for.
+    bool isFollowedByOlderBatch(const RecordPlace& place) const
+    {
+        constexpr int kMostBatches = 100;
+        constexpr std::int64_t kJitterMs = 1000; // producers interleave by this much on any healthy topic
+        const Result<FileContent> log = openFile(partition_, partition_.segment(place.segment)->log.name);
+        std::optional<BatchHeader> batch = place.batch;
+        for (int count = 0; log && batch && count < kMostBatches; ++count) {
+            const TimestampMs time = batch->maxTimestamp;
+            if (!batch->isControl() && time.value >= 0 && time < query_.time && place.timestamp - time > kJitterMs) {
+                return true;
+            }
+            batch = batchAt(log.value().bytes(), batch->end());
+        }
+        return false;
     }
 
     bool isAcceptedByConsumers(const RecordPlace& place) const

@@ -146,7 +146,7 @@ private Q_SLOTS:
                 for (const IndexSpan& span : densities.profiles.front().of(file).actual) {
                     QVERIFY(entriesPerMib(span.entries, static_cast<double>(span.bytes)) < 50); // rebuilt: about 180
                 }
-                QVERIFY2(densities.says(file).startsWith(u"Sparser, but valid. Followers"),
+                QVERIFY2(densities.says(file).startsWith(u"Sparser, but valid. Before Kafka 3.9.1"),
                          qPrintable(densities.says(file)));
             }
         }
