@@ -590,10 +590,16 @@ private Q_SLOTS:
     void aHugeGapLeavesRoomForTheSegments()
     {
         test::PartitionBuilder made;
-        for (const std::int64_t base : {0, 2'000'000'000}) {
-            made.segment(base).records(3, 1500).records(3, 1500);
-        }
-        const Folder folder(made.files());
+        made.segment(0).records(3, 500).records(3, 500);
+        made.segment(2'000'000'000).records(3, 500).records(3, 500);
+
+        // Compaction may explain a gap inside a segment of a lone partition. A loss would keep the offset axis.
+        FileMap files = made.files();
+        ByteVector& log = files.at(pathOf(0, ".log"));
+        patch64(log, core::batchAt(core::Bytes(log), 0)->end(), 1'999'999'997);
+        patch32(files.at(pathOf(0, ".timeindex")), 8, 1'999'999'999);
+        std::erase_if(files, [](const auto& file) { return !file.first.starts_with("orders-0/"); });
+        const Folder folder(files);
         const Page page(folder);
         const ui::TimelineSight sight = page.workspace().selection().sight();
         QVERIFY(sight.right - sight.pixelOf(2'000'000'000) > (sight.right - sight.left) / 3);
