@@ -233,6 +233,14 @@ private:
 
             // A backup can have kept the configured name, beside a later copy that was given another.
             const bool mayBeBackup = !wasConfigured && folderOf(used).fit(path) != kIsOriginal;
+
+            // Or both are copies of that log dir, and only one has kept its whole path, as the collector does.
+            const bool isBesideCollected =
+                !logDirs_[used].collectedPath.empty() && logDirs_[logDir].collectedPath.empty();
+            if (mayBeBackup && (isBesideCollected || folderOf(logDir).fit(path) > 0)) {
+                return false;
+            }
+
             for (const std::string& name : partitionNamesIn(directoryOf(used))) {
                 if (mayBeBackup && wasWrittenLater(logDirs_[logDir], logDirs_[used], name)) {
                     return false;

@@ -230,7 +230,8 @@ private:
     {
         const auto rate = [&segment](Finding* finding) {
             const bool isHarmless = finding->consumers != nullptr && !finding->consumers->isHarmful();
-            if (isHarmless && !segment.isActive() && finding->severity == Severity::Wrong) {
+            const bool canWorsen = segment.isActive() || finding->effect == BrokerEffect::MakesWorse;
+            if (isHarmless && !canWorsen && finding->severity == Severity::Wrong) {
                 finding->severity = Severity::Degraded;
             }
         };

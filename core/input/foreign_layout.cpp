@@ -69,7 +69,8 @@ const char* layoutSentence(ForeignLayout layout)
     case ForeignLayout::None:
         break;
     }
-    return CORE_TEXT("core", "%1 contains no Kafka log directory, partition or segment.");
+    return CORE_TEXT("core", "%1 contains no Kafka log directory, partition or segment. Open the directory named by "
+                             "log.dirs, or pass the results of check --jsonl to seglens report --from.");
 }
 
 } // namespace

@@ -108,7 +108,10 @@ bool usesConfluentTier(const PartitionDir& partition, const GapCauses& causes)
     const auto isTierState = [](const NamedFile& file) {
         return file.entry.name.find(".tierstate") != std::string::npos;
     };
-    return causes.enablesConfluentTier || std::ranges::any_of(partition.files, isTierState);
+
+    // The setting can be the broker's default, which is no evidence for a compacted or an internal topic.
+    const bool isOrdinaryTopic = !causes.policy.compacts && !partition.dir.starts_with("__");
+    return (causes.enablesConfluentTier && isOrdinaryTopic) || std::ranges::any_of(partition.files, isTierState);
 }
 
 /// Neither retention nor DeleteRecords applies to a topic that is only compacted, and the cleaner keeps the first base

@@ -371,13 +371,17 @@ void mentionStoppedBrokers(Assessment& assessment, const Case& subject)
     const auto connects = [](const Step& step) { return commandOfStep(step).has(kBootstrapServerPlaceholder); };
     const auto first = std::ranges::find_if(assessment.steps, connects);
     const bool isClusterDown = subject.hasData() && std::ranges::all_of(subject.brokers(), isStopped);
-    const bool mayStart = std::ranges::none_of(assessment.steps, decidesOnStart) &&
-                          assessment.startPermission.state() == StartState::Safe;
-    if (!isClusterDown || !mayStart || first == assessment.steps.end()) {
+    const StartState state = assessment.startPermission.state();
+    const bool isStartOpen = std::ranges::none_of(assessment.steps, decidesOnStart) && state != StartState::Unsafe;
+    if (!isClusterDown || !isStartOpen || first == assessment.steps.end()) {
         return;
     }
 
-    first->text = sentence(CORE_TEXT("core", "%1 If no broker is running, start one first."), {arg::text(first->text)});
+    const char* const withNeed =
+        state == StartState::Safe
+            ? CORE_TEXT("core", "%1 If no broker is running, start one first.")
+            : CORE_TEXT("core", "%1 This needs a running broker. If there is none, run seglens preview first.");
+    first->text = sentence(withNeed, {arg::text(first->text)});
     for (const std::size_t incident : first->incidents) {
         for (Step& step : assessment.incidents[incident].steps) {
             step.text = step.runs == first->runs ? first->text : step.text;

@@ -4008,10 +4008,6 @@
         <translation>%1 不包含日志目录或分区。%2 可能是被重命名的 Kafka 文件：请直接打开它。</translation>
     </message>
     <message>
-        <source>%1 contains no Kafka log directory, partition or segment.</source>
-        <translation>%1 不包含 Kafka 日志目录、分区或日志段。</translation>
-    </message>
-    <message>
         <source>Reading %1 as %2, on its own. Checks that need other files are skipped.</source>
         <translation>将 %1 作为 %2 单独读取。已跳过需要其他文件的检查。</translation>
     </message>
@@ -4102,10 +4098,6 @@
     <message>
         <source>Reset the group only if the leader&apos;s log also ends below {committedOffset}.</source>
         <translation>仅当 leader 的日志末端也低于 {committedOffset} 时才重置该组。</translation>
-    </message>
-    <message>
-        <source>Group {group} committed offset {committedOffset}, but the only replica of {dir} ends at {logEnd}.</source>
-        <translation>消费者组 {group} 已提交偏移量 {committedOffset}，但 {dir} 的唯一副本止于 {logEnd}。</translation>
     </message>
     <message>
         <source>The offset was set by hand or copied from another cluster, or records were lost.</source>
@@ -8718,10 +8710,6 @@
     <message>
         <source>{earlier} is probably left over from an earlier cluster.</source>
         <translation>{earlier} 可能是早先的集群留下的。</translation>
-    </message>
-    <message>
-        <source>Confirm that the broker&apos;s log.dirs lists {current}.</source>
-        <translation>确认 broker 的 log.dirs 指向 {current}。</translation>
     </message>
     <message>
         <source>log.dirs contains the host name, which changes with each container.</source>
@@ -29784,6 +29772,26 @@
     <message>
         <source>Large gap</source>
         <translation>间隔过大</translation>
+    </message>
+    <message>
+        <source>Before you start it, follow seglens report instead.</source>
+        <translation>启动它之前，请改按 seglens report 的步骤操作。</translation>
+    </message>
+    <message>
+        <source>%1 contains no Kafka log directory, partition or segment. Open the directory named by log.dirs, or pass the results of check --jsonl to seglens report --from.</source>
+        <translation>%1 中没有 Kafka 日志目录、分区或日志段。请打开 log.dirs 指定的目录，或把 check --jsonl 的结果交给 seglens report --from。</translation>
+    </message>
+    <message>
+        <source>Group {group} committed offset {committedOffset}, but the only replica of {dir} ends at {logEnd}. Reset the group, or it can skip new records.</source>
+        <translation>消费者组 {group} 已提交偏移量 {committedOffset}，但 {dir} 的唯一副本止于 {logEnd}。请重置该组，否则它可能跳过新消息。</translation>
+    </message>
+    <message>
+        <source>Confirm that the broker has last used {current}.</source>
+        <translation>请确认 broker 最近使用的是 {current}。</translation>
+    </message>
+    <message>
+        <source>%1 This needs a running broker. If there is none, run seglens preview first.</source>
+        <translation>%1这需要一个正在运行的 broker。如果没有，请先运行 seglens preview。</translation>
     </message>
 </context>
 <context>

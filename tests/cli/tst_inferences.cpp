@@ -76,6 +76,7 @@ private Q_SLOTS:
 
         std::filesystem::remove("case/data/orders-0/00000000000000000000.tierstate.adler");
         QVERIFY(isTakenForTiered("case/data case/server.properties"));
+        QVERIFY(!isTakenForTiered("case/data case/server.properties --config cleanup.policy=compact"));
         std::filesystem::remove("case/server.properties");
         QVERIFY(mentions(runOnTicket("check case/data").out, "DATA LOSS"));
     }

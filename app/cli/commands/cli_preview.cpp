@@ -215,7 +215,15 @@ std::vector<core::Text> harmTo(const core::PartitionStart& partition, const core
         return {core::sentence(CORE_TEXT("core", "The startup fails on this partition."))};
     }
 
+    // Each of thousands of segments can be truncated.
+    constexpr std::ptrdiff_t kMostSentences = 5;
     std::vector<core::Text> sentences = core::startupAnswer(partition).answer;
+    if (const std::ptrdiff_t omitted = std::ssize(sentences) - kMostSentences; omitted > 0) {
+        sentences.resize(kMostSentences);
+        sentences.push_back(
+            core::sentence(CORE_TEXT("core", "Add --verbose to see %1 more."), {core::arg::count(omitted)}));
+    }
+
     const auto cut = std::ranges::find_if(partition.actions, [](const core::StartAction& action) {
         return action.op == core::StartOp::Truncate || action.op == core::StartOp::RenameToDeleted;
     });
@@ -800,17 +808,8 @@ private:
             }
             core::Text line =
                 core::sentence(CORE_TEXT("core", "%1: %2"), {subject, core::arg::text(sentences.front())});
-
-            // Each of thousands of segments can be truncated.
-            constexpr std::size_t kMostSentences = 5;
-            const std::size_t shown = std::min(sentences.size(), kMostSentences);
-            for (const core::Text& further : std::span(sentences).first(shown).subspan(1)) {
+            for (const core::Text& further : std::span(sentences).subspan(1)) {
                 line = core::followedBy(line, further);
-            }
-            if (shown < sentences.size()) {
-                const core::TextArg omitted = core::arg::count(static_cast<std::int64_t>(sentences.size() - shown));
-                line = core::followedBy(line,
-                                        core::sentence(CORE_TEXT("core", "Add --verbose to see %1 more."), {omitted}));
             }
             lines.push_back(std::move(line));
         };

@@ -596,7 +596,7 @@ CORE_TABLE CheckRow kStartupRows[] = {
               .fix = {.how = CORE_TEXT(
                           "core", "Never list both directories in log.dirs, and do not copy topic IDs between them.")},
               .consequence = {CORE_TEXT("core", "{earlier} is probably left over from an earlier cluster.")},
-              .confirm = {CORE_TEXT("core", "Confirm that the broker's log.dirs lists {current}.")}},
+              .confirm = {CORE_TEXT("core", "Confirm that the broker has last used {current}.")}},
      .variants =
          {{.variant = "not-in-log-dirs",
            .message = {CORE_TEXT(

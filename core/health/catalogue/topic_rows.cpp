@@ -92,9 +92,8 @@ CORE_TABLE CheckRow kTopicRows[] = {
                                     "Reset the group only if the leader's log also ends below {committedOffset}.")}},
           // This is the only replica, it was closed cleanly, and the commit is not known to be a consumer's.
           {.variant = "set-by-hand",
-           .message = {CORE_TEXT(
-               "core",
-               "Group {group} committed offset {committedOffset}, but the only replica of {dir} ends at {logEnd}.")},
+           .message = {CORE_TEXT("core", "Group {group} committed offset {committedOffset}, but the only replica of "
+                                         "{dir} ends at {logEnd}. Reset the group, or it can skip new records.")},
            .cause =
                CORE_TEXT("core", "The offset was set by hand or copied from another cluster, or records were lost.")}}},
     {.info = {"group-offset-below-start", Depth::Walk, CORE_TEXT("core", "Committed offset below the log start"),

@@ -16,6 +16,7 @@
 #include <utility>
 
 #include "core/base/escape.h"
+#include "core/base/paragraph.h"
 #include "core/base/whole_name.h"
 #include "core/health/catalogue/finding_draft.h"
 #include "core/health/catalogue/finding_sets.h"
@@ -899,7 +900,8 @@ private:
         Paragraphs out{{}}; // starts with a blank line
         const bool printsCommand = !std::ranges::all_of(steps_, [](const Step& step) { return step.command.empty(); });
         if (!assessment_.onlyCopyNote.empty() && printsCommand) {
-            out.push_back({say(assessment_.onlyCopyNote), Tone::Warning});
+            const Text wayToBroker = sentence(CORE_TEXT("core", "Before you start it, follow seglens report instead."));
+            out.push_back({say(followedBy(assessment_.onlyCopyNote, wayToBroker)), Tone::Warning});
         }
         if (question_ == nullptr) { // it would call offsets missing that a copy has only missed
             addOffsetSummary(out);

@@ -15,6 +15,8 @@
 #include <QTextBlock>
 #include <QtEndian>
 
+#include <filesystem>
+
 #include "core/case/case_evidence.h"
 #include "core/case/work_counts.h"
 #include "tests/support/batch_builder.h"
@@ -1031,7 +1033,10 @@ private Q_SLOTS:
 
     void aBundleOfLogsOpensAndTakesFiles()
     {
-        open(cluster() + u"/logs"_s);
+        const QTemporaryDir logs; // a drop would replace the demo's own
+        std::filesystem::copy((cluster() + u"/logs"_s).toStdString(), logs.path().toStdString(),
+                              std::filesystem::copy_options::recursive);
+        open(logs.path());
         QVERIFY(shows(u"seglens check LOG_DIR"_s) && !tree().isVisible());
         QVERIFY(showsEvents());
         QMimeData dropped;
