@@ -60,7 +60,7 @@ FileMap sound()
 }
 
 /// One of tests/support/cases/user_cases.h.
-Question known(std::vector<int> numbers, const std::string& name)
+Question known(std::vector<int> numbers, const std::string& name, const std::string& severityByEffect = {})
 {
     for (const test::UserCase& one : test::userCases()) {
         if (one.name != name) {
@@ -75,7 +75,7 @@ Question known(std::vector<int> numbers, const std::string& name)
                 name,
                 [files = one.files] { return files; },
                 command,
-                finding(one.severity, one.id, "orders-0/" + one.file),
+                finding(severityByEffect.empty() ? one.severity : severityByEffect, one.id, "orders-0/" + one.file),
                 {one.says}};
     }
     throw std::runtime_error("no case " + name);
@@ -147,7 +147,7 @@ std::vector<Question> aboutIndexes()
          {"The broker will start (Kafka", ", clean shutdown).",
           "reads 2,166 bytes to rebuild the indexes of 3 segments before it serves the partition",
           "Rebuild indexes  segment 0"}},
-        known({16}, "negative entry in an offset index"),
+        known({16}, "negative entry in an offset index", "degraded"), // it only slows fetches down
         known({17}, "offsets too far apart for one segment"),
         {{18, 19},
          "the dump tool's mismatches in a sound index",
@@ -159,7 +159,7 @@ std::vector<Question> aboutIndexes()
          "a time index that falls",
          timeIndexThatFalls,
          check(),
-         finding("wrong", "tidx-offset-decreasing", at("0", ".timeindex") + " position 24"),
+         finding("degraded", "tidx-offset-decreasing", at("0", ".timeindex") + " position 24"),
          {"the offsets go back from 14 to 9"}},
         {{22},
          "an empty active segment without index",
