@@ -157,7 +157,7 @@ private:
         unknown_.configured = ofLastStart_;
 
         const auto inFile = file != nullptr ? configuredDirsIn(file->properties) : std::vector<std::string>();
-        if (inFile.empty()) {
+        if (file == nullptr || inFile.empty()) {
             return;
         }
         // A KRaft node fails on an unformatted path before it prints its settings.
