@@ -13,7 +13,7 @@ set(SEGLENS_UNITS
   "engine rest    -O1 ."
   "core   checks  -O2 inventory/ offsets/ replicas/ case/(evidence_kind|file_list)
                       health/(dirs|frame|indexes|log|producers|topics)/ health/catalogue/(check_|finding_|marks)
-                      health/(broker_agreement|cached_|check|incident[.]|partition_view|start_|verdict[.])
+                      health/(broker_agreement|check|incident[.]|start_|verdict[.])
                       health/replicas/(batch_|record_|replica_vote|survey|uncompared_)"
   "core   records -O2 bytes/ scrub/ server_log/ size/ operate/(batch_sample|storage)
                       repair/(place_|plan_|record_|repair_|segment_|restore/(piece_|same_log|write_))

@@ -25,7 +25,8 @@ Status addPipedLogs(CaseEvidence& evidence, int fd, const std::string& name, con
 /// Stands for the file name of what addPastedText() adds.
 inline constexpr const char* kPastedSource = "pasted";
 
-/// Adds lines that the user has typed or pasted. The files of the case then answer them (core/health/log_answer.h).
+/// Adds lines that the user has typed or pasted. The files of the case then answer them
+/// (core/health/model/log_answer.h).
 void addPastedText(CaseEvidence& evidence, std::string_view text);
 
 } // namespace core

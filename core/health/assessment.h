@@ -1,14 +1,10 @@
 #pragma once
-// The finished answer about a case. Both programs, the reports, repair, explain and scrub only read it. assess()
-//   1. compares the replicas of each partition in view,
-//   2. checks each broker in view and makes its findings agree with the predicted startup (check_log_dir.h),
-//   3. drops what was not asked about, or only results from unread data or from copying a running broker
-//      (copy_judge.h), and names the rest as in its input,
-//   4. derives the verdict (verdict.h) and the incidents (incident.h). Their steps come from core/steps.
+// The finished answer about a case, which assess/assess.h makes. Both programs, the reports, repair, explain and scrub
+// only read it.
 
 #include "core/case/case.h"
-#include "core/health/permission/start_permission.h"
-#include "core/health/step.h"
+#include "core/health/model/start_permission.h"
+#include "core/health/model/step.h"
 #include "core/health/verdict.h"
 #include "core/offsets/account.h"
 
@@ -148,9 +144,6 @@ struct Assessment {
     /// The exit code: whether a finding is this severe or worse. Nothing: never.
     bool reaches(std::optional<Severity> severity) const;
 };
-
-Assessment assess(const Case& subject, const AssessOptions& options, const RunContext& context,
-                  const AssessEvents& events = {});
 
 /// "Kafka 3.9 or older", and how that is known if the files do not show it.
 Text versionPhrase(const Broker& broker);

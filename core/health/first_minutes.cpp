@@ -12,7 +12,7 @@
 
 #include "core/base/kafka_names.h"
 #include "core/base/release_rules.h"
-#include "core/health/forecast_time.h"
+#include "core/health/frame/forecast_time.h"
 #include "core/insight/remote_uploads.h"
 #include "core/insight/retention.h"
 #include "core/payload/transaction_log.h"

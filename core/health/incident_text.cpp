@@ -19,7 +19,7 @@
 #include "core/health/catalogue/finding_sets.h"
 #include "core/health/catalogue/named_facts.h"
 #include "core/health/consumer_effects.h"
-#include "core/health/loss_words.h"
+#include "core/health/model/loss_words.h"
 #include "core/health/title_in_case.h"
 #include "core/health/verdict.h"
 #include "core/io/path.h"

@@ -12,7 +12,7 @@
 
 #include "core/base/kafka_names.h"
 #include "core/health/check_cache.h"
-#include "core/health/partition_view.h"
+#include "core/health/frame/partition_view.h"
 #include "core/input/frozen_dir.h"
 
 namespace core {

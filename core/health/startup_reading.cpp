@@ -53,32 +53,6 @@ bool expiresByWrongTimeIndex(const PartitionDir& partition, TimestampMs oldestKe
 
 } // namespace
 
-Assessment assessForStart(const Case& subject, const RunContext& context)
-{
-    std::map<std::size_t, std::set<std::string>> unharmedByLogDir;
-    for (std::size_t i = 0; i < subject.logDirs().size(); ++i) {
-        StartOptions start = subject.startOptions(i);
-        start.keepsFiles = start.predictsNext = false;
-        const CaseLogDir& logDir = subject.logDirs()[i];
-        const Result<StartPrediction> prediction =
-            logDir.isInView() ? predictStart(logDir.directory, start, context) : Error{};
-        if (!prediction) {
-            continue;
-        }
-        for (const PartitionStart& partition : prediction.value().partitions) {
-            if (loadsUnharmed(partition)) {
-                unharmedByLogDir[i].insert(partition.dir);
-            }
-        }
-    }
-
-    AssessOptions options = AssessOptions::atDepth(Depth::Glance);
-    options.loadsUnharmed = [&](std::size_t logDir, const std::string& dir) {
-        return unharmedByLogDir[logDir].contains(dir);
-    };
-    return assess(subject, options, context);
-}
-
 bool loadsUnharmed(const PartitionStart& start)
 {
     return !start.failure && start.lost.empty() && strayAction(start) == nullptr;

@@ -6,9 +6,6 @@
 
 namespace core {
 
-/// Assesses the case only as far as the permission to start needs it.
-Assessment assessForStart(const Case& subject, const RunContext& context);
-
 /// Whether the simulated startup loads the partition, and neither cuts it nor sets it aside.
 bool loadsUnharmed(const PartitionStart& start);
 

@@ -2,7 +2,7 @@
 // The title of an incident where the loss of the whole case is known. incident_text.cpp words it.
 
 #include "core/health/incident_text.h"
-#include "core/health/loss.h"
+#include "core/health/model/loss.h"
 
 namespace core {
 

@@ -8,7 +8,7 @@
 #include "core/health/broker_agreement.h"
 #include "core/health/check.h"
 #include "core/health/incident.h"
-#include "core/health/loss.h"
+#include "core/health/model/loss.h"
 
 namespace core {
 

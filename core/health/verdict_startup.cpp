@@ -10,7 +10,7 @@
 
 #include "core/base/kafka_names.h"
 #include "core/health/first_minutes.h"
-#include "core/health/loss_words.h"
+#include "core/health/model/loss_words.h"
 #include "core/health/verdict.h"
 
 namespace core {

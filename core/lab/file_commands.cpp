@@ -12,7 +12,7 @@
 #include <fnmatch.h>
 #include <iterator>
 
-#include "core/health/assessment.h"
+#include "core/health/assess/assess.h"
 #include "core/health/consumer_effects.h"
 #include "core/input/log_dir_set.h"
 #include "core/lab/lab_cluster.h"

@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "core/health/permission_words.h"
+#include "core/health/permission/permission_words.h"
 #include "core/report/ticket/markup.h"
 #include "core/steps/fix_advice.h"
 

@@ -1,7 +1,7 @@
 #pragma once
 // Holds the general advice for log lines against the case that is open, as the steps of a check do (follow_steps.h).
 
-#include "core/health/permission/start_permission.h"
+#include "core/health/model/start_permission.h"
 #include "core/manual/diagnosis.h"
 #include "core/steps/follow_steps.h"
 

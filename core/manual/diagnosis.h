@@ -2,7 +2,7 @@
 // Checks whether the files have the problem that a log message reports.
 
 #include "core/health/assessment.h"
-#include "core/health/log_answer.h"
+#include "core/health/model/log_answer.h"
 #include "core/server_log/log_story.h"
 #include "core/steps/follow_steps.h"
 

@@ -14,7 +14,7 @@
 #include <iterator>
 #include <set>
 
-#include "core/health/permission_words.h"
+#include "core/health/permission/permission_words.h"
 #include "core/report/tables/answer_text.h"
 #include "core/report/tables/permission_json.h"
 

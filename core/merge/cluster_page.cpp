@@ -6,7 +6,7 @@
 
 #include <algorithm>
 
-#include "core/health/permission_words.h"
+#include "core/health/permission/permission_words.h"
 #include "core/report/ticket/report_question.h"
 #include "core/report/ticket/report_words.h"
 

@@ -1,6 +1,6 @@
 #pragma once
-// Finds the last quorum leader that must start after the other voters (core/health/last_quorum_leader.h). Its own host
-// cannot always tell, because it does not see what the others remember.
+// Finds the last quorum leader that must start after the other voters (core/health/brokers/last_quorum_leader.h). Its
+// own host cannot always tell, because it does not see what the others remember.
 
 #include "core/merge/local_incidents.h"
 

@@ -2,8 +2,8 @@
 // The result of one host (the output of its `check --jsonl`), as the merge uses it. All strings are safe to print.
 
 #include "core/health/assessment.h"
-#include "core/health/permission/start_permission.h"
-#include "core/health/recent_deletions.h"
+#include "core/health/log_answers/recent_deletions.h"
+#include "core/health/model/start_permission.h"
 #include "core/merge/packed_replicas.h"
 
 namespace core {

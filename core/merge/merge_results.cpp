@@ -20,7 +20,7 @@
 
 #include "core/base/escape.h"
 #include "core/base/parallel.h"
-#include "core/health/source_question.h"
+#include "core/health/verdict/source_question.h"
 #include "core/io/path.h"
 #include "core/merge/compare_gathered.h"
 #include "core/merge/forgotten_elections.h"

@@ -11,7 +11,7 @@
 #include <algorithm>
 
 #include "core/health/catalogue/finding_sets.h"
-#include "core/health/judge_start.h"
+#include "core/health/permission/judge_start.h"
 #include "core/io/path.h"
 
 namespace core {

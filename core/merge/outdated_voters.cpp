@@ -7,7 +7,7 @@
 #include <algorithm>
 
 #include "core/base/kafka_names.h"
-#include "core/health/cluster_id_check.h"
+#include "core/health/brokers/cluster_id_check.h"
 #include "core/health/dirs/root_check.h"
 
 namespace core {

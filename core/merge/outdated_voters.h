@@ -1,6 +1,6 @@
 #pragma once
-// Finds controllers whose metadata is older than a broker's (core/health/rolled_back_voters.h). No host can tell that
-// by itself.
+// Finds controllers whose metadata is older than a broker's (core/health/brokers/rolled_back_voters.h). No host can
+// tell that by itself.
 
 #include "core/merge/merged_causes.h"
 

@@ -16,10 +16,10 @@
 
 #include "core/health/catalogue/finding_sets.h"
 #include "core/health/catalogue/manual_fixes.h"
-#include "core/health/copy_judge.h"
+#include "core/health/copies/copy_judge.h"
 #include "core/health/dirs/root_check.h"
-#include "core/health/loss_if_running.h"
 #include "core/health/replicas/replica_findings.h"
+#include "core/health/verdict/loss_if_running.h"
 #include "core/merge/replica_collector.h"
 #include "core/report/ticket/report_damage.h"
 #include "core/steps/joint_stop.h"

@@ -7,7 +7,7 @@
 
 #include "core/case/broker_source.h"
 #include "core/case/origin.h"
-#include "core/health/last_quorum_leader.h"
+#include "core/health/brokers/last_quorum_leader.h"
 #include "core/replicas/replica_model.h"
 
 namespace core {

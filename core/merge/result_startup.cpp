@@ -5,7 +5,7 @@
 #include "core/base/escape.h"
 #include "core/case/case_evidence.h"
 #include "core/case/local_origin.h"
-#include "core/health/judge_start.h"
+#include "core/health/permission/judge_start.h"
 #include "core/io/path.h"
 
 namespace core {

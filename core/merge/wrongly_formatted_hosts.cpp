@@ -8,8 +8,8 @@
 
 #include "core/base/kafka_names.h"
 #include "core/health/adoption/adoption_paths.h"
-#include "core/health/cluster_id_check.h"
-#include "core/health/move_out.h"
+#include "core/health/brokers/cluster_id_check.h"
+#include "core/health/model/move_out.h"
 #include "core/io/path.h"
 
 namespace core {

@@ -3,8 +3,8 @@
 #include <map>
 
 #include "core/base/escape.h"
-#include "core/health/partition_view.h"
-#include "core/health/repair_command.h"
+#include "core/health/frame/partition_view.h"
+#include "core/health/model/repair_command.h"
 #include "core/repair/plan_changes.h"
 #include "core/repair/repair_verbs.h"
 

@@ -18,7 +18,7 @@
 #include <tuple>
 
 #include "core/base/kafka_names.h"
-#include "core/health/assessment.h"
+#include "core/health/assess/assess.h"
 #include "core/input/log_dir_set.h"
 #include "core/io/atomic_file.h"
 #include "core/io/copy_tree.h"

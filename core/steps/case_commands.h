@@ -4,8 +4,8 @@
 
 #include "core/case/origin.h"
 #include "core/health/assessment.h"
-#include "core/health/repair_command.h"
-#include "core/health/step_command.h"
+#include "core/health/model/repair_command.h"
+#include "core/health/model/step_command.h"
 
 namespace core {
 

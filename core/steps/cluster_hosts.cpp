@@ -3,7 +3,7 @@
 #include <algorithm>
 
 #include "core/case/origin_commands.h"
-#include "core/health/step_command.h"
+#include "core/health/model/step_command.h"
 
 namespace core {
 

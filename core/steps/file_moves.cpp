@@ -11,6 +11,7 @@
 #include "core/base/kafka_names.h"
 #include "core/case/origin_commands.h"
 #include "core/case/unsent_files.h"
+#include "core/health/assess/assess.h"
 #include "core/health/catalogue/manual_fixes.h"
 #include "core/health/catalogue/origin_findings.h"
 #include "core/io/overlay.h"

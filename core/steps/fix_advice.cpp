@@ -1,7 +1,7 @@
 #include "core/steps/fix_advice.h"
 
 #include "core/health/incident_text.h"
-#include "core/health/step_role.h"
+#include "core/health/model/step_role.h"
 #include "core/server_log/messages/log_messages.h"
 
 namespace core {

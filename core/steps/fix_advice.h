@@ -1,7 +1,7 @@
 #pragma once
 // Makes a step of a finding's sentence on how to fix it.
 
-#include "core/health/step.h"
+#include "core/health/model/step.h"
 
 namespace core {
 

@@ -3,7 +3,7 @@
 #include <algorithm>
 
 #include "core/health/catalogue/finding_sets.h"
-#include "core/health/log_answer.h"
+#include "core/health/model/log_answer.h"
 #include "core/health/recommendation.h"
 #include "core/io/path.h"
 #include "core/server_log/messages/log_messages.h"

@@ -2,7 +2,7 @@
 // The steps that frame the work on a broker's host: bring the program, preview the startup, and send a result.
 
 #include "core/case/origin.h"
-#include "core/health/step_command.h"
+#include "core/health/model/step_command.h"
 
 namespace core {
 

@@ -12,6 +12,7 @@
 #include "core/base/pieces.h"
 #include "core/base/release_rules.h"
 #include "core/case/case_evidence.h"
+#include "core/health/assess/assess.h"
 #include "core/health/catalogue/origin_findings.h"
 #include "core/io/overlay.h"
 

@@ -3,7 +3,7 @@
 // command is another chance for a mistake. One --accept-loss for all partitions makes the lossless repairs too, and its
 // bound keeps it from losing more. It replaces the separate commands if its own rehearsal ends as well as theirs.
 
-#include "core/health/repair_command.h"
+#include "core/health/model/repair_command.h"
 #include "core/steps/repair_candidate.h"
 
 namespace core {

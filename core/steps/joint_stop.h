@@ -6,7 +6,7 @@
 #include <functional>
 #include <set>
 
-#include "core/health/step.h"
+#include "core/health/model/step.h"
 
 namespace core {
 

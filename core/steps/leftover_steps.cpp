@@ -9,7 +9,7 @@
 
 #include <algorithm>
 
-#include "core/health/move_out.h"
+#include "core/health/model/move_out.h"
 #include "core/io/overlay.h"
 #include "core/repair/planner/case_repair.h"
 #include "core/steps/repair_bounds.h"

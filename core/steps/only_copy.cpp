@@ -7,8 +7,8 @@
 #include "core/health/catalogue/finding_sets.h"
 #include "core/health/incident_text.h"
 #include "core/health/replicas/replica_phrases.h"
-#include "core/health/stranded_records.h"
-#include "core/health/unique_records.h"
+#include "core/health/replicas/stranded_records.h"
+#include "core/health/replicas/unique_records.h"
 #include "core/server_log/log_story.h"
 
 namespace core {

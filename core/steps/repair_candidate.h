@@ -4,8 +4,8 @@
 
 #include "core/base/result.h"
 #include "core/health/incident.h"
-#include "core/health/permission/start_permission.h"
-#include "core/health/step.h"
+#include "core/health/model/start_permission.h"
+#include "core/health/model/step.h"
 
 namespace core {
 

@@ -11,7 +11,7 @@
 #include <set>
 
 #include "core/health/catalogue/named_facts.h"
-#include "core/health/repair_command.h"
+#include "core/health/model/repair_command.h"
 #include "core/health/replicas/replica_findings.h"
 #include "core/repair/repair_findings.h"
 

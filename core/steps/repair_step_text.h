@@ -4,7 +4,7 @@
 
 #include <set>
 
-#include "core/health/step.h"
+#include "core/health/model/step.h"
 
 namespace core {
 

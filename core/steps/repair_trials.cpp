@@ -20,7 +20,7 @@
 
 #include <algorithm>
 
-#include "core/health/permission_of_case.h"
+#include "core/health/permission/permission_of_case.h"
 #include "core/health/replicas/outdated_log.h"
 #include "core/repair/planner/case_dir.h"
 #include "core/steps/host_repairs.h"

@@ -13,9 +13,9 @@
 
 #include "core/case/origin_commands.h"
 #include "core/health/catalogue/finding_sets.h"
+#include "core/health/model/step_command.h"
 #include "core/health/replicas/empty_log_dir.h"
 #include "core/health/replicas/replica_phrases.h"
-#include "core/health/step_command.h"
 #include "core/io/path.h"
 
 namespace core {

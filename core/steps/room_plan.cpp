@@ -13,8 +13,8 @@
 
 #include "core/base/shell_word.h"
 #include "core/case/case_evidence.h"
+#include "core/health/brokers/full_disk.h"
 #include "core/health/dirs/disk_room.h"
-#include "core/health/full_disk.h"
 #include "core/health/replicas/replica_peers.h"
 #include "core/health/replicas/surveyed_partition.h"
 #include "core/inventory/file_system.h"

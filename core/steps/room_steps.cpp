@@ -16,9 +16,9 @@
 
 #include "core/case/configured_path.h"
 #include "core/commands/kafka_commands.h"
+#include "core/health/brokers/full_disk.h"
 #include "core/health/catalogue/named_facts.h"
 #include "core/health/dirs/disk_room.h"
-#include "core/health/full_disk.h"
 #include "core/health/replicas/replica_phrases.h"
 #include "core/health/replicas/surveyed_partition.h"
 #include "core/inventory/file_system.h"

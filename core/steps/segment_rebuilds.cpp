@@ -1,7 +1,7 @@
 #include "core/steps/segment_rebuilds.h"
 
 #include "core/case/listed_files.h"
-#include "core/health/repair_command.h"
+#include "core/health/model/repair_command.h"
 #include "core/io/path.h"
 #include "core/start/start_loss.h"
 #include "core/steps/repair_candidate.h"

@@ -3,7 +3,7 @@
 // whole partition first, which can be terabytes, and a rebuild reads only the segments that it names.
 
 #include "core/case/case.h"
-#include "core/health/step_command.h"
+#include "core/health/model/step_command.h"
 
 namespace core {
 

@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "core/health/case_size.h"
+#include "core/health/assess/case_size.h"
 #include "core/io/path.h"
 #include "core/steps/segment_rebuilds.h"
 #include "core/steps/start_steps.h"

@@ -4,9 +4,9 @@
 
 #include "core/base/kafka_names.h"
 #include "core/base/paragraph.h"
-#include "core/health/files_read.h"
+#include "core/health/copies/files_read.h"
 #include "core/health/replicas/replica_phrases.h"
-#include "core/health/unique_records.h"
+#include "core/health/replicas/unique_records.h"
 #include "core/inventory/file_system.h"
 
 namespace core {

@@ -10,7 +10,7 @@
 
 #include <algorithm>
 
-#include "core/health/step_role.h"
+#include "core/health/model/step_role.h"
 
 namespace core {
 

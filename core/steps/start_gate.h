@@ -7,7 +7,7 @@
 
 #include <span>
 
-#include "core/health/step.h"
+#include "core/health/model/step.h"
 
 namespace core {
 

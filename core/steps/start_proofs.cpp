@@ -3,7 +3,7 @@
 #include <algorithm>
 
 #include "core/health/catalogue/adoption_rows.h"
-#include "core/health/judge_start.h"
+#include "core/health/permission/judge_start.h"
 #include "core/steps/host_frame.h"
 
 namespace core {

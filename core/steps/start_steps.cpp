@@ -3,7 +3,7 @@
 #include <algorithm>
 
 #include "core/base/paragraph.h"
-#include "core/health/repair_command.h"
+#include "core/health/model/repair_command.h"
 
 namespace core {
 

@@ -15,15 +15,15 @@
 #include <set>
 
 #include "core/health/adoption/zookeeper_data.h"
+#include "core/health/brokers/node_roles.h"
 #include "core/health/catalogue/finding_sets.h"
 #include "core/health/catalogue/manual_fixes.h"
 #include "core/health/catalogue/named_facts.h"
-#include "core/health/files_read.h"
+#include "core/health/copies/files_read.h"
 #include "core/health/incident_text.h"
-#include "core/health/node_roles.h"
 #include "core/health/replicas/replica_check.h"
 #include "core/health/replicas/replica_peers.h"
-#include "core/health/unique_records.h"
+#include "core/health/replicas/unique_records.h"
 #include "core/repair/planner/case_repair.h"
 #include "core/steps/identity_steps.h"
 #include "core/steps/left_to_startup.h"

@@ -1,6 +1,6 @@
 #include "core/steps/step_limit.h"
 
-#include "core/health/step_role.h"
+#include "core/health/model/step_role.h"
 
 namespace core {
 

@@ -3,7 +3,7 @@
 
 #include <vector>
 
-#include "core/health/step.h"
+#include "core/health/model/step.h"
 
 namespace core {
 

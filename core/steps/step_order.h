@@ -3,8 +3,8 @@
 
 #include <span>
 
-#include "core/health/permission/start_permission.h"
-#include "core/health/step_command.h"
+#include "core/health/model/start_permission.h"
+#include "core/health/model/step_command.h"
 
 namespace core {
 

@@ -1,7 +1,7 @@
 #pragma once
 // A stored result has its steps only as strings. This is the one place that reads their meaning back.
 
-#include "core/health/step_command.h"
+#include "core/health/model/step_command.h"
 
 namespace core {
 

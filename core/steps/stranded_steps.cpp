@@ -6,8 +6,8 @@
 #include "core/case/option_words.h"
 #include "core/case/origin_commands.h"
 #include "core/health/replicas/replica_phrases.h"
-#include "core/health/stranded_records.h"
-#include "core/health/unique_records.h"
+#include "core/health/replicas/stranded_records.h"
+#include "core/health/replicas/unique_records.h"
 #include "core/steps/step_parts.h"
 
 namespace core {

@@ -1,5 +1,5 @@
 #pragma once
-// The steps for a log dir that its broker does not use. core/health/stranded_records.h chooses the remedy.
+// The steps for a log dir that its broker does not use. core/health/replicas/stranded_records.h chooses the remedy.
 
 #include "core/steps/step_facts.h"
 

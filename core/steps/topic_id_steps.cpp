@@ -3,9 +3,9 @@
 #include <algorithm>
 
 #include "core/base/paragraph.h"
+#include "core/health/log_answers/same_event.h"
 #include "core/health/replicas/replica_phrases.h"
-#include "core/health/same_event.h"
-#include "core/health/unique_records.h"
+#include "core/health/replicas/unique_records.h"
 #include "core/steps/only_copy.h"
 #include "core/steps/step_parts.h"
 

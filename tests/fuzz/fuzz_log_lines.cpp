@@ -2,7 +2,7 @@
 
 #include "core/case/case_evidence.h"
 #include "core/case/evidence_search.h"
-#include "core/health/assessment.h"
+#include "core/health/assess/assess.h"
 #include "core/manual/diagnosis.h"
 #include "core/manual/manual.h"
 #include "tests/fuzz/fuzz.h"

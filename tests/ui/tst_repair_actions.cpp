@@ -5,7 +5,7 @@
 #include <QTest>
 #include <QTreeWidget>
 
-#include "core/health/assessment.h"
+#include "core/health/assess/assess.h"
 #include "core/io/directory.h"
 #include "core/repair/plan_changes.h"
 #include "core/repair/repair_findings.h"

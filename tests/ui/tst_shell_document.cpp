@@ -4,7 +4,7 @@
 
 #include <atomic>
 
-#include "core/health/assessment.h"
+#include "core/health/assess/assess.h"
 #include "core/io/lock.h"
 #include "tests/support/fixtures.h"
 #include "tests/support/paths.h"

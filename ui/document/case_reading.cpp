@@ -14,10 +14,11 @@
 #include <algorithm>
 #include <map>
 
-#include "core/health/case_progress.h"
-#include "core/health/first_glance.h"
-#include "core/health/sound_partitions.h"
-#include "core/health/source_question.h"
+#include "core/health/assess/assess.h"
+#include "core/health/assess/case_progress.h"
+#include "core/health/assess/first_glance.h"
+#include "core/health/verdict/sound_partitions.h"
+#include "core/health/verdict/source_question.h"
 #include "core/io/path.h"
 #include "core/repair/planner/case_dir.h"
 

@@ -5,8 +5,9 @@
 #include <array>
 #include <iterator>
 
-#include "core/health/case_progress.h"
-#include "core/health/first_glance.h"
+#include "core/health/assess/assess.h"
+#include "core/health/assess/case_progress.h"
+#include "core/health/assess/first_glance.h"
 #include "core/io/path.h"
 #include "core/report/sheets/marked_place.h"
 #include "core/steps/advise.h"

@@ -7,7 +7,7 @@
 #include <vector>
 
 #include "core/health/assessment.h"
-#include "core/health/repair_command.h"
+#include "core/health/model/repair_command.h"
 
 namespace ui {
 

@@ -2,7 +2,7 @@
 
 #include <QRegularExpression>
 
-#include "core/health/loss_words.h"
+#include "core/health/model/loss_words.h"
 #include "ui/look/words.h"
 
 namespace ui {

@@ -12,7 +12,7 @@
 #include "core/format/batch_layout.h"
 #include "core/health/check.h"
 #include "core/health/consumer_effects.h"
-#include "core/health/step.h"
+#include "core/health/model/step.h"
 #include "ui/bytes/byte_rows_page.h"
 #include "ui/details/absence_panel.h"
 #include "ui/document/document.h"

@@ -8,7 +8,7 @@
 #include <QStackedWidget>
 
 #include "core/health/catalogue/marks.h"
-#include "core/health/source_question.h"
+#include "core/health/verdict/source_question.h"
 #include "core/report/indexes/index_health.h"
 #include "core/report/ticket/finding_list.h"
 #include "ui/document/actions.h"

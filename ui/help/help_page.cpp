@@ -12,7 +12,7 @@
 #include <QTextBrowser>
 #include <QTextTable>
 
-#include "core/health/startup_reading.h"
+#include "core/health/assess/assess.h"
 #include "core/manual/setting_lookup.h"
 #include "core/report/ticket/markup.h"
 #include "ui/document/navigator.h"

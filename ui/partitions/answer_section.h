@@ -3,7 +3,7 @@
 
 #include <QWidget>
 
-#include "core/health/log_answer.h"
+#include "core/health/model/log_answer.h"
 #include "ui/document/view.h"
 
 namespace ui {

@@ -2,8 +2,8 @@
 
 #include <algorithm>
 
-#include "core/health/log_answer.h"
-#include "core/health/permission_words.h"
+#include "core/health/model/log_answer.h"
+#include "core/health/permission/permission_words.h"
 #include "ui/document/document.h"
 #include "ui/document/start_words.h"
 #include "ui/document/verdict_words.h"

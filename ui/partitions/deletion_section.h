@@ -3,7 +3,7 @@
 
 #include <QWidget>
 
-#include "core/health/recent_deletions.h"
+#include "core/health/log_answers/recent_deletions.h"
 #include "ui/document/view.h"
 
 namespace ui {

@@ -17,7 +17,7 @@
 #include <unordered_set>
 
 #include "core/health/incident_text.h"
-#include "core/health/log_answer.h"
+#include "core/health/model/log_answer.h"
 #include "core/health/replicas/replica_findings.h"
 #include "core/health/replicas/replica_survey.h"
 #include "core/io/path.h"

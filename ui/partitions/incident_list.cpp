@@ -9,9 +9,9 @@
 #include <QBoxLayout>
 #include <QLabel>
 
-#include "core/health/listed_steps.h"
-#include "core/health/note_interest.h"
-#include "core/health/permission_words.h"
+#include "core/health/model/listed_steps.h"
+#include "core/health/permission/permission_words.h"
+#include "core/health/verdict/note_interest.h"
 #include "ui/document/document.h"
 #include "ui/document/offered_steps.h"
 #include "ui/document/verdict_words.h"

@@ -4,7 +4,7 @@
 
 #include <algorithm>
 
-#include "core/health/log_answer.h"
+#include "core/health/model/log_answer.h"
 #include "core/server_log/log_story.h"
 #include "ui/document/document.h"
 #include "ui/document/selection.h"

@@ -3,7 +3,7 @@
 
 #include <QWidget>
 
-#include "core/health/source_question.h"
+#include "core/health/verdict/source_question.h"
 
 namespace ui {
 

@@ -15,8 +15,8 @@
 #include <QToolButton>
 
 #include "core/health/incident_text.h"
-#include "core/health/listed_steps.h"
-#include "core/health/step_command.h"
+#include "core/health/model/listed_steps.h"
+#include "core/health/model/step_command.h"
 #include "core/io/path.h"
 #include "ui/document/document.h"
 #include "ui/document/names.h"

@@ -7,7 +7,7 @@
 #include "core/change/preflight.h"
 #include "core/change/write_copy.h"
 #include "core/format/file_name.h"
-#include "core/health/case_progress.h"
+#include "core/health/assess/case_progress.h"
 #include "core/io/copy_tree.h"
 #include "core/io/disk_file.h"
 #include "core/io/path.h"

@@ -23,7 +23,7 @@
 #include <QUrl>
 #include <QWhatsThisClickedEvent>
 
-#include "core/health/loss_headline.h"
+#include "core/health/verdict/loss_headline.h"
 #include "core/io/path.h"
 #include "core/segment/open_paste.h"
 #include "ui/document/extract.h"

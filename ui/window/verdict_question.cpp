@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "core/health/source_question.h"
+#include "core/health/verdict/source_question.h"
 #include "ui/document/document.h"
 #include "ui/look/words.h"
 

@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "core/health/first_glance.h"
+#include "core/health/assess/first_glance.h"
 #include "core/health/replicas/replica_phrases.h"
 #include "core/io/path.h"
 #include "core/report/tables/answer_text.h"

@@ -5,8 +5,8 @@
 #include <set>
 
 #include "app/cli/frame/cli_session.h"
+#include "core/health/assess/case_size.h"
 #include "core/health/assessment.h"
-#include "core/health/case_size.h"
 
 namespace app {
 

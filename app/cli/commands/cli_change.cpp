@@ -9,7 +9,7 @@
 #include "core/base/shell_word.h"
 #include "core/change/executor.h"
 #include "core/change/write_copy.h"
-#include "core/health/permission_words.h"
+#include "core/health/permission/permission_words.h"
 #include "core/io/copy_tree.h"
 #include "core/io/path.h"
 #include "core/report/plan/permission_after_plan.h"

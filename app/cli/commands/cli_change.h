@@ -11,7 +11,7 @@
 #include "app/cli/frame/cli_start_options.h"
 #include "app/cli/frame/cli_targets.h"
 #include "core/change/plan.h"
-#include "core/health/permission/start_permission.h"
+#include "core/health/model/start_permission.h"
 #include "core/report/tables/omission_list.h"
 
 namespace core {

@@ -12,7 +12,7 @@
 #include "core/base/shell_word.h"
 #include "core/case/case_evidence.h"
 #include "core/case/expected_replicas.h"
-#include "core/health/case_progress.h"
+#include "core/health/assess/case_progress.h"
 #include "core/health/catalogue/named_facts.h"
 #include "core/health/dirs/disk_room.h"
 #include "core/io/path.h"

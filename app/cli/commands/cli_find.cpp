@@ -8,7 +8,7 @@
 #include "app/cli/frame/cli_targets.h"
 #include "core/base/escape.h"
 #include "core/fetch/transaction_effects.h"
-#include "core/health/lookup_after_start.h"
+#include "core/health/assess/lookup_after_start.h"
 #include "core/report/sheets/answers.h"
 #include "core/report/tables/find_rows.h"
 #include "core/report/tables/record_rows.h"

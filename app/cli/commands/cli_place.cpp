@@ -2,7 +2,7 @@
 #include "app/cli/commands/cli_commands.h"
 #include "app/cli/frame/cli_start_options.h"
 #include "core/base/escape.h"
-#include "core/health/repair_command.h"
+#include "core/health/model/repair_command.h"
 #include "core/repair/adopt/place_adopted.h"
 #include "core/repair/place.h"
 

@@ -5,7 +5,7 @@
 #include "app/cli/frame/cli_targets.h"
 #include "core/base/escape.h"
 #include "core/change/plan.h"
-#include "core/health/repair_command.h"
+#include "core/health/model/repair_command.h"
 #include "core/repair/planner/loss_evidence.h"
 
 namespace app {

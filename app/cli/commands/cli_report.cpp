@@ -7,7 +7,7 @@
 #include "app/cli/frame/cli_targets.h"
 #include "core/base/escape.h"
 #include "core/case/case_evidence.h"
-#include "core/health/unread_data.h"
+#include "core/health/copies/unread_data.h"
 #include "core/io/path_status.h"
 #include "core/report/ticket/report_file.h"
 #include "core/report/ticket/report_page.h"

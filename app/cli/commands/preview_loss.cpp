@@ -11,7 +11,8 @@
 #include <set>
 
 #include "core/case/case_evidence.h"
-#include "core/health/case_loss.h"
+#include "core/health/assess/assess.h"
+#include "core/health/verdict/case_loss.h"
 #include "core/io/path.h"
 
 namespace app {

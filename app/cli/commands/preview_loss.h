@@ -1,7 +1,7 @@
 #pragma once
-// The figures of a loss (core/health/loss.h) for `preview`. A predicted startup shows only what one broker truncates.
-// What is missing already, and what an election discards, take a check of the logs. That check also
-// finds the problems that a prediction does not show, which `preview` must not seem to deny.
+// The figures of a loss (core/health/model/loss.h) for `preview`. A predicted startup shows only what one broker
+// truncates. What is missing already, and what an election discards, take a check of the logs. That check also finds
+// the problems that a prediction does not show, which `preview` must not seem to deny.
 
 #include <set>
 #include <tuple>

@@ -1,5 +1,5 @@
 // Catalogue rows about the leaders, replicas and brokers that the cluster metadata or kafka-topics.sh lists.
-// core/health/cluster_check.cpp raises them.
+// core/health/brokers/cluster_check.cpp raises them.
 
 #include "core/health/catalogue/check_row.h"
 

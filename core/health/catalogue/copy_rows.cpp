@@ -1,5 +1,5 @@
-// The findings that a copy of a running broker can cause. These rows raise no finding: core/health/copy_judge.cpp
-// applies them to the findings of other checks.
+// The findings that a copy of a running broker can cause. These rows raise no finding:
+// core/health/copies/copy_judge.cpp applies them to the findings of other checks.
 
 #include "core/health/catalogue/copy_rows.h"
 

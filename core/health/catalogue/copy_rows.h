@@ -1,5 +1,5 @@
 #pragma once
-// Which findings a copy of a running broker can cause, and where. core/health/copy_judge.h applies this table.
+// Which findings a copy of a running broker can cause, and where. core/health/copies/copy_judge.h applies this table.
 
 #include <span>
 

@@ -134,7 +134,7 @@ struct Finding {
     BrokerEffect effect = BrokerEffect::LeavesIt;
     Repair repair;
     bool harmless = false; // a healthy state that looks odd: "Normal"
-    bool inferred = false; // the files do not prove it, so it ranks below every proven problem
+    bool inferred = false; // the files do not prove it, so it ranks below a proven problem that is as severe
     /// Copying a running broker can cause it, and it is not known whether these files were copied or the broker
     /// crashed.
     bool copyExplains = false;

@@ -1,4 +1,4 @@
-// Catalogue rows about the changes that Seglens has made. core/health/history_check.cpp raises them.
+// Catalogue rows about the changes that Seglens has made. core/health/brokers/history_check.cpp raises them.
 
 #include "core/health/catalogue/history_rows.h"
 

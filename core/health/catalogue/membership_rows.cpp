@@ -1,6 +1,6 @@
 // These files raise the findings:
-//   cluster-id-wrong             core/health/cluster_id_check.cpp, core/merge/wrongly_formatted_hosts.cpp
-//   kraft-voters-behind          core/health/rolled_back_voters.cpp, core/merge/outdated_voters.cpp
+//   cluster-id-wrong             core/health/brokers/cluster_id_check.cpp, core/merge/wrongly_formatted_hosts.cpp
+//   kraft-voters-behind          core/health/brokers/rolled_back_voters.cpp, core/merge/outdated_voters.cpp
 //   replica-assignment-unknown   core/health/replicas/unknown_assignment.cpp
 
 #include "core/health/catalogue/membership_rows.h"

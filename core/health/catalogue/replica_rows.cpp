@@ -4,7 +4,7 @@
 //   replica-absent          absent_replica.cpp, absence_findings.cpp, core/merge/partition_incidents.cpp
 //   replica-not-here        absence_findings.cpp, missing_log_dirs.cpp
 //   replica-not-checked     cluster_survey.cpp, missing_log_dirs.cpp
-//   replica-log-dir-empty   empty_log_dir.cpp, core/health/host_check.cpp
+//   replica-log-dir-empty   empty_log_dir.cpp, core/health/brokers/host_check.cpp
 //   replica-behind          lagging_replica.cpp
 //   replica-starts-later    missing_beginning.cpp
 //   replica-diverged        diverged_replica.cpp

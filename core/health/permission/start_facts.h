@@ -4,7 +4,7 @@
 
 #include "core/base/tri.h"
 #include "core/health/catalogue/finding.h"
-#include "core/health/permission/start_permission.h"
+#include "core/health/model/start_permission.h"
 #include "core/replicas/replica_model.h"
 
 namespace core {

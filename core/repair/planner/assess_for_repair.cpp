@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "core/health/assess/assess.h"
 #include "core/io/read_failures.h"
 
 namespace core {

@@ -25,7 +25,7 @@
 #include <algorithm>
 #include <numeric>
 
-#include "core/health/full_disk.h"
+#include "core/health/brokers/full_disk.h"
 #include "core/health/replicas/outdated_log.h"
 #include "core/repair/planner/accepted_losses.h"
 #include "core/repair/planner/case_repair.h"

@@ -15,6 +15,7 @@
 #include <algorithm>
 
 #include "core/change/plan_after.h"
+#include "core/health/assess/assess.h"
 #include "core/repair/planner/case_repair.h"
 
 namespace core {

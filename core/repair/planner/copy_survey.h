@@ -4,7 +4,7 @@
 // take part in no election, may be only a few segments, and never prove that every replica was read.
 
 #include "core/case/case.h"
-#include "core/health/repair_command.h"
+#include "core/health/model/repair_command.h"
 #include "core/health/replicas/replica_survey.h"
 
 namespace core {

@@ -5,7 +5,7 @@
 #include <map>
 #include <span>
 
-#include "core/health/repair_command.h"
+#include "core/health/model/repair_command.h"
 #include "core/offsets/offset_set.h"
 
 namespace core {

@@ -8,6 +8,7 @@
 #include "core/repair/planner/plan_outcome.h"
 
 #include "core/change/plan_after.h"
+#include "core/health/assess/assess.h"
 #include "core/io/path.h"
 
 namespace core {

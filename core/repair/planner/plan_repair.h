@@ -11,7 +11,7 @@
 
 #include "core/case/case.h"
 #include "core/health/catalogue/finding.h"
-#include "core/health/repair_command.h"
+#include "core/health/model/repair_command.h"
 #include "core/segment/partition.h"
 
 namespace core {

@@ -3,7 +3,7 @@
 #include <algorithm>
 
 #include "core/case/known_copies.h"
-#include "core/health/permission_of_case.h"
+#include "core/health/permission/permission_of_case.h"
 #include "core/repair/planner/case_repair.h"
 
 namespace core {

@@ -5,7 +5,7 @@
 
 #include <algorithm>
 
-#include "core/health/loss_words.h"
+#include "core/health/model/loss_words.h"
 #include "core/io/path.h"
 #include "core/report/plan/damage_phrases.h"
 #include "core/report/plan/plan_lines.h"

@@ -35,6 +35,7 @@
 #include "core/base/equal_span.h"
 #include "core/change/plan_after.h"
 #include "core/format/file_name.h"
+#include "core/health/assess/assess.h"
 #include "core/health/catalogue/marks.h"
 #include "core/health/catalogue/named_facts.h"
 #include "core/health/replicas/replica_check.h"

@@ -6,7 +6,7 @@
 
 #include "core/base/escape.h"
 #include "core/fetch/fetch_effect.h"
-#include "core/health/recent_deletions.h"
+#include "core/health/log_answers/recent_deletions.h"
 
 namespace core {
 

@@ -1,8 +1,9 @@
 #pragma once
-// The answers to the lines of a server log (core/health/log_answer.h), as the terminal, a report and JSON show them.
+// The answers to the lines of a server log (core/health/model/log_answer.h), as the terminal, a report and JSON show
+// them.
 
 #include "core/health/assessment.h"
-#include "core/health/log_answer.h"
+#include "core/health/model/log_answer.h"
 #include "core/report/text/json_writer.h"
 
 namespace core {

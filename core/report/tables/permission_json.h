@@ -1,7 +1,7 @@
 #pragma once
 // The member `startPermission` of every command that has one.
 
-#include "core/health/permission/start_permission.h"
+#include "core/health/model/start_permission.h"
 #include "core/report/text/json_writer.h"
 
 namespace core {

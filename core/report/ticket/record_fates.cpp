@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "core/health/loss_totals.h"
+#include "core/health/verdict/loss_totals.h"
 
 namespace core {
 

@@ -1,9 +1,9 @@
 #pragma once
 // Sorts the affected records of one partition by what has become of them. The picture and the table of page 1 both show
 // this one result. Its ranges come from the accounts (core/offsets/account.h), and its figures from the loss that all
-// answers share (core/health/loss.h).
+// answers share (core/health/model/loss.h).
 
-#include "core/health/loss.h"
+#include "core/health/model/loss.h"
 #include "core/report/plan/damaged_records.h"
 #include "core/report/ticket/report_timeline.h"
 

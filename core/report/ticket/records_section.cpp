@@ -5,7 +5,7 @@
 #include <map>
 
 #include "core/base/whole_name.h"
-#include "core/health/loss_words.h"
+#include "core/health/model/loss_words.h"
 #include "core/health/replicas/replica_phrases.h"
 #include "core/report/plan/damage_phrases.h"
 #include "core/report/sheets/sheet.h"

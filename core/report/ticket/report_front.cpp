@@ -7,7 +7,7 @@
 
 #include <algorithm>
 
-#include "core/health/recent_deletions.h"
+#include "core/health/log_answers/recent_deletions.h"
 #include "core/health/replicas/replica_phrases.h"
 #include "core/report/tables/log_answer_rows.h"
 #include "core/report/ticket/records_section.h"

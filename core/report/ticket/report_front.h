@@ -2,8 +2,8 @@
 // Page 1 of every report: the headline, the answer to the error, its causes, the records, the steps, and what was not
 // checked. It is the same in every length.
 
-#include "core/health/log_answer.h"
-#include "core/health/step.h"
+#include "core/health/model/log_answer.h"
+#include "core/health/model/step.h"
 #include "core/report/ticket/cause_chain.h"
 #include "core/report/ticket/record_fates.h"
 #include "core/report/ticket/report_blocks.h"

@@ -1,10 +1,10 @@
 #include "core/report/ticket/report_headline.h"
 
 #include "core/health/incident_text.h"
-#include "core/health/loss_headline.h"
-#include "core/health/loss_totals.h"
-#include "core/health/loss_words.h"
-#include "core/health/source_question.h"
+#include "core/health/model/loss_words.h"
+#include "core/health/verdict/loss_headline.h"
+#include "core/health/verdict/loss_totals.h"
+#include "core/health/verdict/source_question.h"
 
 namespace core {
 

@@ -1,5 +1,5 @@
 #pragma once
-// The question whether the files were copied from a running broker (core/health/source_question.h), on page 1.
+// The question whether the files were copied from a running broker (core/health/verdict/source_question.h), on page 1.
 
 #include "core/health/assessment.h"
 #include "core/report/ticket/report_front.h"

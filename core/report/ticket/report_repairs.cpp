@@ -6,6 +6,7 @@
 #include <set>
 
 #include "core/change/change_store.h"
+#include "core/health/assess/assess.h"
 #include "core/io/disk_file.h"
 #include "core/io/overlay.h"
 #include "core/report/ticket/report_parts.h"

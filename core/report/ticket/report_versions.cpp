@@ -11,7 +11,7 @@
 #include <set>
 
 #include "core/base/kafka_names.h"
-#include "core/health/loss_words.h"
+#include "core/health/model/loss_words.h"
 #include "core/report/sheets/sheet.h"
 #include "core/report/ticket/report_parts.h"
 #include "core/report/ticket/report_tables.h"

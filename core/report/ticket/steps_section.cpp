@@ -3,8 +3,8 @@
 #include <algorithm>
 
 #include "core/base/whole_name.h"
-#include "core/health/listed_steps.h"
-#include "core/health/step_command.h"
+#include "core/health/model/listed_steps.h"
+#include "core/health/model/step_command.h"
 #include "core/steps/case_commands.h"
 
 namespace core {

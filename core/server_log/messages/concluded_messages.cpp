@@ -218,7 +218,7 @@ CORE_TABLE LogMessage kDeletedForZeroTime = {
                           "seglens check before each startup, and seglens repair if it finds zeros in a time index."),
     .impact = Impact::Loss};
 
-// Concluded from the data files, in core/health/files_on_log.cpp.
+// Concluded from the data files, in core/health/log_answers/files_on_log.cpp.
 CORE_TABLE LogMessage kChangedOnTheWay = {
     .id = "changed-on-the-way",
     .versions = "0.8+",

@@ -67,8 +67,8 @@ enum class FixEffect : std::uint8_t {
     ChangesLogDir // it formats a log directory, changes its identity, or moves or deletes its contents
 };
 
-/// What shows that the trouble behind a message is over (core/health/line_outcome.h). If a line has ended a run or
-/// taken a log directory offline, it takes a later startup in any case.
+/// What shows that the trouble behind a message is over (core/health/log_answers/line_outcome.h). If a line has ended a
+/// run or taken a log directory offline, it takes a later startup in any case.
 enum class EndedBy : std::uint8_t {
     AsUsual,    // what suits the row's other columns; see endOfMessage()
     Rebuild,    // the broker corrects the files itself while it loads its logs

@@ -12,7 +12,7 @@
 
 #include "core/base/pieces.h"
 #include "core/case/open_case.h"
-#include "core/health/assessment.h"
+#include "core/health/assess/assess.h"
 #include "core/segment/open_input.h"
 #include "tests/cli/scratch_copy.h"
 #include "tests/support/paths.h"

@@ -9,7 +9,7 @@
 #include <stop_token>
 
 #include "core/base/parallel.h"
-#include "core/health/assessment.h"
+#include "core/health/assess/assess.h"
 #include "core/input/frozen_dir.h"
 #include "core/io/path_status.h"
 #include "core/payload/cluster_state.h"

@@ -3,9 +3,9 @@
 #include <QClipboard>
 #include <QLineEdit>
 
-#include "core/health/evidence_check.h"
-#include "core/health/log_answer.h"
-#include "core/health/source_question.h"
+#include "core/health/log_answers/evidence_check.h"
+#include "core/health/model/log_answer.h"
+#include "core/health/verdict/source_question.h"
 #include "tests/ui/overview/topic_rows.h"
 #include "tests/ui/window/clipped_text.h"
 #include "tests/ui/window_bench.h"

@@ -1,0 +1,58 @@
+#include "core/health/assess/first_glance.h"
+
+#include <algorithm>
+
+#include "core/base/kafka_names.h"
+#include "core/health/assess/assess.h"
+
+namespace core {
+
+namespace {
+
+std::set<std::string> namesOfLargest(std::vector<PartitionSize> partitions, std::size_t count)
+{
+    std::ranges::stable_sort(partitions, std::greater<>(), &PartitionSize::logBytes);
+    std::set<std::string> names;
+    for (const PartitionSize& partition : std::span(partitions).first(count)) {
+        names.insert(partition.dir);
+    }
+    return names;
+}
+
+} // namespace
+
+void glanceFirst(const Case& subject, const CaseSize& size, const RunContext& context,
+                 const std::function<void(Finding)>& found)
+{
+    if (size.isQuickToRead()) {
+        return;
+    }
+
+    std::set<std::tuple<std::size_t, std::string, std::string>> filesWithProblem;
+    AssessEvents events;
+    events.finding = [&](Finding finding) {
+        // Whether a logged error is over, and whether the broker ran during a copy, is only known after the full check.
+        const bool isCertain = !finding.copyExplains && !finding.has(Trait::Logged) && !context.stopRequested();
+        if (isProblem(finding) && isCertain) {
+            const auto [known, isNew] = filesWithProblem.emplace(finding.logDir, finding.dir, finding.file);
+            if (isNew) {
+                found(std::move(finding));
+            }
+        }
+    };
+    const auto glanceAtLargest = [&](std::size_t count) {
+        AssessOptions options = AssessOptions::atDepth(Depth::Glance);
+        options.partitions = namesOfLargest(size.partitions, count);
+        options.partitions.erase(kClusterMetadataDir); // naming it would select all
+        assess(subject, options, context.withoutProgress(), events);
+    };
+
+    // A glance at thousands of small partitions takes seconds too, and a few large ones have most of the records.
+    constexpr std::size_t kLargeCount = 16;
+    if (size.partitions.size() > 4 * kLargeCount) {
+        glanceAtLargest(kLargeCount);
+    }
+    glanceAtLargest(size.partitions.size());
+}
+
+} // namespace core

@@ -1,0 +1,92 @@
+#include "core/health/assess/summarize_replicas.h"
+
+#include <algorithm>
+#include <tuple>
+
+#include "core/health/assess/case_size.h"
+#include "core/health/check.h"
+#include "core/insight/remote_uploads.h"
+#include "core/payload/transaction_log.h"
+#include "core/segment/segment_summaries.h"
+#include "core/segment/walk_once.h"
+
+namespace core {
+
+namespace {
+
+/// Checking a smaller log twice costs more than reading it twice.
+constexpr std::uint64_t kLeastSummarizedReplicaBytes = std::uint64_t{2} << 20;
+
+/// Some logs have no outlines, such as compacted ones, and this would be a third reading of them. So the first segment
+/// decides for the others.
+void summarizeReplica(const PartitionDir& partition, CheckOptions options, const RunContext& context)
+{
+    const Segment& first = partition.segments.front();
+    const Result<FileContent> log = openFile(partition, first.log.name);
+    if (!log || !context.summaries->wants(log.value()) || outlineOf(log.value(), context) != nullptr ||
+        partition.cleanerPoint) {
+        return;
+    }
+
+    const FindingSink ignore = [](const Finding&) {};
+    const std::set<Offset> onlyFirst{first.base};
+    options.segments = &onlyFirst;
+    std::ignore = checkPartition(partition, options, context, ignore);
+    if (partition.segments.size() > 2 && outlineOf(log.value(), context) != nullptr) { // the active one was read too
+        options.segments = nullptr;
+        std::ignore = checkPartition(partition, options, context, ignore);
+    }
+}
+
+} // namespace
+
+void summarizeReplicas(const Case& subject, const AssessOptions& options, const RunContext& context)
+{
+    const bool comparesAll =
+        subject.brokers().size() > 1 && options.depth != Depth::Glance && options.earlier == nullptr;
+    if (!comparesAll || context.summaries == nullptr) {
+        return;
+    }
+
+    std::map<std::size_t, std::uint64_t> decodedBytesByBroker;
+    std::map<std::size_t, std::shared_ptr<const RootState>> rootsByLogDir;
+    const auto noUploads = std::make_shared<RemoteUploads>(std::vector<std::shared_ptr<const Directory>>());
+    const auto noTransactions =
+        std::make_shared<TransactionLog>(std::vector<std::shared_ptr<const Directory>>(), nullptr, context);
+    const CaseSize size = sizeOfCase(subject, context, options.partitions);
+    for (const PartitionSize& replica : size.partitions) {
+        const CaseLogDir& logDir = subject.logDirs()[replica.logDir];
+        const Broker& broker = subject.brokerOf(replica.logDir);
+        if (broker.running || context.stopRequested()) {
+            continue;
+        }
+
+        // The check will decode the same partitions.
+        std::uint64_t& decodedBytes = decodedBytesByBroker[logDir.broker];
+        const bool mayDecode = replica.logBytes <= options.decodeLimitBytes.value_or(UINT64_MAX) - decodedBytes;
+        decodedBytes += mayDecode ? replica.logBytes : 0;
+        if (replica.logBytes < kLeastSummarizedReplicaBytes) {
+            continue;
+        }
+
+        std::shared_ptr<const RootState>& root = rootsByLogDir[replica.logDir];
+        if (root == nullptr) {
+            const auto read = readRoot(*logDir.directory);
+            root = read ? read.value() : std::make_shared<const RootState>();
+        }
+        const Result<PartitionDir> partition = glancePartition(logDir.directory, replica.dir, root);
+        if (partition && !partition.value().segments.empty()) {
+            summarizeReplica(partition.value(),
+                             {.depth = mayDecode ? options.depth : Depth::Walk,
+                              .settings = broker.settingsOf(partition.value()),
+                              .cluster = broker.cluster,
+                              .transactionLog = noTransactions,
+                              .uploads = noUploads,
+                              .only = options.only,
+                              .now = subject.given().now},
+                             context.withoutProgress());
+        }
+    }
+}
+
+} // namespace core

@@ -1,0 +1,153 @@
+// A change is an earlier repair, which the case (`subject`, everything that the user gave) knows from its journal. A
+// change without a journal is only planned, and the check then simulates its result. The offsets that a repair listed
+// as lost are "announced" or "given up". A problem that is only about those becomes a note, so that the user is not
+// sent to repair the same gap again.
+//
+// A finding's `evidence` has its values by name, and `cost.records` is what a startup discards because of it. A
+// LogMatch is all occurrences of one message in a server log, and `last` the latest of them.
+
+#include "core/health/brokers/history_check.h"
+
+#include <algorithm>
+
+#include "core/base/escape.h"
+#include "core/case/case_evidence.h"
+#include "core/health/catalogue/finding_draft.h"
+#include "core/health/incident.h"
+#include "core/health/log/gap_findings.h"
+#include "core/offsets/gap_causes.h"
+
+namespace core {
+
+namespace {
+
+bool isFinished(const KnownChange& change)
+{
+    return change.state == KnownChange::State::Finished;
+}
+
+/// Holds the findings that follow from a gap, and those about the end of a log, against what repairs gave up.
+class AnnouncedGaps {
+public:
+    AnnouncedGaps(const Case& subject, const Finding& finding)
+        : givenUp_(givenUpIn(subject, finding.logDir, lastName(finding.partition())))
+    {
+    }
+
+    bool explain(const Finding& finding) const
+    {
+        const auto number = [&finding](std::string_view key) -> std::optional<std::int64_t> {
+            const std::optional<TextArg> value = finding.evidence.find(key);
+            return value ? std::optional(value->number) : std::nullopt;
+        };
+
+        // A gap. A finding with "missingInAll" may stand for more gaps than the one that it names.
+        if (const auto first = number("firstMissing"), last = number("lastMissing"); first && last) {
+            return !number("missingInAll") && givenUp_.covers({Offset{*first}, Offset{*last} + 1});
+        }
+
+        // A gap in a producer's sequence numbers.
+        if (const auto at = number("offset"), records = number("missingRecords"); at && records) {
+            // It is explained if at least that many offsets before the batch were given up.
+            return *records > 0 && *records <= givenUp_.offsets.from({}).below({*at}).size();
+        }
+
+        // New records take the offsets of a lost end again, so it is history only until the broker runs.
+        // `shown` is how far other files show that the log once reached.
+        const std::optional<std::int64_t> end = number("logEnd");
+        const std::optional<std::int64_t> shown =
+            end && number("missingOffsets") ? *end + *number("missingOffsets") : number("highWatermark");
+        return givenUp_.fresh && end && shown && !finding.has(Trait::Replicas) && givenUp_.covers({{*end}, {*shown}});
+    }
+
+private:
+    GivenUp givenUp_;
+};
+
+/// A log has no time zone, so its times decide only with the help of the files.
+bool wasLoggedBefore(const LogMatch& match, const Case& subject, std::size_t logDir, const KnownChange& change)
+{
+    constexpr std::int64_t kHourMs = 3'600'000;
+    constexpr std::int64_t kMostBehindUtcMs = 12 * kHourMs;
+    constexpr std::int64_t kMostAheadOfUtcMs = 14 * kHourMs;
+    const std::int64_t time = match.last.at.time;
+    const std::map<std::string, std::int64_t>& modified = subject.evidence().modifiedMs;
+    const auto file = modified.find(match.last.source);
+    const bool fileIsOlder =
+        file != modified.end() && file->second <= change.startedMs && time <= change.startedMs + kMostAheadOfUtcMs;
+    if (change.journal.empty() || fileIsOlder) {
+        return true;
+    }
+    if (time <= 0 || time > change.startedMs) {
+        return false;
+    }
+
+    // The line seems older. That is certain if no time zone can undo it, or if the broker has not run since the change.
+    const bool ofEarlierRun = match.role == MessageRole::EndedEarlierRun;
+    return time + kMostBehindUtcMs <= change.startedMs || ofEarlierRun || !hasRunSinceChanges(subject, logDir);
+}
+
+} // namespace
+
+std::vector<Finding> checkChanges(const Case& subject)
+{
+    std::vector<Finding> found;
+    for (std::size_t i = 0; i < subject.logDirs().size(); ++i) {
+        for (const KnownChange& change : subject.logDirs()[i].changes) {
+            if (isFinished(change)) {
+                continue;
+            }
+            FindingDraft finding("change-interrupted", Severity::Degraded);
+            finding.logDir = static_cast<std::uint32_t>(i);
+            finding.fact("journal", escapeName(change.journal)).fact("verb", escapeName(change.verb));
+            finding.fact("started", change.startedMs);
+            if (change.isPacked) {
+                finding.variant("packed");
+            } else if (!change.canResume && !change.canUndo) {
+                // The files have changed since the interruption, so there is nothing left to do about it.
+                finding.variant("overtaken").severity = Severity::Info;
+            } else if (change.state == KnownChange::State::UndoInterrupted) {
+                finding.variant("undoing");
+            } else if (!change.canResume || !change.canUndo) {
+                finding.variant(change.canUndo ? "only-undo" : "only-resume");
+            }
+            found.push_back(std::move(finding).finish());
+        }
+    }
+    return found;
+}
+
+void noteAnnouncedGap(Finding& finding, const Case& subject)
+{
+    const auto hasChanges = [](const CaseLogDir& each) { return !each.changes.empty(); };
+    // What another replica can still supply, or a start would discard, is no history.
+    if (!isProblem(finding) || finding.partition().empty() || finding.repair.verb == RepairVerb::Restore ||
+        finding.cost.records > 0 || finding.has(Trait::CorruptLog | Trait::Topic | Trait::LostMarker) ||
+        std::ranges::none_of(subject.logDirs(), hasChanges) || !AnnouncedGaps(subject, finding).explain(finding)) {
+        return;
+    }
+    finding = expectedAfterRepair(std::move(finding));
+}
+
+bool precedesRepair(const LogMatch& match, const Broker* broker, const Case& subject)
+{
+    for (std::size_t i = 0; i < subject.logDirs().size(); ++i) {
+        for (const KnownChange& change : subject.logDirs()[i].changes) {
+            const auto wasChanged = [&change](const LogPlace& place) {
+                // A packed journal speaks only for the partitions in which it lists a gap.
+                if (change.isPacked) {
+                    return std::ranges::count(change.gaps, place.dir, &LostRange::dir) > 0;
+                }
+                return std::ranges::binary_search(change.dirs, place.dir);
+            };
+            const bool concerned = (&subject.brokerOf(i) == broker && !change.isPacked) ||
+                                   (!match.places.empty() && std::ranges::all_of(match.places, wasChanged));
+            if (isFinished(change) && concerned && wasLoggedBefore(match, subject, i, change)) {
+                return true;
+            }
+        }
+    }
+    return false;
+}
+
+} // namespace core

@@ -1,0 +1,138 @@
+// A file that cannot be read looks missing or cut off to a check. Each failed read is recorded in ReadFailures, and
+// this file decides by the paths which findings it may have caused. The caller drops those, and the failure is listed
+// in Coverage instead, which is the record of what the check has not read.
+//
+// A failure's `path` is a file, a directory or an archive. For an archive, `member` is the corrupt member, and
+// `othersPresent` says that no other is missing, as some are after a cut. Root files are those directly in a log dir.
+// The inventory is the list of given paths that could not be used.
+
+#include "core/health/copies/unread_data.h"
+
+#include <algorithm>
+#include <filesystem>
+#include <set>
+
+#include "core/base/escape.h"
+#include "core/format/file_name.h"
+#include "core/health/catalogue/finding_sets.h"
+
+namespace core {
+
+namespace {
+
+/// Root files and internal topics are consulted for every partition.
+bool isSharedByPartitions(const std::string& path, const std::string& root)
+{
+    return path.starts_with(joinPath(root, "__")) ||
+           (parentPath(path) == root && isRootFile(parseFileName(path.substr(path.rfind('/') + 1)).kind));
+}
+
+/// Offset and time indexes are checked against their log. Of the root files, only the recovery point matters to them.
+bool isIrrelevantTo(const Finding& finding, const std::string& path)
+{
+    const FileKind kind = parseFileName(path.substr(path.rfind('/') + 1)).kind;
+    return isRootFile(kind) && kind != FileKind::RecoveryPointCheckpoint &&
+           finding.has(Trait::OffsetIndex | Trait::TimeIndex);
+}
+
+/// An archive can hold several brokers, which are compared with each other.
+bool isConsultedFor(const std::string& member, const std::string& partitionDir)
+{
+    const std::string dir = parentPath(member);
+    return partitionDir.empty() || dir.ends_with('/' + partitionDir) || isSharedByPartitions(member, dir) ||
+           isSharedByPartitions(member, parentPath(dir));
+}
+
+} // namespace
+
+bool restsOnUnreadData(const Finding& finding, const Directory& logDir, const ReadFailures& failures)
+{
+    const std::string root = logDir.displayPath("");
+    const std::vector<ReadFailure> failed = failures.affecting(root);
+    if (failed.empty() || kDeniedAccess.contains(finding.id)) {
+        return false;
+    }
+
+    const std::string file = logDir.displayPath(joinPath(finding.dir, finding.file));
+    const std::string& dir = finding.partition();
+    const std::string partition = dir.empty() ? "" : logDir.displayPath(dir);
+    // Such a finding rests on the bytes of one file, and holds although other files are unreadable.
+    const bool needsOnlyOwnFile = finding.has(Trait::OwnBytes);
+    const auto mayCauseFinding = [&](const ReadFailure& failure) {
+        if (needsOnlyOwnFile) {
+            return isAtOrBelow(file, failure.member.value_or(failure.path));
+        }
+        if (isIrrelevantTo(finding, failure.othersPresent ? failure.member.value_or("") : failure.path)) {
+            return false;
+        }
+        if (failure.member && failure.othersPresent) { // only this member of an archive is corrupt
+            return isAtOrBelow(file, *failure.member) || isAtOrBelow(*failure.member, partition) ||
+                   isConsultedFor(*failure.member, dir);
+        }
+        return isAtOrBelow(file, failure.path) || isAtOrBelow(failure.path, partition) ||
+               isSharedByPartitions(failure.path, root);
+    };
+
+    // A full list has dropped further failures, which may concern any file.
+    return failed.size() >= ReadFailures::kMaxKept || std::ranges::any_of(failed, mayCauseFinding);
+}
+
+std::vector<ReadFailure> failuresOfPartition(const Directory& logDir, const std::string& dir,
+                                             const ReadFailures& failures)
+{
+    const std::string root = logDir.displayPath("");
+    const std::string partition = logDir.displayPath(dir);
+    std::vector<ReadFailure> found = failures.affecting(root);
+    if (found.size() < ReadFailures::kMaxKept) {
+        std::erase_if(found, [&](const ReadFailure& failure) {
+            return !isAtOrBelow(failure.path, partition) && !isAtOrBelow(partition, failure.path) &&
+                   !isSharedByPartitions(failure.path, root);
+        });
+    }
+    return found;
+}
+
+bool hasUnusableFile(const PartitionDir& partition, const ReadFailures& failures)
+{
+    const std::string path = partition.directory->displayPath(partition.dir);
+    return std::ranges::any_of(failures.affecting(path), [&path](const ReadFailure& failure) {
+        const bool isOfArchive = failure.member.has_value();
+        return !isOfArchive && isAtOrBelow(failure.path, path);
+    });
+}
+
+std::vector<Error> unexplained(const std::vector<Unread>& inventory, std::span<const Finding> findings)
+{
+    const auto nameOf = [](const std::string& path) {
+        const std::filesystem::path normal = std::filesystem::path(path + '/').lexically_normal();
+        return normal.parent_path().filename().string();
+    };
+    std::set<std::string> explained; // a finding names it relative to the other log dirs
+    for (const Finding& finding : findings) {
+        if (const auto folder = finding.has(Trait::Replicas) ? finding.evidence.find("folder") : std::nullopt) {
+            explained.insert(nameOf(folder->text));
+        }
+    }
+    std::vector<Error> errors;
+    for (const Unread& unread : inventory) {
+        if (unread.kind != Unread::Kind::EmptyFolder || !explained.contains(nameOf(escapeName(unread.path)))) {
+            errors.push_back(unread.why);
+        }
+    }
+    return errors;
+}
+
+void addReadFailures(Coverage& coverage, const std::vector<ReadFailure>& failures)
+{
+    for (const ReadFailure& failure : failures) {
+        coverage.addUnreadable(failure.error);
+        if (const bool isCutOff = failure.member && !failure.othersPresent; isCutOff) {
+            coverage.unreadable.push_back(
+                sentence(CORE_TEXT("core", "The archive is incomplete, and the rest was not sent. Ask for it again.")));
+        }
+    }
+    std::set<std::string> listed;
+    std::erase_if(coverage.unreadable, [&](const Text& gap) { return !listed.insert(english(gap)).second; });
+}
+
+} // namespace core

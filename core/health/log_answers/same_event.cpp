@@ -1,0 +1,139 @@
+#include "core/health/log_answers/same_event.h"
+
+#include <algorithm>
+
+#include "core/base/kafka_names.h"
+#include "core/base/pieces.h"
+#include "core/health/catalogue/finding_sets.h"
+#include "core/health/log_answers/logged_cause.h"
+#include "core/health/replicas/stranded_records.h"
+#include "core/server_log/messages/message_rows.h"
+#include "core/settings/broker_settings.h"
+
+namespace core {
+
+namespace {
+
+bool isFailureOnWrongPath(const LogMatch& match)
+{
+    const std::string_view id = match.message->id;
+    return id == "invalid-directory-name" || id == "not-formatted";
+}
+
+bool isSignOfEmptyStart(const LogMatch& match)
+{
+    const LogMessage* const message = match.message;
+    const std::string_view id = message->id;
+    return message == &kRestartedEmpty || message == &kCreatedAnew || message == &kCreatedAtStart ||
+           id == "no-meta-properties";
+}
+
+bool isPartitionIn(const CaseLogDir& logDir, const LogPlace& place)
+{
+    return !place.dir.empty() && logDir.directory->names(place.dir);
+}
+
+/// Whether the text has this path or one below it, so that /data is not found in /data1.
+bool hasPathOrBelow(std::string_view text, const std::string& path)
+{
+    return !path.empty() && std::ranges::any_of(piecesOf(text, " ,:=()[]'\""), [&path](std::string_view word) {
+        return word == path || word.starts_with(path + '/');
+    });
+}
+
+/// A partition whose only in-sync replica is on a failed disk loses its leader.
+bool followsFromFailedDisk(const LoggedLine& line, const Finding& problem, const Case& subject)
+{
+    const LogMatch& match = line.match;
+    const LogMatch& failure = line.story->matches.front();
+    const auto isOnThatDisk = [&](const LogPlace& place) {
+        return isPartitionIn(subject.logDirs()[problem.logDir], place);
+    };
+    const bool isThatFailure = failure.role == MessageRole::TookDirOffline && problem.severity == Severity::Offline;
+    return isThatFailure && match.message->impact == Impact::Unavailable && match.last.at > failure.last.at &&
+           !match.places.empty() && std::ranges::all_of(match.places, isOnThatDisk);
+}
+
+} // namespace
+
+bool areOfSameEvent(const LoggedLine& line, const Finding& problem, const Case& subject)
+{
+    const LogMatch& match = line.match;
+    if (kLogDirLeftBehind.contains(problem.id)) {
+        const CaseLogDir& left = subject.logDirs()[problem.logDir];
+        const bool isOfThatStart = problem.severity == Severity::Fatal
+                                       ? isFailureOnWrongPath(match) || isSignOfEmptyStart(match)
+                                       : isSignOfEmptyStart(match) && left.use.wasAbandoned;
+        return left.isUnused() && isOfThatStart && storyOfLogDir(subject, problem.logDir) == line.story;
+    }
+    if (&subject.brokerOf(problem.logDir) != line.broker) {
+        return false;
+    }
+
+    if (problem.has(Trait::ForeignTopicId) && match.message == &logMessage("topic-id-mismatch")) {
+        return std::ranges::count(match.places, lastName(problem.partition()), &LogPlace::dir) > 0;
+    }
+    return isLeftByLoggedAct(problem, match) || followsFromFailedDisk(line, problem, subject);
+}
+
+std::optional<std::size_t> logDirOfLine(const LoggedLine& line, const Case& subject)
+{
+    if (line.broker == nullptr) {
+        return std::nullopt;
+    }
+    std::vector<std::size_t> disks = line.broker->logDirs;
+    std::erase_if(disks, [&subject](std::size_t i) {
+        return !subject.logDirs()[i].isInView() || subject.logDirs()[i].isUnused();
+    });
+
+    // "All log dirs in /a, /b have failed" names no single one.
+    const std::string text = line.match.last.text + ' ' + line.match.last.cause;
+    const auto isNamed = [&](std::size_t i) { return hasPathOrBelow(text, subject.logDirs()[i].use.path); };
+    if (std::ranges::count_if(disks, isNamed) == 1) {
+        return *std::ranges::find_if(disks, isNamed);
+    }
+
+    for (const LogPlace& place : line.match.places) {
+        for (const std::size_t logDir : disks) {
+            if (isPartitionIn(subject.logDirs()[logDir], place)) {
+                return logDir;
+            }
+        }
+    }
+    return std::nullopt;
+}
+
+bool isAboutFormerLogDirs(const LoggedLine& line, const Case& subject)
+{
+    if (!isFailureOnWrongPath(line.match)) {
+        return false;
+    }
+    const std::vector<std::string> former = configuredDirsIn(line.story->printed);
+    for (std::size_t i = 0; i < subject.logDirs().size() && !former.empty(); ++i) {
+        const LogDirUse& use = subject.logDirs()[i].use;
+        const bool isNew = !use.path.empty() && std::ranges::count(former, use.path) == 0;
+        if (use.state == LogDirUse::State::InUse && isNew && storyOfLogDir(subject, i) == line.story) {
+            return true;
+        }
+    }
+    return false;
+}
+
+bool isTopicIdSettled(const LoggedLine& line, const Case& subject)
+{
+    const LogMatch& match = line.match;
+    if (match.message != &logMessage("topic-id-mismatch") || line.broker == nullptr || match.places.empty()) {
+        return false;
+    }
+
+    const auto hasOldIdAside = [&](const LogPlace& place) {
+        return std::ranges::any_of(subject.directoriesOf(line.broker->logDirs), [&place](const auto& logDir) {
+            return logDir->open(joinPath(place.dir, kOldTopicIdFile)) &&
+                   !logDir->open(joinPath(place.dir, kPartitionMetadataFile));
+        });
+    };
+    return line.story->lastGoodStart > lastMomentOf(match) ||
+           (!match.morePlaces && std::ranges::all_of(match.places, hasOldIdAside));
+}
+
+} // namespace core

@@ -1,0 +1,25 @@
+#pragma once
+// One event leaves several lines in a server log, and traces in the files. The column `findings` of a message has the
+// damage that causes the line. This joins a line to what its event has left behind, so that they make one incident.
+
+#include "core/health/log_answers/line_outcome.h"
+
+namespace core {
+
+/// The name to which the steps move an outdated partition.metadata. The broker ignores such a file.
+inline constexpr const char* kOldTopicIdFile = "old-topic-id";
+
+/// Whether the problem and the line are about one truncation, topic ID, change of log.dirs or failed disk.
+bool areOfSameEvent(const LoggedLine& line, const Finding& problem, const Case& subject);
+
+/// Returns the author's log dir in view that the line is about, by its path or else by its partition.
+std::optional<std::size_t> logDirOfLine(const LoggedLine& line, const Case& subject);
+
+/// Whether a start failed on a path that the settings have since replaced by the log dirs at hand.
+bool isAboutFormerLogDirs(const LoggedLine& line, const Case& subject);
+
+/// Whether the line is a topic ID mismatch that a later start has not repeated, or whose replicas now have no ID and so
+/// take the cluster's.
+bool isTopicIdSettled(const LoggedLine& line, const Case& subject);
+
+} // namespace core

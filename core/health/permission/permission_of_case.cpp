@@ -1,0 +1,164 @@
+#include "core/health/permission/permission_of_case.h"
+
+#include <algorithm>
+
+#include "core/case/broker_disks.h"
+#include "core/case/case_evidence.h"
+#include "core/case/known_copies.h"
+#include "core/health/brokers/node_roles.h"
+#include "core/health/copies/files_read.h"
+#include "core/health/permission/replicas_of_case.h"
+#include "core/health/replicas/listed_cluster.h"
+
+namespace core {
+
+namespace {
+
+constexpr const char* kEmptyFolderReason =
+    CORE_TEXT("core", "An empty log directory can erase the other replicas. Check the files of all nodes together.");
+
+bool hasEmptyFolder(const Case& subject)
+{
+    return std::ranges::count(subject.evidence().given, GivenPath::Role::EmptyFolder, &GivenPath::role) > 0;
+}
+
+/// A check leaves a replica that it cannot read out of its comparison, so finding no difference then proves nothing.
+Depth depthOfComparison(const Coverage& coverage)
+{
+    return coverage.unreadable.empty() ? coverage.depth : Depth::Glance;
+}
+
+/// A partition or a file on its own tells too little about its broker, and no broker starts on an abandoned log dir.
+bool isGivenAsBroker(const Case& subject, const Broker& broker)
+{
+    return broker.rootFiles && !broker.successor && wholeLogDirInView(subject, broker).has_value();
+}
+
+/// Returns why the simulated startup may differ from the real one, or null if it has seen all that the real one reads.
+const char* whyStartupIsUnread(const Case& subject, const Assessment& assessment, const Broker& broker,
+                               const StartupReading& reading)
+{
+    const Coverage& coverage = reading.coverage;
+    const auto saysOwnNotSent = [&](const Finding& each) {
+        return saysNotSent(each) && &subject.brokerOf(each.logDir) == &broker;
+    };
+    if (std::ranges::any_of(assessment.findings, saysOwnNotSent)) {
+        return CORE_TEXT("core", "Startup can truncate files that were not sent. Run seglens preview on the host.");
+    }
+
+    if (!coverage.unreadable.empty() || std::ranges::count(subject.unread(), Unread::Kind::Data, &Unread::kind) > 0) {
+        return CORE_TEXT("core", "Startup can truncate files that could not be read. Run seglens preview on the host.");
+    }
+
+    // A ZooKeeper broker takes an empty folder as a further disk, and its assignments show whether it lacks replicas.
+    const bool canAddDisk = !broker.kraft && !subject.evidence().partitions.empty();
+    if (subject.brokers().size() == 1 && hasEmptyFolder(subject) && !canAddDisk) {
+        return kEmptyFolderReason;
+    }
+
+    // A KRaft node without a metadata log was only just formatted, or has a metadata.log.dir. Its settings tell.
+    const std::optional<std::size_t> unseenLogDirs = disksOf(subject, broker, broker.cluster.get()).unseen;
+    if (!unseenLogDirs && coverage.metadataUnread) {
+        return CORE_TEXT(
+            "core", "Without its metadata log, a node can drop partitions. Preview all of its directories together.");
+    }
+    if (unseenLogDirs.value_or(0) > 0 || !coverage.rootFiles) {
+        return CORE_TEXT(
+            "core", "Startup can truncate log directories that were not given. Run seglens preview on all of them.");
+    }
+
+    const bool assumesCleanShutdown =
+        subject.given().kind == StartOptions::Kind::Clean && broker.source != BrokerSource::Stopped;
+    const bool isPartial = assessment.coverage.filtered || coverage.otherPartitions > 0 ||
+                           assessment.coverage.progress != Coverage::Progress::Done;
+    if (isPartial || reading.hasSkippedPartition || assumesCleanShutdown) {
+        return CORE_TEXT("core", "The startup was not fully simulated, and can truncate logs. Run seglens preview.");
+    }
+    return nullptr;
+}
+
+/// The case has nothing but the empty folder, and perhaps the broker's settings.
+BrokerAtStart brokerOfEmptyFolder(const Case& subject)
+{
+    BrokerAtStart broker{.startup = {.reason = sentence(kEmptyFolderReason)}};
+    const SettingsFile* const settings = subject.evidence().propertiesOf(std::nullopt, /*alone=*/true);
+    if (settings == nullptr) {
+        return broker;
+    }
+
+    broker.identity.node = settings->nodeId;
+    for (const auto& [dir, state] : subject.evidence().partitions) {
+        if (state.replicas.size() > 1 && std::ranges::count(state.isr, settings->nodeId) > 0) {
+            broker.replicas.push_back(
+                {.partition = dir, .isAbsent = true, .electable = Tri::Yes, .lacksAcknowledged = true});
+        }
+    }
+    if (settings->properties.contains("process.roles")) {
+        broker.startup = {.state = StartState::Unsafe,
+                          .reason = sentence(CORE_TEXT("core", "The log directory is empty, and is not formatted."))};
+    }
+    return broker;
+}
+
+void addBrokersWithoutFiles(StartFacts& facts, const Case& subject, std::span<const Finding> findings)
+{
+    for (const Finding& finding : findings) {
+        const std::optional<std::int32_t> node = emptyNodeOf(finding);
+        const auto isThatNode = [&node](const BrokerAtStart& each) { return each.identity.node == node; };
+        if (node && std::ranges::none_of(facts.brokers, isThatNode)) {
+            facts.brokers.push_back({.identity = {.node = node}, .startup = {.reason = finding.sentence}});
+        }
+    }
+
+    const bool hasGivenData = std::ranges::count(subject.evidence().given, GivenPath::Role::Data, &GivenPath::role) > 0;
+    if (facts.brokers.empty() && !hasGivenData && hasEmptyFolder(subject)) {
+        facts.brokers.push_back(brokerOfEmptyFolder(subject));
+    }
+}
+
+} // namespace
+
+StartFacts startFactsOf(const Case& subject, const Assessment& assessment,
+                        const std::map<std::size_t, StartupReading>& readings, const RunContext& context)
+{
+    StartFacts facts;
+    for (const auto& [index, reading] : readings) {
+        const Broker& broker = subject.brokers()[index];
+        if (!isGivenAsBroker(subject, broker)) {
+            continue;
+        }
+
+        BrokerAtStart& added = facts.brokers.emplace_back();
+        added.identity = {
+            .broker = index, .node = broker.nodeId, .isController = isDedicatedController(subject, broker)};
+        added.logDirs = broker.logDirs;
+        added.isRunning = broker.wasRunning();
+        added.identity.isRepairedCopy =
+            std::ranges::any_of(broker.logDirs, [&](std::size_t i) { return isRepairedCopy(subject.logDirs()[i]); });
+        if (added.identity.isRepairedCopy) {
+            added.startup.reason = sentence(kOnlyCopyWasRepaired);
+        } else if (const char* const why = whyStartupIsUnread(subject, assessment, broker, reading)) {
+            added.startup.reason = sentence(why);
+        } else {
+            added.startup.state = StartState::Safe;
+        }
+    }
+
+    addBrokersWithoutFiles(facts, subject, assessment.findings);
+    addReplicasAtStart(facts, subject,
+                       {.differing = assessment.replicas, .depth = depthOfComparison(assessment.coverage)}, context);
+    return facts;
+}
+
+StartPermission permissionAfter(const Assessment& before, const RepairedCase& after, const RunContext& context)
+{
+    if (before.startFacts == nullptr) {
+        return {};
+    }
+    StartFacts facts = *before.startFacts;
+    addReplicasAtStart(facts, after.files, {.differing = after.replicas, .depth = depthOfComparison(before.coverage)},
+                       context);
+    return judgeStart(facts, after.findings, LoggedFailures::Ignore);
+}
+
+} // namespace core

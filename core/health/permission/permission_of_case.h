@@ -1,0 +1,29 @@
+#pragma once
+// Gathers the facts for the permission to start (start_facts.h) from a checked case.
+
+#include "core/health/assessment.h"
+#include "core/health/permission/judge_start.h"
+
+namespace core {
+
+/// What the check of one broker has read.
+struct StartupReading {
+    Coverage coverage = {};
+    bool hasSkippedPartition = false; // the startup of some partition was not simulated
+};
+
+/// `readings` is by broker, and `assessment` needs only its findings, its coverage and its replicas.
+StartFacts startFactsOf(const Case& subject, const Assessment& assessment,
+                        const std::map<std::size_t, StartupReading>& readings, const RunContext& context);
+
+/// A case with the changes of a repair, and what the repair knows about it.
+struct RepairedCase {
+    const Case& files;
+    std::span<const Finding> findings;
+    std::span<const SurveyedPartition> replicas;
+};
+
+/// Returns the permission after a repair. `before` is the assessment from which it was planned. No segment is read.
+StartPermission permissionAfter(const Assessment& before, const RepairedCase& after, const RunContext& context);
+
+} // namespace core

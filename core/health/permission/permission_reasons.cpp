@@ -1,0 +1,95 @@
+#include "core/health/permission/permission_reasons.h"
+
+#include <algorithm>
+
+#include "core/health/catalogue/check_row.h"
+#include "core/health/incident_text.h"
+#include "core/io/path.h"
+
+namespace core {
+
+Text reasonOfFinding(const Finding& finding)
+{
+    // A note has no consequence for a title.
+    if (!isProblem(finding)) {
+        return finding.sentence;
+    }
+    const Incident alone{.severity = finding.severity};
+    return incidentTitle([&finding](std::size_t) -> const Finding& { return finding; }, {&alone});
+}
+
+Text reasonOfDoubt(const Finding& finding)
+{
+    if (finding.has(Trait::Logged)) {
+        return sentence(CORE_TEXT("core", "The files can be loaded, but the failure in the server log can recur until "
+                                          "its cause is fixed."));
+    }
+    return sentence(CORE_TEXT("core", "First settle what seglens check finds, which can cost records: %1."),
+                    {arg::text(findingTitle(finding))});
+}
+
+Text reasonOfAbsence(const ReplicaAtStart& replica)
+{
+    return sentence(CORE_TEXT("core", "%1 is not here, and may start empty. Check all log directories of all brokers."),
+                    {arg::path(replica.partition)});
+}
+
+Text reasonOfDivergence(const ReplicaAtStart& replica)
+{
+    return sentence(CORE_TEXT("core", "The replica of %1 has diverged, and would truncate acknowledged records."),
+                    {arg::path(replica.partition)});
+}
+
+Text reasonOfUnprovenReplica(const ReplicaAtStart& replica, StartState state)
+{
+    const TextArg partition = arg::path(replica.partition);
+    if (state == StartState::Unsafe) {
+        return sentence(
+            replica.isAbsent
+                ? CORE_TEXT("core", "%1 would start empty. If that replica is elected, it erases the others.")
+                : CORE_TEXT("core", "The replica of %1 lacks records. If it is elected, the others discard them."),
+            {partition});
+    }
+    if (replica.hasRestorableHoles) {
+        return sentence(CORE_TEXT("core", "Repair %1 first, or a corrupt leader can truncate the others."),
+                        {partition});
+    }
+    if (replica.hasOtherLeader) {
+        return sentence(CORE_TEXT("core", "After a forced election, %1 can lose records that only this broker has. "
+                                          "Check the files of all nodes together."),
+                        {partition});
+    }
+    if (replica.lacksAcknowledged) {
+        return sentence(
+            CORE_TEXT("core",
+                      "%1 lags, and truncates the others if elected. Add the output of kafka-topics --describe."),
+            {partition});
+    }
+    return sentence(CORE_TEXT("core",
+                              "An election can truncate replicas that were not compared. Check the files of all "
+                              "nodes together."));
+}
+
+Text reasonOfUnknownAssignments()
+{
+    return sentence(CORE_TEXT("core", "An election can truncate replicas on other brokers, if any. Add the output of "
+                                      "kafka-topics --describe."));
+}
+
+Text assumptionOfSafeStart(const BrokerAtStart& broker)
+{
+    if (broker.assumesAllBrokers) {
+        return sentence(CORE_TEXT("core", "This assumes that the cluster has no other broker."));
+    }
+
+    // The output of --describe has no leader epochs, so it cannot show that a replica has diverged.
+    const auto restsOnLeader = [](const ReplicaAtStart& each) { return each.hasOtherLeader && !each.wasCompared; };
+    if (std::ranges::any_of(broker.replicas, restsOnLeader)) {
+        return sentence(CORE_TEXT(
+            "core",
+            "This assumes that the other leaders keep running, and that nobody has forced an unclean election."));
+    }
+    return {};
+}
+
+} // namespace core

@@ -1,0 +1,130 @@
+#include "core/health/verdict/loss_totals.h"
+
+#include <algorithm>
+#include <map>
+
+#include "core/health/incident_text.h"
+#include "core/health/model/loss_words.h"
+#include "core/io/path.h"
+
+namespace core {
+
+namespace {
+
+Sentence lostTotalPattern(bool hasCorrupt, bool hasMissing, bool isExact)
+{
+    if (hasCorrupt && !hasMissing) {
+        return isExact ? Sentence{CORE_TEXT_N("core", "%n records of %1 are corrupt."), "%n record of %1 is corrupt."}
+                       : Sentence{CORE_TEXT_N("core", "Up to %n records of %1 are corrupt."),
+                                  "Up to %n record of %1 is corrupt."};
+    }
+    if (hasMissing && !hasCorrupt) {
+        return isExact ? Sentence{CORE_TEXT_N("core", "%n records of %1 are missing."), "%n record of %1 is missing."}
+                       : Sentence{CORE_TEXT_N("core", "Up to %n records of %1 are missing."),
+                                  "Up to %n record of %1 is missing."};
+    }
+    return isExact ? Sentence{CORE_TEXT_N("core", "%n records of %1 are missing or corrupt."),
+                              "%n record of %1 is missing or corrupt."}
+                   : Sentence{CORE_TEXT_N("core", "Up to %n records of %1 are missing or corrupt."),
+                              "Up to %n record of %1 is missing or corrupt."};
+}
+
+} // namespace
+
+Text lostTotalSentence(const Loss& loss, std::span<const ReplicaAccount> accounts)
+{
+    Loss joined = loss;
+    bool isExact = true;
+    for (PartitionLoss& each : joined.partitions) {
+        isExact = isExact && each.suspected.count == 0 && (each.missing.count == 0 || each.onlyRecords);
+        each.missing.offsets = each.missing.offsets | each.suspected.offsets;
+        each.missing.count += std::min(each.suspected.count, INT64_MAX - each.missing.count);
+    }
+    const std::int64_t total = joined.total(&PartitionLoss::missing);
+    if (total == 0) {
+        return {};
+    }
+
+    const auto someAre = [&](OffsetState state) {
+        return std::ranges::any_of(accounts, [&](const ReplicaAccount& replica) {
+            const PartitionLoss* const own = joined.find(lastName(replica.name));
+            return own != nullptr && !commonOffsets(own->missing.offsets, offsetsIn(replica.account, state)).empty();
+        });
+    };
+    return {lostTotalPattern(someAre(OffsetState::Corrupt), someAre(OffsetState::Missing), isExact),
+            {arg::text(lossPlacePhrase(joined, &PartitionLoss::missing))},
+            total};
+}
+
+OffsetSet offsetsLackedBy(const Account& account)
+{
+    return offsetsWhere(account, [](const AccountRange& range) {
+        const bool isProven = !range.inferred && range.unless == AccountRange::Unless::Nothing;
+        return isDamage(range.state) && isProven && !range.correctable;
+    });
+}
+
+Loss lackedByReplicas(const Assessment& assessment)
+{
+    // A stray or deleted partition has an account too, but its gaps are no problem.
+    std::map<std::string, PartitionLoss> byName;
+    for (const Finding& finding : assessment.findings) {
+        if (isProblem(finding)) {
+            byName[lastName(finding.partition())].onlyRecords = true;
+        }
+    }
+    for (const ReplicaAccount& replica : assessment.accounts) {
+        if (const auto found = byName.find(lastName(replica.name)); found != byName.end()) {
+            PartitionLoss& own = found->second;
+            const bool canTell = replica.account.count(OffsetState::Readable) > 0;
+            own.missing.offsets = own.missing.offsets | offsetsLackedBy(replica.account);
+            own.onlyRecords = own.onlyRecords && (replica.account.onlyRecords || !canTell);
+        }
+    }
+
+    Loss lacked;
+    for (auto& [name, own] : byName) {
+        if (const PartitionLoss* const lost = assessment.verdict.loss.find(name)) {
+            own.missing.offsets =
+                own.missing.offsets - lost->missing.offsets - lost->suspected.offsets - lost->discarded.offsets;
+        }
+        own.partition = name;
+        own.missing.count = own.missing.offsets.size();
+        if (own.missing.count > 0) {
+            lacked.partitions.push_back(std::move(own));
+        }
+    }
+    return lacked;
+}
+
+Text lackedTotalSentence(const Loss& lacked)
+{
+    constexpr Sentence kExact{CORE_TEXT_N("core", "%n records of %1 are missing or corrupt on a replica."),
+                              "%n record of %1 is missing or corrupt on a replica."};
+    constexpr Sentence kAtMost{CORE_TEXT_N("core", "Up to %n records of %1 are missing or corrupt on a replica."),
+                               "Up to %n record of %1 is missing or corrupt on a replica."};
+    if (lacked.partitions.empty()) {
+        return {};
+    }
+    return {std::ranges::all_of(lacked.partitions, &PartitionLoss::onlyRecords) ? kExact : kAtMost,
+            {arg::text(lossPlacePhrase(lacked, &PartitionLoss::missing))},
+            lacked.total(&PartitionLoss::missing)};
+}
+
+bool titleCountsDamage(const Assessment& assessment, const Incident& incident)
+{
+    const FindingAt at = [&assessment](std::size_t i) -> const Finding& { return assessment.findings[i]; };
+    if (incident.severity != Severity::Loss || discardInTitle(at, incident) > 0) {
+        return false;
+    }
+
+    // A cause without a title of its own takes that of the finding with the fix.
+    const Finding& cause = at(incident.cause);
+    const Finding& titled = cause.titleFrom != nullptr ? cause : at(incident.fix);
+    const bool hasCount = titled.titleFrom != nullptr && *titled.titleFrom->consequence.one != '\0';
+    const bool isOfOffsets = titled.has(Trait::MissingRecords) || titled.evidence.find("missingOffsets") ||
+                             titled.evidence.find("lostOffsets");
+    return (hasCount && isOfOffsets) || acknowledgedInCorruptEnd(cause) > 0;
+}
+
+} // namespace core
