@@ -29793,6 +29793,92 @@
         <source>%1 This needs a running broker. If there is none, run seglens preview first.</source>
         <translation>%1这需要一个正在运行的 broker。如果没有，请先运行 seglens preview。</translation>
     </message>
+    <message>
+        <source>none of the given files could be read</source>
+        <translation>给定的文件均无法读取</translation>
+    </message>
+    <message>
+        <source>Timestamp lookups use the index without validating it.</source>
+        <translation>按时间戳查找时直接使用该索引，不做校验。</translation>
+    </message>
+    <message>
+        <source>Start the broker if it is the only one, or if kafka-topics --describe now shows another broker leading each of its replicated partitions.</source>
+        <translation>如果这是唯一的 broker，或 kafka-topics --describe 此刻显示它的每个多副本分区都由其他 broker 担任 leader，就启动它。</translation>
+    </message>
+    <message>
+        <source>If there is no other broker, or kafka-topics --describe now shows others leading each replicated partition: %1</source>
+        <translation>如果没有其他 broker，或 kafka-topics --describe 此刻显示每个多副本分区都由其他 broker 担任 leader：%1</translation>
+    </message>
+    <message>
+        <source>Otherwise, or after an unclean election, first give each host&apos;s check --depth glance --jsonl to seglens report --from.</source>
+        <translation>否则，或在发生过 unclean 选举后，请先把各主机上 check --depth glance --jsonl 的结果交给 seglens report --from。</translation>
+    </message>
+    <message>
+        <source>Preview now.</source>
+        <translation>现在先预览。</translation>
+    </message>
+    <message>
+        <source>This checks again.</source>
+        <translation>用此命令再次检查。</translation>
+    </message>
+    <message>
+        <source>To serve these records again, stop the broker, point log.dirs (KAFKA_LOG_DIRS) to {earlier} only, and set {settings}. Move {current}, which holds the records written since then, to a backup location.</source>
+        <translation>要重新提供这些消息，请停止 broker，让 log.dirs（KAFKA_LOG_DIRS）仅指向 {earlier}，并设置 {settings}。{current} 保存着此后写入的消息，请将其移到备份位置。</translation>
+    </message>
+    <message>
+        <source>log.dirs is {used}. The files do not show whether only {earlier} has records of {where}, so keep it.</source>
+        <translation>log.dirs 为 {used}。无法从文件判断 {where} 是否有消息仅存于 {earlier}，因此请保留该目录。</translation>
+    </message>
+    <message>
+        <source>log.dirs or a mount was changed.</source>
+        <translation>log.dirs 或挂载被更改过。</translation>
+    </message>
+    <message>
+        <source>The log directory lies inside another</source>
+        <translation>日志目录位于另一个日志目录之内</translation>
+    </message>
+    <message>
+        <source>The outer directory also has the files of a log directory, but no partitions.</source>
+        <translation>外层目录也有日志目录的文件，但没有分区。</translation>
+    </message>
+    <message>
+        <source>A broker does not start on the outer directory.</source>
+        <translation>broker 无法在外层目录上启动。</translation>
+    </message>
+    <message>
+        <source>log.dirs must point to the inner directory.</source>
+        <translation>log.dirs 必须指向内层目录。</translation>
+    </message>
+    <message>
+        <source>The files do not show whether that takes away the only copy of records of %1. If so, consumers lose them.</source>
+        <translation>无法从文件判断这是否会移走 %1 中消息的唯一副本。如果是，消费者将丢失这些消息。</translation>
+    </message>
+    <message>
+        <source>Keep the moved files: consumers lose their records until they are adopted.</source>
+        <translation>请保留移走的文件：在被接管之前，消费者将读不到其中的消息。</translation>
+    </message>
+    <message>
+        <source>The files do not show whether it also has the only copy of records of %1.</source>
+        <translation>无法从文件判断它是否还存有 %1 中消息的唯一副本。</translation>
+    </message>
+    <message>
+        <source>%1 is a stored result of Seglens; seglens report --from reads those of check --jsonl</source>
+        <translation>%1 是 Seglens 保存的结果；check --jsonl 的结果请用 seglens report --from 读取</translation>
+    </message>
+    <message>
+        <source>%1: median %2</source>
+        <translation>%1：中位数 %2</translation>
+    </message>
+    <message numerus="yes">
+        <source>Not drawn: %n gaps of up to %1</source>
+        <translation>
+            <numerusform>未画出：%n 个间隔，最大 %1</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Gaps between the index entries of segment %1</source>
+        <translation>日志段 %1 的索引项间隔</translation>
+    </message>
 </context>
 <context>
     <name>ui::AbsenceCover</name>

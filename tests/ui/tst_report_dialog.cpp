@@ -211,13 +211,19 @@ void TestReportDialog::pagesOfThePdf()
 
 void TestReportDialog::pageOneFitsOneSheet()
 {
+    constexpr std::string_view kLargestCase = "ticket/rf1-old-copy"; // it has several hosts and many partitions
+    constexpr std::string_view kUnreadableCase = "ticket/deflate64";
     test::Sample sample(10);
     for (const std::string& name : test::fixtureNames("ticket")) {
-        if (sample.skips() && name != "ticket/rf1-old-copy") { // it has several hosts and many partitions
+        if (sample.skips() && name != kLargestCase && name != kUnreadableCase) {
             continue;
         }
         const core::Case subject = core::openCase({test::fixture(name)}, {}, {});
         const auto report = core::makeReport(subject, {.length = core::ReportLength::Short, .forPages = true}, {});
+        if (name == kUnreadableCase) {
+            QVERIFY(!report);
+            continue;
+        }
         QVERIFY2(report, name.c_str());
         for (const QString& code : languages()) {
             const core::ReportLanguage language = reportLanguage(code);

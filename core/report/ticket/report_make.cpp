@@ -410,6 +410,9 @@ private:
 
 Result<Report> makeReport(const Case& subject, const ReportOptions& options, const RunContext& context)
 {
+    if (subject.inputs().empty()) {
+        return makeError(Errc::Unsupported, CORE_TEXT("core", "none of the given files could be read"));
+    }
     return ReportMaker(subject, options, context).make();
 }
 
