@@ -140,30 +140,39 @@ QString formsOf(const app::OptionSpec& option)
     return u"`%1`"_s.arg(longForm.trimmed()) + (letter.isEmpty() ? QString() : u", `-%1`"_s.arg(letter));
 }
 
-/// The options of each command, and then their meanings. Most options are shared, so each meaning is given once.
-QString optionReference()
+/// Names these commands, or the exceptions if that is shorter.
+QString commandList(const QStringList& commands)
+{
+    QStringList others;
+    for (const app::CommandSpec& command : app::commandSpecs()) {
+        if (const QString name = QString::fromUtf8(command.name); !commands.contains(name)) {
+            others << name;
+        }
+    }
+    if (others.isEmpty()) {
+        return u"All"_s;
+    }
+    return others.size() < commands.size() ? u"All except "_s + others.join(u", ") : commands.join(u", ");
+}
+
+/// The rows of the table of options. Most options are shared, so each meaning is given once.
+QString optionRows()
 {
     using CommandsByMeaning = std::map<QString, QStringList>;
     std::map<QString, CommandsByMeaning> options;
-    QString text = u"\n### By command\n\n"_s;
     for (const app::CommandSpec& command : app::commandSpecs()) {
-        QStringList names;
         for (const app::OptionSpec& option : command.options) {
-            names << u"`--%1`"_s.arg(QString::fromUtf8(option.name));
             options[formsOf(option)][QString::fromUtf8(option.help)] << QString::fromUtf8(command.name);
         }
-        text += u"- **%1**: %2\n"_s.arg(QString::fromUtf8(command.name), names.join(u", "));
     }
 
-    constexpr qsizetype kMostNamedCommands = 8;
-    text += u"\n### From A to Z\n\n| Option | Commands | Meaning |\n|---|---|---|\n"_s;
+    QString rows;
     for (const auto& [forms, meanings] : options) {
         for (const auto& [meaning, commands] : meanings) {
-            const QString takenBy = commands.size() > kMostNamedCommands ? u"Many"_s : commands.join(u", ");
-            text += u"| %1 | %2 | %3 |\n"_s.arg(forms, takenBy, meaning);
+            rows += u"| %1 | %2 | %3 |\n"_s.arg(forms, commandList(commands), meaning);
         }
     }
-    return text;
+    return rows;
 }
 
 } // namespace
@@ -229,12 +238,12 @@ private Q_SLOTS:
             if (file.endsWith(u".zh_CN.md") && !file.startsWith(u"README")) {
                 QVERIFY2(inQuickStart.contains(file), page.name);
             } else {
-                QVERIFY2(inReadme.contains(u"resources/docs/"_s + file), page.name);
                 QVERIFY2(file == u"README.md" || inContents.contains(file), page.name);
             }
             QVERIFY2(manual.find(file.toStdString()).at(0).markdown.find("\n<!--") == std::string::npos, page.name);
         }
         QCOMPARE(unresolved(links), QString());
+        QVERIFY(inReadme.contains(u"resources/docs/README.md"_s));
         for (const QString& target : inReadme + captures(link, sourceText("README.zh_CN.md"))) {
             QVERIFY2(QFileInfo::exists(QString::fromStdString(test::sourceDir() + "/") + target), qPrintable(target));
         }
@@ -248,7 +257,7 @@ private Q_SLOTS:
             for (const QString& target : captures(link, sourceText((folder + file).toStdString()))) {
                 QVERIFY2(target.startsWith(u'#') || forDevelopers.exists(target.section(u'#', 0, 0)),
                          qPrintable(target));
-                intoManual += captures(u"^\\.\\./(.*)"_s, target);
+                intoManual += captures(u"^\\.\\./([^.].*)"_s, target); // links to the sources go further up
             }
             QCOMPARE(unresolved(intoManual), QString());
         }
@@ -319,8 +328,8 @@ private Q_SLOTS:
 
     void allOptionsAreListed()
     {
-        const QString heading = u"## 6 All options\n"_s;
-        expectPage("cli", sourceText("resources/docs/cli.md").section(heading, 0, 0) + heading + optionReference());
+        const QString header = u"| Option | Commands | Meaning |\n|---|---|---|\n"_s;
+        expectPage("cli", sourceText("resources/docs/cli.md").section(header, 0, 0) + header + optionRows());
     }
 
     void consoleBlocksShowRealOutput()
