@@ -52,6 +52,8 @@ struct LogDirUse {
     std::string settingsFile = {};            // that names them; empty if the server log does
     /// The broker was last started on the folder above, as when a volume is mounted one level off.
     bool isNested = false;
+    /// Its use is unknown, and the given folder above it has root files, so a broker was started there at some time.
+    bool mayBeNested = false;
     /// The server log shows that the broker has left this log dir, and found no data in its new place.
     bool wasAbandoned = false;
 };

@@ -46,8 +46,8 @@ void joinByLogDirsSetting(std::vector<BrokerDirs>& groups, const std::vector<Cas
     // A name that is listed twice, as in /disk1/data and /disk2/data, does not tell which log dir is meant.
     const auto isListedOnce = [&](std::size_t i) { return listedNames.count(nameOf(i)) == 1; };
     const auto isOfThisFile = [&](const BrokerDirs& group) {
-        const bool wasLeftBehind = group.successor.has_value();
-        const bool isThisNode = group.nodeId == std::to_string(*file.nodeId) && !wasLeftBehind;
+        const bool isOfEarlierSetup = group.newerSetup.has_value();
+        const bool isThisNode = group.nodeId == std::to_string(*file.nodeId) && !isOfEarlierSetup;
         return isThisNode && std::ranges::all_of(group.logDirs, isListedOnce);
     };
 

@@ -132,6 +132,11 @@ EvidenceKind kindOfEvidence(std::string_view sample, EvidenceOrigin origin)
     return EvidenceKind::None;
 }
 
+bool startsAsOwnResult(std::string_view sample)
+{
+    return sample.starts_with(R"({"seglens":)");
+}
+
 bool startsAsText(std::string_view sample)
 {
     constexpr std::size_t kLookedAt = 512;

@@ -31,6 +31,9 @@ enum class EvidenceKind : std::uint8_t {
 /// `sample` is the start of the text, of at most kEvidenceSampleBytes.
 EvidenceKind kindOfEvidence(std::string_view sample, EvidenceOrigin origin);
 
+/// Tells whether the text is JSON that Seglens has written. That can quote a server log, but is none.
+bool startsAsOwnResult(std::string_view sample);
+
 /// Tells whether these first bytes of a file are text, and not binary data, a segment or an archive.
 bool startsAsText(std::string_view sample);
 

@@ -109,6 +109,10 @@ void EvidenceReader::decideKind()
 {
     const bool hasOnlyZeros = bytes_ > 0 && heldText_.empty();
     isText_ = startsAsText(heldText_) && !hasOnlyZeros;
+    if (origin_ != EvidenceOrigin::GivenAsLog && startsAsOwnResult(heldText_)) {
+        kind_ = EvidenceKind::None;
+        return;
+    }
 
     // Someone who names all files of Kafka's logs folder must not get an error for the empty ones. The origin
     // GivenAsLog needs neither this rule nor the next, since any text is then a log.

@@ -8,6 +8,9 @@
 //   - Abandoned. It has the name of an earlier log.dirs and dates from that time, and the broker found nothing at its
 //     new path.
 //   - Nested. The broker was last started on the folder above it.
+//   - Of another container. The settings file names the log dir of an earlier container of the same broker.
+//
+// Where the use stays unknown, the files can still raise a suspicion: of a newer setup, or of a start one level above.
 
 #include "core/case/log_dir_use.h"
 
@@ -392,6 +395,56 @@ private:
     std::map<std::size_t, std::string> claimed_; // the configured path of each log dir that has one
 };
 
+/// Whether the user has given a folder with root files, and the only log dir was found below it.
+bool liesBelowRootFiles(const CaseLogDir& logDir, const CaseInput& input)
+{
+    const Opened& opened = input.opened;
+    if (opened.match != Opened::Match::Below || opened.surroundings == nullptr || opened.archive != nullptr ||
+        opened.logDirs != nullptr) {
+        return false;
+    }
+    const std::string given = FolderAtHand::of(*opened.surroundings).path + '/';
+    const auto entries = opened.surroundings->names("");
+    const auto isOfLogDir = [](const DirEntry& entry) { return isRootFile(parseFileName(entry.name).kind); };
+    return FolderAtHand::of(*logDir.directory).path.starts_with(given) && entries &&
+           std::ranges::any_of(entries.value(), isOfLogDir);
+}
+
+/// A server log does not show that, because it can be the earlier container's own.
+bool isEarlierContainerInUse(const BrokerDirs& group, const std::vector<CaseLogDir>& logDirs)
+{
+    const LogDirUse& use = logDirs[group.logDirs.front()].use;
+    const bool isNamedBySettings = use.state == UseState::InUse && !use.settingsFile.empty();
+    return isNamedBySettings && !group.container.empty() && group.newerSetup &&
+           logDirs[*group.newerSetup].use.state != UseState::InUse;
+}
+
+/// The newest setup of a broker succeeds the others, unless log.dirs has been set back.
+void decideSuccessors(std::vector<CaseLogDir>& logDirs, std::vector<BrokerDirs>& groups)
+{
+    std::map<std::size_t, std::size_t> usedInPlaceOfNewest;
+    for (const BrokerDirs& group : groups) {
+        if (isEarlierContainerInUse(group, logDirs)) {
+            usedInPlaceOfNewest.emplace(*group.newerSetup, group.logDirs.front());
+        }
+    }
+
+    for (BrokerDirs& group : groups) {
+        const std::size_t newest = group.newerSetup.value_or(group.logDirs.front());
+        if (!usedInPlaceOfNewest.contains(newest)) {
+            const bool isNewestLeft = logDirs[newest].isUnused() && !logDirs[newest].use.isNested;
+            group.successor = isNewestLeft ? std::nullopt : group.newerSetup;
+        } else if (logDirs[group.logDirs.front()].use.state != UseState::InUse) {
+            // Each container can have generated a node ID of its own, so UseOfNode has not compared them.
+            group.successor = usedInPlaceOfNewest.at(newest);
+            for (const std::size_t logDir : group.logDirs) {
+                logDirs[logDir].use.state = UseState::NotInUse;
+                logDirs[logDir].use.configured = logDirs[*group.successor].use.configured;
+            }
+        }
+    }
+}
+
 } // namespace
 
 const LogStory* storyOfNodeOrHost(const CaseEvidence& evidence, std::optional<std::int32_t> nodeId, bool isOnlyNode)
@@ -404,7 +457,7 @@ const LogStory* storyOfNodeOrHost(const CaseEvidence& evidence, std::optional<st
     return only != nullptr && only->nodeId >= kFirstGeneratedId ? only : nullptr;
 }
 
-void decideUseOfLogDirs(std::vector<CaseLogDir>& logDirs, const std::vector<BrokerDirs>& groups,
+void decideUseOfLogDirs(std::vector<CaseLogDir>& logDirs, std::vector<BrokerDirs>& groups,
                         const std::vector<CaseInput>& inputs, const CaseEvidence& evidence)
 {
     std::map<std::int32_t, std::map<std::size_t, const BrokerDirs*>> byNode;
@@ -417,6 +470,12 @@ void decideUseOfLogDirs(std::vector<CaseLogDir>& logDirs, const std::vector<Brok
     }
     for (auto& [nodeId, groupOfLogDir] : byNode) {
         UseOfNode(logDirs, std::move(groupOfLogDir), inputs).decide(evidence, nodeId);
+    }
+    decideSuccessors(logDirs, groups);
+
+    for (CaseLogDir& logDir : logDirs) {
+        const auto isAbove = [&logDir](const CaseInput& input) { return liesBelowRootFiles(logDir, input); };
+        logDir.use.mayBeNested = logDir.use.state == UseState::Unknown && std::ranges::any_of(inputs, isAbove);
     }
 }
 
@@ -435,10 +494,6 @@ bool separateUnusedLogDirs(std::vector<BrokerDirs>& groups, const std::vector<Ca
 
     std::vector<BrokerDirs> unused;
     for (BrokerDirs& group : groups) {
-        // The files alone take the newer log dir for the successor, but log.dirs can have been set back.
-        if (group.successor && isLeft(*group.successor)) {
-            group.successor.reset();
-        }
         if (!usedByNode.contains(group.nodeId) || std::ranges::none_of(group.logDirs, isLeft)) {
             continue;
         }
@@ -456,6 +511,12 @@ bool separateUnusedLogDirs(std::vector<BrokerDirs>& groups, const std::vector<Ca
 bool isUnusedLogDir(const Case& subject, const Broker& broker)
 {
     return broker.successor && subject.logDirs()[broker.logDirs.front()].isUnused();
+}
+
+bool areCopiesOfOneNode(const Broker& one, const Broker& other)
+{
+    const bool haveSameIds = one.nodeId && one.nodeId == other.nodeId && one.clusterId == other.clusterId;
+    return &one != &other && haveSameIds && !one.successor && !other.successor;
 }
 
 std::optional<TimestampMs> timeOfRecordAt(const PartitionDir& partition, Offset offset)

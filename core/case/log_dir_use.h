@@ -11,8 +11,8 @@ struct LogStory;
 /// only node of a case also gets the only log with such an ID.
 const LogStory* storyOfNodeOrHost(const CaseEvidence& evidence, std::optional<std::int32_t> nodeId, bool isOnlyNode);
 
-/// Sets the `use` of the log dirs of each group that has a node ID.
-void decideUseOfLogDirs(std::vector<CaseLogDir>& logDirs, const std::vector<BrokerDirs>& groups,
+/// Sets the `use` of the log dirs, and the `successor` of each group that another setup of its broker has replaced.
+void decideUseOfLogDirs(std::vector<CaseLogDir>& logDirs, std::vector<BrokerDirs>& groups,
                         const std::vector<CaseInput>& inputs, const CaseEvidence& evidence);
 
 /// Takes the log dirs that are not in use out of their groups, if their node has one that is. They become groups with
@@ -21,6 +21,9 @@ bool separateUnusedLogDirs(std::vector<BrokerDirs>& groups, const std::vector<Ca
 
 /// Whether the broker only stands for log dirs that are not in use, beside those that have replaced them.
 bool isUnusedLogDir(const Case& subject, const Broker& broker);
+
+/// Whether these are two brokers of the case with the same IDs, neither of which has replaced the other.
+bool areCopiesOfOneNode(const Broker& one, const Broker& other);
 
 /// Nothing if the log has no record with this offset.
 std::optional<TimestampMs> timeOfRecordAt(const PartitionDir& partition, Offset offset);

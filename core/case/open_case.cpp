@@ -77,6 +77,16 @@ private:
         const Opened& opened = input.value();
         // FileKind::Foreign is any name that is not one of Kafka's.
         if (opened.what == Opened::What::File && parseFileName(opened.file).kind == FileKind::Foreign) {
+            if (const auto content = openDiskFile(path);
+                content && startsAsOwnResult(textOf(content.value().bytes()))) {
+                return {path, Role::Unread,
+                        makeError(
+                            Errc::Unsupported,
+                            CORE_TEXT(
+                                "core",
+                                "%1 is a stored result of Seglens; seglens report --from reads those of check --jsonl"),
+                            {arg::path(path)})};
+            }
             if (choices_.takesEvidence && isShortTextFile(path)) {
                 skippable_[path] = CORE_TEXT("core", "%1 was skipped. It contains no known log message or setting.");
             }

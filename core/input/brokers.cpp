@@ -4,7 +4,7 @@
 //   2. The same node ID in another cluster, which is a volume left over from that cluster.
 //   3. No node ID, or another one, where the partitions fit together.
 // Log dirs of different containers, or with metadata logs that were created at different times, are never merged. One
-// of them may have replaced the other, and is then noted as its successor.
+// of them may have replaced the other, and is then noted as its newer setup.
 
 #include "core/input/brokers.h"
 
@@ -59,7 +59,7 @@ BrokerDirs identify(const Directory& logDir, std::size_t index)
     if (const auto entries = logDir.names("")) {
         for (const DirEntry& entry : entries.value()) {
             if (entry.kind == EntryKind::Directory && parsePartitionDirName(entry.name)) {
-                broker.partitions.insert(entry.name);
+                broker.partitions.insert(broker.partitions.end(), entry.name);
             }
         }
     }
@@ -143,14 +143,14 @@ bool isSucceededBy(const BrokerDirs& old, const BrokerDirs& next)
            (sameNode(old, next) || (generated(old) && generated(next) && old.lastWriteMs <= next.startedMs));
 }
 
-void findSuccessors(std::vector<BrokerDirs>& brokers)
+void findNewerSetups(std::vector<BrokerDirs>& brokers)
 {
     for (BrokerDirs& old : brokers) {
         const BrokerDirs* newest = nullptr;
         for (const BrokerDirs& next : brokers) {
             if (isSucceededBy(old, next) && (newest == nullptr || isSucceededBy(*newest, next))) {
                 newest = &next;
-                old.successor = next.logDirs.front();
+                old.newerSetup = next.logDirs.front();
             }
         }
     }
@@ -236,7 +236,7 @@ const char* brokersSentence(const std::vector<BrokerDirs>& brokers)
     }
     clusters.erase("");
 
-    if (std::ranges::any_of(brokers, [](const BrokerDirs& each) { return each.successor.has_value(); })) {
+    if (std::ranges::any_of(brokers, [](const BrokerDirs& each) { return each.successor || each.newerSetup; })) {
         return CORE_TEXT("core",
                          "Reading %1 log directories. Those left over from an earlier deployment are read separately.");
     }
@@ -283,7 +283,7 @@ std::vector<BrokerDirs> groupByBroker(const std::vector<std::shared_ptr<const Di
     mergeDisksOfOneNode(brokers, listed);
     mergeVolumesOfOtherClusters(brokers, listed);
     mergeByPartitions(brokers, listed);
-    findSuccessors(brokers);
+    findNewerSetups(brokers);
     return brokers;
 }
 

@@ -23,7 +23,10 @@ struct BrokerDirs {
     std::optional<TimestampMs> metadataCreated = {}; // the time of offset 0 of its metadata log
     std::int64_t startedMs = 0;                      // when meta.properties was written
     std::int64_t lastWriteMs = 0;                    // the later of that and the last write of the recovery points
-    std::optional<std::size_t> successor = {}; // the log dir with which the broker began anew and left these behind
+    /// The log dir with which the broker seems to have begun anew, by names and times. Settings can overrule that.
+    std::optional<std::size_t> newerSetup = {};
+    /// The log dir that the broker uses in place of these. Only a case decides that (core/case/log_dir_use.h).
+    std::optional<std::size_t> successor = {};
 };
 
 /// Whether the user listed the log dirs, or they were found in a folder. Listing suggests that they belong together, so

@@ -210,12 +210,8 @@ Opened openFound(const Opened& literal, const FoundData& found, std::vector<LogD
 
     opened.match = Opened::Match::Below;
     if (members.size() == 1) {
-        opened.takenAs = sentence(
-            literal.directory->hasRootFiles()
-                ? CORE_TEXT("core", "Reading the log directory \"%1\". The outer directory also has the files of a log "
-                                    "directory, but no partitions. log.dirs must point to the inner directory.")
-                : CORE_TEXT("core", "Reading the log directory \"%1\"."),
-            {arg::path(members.front().path)});
+        opened.takenAs =
+            sentence(CORE_TEXT("core", "Reading the log directory \"%1\"."), {arg::path(members.front().path)});
     }
     return opened;
 }

@@ -168,6 +168,7 @@ std::optional<Step> stepOfRow(const StepSpec& spec, const Finding& finding, cons
     step.needsCluster = spec.kind == StepSpec::OnCluster;
     step.startsBroker = step.startsBroker || spec.startsBroker;
     step.changesLogDir = step.changesLogDir || spec.replacesLogDir;
+    step.movesOut = spec.movesOut;
     step.leads = spec.kind == StepSpec::Hold && command->empty();
     return step;
 }
@@ -193,8 +194,18 @@ CaseCommands::CaseCommands(const Case& subject, const AssessOptions& options)
 {
     if (areStepsForOrigin(subject, options)) {
         origins_ = originsOf(subject);
-        assumeNewLogDirs(origins_, subject);
+        assumeNewLogDirs(origins_, subject, strandings());
     }
+}
+
+const Strandings& CaseCommands::strandings() const
+{
+    for (std::size_t i = 0; i < case_.logDirs().size(); ++i) {
+        if (case_.logDirs()[i].isUnused() && !strandings_.contains(i)) {
+            strandings_.emplace(i, strandingOf(case_, i));
+        }
+    }
+    return strandings_;
 }
 
 /// A path outside the working directory is returned as it is.

@@ -6,6 +6,7 @@
 #include "core/health/assessment.h"
 #include "core/health/model/repair_command.h"
 #include "core/health/model/step_command.h"
+#include "core/health/replicas/stranded_records.h"
 
 namespace core {
 
@@ -61,11 +62,15 @@ public:
     std::optional<Step> fromRow(const StepSpec& spec, const Finding& finding) const;
     std::string backupWords() const;
 
+    /// The steps for stranded records change log.dirs, and with it the paths in commands.
+    const Strandings& strandings() const;
+
 private:
     std::string relativeToWorkingDir(const std::string& path) const;
     std::vector<std::string> paths() const;
 
     const Case& case_;
+    mutable Strandings strandings_; // read at first use, since most commands need none
     const AssessOptions& options_;
     std::vector<Origin> origins_;
 };

@@ -31,7 +31,9 @@ bool isRemovalAdvised(const Finding& fix)
 /// Only the first partitions that a message names are kept.
 void addPartitionsOfSameTopics(std::set<std::string>& dirs, const Case& subject, const Broker& broker)
 {
-    const auto topicOf = [](const std::string& dir) { return dir.substr(0, dir.rfind('-')); };
+    const auto topicOf = [](const std::string& dir) {
+        return parsePartitionDirName(dir).value_or(PartitionDirName()).topic;
+    };
     std::set<std::string> topics;
     std::ranges::transform(dirs, std::inserter(topics, topics.end()), topicOf);
     for (const auto& logDir : subject.directoriesOf(broker.logDirs)) {
@@ -59,7 +61,47 @@ std::set<std::string> partitionsOfFix(const Finding& fix, const Case& subject)
     return dirs;
 }
 
-Text warningAboutRemoval(const std::vector<Step::Removal>& removed, const Case& subject)
+std::set<std::string> formerNamesOfStrays(const Directory& logDir)
+{
+    std::set<std::string> dirs;
+    if (const auto entries = logDir.names("")) {
+        for (const DirEntry& entry : entries.value()) {
+            const std::optional<PartitionDirName> name = parsePartitionDirName(entry.name);
+            if (name && name->state == PartitionDirState::Stray) {
+                dirs.insert(name->topic + '-' + std::to_string(name->partition));
+            }
+        }
+    }
+    return dirs;
+}
+
+/// For a log dir that was left behind, it is the successor that makes way.
+std::vector<Step::Removal> partitionDirsOfNodes(const IncidentFacts& incident, MovedOut which)
+{
+    const Case& subject = incident.ofCase().subject();
+    std::set<std::size_t> logDirs;
+    for (const Incident* const occurrence : incident.occurrences()) {
+        const std::size_t ofFix = incident.ofCase().finding(occurrence->fix).logDir;
+        const Broker& node = subject.brokerOf(subject.brokerOf(ofFix).successor.value_or(ofFix));
+        logDirs.insert(node.logDirs.begin(), node.logDirs.end());
+    }
+
+    std::vector<Step::Removal> dirs;
+    for (const std::size_t logDir : logDirs) {
+        const Directory& directory = *subject.logDirs()[logDir].directory;
+        const std::set<std::string> strays = formerNamesOfStrays(directory);
+        for (const std::string& dir : userPartitionsIn(directory)) {
+            if (which == MovedOut::AllOfNode || strays.contains(dir)) {
+                dirs.push_back({.logDir = logDir, .dir = dir});
+            }
+        }
+    }
+    return dirs;
+}
+
+/// `uncompared` are further partitions of which the files do not tell.
+Text warningAboutRemoval(const std::vector<Step::Removal>& removed, const Case& subject,
+                         std::set<std::string> uncompared = {})
 {
     UniqueRecordsFinder finder(subject);
     for (const auto& [logDir, dir] : removed) {
@@ -69,46 +111,81 @@ Text warningAboutRemoval(const std::vector<Step::Removal>& removed, const Case& 
     std::set<std::string> partitions;
     bool isCertain = true;
     for (const auto& [logDir, dir] : removed) {
-        if (!finder.in(logDir, dir).offsets.empty()) {
+        const Tri hasOnlyCopy = finder.in(logDir, dir).exist;
+        if (hasOnlyCopy == Tri::Yes) {
             partitions.insert(dir);
             isCertain = isCertain && hasOtherReplica(subject, logDir, dir) == Tri::No;
+        } else if (hasOnlyCopy == Tri::Unknown) {
+            uncompared.insert(dir);
         }
     }
-    if (partitions.empty()) {
+    if (partitions.empty() && uncompared.empty()) {
         return {};
     }
-    return sentence(
-        isCertain
-            ? CORE_TEXT("core", "That takes away the only copy of records of %1, and consumers lose them.")
-            : CORE_TEXT("core", "That can take away the only copy of records of %1, and consumers then lose them."),
-        {arg::text(partitionDirsPhrase(partitions))});
+
+    const char* words =
+        CORE_TEXT("core", "That can take away the only copy of records of %1, and consumers then lose them.");
+    if (partitions.empty()) {
+        words = CORE_TEXT("core", "The files do not show whether that takes away the only copy of records of %1. If "
+                                  "so, consumers lose them.");
+    } else if (isCertain && uncompared.empty()) {
+        words = CORE_TEXT("core", "That takes away the only copy of records of %1, and consumers lose them.");
+    }
+    partitions.merge(uncompared);
+    return sentence(words, {arg::text(partitionDirsPhrase(partitions))});
 }
 
 /// Of two directories of one partition the longer stays, which costs nothing if it has all records of the other.
-void dropContainedDuplicates(std::vector<Step::Removal>& removed, const Case& subject)
+Text warningAboutDuplicates(std::vector<Step::Removal> duplicates, const Case& subject)
 {
     UniqueRecordsFinder finder(subject);
     std::set<std::string> contained;
-    for (const auto& [logDir, dir] : removed) {
-        if (finder.in(logDir, dir).offsets.empty()) {
-            contained.insert(dir);
+    std::set<std::string> uncompared;
+    for (const auto& [logDir, dir] : duplicates) {
+        if (const Tri hasOnlyCopy = finder.in(logDir, dir).exist; hasOnlyCopy != Tri::Yes) {
+            (hasOnlyCopy == Tri::No ? contained : uncompared).insert(dir);
         }
     }
-    std::erase_if(removed, [&contained](const Step::Removal& each) { return contained.contains(each.dir); });
+
+    std::erase_if(uncompared, [&contained](const std::string& dir) { return contained.contains(dir); });
+    std::erase_if(duplicates, [&](const Step::Removal& each) {
+        return contained.contains(each.dir) || uncompared.contains(each.dir);
+    });
+    return warningAboutRemoval(duplicates, subject, std::move(uncompared));
 }
 
 Text warningAboutAdvice(const IncidentFacts& incident)
 {
     const Case& subject = incident.ofCase().subject();
-    std::vector<Step::Removal> removed = partitionDirsOf(incident);
+    if (kLogDirLeftBehind.contains(incident.fix().id)) {
+        return warningAboutRemoval(partitionDirsOfNodes(incident, MovedOut::AllOfNode), subject);
+    }
+
+    const std::vector<Step::Removal> removed = partitionDirsOf(incident);
     // The files are not here, or the user chooses the segment or the partitions.
     if (removed.empty() || incident.fix().segment || removed.front().dir == kClusterMetadataDir) {
         return sentence(CORE_TEXT("core", "Consumers lose any record that only those files have."));
     }
-    if (kDuplicatePartition.contains(incident.fix().id)) {
-        dropContainedDuplicates(removed, subject);
+    return kDuplicatePartition.contains(incident.fix().id) ? warningAboutDuplicates(removed, subject)
+                                                           : warningAboutRemoval(removed, subject);
+}
+
+/// Empty if the step takes no records away.
+Text warningAboutStep(const Step& step, const IncidentFacts& incident)
+{
+    const Case& subject = incident.ofCase().subject();
+    if (step.movesOut == MovedOut::ForAdoption) { // all replicas move, so there is nothing to compare
+        return sentence(
+            CORE_TEXT("core", "Keep the moved files: consumers lose their records until they are adopted."));
     }
-    return warningAboutRemoval(removed, subject);
+    if (step.movesOut != MovedOut::Nothing) {
+        return warningAboutRemoval(partitionDirsOfNodes(incident, step.movesOut), subject);
+    }
+    if (!step.removes.empty()) {
+        return warningAboutRemoval(step.removes, subject);
+    }
+    const bool quotesRemoval = step.text == incident.fix().repair.how && isRemovalAdvised(incident.fix());
+    return quotesRemoval ? warningAboutAdvice(incident) : Text();
 }
 
 } // namespace
@@ -121,7 +198,7 @@ std::vector<Step::Removal> partitionDirsOf(const IncidentFacts& incident)
         const Finding& fix = incident.ofCase().finding(occurrence->fix);
         for (const std::string& dir : partitionsOfFix(fix, subject)) {
             for (const std::size_t logDir : subject.brokerOf(fix.logDir).logDirs) {
-                if (!dir.empty() && subject.logDirs()[logDir].directory->names(dir)) {
+                if (!dir.empty() && listsPartitionDir(subject.logDirs()[logDir], dir)) {
                     dirs.push_back({.logDir = logDir, .dir = dir});
                 }
             }
@@ -133,10 +210,8 @@ std::vector<Step::Removal> partitionDirsOf(const IncidentFacts& incident)
 void adjust::warnOfOnlyCopies(const IncidentFacts& incident, std::vector<Step>& steps)
 {
     for (Step& step : steps) {
-        if (!step.removes.empty()) {
-            step.text = followedBy(step.text, warningAboutRemoval(step.removes, incident.ofCase().subject()));
-        } else if (step.text == incident.fix().repair.how && isRemovalAdvised(incident.fix())) {
-            step.text = followedBy(step.text, warningAboutAdvice(incident));
+        if (const Text warning = warningAboutStep(step, incident); !warning.empty()) {
+            step.text = followedBy(step.text, warning);
         }
     }
 }

@@ -7,8 +7,8 @@
 namespace core {
 
 namespace adjust {
-/// Adds the warning to each step that needs it. It goes by Step::removes, and by the marks of the fix that a step
-/// quotes: fixByRemoval() in the catalogue, and `fixRemovesRecords` for a logged message.
+/// Adds the warning to each step that needs it. It goes by Step::removes and Step::movesOut, and by the marks of the
+/// fix that a step quotes: fixByRemoval() in the catalogue, and `fixRemovesRecords` for a logged message.
 void warnOfOnlyCopies(const IncidentFacts& incident, std::vector<Step>& steps);
 } // namespace adjust
 

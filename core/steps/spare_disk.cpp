@@ -8,6 +8,7 @@
 #include "core/health/replicas/replica_phrases.h"
 #include "core/health/replicas/unique_records.h"
 #include "core/inventory/file_system.h"
+#include "core/start/start_loss.h"
 
 namespace core {
 
@@ -22,10 +23,9 @@ DiskLoad loadOfDisk(const CaseLogDir& logDir)
 {
     DiskLoad load;
     for (const std::string& dir : userPartitionsIn(*logDir.directory)) {
-        if (const auto partition = glancePartition(logDir.directory, dir, std::make_shared<const RootState>())) {
-            load.partitions.emplace(partition.value().logBytes(), dir);
-            load.bytes += partition.value().logBytes();
-        }
+        const std::uint64_t bytes = logBytesFrom(*logDir.directory, dir, Offset{0});
+        load.partitions.emplace(bytes, dir);
+        load.bytes += bytes;
     }
     return load;
 }
@@ -60,12 +60,13 @@ std::uint64_t bytesToEvenOut(const Case& subject, std::size_t full, std::uint64_
 Command copyCheckpointLines(const std::string& from, const std::string& to, const std::set<std::string>& dirs)
 {
     std::string names;
-    for (std::string dir : dirs) {
-        dir[dir.rfind('-')] = ' ';
+    for (const std::string& dir : dirs) {
+        const PartitionDirName name = parsePartitionDirName(dir).value();
         names += names.empty() ? "" : "|";
-        for (const char c : dir) {
+        for (const char c : name.topic) {
             names += c == '.' ? std::string("[.]") : std::string(1, c);
         }
+        names += ' ' + std::to_string(name.partition);
     }
     return Command(R"sh(for f in %1/*-offset-checkpoint; do t=%2/"${f##*/}"; p=%3; )sh"
                    R"sh(if l=$(grep -s " " "$t" | grep -Ev "$p"; grep -E "$p" "$f"); )sh"

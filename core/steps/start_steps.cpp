@@ -158,6 +158,23 @@ private:
 
     TextArg namesOf(const BrokerIndexes& some) const { return arg::text(namesOfBrokers(some, brokers_)); }
 
+    static Text orCompareHosts(const Text& conditionalStart)
+    {
+        return followedBy(conditionalStart,
+                          sentence(CORE_TEXT("core", "Otherwise, or after an unclean election, first give each host's "
+                                                     "check --depth glance --jsonl to seglens report --from.")));
+    }
+
+    /// The condition on peers names other commands, and the step's own must not be taken for one of those.
+    static void introduceOwnCommand(Step& step)
+    {
+        if (commandOfStep(step).isSeglens("preview")) {
+            step.text = followedBy(step.text, sentence(CORE_TEXT("core", "Preview now.")));
+        } else if (commandOfStep(step).isSeglens("check")) {
+            step.text = followedBy(step.text, sentence(CORE_TEXT("core", "This checks again.")));
+        }
+    }
+
     /// Empty if no broker needs it.
     Text conditionOnPeers(const StartNeeds& needs) const
     {
@@ -165,25 +182,20 @@ private:
             return {};
         }
         const StepBroker& first = brokers_[needs.conditional.front()];
+        const Text ifOthersLead = sentence(
+            CORE_TEXT(
+                "core",
+                "Start %1 only if kafka-topics --describe now shows another broker leading each replicated partition."),
+            {namesOf(needs.conditional)});
         if (const bool isMerged = !first.host.empty(); isMerged && first.hasPeers) {
-            const Text condition = sentence(CORE_TEXT("core", "Start %1 only if kafka-topics --describe now shows "
-                                                              "another broker leading each replicated partition."),
-                                            {namesOf(needs.conditional)});
-            return followedBy(condition, startWithoutProof(brokers_));
+            return followedBy(ifOthersLead, startWithoutProof(brokers_));
         }
         if (!first.hasPeers) {
-            return sentence(CORE_TEXT(
-                "core",
-                "Start the broker if it is the only one, or if kafka-topics --describe "
-                "now shows another broker leading each of its replicated partitions. "
-                "Otherwise, or after an unclean election, merge each host's seglens check --depth glance --jsonl."));
+            return orCompareHosts(
+                sentence(CORE_TEXT("core", "Start the broker if it is the only one, or if kafka-topics --describe now "
+                                           "shows another broker leading each of its replicated partitions.")));
         }
-        const Text condition = sentence(
-            CORE_TEXT("core",
-                      "Start %1 only if kafka-topics --describe now shows another broker leading each replicated "
-                      "partition. Otherwise, or after an unclean election, merge each host's seglens check --depth "
-                      "glance --jsonl."),
-            {namesOf(needs.conditional)});
+        const Text condition = orCompareHosts(ifOthersLead);
         return isClusterDown() && needs.free.empty() ? followedBy(condition, startWithoutProof(brokers_)) : condition;
     }
 
@@ -245,6 +257,9 @@ private:
     {
         if (needs.previewed.empty()) {
             step.text = followedBy(sentence(CORE_TEXT("core", "Check again.")), commonStartText(needs));
+            if (!needs.conditional.empty()) {
+                introduceOwnCommand(step);
+            }
             steps_.push_back(std::move(step));
             return;
         }
@@ -264,6 +279,7 @@ private:
                 followedBy(sentence(CORE_TEXT("core", "Preview the startup, and go on only if that is safe.")),
                            commonStartText(needs));
             preview.startsBroker = true;
+            introduceOwnCommand(preview);
         }
     }
 
@@ -287,9 +303,12 @@ private:
                 CORE_TEXT(
                     "core",
                     "If there is no other broker, or kafka-topics --describe now shows others leading each replicated "
-                    "partition: %1 Otherwise, or after an unclean election, merge each host's seglens check --depth "
-                    "glance --jsonl."),
+                    "partition: %1"),
                 {arg::text(start.text)});
+            start.text = orCompareHosts(start.text);
+        }
+        if (!needs.conditional.empty()) {
+            introduceOwnCommand(start);
         }
         steps_.push_back(std::move(start));
     }

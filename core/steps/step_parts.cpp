@@ -211,6 +211,7 @@ void appendOneStepPerAction(std::vector<Step>& steps, Step step)
         steps.push_back(withCommand(step, action));
         step.text = sentence(CORE_TEXT("core", "Do the same for the next log directory."));
         step.loses = {};
+        step.movesOut = MovedOut::Nothing;
     }
 }
 

@@ -20,7 +20,7 @@ public:
         : commands_(ofCase.commands())
         , case_(ofCase.subject())
         , logDir_(logDir)
-        , stranding_(strandingOf(case_, logDir))
+        , stranding_(commands_.strandings().at(logDir))
     {
     }
 
@@ -73,12 +73,19 @@ private:
 
     Step keepUnlisted() const
     {
-        return {.text = sentence(CORE_TEXT("core", "Keep %1, but do not add it to log.dirs: a broker does not start "
-                                                   "with two directories for one partition."),
-                                 {nameOf(logDir_)})};
+        const Text keep = sentence(CORE_TEXT("core", "Keep %1, but do not add it to log.dirs: a broker does not start "
+                                                     "with two directories for one partition."),
+                                   {nameOf(logDir_)});
+        if (stranding_.uncompared.empty()) {
+            return {.text = keep};
+        }
+        const Text doubt =
+            sentence(CORE_TEXT("core", "The files do not show whether it also has the only copy of records of %1."),
+                     {arg::text(partitionDirsPhrase(stranding_.uncompared))});
+        return {.text = followedBy(keep, doubt)};
     }
 
-    /// Each partition is exported from the first offset that no other log dir has, so that nothing is produced twice.
+    /// Each partition is exported from the first offset that no other log dir is shown to have.
     Step exportOf(std::size_t logDir, const std::set<std::string>& partitions) const
     {
         constexpr std::size_t kMostCommands = 3;
@@ -114,24 +121,31 @@ private:
                 .needsCluster = true};
     }
 
+    bool mayHavePeers(std::size_t logDir) const
+    {
+        return std::ranges::any_of(userPartitionsIn(*case_.logDirs()[logDir].directory), [&](const std::string& dir) {
+            return hasOtherReplica(case_, logDir, dir) != Tri::No;
+        });
+    }
+
     std::vector<Step> goBack(const Step& start) const
     {
+        const std::size_t current = stranding_.current.front();
         std::vector<Step> steps;
-        if (hasOtherReplica(case_, logDir_, *stranding_.partitions.begin()) == Tri::Unknown) {
+        if (mayHavePeers(logDir_) || mayHavePeers(current)) {
             steps.push_back({.text = sentence(CORE_TEXT(
                                  "core", "Confirm that no other broker has a replica of these partitions. Otherwise "
                                          "change nothing, and check the files of all brokers together."))});
         }
         steps.push_back(stop());
 
-        const std::size_t current = stranding_.current.front();
         Step change = changeSetting(CORE_TEXT("core", "Set log.dirs to %1 alone: with both directories, the broker "
                                                       "does not start. It then no longer serves the other one."));
         UniqueRecordsFinder finder(case_);
         std::set<std::string> written;
         for (const std::string& dir : userPartitionsIn(*case_.logDirs()[current].directory)) {
             // A running broker can get records until it stops.
-            if (case_.brokerOf(current).wasRunning() || !finder.in(current, dir).offsets.empty()) {
+            if (case_.brokerOf(current).wasRunning() || finder.in(current, dir).exist != Tri::No) {
                 written.insert(dir);
                 change.removes.push_back({.logDir = current, .dir = dir});
             }
@@ -153,7 +167,7 @@ private:
     const CaseCommands& commands_;
     const Case& case_;
     std::size_t logDir_;
-    Stranding stranding_;
+    const Stranding& stranding_;
 };
 
 /// What the steps do to log.dirs.
@@ -162,15 +176,13 @@ struct ChangeOfLogDirs {
     std::set<std::size_t> dropped;
 };
 
-ChangeOfLogDirs changeOfLogDirsIn(const Case& subject)
+ChangeOfLogDirs changeOfLogDirsIn(const Case& subject, const Strandings& strandings)
 {
     ChangeOfLogDirs change;
-    for (std::size_t i = 0; i < subject.logDirs().size(); ++i) {
-        const CaseLogDir& logDir = subject.logDirs()[i];
-        if (!logDir.isUnused() || !logDir.isInView() || !isProblem(*checkUseOfLogDir(subject, i))) {
+    for (const auto& [i, stranding] : strandings) {
+        if (!subject.logDirs()[i].isInView() || stranding.severity == Severity::Info) {
             continue;
         }
-        const Stranding stranding = strandingOf(subject, i);
         if (stranding.remedy != Stranding::Remedy::Export && stranding.remedy != Stranding::Remedy::CompareBoth) {
             change.added.insert(i);
         }
@@ -205,15 +217,15 @@ std::vector<Step> give::serveStrandedRecords(const IncidentFacts& incident)
 std::optional<Command> previewWithNewLogDirs(const CaseFacts& ofCase)
 {
     const Case& subject = ofCase.subject();
-    const auto [added, dropped] = changeOfLogDirsIn(subject);
+    const Strandings& strandings = ofCase.commands().strandings();
+    const auto [added, dropped] = changeOfLogDirsIn(subject, strandings);
 
     // On the broker's own host, the same paths have the edited settings file, and the preview then checks that too.
-    const auto showsEdit = [&subject](std::size_t i) {
+    const auto showsEdit = [&](std::size_t i) {
         const CaseLogDir& logDir = subject.logDirs()[i];
         const std::optional<std::string> path = realPath(logDir.use.path);
         // The failure of a KRaft node does not name its path, so its server log would still count against a start.
-        const bool staysFailed =
-            subject.brokerOf(i).kraft && strandingOf(subject, i).remedy == Stranding::Remedy::PointAtIt;
+        const bool staysFailed = subject.brokerOf(i).kraft && strandings.at(i).remedy == Stranding::Remedy::PointAtIt;
         return !staysFailed && !logDir.use.settingsFile.empty() && path &&
                path == realPath(logDir.directory->displayPath(""));
     };
@@ -235,9 +247,9 @@ std::optional<Command> previewWithNewLogDirs(const CaseFacts& ofCase)
     return preview.addOptions(settingWords(subject.given().settings) + ofCase.commands().backupWords());
 }
 
-void assumeNewLogDirs(std::vector<Origin>& origins, const Case& subject)
+void assumeNewLogDirs(std::vector<Origin>& origins, const Case& subject, const Strandings& strandings)
 {
-    const auto [added, dropped] = changeOfLogDirsIn(subject);
+    const auto [added, dropped] = changeOfLogDirsIn(subject, strandings);
     for (const std::size_t i : dropped) {
         Origin& origin = origins[subject.logDirs()[i].broker];
         std::erase(origin.logDirs, logDirOnHost(origin, i));

@@ -14,6 +14,6 @@ std::vector<Step> serveStrandedRecords(const IncidentFacts& incident);
 std::optional<Command> previewWithNewLogDirs(const CaseFacts& ofCase);
 
 /// Makes the commands on a host name the log dirs that its broker uses after those steps.
-void assumeNewLogDirs(std::vector<Origin>& origins, const Case& subject);
+void assumeNewLogDirs(std::vector<Origin>& origins, const Case& subject, const Strandings& strandings);
 
 } // namespace core

@@ -19,7 +19,7 @@ std::vector<Step> give::adoptNewTopicId(const IncidentFacts& incident)
     std::map<std::size_t, std::vector<std::string>> pathsByLogDir;
     bool mayHavePeers = false;
     for (const auto& [logDir, dir] : replicas) {
-        topics.insert(dir.substr(0, dir.rfind('-')));
+        topics.insert(parsePartitionDirName(dir).value_or(PartitionDirName{.topic = dir}).topic);
         pathsByLogDir[logDir].push_back(joinPath(ofCase.commands().pathOfLogDir(logDir), dir));
         mayHavePeers = mayHavePeers || hasOtherReplica(ofCase.subject(), logDir, dir) != Tri::No;
     }

@@ -19938,10 +19938,6 @@
         <translation>索引项中的时间戳</translation>
     </message>
     <message>
-        <source>Timestamp lookups use the index without validating it and can return wrong offsets.</source>
-        <translation>按时间戳查找时直接使用该索引，不做校验，可能返回错误的偏移量。</translation>
-    </message>
-    <message>
         <source>Retention and timestamp lookups use the modification time of the .log file as the segment&apos;s largest timestamp.</source>
         <translation>保留策略和按时间戳查找会把 .log 文件的修改时间当作该日志段的最大时间戳。</translation>
     </message>
@@ -25180,10 +25176,6 @@
         </translation>
     </message>
     <message>
-        <source>Reading the log directory &quot;%1&quot;. The outer directory also has the files of a log directory, but no partitions. log.dirs must point to the inner directory.</source>
-        <translation>读取日志目录“%1”。外层目录也有日志目录的文件，但没有分区：log.dirs 必须指向内层目录。</translation>
-    </message>
-    <message>
         <source>Reading the log directory &quot;%1&quot;.</source>
         <translation>读取日志目录“%1”。</translation>
     </message>
@@ -28344,14 +28336,6 @@
         <translation>启动过程本身是安全的。</translation>
     </message>
     <message>
-        <source>Start the broker if it is the only one, or if kafka-topics --describe now shows another broker leading each of its replicated partitions. Otherwise, or after an unclean election, merge each host&apos;s seglens check --depth glance --jsonl.</source>
-        <translation>如果这是唯一的 broker，或 kafka-topics --describe 此刻显示它的每个多副本分区都由其他 broker 担任 leader，就启动它。否则，或在发生过 unclean 选举后，请合并各主机上 seglens check --depth glance --jsonl 的结果。</translation>
-    </message>
-    <message>
-        <source>Start %1 only if kafka-topics --describe now shows another broker leading each replicated partition. Otherwise, or after an unclean election, merge each host&apos;s seglens check --depth glance --jsonl.</source>
-        <translation>仅当 kafka-topics --describe 此刻显示每个多副本分区都由其他 broker 担任 leader 时，才启动 %1。否则，或在发生过 unclean 选举后，请合并各主机上 seglens check --depth glance --jsonl 的结果。</translation>
-    </message>
-    <message>
         <source>Preview the startup, and start no broker unless the preview allows it.</source>
         <translation>预览启动过程。除非预览结果允许，否则不要启动任何 broker。</translation>
     </message>
@@ -28362,10 +28346,6 @@
     <message>
         <source>If seglens preview allows a start: %1</source>
         <translation>如果 seglens preview 允许启动：%1</translation>
-    </message>
-    <message>
-        <source>If there is no other broker, or kafka-topics --describe now shows others leading each replicated partition: %1 Otherwise, or after an unclean election, merge each host&apos;s seglens check --depth glance --jsonl.</source>
-        <translation>如果没有其他 broker，或 kafka-topics --describe 此刻显示每个多副本分区都由其他 broker 担任 leader：%1否则，或在发生过 unclean 选举后，请合并各主机上 seglens check --depth glance --jsonl 的结果。</translation>
     </message>
     <message>
         <source>These steps do not make it safe to start %1. %2 If nothing more can be saved, the start is your decision. Copy the affected partitions out of the log directories first.</source>
@@ -29566,10 +29546,6 @@
         <translation>确认 log.dirs 仍指向 {earlier} 的上一级目录。</translation>
     </message>
     <message>
-        <source>To serve these records again, stop the broker, point log.dirs (KAFKA_LOG_DIRS) to {earlier} only, and set {settings}. Move {current}, which holds the records written since then, to a backup location. Consumers lose those records.</source>
-        <translation>要重新提供这些消息，请停止 broker，让 log.dirs（KAFKA_LOG_DIRS）仅指向 {earlier}，并设置 {settings}。{current} 保存着此后写入的消息，请将其移到备份位置。消费者将丢失其中的消息。</translation>
-    </message>
-    <message>
         <source>log.dirs has been changed since.</source>
         <translation>log.dirs 此后已被更改。</translation>
     </message>
@@ -29838,10 +29814,6 @@
         <translation>日志目录位于另一个日志目录之内</translation>
     </message>
     <message>
-        <source>The outer directory also has the files of a log directory, but no partitions.</source>
-        <translation>外层目录也有日志目录的文件，但没有分区。</translation>
-    </message>
-    <message>
         <source>A broker does not start on the outer directory.</source>
         <translation>broker 无法在外层目录上启动。</translation>
     </message>
@@ -29878,6 +29850,10 @@
     <message>
         <source>Gaps between the index entries of segment %1</source>
         <translation>日志段 %1 的索引项间隔</translation>
+    </message>
+    <message>
+        <source>The outer directory also has the files of a log directory, but no partitions. log.dirs must point to the inner directory.</source>
+        <translation>外层目录也有日志目录的文件，但没有分区：log.dirs 必须指向内层目录。</translation>
     </message>
 </context>
 <context>

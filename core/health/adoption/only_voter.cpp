@@ -59,7 +59,8 @@ constexpr FindingText kAdoptFromOnlyVoter{
                               "cluster adopt the records.")},
     .steps = {
         kStopStep, kLookForMetadataBackup,
-        replacingLogDir(
+        movingOut(
+            MovedOut::ForAdoption,
             {CORE_TEXT(
                  "core",
                  "Move the contents of the log directories aside, so that a new cluster can adopt the records. All "

@@ -239,9 +239,10 @@ const FindingText kMoveAdoptedOut{
     .confirm = {CORE_TEXT("core",
                           "Confirm that these files were copied in from another cluster. If not, skip these steps.")},
     .steps = {kStopNewCluster,
-              replacingLogDir({CORE_TEXT("core", "Move the old partitions out of the log directories of all brokers. "
-                                                 "The cluster must run without them while you prepare it."),
-                               "{move}"}),
+              movingOut(MovedOut::ForAdoption,
+                        {CORE_TEXT("core", "Move the old partitions out of the log directories of all brokers. "
+                                           "The cluster must run without them while you prepare it."),
+                         "{move}"}),
               kCheckAdoption}};
 
 const FindingText kPrepareForAdoption{

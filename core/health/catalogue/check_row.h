@@ -66,6 +66,14 @@ constexpr FixSpec fixByStart(FixSpec fix)
     return fix;
 }
 
+/// The partitions that a step moves out of the log directories. core/steps/only_copy.h says what that costs.
+enum class MovedOut : std::uint8_t {
+    Nothing,
+    AllOfNode,
+    BesideStrays, // those whose names the -stray directories get back
+    ForAdoption   // the old ones, until a new cluster has adopted them
+};
+
 /// One step of an incident. A step is left out if the finding lacks a fact that it names.
 ///
 /// Titles and steps can name the row's facts, {dir}, {topic}, {partitionNumber}, {file} and {segment}. A command can
@@ -95,6 +103,7 @@ struct StepSpec {
     /// The words ask to start or restart a broker, so the step is withheld while none may start. A step that only says
     /// how to start has the kind Start instead.
     bool startsBroker = false;
+    MovedOut movesOut = MovedOut::Nothing;
 };
 /// Returns the step with StepSpec::startsBroker set.
 constexpr StepSpec startingBroker(StepSpec step)
@@ -107,6 +116,12 @@ constexpr StepSpec replacingLogDir(StepSpec step)
 {
     step.replacesLogDir = true;
     return step;
+}
+/// Returns the step with StepSpec::movesOut and StepSpec::replacesLogDir set.
+constexpr StepSpec movingOut(MovedOut partitions, StepSpec step)
+{
+    step.movesOut = partitions;
+    return replacingLogDir(step);
 }
 /// "Stop the broker." or "Keep the broker stopped."
 inline constexpr StepSpec kStopStep{.kind = StepSpec::Stop};

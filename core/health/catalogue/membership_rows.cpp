@@ -124,7 +124,7 @@ CORE_TABLE CheckRow kMembershipRows[] = {
                                       "its own."),
            .fix = {RepairVerb::Propose, false, kMountOwnVolume},
            .confirm = {CORE_TEXT("core", "Confirm that node {node} is meant to join the cluster {clusterId}.")},
-           .steps = {kHoldNodeWithWrongId, replacingLogDir({kMountOwnVolume}), kCheckWithRightId}}}},
+           .steps = {kHoldNodeWithWrongId, movingOut(MovedOut::AllOfNode, {kMountOwnVolume}), kCheckWithRightId}}}},
     {.info = {"kraft-voters-behind", Depth::Glance, CORE_TEXT("core", "The controllers have outdated metadata"),
               CORE_TEXT("core", "A broker has metadata records that a majority of the controllers lacks. Controllers "
                                 "never fetch from a broker, so the cluster forgets these changes."),

@@ -436,7 +436,8 @@ CORE_TABLE CheckRow kStartupRows[] = {
                            "are still in a -stray directory."},
            .steps =
                {kStopStep,
-                replacingLogDir(
+                movingOut(
+                    MovedOut::BesideStrays,
                     {CORE_TEXT(
                          "core",
                          "Move aside everything that KRaft created, and rename the -stray directories back. Do the "
@@ -610,11 +611,16 @@ CORE_TABLE CheckRow kStartupRows[] = {
                                  "directories for one partition.")},
            .consequence = {CORE_TEXT("core", "The broker no longer uses {earlier}.")},
            .confirm = {""}},
+          // Added to "not-in-log-dirs".
+          {.variant = "not-compared",
+           .message = {CORE_TEXT(
+               "core",
+               "log.dirs is {used}. The files do not show whether only {earlier} has records of {where}, so keep it.")},
+           .cause = CORE_TEXT("core", "log.dirs or a mount was changed.")},
           {.variant = "stranded",
            .title = CORE_TEXT("core", "The broker does not use this log directory"),
            .message = {CORE_TEXT(
-               "core",
-               "log.dirs is {used}, so the broker does not open {earlier}. The records are still there.")},
+               "core", "log.dirs is {used}, so the broker does not open {earlier}. The records are still there.")},
            .cause = CORE_TEXT("core", "log.dirs or a mount was changed, and the data was not moved along."),
            .inService = CORE_TEXT("core", "Consumers cannot read them."),
            .fix = {RepairVerb::Propose, false, CORE_TEXT("core", "Keep {earlier}, and follow the steps of the check.")},
@@ -652,6 +658,15 @@ CORE_TABLE CheckRow kStartupRows[] = {
                "core", "The broker was last started on the folder above its data. log.dirs must point at {earlier}.")},
            .cause = CORE_TEXT("core", "The volume is mounted one level off."),
            .confirm = {CORE_TEXT("core", "Confirm that log.dirs still names the folder above {earlier}.")}},
+          {.variant = "maybe-nested",
+           .title = CORE_TEXT("core", "The log directory lies inside another"),
+           .message = {CORE_TEXT("core", "The outer directory also has the files of a log directory, but no "
+                                         "partitions. log.dirs must point to the inner directory.")},
+           .cause = CORE_TEXT("core", "The volume is mounted one level off."),
+           .inService = CORE_TEXT("core", "A broker does not start on the outer directory."),
+           .fix = {.how = CORE_TEXT("core", "Point log.dirs at {earlier}. Do not move, delete or format anything.")},
+           .consequence = {CORE_TEXT("core", "log.dirs must point to the inner directory.")},
+           .confirm = {""}},
           {.variant = "container",
            .message = {CORE_TEXT("core", "This log directory and the newer {current} are named after two containers.")},
            .cause = CORE_TEXT("core", "log.dirs contains the host name, which changes with each container."),
@@ -664,10 +679,11 @@ CORE_TABLE CheckRow kStartupRows[] = {
                            "partition behind in {earlier}."}},
           // Added to "container" if the node ID of the earlier directory is known.
           {.variant = "container-with-id",
-           .fix = {.how = CORE_TEXT("core", "To serve these records again, stop the broker, point log.dirs "
-                                            "(KAFKA_LOG_DIRS) to {earlier} only, and set {settings}. Move {current}, "
-                                            "which holds the records written since then, to a backup location. "
-                                            "Consumers lose those records.")}}}},
+           .fix = fixByRemoval(
+               {.how = CORE_TEXT(
+                    "core", "To serve these records again, stop the broker, point log.dirs "
+                            "(KAFKA_LOG_DIRS) to {earlier} only, and set {settings}. Move {current}, "
+                            "which holds the records written since then, to a backup location.")})}}},
     {.info = {"dir-unknown-to-version", Depth::Glance, CORE_TEXT("core", "Directory from a newer Kafka version"),
               CORE_TEXT(
                   "core",

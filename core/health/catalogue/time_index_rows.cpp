@@ -25,8 +25,7 @@ constexpr FixSpec kTidxRebuild = {RepairVerb::RebuildIndexes, true,
 constexpr FixSpec kTidxRebuildFirst = {
     RepairVerb::RebuildIndexes, true,
     CORE_TEXT("core", "Rebuild each affected index from the log before the broker starts.")};
-constexpr const char* kTidxTrusted =
-    CORE_TEXT("core", "Timestamp lookups use the index without validating it and can return wrong offsets.");
+constexpr const char* kTidxTrusted = CORE_TEXT("core", "Timestamp lookups use the index without validating it.");
 constexpr const char* kTidxUsesFileTime = CORE_TEXT(
     "core",
     "Retention and timestamp lookups use the modification time of the .log file as the segment's largest timestamp.");

@@ -19,7 +19,6 @@
 #include "core/base/kafka_names.h"
 #include "core/base/pieces.h"
 #include "core/case/case_evidence.h"
-#include "core/case/configured_path.h"
 #include "core/case/log_dir_use.h"
 #include "core/case/read_evidence.h"
 #include "core/health/brokers/cluster_check.h"
@@ -431,6 +430,27 @@ private:
         return worst;
     }
 
+    /// A case can have a broker twice, as the collector's small files and as a whole copy. The line belongs to the one
+    /// that shows its problem, or else both would report the event.
+    LoggedLine withCopyThatConfirms(const LoggedLine& line) const
+    {
+        const auto isConfirmed = [this](const LoggedLine& each) {
+            const Finding* const counterpart = counterpartOf(each);
+            return counterpart != nullptr && isProblem(*counterpart);
+        };
+        for (const Broker& other : case_.brokers()) {
+            if (line.broker == nullptr || !other.inView || !areCopiesOfOneNode(*line.broker, other)) {
+                continue;
+            }
+            LoggedLine ofCopy = line;
+            ofCopy.broker = &other;
+            if (isConfirmed(ofCopy) && !isConfirmed(line)) {
+                return ofCopy;
+            }
+        }
+        return line;
+    }
+
     bool isIntact(const Broker* broker) const
     {
         return broker != nullptr && complete_ && !case_.logDirs()[broker->logDirs.front()].isUnused() &&
@@ -446,14 +466,7 @@ private:
         // A copy has other owners and another disk than the files that the broker failed on.
         const auto isNamed = [&](std::size_t logDir) {
             const std::optional<std::string> path = case_.logDirs()[logDir].directory->diskPath();
-            if (!path) {
-                return false;
-            }
-            // The fix for another program's directory moves the log directory one level down.
-            const bool mayHaveMoved =
-                &message == &logMessage("invalid-directory-name") && isAtConfiguredPath(case_, logDir);
-            const std::string named = mayHaveMoved ? path->substr(0, path->rfind('/') + 1) : *path;
-            return (match.last.text + match.last.cause).find(named) != std::string::npos;
+            return path && (match.last.text + match.last.cause).find(*path) != std::string::npos;
         };
         const bool isAboutFiles =
             (message.impact == Impact::Problem || message.impact == Impact::Note) && isRepairable(message);
@@ -744,7 +757,7 @@ private:
             }
 
             // A pasted line gets an answer in any case, but no finding that the whole log would not have.
-            const LoggedLine logged{.story = &story, .broker = broker, .match = match};
+            const LoggedLine logged = withCopyThatConfirms({.story = &story, .broker = broker, .match = match});
             const Finding* const counterpart = counterpartOf(logged);
             lines_.push_back(judged(logged, counterpart));
             if (isError) {

@@ -41,6 +41,20 @@ bool hasPathOrBelow(std::string_view text, const std::string& path)
     });
 }
 
+/// The fix for another program's directory moves the data one level down, so that both then lie side by side.
+bool namesSiblingOf(const LogMatch& match, const LogDirUse& use)
+{
+    const std::string above = parentPath(use.path);
+    if (match.message != &logMessage("invalid-directory-name") || std::ranges::count(use.configured, above) > 0) {
+        return false;
+    }
+    const std::string text = match.last.text + ' ' + match.last.cause;
+    return std::ranges::any_of(piecesOf(text, " ,"), [&](std::string_view word) {
+        const std::string path(word);
+        return path.starts_with('/') && parentPath(path) == above && std::ranges::count(use.configured, path) == 0;
+    });
+}
+
 /// A partition whose only in-sync replica is on a failed disk loses its leader.
 bool followsFromFailedDisk(const LoggedLine& line, const Finding& problem, const Case& subject)
 {
@@ -109,10 +123,13 @@ bool isAboutFormerLogDirs(const LoggedLine& line, const Case& subject)
         return false;
     }
     const std::vector<std::string> former = configuredDirsIn(line.story->printed);
-    for (std::size_t i = 0; i < subject.logDirs().size() && !former.empty(); ++i) {
+    for (std::size_t i = 0; i < subject.logDirs().size(); ++i) {
         const LogDirUse& use = subject.logDirs()[i].use;
-        const bool isNew = !use.path.empty() && std::ranges::count(former, use.path) == 0;
-        if (use.state == LogDirUse::State::InUse && isNew && storyOfLogDir(subject, i) == line.story) {
+        if (use.state != LogDirUse::State::InUse || use.path.empty() || storyOfLogDir(subject, i) != line.story) {
+            continue;
+        }
+        // An excerpt of a server log has no settings.
+        if (former.empty() ? namesSiblingOf(line.match, use) : std::ranges::count(former, use.path) == 0) {
             return true;
         }
     }

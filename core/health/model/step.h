@@ -49,6 +49,7 @@ struct Step {
         std::string dir = {};
     };
     std::vector<Removal> removes = {}; // by hand; only_copy.h says what that costs
+    MovedOut movesOut = {};            // the same for a step of the catalogue, which knows no names
 
     /// Whether the step belongs to the procedure as a whole, rather than to the advice of one incident.
     bool isShared() const

@@ -50,12 +50,21 @@ StrandedTotals addStrandedPartitions(Stranding& stranding, const Case& subject, 
         const UniqueRecords unique = finder.in(logDir, dir);
         const Tri replicated = hasOtherReplica(subject, inUse, dir);
         totals.isReplicated |= replicated == Tri::Yes;
-        totals.isPartlyContinued |= unique.offsets.empty() && unique.hasNamesake && unique.logBytes > 0;
+
+        // If the server log shows that the broker began anew, a namesake counts only if it is proven to be a copy.
+        const bool hasBegunAnew = wasAbandoned && replicated != Tri::Yes;
+        const bool isStranded = unique.exist == Tri::Yes || (hasBegunAnew && !unique.offsets.empty());
+        totals.isPartlyContinued |= !isStranded && unique.hasNamesake && unique.logBytes > 0;
 
         const bool mayBeOnUnseenBroker = !unseenReplicasOf(subject, inUse, dir).value_or(std::vector<int>()).empty();
-        if (unique.offsets.empty() || mayBeOnUnseenBroker) {
+        if (unique.exist == Tri::No || mayBeOnUnseenBroker) {
             continue;
         }
+        if (!isStranded) {
+            stranding.uncompared.insert(dir);
+            continue;
+        }
+
         totals.bytes += unique.logBytes;
         totals.hasRecreatedTopic |= unique.isOfOtherTopic;
         stranding.partitions.insert(dir);
@@ -68,13 +77,17 @@ StrandedTotals addStrandedPartitions(Stranding& stranding, const Case& subject, 
     return totals;
 }
 
-std::uint64_t userBytesIn(const Case& subject, const std::vector<std::size_t>& logDirs)
+/// Nothing if a partition cannot be read.
+std::optional<std::uint64_t> userBytesIn(const Case& subject, const std::vector<std::size_t>& logDirs)
 {
     std::uint64_t bytes = 0;
     for (const auto& directory : subject.directoriesOf(logDirs)) {
         for (const std::string& dir : userPartitionsIn(*directory)) {
             const auto partition = glancePartition(directory, dir, std::make_shared<const RootState>());
-            bytes += partition ? partition.value().logBytes() : 0;
+            if (!partition) {
+                return std::nullopt;
+            }
+            bytes += partition.value().logBytes();
         }
     }
     return bytes;
@@ -97,6 +110,10 @@ Stranding::Remedy remedyBesideSuccessor(const Case& subject, std::size_t logDir,
 {
     const Broker& old = subject.brokerOf(logDir);
     const Broker& current = subject.brokerOf(*old.successor);
+    if (old.nodeId != current.nodeId) { // a broker rejects the log dir of another ID
+        return Stranding::Remedy::Export;
+    }
+
     const auto root = readRoot(*subject.logDirs()[logDir].directory);
     const std::string* const clusterId = root && root.value()->meta ? root.value()->meta->find("cluster.id") : nullptr;
     const bool isSameCluster = clusterId == nullptr || *clusterId == current.clusterId;
@@ -112,7 +129,8 @@ Stranding::Remedy remedyBesideSuccessor(const Case& subject, std::size_t logDir,
     const bool fitsMetadata = bringsMetadata || (isSameCluster && !totals.hasRecreatedTopic);
     const bool isAlone = current.peerLogDirs.empty() && !totals.isReplicated;
     const bool isOneForOne = old.logDirs.size() == 1 && current.logDirs.size() == 1 && old.kraft == current.kraft;
-    const bool isLarger = !totals.isPartlyContinued && totals.bytes > userBytesIn(subject, current.logDirs);
+    const std::optional<std::uint64_t> newBytes = userBytesIn(subject, current.logDirs);
+    const bool isLarger = !totals.isPartlyContinued && newBytes && totals.bytes > *newBytes;
     return fitsMetadata && isAlone && isOneForOne && isLarger ? Stranding::Remedy::GoBack : Stranding::Remedy::Export;
 }
 
@@ -143,25 +161,26 @@ void describeStranding(FindingDraft& finding, const Case& subject, std::size_t l
     const LogDirUse& use = subject.logDirs()[logDir].use;
     const Stranding stranding = strandingOf(subject, logDir);
     finding.fact("used", escapeName(fmt::format("{}", fmt::join(use.configured, ","))));
+    finding.severity = stranding.severity;
 
     if (stranding.remedy == Stranding::Remedy::None) {
         finding.variant("not-in-log-dirs");
+        if (!stranding.uncompared.empty()) {
+            finding.variant("not-compared").phrase("where", partitionDirsPhrase(stranding.uncompared));
+        }
     } else if (stranding.remedy == Stranding::Remedy::PointAtIt) {
-        finding.variant("wrong-path").severity = Severity::Fatal;
+        finding.variant("wrong-path");
         if (use.isNested) {
             finding.variant(use.configured.empty() ? "nested-by-files" : "nested");
         }
     } else {
         finding.variant("stranded").phrase("where", partitionDirsPhrase(stranding.partitions));
         finding.fact("strandedOffsets", stranding.offsets).plural(stranding.offsets);
-        finding.severity = Severity::Loss;
         if (stranding.areOffsetsReused) {
             finding.variant("offsets-reused");
         }
         if (!stranding.isLossShown) {
-            // A metadata log of its own that knows other topics is what a cluster leaves that was set up anew.
-            const bool mayBeIntended = keepsMetadataLog(subject, logDir) || stranding.current.empty();
-            finding.variant("maybe-unwanted").severity = mayBeIntended ? Severity::Info : Severity::Degraded;
+            finding.variant("maybe-unwanted");
         }
     }
 }
@@ -192,6 +211,7 @@ Stranding strandingOf(const Case& subject, std::size_t logDir)
     const LogDirUse& use = subject.logDirs()[logDir].use;
     if (use.isNested || (use.wasAbandoned && hasFailedOnUnformattedDir(story))) {
         stranding.remedy = Stranding::Remedy::PointAtIt;
+        stranding.severity = Severity::Fatal;
         return stranding;
     }
 
@@ -201,6 +221,15 @@ Stranding strandingOf(const Case& subject, std::size_t logDir)
     }
     stranding.isLossShown |=
         story != nullptr && std::ranges::count(story->matches, &kRestartedEmpty, &LogMatch::message) > 0;
+
+    // A metadata log of its own that knows other topics is what a cluster leaves that was set up anew.
+    const bool mayBeIntended = keepsMetadataLog(subject, logDir) || stranding.current.empty();
+    if (stranding.isLossShown) {
+        stranding.severity = Severity::Loss;
+    } else if (!mayBeIntended) {
+        stranding.severity = Severity::Degraded;
+    }
+
     const bool areAllHere = broker.successor && stranding.current.size() >= use.configured.size();
     stranding.remedy = areAllHere ? remedyBesideSuccessor(subject, logDir, totals) : Stranding::Remedy::CompareBoth;
     return stranding;
@@ -210,7 +239,7 @@ std::optional<Finding> checkUseOfLogDir(const Case& subject, std::size_t logDir)
 {
     const CaseLogDir& checked = subject.logDirs()[logDir];
     const Broker& broker = subject.brokerOf(logDir);
-    if (!checked.isUnused() && !(broker.successor && logDir == broker.logDirs.front())) {
+    if (!checked.isUnused() && !checked.use.mayBeNested && !(broker.successor && logDir == broker.logDirs.front())) {
         return std::nullopt;
     }
 
@@ -224,8 +253,10 @@ std::optional<Finding> checkUseOfLogDir(const Case& subject, std::size_t logDir)
 
     if (checked.isUnused()) {
         describeStranding(finding, subject, logDir);
-    } else {
+    } else if (broker.successor) {
         describeSuspectedSuccession(finding, broker, withRecords > 0);
+    } else {
+        finding.variant("maybe-nested");
     }
     return std::move(finding).finish();
 }

@@ -18,7 +18,9 @@ struct Stranding {
         CompareBoth // the new log dir is not in the case
     };
     Remedy remedy = Remedy::None;
+    Severity severity = Severity::Info;
     std::set<std::string> partitions = {}; // of the user's topics
+    std::set<std::string> uncompared = {}; // further ones, of which the files do not show whether any are stranded
     std::int64_t offsets = 0;
     bool areOffsetsReused = false;
     bool isLossShown = false; // otherwise the partitions may have been deleted or reassigned since
@@ -26,9 +28,13 @@ struct Stranding {
     std::vector<std::size_t> current = {};
 };
 
+/// Reads the end of every log in the log dir, so keep the result.
 Stranding strandingOf(const Case& subject, std::size_t logDir);
 
-/// Returns dir-left-behind for a log dir that is not in use or has a successor, and nothing for any other.
+/// For each log dir that is not in use, by its index.
+using Strandings = std::map<std::size_t, Stranding>;
+
+/// Returns dir-left-behind for a log dir that is not in use, or is suspected of that, and nothing for any other.
 std::optional<Finding> checkUseOfLogDir(const Case& subject, std::size_t logDir);
 
 /// Returns the server log of the broker that has, or had, this log dir. Null if there is none.

@@ -18,11 +18,117 @@ Tri haveSameRecordAt(const PartitionDir& one, const PartitionDir& other, Offset 
 {
     const std::optional<TimestampMs> here = timeOfRecordAt(one, offset);
     const std::optional<TimestampMs> there = timeOfRecordAt(other, offset);
-    if (!here || !there) {
+    const TimestampMs earliest{0}; // messages of format 0 have no timestamp
+    if (!here || !there || (here < earliest && there < earliest)) {
         return Tri::Unknown;
     }
     return here == there ? Tri::Yes : Tri::No;
 }
+
+/// Compares the last record below `end` that both logs have. It tries a few offsets, to get past gaps and markers.
+Tri areSameLogBelow(const PartitionDir& one, const PartitionDir& other, Offset end)
+{
+    constexpr std::int64_t kMostProbes = 4;
+    Tri same = Tri::Unknown;
+    for (std::int64_t back = 1; back <= std::min(kMostProbes, end.value) && same == Tri::Unknown; ++back) {
+        same = haveSameRecordAt(one, other, end + -back);
+    }
+    return same;
+}
+
+struct ShownLogEnd {
+    std::optional<Offset> atLeast = {};
+    bool isExact = false; // otherwise records can follow, behind corrupt bytes or in files that were not read
+};
+
+ShownLogEnd shownEndOf(const Case& subject, std::size_t logDir, const PartitionDir& partition)
+{
+    if (lacksSegments(subject, logDir, partition.dir)) {
+        return {.atLeast = partition.highWatermark};
+    }
+    const std::optional<Offset> exact =
+        partition.segments.empty() ? Offset{0} : glanceSegmentEnd(partition, partition.segments.back());
+    return {.atLeast = exact ? exact : glanceLogEnd(partition), .isExact = exact.has_value()};
+}
+
+/// Narrows the records of one partition directory down to those that its namesakes lack.
+class NamesakeComparison {
+public:
+    NamesakeComparison(const Case& subject, std::size_t logDir, const PartitionDir& own)
+        : case_(subject)
+        , logDir_(logDir)
+        , own_(own)
+    {
+        const ShownLogEnd shown = shownEndOf(subject, logDir, own);
+        const Offset start = own.logStart().value_or(Offset{0});
+        const std::optional<Offset> end = shown.isExact ? shown.atLeast : std::max(shown.atLeast, own.highWatermark);
+        unique_ = {.offsets = {start, std::max(start, end.value_or(start))}, .logBytes = own.logBytes()};
+        doubtfulTo_ = start;
+        mayHaveMore_ = !shown.isExact;
+
+        // Above the high watermark, replicas of one log can differ.
+        acknowledged_ =
+            own.highWatermark > start ? std::min(*own.highWatermark, unique_.offsets.to) : unique_.offsets.to;
+    }
+
+    /// `other` is nothing if it cannot be read.
+    void add(std::size_t logDir, const std::optional<PartitionDir>& other)
+    {
+        unique_.hasNamesake = true;
+        if (other && own_.metadata && other->metadata && own_.metadata->topicId != other->metadata->topicId) {
+            unique_.isOfOtherTopic = true;
+        } else if (const auto end = other ? shownEndOf(case_, logDir, *other).atLeast : std::nullopt) {
+            subtract(logDir, *other, *end);
+        } else {
+            doubtfulTo_ = unique_.offsets.to;
+        }
+    }
+
+    UniqueRecords result() const
+    {
+        UniqueRecords unique = unique_;
+        if (std::max(unique.offsets.from, doubtfulTo_) < unique.offsets.to) {
+            unique.exist = Tri::Yes;
+        } else if (!unique.offsets.empty() || mayHaveMore_) {
+            unique.exist = Tri::Unknown;
+        }
+        return unique;
+    }
+
+private:
+    void subtract(std::size_t logDir, const PartitionDir& other, Offset otherEnd)
+    {
+        const Tri isSameLog = areSameLogBelow(own_, other, std::min(acknowledged_, otherEnd));
+        if (isSameLog == Tri::No) {
+            unique_.areOffsetsReused = true;
+            return;
+        }
+
+        // Retention explains why a peer, or a log dir to which the data was copied, starts later, but not a duplicate.
+        const Broker& broker = case_.brokerOf(logDir);
+        const bool isDuplicate = &broker == &case_.brokerOf(logDir_);
+        if (isDuplicate && other.logStart() > unique_.offsets.from) {
+            return;
+        }
+
+        // Replication keeps the acknowledged records equal. Any other namesake may have begun anew at offset 0.
+        const bool isPeer = &broker != &case_.brokerOf(case_.brokerOf(logDir_).successor.value_or(logDir_));
+        const bool isReplica = !isDuplicate && (isPeer || hasOtherReplica(case_, logDir, own_.dir) == Tri::Yes);
+        Offset& covered = isSameLog == Tri::Yes || isReplica ? unique_.offsets.from : doubtfulTo_;
+        covered = std::clamp(otherEnd, covered, unique_.offsets.to);
+        if (isReplica && own_.highWatermark && otherEnd >= unique_.offsets.to) {
+            mayHaveMore_ = false;
+        }
+    }
+
+    const Case& case_;
+    std::size_t logDir_;
+    const PartitionDir& own_;
+    UniqueRecords unique_;
+    Offset acknowledged_ = {};
+    Offset doubtfulTo_ = {};   // a namesake may have the records below it
+    bool mayHaveMore_ = false; // beyond unique_.offsets
+};
 
 } // namespace
 
@@ -37,51 +143,32 @@ std::optional<PartitionDir> UniqueRecordsFinder::open(std::size_t logDir, const 
     return partition ? std::optional(std::move(partition).value()) : std::nullopt;
 }
 
-Offset UniqueRecordsFinder::endOf(std::size_t logDir, const PartitionDir& partition) const
+bool UniqueRecordsFinder::mayServeInPlaceOf(std::size_t other, std::size_t logDir, const std::string& dir) const
 {
-    const bool isPartial = lacksSegments(case_, logDir, partition.dir);
-    return (isPartial ? partition.highWatermark : glanceLogEnd(partition)).value_or(Offset{0});
+    const Broker& own = case_.brokerOf(case_.brokerOf(logDir).successor.value_or(logDir));
+    const Broker& broker = case_.brokerOf(other);
+    const bool mayBeInUse = !case_.logDirs()[other].isUnused() && !broker.successor && !areCopiesOfOneNode(own, broker);
+    return other != logDir && mayBeInUse && broker.clusterId == own.clusterId && !leftOut_.contains({other, dir}) &&
+           listsPartitionDir(case_.logDirs()[other], dir);
 }
 
 UniqueRecords UniqueRecordsFinder::in(std::size_t logDir, const std::string& dir)
 {
-    const Broker& broker = case_.brokerOf(case_.brokerOf(logDir).successor.value_or(logDir));
     const std::optional<PartitionDir> own = open(logDir, dir);
-    if (!own || broker.hasDeletedTopicOf(*own)) {
+    if (!own) {
+        return {.exist = Tri::Unknown};
+    }
+    if (case_.brokerOf(case_.brokerOf(logDir).successor.value_or(logDir)).hasDeletedTopicOf(*own)) {
         return {};
     }
 
-    const Offset end = endOf(logDir, *own);
-    UniqueRecords unique{.offsets = {own->logStart().value_or(Offset{0}), end}, .logBytes = own->logBytes()};
-    // Above the high watermark, replicas of one log can differ.
-    const Offset acknowledged = own->highWatermark > unique.offsets.from ? std::min(*own->highWatermark, end) : end;
-
-    for (std::size_t i = 0; i < case_.logDirs().size(); ++i) {
-        const bool mayServe = !case_.logDirs()[i].isUnused() && case_.brokerOf(i).clusterId == broker.clusterId;
-        const std::optional<PartitionDir> other = i != logDir && mayServe ? open(i, dir) : std::nullopt;
-        if (!other || leftOut_.contains({i, dir})) {
-            continue;
-        }
-
-        unique.hasNamesake = true;
-        const Offset otherEnd = endOf(i, *other);
-        const Tri isSameLog = haveSameRecordAt(*own, *other, std::min(acknowledged, otherEnd) + -1);
-
-        // Retention explains why a peer, or a log dir to which the data was copied, starts later. It does not for a
-        // duplicate, or for a log that began anew and may never have had these records.
-        const bool mayHaveBegunAnew = case_.logDirs()[logDir].use.wasAbandoned && isSameLog != Tri::Yes &&
-                                      hasOtherReplica(case_, i, dir) != Tri::Yes;
-        const bool isDuplicate = case_.logDirs()[i].broker == case_.logDirs()[logDir].broker;
-        const bool lacksBeginning = other->logStart() > unique.offsets.from && (isDuplicate || mayHaveBegunAnew);
-        if (own->metadata && other->metadata && own->metadata->topicId != other->metadata->topicId) {
-            unique.isOfOtherTopic = true;
-        } else if (isSameLog == Tri::No) {
-            unique.areOffsetsReused = true;
-        } else if (!lacksBeginning) {
-            unique.offsets.from = std::min(std::max(unique.offsets.from, otherEnd), end);
+    NamesakeComparison comparison(case_, logDir, *own);
+    for (std::size_t other = 0; other < case_.logDirs().size(); ++other) {
+        if (mayServeInPlaceOf(other, logDir, dir)) {
+            comparison.add(other, open(other, dir));
         }
     }
-    return unique;
+    return comparison.result();
 }
 
 Tri hasOtherReplica(const Case& subject, std::size_t logDir, const std::string& dir)
@@ -114,6 +201,12 @@ void dropAdviceAboutPeers(Finding& finding, const Case& subject)
             finding.repair.loses = {};
         }
     }
+}
+
+bool listsPartitionDir(const CaseLogDir& logDir, const std::string& dir)
+{
+    const auto found = logDir.directory->find(dir);
+    return (found && found.value()) || logDir.directory->names(dir);
 }
 
 std::vector<std::string> userPartitionsIn(const Directory& logDir)

@@ -1,6 +1,6 @@
 #pragma once
 // Which records of a partition directory no broker of the case could serve from another directory. It reads only the
-// ends of the logs, and one record where they overlap.
+// ends of the logs, and a few records where they overlap.
 
 #include "core/base/tri.h"
 #include "core/case/case.h"
@@ -10,7 +10,10 @@
 namespace core {
 
 struct UniqueRecords {
-    OffsetSpan offsets = {}; // empty: it has none, or a log dir that may be in use has them too
+    /// No: it has no records, or a log dir that may be in use has them too. Unknown: a log could not be read to its
+    /// end, or two logs could not be compared.
+    Tri exist = Tri::No;
+    OffsetSpan offsets = {}; // none of them lies below these; more can follow if the log end is unknown
     std::uint64_t logBytes = 0;
     bool hasNamesake = false;      // such a log dir has the partition
     bool isOfOtherTopic = false;   // that one has another topic ID
@@ -32,7 +35,7 @@ public:
 
 private:
     std::optional<PartitionDir> open(std::size_t logDir, const std::string& dir);
-    Offset endOf(std::size_t logDir, const PartitionDir& partition) const;
+    bool mayServeInPlaceOf(std::size_t other, std::size_t logDir, const std::string& dir) const;
 
     const Case& case_;
     std::map<std::size_t, std::shared_ptr<const RootState>> roots_;
@@ -44,6 +47,9 @@ Tri hasOtherReplica(const Case& subject, std::size_t logDir, const std::string& 
 
 /// Takes the advice about other replicas or voters out of a fix if there are none (FixSpec::ifAlone).
 void dropAdviceAboutPeers(Finding& finding, const Case& subject);
+
+/// Also true of a partition directory that cannot be read.
+bool listsPartitionDir(const CaseLogDir& logDir, const std::string& dir);
 
 /// The live partition directories of a log dir, without Kafka's internal topics.
 std::vector<std::string> userPartitionsIn(const Directory& logDir);

@@ -209,6 +209,13 @@ private Q_SLOTS:
         QVERIFY(!check().has("cluster-id-wrong"));
     }
 
+    void emptyingTheVolumeOfAnotherClusterHasAWarning()
+    {
+        take("new-cluster-id");
+        copyTree(fixture("ticket/log-dirs-changed") + "/log-dirs-changed/data/orders-0", "case/kafka-2/data/other-0");
+        QVERIFY(mentions(check().steps().dump(), "only copy of records of other-0"));
+    }
+
     void twoClustersStayApart()
     {
         take("new-cluster-id");

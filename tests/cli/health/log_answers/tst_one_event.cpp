@@ -153,6 +153,57 @@ private Q_SLOTS:
         QCOMPARE(answerAbout(".").evidence("dir-left-behind").at("strandedOffsets"), 1000);
     }
 
+    void aLogWhoseEndIsUnknownIsExportedBeforeGoingBack()
+    {
+        const TicketBench bench("log-dirs-changed");
+        fs::remove("kafka-logs/replication-offset-checkpoint");
+        fs::remove("kafka-logs/orders-0/00000000000000000000.index");
+        std::fstream("kafka-logs/orders-0/00000000000000000000.log") << std::string(20, '\0');
+        const CheckAnswer answer = answerAbout(".");
+        QVERIFY(stepsSay(answer, "kafka-logs/orders-0 --from 0") && stepsSay(answer, "do not show whether"));
+    }
+
+    void aLogDirWithAnUnreadablePartitionIsNotGivenUp()
+    {
+        const TicketBench bench("log-dirs-changed");
+        fs::permissions("kafka-logs/orders-0", fs::perms::none);
+        const bool isReadable = std::ifstream("kafka-logs/orders-0/00000000000000000000.log").good();
+        const CheckAnswer answer = answerAbout(".");
+        fs::permissions("kafka-logs/orders-0", fs::perms::owner_all);
+        if (isReadable) {
+            QSKIP("root reads everything");
+        }
+        QVERIFY(answer.has("dir-left-behind") && !stepsSay(answer, "Set log.dirs"));
+    }
+
+    void logsWithoutACommonRecordAreNeitherCopiesNorAnAlarm()
+    {
+        const TicketBench bench("log-dirs-changed");
+        fs::remove_all("kafka-logs/orders-0");
+        fs::create_directory("kafka-logs/orders-0");
+        std::ofstream("kafka-logs/orders-0/00000000000000002000.log").close();
+        const CheckAnswer answer = answerAbout("data kafka-logs server.properties");
+        QCOMPARE(answer.finding("dir-left-behind").at("severity"), "info");
+        QVERIFY(mentions(answer.finding("dir-left-behind").dump(), "do not show whether"));
+    }
+
+    void theSettingsOverruleTheNamesOfContainers()
+    {
+        const TicketBench bench("log-dirs-changed");
+        std::ofstream("data/meta.properties") << "version=0\nbroker.id=1001\ncluster.id=a\n";
+        std::ofstream("kafka-logs/meta.properties") << "version=0\nbroker.id=1002\ncluster.id=a\n";
+        const auto earlier = fs::last_write_time("kafka-logs/meta.properties") - std::chrono::hours(1);
+        fs::last_write_time("data/meta.properties", earlier);
+        fs::last_write_time("data/recovery-point-offset-checkpoint", earlier);
+        fs::rename("data", "kafka-logs-aaaaaaaaaaaa");
+        fs::rename("kafka-logs", "kafka-logs-bbbbbbbbbbbb");
+        const std::string both = "kafka-logs-aaaaaaaaaaaa kafka-logs-bbbbbbbbbbbb";
+        QVERIFY(stepsSay(answerAbout(both), "only copy of records of orders-0"));
+
+        std::ofstream("server.properties") << "broker.id=1001\nlog.dirs=/kafka/kafka-logs-aaaaaaaaaaaa\n";
+        QCOMPARE(answerAbout(both + " server.properties").evidence("dir-left-behind").at("strandedOffsets"), 40);
+    }
+
     void aLaterCopyBesideABackupWithTheConfiguredNameStaysUnknown()
     {
         const TicketBench bench("log-dirs-changed");
@@ -221,6 +272,22 @@ private Q_SLOTS:
         QCOMPARE(problemsOf(answer), "offline ck-malformed, loss seg-active-missing");
         QVERIFY(!mentions(answer.json().dump(), "This is over"));
         QVERIFY(!stepsSay(answer, "follower"));
+    }
+
+    void aLineJoinsTheCopyThatShowsItsProblem()
+    {
+        const TicketBench bench("one-truncation-three-answers");
+        QCOMPARE(std::system("tar -cf first.tar --exclude='*orders-0/*.log' data"), 0);
+        QVERIFY(!mentions(problemsOf(answerAbout(".")), "logged-error"));
+    }
+
+    void aStoredResultIsNoServerLog()
+    {
+        const TicketBench bench("one-truncation-three-answers");
+        for (const std::string format : {"json", "jsonl"}) {
+            std::ofstream("x." + format) << StepBench::run("check data server.log --" + format).out;
+            QVERIFY(mentions(StepBench::run("check x." + format).err, "report --from"));
+        }
     }
 
     void aTopicIdThatZooKeeperLostIsTakenAnew()
