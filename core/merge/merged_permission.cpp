@@ -369,13 +369,13 @@ StartPermission MergedPermission::judge(LostPartitions lost) const
         }
     }
     if (!accepts) {
-        return judgeStart(facts, findings_);
+        return judgeStart(facts, refsTo(findings_));
     }
 
     std::vector<Finding> remaining;
     std::ranges::copy_if(findings_, std::back_inserter(remaining),
                          [this](const Finding& each) { return !isOnNoHost(each); });
-    return judgeStart(facts, remaining);
+    return judgeStart(facts, refsTo(remaining));
 }
 
 } // namespace core

@@ -33,7 +33,7 @@ std::vector<StartupDoubt> startupDoubtsOf(const Assessment& assessment, std::siz
     }
 
     for (const Finding& finding : assessment.findings) {
-        if (judgeStart(alone, {&finding, 1}).brokers.front().ownStartup.state == StartState::Safe) {
+        if (judgeStart(alone, {finding}).brokers.front().ownStartup.state == StartState::Safe) {
             continue;
         }
         // No other replica helps a startup that fails.

@@ -373,8 +373,8 @@ ChosenRepairs RepairTrials::finish() &&
     }
     ChosenRepairs chosen{.steps = std::move(steps_), .candidates = std::move(candidates_)};
     if (isRehearsed() && !chosen.steps.empty()) {
-        chosen.permission =
-            permissionAfter(assessment_, {repaired_->current(), repaired_->findings(), repaired_->surveys()}, context_);
+        chosen.permission = permissionAfter(
+            assessment_, {repaired_->current(), refsTo(repaired_->findings()), repaired_->surveys()}, context_);
     }
     return chosen;
 }

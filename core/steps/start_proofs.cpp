@@ -25,10 +25,10 @@ StartPermission permissionAfterRepairs(const Assessment& assessment, const Chose
             ended.insert(candidate.occurrence->related.begin(), candidate.occurrence->related.end());
         }
     }
-    std::vector<Finding> remaining;
+    FindingRefs remaining;
     for (std::size_t i = 0; i < assessment.findings.size(); ++i) {
         if (!ended.contains(i) && !assessment.findings[i].harmless) {
-            remaining.push_back(assessment.findings[i]);
+            remaining.emplace_back(assessment.findings[i]);
         }
     }
     return judgeStart(*assessment.startFacts, remaining, LoggedFailures::Ignore);

@@ -288,13 +288,15 @@ void PlanRun::show(core::RepairPlan plan, const std::string& dir)
     });
 
     if (document_.isText()) {
-        core::RepairPlan shown = forCopy(plan).value_or(plan);
+        const std::optional<core::RepairPlan> inCopy = forCopy(plan);
+        const core::RepairPlan& shown = inCopy ? *inCopy : plan;
         printFiles(shown);
         printPreflight(session_, checks);
         document_.flush();
 
-        std::erase_if(shown.omissions, [this](const core::PlanOmission& each) { return repeated_.contains(each); });
-        omissions_.add(shown, /*isOneOfSeveralPartitions=*/!dir.empty());
+        std::vector<core::PlanOmission> untold = shown.omissions;
+        std::erase_if(untold, [this](const core::PlanOmission& each) { return repeated_.contains(each); });
+        omissions_.add(shown, untold, /*isOneOfSeveralPartitions=*/!dir.empty());
     }
     plans_.push_back(std::move(plan));
 }

@@ -176,7 +176,9 @@ void addRequestedPlan(Session& session, const core::Case& subject, const core::R
         session.fail(core::makeError(core::Errc::Refused, "%1", {core::arg::text(plan.omissions.front().why)}));
     }
     if (staysWithinLossBounds(session, request, {&plan, 1})) {
-        plans.add({std::move(plan)}, subject, notes);
+        std::vector<core::RepairPlan> only; // an initializer list would copy all steps
+        only.push_back(std::move(plan));
+        plans.add(std::move(only), subject, notes);
     }
 }
 

@@ -708,7 +708,7 @@ private:
         result_.verdict.loss = lossOf(result_, case_);
         result_.startFacts =
             std::make_shared<const StartFacts>(startFactsOf(case_, result_, startupReadings_, context_));
-        result_.startPermission = judgeStart(*result_.startFacts, result_.findings);
+        result_.startPermission = judgeStart(*result_.startFacts, refsTo(result_.findings));
         describeIncidents();
         nameLossInHeadline(result_);
         result_.requests = requestsFor(case_, result_.findings, unsentFilesOf(lines_));

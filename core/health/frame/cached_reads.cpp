@@ -21,21 +21,29 @@ namespace core {
 namespace {
 
 constexpr std::uint64_t kKeptBytes = 4 << 20;
+/// A log that a simulated repair has truncated looks small, but keeps its whole file mapped.
+constexpr std::size_t kMostKeptLogs = 64;
 
 /// Drops the oldest files when they take too much memory.
 class KeptFiles {
 public:
+    explicit KeptFiles(std::size_t mostFiles)
+        : mostFiles_(mostFiles)
+    {
+    }
+
     void add(FileContent& file)
     {
         files_.push_back(&file);
         bytes_ += file.size();
-        while (bytes_ > kKeptBytes) {
+        while (bytes_ > kKeptBytes || files_.size() > mostFiles_) {
             bytes_ -= std::exchange(*files_.front(), {}).size();
             files_.pop_front();
         }
     }
 
 private:
+    std::size_t mostFiles_;
     std::deque<FileContent*> files_;
     std::uint64_t bytes_ = 0;
 };
@@ -123,8 +131,8 @@ private:
     std::shared_ptr<const Directory> whole_;
     mutable std::mutex mutex_;
     mutable std::vector<FileContent> files_; // in the order of PartitionDir::files
-    mutable KeptFiles logs_;
-    mutable KeptFiles others_;
+    mutable KeptFiles logs_{kMostKeptLogs};
+    mutable KeptFiles others_{SIZE_MAX};
 };
 
 /// A failure is left to whoever needs the file.

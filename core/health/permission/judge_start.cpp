@@ -241,7 +241,12 @@ void judgeFinding(BrokerPermission& permission, const BrokerAtStart& broker, con
 
 } // namespace
 
-StartPermission judgeStart(const StartFacts& facts, std::span<const Finding> findings, LoggedFailures logged)
+FindingRefs refsTo(std::span<const Finding> findings)
+{
+    return {findings.begin(), findings.end()};
+}
+
+StartPermission judgeStart(const StartFacts& facts, const FindingRefs& findings, LoggedFailures logged)
 {
     std::set<std::string> partitionsWithLoss;
     for (const Finding& finding : findings) {

@@ -19,7 +19,7 @@ StartFacts startFactsOf(const Case& subject, const Assessment& assessment,
 /// A case with the changes of a repair, and what the repair knows about it.
 struct RepairedCase {
     const Case& files;
-    std::span<const Finding> findings;
+    FindingRefs findings;
     std::span<const SurveyedPartition> replicas;
 };
 

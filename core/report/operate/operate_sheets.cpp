@@ -101,6 +101,7 @@ SheetTable partitionUseTable(const Storage& storage, const UseColumns& columns)
                                             arg::path(storage.logDirs[partition.logDir].path)};
         table.rows.push_back(columns.row(partition.dir, partition.use, own));
         table.rows.back().cells.resize(table.columns.size());
+        table.rows.back().cells.shrink_to_fit();
     }
     return table;
 }
@@ -198,7 +199,10 @@ Sheet storageSheet(const Storage& storage)
     if (Text largest = largestTopicText(storage); !largest.empty()) {
         sheet.answer.push_back(std::move(largest));
     }
-    sheet.tables = {std::move(dirs), std::move(topics), partitionUseTable(storage, columns)};
+    // An initializer list would copy all rows.
+    sheet.tables.push_back(std::move(dirs));
+    sheet.tables.push_back(std::move(topics));
+    sheet.tables.push_back(partitionUseTable(storage, columns));
 
     sheet.notes = {{CORE_TEXT("core", "Assumptions"), {storage.settingsNote()}}};
     if (!storage.partitions.empty()) {

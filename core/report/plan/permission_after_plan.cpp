@@ -38,7 +38,7 @@ void listenForPermission(StartPermission& permission, RepairEvents& events, cons
     const bool isPartial = !request.partitions.empty() || !request.replicas.empty();
     events.applied = [&permission, before, isPartial, quiet = context.withoutProgress()](const CaseRepair& repair) {
         // The first objection gives the reason. A failed startup shows by itself, but discarded records do not.
-        std::vector<Finding> findings = repair.findings();
+        FindingRefs findings = refsTo(repair.findings());
         std::stable_partition(findings.begin(), findings.end(),
                               [](const Finding& each) { return each.cost.records > 0; });
         permission = permissionAfter(*before, {repair.current(), findings, repair.surveys()}, quiet);

@@ -69,15 +69,16 @@ void OmissionList::nameLogDirsOf(const Case& subject)
     }
 }
 
-void OmissionList::add(const RepairPlan& plan, bool isOneOfSeveralPartitions)
+void OmissionList::add(const RepairPlan& plan, const std::vector<PlanOmission>& omissions,
+                       bool isOneOfSeveralPartitions)
 {
-    if (plan.omissions.empty()) {
+    if (omissions.empty()) {
         return;
     }
 
     const std::set<std::string> changed = pathsChangedBy(plan);
     const std::string subjectOfWarnings = isOneOfSeveralPartitions ? onlyPartitionOf(plan) : std::string();
-    for (const PlanOmission& omission : plan.omissions) {
+    for (const PlanOmission& omission : omissions) {
         const std::string subject = subjectOfOmission(plan, omission);
         const bool isSkipped = !subject.empty() && !changed.contains(subject);
         Entry& entry = entryFor(isSkipped ? Kind::Skipped : Kind::Caution, omission.why);

@@ -18,8 +18,9 @@ class OmissionList {
 public:
     /// If the case has several log dirs, the places that are added from now on include the name of theirs.
     void nameLogDirsOf(const Case& subject);
+    /// `omissions` are those of the plan that are to be listed.
     /// `isOneOfSeveralPartitions`: the command makes a plan for each partition, so a warning must name this one.
-    void add(const RepairPlan& plan, bool isOneOfSeveralPartitions);
+    void add(const RepairPlan& plan, const std::vector<PlanOmission>& omissions, bool isOneOfSeveralPartitions);
 
     /// In the order in which the reasons first appeared. Unless `verbose`, a long list of places is shortened.
     std::vector<Text> sentences(bool verbose) const;
