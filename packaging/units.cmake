@@ -23,7 +23,7 @@ set(SEGLENS_UNITS
   "core   report  -O0 lab/ report/ steps/"
   "core   rest    -O0 ."
   "ui     paint   -O2 bytes/ chart/ indexes/ log/ look/ overview/ partitions/ size/ timeline/
-                      document/(actions|scope|shown_)"
+                      document/(actions|scope|shown_) window/files_model"
   "ui     rest    -O0 ."
   "cli    records -O1 cli/commands/cli_(batches|dump|fields|index|records|search)"
   "cli    rest    -O0 .")

@@ -10,6 +10,7 @@
 #include "core/io/directory.h"
 #include "core/io/disk_file.h"
 #include "core/io/read_failures.h"
+#include "core/io/shared_listings.h"
 #include "core/io/stat_times.h"
 #include "core/io/syscalls.h"
 
@@ -97,7 +98,22 @@ public:
     }
 
     Result<std::vector<DirEntry>> list(const std::string& dir) const override { return read(dir, true); }
-    Result<std::vector<DirEntry>> names(const std::string& dir) const override { return read(dir, false); }
+
+    Result<std::vector<DirEntry>> names(const std::string& dir) const override
+    {
+        if (onlyDir_ && dir != *onlyDir_) { // it shows less than the disk has
+            return read(dir, false);
+        }
+        const std::string path = displayPath(dir);
+        if (const std::vector<DirEntry>* const known = SharedListings::find(path)) {
+            return *known;
+        }
+        Result<std::vector<DirEntry>> entries = read(dir, false);
+        if (entries) {
+            SharedListings::offer(path, entries.value());
+        }
+        return entries;
+    }
 
     Result<std::optional<DirEntry>> find(const std::string& path) const override
     {

@@ -9,6 +9,7 @@
 #include "core/case/open_case.h"
 #include "core/health/check_cache.h"
 #include "core/io/path.h"
+#include "core/io/shared_listings.h"
 #include "core/case/read_evidence.h"
 #include "core/io/path_status.h"
 #include "core/segment/open_input.h"
@@ -70,6 +71,7 @@ core::Result<std::shared_ptr<const Glance>> glanceAt(const std::vector<std::stri
                                                      const std::optional<core::Opened>& known, const Glance* before,
                                                      const core::RunContext& context)
 {
+    const core::SharedListings listings;
     auto glance = std::make_shared<Glance>();
     glance->evidence = before != nullptr ? before->evidence : std::make_shared<core::CaseEvidence>();
     if (known) {

@@ -104,6 +104,8 @@ CaseMap mapOf(const std::shared_ptr<const core::Directory>& directory, const cor
             map.replicas.push_back(replicaInDir(dir, brokerByPath[logDirPath], foreign));
         }
     };
+    map.replicas.reserve(listing.partitionDirs.size() + listing.foreignDirs.size());
+    map.byDir.reserve(map.replicas.capacity());
     addReplicas(listing.partitionDirs, /*foreign=*/false);
     addReplicas(listing.foreignDirs, /*foreign=*/true);
 

@@ -11,6 +11,7 @@
 
 #include "core/io/directory.h"
 #include "core/io/overlay.h"
+#include "core/io/shared_listings.h"
 #include "tests/support/bytes.h"
 
 using core::EntryKind;
@@ -278,6 +279,26 @@ private Q_SLOTS:
             return 0;
         });
         QCOMPARE(failed, 0);
+    }
+
+    void aListingIsSharedOnlyWithinItsScope()
+    {
+        const QTemporaryDir folder;
+        const QDir root(folder.path());
+        for (int number = 0; number < 300; ++number) {
+            QVERIFY(root.mkdir(QStringLiteral("orders-%1").arg(number)));
+        }
+        const auto whole = core::diskDirectory(folder.path().toStdString(), true);
+        const auto narrowed = core::diskDirectory(folder.path().toStdString(), false, "orders-7");
+        {
+            const core::SharedListings listings;
+            QCOMPARE(whole->names("").value().size(), 300U);
+            QVERIFY(root.mkdir(QStringLiteral("orders-300")));
+            QCOMPARE(whole->names("").value().size(), 300U);
+            QCOMPARE(whole->list("").value().size(), 301U);
+            QCOMPARE(narrowed->names("").value().size(), 1U);
+        }
+        QCOMPARE(whole->names("").value().size(), 301U);
     }
 };
 
