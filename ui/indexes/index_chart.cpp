@@ -278,6 +278,9 @@ void IndexChart::readMore()
         if (const core::SegmentIndexHealth& segment = health_->segments[row]; segment.base > readUpTo_) {
             requests.push_back(
                 {row, {.buckets = std::clamp<std::size_t>(kBucketsInAll / health_->segments.size(), 2, 1024)}});
+            if (const auto known = whole_.find(segment.base); known != whole_.end()) {
+                requests.back().profile.earlier = known->second;
+            }
             entries += segment.of(core::IndexFile::OffsetIndex).entries + kEntriesPerOpening;
         }
     }
@@ -313,25 +316,17 @@ void IndexChart::read(std::vector<Request> requests, bool detail)
         return;
     }
 
+    for (Request& request : requests) {
+        request.profile.compares = comparison_.has_value();
+    }
+
     (detail ? readingDetail_ : readingAll_) = true;
     context_.document.run<Profiles>(
         this, detail ? QStringLiteral("detail") : QStringLiteral("whole"), {},
         [partition = context_.document.sharedPartition(), health = health_, settings = context_.document.settings(),
-         compares = comparison_.has_value(), mostLogBytes = detail ? kQuickLogBytes : logBytesLeft_,
-         requests = std::move(requests)](const core::RunContext& run) -> core::Result<Profiles> {
-            Profiles profiles;
-            std::uint64_t logBytesRead = 0;
-            for (auto [row, request] : requests) {
-                request.compares = compares;
-                request.mostLogBytes = mostLogBytes - logBytesRead;
-                auto profile = core::indexProfile(*partition, health->segments[row], settings, request, run);
-                if (!profile) {
-                    return profile.error();
-                }
-                logBytesRead += profile.value().logBytesRead;
-                profiles[health->segments[row].base] = std::move(profile).value();
-            }
-            return profiles;
+         mostLogBytes = detail ? kQuickLogBytes : logBytesLeft_,
+         requests = std::move(requests)](const core::RunContext& run) {
+            return core::indexProfiles(*partition, *health, settings, requests, mostLogBytes, run);
         },
         [this, detail, epoch = epoch_](const core::Result<Profiles>& result) {
             if (epoch != epoch_) {

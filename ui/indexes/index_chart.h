@@ -47,10 +47,7 @@ protected:
 
 private:
     using Profiles = std::map<core::Offset, core::IndexProfile>;
-    struct Request {
-        std::size_t row = 0;
-        core::ProfileRequest profile = {};
-    };
+    using Request = core::RowProfileRequest;
     /// What the profiles were compared with. They are outdated when any of it changes.
     struct Comparison {
         std::int32_t interval = 0;

@@ -33,6 +33,62 @@ FileContent contentOrNothing(const PartitionDir& partition, const std::optional<
     return content ? content.value() : FileContent();
 }
 
+/// Gives the same entries as OrderedEntries, but reads an index that is wholly in order directly, which is much faster.
+template <class Entry>
+class GoodEntries {
+public:
+    using Ordered = OrderedEntries<Entry>;
+
+    /// If `usable` accepts two entries, it must accept all that lie in order between them.
+    GoodEntries(const IndexView<Entry>& index, std::size_t count, const typename Ordered::Usable& usable,
+                const typename Ordered::Confirmation& isConfirmed = {})
+        : index_(index)
+        , count_(count)
+    {
+        const auto isUsable = [&](std::size_t slot) { return usable({slot, index.at(slot)}); };
+        const bool areAllGood = count == 0 || (isUsable(0) && isUsable(count - 1) && isInOrder());
+        if (!areAllGood) {
+            const auto ignoreOdd = [](const auto&...) {};
+            ordered_.emplace(index, count, usable, ignoreOdd, isConfirmed);
+        }
+    }
+
+    /// Returns false at the end. It reads in place, because copying an entry that was just decoded is slow.
+    bool next(IndexSlot<Entry>& into)
+    {
+        if (ordered_) [[unlikely]] {
+            const std::optional<IndexSlot<Entry>> found = ordered_->next();
+            into = found.value_or(into);
+            return found.has_value();
+        }
+        if (next_ == count_) {
+            return false;
+        }
+        into.slot = next_++;
+        index_.read(into.slot, into.entry);
+        return true;
+    }
+
+private:
+    bool isInOrder() const
+    {
+        std::array<Entry, 2> lastTwo;
+        for (std::size_t slot = 0; slot < count_; ++slot) {
+            Entry& entry = lastTwo[slot % 2];
+            index_.read(slot, entry);
+            if (slot > 0 && fallsBack(lastTwo[(slot - 1) % 2], entry)) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    const IndexView<Entry>& index_;
+    std::size_t count_;
+    std::size_t next_ = 0;
+    std::optional<Ordered> ordered_;
+};
+
 /// Makes a gap of each two borders.
 class GapMaker {
 public:
@@ -89,7 +145,7 @@ public:
                   const Offset offset = slot.entry.offset;
                   return faults_.isUsable(slot) && offset >= files_.segment_.base && offset < files_.end_;
               },
-              [](const auto&...) {}, offsetEntryConfirmation(files.partition_, files.segment_))
+              offsetEntryConfirmation(files.partition_, files.segment_))
         , end_{.offset = files.segment_.base.value}
     {
         advance();
@@ -100,11 +156,11 @@ public:
 
     void advance()
     {
-        const std::optional<IndexSlot<OffsetEntry>> next = entries_.next();
+        IndexSlot<OffsetEntry> next;
         start_ = end_;
-        isInLastGap_ = !next;
-        end_ = next ? exactBorder(next->entry.offset, next->entry.position, next->slot)
-                    : exactBorder(files_.end_, files_.logBytes_, faults_.entries());
+        isInLastGap_ = !entries_.next(next);
+        end_ = isInLastGap_ ? exactBorder(files_.end_, files_.logBytes_, faults_.entries())
+                            : exactBorder(next.entry.offset, next.entry.position, next.slot);
     }
 
     /// Advances to the gap of a time entry, and places the entry in it.
@@ -137,7 +193,7 @@ public:
 private:
     const IndexGaps& files_;
     OffsetIndexFaults faults_;
-    OrderedEntries<OffsetEntry> entries_;
+    GoodEntries<OffsetEntry> entries_;
     GapBorder start_;
     GapBorder end_;
     std::int64_t lastPlaced_ = 0; // the position of the time entry before
@@ -171,12 +227,14 @@ void IndexGaps::forEach(IndexFile file, const RunContext& context,
     const auto isInSegment = [this](const IndexSlot<TimeEntry>& slot) {
         return slot.entry.offset >= segment_.base && slot.entry.offset < end_;
     };
-    OrderedEntries<TimeEntry> entries(timeIndex_, count, isInSegment, [](const auto&...) {});
-    for (auto next = entries.next(); next && !context.stopRequested();) {
-        const IndexSlot<TimeEntry> entry = *std::exchange(next, entries.next());
-        const GapBorder border = cursor.place(entry, next ? next->entry.offset : end_);
+    GoodEntries<TimeEntry> entries(timeIndex_, count, isInSegment);
+    IndexSlot<TimeEntry> next;
+    for (bool hasNext = entries.next(next); hasNext && !context.stopRequested();) {
+        const IndexSlot<TimeEntry> entry = next;
+        hasNext = entries.next(next);
+        const GapBorder border = cursor.place(entry, hasNext ? next.entry.offset : end_);
         // Closing a segment adds an entry whatever the interval, so that one says nothing about the density.
-        const bool isClosingEntry = !next && cursor.isInLastGap();
+        const bool isClosingEntry = !hasNext && cursor.isInLastGap();
         if (!isClosingEntry) {
             gaps.reach(border, /*isLast=*/false);
         }

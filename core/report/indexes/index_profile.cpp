@@ -9,6 +9,7 @@
 #include <algorithm>
 
 #include "core/base/hash.h"
+#include "core/base/parallel.h"
 #include "core/segment/decode.h"
 
 namespace core {
@@ -60,9 +61,16 @@ public:
             findExpected(partition, segment);
         }
 
-        const IndexGaps gaps(partition, segment, health_.end, expected_ ? expected_->logBytes : segment.log.size);
-        readGaps(gaps, IndexFile::OffsetIndex);
-        readGaps(gaps, IndexFile::TimeIndex);
+        const std::uint64_t logBytes = expected_ ? expected_->logBytes : segment.log.size;
+        const auto hasFinding = [this](IndexFile file) { return !health_.of(file).faults.empty(); };
+        profile_.isPlain =
+            logBytes == segment.log.size && profile_.stalls.empty() && std::ranges::none_of(kSparseIndexes, hasFinding);
+
+        const IndexGaps gaps(partition, segment, health_.end, logBytes);
+        if (!takeEarlierGaps()) {
+            readGaps(gaps, IndexFile::OffsetIndex);
+            readGaps(gaps, IndexFile::TimeIndex);
+        }
         if (const std::size_t entries = profile_.of(IndexFile::TimeIndex).entries; entries > 0) {
             profile_.lastIndexedTime = gaps.timeIndex().at(entries - 1).timestamp;
         }
@@ -87,7 +95,9 @@ private:
         constexpr std::uint64_t kSmallLog = std::uint64_t{4} << 20;
         constexpr std::uint64_t kFineSamples = 4096;
         const bool wantsDetail = segment.log.size <= kSmallLog && health_.of(health_.worstFile()).hasProblem();
-        if ((!expected_ || wantsDetail) && segment.log.size <= request_.mostLogBytes) {
+        const bool wantsLog = !expected_ || wantsDetail;
+        profile_.lacksLog = wantsLog && segment.log.size > request_.mostLogBytes;
+        if (wantsLog && !profile_.lacksLog) {
             ExpectedIndexesBuilder builder(segment, settings_, kFineSamples);
             const auto walked = walkLog(log.value(), {}, context_.withoutProgress(), [&](const WalkBlock& block) {
                 builder.take(block);
@@ -104,6 +114,22 @@ private:
         for (const TimeStall& stall : expected_->stalls) {
             profile_.stalls.push_back(withItsRecord(stall, log.value()));
         }
+    }
+
+    bool takeEarlierGaps()
+    {
+        const std::optional<IndexProfile>& earlier = request_.earlier;
+        const bool hasSameOffsets = earlier && earlier->from == profile_.from && earlier->to == profile_.to;
+        if (!hasSameOffsets || !earlier->isPlain || !profile_.isPlain) {
+            return false;
+        }
+
+        profile_.step = earlier->step;
+        for (const IndexFile file : kSparseIndexes) {
+            const DensityProfile& known = earlier->of(file);
+            profile_.of(file) = {.actual = known.actual, .entries = known.entries, .longestScan = known.longestScan};
+        }
+        return true;
     }
 
     void append(std::vector<IndexSpan>& spans, const IndexSpan& span)
@@ -139,7 +165,8 @@ private:
             append(density.actual, gap.span);
             density.entries = gap.span.endSlot;
 
-            const bool isFaulty = causeOfGap(health_.of(file), gap.span, settings_.indexIntervalBytes) != nullptr;
+            const bool isFaulty =
+                !profile_.isPlain && causeOfGap(health_.of(file), gap.span, settings_.indexIntervalBytes) != nullptr;
             if (isFaulty && !isTimeIndex) {
                 smallestFaultyGap_ = std::min(smallestFaultyGap_, gap.span.bytes);
             }
@@ -242,6 +269,39 @@ Result<IndexProfile> indexProfile(const PartitionDir& partition, const SegmentIn
         return Error{Errc::Cancelled, "reading the index was cancelled"};
     }
     return profile;
+}
+
+Result<std::map<Offset, IndexProfile>> indexProfiles(const PartitionDir& partition, const IndexHealth& health,
+                                                     const Settings& settings, std::vector<RowProfileRequest> requests,
+                                                     std::uint64_t mostLogBytes, const RunContext& context)
+{
+    const auto read = [&](std::size_t i, std::uint64_t logBytes) {
+        requests[i].profile.mostLogBytes = logBytes;
+        return indexProfile(partition, health.segments[requests[i].row], settings, requests[i].profile, context);
+    };
+    const auto readWithoutLog = [&read](std::size_t i) { return read(i, 0); };
+
+    // Logs are read in order, so that the limit hits the same segments with any number of threads.
+    std::map<Offset, IndexProfile> profiles;
+    const auto complete = [&](std::size_t i, Result<IndexProfile> profile) {
+        const SegmentIndexHealth& segment = health.segments[requests[i].row];
+        if (profile && profile.value().lacksLog && segment.logBytes <= mostLogBytes) {
+            requests[i].profile.earlier = profile.value();
+            profile = read(i, mostLogBytes);
+        }
+        if (!profile) {
+            return false;
+        }
+        mostLogBytes -= profile.value().logBytesRead;
+        profiles[segment.base] = std::move(profile).value();
+        return true;
+    };
+
+    const Status done = parallelOrdered<Result<IndexProfile>>(requests.size(), context, readWithoutLog, complete);
+    if (!done || context.stopRequested()) {
+        return Error{Errc::Cancelled, "reading the index was cancelled"};
+    }
+    return profiles;
 }
 
 } // namespace core

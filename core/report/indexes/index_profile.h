@@ -2,6 +2,8 @@
 // The density of a segment's offset index and time index, beside what a rebuild would write. The chart, the report and
 // the command line all take their figures from here. Its size does not depend on the number of entries.
 
+#include <map>
+
 #include "core/report/indexes/index_gaps.h"
 #include "core/start/expected_indexes.h"
 
@@ -36,6 +38,8 @@ struct IndexProfile {
     std::vector<ProfiledStall> stalls = {};
     TimestampMs lastIndexedTime = {-1};
     std::uint64_t logBytesRead = 0;
+    bool lacksLog = false; // the comparison needs a log above ProfileRequest::mostLogBytes
+    bool isPlain = false;  // no finding or stall has shaped the actual spans and their figures
 
     /// For a finer profile of a segment that has no summary, so that its log is not read at each zoom.
     void takeMissingComparison(const IndexProfile& whole);
@@ -54,10 +58,23 @@ struct ProfileRequest {
     bool compares = false;
     /// A log up to this size is read if it has no summary.
     std::uint64_t mostLogBytes = 0;
+    /// An earlier profile of the same files and buckets. Its gaps are not read again if they still hold.
+    std::optional<IndexProfile> earlier = {};
 };
 
 /// Error: Cancelled.
 Result<IndexProfile> indexProfile(const PartitionDir& partition, const SegmentIndexHealth& health,
                                   const Settings& settings, const ProfileRequest& request, const RunContext& context);
+
+struct RowProfileRequest {
+    std::size_t row = 0; // in IndexHealth::segments
+    ProfileRequest profile = {};
+};
+
+/// Reads several segments at once, and returns their profiles by base offset. `mostLogBytes` is for all of them
+/// together, and replaces that of each request. Error: Cancelled.
+Result<std::map<Offset, IndexProfile>> indexProfiles(const PartitionDir& partition, const IndexHealth& health,
+                                                     const Settings& settings, std::vector<RowProfileRequest> requests,
+                                                     std::uint64_t mostLogBytes, const RunContext& context);
 
 } // namespace core

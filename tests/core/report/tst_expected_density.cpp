@@ -123,6 +123,40 @@ private Q_SLOTS:
         QCOMPARE(gaps.largestOutlier, 300 * 5070);
     }
 
+    /// The window reads the indexes before the check has ended, and compares them afterwards.
+    void anEarlierProfileIsUsedOnlyIfItStillHolds()
+    {
+        const auto longestScanAfter = [](const test::PartitionBuilder& builder) {
+            Densities densities(builder.files());
+            densities.read({.compares = false});
+            IndexProfile marked = densities.profiles.at(0);
+            marked.of(IndexFile::TimeIndex).longestScan = 1;
+            densities.read({.compares = true, .earlier = marked});
+            return densities.profiles.at(0).of(IndexFile::TimeIndex).longestScan;
+        };
+        QCOMPARE(longestScanAfter(recordsAtSeconds()), 1);
+        // Only the comparison finds a stall.
+        QCOMPARE(longestScanAfter(recordsAtSeconds([](int offset) { return offset == 100 ? 221 : offset; })), 5070);
+    }
+
+    void logsWithoutSummariesShareOneLimit()
+    {
+        test::PartitionBuilder builder;
+        std::vector<RowProfileRequest> requests;
+        for (std::size_t row = 0; row < 6; ++row) {
+            builder.segment().records(1, 5000).records(1, 5000);
+            requests.push_back({.row = row, .profile = {.compares = true}});
+        }
+        const Densities densities(builder.files());
+        const std::uint64_t twoLogs = 2 * densities.partition.segments.at(0).log.size + 100;
+        const auto read = indexProfiles(densities.partition, densities.health, {}, requests, twoLogs, {.threads = 4});
+        QCOMPARE(read.value().size(), 6U);
+        for (const auto& [base, profile] : read.value()) {
+            QCOMPARE(profile.of(IndexFile::OffsetIndex).entries, 1U);
+            QCOMPARE(profile.of(IndexFile::OffsetIndex).isAsRebuilt, base < Offset{4});
+        }
+    }
+
     void aRealLeaderWritesWhatIsExpected()
     {
         const Densities densities(filesOfOldBroker("leader-0"), "leader-0");
