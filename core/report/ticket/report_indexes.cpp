@@ -251,6 +251,7 @@ std::shared_ptr<const ReportIndexes> readIndexes(const Report& report, const Rep
     nameCopiedIndexes(indexes.health, files.partition);
     readIndexPicture(indexes, files.partition, settingsOf(report, partition), report.depth != Depth::Glance,
                      input.limitBytes(), input.context);
+    indexes.gaps = readReportGaps(files.partition, indexes.health, indexes.interval, input.context);
     return std::make_shared<const ReportIndexes>(std::move(indexes));
 }
 

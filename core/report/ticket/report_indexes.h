@@ -3,6 +3,7 @@
 
 #include "core/report/indexes/index_picture.h"
 #include "core/report/sheets/sheet.h"
+#include "core/report/ticket/report_gaps.h"
 #include "core/report/ticket/report_parts.h"
 
 namespace core {
@@ -12,10 +13,12 @@ struct ReportIndexes {
     IndexPicture picture = {};
     DensityVerdicts verdicts = {};
     std::int64_t interval = 0; // index.interval.bytes
+    ReportGaps gaps = {};
 };
 
-/// Fills all but `indexes.health`, which must have segments with offsets. Beyond `limitBytes` of index files, only
-/// those with a problem are read. `isChecked`: a check has walked the logs, so the indexes can be compared with them.
+/// Fills the picture, the verdicts and the interval. `indexes.health` must have segments with offsets. Beyond
+/// `limitBytes` of index files, only those with a problem are read. `isChecked`: a check has walked the logs, so the
+/// indexes can be compared with them.
 void readIndexPicture(ReportIndexes& indexes, const PartitionDir& partition, const Settings& settings, bool isChecked,
                       std::uint64_t limitBytes, const RunContext& context);
 /// Null for a partition without records, and for one of several whose indexes have no problem.

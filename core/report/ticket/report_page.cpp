@@ -458,6 +458,7 @@ private:
                         sentence(CORE_TEXT("core", "%1: %2"), {arg::text(nameOfIndex(file)), arg::text(verdict)}));
                 }
             }
+            picture(gapChartSvg(partition.indexes->gaps, language_));
             table(indexTable(*partition.indexes));
         }
 

@@ -103,6 +103,28 @@ private Q_SLOTS:
         QVERIFY(chart.contains(u">1 wrong entry<") && chart.contains(u">Missing<"));
     }
 
+    /// Each batch exceeds the interval of 4 KiB, so all but the first get an entry. A gap is one batch: a header of 61
+    /// bytes, a value of 6,144, and 11 for the key and the other fields of the record.
+    void fullReportHasTheHistogramOfGaps()
+    {
+        test::PartitionBuilder builder;
+        builder.segment().records(1, 6144).records(1, 6144);
+        test::SegmentBuilder& largest = builder.segment();
+        for (int batch = 0; batch < 38; ++batch) {
+            largest.records(1, 6144);
+        }
+        largest.records(1, 102'400).records(1, 6144);
+        const QTemporaryDir source;
+        test::writeFiles(source.path().toStdString(), builder.files());
+
+        const TicketCase healthy(source.path().toStdString());
+        const QString chart = QString::fromStdString(healthy.report("r.html", {"--length", "full"}))
+                                  .section(QStringLiteral("<title>Gaps between the index entries of segment 2<"), 1)
+                                  .section(QStringLiteral("</svg>"), 0, 0);
+        QVERIFY2(chart.contains(u">Offset index: median 6,216 bytes<") && chart.contains(u">38<"), qPrintable(chart));
+        QVERIFY2(chart.contains(u">Not drawn: 1 gap of 100"), qPrintable(chart));
+    }
+
     void pageOneTellsTheIncidentsOfCheck()
     {
         const TicketCase corrupt(test::fixture("recovery/cases-4.4.0") + "/4.4.0/crc-s1-first-unclean/before");
