@@ -51,14 +51,16 @@ endfunction()
 add_library(seglens_suites_main OBJECT suites_main.cpp)
 seglens_test_program(seglens_suites_main)
 
-# Every object of the engine is linked, so the build fails if one of them needs a layer above.
-add_executable(engine_alone engine_alone_main.cpp)
-target_link_libraries(engine_alone PRIVATE seglens_engine)
-target_link_options(engine_alone PRIVATE $<FILTER:$<TARGET_OBJECTS:seglens_engine>,INCLUDE,[.]o$>)
-set_target_properties(engine_alone PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${PROJECT_BINARY_DIR}/tests)
+# The example gets every object of the engine, so the build fails if one of them needs a layer above.
+add_executable(list_batches example/list_batches_main.cpp)
+target_link_libraries(list_batches PRIVATE seglens_engine)
+target_link_options(list_batches PRIVATE $<FILTER:$<TARGET_OBJECTS:seglens_engine>,INCLUDE,[.]o$>)
+set_target_properties(list_batches PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${PROJECT_BINARY_DIR}/tests)
+seglens_add_test(example.list_batches ${CMAKE_CURRENT_SOURCE_DIR}/example/compare_with_dump
+  $<TARGET_FILE:list_batches> ${CMAKE_CURRENT_SOURCE_DIR}/data/partitions/transactions.tar.zst txn-0)
 
 add_custom_target(suites) # all that the quick tests need
-add_dependencies(suites engine_alone)
+add_dependencies(suites list_batches)
 include(suites.cmake)
 seglens_suites(core)
 seglens_suites(cli seglens_cli)

@@ -32,6 +32,7 @@ const std::vector<std::vector<std::string_view>> kLayers = {
     {"core/payload", "core/compare", "core/query"},
     {"core/start"},
     {"core/insight", "core/change", "core/commands"},
+    {"core"}, // only engine.h
     {"core/health/catalogue"},
     {"core/server_log/lines", "core/server_log/messages"},
     {"core/settings"},
