@@ -1,3 +1,18 @@
+// The Overview has a row for each topic and partition, which names one problem, and a cell for each replica.
+// evaluate() offers every problem to the rows of its partition and topic, and each row keeps the first in rank:
+//
+//   1. The incidents of the finished check. An incident is one cause with the findings that follow from it.
+//   2. The status of each replica, which arrives while the check still runs.
+//
+// The CaseMap lists only the directories that exist, so a cell has one of three sources:
+//
+//   the replica has a directory           `status_`, by its index in the map
+//   its broker is here, but lacks it      `absent_`, from a finding that names the partition
+//   its broker has only an empty folder   `emptyBrokers_`, with the assignments of the cluster metadata
+//
+// If the files cannot tell a crash from a copy of a running broker, the user is asked. A problem that only a crash
+// makes one "depends on the answer".
+
 #include "ui/overview/replica_states.h"
 
 #include <QCoreApplication>
@@ -20,7 +35,8 @@ std::string topicOfDirName(const std::string& name)
     return parsed ? parsed->topic : name;
 }
 
-/// The title of a check for wrong settings does not say which one is wrong, and the row has room for that.
+/// The title of a finding about a wrong setting does not name the setting, so the row says what the topic needs.
+/// If the setting has already cost records, the title stays.
 core::Text rowTitleOf(const core::Finding& cause)
 {
     const std::optional<core::TextArg> required = cause.evidence.find("required");
@@ -38,10 +54,51 @@ void keepFirstInRank(SharedRowProblem& kept, const SharedRowProblem& other)
     }
 }
 
+/// The node whose empty folder the finding reports, if the metadata knows that node. Not all such findings have the
+/// node ID as a fact, so it is recognised by the phrase that names it, such as "broker 3".
+std::optional<std::int32_t> nodeOfEmptyFolder(const core::Finding& finding, const core::ClusterState& cluster)
+{
+    if (!finding.evidence.find("folder")) {
+        return std::nullopt;
+    }
+    const std::optional<core::TextArg> phrase = finding.sentence.args.find("broker");
+    if (!phrase || phrase->nested == nullptr) {
+        return std::nullopt;
+    }
+
+    for (const auto& [node, registration] : cluster.quorum.brokers) {
+        if (*phrase->nested == core::nodesPhrase({node})) {
+            return node;
+        }
+    }
+    return std::nullopt;
+}
+
+/// The indexes in the map of all replicas of the partition `name`, of which `place` is one. They are neighbours there.
+std::vector<std::size_t> replicaIndexesAround(const CaseMap& map, const std::string& name, const std::string& place)
+{
+    const auto known = map.byDir.find(place);
+    if (known == map.byDir.end()) {
+        return {};
+    }
+
+    std::size_t first = known->second;
+    while (first > 0 && map.replicas[first - 1].name == name) {
+        --first;
+    }
+
+    std::vector<std::size_t> indexes;
+    for (std::size_t i = first; i < map.replicas.size() && map.replicas[i].name == name; ++i) {
+        indexes.push_back(i);
+    }
+    return indexes;
+}
+
 } // namespace
 
 std::size_t RowProblem::rank() const
 {
+    // Both the incidents and the values of Look are ordered worst first.
     constexpr std::size_t kAfterIncidents = std::numeric_limits<std::int32_t>::max();
     return incident.value_or(kAfterIncidents + static_cast<std::size_t>(look));
 }
@@ -62,10 +119,14 @@ void ReplicaStates::setResult(std::shared_ptr<const core::ClusterState> cluster,
 bool ReplicaStates::update(ReplicaNews changed)
 {
     bool hasOtherLook = false;
-    for (auto& [number, status] : changed) {
-        hasOtherLook = hasOtherLook || status.look.value_or(Look::Ok) != status_.at(number).look.value_or(Look::Ok);
+    for (auto& [index, status] : changed) {
+        // A replica that is not checked yet has no problem either, so finding it healthy changes no row.
+        ReplicaStatus& stored = status_.at(index);
+        if (status.look.value_or(Look::Ok) != stored.look.value_or(Look::Ok)) {
+            hasOtherLook = true;
+        }
         highestEnd_ = std::max(highestEnd_, status.end.value_or(core::Offset{}).value);
-        status_.at(number) = std::move(status);
+        stored = std::move(status);
     }
     return hasOtherLook;
 }
@@ -93,7 +154,9 @@ void ReplicaStates::evaluate(std::optional<std::size_t> broker)
 
 void ReplicaStates::addIncident(const core::CaseIncident& incident)
 {
-    const core::Text title = rowTitleOf(assessment_->findings[incident.first.cause]);
+    // A row names the cause, and not a finding that follows from it. `incident.first` is the first place with this
+    // cause. `repeats` are the causes in the other places, which keep their own titles.
+    const core::Text causeTitle = rowTitleOf(assessment_->findings[incident.first.cause]);
     const std::set<std::size_t> repeats(incident.repeats.begin(), incident.repeats.end());
 
     for (const std::size_t index : incident.findings) {
@@ -103,55 +166,74 @@ void ReplicaStates::addIncident(const core::CaseIncident& incident)
         }
         const auto problem = std::make_shared<const RowProblem>(
             RowProblem{.look = lookOf(incident.first.severity),
-                       .title = repeats.contains(index) ? rowTitleOf(finding) : title,
+                       .title = repeats.contains(index) ? rowTitleOf(finding) : causeTitle,
                        .sentence = finding.sentence,
                        .incident = incident.index,
                        .offset = finding.places.empty() ? std::nullopt : finding.places.front().offset,
                        .dependsOnAnswer = incident.asksForSource()});
+
         addEmptyBroker(finding, problem);
-
         if (const CaseReplica* const replica = map_->replicaOf(finding)) {
-            (problem->dependsOnAnswer ? questioned_ : faulty_).insert(replica);
-            if (isShown(replica->broker)) {
-                addProblem(replica->topic, replica->name, problem);
-            }
-            continue;
-        }
-
-        // A finding about a partition that has no directory in its log dir is about an absent replica.
-        const std::string name = core::lastName(finding.partition());
-        for (std::size_t broker = 0; broker < map_->brokers.size() && !name.empty(); ++broker) {
-            if (isShown(broker) && std::ranges::count(map_->brokers[broker].logDirs, finding.logDir) > 0) {
-                absent_.try_emplace({name, broker}, ReplicaStatus{lookOf(finding.severity), finding.sentence});
-                addProblem(topicOfDirName(name), name, problem);
-            }
+            addPresentReplica(*replica, problem);
+        } else {
+            addAbsentReplica(finding, problem);
         }
     }
 }
 
-/// A broker whose folder holds nothing is in no CaseMap. All replicas that the metadata assigns to it are absent.
+void ReplicaStates::addPresentReplica(const CaseReplica& replica, const SharedRowProblem& problem)
+{
+    if (problem->dependsOnAnswer) {
+        questioned_.insert(&replica);
+    } else {
+        faulty_.insert(&replica);
+    }
+
+    if (isShown(replica.broker)) {
+        addProblem(replica.topic, replica.name, problem);
+    }
+}
+
+/// A finding about a partition that has no directory in its log dir is about an absent replica.
+void ReplicaStates::addAbsentReplica(const core::Finding& finding, const SharedRowProblem& problem)
+{
+    const std::string name = core::lastName(finding.partition());
+    if (name.empty()) {
+        return; // a problem of a whole log dir or broker has no row
+    }
+
+    for (std::size_t broker = 0; broker < map_->brokers.size(); ++broker) {
+        const bool ownsLogDir = std::ranges::count(map_->brokers[broker].logDirs, finding.logDir) > 0;
+        if (ownsLogDir && isShown(broker)) {
+            absent_.try_emplace({name, broker},
+                                ReplicaStatus{.look = lookOf(finding.severity), .note = finding.sentence});
+            addProblem(topicOfDirName(name), name, problem);
+        }
+    }
+}
+
+/// Does nothing unless the finding reports a broker whose folder holds nothing. That one finding stands for all
+/// replicas that the metadata assigns to the broker.
 void ReplicaStates::addEmptyBroker(const core::Finding& finding, const SharedRowProblem& problem)
 {
-    const auto named = finding.evidence.find("folder") ? finding.sentence.args.find("broker") : std::nullopt;
-    if (!named || named->nested == nullptr || cluster_ == nullptr || shownBroker_) {
+    // The list can only be narrowed to a broker of the map, which this is not.
+    if (cluster_ == nullptr || shownBroker_) {
         return;
     }
-    for (const auto& [node, registration] : cluster_->quorum.brokers) {
-        const bool isKnown = std::ranges::count(emptyBrokers_, node, &EmptyBroker::node) > 0;
-        if (isKnown || *named->nested != core::nodesPhrase({node})) {
-            continue;
-        }
-        emptyBrokers_.push_back({node, {lookOf(finding.severity), finding.sentence}});
-        for (const CaseReplica& replica : map_->replicas) {
-            const core::ClusterPartition* const state = stateOf(replica);
-            if (state != nullptr && state->hasReplica(node)) {
-                addProblem(replica.topic, replica.name, problem);
-            }
+    const std::optional<std::int32_t> node = nodeOfEmptyFolder(finding, *cluster_);
+    if (!node || std::ranges::count(emptyBrokers_, *node, &EmptyBroker::node) > 0) {
+        return;
+    }
+
+    emptyBrokers_.push_back({.node = *node, .status = {.look = lookOf(finding.severity), .note = finding.sentence}});
+    for (const CaseReplica& replica : map_->replicas) {
+        if (isPartitionAssignedTo(replica, *node)) {
+            addProblem(replica.topic, replica.name, problem);
         }
     }
 }
 
-/// These rank after the incidents, so they show only while the check runs, and for what it could not read.
+/// A status ranks after the incidents, so it shows only while the check runs, and for what the check could not read.
 void ReplicaStates::addStatuses()
 {
     const core::Text unchecked = core::sentence(CORE_TEXT("core", "Not fully checked"));
@@ -178,12 +260,15 @@ void ReplicaStates::listBrokers()
     for (std::size_t broker = 0; broker < map_->brokers.size(); ++broker) {
         if (isShown(broker)) {
             const std::string& node = map_->brokers[broker].nodeId;
-            brokers_.push_back({map_->brokerName(broker), QString::fromStdString(node.empty() ? "?" : node), broker});
+            const QString label = QString::fromStdString(node.empty() ? "?" : node);
+            brokers_.push_back({.name = map_->brokerName(broker), .label = label, .inMap = broker});
         }
     }
-    for (const EmptyBroker& empty : emptyBrokers_) {
-        const QString node = QString::number(empty.node);
-        brokers_.push_back({QCoreApplication::translate("ui::TopicModel", "Broker %1").arg(node), node});
+
+    for (std::size_t empty = 0; empty < emptyBrokers_.size(); ++empty) {
+        const QString label = QString::number(emptyBrokers_[empty].node);
+        const QString name = QCoreApplication::translate("ui::TopicModel", "Broker %1").arg(label);
+        brokers_.push_back({.name = name, .label = label, .inEmptyBrokers = empty});
     }
 }
 
@@ -216,38 +301,44 @@ std::vector<UnlistedPartition> ReplicaStates::unlistedPartitions() const
 
 std::vector<ReplicaCell> ReplicaStates::cellsOf(const std::string& name, const std::string& place) const
 {
-    // The replicas of a partition are neighbours in the map.
-    const std::vector<CaseReplica>& replicas = map_->replicas;
-    const auto known = map_->byDir.find(place);
-    std::size_t first = known != map_->byDir.end() ? known->second : replicas.size();
-    while (first > 0 && first < replicas.size() && replicas[first - 1].name == name) {
-        --first;
-    }
+    const std::vector<std::size_t> present = replicaIndexesAround(*map_, name, place);
 
     std::vector<ReplicaCell> cells;
     for (std::size_t column = 0; column < brokers_.size(); ++column) {
-        const std::optional<std::size_t> broker = brokers_[column].inMap;
-        if (!broker) {
-            const EmptyBroker& empty = emptyBrokers_.at(column + emptyBrokers_.size() - brokers_.size());
-            const core::ClusterPartition* const state = first < replicas.size() ? stateOf(replicas[first]) : nullptr;
-            if (state != nullptr && state->hasReplica(empty.node)) {
+        const ShownBroker& broker = brokers_[column];
+        if (broker.inEmptyBrokers) {
+            const EmptyBroker& empty = emptyBrokers_.at(*broker.inEmptyBrokers);
+            if (!present.empty() && isPartitionAssignedTo(map_->replicas[present.front()], empty.node)) {
                 cells.push_back({.broker = column, .status = &empty.status});
             }
             continue;
         }
 
-        const std::size_t before = cells.size();
-        for (std::size_t i = first; i < replicas.size() && replicas[i].name == name; ++i) {
-            if (const CaseReplica* const replica = &replicas[i]; replica->broker == *broker) {
-                const bool dependsOnAnswer = questioned_.contains(replica) && !faulty_.contains(replica);
-                cells.push_back({column, replica, &status_[i], isLeader(*replica), dependsOnAnswer});
+        // A broker that has the partition on two disks gets two cells.
+        bool hasDirectory = false;
+        for (const std::size_t index : present) {
+            if (map_->replicas[index].broker == broker.inMap) {
+                cells.push_back(cellOfPresent(index, column));
+                hasDirectory = true;
             }
         }
-        if (const auto absent = absent_.find({name, *broker}); cells.size() == before && absent != absent_.end()) {
+
+        const auto absent = absent_.find({name, broker.inMap.value()});
+        if (!hasDirectory && absent != absent_.end()) {
             cells.push_back({.broker = column, .status = &absent->second});
         }
     }
     return cells;
+}
+
+ReplicaCell ReplicaStates::cellOfPresent(std::size_t replicaIndex, std::size_t column) const
+{
+    const CaseReplica* const replica = &map_->replicas[replicaIndex];
+    return {.broker = column,
+            .replica = replica,
+            .status = &status_[replicaIndex],
+            .isLeader = isLeader(*replica),
+            .dependsOnAnswer = questioned_.contains(replica) && !faulty_.contains(replica)};
 }
 
 std::optional<core::OffsetSpan> ReplicaStates::offsetsOf(const std::string& place) const
@@ -271,6 +362,12 @@ const core::ClusterPartition* ReplicaStates::stateOf(const CaseReplica& replica)
     const core::ClusterTopic* const topic = cluster_->topicOfId(cluster_->topicIdByName.at(replica.topic));
     const bool hasPartition = topic != nullptr && topic->partitions.contains(replica.partition);
     return hasPartition ? &topic->partitions.at(replica.partition) : nullptr;
+}
+
+bool ReplicaStates::isPartitionAssignedTo(const CaseReplica& replica, std::int32_t node) const
+{
+    const core::ClusterPartition* const state = stateOf(replica);
+    return state != nullptr && state->hasReplica(node);
 }
 
 bool ReplicaStates::isLeader(const CaseReplica& replica) const

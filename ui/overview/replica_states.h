@@ -34,7 +34,7 @@ struct ReplicaCell {
     const CaseReplica* replica = nullptr;  // null: the broker should have the partition, but does not
     const ReplicaStatus* status = nullptr; // never null
     bool isLeader = false;
-    bool dependsOnAnswer = false;
+    bool dependsOnAnswer = false; // all its problems exist only if the broker crashed
 };
 
 /// A partition that no inventory has: all its replicas are absent, or its directory has no segments.
@@ -47,17 +47,22 @@ struct UnlistedPartition {
 class ReplicaStates {
 public:
     struct ShownBroker {
-        QString name;                          // "Broker 1"
-        QString label;                         // "1"
-        std::optional<std::size_t> inMap = {}; // nothing: the metadata knows it, but its log dir holds nothing
+        QString name;  // "Broker 1"
+        QString label; // "1"
+        // Exactly one of these is set.
+        std::optional<std::size_t> inMap = {};          // its index in CaseMap::brokers
+        std::optional<std::size_t> inEmptyBrokers = {}; // the metadata knows it, but its log dir holds nothing
     };
 
-    /// Nothing is known of its replicas yet. Like the next two, it takes effect with evaluate().
+    // The next three only store their input. Call evaluate() afterwards.
+
+    /// Begins a case, of whose replicas nothing is known yet.
     void setCase(std::shared_ptr<const CaseMap> map);
     /// Both may be null. The metadata gives the leaders.
     void setResult(std::shared_ptr<const core::ClusterState> cluster, SharedAssessment assessment);
     /// Returns whether a replica has gained or lost a problem.
     bool update(ReplicaNews changed);
+
     /// Finds the problems on this broker, or else on all.
     void evaluate(std::optional<std::size_t> broker);
 
@@ -71,7 +76,7 @@ public:
     SharedRowProblem problemOfTopic(std::string_view topic) const;
     SharedRowProblem problemOfPartition(const std::string& name) const;
     std::vector<UnlistedPartition> unlistedPartitions() const;
-    /// In the order of the brokers. `place` is any replica of the partition, and empty if all are absent.
+    /// In the order of the brokers. `place` is the CaseReplica::dir of any replica, and empty if all are absent.
     std::vector<ReplicaCell> cellsOf(const std::string& name, const std::string& place) const;
     /// From the log start offset to the log end offset. Nothing until the check has ended.
     std::optional<core::OffsetSpan> offsetsOf(const std::string& place) const;
@@ -83,13 +88,18 @@ private:
     };
 
     void addIncident(const core::CaseIncident& incident);
+    void addPresentReplica(const CaseReplica& replica, const SharedRowProblem& problem);
+    void addAbsentReplica(const core::Finding& finding, const SharedRowProblem& problem);
     void addEmptyBroker(const core::Finding& finding, const SharedRowProblem& problem);
     void addStatuses();
     void addProblem(const std::string& topic, const std::string& name, const SharedRowProblem& problem);
     void listBrokers();
+
+    ReplicaCell cellOfPresent(std::size_t replicaIndex, std::size_t column) const;
     bool isShown(std::size_t broker) const { return shownBroker_.value_or(broker) == broker; }
     /// Null if the metadata does not have the partition.
     const core::ClusterPartition* stateOf(const CaseReplica& replica) const;
+    bool isPartitionAssignedTo(const CaseReplica& replica, std::int32_t node) const;
     bool isLeader(const CaseReplica& replica) const;
 
     std::shared_ptr<const CaseMap> map_ = std::make_shared<CaseMap>();

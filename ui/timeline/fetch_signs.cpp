@@ -81,6 +81,7 @@ QString fetchStartsText(const core::FetchEffect& effect)
                          : SignWords::tr("A fetch that starts at %1 to %2").arg(first, last);
 }
 
+/// A label that stands after the sign.
 FetchSign::Label measuredLabel(const FetchSign& sign, const QString& words, const QString& remark = {})
 {
     const double width = QFontMetricsF(bold(smallFont())).horizontalAdvance(words + u' ') +
@@ -88,67 +89,102 @@ FetchSign::Label measuredLabel(const FetchSign& sign, const QString& words, cons
     return {{sign.box.right() + scaled(kSignLabelGap), 1, width, sign.box.height() - 2}, words, remark};
 }
 
-std::vector<FetchSign::Label> labelsOfSign(const FetchSign& sign, std::span<const FetchSign> all,
-                                           const FetchFault& fault, const FetchSignScene& scene)
-{
-    const core::FetchEffect& effect = sign.effect;
-    const double left = TimelinePainter::gutter();
-    const double right = scene.canvas.width();
-    const double before = sign.box.left() - scaled(kSignLabelGap);
-    const auto coversOtherProblem = [&](const FetchSign::Label& label) {
+/// Where the labels of one sign can stand among all signs of the lane.
+struct SignLabelRoom {
+    const FetchSign& sign;
+    std::span<const FetchSign> all;
+    double left = 0;
+    double right = 0;
+
+    bool coversOtherProblem(const FetchSign::Label& label) const
+    {
         return std::ranges::any_of(all, [&](const FetchSign& each) {
             return each.finding != sign.finding && label.box.intersects(each.box | each.starts);
         });
-    };
-    const auto hasRoom = [&](const FetchSign::Label& label) {
-        return label.box.left() >= left && label.box.right() <= right && !coversOtherProblem(label) &&
-               std::ranges::none_of(all, [&label](const FetchSign& each) { return each.box.intersects(label.box); });
-    };
-    QString words = localized(core::effectSentence(effect));
-    QString remark = scene.startupFails ? SignWords::tr("once the broker runs") : QString();
-
-    if (sign.isSkip() && effect.isExact) {
-        // The sentence is read along the arrow, if both of its ends have room.
-        FetchSign::Label start = measuredLabel(sign, fetchStartsText(effect));
-        start.box.moveRight(before);
-        const FetchSign::Label end =
-            measuredLabel(sign, SignWords::tr("jumps to %1").arg(formatOffset(effect.resumesAt.value)), remark);
-        if (hasRoom(start) && hasRoom(end)) {
-            return {start, end};
-        }
-        words = start.words + u' ' + end.words;
-    } else if (!sign.isSkip() && !fault.isOfIndex) {
-        words = SignWords::tr("Consumers stop at %1").arg(formatOffset(effect.from.value));
-        if (const core::FetchEffect* const skip = fault.effects->at(effect.from, EffectKind::Skips)) {
-            remark = SignWords::tr("and jump to %1 after a restart").arg(formatOffset(skip->resumesAt.value));
-        }
-    } else {
-        remark.clear();
     }
 
-    // The longest wording that has room stands after the sign or before it.
-    std::vector wordings{measuredLabel(sign, words, remark), measuredLabel(sign, words)};
-    if (sign.isSkip() && effect.isExact) {
-        const QString target = formatOffset(effect.resumesAt.value);
-        wordings.push_back(measuredLabel(sign, SignWords::tr("A fetch jumps to %1").arg(target)));
-        wordings.push_back(measuredLabel(sign, SignWords::tr("jumps to %1").arg(target)));
-    }
-    for (FetchSign::Label& label : wordings) {
-        if (!hasRoom(label)) {
-            label.box.moveRight(before);
-        }
-        if (hasRoom(label)) {
-            return {label};
-        }
+    bool fits(const FetchSign::Label& label) const
+    {
+        const auto isCovered = [&label](const FetchSign& each) { return each.box.intersects(label.box); };
+        const bool isInLane = label.box.left() >= left && label.box.right() <= right;
+        return isInLane && !coversOtherProblem(label) && std::ranges::none_of(all, isCovered);
     }
 
-    // A label may cover the signs of its own problem. Over those of another, it would seem to describe them.
-    FetchSign::Label label = measuredLabel(sign, words);
-    label.box.moveLeft(std::max(std::min(label.box.left(), right - label.box.width()), left));
-    if (coversOtherProblem(label)) {
-        label.box = {sign.box.topLeft(), QSizeF(0, 0)}; // the tooltip and screen readers still have the sentence
+    FetchSign::Label movedBeforeSign(FetchSign::Label label) const
+    {
+        label.box.moveRight(sign.box.left() - scaled(kSignLabelGap));
+        return label;
     }
-    return {label};
+
+    /// The first wording that fits after the sign or before it. If none does, `fallback` is pushed into the lane.
+    FetchSign::Label place(const std::vector<FetchSign::Label>& wordings, FetchSign::Label fallback) const
+    {
+        for (const FetchSign::Label& after : wordings) {
+            if (fits(after)) {
+                return after;
+            }
+            if (FetchSign::Label before = movedBeforeSign(after); fits(before)) {
+                return before;
+            }
+        }
+
+        // A label may cover the signs of its own problem. Over those of another, it would seem to describe them.
+        fallback.box.moveLeft(std::max(std::min(fallback.box.left(), right - fallback.box.width()), left));
+        if (coversOtherProblem(fallback)) {
+            fallback.box = {sign.box.topLeft(), QSizeF(0, 0)}; // the tooltip and screen readers still have the sentence
+        }
+        return fallback;
+    }
+};
+
+std::vector<FetchSign::Label> labelsOfExactSkip(const SignLabelRoom& room, const QString& remark)
+{
+    const FetchSign& sign = room.sign;
+    const QString target = formatOffset(sign.effect.resumesAt.value);
+
+    // The sentence is read along the arrow, if both of its ends have room.
+    const FetchSign::Label start = room.movedBeforeSign(measuredLabel(sign, fetchStartsText(sign.effect)));
+    const FetchSign::Label end = measuredLabel(sign, SignWords::tr("jumps to %1").arg(target), remark);
+    if (room.fits(start) && room.fits(end)) {
+        return {start, end};
+    }
+
+    const FetchSign::Label sentence = measuredLabel(sign, start.words + u' ' + end.words);
+    const std::vector longestFirst{measuredLabel(sign, sentence.words, remark), sentence,
+                                   measuredLabel(sign, SignWords::tr("A fetch jumps to %1").arg(target)),
+                                   measuredLabel(sign, end.words)};
+    return {room.place(longestFirst, sentence)};
+}
+
+FetchSign::Label labelOfCorruptLog(const SignLabelRoom& room, const FetchFault& fault, QString remark)
+{
+    const core::Offset stop = room.sign.effect.from;
+    if (const core::FetchEffect* const skip = fault.effects->at(stop, EffectKind::Skips)) {
+        remark = SignWords::tr("and jump to %1 after a restart").arg(formatOffset(skip->resumesAt.value));
+    }
+
+    const QString words = SignWords::tr("Consumers stop at %1").arg(formatOffset(stop.value));
+    const FetchSign::Label sentence = measuredLabel(room.sign, words);
+    return room.place({measuredLabel(room.sign, words, remark), sentence}, sentence);
+}
+
+std::vector<FetchSign::Label> labelsOfSign(const FetchSign& sign, std::span<const FetchSign> all,
+                                           const FetchFault& fault, const FetchSignScene& scene)
+{
+    const double left = TimelinePainter::gutter();
+    const double right = scene.canvas.width();
+    const SignLabelRoom room{.sign = sign, .all = all, .left = left, .right = right};
+    const QString remark = scene.startupFails ? SignWords::tr("once the broker runs") : QString();
+
+    if (sign.isSkip() && sign.effect.isExact) {
+        return labelsOfExactSkip(room, remark);
+    }
+    if (!sign.isSkip() && !fault.isOfIndex) {
+        return {labelOfCorruptLog(room, fault, remark)};
+    }
+
+    const FetchSign::Label sentence = measuredLabel(sign, localized(core::effectSentence(sign.effect)));
+    return {room.place({sentence}, sentence)};
 }
 
 /// So that labels stand beside a tangle of signs, and not in it.

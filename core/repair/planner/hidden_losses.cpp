@@ -1,12 +1,21 @@
-// LossComparison finds the losses of one replica that a plan hides:
+// An example: a compacted log has lost the end of a segment, with the offsets 80 to 99. The gap looks like the
+// cleaner's work, and only the time index, which still names offset 99, shows the loss. A plan that rebuilds this index
+// would make the next check say "No problems found". The plan hides the loss, unless its journal lists 80 to 99 as an
+// open gap.
 //
-//   1. Take the ranges that its account calls damaged before the plan, as far as a file or another replica shows them.
-//   2. Leave out what the plan settles: the offsets that it restores or lists as lost, and those that the comparison
-//      with other replicas finds to be no loss.
-//   3. Leave out what the account still shows afterwards, and where the log has batches again.
+// So each replica's account, which says what became of every offset (core/offsets/account.h), is compared before and
+// after the plan. A loss is hidden if all of this holds (LossComparison::hiddenBetween):
 //
-// A compacted log can also have gaps that its own files only cast doubt on, and that become a loss when another replica
-// is compared. That replica need not be in the case now, so the journal keeps such doubts too.
+//   1. The account shows it before the plan, by a witness such as an index, a checkpoint or another replica.
+//   2. The plan neither restores the offsets nor lists them as lost, and no other replica shows that they are no loss.
+//   3. The account no longer shows it afterwards.
+//   4. The log has not got those batches back, as it does when a corrupt header is corrected.
+//
+// The comparison runs twice. gapsToKeepOpen() finds what the journal must list. checkLossesStayVisible() then sees the
+// files with that journal, and refuses the plan if anything is still hidden.
+//
+// The journal also keeps doubts. A doubt is a gap in a compacted log that an index speaks against without proving a
+// loss. It becomes a loss when another replica has the records, and that replica may only be checked later.
 
 #include "core/repair/planner/hidden_losses.h"
 
@@ -25,6 +34,7 @@ namespace core {
 
 namespace {
 
+/// Whether the offsets are corrupt or missing, without a reservation such as "unless compaction removed them".
 bool isShownAsLoss(const AccountRange& range)
 {
     return isDamage(range.state) && range.unless == AccountRange::Unless::Nothing;
@@ -50,7 +60,8 @@ bool hasWitnessBesideLog(const AccountRange& range)
     return std::ranges::any_of(kBesideLog, hasWitness);
 }
 
-/// Whether the offsets have a state that no loss can hide behind.
+/// Whether a check says openly why it has no valid batch for the offsets: their loss was accepted, they are uploaded,
+/// or their file was not read. A loss can only hide behind the states deleted, compacted and readable.
 bool isAccountedFor(const AccountRange& range)
 {
     return range.state == OffsetState::GivenUp || range.state == OffsetState::Tiered ||
@@ -68,13 +79,15 @@ public:
 
     const GuardedFiles& guarded() const { return guarded_; }
 
-    /// Nothing for a directory that is gone, and for logs that serve no consumer.
+    /// Lists the files of a replica. Nothing if its directory is gone, or serves no consumer, as a stray partition or
+    /// the metadata log.
     std::optional<PartitionDir> liveReplica(const std::string& dir)
     {
         const std::optional<PartitionDirName> name = parsePartitionDirName(dir);
         if (!name || name->state != PartitionDirState::Live || dir == kClusterMetadataDir) {
             return std::nullopt;
         }
+
         if (root_ == nullptr) {
             const auto root = readRoot(*directory_);
             if (!root) {
@@ -102,7 +115,8 @@ const Account* checkedAccountOf(const GuardedFiles& files, const CaseDir& replic
     return found != files.accounts->end() ? &found->second : nullptr;
 }
 
-/// Reads the whole log only if the ends of its segments suggest a loss.
+/// Makes an account without the other replicas. A glance at the ends of the segments comes first, and the whole log is
+/// read only if that suggests a loss.
 Account accountFromOwnFiles(const Case& files, const PartitionDir& partition, const RunContext& context)
 {
     const GapCauses causes = gapCausesIn(files, partition, context);
@@ -165,16 +179,51 @@ OffsetSet doubtfulGapsOf(const PartitionDir& partition)
     return OffsetSet(std::move(doubtful));
 }
 
-/// What it takes for a proven loss to count as still shown. A restore of the segments after a gap, for example, leaves
-/// a checkpoint that no longer proves the gap. The journal then keeps the proof, but no plan is refused for its lack.
-enum class StillShown : std::uint8_t { EvenIfInferred, OnlyIfProven };
+/// What it takes for a proven loss to count as still shown. A plan can weaken the evidence without erasing it: after a
+/// restore of the segments behind a gap, a checkpoint no longer proves that gap, and the loss is only inferred.
+enum class StillShown : std::uint8_t {
+    EvenIfInferred, // for the refusal: the user still learns of the loss, so the plan may run
+    OnlyIfProven    // for the journal, which keeps the proof
+};
 
-/// A journal can only take the doubt from a gap between two segments.
+/// Whether this is an inferred loss that a journal can turn into a proven one. It can do so only between two segments.
 bool isInferredGapBetweenSegments(const AccountRange& range)
 {
     return range.inferred && isDamage(range.state) && range.location == AccountRange::Location::BetweenSegments;
 }
 
+/// The losses that a check of a replica shows after the plan.
+class LossesShownAfter {
+public:
+    LossesShownAfter(const Account& after, StillShown rule)
+        : all_(offsetsWhere(after, isShownAsLoss))
+        , byOwnFiles_(offsetsWhere(after, isShownByOwnFiles))
+    {
+        if (rule == StillShown::OnlyIfProven) {
+            lackingProof_ = offsetsWhere(after, isInferredGapBetweenSegments);
+        }
+    }
+
+    bool showsAnyOf(OffsetSpan span) const { return !commonOffsets(OffsetSet({span}), all_).empty(); }
+
+    /// Whether all of `span`, which is a part of `lossBefore`, is shown as well as before the plan.
+    bool stillShows(OffsetSpan span, const AccountRange& lossBefore) const
+    {
+        const OffsetSet offsets({span});
+
+        // The next check may be of this broker alone, so other replicas do not make up for its own files.
+        const OffsetSet& shown = isShownByOwnFiles(lossBefore) ? byOwnFiles_ : all_;
+        const bool losesProof = !lossBefore.inferred && !commonOffsets(offsets, lackingProof_).empty();
+        return (offsets - shown).empty() && !losesProof;
+    }
+
+private:
+    OffsetSet all_;
+    OffsetSet byOwnFiles_;
+    OffsetSet lackingProof_; // empty if the rule asks for no proof
+};
+
+/// Compares one replica before and after a plan.
 class LossComparison {
 public:
     LossComparison(ComparedLogDir& before, ComparedLogDir& after, const GuardedPlan& plan, const std::string& dir,
@@ -192,13 +241,18 @@ public:
     /// The losses that a check shows before the plan and not after it.
     std::vector<OpenGap> hiddenLosses(StillShown rule) const
     {
-        // The caller's accounts serve unless its check has left segments unread.
+        // The accounts of the caller's checks are best: they cost no reading, and include what other replicas show.
         const Account* const checkedBefore = checkedAccountOf(before_, replica_);
         const Account* const checkedAfter = checkedAccountOf(after_, replica_);
-        if (checkedBefore != nullptr && checkedAfter != nullptr && checkedBefore->count(OffsetState::Present) == 0) {
-            return hasReportedLoss() ? hiddenBetween(*checkedBefore, *checkedAfter, rule) : std::vector<OpenGap>();
+        const bool wasReadWhole = checkedBefore != nullptr && checkedBefore->count(OffsetState::Present) == 0;
+        if (wasReadWhole && checkedAfter != nullptr) {
+            if (!hasReportedLoss(*checkedBefore)) {
+                return {};
+            }
+            return hiddenBetween(*checkedBefore, *checkedAfter, rule);
         }
 
+        // The caller has made no check, as for `clean`, or has left segments unread.
         const std::optional<PartitionDir> filesBefore = logDirBefore_.liveReplica(replica_.name);
         const std::optional<PartitionDir> filesAfter = logDirAfter_.liveReplica(replica_.name);
         if (!filesBefore || !filesAfter) {
@@ -225,8 +279,11 @@ public:
     /// The journal's entry for this replica. Nothing if the earlier journals still say all there is to say.
     std::optional<OpenGapsOfReplica> journalEntry() const
     {
+        // A doubt adds nothing where the loss itself is listed.
         std::vector<OpenGap> added = hiddenLosses(StillShown::OnlyIfProven);
-        std::ranges::copy(openGapsWithout(erasedDoubts(), reportedOffsetsOf(added)), std::back_inserter(added));
+        const std::vector<OpenGap> doubts = openGapsWithout(erasedDoubts(), reportedOffsetsOf(added));
+        added.insert(added.end(), doubts.begin(), doubts.end());
+
         const OffsetSet restored = restoredOffsets();
         if (added.empty() && restored.empty()) {
             return std::nullopt;
@@ -236,18 +293,19 @@ public:
             return std::nullopt;
         }
 
-        // A restore closes the gaps that it fills, even if compaction has left no batch in them on its source.
+        // An entry replaces those of earlier journals, so it repeats their gaps that stay open. A restore closes the
+        // gaps that it fills, even if compaction has left no batch in them on its source.
         const std::vector<OpenGap> earlier = openGapsIn(after_.files, replica_.logDir, *files);
-        OpenGapsOfReplica entry =
-            journalEntryOf(*files, openGapsWithout(earlier, restored | reportedOffsetsOf(added)), added);
+        std::vector<OpenGap> kept = openGapsWithout(earlier, restored | reportedOffsetsOf(added));
+        OpenGapsOfReplica entry = journalEntryOf(*files, std::move(kept), added);
         return entry.gaps != earlier ? std::optional(std::move(entry)) : std::nullopt;
     }
 
 private:
-    /// An account also has ranges that no finding calls a loss, such as an unflushed end after a crash.
-    bool hasReportedLoss() const
+    /// Whether the check before the plan has told the user of a loss. The account alone does not say so: it also has
+    /// ranges that no finding calls a loss, such as an unflushed end after a crash.
+    bool hasReportedLoss(const Account& account) const
     {
-        const Account& account = *checkedAccountOf(before_, replica_);
         const auto reportsLoss = [this](const Finding& finding) {
             const bool isLoss =
                 finding.severity == Severity::Loss || finding.has(Trait::MissingRecords | Trait::Replicas);
@@ -256,59 +314,69 @@ private:
         return std::ranges::any_of(account.ranges, isShownAsLoss) && std::ranges::any_of(before_.findings, reportsLoss);
     }
 
+    /// Applies the four conditions at the top of this file.
     std::vector<OpenGap> hiddenBetween(const Account& before, const Account& after, StillShown rule) const
     {
         const OffsetSet settled =
             offsetsAnnouncedAsLost(plan_, replica_.name) | restoredOffsets() | offsetsWhere(after, isAccountedFor);
-        const OffsetSet stillShown = offsetsWhere(after, isShownAsLoss);
-        const OffsetSet stillShownByOwnFiles = offsetsWhere(after, isShownByOwnFiles);
-        const OffsetSet withoutProof =
-            rule == StillShown::OnlyIfProven ? offsetsWhere(after, isInferredGapBetweenSegments) : OffsetSet();
+        const LossesShownAfter shownAfter(after, rule);
 
-        std::vector<OpenGap> hidden;
-        std::optional<PartitionDir> filesAfter;
+        std::vector<OpenGap> unshown;
         for (const AccountRange& range : before.ranges) {
             if (!isShownAsLoss(range) || !hasWitnessBesideLog(range)) {
                 continue;
             }
-            const OffsetSet open = confirmedByPeers(OffsetSet({range.offsets}) - settled);
-            for (const OffsetSpan& span : open.spans()) {
-                // The next check may be of this broker alone, so other replicas do not make up for its own files.
-                const OffsetSet& shown = isShownByOwnFiles(range) ? stillShownByOwnFiles : stillShown;
-                const bool losesProof = !range.inferred && !commonOffsets(OffsetSet({span}), withoutProof).empty();
-                if ((OffsetSet({span}) - shown).empty() && !losesProof) {
-                    continue;
-                }
-
-                // An account only counts the gaps that compaction leaves, so the segments must tell what is back.
-                if (!filesAfter) {
-                    filesAfter = logDirAfter_.liveReplica(replica_.name);
-                }
-                const bool mayBeCorrected =
-                    !plan_.restoresBatches && commonOffsets(OffsetSet({span}), stillShown).empty();
-                const OffsetSpan damaged = mayBeCorrected ? corruptSpanAround(before, span) : span;
-                if (filesAfter && !reachesIntoSegment(*filesAfter, damaged, context_)) {
-                    const auto certainty = range.inferred ? OpenGap::Certainty::Inferred : OpenGap::Certainty::Proven;
-                    hidden.push_back({.from = span.from, .to = span.to, .certainty = certainty});
+            const auto certainty = range.inferred ? OpenGap::Certainty::Inferred : OpenGap::Certainty::Proven;
+            const OffsetSet unsettled = confirmedByPeers(OffsetSet({range.offsets}) - settled);
+            for (const OffsetSpan& span : unsettled.spans()) {
+                if (!shownAfter.stillShows(span, range)) {
+                    unshown.push_back({.from = span.from, .to = span.to, .certainty = certainty});
                 }
             }
         }
-        return hidden;
+        return stillWithoutBatches(std::move(unshown), before, shownAfter);
+    }
+
+    /// Leaves out the gaps in which the log has batches again. The segments must tell that, because a readable range of
+    /// an account only counts the offsets that compaction has removed from it, and does not say where they were.
+    std::vector<OpenGap> stillWithoutBatches(std::vector<OpenGap> gaps, const Account& before,
+                                             const LossesShownAfter& shownAfter) const
+    {
+        if (gaps.empty()) {
+            return {}; // the usual case, which must not list the directory
+        }
+        const std::optional<PartitionDir> filesAfter = logDirAfter_.liveReplica(replica_.name);
+        if (!filesAfter) {
+            return {};
+        }
+
+        std::erase_if(gaps, [&](const OpenGap& gap) {
+            // Damage that has wholly vanished without a restore may have been corrected in place.
+            const OffsetSpan span{gap.from, gap.to};
+            const bool mayBeCorrected = !plan_.restoresBatches && !shownAfter.showsAnyOf(span);
+            const OffsetSpan damaged = mayBeCorrected ? corruptSpanAround(before, span) : span;
+            return reachesIntoSegment(*filesAfter, damaged, context_);
+        });
+        return gaps;
     }
 
     /// The gaps of a compacted log that an index casts doubt on before the plan, and none after it.
     std::vector<OpenGap> erasedDoubts() const
     {
+        // A doubt waits for another replica, and a restore has had one.
         const Account* const account = checkedAccountOf(before_, replica_);
         const bool hasNoCompactedGap = account != nullptr && account->count(OffsetState::Compacted) == 0 &&
                                        account->count(OffsetState::Present) == 0;
         if (hasNoCompactedGap || plan_.restoresBatches) {
             return {};
         }
+
         const std::optional<PartitionDir> filesBefore = logDirBefore_.liveReplica(replica_.name);
         const OffsetSet doubted = filesBefore ? doubtfulGapsOf(*filesBefore) : OffsetSet();
-        const std::optional<PartitionDir> filesAfter =
-            doubted.empty() ? std::nullopt : logDirAfter_.liveReplica(replica_.name);
+        if (doubted.empty()) {
+            return {};
+        }
+        const std::optional<PartitionDir> filesAfter = logDirAfter_.liveReplica(replica_.name);
         if (!filesAfter) {
             return {};
         }
@@ -324,7 +392,8 @@ private:
         return erased;
     }
 
-    /// What the replica needed before the plan. Null unless it was compared with another replica or a copy.
+    /// What the replica lacked before the plan: `fills` are the ranges that another replica has, and `lost` those that
+    /// none has. Null unless it was compared with another replica or a copy.
     const ReplicaNeeds* needsBefore() const
     {
         const SurveyedPartition* const surveyed =
@@ -390,12 +459,14 @@ Status checkLossesStayVisible(const GuardedFiles& before, const GuardedFiles& af
 
     for (const std::string& dir : plan.comparedByLosses) {
         const LossComparison comparison(logDirBefore, logDirAfter, plan, dir, quiet);
-        if (const OffsetSet accepted = plan.mayAcceptLosses ? OffsetSet() : comparison.acceptedLosses();
-            !accepted.empty()) {
+
+        // An accepted loss is no longer a problem either, so a plan needs the user's consent to list one.
+        const OffsetSet forbidden = plan.mayAcceptLosses ? OffsetSet() : comparison.acceptedLosses();
+        if (!forbidden.empty()) {
             return makeError(Errc::Refused,
                              CORE_TEXT("core", "this plan would accept the loss of the records at %2 of %1, which "
                                                "--lossless does not allow"),
-                             {arg::path(dir), arg::text(offsetsPhrase(accepted))});
+                             {arg::path(dir), arg::text(offsetsPhrase(forbidden))});
         }
 
         const OffsetSet hidden = reportedOffsetsOf(comparison.hiddenLosses(StillShown::EvenIfInferred));
