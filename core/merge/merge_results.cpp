@@ -137,8 +137,11 @@ std::vector<Text> limitsOf(std::span<const HostSummary> hosts)
     std::vector<Text> limits;
     for (const HostsBySentence* const group : {&reasons, &notes}) {
         for (const auto& [limit, hostNames] : *group) {
-            limits.push_back(sentence(CORE_TEXT("core", "%1: %2"),
-                                      {arg::text(hostsPhrase(hostNames)), arg::text(storedSentence(limit))}));
+            const Text stated = sentence(CORE_TEXT("core", "%1: %2"),
+                                         {arg::text(hostsPhrase(hostNames)), arg::text(storedSentence(limit))});
+            // An error has no period, and would run into the next sentence.
+            const bool lacksPeriod = group == &reasons && !limit.ends_with('.');
+            limits.push_back(lacksPeriod ? sentence(CORE_TEXT("core", "%1."), {arg::text(stated)}) : stated);
         }
     }
     return limits;

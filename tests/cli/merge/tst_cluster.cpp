@@ -369,6 +369,7 @@ private Q_SLOTS:
                      host.dump().c_str());
             QVERIFY2(test::mentions(merged({content}, {}).out, reason), reason);
         }
+        QVERIFY(test::mentions(merged({"{\"error\":\"unreachable\"}"}, {}).out, "unreachable."));
         QVERIFY(merged({whole}, {"--json", at("absent.jsonl")}).json()["hosts"][0]["status"] == "not-checked");
     }
 
