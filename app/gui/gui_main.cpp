@@ -204,7 +204,7 @@ QString pageIds()
         }
     }
     ids.removeAll(QString());
-    ids << QStringLiteral("lesson") << QStringLiteral("help");
+    ids << QStringLiteral("bytes") << QStringLiteral("lesson") << QStringLiteral("help");
     return ids.join(QStringLiteral(", "));
 }
 

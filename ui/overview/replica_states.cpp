@@ -288,7 +288,8 @@ std::vector<UnlistedPartition> ReplicaStates::unlistedPartitions() const
 {
     std::vector<UnlistedPartition> unlisted;
     for (const CaseReplica& replica : map_->replicas) {
-        if (replica.foreign && isShown(replica.broker)) {
+        const bool hasNoSegments = replica.foreign;
+        if (hasNoSegments && isShown(replica.broker)) {
             unlisted.push_back({replica.topic, replica.name, replica.dir});
         }
     }

@@ -60,7 +60,7 @@ public:
     void setCase(std::shared_ptr<const CaseMap> map);
     /// Both may be null. The metadata gives the leaders.
     void setResult(std::shared_ptr<const core::ClusterState> cluster, SharedAssessment assessment);
-    /// Returns whether a replica has gained or lost a problem.
+    /// Returns whether a replica has gained or lost a problem, or its severity has changed.
     bool update(ReplicaNews changed);
 
     /// Finds the problems on this broker, or else on all.
