@@ -8,7 +8,7 @@
 //   - Abandoned. It has the name of an earlier log.dirs and dates from that time, and the broker found nothing at its
 //     new path.
 //   - Nested. The broker was last started on the folder above it.
-//   - Of another container. The settings file names the log dir of an earlier container of the same broker.
+//   - Of another container. The settings file names the log dir and the generated ID of an earlier container.
 //
 // Where the use stays unknown, the files can still raise a suspicion: of a newer setup, or of a start one level above.
 
@@ -410,13 +410,20 @@ bool liesBelowRootFiles(const CaseLogDir& logDir, const CaseInput& input)
            std::ranges::any_of(entries.value(), isOfLogDir);
 }
 
-/// A server log does not show that, because it can be the earlier container's own.
-bool isEarlierContainerInUse(const BrokerDirs& group, const std::vector<CaseLogDir>& logDirs)
+/// A server log or a settings file can be the earlier container's own. But if each container has generated its node ID,
+/// a file with the earlier ID was written by someone who has gone back.
+bool isEarlierContainerInUse(const BrokerDirs& group, const std::vector<BrokerDirs>& groups,
+                             const std::vector<CaseLogDir>& logDirs)
 {
+    const auto isIdleNewestWithOtherId = [&](const BrokerDirs& other) {
+        // A settings file without an ID applies to both, and so proves nothing.
+        const LogDirUse& ofOther = logDirs[other.logDirs.front()].use;
+        const bool isIdle = ofOther.state != UseState::InUse && ofOther.settingsFile.empty();
+        return group.newerSetup == other.logDirs.front() && other.nodeId != group.nodeId && isIdle;
+    };
     const LogDirUse& use = logDirs[group.logDirs.front()].use;
     const bool isNamedBySettings = use.state == UseState::InUse && !use.settingsFile.empty();
-    return isNamedBySettings && !group.container.empty() && group.newerSetup &&
-           logDirs[*group.newerSetup].use.state != UseState::InUse;
+    return isNamedBySettings && std::ranges::any_of(groups, isIdleNewestWithOtherId);
 }
 
 /// The newest setup of a broker succeeds the others, unless log.dirs has been set back.
@@ -424,7 +431,7 @@ void decideSuccessors(std::vector<CaseLogDir>& logDirs, std::vector<BrokerDirs>&
 {
     std::map<std::size_t, std::size_t> usedInPlaceOfNewest;
     for (const BrokerDirs& group : groups) {
-        if (isEarlierContainerInUse(group, logDirs)) {
+        if (isEarlierContainerInUse(group, groups, logDirs)) {
             usedInPlaceOfNewest.emplace(*group.newerSetup, group.logDirs.front());
         }
     }
@@ -435,7 +442,7 @@ void decideSuccessors(std::vector<CaseLogDir>& logDirs, std::vector<BrokerDirs>&
             const bool isNewestLeft = logDirs[newest].isUnused() && !logDirs[newest].use.isNested;
             group.successor = isNewestLeft ? std::nullopt : group.newerSetup;
         } else if (logDirs[group.logDirs.front()].use.state != UseState::InUse) {
-            // Each container can have generated a node ID of its own, so UseOfNode has not compared them.
+            // The node IDs differ, so UseOfNode has not compared them.
             group.successor = usedInPlaceOfNewest.at(newest);
             for (const std::size_t logDir : group.logDirs) {
                 logDirs[logDir].use.state = UseState::NotInUse;

@@ -119,20 +119,19 @@ Text warningAboutRemoval(const std::vector<Step::Removal>& removed, const Case& 
             uncompared.insert(dir);
         }
     }
-    if (partitions.empty() && uncompared.empty()) {
-        return {};
-    }
 
-    const char* words =
-        CORE_TEXT("core", "That can take away the only copy of records of %1, and consumers then lose them.");
-    if (partitions.empty()) {
-        words = CORE_TEXT("core", "The files do not show whether that takes away the only copy of records of %1. If "
-                                  "so, consumers lose them.");
-    } else if (isCertain && uncompared.empty()) {
-        words = CORE_TEXT("core", "That takes away the only copy of records of %1, and consumers lose them.");
-    }
-    partitions.merge(uncompared);
-    return sentence(words, {arg::text(partitionDirsPhrase(partitions))});
+    const auto about = [](const std::set<std::string>& dirs, const char* words) {
+        return dirs.empty() ? Text() : sentence(words, {arg::text(partitionDirsPhrase(dirs))});
+    };
+    std::erase_if(uncompared, [&partitions](const std::string& dir) { return partitions.contains(dir); });
+    const char* const loss =
+        isCertain
+            ? CORE_TEXT("core", "That takes away the only copy of records of %1, and consumers lose them.")
+            : CORE_TEXT("core", "That can take away the only copy of records of %1, and consumers then lose them.");
+    const char* const doubt = CORE_TEXT(
+        "core",
+        "The files do not show whether that takes away the only copy of records of %1. If so, consumers lose them.");
+    return followedBy(about(partitions, loss), about(uncompared, doubt));
 }
 
 /// Of two directories of one partition the longer stays, which costs nothing if it has all records of the other.

@@ -40,7 +40,7 @@ public:
         case Stranding::Remedy::GoBack:
             return goBack(start);
         case Stranding::Remedy::Export:
-            return {keepUnlisted(), exportOf(logDir_, stranding_.partitions), produceAgain()};
+            return {keepUnlisted(), exportOfStranded(), produceAgain()};
         case Stranding::Remedy::CompareBoth:
             return {keepUnlisted(),
                     {.text = sentence(
@@ -109,6 +109,19 @@ private:
         }
         const Text text = sentence(CORE_TEXT("core", "Export the records of %1 that only %2 has."), names);
         return withCommand({.text = text, .kind = StepSpec::Export}, each);
+    }
+
+    Step exportOfStranded() const
+    {
+        std::set<std::string> partitions = stranding_.partitions;
+        partitions.insert(stranding_.uncompared.begin(), stranding_.uncompared.end());
+        Step step = exportOf(logDir_, partitions);
+        if (!stranding_.uncompared.empty()) {
+            step.text = followedBy(step.text,
+                                   sentence(CORE_TEXT("core", "Of %1, produce only those again that consumers lack."),
+                                            {arg::text(partitionDirsPhrase(stranding_.uncompared))}));
+        }
+        return step;
     }
 
     static Step produceAgain()

@@ -29852,8 +29852,12 @@
         <translation>日志段 %1 的索引项间隔</translation>
     </message>
     <message>
-        <source>The outer directory also has the files of a log directory, but no partitions. log.dirs must point to the inner directory.</source>
-        <translation>外层目录也有日志目录的文件，但没有分区：log.dirs 必须指向内层目录。</translation>
+        <source>The folder above the log directory &quot;{inner}&quot; also has Kafka&apos;s files, but no partitions. log.dirs must point to the inner directory.</source>
+        <translation>日志目录“{inner}”的上层目录也有 Kafka 的文件，但没有分区：log.dirs 必须指向内层目录。</translation>
+    </message>
+    <message>
+        <source>Of %1, produce only those again that consumers lack.</source>
+        <translation>对于 %1，只重新生产消费者缺少的那些消息。</translation>
     </message>
 </context>
 <context>

@@ -584,6 +584,7 @@ CORE_TABLE CheckRow kStartupRows[] = {
                                 "broker starts with no data, and its earlier data stays on the disk unused."),
               kNodeSection},
      .facts = {{"earlier", FactKind::Name},
+               {"inner", FactKind::Name},
                {"used", FactKind::Name},
                {"where", FactKind::Words},
                {"strandedOffsets", FactKind::Count, CORE_TEXT("core", "Stranded offsets")},
@@ -660,8 +661,8 @@ CORE_TABLE CheckRow kStartupRows[] = {
            .confirm = {CORE_TEXT("core", "Confirm that log.dirs still names the folder above {earlier}.")}},
           {.variant = "maybe-nested",
            .title = CORE_TEXT("core", "The log directory lies inside another"),
-           .message = {CORE_TEXT("core", "The outer directory also has the files of a log directory, but no "
-                                         "partitions. log.dirs must point to the inner directory.")},
+           .message = {CORE_TEXT("core", "The folder above the log directory \"{inner}\" also has Kafka's files, but "
+                                         "no partitions. log.dirs must point to the inner directory.")},
            .cause = CORE_TEXT("core", "The volume is mounted one level off."),
            .inService = CORE_TEXT("core", "A broker does not start on the outer directory."),
            .fix = {.how = CORE_TEXT("core", "Point log.dirs at {earlier}. Do not move, delete or format anything.")},

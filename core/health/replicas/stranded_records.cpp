@@ -12,6 +12,7 @@
 
 #include "core/base/escape.h"
 #include "core/base/kafka_names.h"
+#include "core/case/broker_disks.h"
 #include "core/case/case_evidence.h"
 #include "core/case/log_dir_use.h"
 #include "core/health/catalogue/finding_draft.h"
@@ -256,7 +257,7 @@ std::optional<Finding> checkUseOfLogDir(const Case& subject, std::size_t logDir)
     } else if (broker.successor) {
         describeSuspectedSuccession(finding, broker, withRecords > 0);
     } else {
-        finding.variant("maybe-nested");
+        finding.variant("maybe-nested").fact("inner", escapeName(folderNameOf(checked.directory->displayPath(""))));
     }
     return std::move(finding).finish();
 }

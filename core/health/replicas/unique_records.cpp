@@ -48,7 +48,13 @@ ShownLogEnd shownEndOf(const Case& subject, std::size_t logDir, const PartitionD
     }
     const std::optional<Offset> exact =
         partition.segments.empty() ? Offset{0} : glanceSegmentEnd(partition, partition.segments.back());
-    return {.atLeast = exact ? exact : glanceLogEnd(partition), .isExact = exact.has_value()};
+    if (exact) {
+        return {.atLeast = exact, .isExact = true};
+    }
+    // A glance gives up on a long segment without an index.
+    const Offset shownWithoutReading =
+        std::max(partition.segments.back().base, partition.highWatermark.value_or(Offset{0}));
+    return {.atLeast = glanceLogEnd(partition).value_or(shownWithoutReading)};
 }
 
 /// Narrows the records of one partition directory down to those that its namesakes lack.
@@ -116,7 +122,7 @@ private:
         const bool isReplica = !isDuplicate && (isPeer || hasOtherReplica(case_, logDir, own_.dir) == Tri::Yes);
         Offset& covered = isSameLog == Tri::Yes || isReplica ? unique_.offsets.from : doubtfulTo_;
         covered = std::clamp(otherEnd, covered, unique_.offsets.to);
-        if (isReplica && own_.highWatermark && otherEnd >= unique_.offsets.to) {
+        if (isReplica && isSameLog == Tri::Yes && own_.highWatermark && otherEnd >= unique_.offsets.to) {
             mayHaveMore_ = false;
         }
     }

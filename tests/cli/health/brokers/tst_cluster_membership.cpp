@@ -213,7 +213,7 @@ private Q_SLOTS:
     {
         take("new-cluster-id");
         copyTree(fixture("ticket/log-dirs-changed") + "/log-dirs-changed/data/orders-0", "case/kafka-2/data/other-0");
-        QVERIFY(mentions(check().steps().dump(), "only copy of records of other-0"));
+        QVERIFY(mentions(check().steps().dump(), "only copy of records of other-0, and consumers"));
     }
 
     void twoClustersStayApart()

@@ -117,7 +117,8 @@ private Q_SLOTS:
         QVERIFY(!mentions(problems("written/started/data").at(0).dump(), "only copy"));
         copyTree(fixture("ticket/log-dirs-changed") + "/log-dirs-changed/kafka-logs/orders-0",
                  "written/started/data/events-1");
-        QVERIFY(mentions(problems("written/started/data").at(0).dump(), "only copy of records of events-1"));
+        QVERIFY(
+            mentions(problems("written/started/data").at(0).dump(), "only copy of records of events-1, and consumers"));
     }
 
     /// The expected values are those of the real cluster, from before its ZooKeeper was emptied.

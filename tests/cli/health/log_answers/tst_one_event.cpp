@@ -198,7 +198,7 @@ private Q_SLOTS:
         fs::rename("data", "kafka-logs-aaaaaaaaaaaa");
         fs::rename("kafka-logs", "kafka-logs-bbbbbbbbbbbb");
         const std::string both = "kafka-logs-aaaaaaaaaaaa kafka-logs-bbbbbbbbbbbb";
-        QVERIFY(stepsSay(answerAbout(both), "only copy of records of orders-0"));
+        QVERIFY(stepsSay(answerAbout(both), "only copy of records of orders-0, and consumers"));
 
         std::ofstream("server.properties") << "broker.id=1001\nlog.dirs=/kafka/kafka-logs-aaaaaaaaaaaa\n";
         QCOMPARE(answerAbout(both + " server.properties").evidence("dir-left-behind").at("strandedOffsets"), 40);
@@ -277,8 +277,7 @@ private Q_SLOTS:
     void aLineJoinsTheCopyThatShowsItsProblem()
     {
         const TicketBench bench("one-truncation-three-answers");
-        QCOMPARE(std::system("tar -cf first.tar --exclude='*orders-0/*.log' data"), 0);
-        QVERIFY(!mentions(problemsOf(answerAbout(".")), "logged-error"));
+        QCOMPARE(problemsOf(answerAbout(".")), "offline ck-malformed, loss seg-active-missing");
     }
 
     void aStoredResultIsNoServerLog()
