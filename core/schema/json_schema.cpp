@@ -1,5 +1,5 @@
-// JSON, checked against the keywords of JSON Schema that schemas.md lists. Whatever is in doubt passes, because a false
-// alarm is worse than a missed one.
+// JSON, checked against the keywords of JSON Schema that command-rules.md lists. Whatever is in doubt passes, because a
+// false alarm is worse than a missed one.
 //
 // The schema is not compiled: the validator walks its JSON beside that of the value. fits() takes a schema, and obeys()
 // one of its keywords. References can make the work exponential, so all work is charged to a budget of steps, and the

@@ -175,7 +175,7 @@ Text warningAboutStep(const Step& step, const IncidentFacts& incident)
     const Case& subject = incident.ofCase().subject();
     if (step.movesOut == MovedOut::ForAdoption) { // all replicas move, so there is nothing to compare
         return sentence(
-            CORE_TEXT("core", "Keep the moved files: consumers lose their records until they are adopted."));
+            CORE_TEXT("core", "Keep the files: consumers lose their records until a new cluster has adopted them."));
     }
     if (step.movesOut != MovedOut::Nothing) {
         return warningAboutRemoval(partitionDirsOfNodes(incident, step.movesOut), subject);

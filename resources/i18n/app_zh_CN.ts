@@ -26088,8 +26088,8 @@
         <translation>请同时接管旧的 __transaction_state，使该事务超时。如果没有该主题，请在集群运行后再次检查，以得到中止该事务的命令。</translation>
     </message>
     <message>
-        <source>Only if no controller and no backup has the metadata: stop all nodes and move the contents of their log directories aside. A new cluster can adopt the records.</source>
-        <translation>仅当任何控制器和备份都没有元数据时：停止所有节点，并将其日志目录中的内容移到别处。新集群可以接管这些消息。</translation>
+        <source>Only if no controller and no backup has the metadata: stop all nodes and move the contents of their log directories aside.</source>
+        <translation>仅当任何控制器和备份都没有元数据时：停止所有节点，并将其日志目录中的内容移到别处。</translation>
     </message>
     <message>
         <source>If that command has succeeded, format each node with its usual options. Do not start the nodes before the next check.</source>
@@ -29826,8 +29826,8 @@
         <translation>无法从文件判断这是否会移走 %1 中消息的唯一副本。如果是，消费者将丢失这些消息。</translation>
     </message>
     <message>
-        <source>Keep the moved files: consumers lose their records until they are adopted.</source>
-        <translation>请保留移走的文件：在被接管之前，消费者将读不到其中的消息。</translation>
+        <source>Keep the files: consumers lose their records until a new cluster has adopted them.</source>
+        <translation>请保留移走的文件：在新集群接管之前，消费者将读不到其中的消息。</translation>
     </message>
     <message>
         <source>The files do not show whether it also has the only copy of records of %1.</source>

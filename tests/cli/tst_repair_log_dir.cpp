@@ -200,7 +200,12 @@ private Q_SLOTS:
         if (rootFiles) {
             fs::copy(path("meta.properties"), volume);
         }
-        QCOMPARE(findings(volume), findings(inner));
+        Json ofVolume = findings(volume);
+        const auto notesOnNesting = std::erase_if(ofVolume.get_ref<Json::array_t&>(), [](const Json& finding) {
+            return finding["id"] == "dir-left-behind" && finding["severity"] == "info";
+        });
+        QCOMPARE(notesOnNesting, rootFiles ? 1U : 0U);
+        QCOMPARE(ofVolume, findings(inner));
         QVERIFY(
             run({"repair", volume}).err.ends_with("pass the log directory that you want to change: " + inner + "\n"));
         const Files was = filesIn(volume);

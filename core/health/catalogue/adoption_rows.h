@@ -17,14 +17,12 @@ inline constexpr StepSpec kCheckNewCluster{
 // The stages of an adoption, in order. The first is a variant for the rows about lost metadata.
 inline constexpr FindingText kBeginAdoption{
     .variant = "adopt",
-    .steps = {
-        kRepairStep,
-        movingOut(MovedOut::ForAdoption,
-                  {CORE_TEXT("core",
-                             "Only if no controller and no backup has the metadata: stop all nodes and "
-                             "move the contents of their log directories aside. A new cluster can adopt the records."),
-                   "{move}"}),
-        kFormatNewCluster, kCheckNewCluster}};
+    .steps = {kRepairStep,
+              movingOut(MovedOut::ForAdoption,
+                        {CORE_TEXT("core", "Only if no controller and no backup has the metadata: stop all nodes and "
+                                           "move the contents of their log directories aside."),
+                         "{move}"}),
+              kFormatNewCluster, kCheckNewCluster}};
 extern const FindingText kMoveAdoptedOut;
 extern const FindingText kPrepareForAdoption;
 extern const FindingText kPlaceAdopted;

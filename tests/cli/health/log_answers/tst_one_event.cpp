@@ -187,6 +187,18 @@ private Q_SLOTS:
         QVERIFY(mentions(answer.finding("dir-left-behind").dump(), "do not show whether"));
     }
 
+    void anUncomparedPartitionIsExportedBesideACertainLoss()
+    {
+        const TicketBench bench("log-dirs-changed");
+        test::copyTree("data/orders-0", "data/orders-1");
+        fs::create_directory("kafka-logs/orders-1");
+        std::ofstream("kafka-logs/orders-1/00000000000000002000.log").close();
+        const CheckAnswer answer = answerAbout("data kafka-logs server.properties");
+        QCOMPARE(answer.evidence("dir-left-behind").at("strandedOffsets"), 1000);
+        QVERIFY(stepsSay(answer, "data/orders-0 --from 0") && stepsSay(answer, "data/orders-1 --from 0"));
+        QVERIFY(stepsSay(answer, "Of orders-1, produce only those again"));
+    }
+
     void theSettingsOverruleTheNamesOfContainers()
     {
         const TicketBench bench("log-dirs-changed");
