@@ -520,6 +520,11 @@ bool isUnusedLogDir(const Case& subject, const Broker& broker)
     return broker.successor && subject.logDirs()[broker.logDirs.front()].isUnused();
 }
 
+std::size_t currentLogDirFor(const Case& subject, std::size_t logDir)
+{
+    return subject.brokerOf(logDir).successor.value_or(logDir);
+}
+
 bool areCopiesOfOneNode(const Broker& one, const Broker& other)
 {
     const bool haveSameIds = one.nodeId && one.nodeId == other.nodeId && one.clusterId == other.clusterId;

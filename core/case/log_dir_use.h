@@ -22,6 +22,9 @@ bool separateUnusedLogDirs(std::vector<BrokerDirs>& groups, const std::vector<Ca
 /// Whether the broker only stands for log dirs that are not in use, beside those that have replaced them.
 bool isUnusedLogDir(const Case& subject, const Broker& broker);
 
+/// The log dir that has replaced this one, or else this one itself.
+std::size_t currentLogDirFor(const Case& subject, std::size_t logDir);
+
 /// Whether these are two brokers of the case with the same IDs, neither of which has replaced the other.
 bool areCopiesOfOneNode(const Broker& one, const Broker& other);
 

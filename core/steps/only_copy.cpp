@@ -4,6 +4,7 @@
 
 #include "core/base/kafka_names.h"
 #include "core/base/paragraph.h"
+#include "core/case/log_dir_use.h"
 #include "core/health/catalogue/finding_sets.h"
 #include "core/health/incident_text.h"
 #include "core/health/replicas/replica_phrases.h"
@@ -82,7 +83,7 @@ std::vector<Step::Removal> partitionDirsOfNodes(const IncidentFacts& incident, M
     std::set<std::size_t> logDirs;
     for (const Incident* const occurrence : incident.occurrences()) {
         const std::size_t ofFix = incident.ofCase().finding(occurrence->fix).logDir;
-        const Broker& node = subject.brokerOf(subject.brokerOf(ofFix).successor.value_or(ofFix));
+        const Broker& node = subject.brokerOf(currentLogDirFor(subject, ofFix));
         logDirs.insert(node.logDirs.begin(), node.logDirs.end());
     }
 

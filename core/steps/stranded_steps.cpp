@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "core/base/paragraph.h"
+#include "core/case/log_dir_use.h"
 #include "core/case/option_words.h"
 #include "core/case/origin_commands.h"
 #include "core/health/replicas/replica_phrases.h"
@@ -62,7 +63,7 @@ private:
 
     Step stop() const
     {
-        const std::size_t inUse = case_.brokerOf(logDir_).successor.value_or(logDir_);
+        const std::size_t inUse = currentLogDirFor(case_, logDir_);
         return {.kind = StepSpec::Stop, .brokers = {case_.logDirs()[inUse].broker}};
     }
 
@@ -271,7 +272,7 @@ void assumeNewLogDirs(std::vector<Origin>& origins, const Case& subject, const S
     for (const std::size_t i : added) {
         const CaseLogDir& logDir = subject.logDirs()[i];
         const std::string path = logDirOnHost(origins[logDir.broker], i);
-        const std::size_t inUse = subject.brokerOf(i).successor.value_or(i);
+        const std::size_t inUse = currentLogDirFor(subject, i);
         std::vector<std::string>& paths = origins[subject.logDirs()[inUse].broker].logDirs;
         if (logDir.use.isNested) {
             std::erase(paths, parentPath(path));

@@ -43,7 +43,7 @@ bool hasFailedOnUnformattedDir(const LogStory* story)
 
 StrandedTotals addStrandedPartitions(Stranding& stranding, const Case& subject, std::size_t logDir)
 {
-    const std::size_t inUse = subject.brokerOf(logDir).successor.value_or(logDir);
+    const std::size_t inUse = currentLogDirFor(subject, logDir);
     const bool wasAbandoned = subject.logDirs()[logDir].use.wasAbandoned;
     UniqueRecordsFinder finder(subject);
     StrandedTotals totals;
@@ -206,7 +206,7 @@ Stranding strandingOf(const Case& subject, std::size_t logDir)
 {
     const Broker& broker = subject.brokerOf(logDir);
     const LogStory* const story = storyOfLogDir(subject, logDir);
-    Stranding stranding{.current = subject.brokerOf(broker.successor.value_or(logDir)).logDirs};
+    Stranding stranding{.current = subject.brokerOf(currentLogDirFor(subject, logDir)).logDirs};
     std::erase_if(stranding.current, [&subject](std::size_t i) { return subject.logDirs()[i].isUnused(); });
 
     const LogDirUse& use = subject.logDirs()[logDir].use;

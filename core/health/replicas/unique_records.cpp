@@ -118,7 +118,7 @@ private:
         }
 
         // Replication keeps the acknowledged records equal. Any other namesake may have begun anew at offset 0.
-        const bool isPeer = &broker != &case_.brokerOf(case_.brokerOf(logDir_).successor.value_or(logDir_));
+        const bool isPeer = &broker != &case_.brokerOf(currentLogDirFor(case_, logDir_));
         const bool isReplica = !isDuplicate && (isPeer || hasOtherReplica(case_, logDir, own_.dir) == Tri::Yes);
         Offset& covered = isSameLog == Tri::Yes || isReplica ? unique_.offsets.from : doubtfulTo_;
         covered = std::clamp(otherEnd, covered, unique_.offsets.to);
@@ -151,7 +151,7 @@ std::optional<PartitionDir> UniqueRecordsFinder::open(std::size_t logDir, const 
 
 bool UniqueRecordsFinder::mayServeInPlaceOf(std::size_t other, std::size_t logDir, const std::string& dir) const
 {
-    const Broker& own = case_.brokerOf(case_.brokerOf(logDir).successor.value_or(logDir));
+    const Broker& own = case_.brokerOf(currentLogDirFor(case_, logDir));
     const Broker& broker = case_.brokerOf(other);
     const bool mayBeInUse = !case_.logDirs()[other].isUnused() && !broker.successor && !areCopiesOfOneNode(own, broker);
     return other != logDir && mayBeInUse && broker.clusterId == own.clusterId && !leftOut_.contains({other, dir}) &&
@@ -164,7 +164,7 @@ UniqueRecords UniqueRecordsFinder::in(std::size_t logDir, const std::string& dir
     if (!own) {
         return {.exist = Tri::Unknown};
     }
-    if (case_.brokerOf(case_.brokerOf(logDir).successor.value_or(logDir)).hasDeletedTopicOf(*own)) {
+    if (case_.brokerOf(currentLogDirFor(case_, logDir)).hasDeletedTopicOf(*own)) {
         return {};
     }
 
