@@ -30,11 +30,7 @@ std::size_t hashOfInputs(const PartitionDir& partition, const auto& options, std
     for (const auto& [name, value] : settings.given) {
         all += fmt::format("{}={}/{}/", name, value, static_cast<int>(settings.sourceOf(name)));
     }
-    for (const std::vector<NamedFile>* files : {&partition.files, &partition.root->files}) {
-        for (const auto& [entry, name] : *files) {
-            all += fmt::format("{}/{}/{}/{}/{}/", entry.name, entry.size, entry.mtimeMs, entry.uid, entry.mode);
-        }
-    }
+    all += fmt::format("{}/{}", identityOfFiles(partition.files), identityOfFiles(partition.root->files));
     return std::hash<std::string>()(all);
 }
 

@@ -19,7 +19,7 @@
 
 namespace core {
 
-/// Thread-safe. A file counts as unchanged while its size, time, owner and mode are.
+/// Thread-safe. A file counts as unchanged while its identity is (FileStamp).
 class CheckCache {
 public:
     /// Partitions with less log than `leastBytes` are not worth the memory.
@@ -43,7 +43,7 @@ public:
     /// All predictions of this partition are kept, whatever its size, until the next call. Null: no partition.
     void focusOn(const PartitionDir* partition);
 
-    /// For changes that keep file sizes and times, as repairs can. `dir` is a name in any of the log dirs.
+    /// Frees the results that a change has outdated. `dir` is a name in any of the log dirs.
     void forget(const std::string& dir);
     /// Keeps the summaries, which notice any change by themselves.
     void forgetResults();

@@ -282,6 +282,7 @@ private:
         member.entry.mode = archive_entry_perm(entry) & 07777U;
         member.entry.uid = static_cast<std::uint32_t>(archive_entry_uid(entry));
         member.entry.gid = static_cast<std::uint32_t>(archive_entry_gid(entry));
+        member.entry.identity = newIdentity();
         const std::int64_t seconds = archive_entry_mtime(entry);
         if (seconds > -kFarthestSecond && seconds < kFarthestSecond) {
             member.entry.mtimeMs = seconds * 1000 + archive_entry_mtime_nsec(entry) / 1'000'000;

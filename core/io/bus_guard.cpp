@@ -68,8 +68,7 @@ void passOn(int signal, siginfo_t* info, void* context)
 std::uintptr_t lostBytes(const BusGuard::Range& range, std::uintptr_t page)
 {
     struct stat now = {};
-    const bool same =
-        ::stat(range.file.path, &now) == 0 && now.st_dev == range.file.device && now.st_ino == range.file.inode;
+    const bool same = ::stat(range.file.path, &now) == 0 && hasInodeOf(now, range.file.stamp);
     const bool pastEnd = same && static_cast<std::uintptr_t>(now.st_size) <= page - range.begin.load();
     return pastEnd ? range.end.load() - page : pageBytes;
 }
@@ -80,9 +79,7 @@ bool isUnchanged(const GuardedFile& file)
     if (::stat(file.path, &now) != 0) {
         return errno == EIO;
     }
-    const timespec modified = timesOf(now).modified;
-    return now.st_dev == file.device && now.st_ino == file.inode && now.st_size == file.size &&
-           modified.tv_sec == file.modified.tv_sec && modified.tv_nsec == file.modified.tv_nsec;
+    return stampFrom(now) == file.stamp;
 }
 
 // Writable, as a private mapping may be written to.

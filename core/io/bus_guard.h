@@ -4,17 +4,14 @@
 
 #include <atomic>
 #include <cstdint>
-#include <ctime>
-#include <sys/types.h>
+
+#include "core/io/path_status.h"
 
 namespace core {
 
 struct GuardedFile {
     const char* path = ""; // lives as long as the guard
-    dev_t device = 0;
-    ino_t inode = 0;
-    off_t size = 0;
-    timespec modified = {};
+    FileStamp stamp = {};
 };
 
 class BusGuard {

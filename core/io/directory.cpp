@@ -1,8 +1,25 @@
 #include "core/io/directory.h"
 
 #include <algorithm>
+#include <atomic>
+
+#include "core/base/hash.h"
 
 namespace core {
+
+std::uint64_t newIdentity()
+{
+    static std::atomic<std::uint64_t> last = 0;
+    return mixed(++last);
+}
+
+std::uint64_t identityWith(std::uint64_t earlierFiles, const DirEntry& file)
+{
+    // An overlay, or the view of a running broker's partition, can list a file under another name, or only a part of
+    // it.
+    const std::uint64_t listedAs = hashOf(std::hash<std::string>()(file.name), file.size);
+    return hashOf(earlierFiles, hashOf(listedAs, file.identity));
+}
 
 const DirEntry* entryNamed(std::span<const DirEntry> entries, std::string_view name)
 {

@@ -36,8 +36,15 @@ struct DirEntry {
     std::uint32_t uid = kNoOwner;
     std::uint32_t gid = 0;
     bool readable = true; // by this process
+    /// Changes whenever the file does. It is FileStamp::identity() on disk, and a newIdentity() elsewhere.
+    std::uint64_t identity = 0;
     friend bool operator==(const DirEntry&, const DirEntry&) = default;
 };
+
+/// For a file that is on no disk. No two calls give the same.
+std::uint64_t newIdentity();
+/// Adds a file to the identity of a list of files, which is 0 for an empty list.
+std::uint64_t identityWith(std::uint64_t earlierFiles, const DirEntry& file);
 
 /// Searches entries that are sorted by name; null if there is none.
 const DirEntry* entryNamed(std::span<const DirEntry> entries, std::string_view name);

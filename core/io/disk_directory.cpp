@@ -49,6 +49,7 @@ void fill(DirEntry& entry, const struct stat& status)
     entry.mode = status.st_mode & 07777U;
     entry.uid = status.st_uid;
     entry.gid = status.st_gid;
+    entry.identity = stampFrom(status).identity();
 }
 
 /// Nothing when the entry went away meanwhile. Any other failure is told: an entry that is left out would count as one

@@ -1,7 +1,6 @@
 #include "core/io/disk_file.h"
 
 #include <algorithm>
-#include <atomic>
 #include <fcntl.h>
 #include <map>
 #include <mutex>
@@ -17,6 +16,7 @@
 #include "core/base/escape.h"
 #include "core/base/hash.h"
 #include "core/io/bus_guard.h"
+#include "core/io/directory.h"
 #include "core/io/read_counter.h"
 #include "core/io/read_failures.h"
 #include "core/io/stat_times.h"
@@ -27,43 +27,22 @@ namespace core {
 namespace {
 
 struct FileKey {
-    dev_t device = 0;
-    ino_t inode = 0;
-    off_t size = 0;
-    time_t mtimeSeconds = 0;
-    long mtimeNanoseconds = 0;
-    blkcnt_t blocksAroundHoles = 0; // set if the holes are mapped as zeros, since filling one need not change the time
+    FileStamp stamp = {};
     std::uint64_t source = 0;       // FileContent::source()
+    blkcnt_t blocksAroundHoles = 0; // set if the holes are mapped as zeros, since filling one need not change the time
     friend bool operator<(const FileKey& a, const FileKey& b)
     {
-        const auto all = [](const FileKey& key) {
-            return std::tie(key.device, key.inode, key.size, key.mtimeSeconds, key.mtimeNanoseconds,
-                            key.blocksAroundHoles, key.source);
-        };
-        return all(a) < all(b);
+        return std::tie(a.stamp.inode, a.source, a.blocksAroundHoles) <
+               std::tie(b.stamp.inode, b.source, b.blocksAroundHoles);
     }
 };
 
-/// No program can set the time of the last status change, so it also shows a write that kept the size and the mtime.
-std::uint64_t sourceOfFile(const struct stat& status)
-{
-    // The inode of a scratch file can be used again within one tick of the clock.
-    static std::atomic<std::uint64_t> scratchFiles = 0;
-    std::uint64_t source = status.st_nlink == 0 ? ++scratchFiles : 0;
-    const auto add = [&source](auto... numbers) {
-        ((source = hashOf(source, static_cast<std::uint64_t>(numbers))), ...);
-    };
-
-    const StatTimes times = timesOf(status);
-    add(status.st_dev, status.st_ino, status.st_size);
-    add(times.modified.tv_sec, times.modified.tv_nsec, times.changed.tv_sec, times.changed.tv_nsec);
-    return source;
-}
-
 FileKey keyOf(const struct stat& status)
 {
-    const timespec modified = timesOf(status).modified;
-    return {status.st_dev, status.st_ino, status.st_size, modified.tv_sec, modified.tv_nsec, 0, sourceOfFile(status)};
+    // The inode of a scratch file can be used again within one tick of the clock.
+    const bool isScratch = status.st_nlink == 0;
+    const FileStamp stamp = stampFrom(status);
+    return {stamp, isScratch ? newIdentity() : stamp.identity()};
 }
 
 /// Updating the access time is a write to the disk for each file. Only the owner and root may prevent it.
@@ -78,11 +57,6 @@ int openForReading(const std::string& path)
     return ::open(path.c_str(), kFlags);
 }
 
-GuardedFile guardedFile(const std::string& path, const FileKey& key)
-{
-    return {path.c_str(), key.device, key.inode, key.size, {key.mtimeSeconds, key.mtimeNanoseconds}};
-}
-
 class MappedFile : public FileContent::Backing {
 public:
     MappedFile(void* address, const FileKey& key, bool sparse, std::string path)
@@ -90,7 +64,7 @@ public:
         , key_(key)
         , sparse_(sparse)
         , path_(std::move(path))
-        , guard_(std::make_unique<BusGuard>(address, size(), guardedFile(path_, key)))
+        , guard_(std::make_unique<BusGuard>(address, size(), GuardedFile{path_.c_str(), key.stamp}))
         , counted_(CountedMapping::of(address, size(), path_))
     {
     }
@@ -123,8 +97,8 @@ public:
     bool changed() const override
     {
         struct stat now = {};
-        return guard_->pagesLost() || (::stat(path_.c_str(), &now) == 0 && now.st_dev == key_.device &&
-                                       now.st_ino == key_.inode && now.st_size < key_.size);
+        return guard_->pagesLost() || (::stat(path_.c_str(), &now) == 0 && hasInodeOf(now, key_.stamp) &&
+                                       std::cmp_less(now.st_size, size()));
     }
 
     // The file is opened again because a descriptor per mapping would exhaust the limit on open files.
@@ -135,7 +109,7 @@ public:
         }
         const OpenFile file(openForReading(path_));
         struct stat now = {};
-        if (!file || ::fstat(file.fd(), &now) != 0 || now.st_dev != key_.device || now.st_ino != key_.inode) {
+        if (!file || ::fstat(file.fd(), &now) != 0 || !hasInodeOf(now, key_.stamp)) {
             return pos;
         }
         const off_t data = ::lseek(file.fd(), static_cast<off_t>(pos), SEEK_DATA);
@@ -159,7 +133,7 @@ public:
 private:
     std::uint64_t size() const
     {
-        return static_cast<std::uint64_t>(key_.size);
+        return key_.stamp.size;
     }
 
     std::byte* address_;
@@ -175,10 +149,10 @@ class PatchedFile : public FileContent::Backing {
 public:
     PatchedFile(void* address, const FileKey& key, std::string path, const std::vector<FilePatch>& patches)
         : address_(static_cast<std::byte*>(address))
-        , size_(static_cast<std::uint64_t>(key.size))
+        , size_(key.stamp.size)
         , source_(key.source)
         , path_(std::move(path))
-        , guard_(std::make_unique<BusGuard>(address, size_, guardedFile(path_, key)))
+        , guard_(std::make_unique<BusGuard>(address, size_, GuardedFile{path_.c_str(), key.stamp}))
     {
         for (const FilePatch& patch : patches) {
             std::ranges::copy(patch.bytes, address_ + patch.pos);
@@ -432,7 +406,7 @@ Result<FileContent> openDiskFile(const std::string& path, std::optional<FileRang
         return readFile(file.fd(), pos, std::min<std::uint64_t>(part->length, size - pos), path);
     }
     if (size < kSmallestMapped) {
-        return readFile(file.fd(), 0, size, path, sourceOfFile(status));
+        return readFile(file.fd(), 0, size, path, keyOf(status).source);
     }
     return unlessOversizedText(mapFile(file.fd(), status, path), path, path);
 }

@@ -41,7 +41,8 @@ public:
             std::string name = at->first.substr(prefix.size());
             if (name.find('/') == std::string::npos) {
                 const std::uint64_t size = at->second.size();
-                entries.push_back({.name = std::move(name), .size = size, .allocated = size, .mode = 0644});
+                entries.push_back(
+                    {.name = std::move(name), .size = size, .allocated = size, .mode = 0644, .identity = identity_});
             }
         }
         std::ranges::sort(entries, {}, &DirEntry::name);
@@ -65,6 +66,7 @@ private:
     std::map<std::string, FileContent> files_;
     std::set<std::string> dirs_;
     bool hasRootFiles_ = false;
+    std::uint64_t identity_ = newIdentity(); // one serves all files, since none ever changes
 };
 
 } // namespace

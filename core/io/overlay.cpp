@@ -305,6 +305,7 @@ Status Overlay::write(const std::string& path, FileContent content)
     }
     node.entry.size = content.size();
     node.entry.allocated = content.size();
+    node.entry.identity = newIdentity();
     node.origin = {std::nullopt, content.size()};
     node.content = std::move(content);
     dir.value()->nodes[std::string(name)] = std::move(node);
@@ -323,6 +324,7 @@ Status Overlay::resize(const std::string& path, std::uint64_t size)
         return node == nullptr ? ioError("resize", path, ENOENT) : notRegularFile("resize", path);
     }
     node->entry.size = size;
+    node->entry.identity = newIdentity();
     node->entry.allocated = std::min(node->entry.allocated, size);
     node->origin.kept = std::min(node->origin.kept, size);
     return Done{};
@@ -392,6 +394,7 @@ Status Overlay::setOwner(const std::string& path, std::uint32_t uid, std::uint32
     entry.uid = uid;
     entry.gid = gid;
     entry.mode = mode;
+    entry.identity = newIdentity();
     found.value()->given.owner = true;
     return Done{};
 }
@@ -404,6 +407,7 @@ Status Overlay::setTime(const std::string& path, std::int64_t mtimeMs)
         return found ? ioError("set the modification time of", path, ENOENT) : found.error();
     }
     found.value()->entry.mtimeMs = mtimeMs;
+    found.value()->entry.identity = newIdentity();
     found.value()->given.mtimeMs = mtimeMs;
     return Done{};
 }

@@ -10,6 +10,7 @@
 #include <sys/statfs.h>
 #endif
 
+#include "core/base/hash.h"
 #include "core/io/directory.h"
 #include "core/io/stat_times.h"
 
@@ -152,13 +153,19 @@ const char* withoutAtomicRename(std::uint32_t magic)
     return odd == std::ranges::end(kOddSystems) ? nullptr : odd->name;
 }
 
+std::uint64_t FileStamp::identity() const
+{
+    std::uint64_t hash = hashOf(hashOf(device, inode), size);
+    for (const std::int64_t time : {mtimeSeconds, mtimeNanoseconds, ctimeSeconds, ctimeNanoseconds}) {
+        hash = hashOf(hash, static_cast<std::uint64_t>(time));
+    }
+    return hash;
+}
+
 FileStamp stampOf(const std::string& path)
 {
-    const std::optional<PathStatus> status = statusOf(path);
-    if (!status) {
-        return {};
-    }
-    return {true, status->size, status->mtimeSeconds, status->mtimeNanoseconds, status->inode, status->device};
+    struct stat status = {};
+    return ::stat(path.c_str(), &status) == 0 ? stampFrom(status) : FileStamp();
 }
 
 bool permits(std::uint32_t owner, std::uint32_t mode, std::uint32_t user, Access access)

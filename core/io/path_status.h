@@ -56,7 +56,8 @@ std::optional<std::uint32_t> fileSystemAt(const std::string& path);
 /// those of other systems, of a network, and in user space. Null for all others.
 const char* withoutAtomicRename(std::uint32_t magic);
 
-/// A file as it was when a plan was made; an executor refuses when it is no longer so.
+/// The identity of a file. For plans, caches and the window alike, a file is unchanged while its stamp is the same.
+/// No program can set the ctime, so it also shows a write that kept the size and the mtime. Rot changes no stamp.
 struct FileStamp {
     bool exists = false;
     std::uint64_t size = 0;
@@ -64,7 +65,12 @@ struct FileStamp {
     std::int64_t mtimeNanoseconds = 0;
     std::uint64_t inode = 0;
     std::uint64_t device = 0;
+    std::int64_t ctimeSeconds = 0; // a rename, a new link and a new owner or mode set it too
+    std::int64_t ctimeNanoseconds = 0;
     friend bool operator==(const FileStamp&, const FileStamp&) = default;
+
+    /// All of it in one number, as in DirEntry::identity and FileContent::source().
+    std::uint64_t identity() const;
 };
 FileStamp stampOf(const std::string& path); // links are followed
 

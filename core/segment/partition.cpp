@@ -473,4 +473,13 @@ Result<FileContent> openFile(const PartitionDir& partition, const std::string& f
                                        : partition.directory->open(joinPath(partition.dir, file));
 }
 
+std::uint64_t identityOfFiles(const std::vector<NamedFile>& files)
+{
+    std::uint64_t identity = 0;
+    for (const NamedFile& file : files) {
+        identity = identityWith(identity, file.entry);
+    }
+    return identity;
+}
+
 } // namespace core

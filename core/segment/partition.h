@@ -26,6 +26,9 @@ struct NamedFile {
     FileName name;
 };
 
+/// Changes when one of the files changes, comes or goes.
+std::uint64_t identityOfFiles(const std::vector<NamedFile>& files);
+
 /// One segment: the live .log with number `base`, and its companions. A segment whose .log is absent is none.
 struct Segment {
     Offset base = {};

@@ -1,10 +1,13 @@
 #include "tests/support/bytes.h"
 
 #include <cstring>
+#include <filesystem>
 #include <fmt/format.h>
 #include <fstream>
 #include <sstream>
 #include <stdexcept>
+
+#include "core/io/path_status.h"
 
 namespace test {
 
@@ -69,6 +72,20 @@ void writeFile(const std::string& path, core::Bytes bytes)
     if (!out.flush()) {
         throw std::runtime_error("cannot write " + path);
     }
+}
+
+void flipBitKeepingTime(const std::string& path, std::size_t pos)
+{
+    const std::int64_t changedMs = core::statusOf(path).value().changedMs;
+    const auto modified = std::filesystem::last_write_time(path);
+    std::vector<std::byte> bytes = readFile(path);
+    bytes.at(pos) ^= std::byte{1};
+    writeFile(path, bytes);
+
+    // The file system's clock moves in ticks of some milliseconds.
+    do {
+        std::filesystem::last_write_time(path, modified);
+    } while (core::statusOf(path).value().changedMs == changedMs);
 }
 
 } // namespace test

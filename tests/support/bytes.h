@@ -18,5 +18,7 @@ std::string asText(core::Bytes bytes);
 bool sameBytes(core::Bytes a, core::Bytes b);
 std::vector<std::byte> readFile(const std::string& path);
 void writeFile(const std::string& path, core::Bytes bytes);
+/// Afterwards only the ctime shows that the file was written.
+void flipBitKeepingTime(const std::string& path, std::size_t pos);
 
 } // namespace test

@@ -6,6 +6,7 @@
 
 #include "core/health/assess/assess.h"
 #include "core/io/lock.h"
+#include "tests/support/bytes.h"
 #include "tests/support/fixtures.h"
 #include "tests/support/paths.h"
 #include "ui/document/document.h"
@@ -88,6 +89,7 @@ private Q_SLOTS:
     void changesOnDiskAreNoticed();
     void liveBrokerIsNoticed();
     void reloadReadsAnew();
+    void aChangeThatKeepsSizeAndTimeIsNoticed();
 
 private:
     static void settle(const Document& document) { QTRY_VERIFY_WITH_TIMEOUT(document.isAssessed(), 20'000); }
@@ -445,6 +447,17 @@ void TestShellDocument::reloadReadsAnew()
     const auto& findings = document.findings();
     QVERIFY(std::any_of(findings.begin(), findings.end(),
                         [](const core::Finding& one) { return one.id == "tidx-missing"; }));
+}
+
+void TestShellDocument::aChangeThatKeepsSizeAndTimeIsNoticed()
+{
+    const QString orders = copyOfDemo() + u"/orders-0"_s;
+    Document document(orders);
+    settle(document);
+    QVERIFY(!document.isOutdated());
+
+    test::flipBitKeepingTime(orders.toStdString() + "/00000000000000000554.log", 75);
+    QTRY_VERIFY_WITH_TIMEOUT(document.isOutdated(), 20'000);
 }
 
 QTEST_MAIN(TestShellDocument)

@@ -125,7 +125,12 @@ private Q_SLOTS:
 
         shown.document().reload();
         QTRY_VERIFY_WITH_TIMEOUT(shown.isReady(), kPatienceMs);
-        QVERIFY(broker.passes().third >= 1);
+        const test::Passes ofReload = broker.passes();
+        QVERIFY(ofReload.third >= 1);
+
+        shown.document().openPartition({});
+        QTRY_VERIFY_WITH_TIMEOUT(shown.document().isLogDir() && shown.isReady(), kPatienceMs);
+        QVERIFY(ofReload.otherClosed + broker.passes().otherClosed >= 1);
     }
 };
 

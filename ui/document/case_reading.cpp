@@ -9,8 +9,6 @@
 
 #include "ui/document/case_reading.h"
 
-#include <QHashFunctions>
-
 #include <algorithm>
 #include <map>
 
@@ -79,7 +77,7 @@ private:
             status.note = partition.error().message();
         } else {
             status.bytes = partition.value().logBytes();
-            status.fingerprint = fingerprintOf(partition.value());
+            status.identity = core::identityOfFiles(partition.value().files);
             status.end = core::glanceLogEnd(partition.value());
         }
         publish(i);
@@ -222,15 +220,6 @@ bool isRunning(const core::Case& subject)
 core::Case caughtUp(const core::Case& subject, const core::RunContext& context)
 {
     return subject.afterChanges({}, isRunning(subject), context);
-}
-
-std::uint64_t fingerprintOf(const core::PartitionDir& partition)
-{
-    std::size_t hash = 0;
-    for (const core::NamedFile& file : partition.files) {
-        hash = qHashMulti(hash, file.entry.size, file.entry.mtimeMs);
-    }
-    return hash;
 }
 
 core::Assessment readCase(const CaseReading& work, const core::RunContext& context)

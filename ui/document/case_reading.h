@@ -24,7 +24,7 @@ struct ReplicaStatus {
     core::Text note = {};          // its worst problem, or why it could not be read
     std::uint64_t bytes = 0;
     std::optional<core::Offset> end = {};
-    std::uint64_t fingerprint = 0;                  // of its files when they were read
+    std::uint64_t identity = 0;                     // of its files when they were read
     std::shared_ptr<const ReplicaShare> share = {}; // null unless all its records were read
 
     bool hasProblem() const { return look.value_or(Look::Info) < Look::Ok; }
@@ -53,9 +53,6 @@ core::Assessment readCase(const CaseReading& work, const core::RunContext& conte
 bool isRunning(const core::Case& subject);
 /// The same case. A running broker has added to the cluster metadata meanwhile, so then that is read again. Blocks.
 core::Case caughtUp(const core::Case& subject, const core::RunContext& context);
-
-/// Changes when a file of the partition changes.
-std::uint64_t fingerprintOf(const core::PartitionDir& partition);
 
 /// The findings, incidents and steps that concern the replica `dir`, with the names that they have in its log dir.
 core::Assessment partOf(const core::Case& subject, const core::Assessment& whole, const std::string& dir,

@@ -154,21 +154,15 @@ Whereto afterChanges(Whereto whereto, const std::string& shown, const std::strin
     return whereto;
 }
 
-/// What tells that a file is no longer the one that was read.
-bool sameFiles(const std::vector<core::NamedFile>& known, const std::vector<core::DirEntry>& now)
+std::uint64_t identityOfFilesIn(const std::vector<core::DirEntry>& entries)
 {
-    auto file = known.begin();
-    for (const core::DirEntry& entry : now) {
-        if (entry.kind != core::EntryKind::File) {
-            continue;
+    std::uint64_t identity = 0;
+    for (const core::DirEntry& entry : entries) {
+        if (entry.kind == core::EntryKind::File) {
+            identity = core::identityWith(identity, entry);
         }
-        if (file == known.end() || file->entry.name != entry.name || file->entry.size != entry.size ||
-            file->entry.mtimeMs != entry.mtimeMs) {
-            return false;
-        }
-        ++file;
     }
-    return file == known.end();
+    return identity;
 }
 
 /// Asks only about the files: there may be thousands of partitions beside them, and closing waits for the answer.
@@ -189,7 +183,7 @@ bool hasRootChanged(const core::Directory& logDir, const core::RootState& root)
         }
         entry = *found.value();
     }
-    return !sameFiles(root.files, entries.value());
+    return identityOfFilesIn(entries.value()) != core::identityOfFiles(root.files);
 }
 
 } // namespace
@@ -197,7 +191,7 @@ bool hasRootChanged(const core::Directory& logDir, const core::RootState& root)
 bool hasChanged(const core::PartitionDir& partition)
 {
     const auto entries = partition.directory->list(partition.dir);
-    return !entries || !sameFiles(partition.files, entries.value());
+    return !entries || identityOfFilesIn(entries.value()) != core::identityOfFiles(partition.files);
 }
 
 Document::Document(QString path, QObject* parent)
@@ -288,8 +282,8 @@ std::shared_ptr<core::SegmentSummaries> Document::summaries() const
 
 void Document::reload()
 {
-    summaries()->clear();
-    reloadChangedFiles();
+    checkCache_->clear();
+    reloadAfterChange({});
 }
 
 void Document::reloadChangedFiles()

@@ -188,13 +188,15 @@ public:
     quint64 generation() const { return generation_; }
     /// A repair, undo or resume is running.
     bool isWriting() const;
-    /// Reads what is shown again. Other partitions are read again only if their files changed.
+    /// Forgets all that was read, since rot shows in no identity, and reads it again.
     void reload();
-    /// The same after a repair, undo or resume of these partition dirs.
+    /// Reads what has changed after a repair, undo or resume of these partition dirs.
     void reloadAfterChange(const std::vector<std::string>& dirs);
     /// As reload(), but segments that nothing has written to are not read again.
     void reloadChangedFiles();
     bool hasWritten() const { return written_; }
+    /// Another program has changed the shown files since they were read.
+    bool isOutdated() const { return changeReported_; }
     std::shared_ptr<core::CheckCache> checkCache() const { return checkCache_; }
     std::shared_ptr<core::SegmentSummaries> summaries() const;
     /// Checks once more, this deep.

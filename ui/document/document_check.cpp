@@ -340,8 +340,8 @@ bool Document::fitsCheckedCase() const
         return false;
     }
     const CaseReplica* const open = openReplica();
-    const std::uint64_t known = open != nullptr ? replicas_.at(checkedMap_->byDir.at(open->dir)).fingerprint : 0;
-    return known == 0 || known == fingerprintOf(*partition());
+    const std::uint64_t known = open != nullptr ? replicas_.at(checkedMap_->byDir.at(open->dir)).identity : 0;
+    return known == 0 || known == core::identityOfFiles(partition()->files);
 }
 
 /// False if the assessment of the case does not fully cover the open replica as it is now.

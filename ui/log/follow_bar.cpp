@@ -147,7 +147,7 @@ void FollowBar::poll()
     if (reloadDue_ && !document.isWriting()) {
         reloadDue_ = false;
         kept_ = paused_ ? std::optional(context_.selection.current()) : std::nullopt;
-        document.reload();
+        document.reloadChangedFiles();
         return;
     }
 

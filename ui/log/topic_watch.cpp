@@ -9,9 +9,9 @@ namespace ui {
 namespace {
 
 /// Changes with every append, roll, truncation and deletion.
-core::Result<std::size_t> fingerprintOfLogs(const ScopeReader& reader, const core::RunContext& context)
+core::Result<std::uint64_t> identityOfLogs(const ScopeReader& reader, const core::RunContext& context)
 {
-    std::size_t fingerprint = 0;
+    std::uint64_t identity = 0;
     for (const CaseReplica& replica : reader.map->replicas) {
         if (context.stopRequested()) {
             return core::Error{core::Errc::Cancelled, {}};
@@ -28,11 +28,11 @@ core::Result<std::size_t> fingerprintOfLogs(const ScopeReader& reader, const cor
         }
         for (const core::DirEntry& entry : entries.value()) {
             if (core::parseFileName(entry.name).kind == core::FileKind::Log) {
-                fingerprint = qHashMulti(fingerprint, std::hash<std::string>()(entry.name), entry.size, entry.mtimeMs);
+                identity = core::identityWith(identity, entry);
             }
         }
     }
-    return fingerprint;
+    return identity;
 }
 
 } // namespace
@@ -45,14 +45,14 @@ void TopicWatch::poll()
     }
 
     isPolling_ = true;
-    document_.run<std::size_t>(this, QStringLiteral("watch"), QString(),
-                               std::bind_front(fingerprintOfLogs, document_.scopeReader()),
-                               [this](const core::Result<std::size_t>& now) {
-                                   isPolling_ = false;
-                                   if (now && std::exchange(fingerprint_, now.value()) != now.value()) {
-                                       document_.renewTopicLogs();
-                                   }
-                               });
+    document_.run<std::uint64_t>(this, QStringLiteral("watch"), QString(),
+                                 std::bind_front(identityOfLogs, document_.scopeReader()),
+                                 [this](const core::Result<std::uint64_t>& now) {
+                                     isPolling_ = false;
+                                     if (now && std::exchange(identity_, now.value()) != now.value()) {
+                                         document_.renewTopicLogs();
+                                     }
+                                 });
 }
 
 } // namespace ui

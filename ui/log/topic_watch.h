@@ -21,7 +21,7 @@ public:
 
 private:
     Document& document_;
-    std::optional<std::size_t> fingerprint_;
+    std::optional<std::uint64_t> identity_;
     bool isPolling_ = false;
 };
 

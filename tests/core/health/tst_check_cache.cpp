@@ -1,12 +1,15 @@
 // A check that reuses earlier reading gives the result of a fresh one.
 
+#include <QTemporaryDir>
 #include <QTest>
 
 #include <algorithm>
 #include <filesystem>
 
 #include "core/health/check_cache.h"
+#include "core/io/read_counter.h"
 #include "core/report/ticket/finding_list.h"
+#include "tests/support/bytes.h"
 #include "tests/support/checked.h"
 #include "tests/support/fixtures.h"
 #include "tests/support/log_dirs.h"
@@ -55,6 +58,26 @@ Cache cacheFor(const std::shared_ptr<const core::Directory>& logDir)
     return cache;
 }
 
+struct LogDirOnDisk {
+    LogDirOnDisk()
+    {
+        test::PartitionBuilder builder = test::threeSegments();
+        test::SegmentBuilder& large = builder.segment();
+        for (int batch = 0; batch < 200; ++batch) {
+            large.records(5, 1000);
+        }
+        builder.segment().producer(7, 0, true).records(3).marker(0, 7, 0).records(2);
+        const std::string root = folder.path().toStdString();
+        test::writeFiles(root, builder.files());
+        files = core::diskDirectory(root, true);
+        closedLog = root + "/" + builder.path(60, ".log");
+    }
+
+    QTemporaryDir folder;
+    std::shared_ptr<const core::Directory> files;
+    std::string closedLog;
+};
+
 } // namespace
 
 class TestCheckCache : public QObject {
@@ -93,27 +116,43 @@ private Q_SLOTS:
         }
     }
 
-    /// Log recovery goes by summaries, which files in memory do not have. core.segment_summaries counts its reads.
     void segmentsAreReadOnce()
     {
-        test::PartitionBuilder builder = test::threeSegments();
-        builder.segment().producer(7, 0, true).records(3).marker(0, 7, 0).records(2);
-        test::FileMap files = builder.files();
-        const auto intact = core::memoryDirectory(files);
-        files.at(builder.path(60, ".log")).at(75) ^= std::byte{1}; // shows only to a check that reads it
-        const auto flipped = core::memoryDirectory(files);
-        const Cache caches = cacheFor(intact);
-        judge(intact, {}, caches);
+        const LogDirOnDisk logDir;
+        const Cache caches = cacheFor(logDir.files);
+        core::ReadCounter counter;
+        const auto bytesRead = [&](const core::CheckOptions& options) {
+            counter.take();
+            judge(logDir.files, options, caches);
+            return counter.take()[logDir.closedLog];
+        };
+
+        const std::uint64_t size = std::filesystem::file_size(logDir.closedLog);
+        QVERIFY(bytesRead({}) >= size);
         for (const char* version : {"4.0", "3.7", "2.8"}) {
-            QVERIFY2(judge(flipped, test::optionsOf(version), caches) == judge(intact, test::optionsOf(version)),
-                     version);
+            caches->summaries()->clear();                                      // they would spare the reading too
+            QVERIFY2(bytesRead(test::optionsOf(version)) < size / 4, version); // a glance at its ends
         }
+
         const core::CheckOptions denser = test::optionsWith({{"index.interval.bytes", "1"}});
-        QVERIFY(judge(flipped, denser, caches) == judge(flipped, denser));
-        caches->forget(builder.dir());
-        caches->focusOn(nullptr);
-        QVERIFY(judge(flipped, {}, caches) == judge(flipped, {}));
-        QVERIFY(judge(flipped, {}) != judge(intact, {}));
+        QVERIFY(judge(logDir.files, denser, caches) == judge(logDir.files, denser));
+
+        caches->clear();
+        QVERIFY(bytesRead({}) >= size);
+    }
+
+    void aChangeThatKeepsSizeAndTimeIsNoticed()
+    {
+        const LogDirOnDisk logDir;
+        const Cache caches = cacheFor(logDir.files);
+        const Judged intact = judge(logDir.files, {}, caches);
+
+        test::flipBitKeepingTime(logDir.closedLog, 75);
+        QVERIFY(judge(logDir.files, {}) != intact);
+        QVERIFY(judge(logDir.files, {}, caches) == judge(logDir.files, {}));
+
+        test::flipBitKeepingTime(logDir.closedLog, 75);
+        QVERIFY(judge(logDir.files, {}, caches) == intact);
     }
 };
 
