@@ -8,10 +8,12 @@
 
 #include <map>
 
+#include "core/io/syscalls.h"
 #include "tests/support/archives.h"
 #include "tests/support/bytes.h"
 #include "tests/support/fixtures.h"
 #include "tests/ui/window_bench.h"
+#include "ui/document/extract.h"
 #include "ui/document/recent.h"
 #include "ui/look/banner.h"
 #include "ui/window/status_line.h"
@@ -59,6 +61,7 @@ private Q_SLOTS:
     void partitionsOfALogDirAreWalked();
     void nothingIsWrittenIntoOne();
     void theBannerExtractsIt();
+    void aStoppedExtractionLeavesNothing();
     void theCollectorsInvitesNoRepair();
     void aDroppedOneReplacesTheDemo();
     void severalLogDirsAreToldOf();
@@ -136,6 +139,34 @@ void TestShellArchive::theBannerExtractsIt()
     for (const auto& [name, bytes] : files) {
         QCOMPARE(test::readFile(extracted.toStdString() + "/" + name), bytes);
     }
+}
+
+void TestShellArchive::aStoppedExtractionLeavesNothing()
+{
+    struct StopAtFirstLog : core::StepObserver {
+        int before(std::string_view, const std::string&) override { return 0; }
+        void after(std::string_view, const std::string& path) override
+        {
+            if (path.ends_with(".log")) {
+                stop.request_stop();
+            }
+        }
+        std::stop_source stop;
+    } observer;
+
+    bench_->open(write("stopped.tgz", logDir("data/")));
+    const core::Opened archive = document().glance().opened;
+    bench_.reset(); // no job may run while the observer changes
+
+    const QTemporaryDir target;
+    core::setStepObserver(&observer);
+    const core::Status done =
+        ui::extractArchive(archive, target.filePath(u"files"_s).toStdString(), {.stop = observer.stop.get_token()});
+    core::setStepObserver(nullptr);
+
+    QVERIFY(!done);
+    QCOMPARE(done.error().code, core::Errc::Cancelled);
+    QVERIFY(QDir(target.path()).isEmpty());
 }
 
 void TestShellArchive::theCollectorsInvitesNoRepair()

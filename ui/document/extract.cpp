@@ -4,6 +4,7 @@
 #include <QDateTime>
 #include <QDir>
 #include <QFile>
+#include <QTemporaryDir>
 
 #include <algorithm>
 
@@ -11,6 +12,7 @@
 #include "core/io/copy_tree.h"
 #include "core/io/file_writer.h"
 #include "core/io/path.h"
+#include "core/io/system.h"
 #include "ui/document/names.h"
 
 namespace ui {
@@ -102,17 +104,27 @@ core::Status extractArchive(const core::Opened& opened, const std::string& to, c
         return cannotExtractTo(to);
     }
 
+    if (core::Status allowed = core::mayWriteDirectory(to); !allowed) {
+        return allowed;
+    }
+
+    // A part of the files would look like a loss of records, so the folder gets its name only when it is complete.
+    const QTemporaryDir scratch(decodedName(to + ".incomplete-XXXXXX"));
+    if (!scratch.isValid()) {
+        return cannotExtractTo(to);
+    }
+    const std::string unfinished = core::joinPath(encodedName(scratch.path()), "files");
+
     // The files of a partition that were packed without their directory need it back.
     const bool isBarePartition = core::evidenceOf(tree->list("").value()).segmentFiles;
-    const std::string top = isBarePartition ? core::joinPath(to, opened.partitionDir) : to;
+    const std::string top = isBarePartition ? core::joinPath(unfinished, opened.partitionDir) : unfinished;
 
-    core::Status done = core::mayWriteDirectory(to);
     for (const std::string& dir : foldersToExtract(*tree)) {
-        if (done) {
-            done = extractFiles(*tree, dir, core::joinPath(top, dir), context);
+        if (core::Status done = extractFiles(*tree, dir, core::joinPath(top, dir), context); !done) {
+            return done;
         }
     }
-    return done;
+    return core::sys::rename(unfinished, to) ? core::Status(core::Done{}) : cannotExtractTo(to);
 }
 
 QString archiveRefusalText(const core::Opened& opened)

@@ -10,7 +10,8 @@
 
 namespace ui {
 
-/// `to` must be absent or empty. Files keep their times, which retention depends on. Blocks: for a job.
+/// `to` must be absent or empty, and gets all files or none. They keep their times, which retention depends on.
+/// Blocks: for a job.
 core::Status extractArchive(const core::Opened& opened, const std::string& to, const core::RunContext& context);
 
 /// Says why the files in an archive cannot be repaired, and what to do instead.
