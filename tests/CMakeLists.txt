@@ -65,7 +65,7 @@ include(suites.cmake)
 seglens_suites(core)
 seglens_suites(cli seglens_cli)
 add_dependencies(cli_tests seglens)
-# The usual 100 seeds take two minutes, and would take several times as long under sanitizers.
+# The usual seeds take a minute, and would take several times as long under sanitizers.
 if(SEGLENS_SANITIZE AND TEST ${SEGLENS_TEST_PREFIX}cli.random_repairs)
   set_property(TEST ${SEGLENS_TEST_PREFIX}cli.random_repairs APPEND PROPERTY ENVIRONMENT
     SEGLENS_SEED=101 SEGLENS_ROUNDS=15)

@@ -1,5 +1,5 @@
 // Replays a corpus through a fuzz target without libFuzzer: each file as it is, cut at many places, and changed in
-// ways that are the same on every run.
+// ways that are the same on every run. Of the cuts and changes it takes a sample, unless SEGLENS_FULL is set.
 
 #include <algorithm>
 #include <array>
@@ -13,6 +13,7 @@
 #include <vector>
 
 #include "tests/fuzz/fuzz.h"
+#include "tests/support/sample.h"
 
 namespace {
 
@@ -66,11 +67,13 @@ void change(Data& data, std::uint64_t& state)
     }
 }
 
-void replay(const Data& seed)
+void replay(const Data& seed, test::Sample& sample)
 {
     feed(seed);
     for (std::size_t i = 0; i < std::min(kCuts, seed.size()); ++i) {
-        feed(std::span(seed).first(seed.size() * i / std::min(kCuts, seed.size())));
+        if (!sample.skips()) {
+            feed(std::span(seed).first(seed.size() * i / std::min(kCuts, seed.size())));
+        }
     }
     std::uint64_t state = 0x9e3779b97f4a7c15U + seed.size();
     for (int i = 0; i < kChanges && !seed.empty(); ++i) {
@@ -78,7 +81,9 @@ void replay(const Data& seed)
         for (std::uint64_t n = 1 + next(state) % 3; n > 0; --n) {
             change(changed, state);
         }
-        feed(changed);
+        if (!sample.skips()) {
+            feed(changed);
+        }
     }
 }
 
@@ -97,9 +102,10 @@ int main(int argc, char** argv)
         }
     }
     std::ranges::sort(files);
+    test::Sample sample(3);
     for (const std::filesystem::path& file : files) {
         std::ifstream in(file, std::ios::binary);
-        replay(Data{std::istreambuf_iterator<char>(in), {}});
+        replay(Data{std::istreambuf_iterator<char>(in), {}}, sample);
     }
     std::printf("%zu files, %llu runs\n", files.size(), static_cast<unsigned long long>(runs));
     return files.empty() ? 1 : 0; // a corpus that is not there tests nothing

@@ -10,9 +10,9 @@ file(GLOB scripts CONFIGURE_DEPENDS cases/*.txt)
 set(open --open ${CMAKE_CURRENT_SOURCE_DIR}/open-seeds.txt)
 set(simulator $<TARGET_FILE:seglens_simulator>)
 seglens_add_test(simulator.cases ${simulator} script ${scripts})
-# `packaging/dev slow` tries the first half of the seeds, and with --full both.
-seglens_add_test(simulator.seeds.1 ${simulator} seeds 1 750 ${open})
-seglens_add_test(simulator.seeds.2 ${simulator} seeds 751 750 ${open})
+# `packaging/dev slow` tries the first fifth of the seeds, and with --full all.
+seglens_add_test(simulator.seeds.1 ${simulator} seeds 1 300 ${open})
+seglens_add_test(simulator.seeds.2 ${simulator} seeds 301 1200 ${open})
 set_property(TEST ${SEGLENS_TEST_PREFIX}simulator.seeds.2 PROPERTY LABELS full)
 seglens_add_test(simulator.program ${simulator} seeds 1 100 ${open} --program $<TARGET_FILE:seglens> --dir disk)
 seglens_add_test(simulator.real_starts

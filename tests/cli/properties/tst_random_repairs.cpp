@@ -379,12 +379,16 @@ private:
     std::string violations_;
 };
 
-constexpr int kUsualSeeds = 100;
+constexpr int kUsualSeeds = 50;
+constexpr int kSeedsOfFullRun = 100;
 
 int numberOfSeeds()
 {
     const int given = qEnvironmentVariableIntValue("SEGLENS_ROUNDS");
-    return given > 0 ? given : kUsualSeeds;
+    if (given > 0) {
+        return given;
+    }
+    return isFullRun() ? kSeedsOfFullRun : kUsualSeeds;
 }
 
 } // namespace
