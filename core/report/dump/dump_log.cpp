@@ -270,6 +270,7 @@ struct Chunk {
 struct ChunkResult {
     std::vector<std::string> notes;
     std::uint64_t validEnd = 0;
+    std::optional<std::uint64_t> vanishedAt = {}; // of a batch that was there when the chunk was measured
 };
 
 class LogDump {
@@ -348,6 +349,10 @@ private:
                 for (const std::string& note : result.notes) {
                     sink_.note(note);
                 }
+                if (result.vanishedAt) {
+                    noteVanished(*result.vanishedAt);
+                    ended_ = true;
+                }
                 return !ended_;
             });
     }
@@ -355,9 +360,13 @@ private:
     ChunkResult format(const Chunk& chunk, TextOut& out) const
     {
         BatchFormatter formatter(log_, input_, options_);
-        for (std::uint64_t pos = chunk.from; pos < chunk.to && !out.stopped() && !context_.stopRequested();
-             pos += frameAt(log_, pos).size) {
+        for (std::uint64_t pos = chunk.from; pos < chunk.to && !out.stopped() && !context_.stopRequested();) {
+            const Frame frame = frameAt(log_, pos);
+            if (frame.state != Frame::State::Whole) {
+                return {std::move(formatter.notes()), formatter.validEnd(), pos};
+            }
             formatter.append(out, pos);
+            pos += frame.size;
         }
         return {std::move(formatter.notes()), formatter.validEnd()};
     }
@@ -378,7 +387,9 @@ private:
                 return next;
             }
         }
-        if (state == Frame::State::BadSize) {
+        if (state == Frame::State::BadSize && content_.changedWhileReading()) {
+            noteVanished(pos);
+        } else if (state == Frame::State::BadSize) {
             noteDamage(pos, log_.size());
         } else if (state != Frame::State::End && !limited) {
             std::string line;
@@ -387,6 +398,13 @@ private:
             sink_.write(line);
         }
         return std::nullopt;
+    }
+
+    void noteVanished(std::uint64_t pos) const
+    {
+        std::string note = escapeName(input_.shownName);
+        appendField(note, ": the dump ends at byte ", static_cast<std::int64_t>(pos));
+        sink_.note(note + ", because the rest of the file can no longer be read");
     }
 
     void noteDamage(std::uint64_t pos, std::uint64_t next) const

@@ -135,6 +135,7 @@ private Q_SLOTS:
     void aLongTextIsHandedOnInPieces();
     void stopsWhenTheReaderHasGone();
     void stopsWhenAsked();
+    void endsWhenTheLogShrinks();
 };
 
 void TestReportDump::goldens_data()
@@ -363,6 +364,31 @@ void TestReportDump::stopsWhenAsked()
     QVERIFY(!status);
     QCOMPARE(status.error().code, Errc::Cancelled);
     QVERIFY(pieces < 3);
+}
+
+void TestReportDump::endsWhenTheLogShrinks()
+{
+    const std::string name = "00000000000000000000.log";
+    const std::string batches = contentOf(test::fixture("partitions/codecs") + "/data/codec-none-0/" + name);
+    const QTemporaryDir folder;
+    const fs::path log = fs::path(folder.path().toStdString()) / name;
+    for (int copy = 0; copy < 100; ++copy) {
+        std::ofstream(log, std::ios::app | std::ios::binary) << batches;
+    }
+
+    std::vector<std::string> notes;
+    const DumpSink sink{[&](std::string_view text) {
+                            if (text.starts_with("baseOffset")) {
+                                fs::resize_file(log, 90 * batches.size());
+                            }
+                            return true;
+                        },
+                        [&](const std::string& note) { notes.push_back(note); }};
+    RunContext context;
+    context.threads = 1;
+    QVERIFY(static_cast<bool>(dumpFile(*diskDirectory(log.parent_path(), false), name, "x.log", {}, context, sink)));
+    QCOMPARE(notes.size(), std::size_t{1});
+    QVERIFY(notes[0].starts_with("x.log: the dump ends at byte " + std::to_string(90 * batches.size())));
 }
 
 QTEST_GUILESS_MAIN(TestReportDump)
