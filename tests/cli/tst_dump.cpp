@@ -23,13 +23,15 @@ class TestDump : public QObject {
     Q_OBJECT
 
 private Q_SLOTS:
-    void initTestCase() { std::filesystem::current_path(test::fixture("dump/odd") + "/data"); }
+    void init() { std::filesystem::current_path(test::fixture("dump/odd") + "/data"); }
     void optionsOfKafkasTool_data();
     void optionsOfKafkasTool();
     void severalFiles();
     void pathsAreShownAsJavaShowsThem();
     void whatTheToolSaysOnStderrIsANote();
     void aFileThatIsAbsent();
+    void aLoneIndexIsListedButNotVerified();
+    void damagedFilesGetTheAnswersOfKafkasTool();
 };
 
 void TestDump::optionsOfKafkasTool_data()
@@ -85,7 +87,7 @@ void TestDump::whatTheToolSaysOnStderrIsANote()
     QCOMPARE(unknown.exitCode, 0);
     QCOMPARE(unknown.err, std::string("seglens: Ignoring unknown file odd-0/unknown.bin\n"));
     const test::CliRun damaged = runCli({"dump", "odd-0/00000000000000000405.log"});
-    QCOMPARE(damaged.exitCode, 0); // looking at damage is no failure
+    QCOMPARE(damaged.exitCode, 1); // the tool throws
     QVERIFY(damaged.err.find("no batch starts at byte 90") != std::string::npos);
 }
 
@@ -94,6 +96,42 @@ void TestDump::aFileThatIsAbsent()
     const test::CliRun run = runCli({"dump", "odd-0/none.log", "odd-0/00000000000000000300.log"});
     QCOMPARE(run.exitCode, 3);
     QCOMPARE(run.out, golden("options-plain"));
+}
+
+void TestDump::aLoneIndexIsListedButNotVerified()
+{
+    const QTemporaryDir folder;
+    const std::string index = folder.path().toStdString() + "/00000000000000000500.index";
+    std::filesystem::copy_file("odd-0/00000000000000000500.index", index);
+    const test::CliRun listed = runCli({"dump", index});
+    QCOMPARE(listed.exitCode, 0);
+    QVERIFY(listed.err.find("was not compared with its log") != std::string::npos);
+    QCOMPARE(runCli({"dump", "--verify-index-only", index}).exitCode, 1);
+}
+
+void TestDump::damagedFilesGetTheAnswersOfKafkasTool()
+{
+    std::filesystem::current_path(test::fixture("dump/damaged"));
+    for (const test::Json& tool : test::Json::parse(test::asText(test::readFile("answers.json")))) {
+        auto args = tool.at("arguments").get<std::vector<std::string>>();
+        args.insert(args.begin(), "dump");
+        const test::CliRun run = runCli(args);
+        const std::string told = tool.at("arguments").dump() + run.err;
+        const auto out = tool.at("out").get<std::string>();
+        QString err = QString::fromStdString(tool.at("err").get<std::string>());
+
+        QVERIFY2(run.exitCode == tool.at("exitCode").get<int>(), told.c_str());
+        if (run.exitCode != 0) { // the tool can throw in the middle of a line
+            QVERIFY2(run.out.starts_with(out.substr(0, out.rfind('\n'))) && !run.err.empty(), told.c_str());
+            const QString sanity = err.section(QStringLiteral("CorruptIndexException: "), 1);
+            QVERIFY2(run.err.ends_with(QString(sanity).remove(QStringLiteral("$PWD/")).toStdString()), told.c_str());
+        } else if (args.back().ends_with(".log")) { // the dump finds batches in what the tool calls invalid bytes
+            QVERIFY2(run.out.starts_with(out.substr(0, out.rfind("Found "))), told.c_str());
+        } else {
+            err.replace(QStringLiteral("$PWD"), QDir::currentPath());
+            QVERIFY2(run.out == out && run.err == err.toStdString(), told.c_str());
+        }
+    }
 }
 
 QTEST_GUILESS_MAIN(TestDump)

@@ -1,4 +1,5 @@
 #include <algorithm>
+#include <filesystem>
 
 #include "app/cli/commands/cli_commands.h"
 #include "app/cli/frame/cli_targets.h"
@@ -62,6 +63,7 @@ std::optional<core::DumpOptions> dumpOptions(Session& session)
     options.skipRecordMetadata = arguments.skipRecordMetadata;
     options.indexSanityCheck = arguments.indexSanityCheck;
     options.verifyIndexOnly = arguments.verifyIndexOnly;
+    options.maxMessageSize = arguments.maxMessageSize;
     options.keyDecoder = *keyDecoder;
     options.valueDecoder = *valueDecoder;
     if (arguments.maxBytes != kNoByteLimit) {
@@ -97,18 +99,24 @@ std::string withoutControls(std::string_view text)
     return shown;
 }
 
-void dumpOne(Session& session, const std::string& path, const core::DumpOptions& options)
+void dumpOne(Session& session, const std::string& path, const core::DumpOptions& options,
+             core::IndexMismatches& mismatches)
 {
     const std::string shown = session.streams().outIsTerminal ? core::escapeName(javaPath(path)) : javaPath(path);
     const std::optional<OpenedPath> target = openTarget(session, path);
     if (!target || refuseManyFiles(session, *target)) {
         return;
     }
+    std::error_code failure;
+    const std::string absolute = std::filesystem::absolute(path, failure).string();
+    const std::string listed = core::escapeName(javaPath(failure ? path : absolute));
     const core::DumpSink sink{[&](std::string_view text) {
                                   return session.streams().outIsTerminal ? session.write(withoutControls(text))
                                                                          : session.write(text);
                               },
-                              [&](const std::string& note) { session.note(note); }};
+                              [&](const std::string& note) { session.note(note); },
+                              [&] { session.setResult(kExitFindings); },
+                              [&](const core::IndexMismatch& mismatch) { mismatches.add(listed, mismatch); }};
     const core::Status done =
         core::dumpFile(*target->opened.directory, filePathOf(target->opened), shown, options, session.context(), sink);
     if (!done) {
@@ -131,12 +139,15 @@ void runDump(Session& session)
     if (!options) {
         return;
     }
+    core::IndexMismatches mismatches;
     for (const std::string& file : files) {
         if (session.mustEnd()) {
             return;
         }
-        dumpOne(session, file, *options);
+        dumpOne(session, file, *options, mismatches);
     }
+    session.progress().clear();
+    std::move(mismatches).print(session.streams().err);
 }
 
 } // namespace app

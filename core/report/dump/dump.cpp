@@ -27,12 +27,11 @@ std::optional<Offset> baseOf(std::string_view name)
     return parseFileName(name).base;
 }
 
-std::optional<FileContent> siblingLog(const Directory& directory, const std::string& path)
+std::string siblingPath(const std::string& path, const char* extension)
 {
     const std::string_view name = fileNameOf(path);
     const std::string prefix = path.substr(0, path.size() - name.size());
-    Result<FileContent> log = directory.open(prefix + std::string(name.substr(0, name.find('.'))) + ".log");
-    return log ? std::optional(std::move(log).value()) : std::nullopt;
+    return prefix + std::string(name.substr(0, name.find('.'))) + extension;
 }
 
 /// The line that follows "Dumping", which tells what the file's name says.
@@ -59,8 +58,7 @@ std::string logTitle(const DumpInput& input, const DumpSink& sink)
     return title;
 }
 
-Status dumpContent(const Directory& directory, const std::string& path, const DumpInput& input,
-                   const DumpOptions& options, const RunContext& context, const DumpSink& sink)
+Status dumpContent(const DumpInput& input, const DumpOptions& options, const RunContext& context, const DumpSink& sink)
 {
     const std::string_view extension = extensionOf(input.name);
     if (extension == ".log" || extension == ".checkpoint") {
@@ -81,7 +79,7 @@ Status dumpContent(const Directory& directory, const std::string& path, const Du
                   " has no offset in its name, so its entries are shown relative to offset 0");
     }
     if (extension == ".index") {
-        return dumpOffsetIndex(input, base.value_or(Offset{}), siblingLog(directory, path), options, context, sink);
+        return dumpOffsetIndex(input, base.value_or(Offset{}), options, context, sink);
     }
     return dumpTimeIndex(input, base.value_or(Offset{}), options, context, sink);
 }
@@ -97,7 +95,8 @@ bool isKnown(std::string_view extension)
 Status dumpFile(const Directory& directory, const std::string& path, const std::string& shownName,
                 const DumpOptions& options, const RunContext& context, const DumpSink& sink)
 {
-    DumpInput input{{}, std::string(fileNameOf(path)), shownName};
+    const auto openSibling = [&](const char* extension) { return directory.open(siblingPath(path, extension)); };
+    DumpInput input{{}, std::string(fileNameOf(path)), shownName, openSibling};
     if (!sink.write("Dumping " + shownName + "\n")) {
         return Done{};
     }
@@ -110,7 +109,7 @@ Status dumpFile(const Directory& directory, const std::string& path, const std::
         return content.error();
     }
     input.content = std::move(content).value();
-    return dumpContent(directory, path, input, options, context, sink);
+    return dumpContent(input, options, context, sink);
 }
 
 } // namespace core

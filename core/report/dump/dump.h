@@ -9,6 +9,7 @@
 #include "core/base/run_context.h"
 #include "core/io/directory.h"
 #include "core/payload/internal_topic.h"
+#include "core/report/dump/index_mismatches.h"
 
 namespace core {
 
@@ -22,6 +23,7 @@ struct DumpOptions {
     bool indexSanityCheck = false;
     bool verifyIndexOnly = false;
     std::uint64_t maxBytes = ~std::uint64_t{0}; // --max-bytes: batches that end beyond it are left out
+    std::int64_t maxMessageSize = 5242880;      // of a batch that an offset index entry points to
     DumpDecoder keyDecoder = DumpDecoder::String;
     DumpDecoder valueDecoder = DumpDecoder::String;
     std::optional<InternalTopic> topicDecoder = {}; // keys and values are records of that topic
@@ -32,6 +34,15 @@ struct DumpSink {
     std::function<bool(std::string_view)> write;
     /// What kafka-dump-log would say on stderr or give up over: one English sentence, without a period.
     std::function<void(const std::string&)> note;
+    /// Comes with a note about something that the tool gives up over, with exit code 1.
+    std::function<void()> failed = [] {};
+    std::function<void(const IndexMismatch&)> mismatch = [](const IndexMismatch&) {};
+
+    void fail(const std::string& sentence) const
+    {
+        note(sentence);
+        failed();
+    }
 };
 
 /// `shownName` is what stands after "Dumping "; `path` is the file's in the directory. Errors: Io when the file cannot

@@ -12,13 +12,14 @@ struct DumpInput {
     FileContent content;
     std::string name; // in its directory
     std::string shownName;
+    /// Opens the file of the same segment that has this extension.
+    std::function<Result<FileContent>(const char*)> openSibling;
 };
 
 Status dumpLogBatches(const DumpInput& input, const DumpOptions& options, const RunContext& context,
                       const DumpSink& sink);
-/// `log`: the .log beside the index; nothing when it is absent or cannot be read.
-Status dumpOffsetIndex(const DumpInput& input, Offset base, const std::optional<FileContent>& log,
-                       const DumpOptions& options, const RunContext& context, const DumpSink& sink);
+Status dumpOffsetIndex(const DumpInput& input, Offset base, const DumpOptions& options, const RunContext& context,
+                       const DumpSink& sink);
 Status dumpTimeIndex(const DumpInput& input, Offset base, const DumpOptions& options, const RunContext& context,
                      const DumpSink& sink);
 Status dumpTxnIndex(const DumpInput& input, const RunContext& context, const DumpSink& sink);

@@ -194,9 +194,7 @@ public:
     {
         const std::optional<BatchHeader> header = readBatchHeader(log_, pos);
         if (!header) {
-            std::string note = escapeName(input_.shownName);
-            appendField(note, ": the entry at byte ", static_cast<std::int64_t>(pos));
-            notes_.push_back(note + " is too short for a batch");
+            appendTooShort(out, pos);
             return;
         }
         const Bytes entry = log_.subspan(pos, header->size);
@@ -208,6 +206,10 @@ public:
         out.text() += '\n';
         if (out.lineEnd() && (options_.deepIteration || options_.printDataLog)) {
             appendRecords(out, *header);
+        } else if (header->codec() == CodecId::Unknown) {
+            std::string note = escapeName(input_.shownName);
+            appendField(note, ": the batch at byte ", header->pos.value);
+            notes_.push_back(note + " has an unknown compression type");
         }
     }
 
@@ -216,6 +218,23 @@ public:
     std::vector<std::string>& notes() { return notes_; }
 
 private:
+    /// The tool reads the header whatever the length says, and fails only over the records.
+    void appendTooShort(TextOut& out, std::uint64_t pos)
+    {
+        std::optional<BatchHeader> header = readTornHeader(log_.subspan(pos));
+        if (header) {
+            header->pos = {static_cast<std::int64_t>(pos)};
+            appendBatch(out.text(), *header, /*crcValid=*/false);
+            out.text() += '\n';
+            out.lineEnd();
+        }
+        if (!header || options_.deepIteration || options_.printDataLog) {
+            std::string note = escapeName(input_.shownName);
+            appendField(note, ": the entry at byte ", static_cast<std::int64_t>(pos));
+            notes_.push_back(note + " is too short for a batch");
+        }
+    }
+
     void appendRecords(TextOut& out, const BatchHeader& header)
     {
         bool readable = true;
@@ -349,6 +368,9 @@ private:
                 for (const std::string& note : result.notes) {
                     sink_.note(note);
                 }
+                if (!result.notes.empty()) {
+                    failAsTool();
+                }
                 if (result.vanishedAt) {
                     noteVanished(*result.vanishedAt);
                     ended_ = true;
@@ -377,6 +399,9 @@ private:
     {
         const Frame::State state = frameAt(log_, pos).state;
         const bool limited = options_.maxBytes != kNoLimit;
+        if (state == Frame::State::BadSize) {
+            failAsTool();
+        }
         if (state == Frame::State::BadSize || (state == Frame::State::Torn && !limited)) {
             // An entry whose checksum is wrong may have led astray, so the search starts after the last good one.
             const std::uint64_t from = validEnd_ == pos ? pos + 1 : std::max(validEnd_, resumedAt_ + 1);
@@ -398,6 +423,14 @@ private:
             sink_.write(line);
         }
         return std::nullopt;
+    }
+
+    /// The tool never gets to what follows a corrupt length, and a file that shrinks is not corrupt.
+    void failAsTool() const
+    {
+        if (resumedAt_ == 0 && !content_.changedWhileReading()) {
+            sink_.failed();
+        }
     }
 
     void noteVanished(std::uint64_t pos) const
