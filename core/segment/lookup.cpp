@@ -4,7 +4,10 @@
 #include <utility>
 
 #include "core/base/escape.h"
+#include "core/io/pages_behind.h"
+#include "core/segment/active_indexes.h"
 #include "core/segment/batch_finder.h"
+#include "core/segment/entry_confirmation.h"
 #include "core/segment/record_scan.h"
 
 namespace core {
@@ -16,12 +19,31 @@ Text text(const char* sentence, TextArgs args = {})
     return {{sentence}, std::move(args)};
 }
 
+/// Of the batches from `pos` on; -1 if none has a timestamp.
+std::int64_t largestTimestampFrom(const PartitionDir& partition, const Segment& segment, std::uint64_t pos,
+                                  const RunContext& context)
+{
+    const Result<FileContent> log = openFile(partition, segment.log.name);
+    if (!log) {
+        return -1;
+    }
+    std::int64_t largest = -1;
+    PagesBehind pages(log.value(), pos);
+    while (const auto batch = context.stopRequested() ? std::nullopt : batchAt(log.value().bytes(), pos)) {
+        largest = std::max(largest, batch->maxTimestamp.value);
+        pos = batch->end();
+        pages.reached(pos);
+    }
+    return largest;
+}
+
 // Takes the broker's steps and writes each down.
 class Lookup {
 public:
     Lookup(const PartitionDir& partition, const RecordWanted& wanted, const RunContext& context)
         : partition_(partition)
         , wanted_(wanted)
+        , context_(context)
         , scan_(partition, wanted, context)
     {
     }
@@ -50,19 +72,40 @@ private:
     View viewOf(const FileContent& content, const Segment& segment) const
     {
         const View whole(content, segment.base);
-        if (!segment.isActive() || partition_.root->cleanMarker) {
+        if (!segment.isActive() || loadsActiveIndexes(partition_)) {
             return whole;
         }
-        const std::size_t entryBytes = std::is_same_v<View, TimeIndexView> ? kTimeEntryBytes : kOffsetEntryBytes;
-        return View(content.bytes().first(whole.entries() * entryBytes), segment.base);
+        if constexpr (std::is_same_v<View, TimeIndexView>) {
+            const std::size_t entries = entriesInUse(whole, segment, timeEntryConfirmation(partition_, segment));
+            return View(content.prefix(entries * kTimeEntryBytes), segment.base);
+        } else {
+            const std::size_t entries = entriesInUse(whole, segment, offsetEntryConfirmation(partition_, segment));
+            return View(content.prefix(entries * kOffsetEntryBytes), segment.base);
+        }
     }
-    std::int64_t largestUnindexed(const Segment& segment) const;
+
+    /// A follower that truncates leaves stale entries behind those that it uses. Leaving out too many changes no
+    /// result, so the steps back double.
+    template <class Entry>
+    std::size_t entriesInUse(const IndexView<Entry>& index, const Segment& segment,
+                             const std::function<bool(const Entry&)>& isConfirmed) const
+    {
+        std::size_t entries = index.entries();
+        if (entries < index.slots() && partition_.root->known && hasLeaderChangeIn(partition_, segment)) {
+            for (std::size_t back = 1; entries > 0 && !isConfirmed(index.at(entries - 1)); back *= 2) {
+                entries -= std::min(entries, back);
+            }
+        }
+        return entries;
+    }
+    std::int64_t largestUnindexed(const Segment& segment, const TimeEntry& last) const;
     void batchesStep(const Segment& segment, const ScanOutcome& outcome, std::uint64_t from);
     void emptiedBatchSteps(const Segment& segment, ScanOutcome outcome, std::uint64_t from);
     void recordStep(const Segment& segment, const ScanOutcome& outcome);
 
     const PartitionDir& partition_;
     const RecordWanted& wanted_;
+    const RunContext& context_;
     RecordScan scan_;
     LookupResult result_;
     bool hasSentEmptiedBatch_ = false;
@@ -319,19 +362,18 @@ Result<LookupResult> Lookup::offset()
     return std::move(result_);
 }
 
-/// The largest timestamp from the last offset index entry on.
-std::int64_t Lookup::largestUnindexed(const Segment& segment) const
+/// The largest timestamp of an open segment, whose time index ends with `last`.
+std::int64_t Lookup::largestUnindexed(const Segment& segment, const TimeEntry& last) const
 {
-    const FileContent content = openIndex(segment.index);
-    const auto index = viewOf<OffsetIndexView>(content, segment);
-    const Result<FileContent> log = openFile(partition_, segment.log.name);
-    std::uint64_t pos = index.slots() == 0 ? 0 : static_cast<std::uint32_t>(index.at(index.slots() - 1).position);
-    std::int64_t largest = -1;
-    while (const auto batch = log && pos < log.value().size() ? batchAt(log.value().bytes(), pos) : std::nullopt) {
-        largest = std::max(largest, batch->maxTimestamp.value);
-        pos = batch->end();
-    }
-    return largest;
+    const auto index = viewOf<OffsetIndexView>(openIndex(segment.index), segment);
+    const auto largestFrom = [&](Offset offset) {
+        const std::uint64_t pos = searchStartOf(index, offset, wanted_.rules).position;
+        return std::max(last.timestamp.value, largestTimestampFrom(partition_, segment, pos, context_));
+    };
+
+    // Usually only the batches from the last offset index entry on are missing. In a live copy it can be any number.
+    const std::int64_t atEnd = largestFrom(Offset{INT64_MAX});
+    return atEnd >= wanted_.timestamp->value ? atEnd : std::max(atEnd, largestFrom(last.offset));
 }
 
 // What the broker takes for the largest timestamp of a segment that it has just loaded (indexes 4.4).
@@ -339,11 +381,15 @@ Lookup::Largest Lookup::largestTimestamp(const Segment& segment) const
 {
     const FileContent content = openIndex(segment.timeIndex);
     const auto index = viewOf<TimeIndexView>(content, segment);
-    std::int64_t last = index.slots() > 0 ? index.at(index.slots() - 1).timestamp.value : -1;
-    if (index.bytes().size() < content.size()) { // still preallocated, so it lacks the entry that closing adds
-        last = std::max(last, largestUnindexed(segment));
-    }
-    return last >= 0 ? Largest{last, false} : Largest{segment.log.mtimeMs, true};
+    const TimeEntry last =
+        index.slots() > 0 ? index.at(index.slots() - 1) : TimeEntry{.timestamp = {-1}, .offset = segment.base};
+
+    // A broker that has loaded a truncated index does not know the later timestamps either.
+    const bool knowsMoreThanIndex = segment.isActive() && !loadsActiveIndexes(partition_) &&
+                                    !looksClosed(partition_, {content, segment.base}) &&
+                                    !lacksDueTimeEntry(partition_, segment);
+    const std::int64_t largest = knowsMoreThanIndex ? largestUnindexed(segment, last) : last.timestamp.value;
+    return largest >= 0 ? Largest{largest, false} : Largest{segment.log.mtimeMs, true};
 }
 
 const Segment* Lookup::chooseByTime()
@@ -431,6 +477,9 @@ std::optional<Offset> Lookup::lookUpTime(const Segment& segment)
 Result<LookupResult> Lookup::timestamp()
 {
     const Segment* const segment = chooseByTime();
+    if (context_.stopRequested()) {
+        return kLookupStopped;
+    }
     if (segment == nullptr) {
         return std::move(result_);
     }
@@ -461,9 +510,24 @@ Text truthText(const LookupResult& result, bool outOfRange)
                            arg::offset(result.truth->segment.value)});
 }
 
+/// The broker searches only one segment for a time. With right indexes too, that can be one without a match: its
+/// newest records were deleted or compacted away, or it has no timestamps and a recent file time.
+bool isRightSegmentWithoutMatch(const PartitionDir& partition, const LookupResult& result, TimestampMs target,
+                                const RunContext& context)
+{
+    const std::optional<Offset> chosen = result.steps.front().segment;
+    if (!chosen || result.broker || result.fails || !result.truth || result.truth->segment <= *chosen) {
+        return false;
+    }
+    const Segment& segment = *partition.segment(*chosen);
+    const std::int64_t largest = largestTimestampFrom(partition, segment, 0, context);
+    return (largest >= 0 ? largest : segment.log.mtimeMs) >= target.value;
+}
+
 // The truth is what the walk finds. When the broker's answer is another one, an index is to blame unless the broker
 // would say the same without any: then the offset is out of its range, or damage in the log stops it.
-Result<LookupResult> withTruth(LookupResult result, RecordScan& scan, std::size_t firstSegment, bool outOfRange)
+Result<LookupResult> withTruth(LookupResult result, RecordScan& scan, std::size_t firstSegment,
+                               const std::function<bool(const LookupResult&)>& isOutOfRange)
 {
     const Result<std::optional<RecordPlace>> truth = scan.byWalking(firstSegment);
     if (!truth) {
@@ -473,6 +537,7 @@ Result<LookupResult> withTruth(LookupResult result, RecordScan& scan, std::size_
     if (result.truth == result.broker) {
         return result;
     }
+    const bool outOfRange = isOutOfRange(result);
     if (!outOfRange) {
         const Result<std::optional<RecordPlace>> plain = scan.withoutIndexes(firstSegment);
         if (!plain) {
@@ -529,7 +594,7 @@ Result<LookupResult> findOffset(const PartitionDir& partition, Offset target, co
     const std::size_t first = segment == nullptr ? 0 : static_cast<std::size_t>(segment - partition.segments.data());
     const bool outOfRange = segment == nullptr || target < *partition.logStart();
     RecordScan scan(partition, wanted, context);
-    return withTruth(std::move(result).value(), scan, first, outOfRange);
+    return withTruth(std::move(result).value(), scan, first, [outOfRange](const LookupResult&) { return outOfRange; });
 }
 
 Result<LookupResult> findTimestamp(const PartitionDir& partition, TimestampMs target, const RunContext& context,
@@ -543,7 +608,9 @@ Result<LookupResult> findTimestamp(const PartitionDir& partition, TimestampMs ta
         return result;
     }
     RecordScan scan(partition, wanted, context);
-    return withTruth(std::move(result).value(), scan, 0, false);
+    return withTruth(std::move(result).value(), scan, 0, [&](const LookupResult& found) {
+        return isRightSegmentWithoutMatch(partition, found, target, context);
+    });
 }
 
 std::optional<BatchHeader> batchAt(Bytes log, std::uint64_t pos)

@@ -56,6 +56,7 @@ constexpr auto kMarkRules = std::to_array<MarkRule>({
      "idx-last-offset-not-above-base",
      placedField(kOffsetIndexEntry, "relativeOffset")},
 
+    {"tidx-timestamp-mismatch", placedField(kTimeIndexEntry, "relativeOffset"), "", "rightOffset"},
     {"tidx-timestamp-mismatch", placedField(kTimeIndexEntry, "timestamp"), "logTimestamp"},
     {"tidx-last-too-low tidx-last-too-high tidx-last-ts-below-first", placedField(kTimeIndexEntry, "timestamp"),
      "maxTimestamp"},

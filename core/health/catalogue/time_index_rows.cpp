@@ -22,9 +22,6 @@ constexpr FactSpec kTidxEntryOffset = {"entryOffset", FactKind::LogOffset, CORE_
 
 constexpr FixSpec kTidxRebuild = {RepairVerb::RebuildIndexes, true,
                                   CORE_TEXT("core", "Rebuild each affected index from the log.")};
-constexpr FixSpec kTidxRebuildFirst = {
-    RepairVerb::RebuildIndexes, true,
-    CORE_TEXT("core", "Rebuild each affected index from the log before the broker starts.")};
 constexpr const char* kTidxTrusted = CORE_TEXT("core", "Timestamp lookups use the index without validating it.");
 constexpr const char* kTidxUsesFileTime = CORE_TEXT(
     "core",
@@ -99,7 +96,7 @@ CORE_TABLE CheckRow kTimeIndexRows[] = {
            .cause = CORE_TEXT("core", "The segment predates Kafka 0.10.1, or its empty time index was not copied."),
            .effect = BrokerEffect::Normal}}},
     {.info = {"tidx-empty-but-timestamps", Depth::Walk, CORE_TEXT("core", "Empty time index"),
-              CORE_TEXT("core", "A rolled segment's time index ends with its largest timestamp. If the index is empty, "
+              CORE_TEXT("core", "A closed segment's time index ends with its largest timestamp. If the index is empty, "
                                 "retention uses the modification time of the .log file instead."),
               kTimeIndexSection},
      .facts = {kTidxMaxTimestamp, kTidxLogModified, kTidxRetention},
@@ -165,7 +162,7 @@ CORE_TABLE CheckRow kTimeIndexRows[] = {
                                          "crash after the recovery point had passed the segment."),
               .effect = BrokerEffect::DoesNotNotice,
               .inService = kTidxTrusted,
-              .fix = kTidxRebuildFirst},
+              .fix = kTidxRebuild},
      .variants = {kTidxZerosExpired}},
     {.info = {"tidx-last-ts-below-first", Depth::Walk, CORE_TEXT("core", "Time index ends before its first timestamp"),
               CORE_TEXT("core", "Timestamps in a time index must increase. Retention and timestamp lookups treat the "
@@ -245,7 +242,11 @@ CORE_TABLE CheckRow kTimeIndexRows[] = {
               CORE_TEXT("core", "Each entry holds the largest timestamp so far and an offset in the batch that reached "
                                 "it. If the log disagrees, timestamp lookups can return wrong offsets."),
               kTimeIndexSection},
-     .facts = {kTidxEntry, kTidxEntryTimestamp, kTidxEntryOffset, {"logTimestamp", FactKind::Time}},
+     .facts = {kTidxEntry,
+               kTidxEntryTimestamp,
+               kTidxEntryOffset,
+               {"logTimestamp", FactKind::Time},
+               {"rightOffset", FactKind::LogOffset}},
      .text = {.message =
                   {CORE_TEXT_N(
                        "core",
@@ -256,10 +257,15 @@ CORE_TABLE CheckRow kTimeIndexRows[] = {
               .cause = CORE_TEXT("core", "A stale index from another version of the segment, or an edited log."),
               .effect = BrokerEffect::DoesNotNotice,
               .inService = kTidxTrusted,
-              .fix = kTidxRebuild}},
+              .fix = kTidxRebuild},
+     .variants = {{.variant = "later-batch",
+                   .message = {CORE_TEXT(
+                       "core", "Time index mismatch: entry {entry} has offset {entryOffset}, but its timestamp, "
+                               "{entryTimestamp}, is already reached at offset {rightOffset}.")}}}},
     {.info = {"tidx-last-too-low", Depth::Walk, CORE_TEXT("core", "Time index ends too early"),
-              CORE_TEXT("core", "Time-based retention uses a rolled segment's last time index entry. If that is older "
-                                "than the newest record, the segment can be deleted too early."),
+              CORE_TEXT("core", "The broker takes a segment's largest timestamp from its last time index entry. If "
+                                "that is too old, timestamp lookups miss the newer records, and retention can delete "
+                                "the segment too early."),
               kTimeIndexSection},
      .facts = {kTidxEntry, kTidxEntryTimestamp, kTidxEntryOffset, kTidxMaxTimestamp},
      .text = {.message = {CORE_TEXT("core", "The time index of segment {segment} ends too early. It ends at "
@@ -267,7 +273,7 @@ CORE_TABLE CheckRow kTimeIndexRows[] = {
               .cause = CORE_TEXT("core", "The last entry was lost in a crash, or the index is older than the log."),
               .effect = BrokerEffect::DoesNotNotice,
               .inService = kTidxTrusted,
-              .fix = kTidxRebuildFirst},
+              .fix = kTidxRebuild},
      .variants = {kTidxNoTimestamps, kTidxDeletedEarly}},
     {.info = {"tidx-last-too-high", Depth::Walk, CORE_TEXT("core", "Time index ends too late"),
               CORE_TEXT("core", "Time-based retention uses a segment's last time index entry. If that is newer than "

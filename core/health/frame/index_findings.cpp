@@ -1,6 +1,8 @@
 #include "core/health/frame/index_findings.h"
 
+#include "core/segment/active_indexes.h"
 #include "core/segment/emptied_log.h"
+#include "core/segment/entry_confirmation.h"
 
 namespace core {
 
@@ -21,8 +23,34 @@ bool mayHaveStaleEntries(const CheckContext& context, const Segment& segment)
     if (const std::optional<bool> replicated = context.isReplicated()) {
         return *replicated;
     }
-    return partition.leaderEpochs && partition.leaderEpochs->entries.size() > 1 &&
-           partition.leaderEpochs->entries.back().startOffset > segment.base;
+    return hasLeaderChangeIn(partition, segment);
+}
+
+/// Stale entries are the last ones. If the log confirms the last, the same batches were fetched again, and stale
+/// entries are at worst out of order. So are the zeros that a slow copy has read ahead of the broker.
+template <class Entry>
+bool looksStale(const IndexView<Entry>& index, const Finding& finding,
+                const std::function<bool(const Entry&)>& isConfirmed)
+{
+    constexpr FindingSet kOutOfOrder{.ids = "idx-offsets-not-increasing idx-positions-not-increasing "
+                                            "tidx-ts-not-increasing tidx-offset-decreasing"};
+    const std::size_t entries = index.entries();
+    const auto slot = static_cast<std::size_t>(finding.evidence.find("entry")->number);
+    if (slot >= entries || !isConfirmed(index.at(entries - 1))) {
+        return true;
+    }
+    const Entry entry = index.at(slot);
+    return kOutOfOrder.contains(finding.id) && (entry.relative == 0 || isConfirmed(entry));
+}
+
+bool looksStale(CheckContext& context, const Segment& segment, const Finding& finding)
+{
+    const PartitionDir& partition = context.partition();
+    const FileContent file = context.open(finding.file).value_or(FileContent());
+    if (finding.has(Trait::TimeIndex)) {
+        return looksStale(TimeIndexView(file, segment.base), finding, timeEntryConfirmation(partition, segment));
+    }
+    return looksStale(OffsetIndexView(file, segment.base), finding, offsetEntryConfirmation(partition, segment));
 }
 
 } // namespace
@@ -37,7 +65,7 @@ void reportIndexFault(CheckContext& context, const Segment& segment, FindingDraf
         context.relyOn([mayBeStale, base = segment.base](const CheckContext& other) {
             return mayHaveStaleEntries(other, *other.partition().segment(base)) == mayBeStale;
         });
-        if (mayBeStale) {
+        if (mayBeStale && looksStale(context, segment, finding)) {
             return;
         }
     }

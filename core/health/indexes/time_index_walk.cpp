@@ -6,6 +6,8 @@
 #include "core/health/frame/index_findings.h"
 #include "core/health/frame/walk_check.h"
 #include "core/health/indexes/time_index_glance.h"
+#include "core/segment/active_indexes.h"
+#include "core/segment/batch_search.h"
 #include "core/segment/entry_confirmation.h"
 
 namespace core {
@@ -50,6 +52,10 @@ public:
     void endPartition() override;
 
 private:
+    struct FirstWithLargest { // the batch that reached the largest timestamp so far
+        FilePos pos;
+        Offset lastOffset;
+    };
     struct State { // of one segment
         const Segment* segment = nullptr;
         std::optional<FileContent> content;
@@ -59,6 +65,8 @@ private:
         std::optional<TimeSlot> next;
         TimestampMs largest = {-1};         // over batches with a valid checksum
         TimestampMs largestPossible = {-1}; // over all
+        std::optional<FirstWithLargest> firstWithLargest;
+        std::optional<OffsetIndexView> offsetIndex; // opened only for an entry that names a later batch than that
         std::optional<Offset> lastOffset;
         bool uncertain = false;        // offsets before the next batch may have been in bytes that are lost
         bool replaced = false;         // by an interrupted swap, before anything reads it
@@ -71,6 +79,7 @@ private:
         FaultList notIncreasing;
         FaultList notInLog;
         FaultList mismatch;
+        std::optional<Offset> reachedAt; // if its first entry has the right timestamp, but the offset of a later batch
     };
     struct AgeByFile { // no usable time index: decided when the reference time is known
         const Segment* segment = nullptr;
@@ -84,6 +93,9 @@ private:
     void odd(const TimeSlot& slot, const TimeEntry& before, const TimeEntry& after);
     void passUnfound(Offset first);
     void judgeInside(const WalkedBatch& batch);
+    bool leadsPastFirstWithLargest(const TimeEntry& entry);
+    bool mustEndWithLargest() const;
+    bool isEmptyIndexFault() const;
     bool reportLast();
     void addLastFault();
     void reportLists();
@@ -165,9 +177,31 @@ void TimeIndexCheck::judgeInside(const WalkedBatch& batch)
             note(Fault::Mismatch, at_.mismatch, *at_.next, std::max(batch.header.maxTimestamp, at_.largest).value);
         } else if (!batch.crcValid() && isLast(*at_.next)) {
             at_.lastUncertain = true;
+        } else if (timestamp == at_.largest && batch.crcValid() && leadsPastFirstWithLargest(at_.next->entry)) {
+            if (at_.mismatch.places.empty()) {
+                at_.reachedAt = at_.firstWithLargest->lastOffset;
+            }
+            note(Fault::Mismatch, at_.mismatch, *at_.next, timestamp.value);
         }
         takeNext();
     }
+}
+
+/// Many batches can share a timestamp, and old versions do not always name the first of them. That does harm only if
+/// the offset index makes the lookup start behind it.
+bool TimeIndexCheck::leadsPastFirstWithLargest(const TimeEntry& entry)
+{
+    const Segment& segment = *at_.segment;
+    if (!at_.firstWithLargest || !segment.index) {
+        return false;
+    }
+    if (!at_.offsetIndex) {
+        const FileContent file = context_.open(segment.index->name).value_or(FileContent());
+        const std::size_t entries = OffsetIndexView(file, segment.base).entries();
+        at_.offsetIndex.emplace(file.prefix(entries * kOffsetEntryBytes), segment.base);
+    }
+    const std::uint64_t start = searchStartOf(*at_.offsetIndex, entry.offset, {}).position;
+    return start > static_cast<std::uint64_t>(at_.firstWithLargest->pos.value);
 }
 
 void TimeIndexCheck::plainRun(const PlainRun& plain)
@@ -178,7 +212,10 @@ void TimeIndexCheck::plainRun(const PlainRun& plain)
         while (each + 1 != end && each[1].batch->header.lastOffset < until) {
             ++each;
         }
-        at_.largest = std::max(at_.largest, plain.largestUpTo(*each));
+        if (const BatchHeader& newest = plain.batches[each->newest].batch->header; newest.maxTimestamp > at_.largest) {
+            at_.largest = newest.maxTimestamp;
+            at_.firstWithLargest = {newest.pos, newest.lastOffset};
+        }
         at_.largestPossible = std::max(at_.largestPossible, at_.largest);
         at_.lastOffset = each->batch->header.lastOffset;
     }
@@ -199,14 +236,42 @@ void TimeIndexCheck::batch(const WalkedBatch& batch, bool inSequence)
         at_.uncertain = true;
     }
     at_.largestPossible = std::max(at_.largestPossible, header.maxTimestamp);
-    if (batch.crcValid()) {
-        at_.largest = std::max(at_.largest, header.maxTimestamp);
+    if (batch.crcValid() && header.maxTimestamp > at_.largest) {
+        at_.largest = header.maxTimestamp;
+        at_.firstWithLargest =
+            inSequence ? std::optional(FirstWithLargest{header.pos, header.lastOffset}) : std::nullopt;
     }
 }
 
 void TimeIndexCheck::damage(const DamagedRange&)
 {
     at_.uncertain = true;
+}
+
+/// The broker takes a segment's largest timestamp from the last entry, also for the active one after a clean shutdown.
+bool TimeIndexCheck::mustEndWithLargest() const
+{
+    if (!at_.segment->isActive() || context_.wasClosed()) {
+        return at_.view.slots() == at_.count; // zeros at the end have their own finding
+    }
+    const RootState& root = *context_.partition().root;
+    context_.relyOn([lock = root.lock, known = root.known](const CheckContext& other) {
+        return other.partition().root->lock == lock && other.partition().root->known == known;
+    });
+    return looksClosed(context_.partition(), at_.view) || lacksDueTimeEntry(context_.partition(), *at_.segment);
+}
+
+/// Without entries, the time of the .log file stands in for the largest timestamp. That is good enough for a short
+/// active segment, unless lookups miss its newest records.
+bool TimeIndexCheck::isEmptyIndexFault() const
+{
+    const Segment& segment = *at_.segment;
+    if (at_.largest < TimestampMs{0}) {
+        return false;
+    }
+    const bool isFileOlder = segment.log.mtimeMs > 0 && TimestampMs{segment.log.mtimeMs} < at_.largest; // 0: unknown
+    return !segment.isActive() || (isFileOlder && context_.wasClosed()) ||
+           lacksDueTimeEntry(context_.partition(), segment);
 }
 
 void TimeIndexCheck::endSegment(const WalkSummary&)
@@ -228,10 +293,13 @@ void TimeIndexCheck::endSegment(const WalkSummary&)
         return;
     }
     if (at_.view.slots() == 0) {
-        if (!segment.isActive() && at_.largest >= TimestampMs{0}) {
+        if (isEmptyIndexFault()) {
             byFile_.push_back({&segment, at_.largest, false});
         }
         return;
+    }
+    if (at_.count == 0 && mustEndWithLargest()) { // a running broker has loaded and preallocated an empty file
+        reportEmptyTimeIndex(context_, segment, at_.largest);
     }
     while (at_.next) { // no batch reaches these
         if (!at_.uncertain) {
@@ -260,7 +328,7 @@ bool TimeIndexCheck::reportLast()
     const TimestampMs first = at_.view.at(0).timestamp;
     const Segment& segment = *at_.segment;
     const bool zeroTail = at_.view.slots() > at_.count;
-    const bool tooLow = !segment.isActive() && !zeroTail && last.entry.timestamp < at_.largest;
+    const bool tooLow = last.entry.timestamp < at_.largest && mustEndWithLargest();
     // Without a single batch the entry's offset is what is wrong.
     const bool tooHigh = at_.lastOffset && last.entry.timestamp > at_.largestPossible && !at_.lastUncertain;
     const bool belowFirst = last.entry.timestamp < first && !zeroTail && !at_.firstIsOdd;
@@ -270,7 +338,7 @@ bool TimeIndexCheck::reportLast()
     if (!belowFirst && !tooLow && !tooHigh) {
         return false;
     }
-    const bool early = tooLow && context_.timeRetentionApplies();
+    const bool early = tooLow && !segment.isActive() && context_.timeRetentionApplies();
     const char* id = belowFirst ? "tidx-last-ts-below-first" : tooLow ? "tidx-last-too-low" : "tidx-last-too-high";
     const Severity severity = early ? Severity::Loss : belowFirst || tooLow ? Severity::Wrong : Severity::Degraded;
     FindingDraft finding = entryFinding(id, severity, last);
@@ -313,7 +381,9 @@ void TimeIndexCheck::addLastFault()
 {
     const bool told = reportLast();
     const TimeEntry last = at_.view.at(at_.count - 1);
-    const bool right = last.timestamp == at_.largest && at_.lastFault == Fault::NotIncreasing;
+    const bool isAnotherWrong = !at_.mismatch.places.empty() || at_.count < 2 ||
+                                at_.view.at(at_.count - 2).timestamp != last.timestamp;
+    const bool right = last.timestamp == at_.largest && at_.lastFault == Fault::NotIncreasing && isAnotherWrong;
     if (!told && !right) {
         return;
     }
@@ -360,7 +430,11 @@ void TimeIndexCheck::reportLists()
     reportAny("tidx-offset-not-in-log", at_.notInLog);
     if (!at_.mismatch.places.empty()) {
         FindingDraft finding = entryFinding("tidx-timestamp-mismatch", Severity::Wrong, at_.mismatch.slot);
-        finding.fact("logTimestamp", at_.mismatch.expected);
+        if (at_.reachedAt) {
+            finding.variant("later-batch").fact("rightOffset", *at_.reachedAt);
+        } else {
+            finding.fact("logTimestamp", at_.mismatch.expected);
+        }
         reportList(std::move(finding), at_.mismatch);
     }
 }

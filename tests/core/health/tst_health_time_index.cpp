@@ -164,10 +164,11 @@ void TestHealthTimeIndex::empty()
 {
     FileMap files = builder().files();
     files.at(kMiddleIndex).clear();
-    files.at(kActiveIndex).clear(); // legal: nobody has loaded it yet
     const Checked result = run(files);
     QCOMPARE(text(result.serious()), text("tidx-empty-but-timestamps:degraded"));
     QCOMPARE(result.findings[0].segment->value, kMiddle);
+    files.at(kActiveIndex).clear();
+    QCOMPARE(run(files).findings.size(), std::size_t{2});
 }
 
 void TestHealthTimeIndex::oddSize()
@@ -356,8 +357,11 @@ void TestHealthTimeIndex::lastTooLow()
     QCOMPARE(finding.places.at(0).length, std::uint64_t{0});
     QCOMPARE(finding.effect, BrokerEffect::MakesWorse);
     QCOMPARE(text(evidence(finding, "maxTimestamp")), text(core::englishTime(kMiddleMax)));
-    cutTo(files.at(kActiveIndex), 36); // the last entry of an active segment may lag
-    QCOMPARE(text(run(files).serious()), text("tidx-last-too-low:loss"));
+    cutTo(files.at(kActiveIndex), 36); // the last entry of an active segment may lag, until the log is closed
+    core::CheckOptions unclean;
+    unclean.cleanStart = false;
+    QCOMPARE(text(run(files, unclean).serious()), text("tidx-last-too-low:loss"));
+    QCOMPARE(text(run(files).serious()), text("tidx-last-too-low:loss tidx-last-too-low:wrong"));
 }
 
 void TestHealthTimeIndex::lastTooHigh()

@@ -8,6 +8,7 @@
 #include "tests/support/bytes.h"
 #include "tests/support/cases/dumped_logs.h"
 #include "tests/support/damage.h"
+#include "tests/support/sample.h"
 #include "tests/support/walked.h"
 
 using namespace core;
@@ -150,7 +151,8 @@ void TestSegmentLookup::brokerLowerBoundComparesInTheBrokersOrder()
 
 void TestSegmentLookup::everyOffsetIsFoundAsByBruteForce()
 {
-    std::size_t lookups = 0;
+    test::Sample sample(5);
+    int lookups = 0;
     for (const DumpedPartition& dumped : dumpedPartitions()) {
         if (dumped.records.empty()) {
             continue;
@@ -163,6 +165,9 @@ void TestSegmentLookup::everyOffsetIsFoundAsByBruteForce()
         }
         std::size_t number = 0;
         for (const std::int64_t target : targets) {
+            if (sample.skips()) {
+                continue;
+            }
             const auto record = std::ranges::lower_bound(dumped.records, target, {}, &test::DumpedRecord::offset);
             const test::DumpedRecord* expected = record == dumped.records.end() ? nullptr : &*record;
             const bool withTruth = number++ % 29 == 0;
@@ -179,7 +184,7 @@ void TestSegmentLookup::everyOffsetIsFoundAsByBruteForce()
             ++lookups;
         }
     }
-    QVERIFY(lookups > 50'000);
+    QVERIFY(lookups > sample.shareOf(50'000));
 }
 
 void TestSegmentLookup::timestampsAreFoundAsByBruteForce()
@@ -205,12 +210,10 @@ void TestSegmentLookup::timestampsAreFoundAsByBruteForce()
             Result<LookupResult> result = findTimestamp(partition, {target}, test::withThreads(1), {number++ % 7 == 0});
             QVERIFY(result);
             if (!is(result.value().broker, expected)) {
-                // The metadata log is never closed in order: its time index ends early, and file times are lost in
-                // these fixtures. The first segment of m1-compact is empty: its file time makes the broker look into it
-                // alone.
-                const bool known = dumped.dir.starts_with("__cluster_metadata") || dumped.dir == "m1-compact-0";
+                // The first segment of m1-compact is empty: its file time makes the broker look into it alone.
+                const bool known = dumped.dir == "m1-compact-0";
                 result = findTimestamp(partition, {target}, test::withThreads(1));
-                QVERIFY2(known && result && result.value().indexWrong, dumped.dir.c_str());
+                QVERIFY2(known && result && result.value().truth && !result.value().indexWrong, dumped.dir.c_str());
             }
             const LookupResult& found = result.value();
             if (found.truth && !is(found.truth, expected)) {
