@@ -78,6 +78,13 @@ Case::Case(std::vector<CaseInput> inputs, StartOptions given, const RunContext& 
     // Tests count the cases, to show that the window does not open one needlessly.
     ++casesOpened;
 
+    ReadFailures failures;
+    std::vector<CaseInput> copies;
+    for (CaseInput& input : inputs) {
+        std::vector<CaseInput>& list = input.isPeerCopy ? copies : inputs_;
+        list.push_back(std::move(input));
+    }
+
     gatherEvidence(evidence, context);
     LogDirsByIdentity added;
     for (std::size_t input = 0; input < inputs_.size(); ++input) {
@@ -104,6 +111,9 @@ Case::Case(std::vector<CaseInput> inputs, StartOptions given, const RunContext& 
     readSources();
     settleSources();
     assignEmptyDirs();
+
+    failures.adopt(evidence_->readFailures);
+    readFailures_ = failures.ofReads();
 }
 
 std::size_t Case::indexOf(const Directory* directory) const

@@ -13,6 +13,7 @@
 #include "core/case/writer_version.h"
 #include "core/change/known_change.h"
 #include "core/input/brokers.h"
+#include "core/io/read_failures.h"
 #include "core/segment/open.h"
 #include "core/segment/partition.h"
 #include "core/start/start.h"
@@ -142,7 +143,7 @@ struct Broker {
 class Case {
 public:
     /// `given` is what the user states: settings, version, time, kind of shutdown, topic IDs and further disks of the
-    /// first broker. What cannot be read here shows again when it is checked.
+    /// first broker.
     /// With `evidence` and no input, the case has one empty log dir. The programs call openCase() instead.
     Case(std::vector<CaseInput> inputs, StartOptions given, const RunContext& context,
          const CaseEvidence* evidence = nullptr);
@@ -163,6 +164,8 @@ public:
     std::vector<std::string> paths() const;
     /// Lists what was not read. With an entry, the case is not fully checked.
     const std::vector<Unread>& unread() const { return unread_; }
+    /// The reads that failed while the case was opened. A check does not read all of those files again.
+    const std::vector<ReadFailure>& readFailures() const { return readFailures_; }
     /// Empty folders beside the log dirs, which may be the lost log dirs of other brokers.
     const std::vector<std::string>& emptyDirs() const { return emptyDirs_; }
     /// A line for the user that says how several inputs were grouped into brokers; empty for one input.
@@ -252,6 +255,7 @@ private:
     std::vector<BrokerSource> ownSources_;             // by broker: its source if the user states none
     LogDirOrigin origin_ = LogDirOrigin::Listed;
     std::vector<Unread> unread_;
+    std::vector<ReadFailure> readFailures_;
     std::vector<std::string> emptyDirs_;
     Text takenAs_;
     std::string backupRoot_;

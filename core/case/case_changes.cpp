@@ -81,7 +81,10 @@ void Case::readChanges(const std::string& backupRoot, const RunContext& context)
     }
     std::vector<std::string> paths;
     std::ranges::transform(logDirs_, std::back_inserter(paths), pathInJournals);
+    ReadFailures failures;
+    failures.adopt(readFailures_);
     distributeChanges(knownChanges(paths, backupRoot, context.withoutProgress()), logDirs_);
+    readFailures_ = failures.ofReads();
 
     for (const CaseLogDir& logDir : logDirs_) {
         BrokerSource& source = ownSources_.at(logDir.broker);

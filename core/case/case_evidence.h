@@ -47,6 +47,7 @@ struct CaseEvidence : SettingsEvidence {
     std::map<std::string, std::int64_t> modifiedMs = {}; // of the logs that are plain files, by source
     std::map<std::string, std::string> filesOnDisk = {}; // the source of each plain file, by its path
     std::uint64_t bytes = 0;                             // of all texts that were taken as evidence
+    std::vector<ReadFailure> readFailures = {};          // that were met while the given paths were sorted
 
     /// Tells whether there is nothing to report on without data. A file list only describes data, so it does not count.
     bool empty() const { return logs.empty() && settings.empty() && unread.empty(); }

@@ -258,11 +258,14 @@ private:
 SortedPaths sortPaths(const std::vector<std::string>& paths, const OpenChoices& choices, const RunContext& context,
                       CaseEvidence known)
 {
+    const ReadFailures failures;
     PathSorter sorter(choices, context, std::move(known));
     for (const std::string& path : paths) {
         sorter.add(path);
     }
-    return std::move(sorter).finish();
+    SortedPaths sorted = std::move(sorter).finish();
+    sorted.evidence.readFailures = failures.ofReads();
+    return sorted;
 }
 
 Case openCase(const std::vector<std::string>& paths, StartOptions given, const RunContext& context,

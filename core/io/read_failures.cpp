@@ -44,7 +44,15 @@ ReadFailures::~ReadFailures()
     std::erase(failureRegistry().collectors, this);
 }
 
-std::vector<ReadFailure> ReadFailures::all() const
+void ReadFailures::adopt(const std::vector<ReadFailure>& earlier)
+{
+    const std::lock_guard guard(failureRegistry().mutex);
+    for (const ReadFailure& failure : earlier) {
+        errors_.emplace(failure.path, failure.error);
+    }
+}
+
+std::vector<ReadFailure> ReadFailures::ofReads() const
 {
     // A page of a mapping that the disk failed to read is only recorded now. That takes the mutex, so it comes first.
     BusGuard::recordUnreadable();
@@ -54,6 +62,13 @@ std::vector<ReadFailure> ReadFailures::all() const
     for (const auto& [path, error] : errors_) {
         failures.push_back({path, error});
     }
+    return failures;
+}
+
+std::vector<ReadFailure> ReadFailures::all() const
+{
+    std::vector<ReadFailure> failures = ofReads();
+    const std::lock_guard guard(failureRegistry().mutex);
     for (const auto& [path, archive] : failureRegistry().archives) {
         if (const auto ofArchive = archive.lock()) {
             failures.insert(failures.end(), ofArchive->begin(), ofArchive->end());

@@ -32,6 +32,11 @@ public:
     ReadFailures& operator=(const ReadFailures&) = delete;
     ~ReadFailures();
 
+    /// Adds those of earlier work whose results are used again, so that its files are not read again.
+    void adopt(const std::vector<ReadFailure>& earlier);
+
+    /// Those of reads that were tried, without what archives are known to lack.
+    std::vector<ReadFailure> ofReads() const;
     std::vector<ReadFailure> all() const;
     /// Those at or below `path`, and that of an archive around it.
     std::vector<ReadFailure> affecting(const std::string& path) const;

@@ -136,6 +136,7 @@ public:
     {
         result_.coverage = {.depth = options.depth, .partitions = 0, .filtered = !options.only.empty()};
         std::ranges::transform(subject.brokers(), std::back_inserter(result_.sources), &Broker::source);
+        failures_.adopt(subject.readFailures());
     }
 
     Assessment run() &&
@@ -164,6 +165,7 @@ public:
         takeAll(checkRoomForReplicas(case_, result_.replicas, result_.findings, context_));
         takeAll(checkLastQuorumLeader(case_, result_.findings));
         takeEvidence();
+        coverReadErrors();
 
         conclude();
         return std::move(result_);
@@ -178,6 +180,19 @@ private:
                 events_.failed({}, error);
             }
         }
+    }
+
+    /// Any file can forbid any broker's start: a peer's log, the settings, a server log or a journal.
+    void coverReadErrors()
+    {
+        const std::vector<Error> errors = readErrorsOf(case_, failures_);
+        for (const Error& error : errors) {
+            result_.coverage.addUnreadable(error);
+        }
+        for (auto& [broker, reading] : startupReadings_) {
+            reading.hasReadError = !errors.empty();
+        }
+
         addReadFailures(result_.coverage, {}); // drops repeats: a cut archive is in the inventory and a failed read
         if (options_.cache != nullptr && !result_.coverage.unreadable.empty()) {
             options_.cache->clear(); // a replay would hide the read errors

@@ -13,6 +13,7 @@
 #include <set>
 
 #include "core/base/escape.h"
+#include "core/case/case_evidence.h"
 #include "core/format/file_name.h"
 #include "core/health/catalogue/finding_sets.h"
 
@@ -41,6 +42,25 @@ bool isConsultedFor(const std::string& member, const std::string& partitionDir)
     const std::string dir = parentPath(member);
     return partitionDir.empty() || dir.ends_with('/' + partitionDir) || isSharedByPartitions(member, dir) ||
            isSharedByPartitions(member, parentPath(dir));
+}
+
+/// A failure has the path by which its file was opened, which may or may not be resolved.
+std::vector<std::string> placesReadFor(const Case& subject)
+{
+    std::vector<std::string> named = subject.paths();
+    named.push_back(subject.backupRoot());
+    for (const auto& [path, source] : subject.evidence().filesOnDisk) {
+        named.push_back(path);
+    }
+    for (const CaseLogDir& logDir : subject.logDirs()) {
+        named.push_back(logDir.directory->displayPath(""));
+    }
+
+    std::vector<std::string> places = named;
+    for (const std::string& path : named) {
+        places.push_back(realPath(path).value_or(path));
+    }
+    return places;
 }
 
 } // namespace
@@ -133,6 +153,27 @@ void addReadFailures(Coverage& coverage, const std::vector<ReadFailure>& failure
     }
     std::set<std::string> listed;
     std::erase_if(coverage.unreadable, [&](const Text& gap) { return !listed.insert(english(gap)).second; });
+}
+
+std::vector<Error> readErrorsOf(const Case& subject, const ReadFailures& failures)
+{
+    std::vector<Error> errors;
+    for (const Unread& unread : subject.unread()) {
+        if (unread.kind == Unread::Kind::Evidence && unread.why.code == Errc::Io) {
+            errors.push_back(unread.why);
+        }
+    }
+
+    // The failures are those of the whole process, in which another window can have another case.
+    const std::vector<ReadFailure> failed = failures.ofReads();
+    const std::vector<std::string> places = failed.empty() ? std::vector<std::string>() : placesReadFor(subject);
+    for (const ReadFailure& failure : failed) {
+        const auto hasIt = [&failure](const std::string& place) { return isAtOrBelow(failure.path, place); };
+        if (failure.error.code == Errc::Io && std::ranges::any_of(places, hasIt)) {
+            errors.push_back(failure.error);
+        }
+    }
+    return errors;
 }
 
 } // namespace core

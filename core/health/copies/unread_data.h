@@ -25,4 +25,7 @@ void addReadFailures(Coverage& coverage, const std::vector<ReadFailure>& failure
 /// A file of the partition was altered in transit or failed to read, so nothing can be said about its offsets.
 bool hasUnusableFile(const PartitionDir& partition, const ReadFailures& failures);
 
+/// Returns the errors of the failed reads of any file of the case: data in view or not, evidence and journals.
+std::vector<Error> readErrorsOf(const Case& subject, const ReadFailures& failures);
+
 } // namespace core

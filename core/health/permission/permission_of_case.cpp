@@ -38,6 +38,10 @@ bool isGivenAsBroker(const Case& subject, const Broker& broker)
 const char* whyStartupIsUnread(const Case& subject, const Assessment& assessment, const Broker& broker,
                                const StartupReading& reading)
 {
+    if (reading.hasReadError) {
+        return CORE_TEXT("core", "A file could not be read, and may show that a start loses records.");
+    }
+
     const Coverage& coverage = reading.coverage;
     const auto saysOwnNotSent = [&](const Finding& each) {
         return saysNotSent(each) && &subject.brokerOf(each.logDir) == &broker;

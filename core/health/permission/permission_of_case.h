@@ -10,6 +10,7 @@ namespace core {
 struct StartupReading {
     Coverage coverage = {};
     bool hasSkippedPartition = false; // the startup of some partition was not simulated
+    bool hasReadError = false;        // on any file of the case, also a peer's, the settings or a server log
 };
 
 /// `readings` is by broker, and `assessment` needs only its findings, its coverage and its replicas.

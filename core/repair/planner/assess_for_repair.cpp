@@ -61,7 +61,8 @@ Result<Assessment> assessForRepair(const Case& files, const RepairRequest& reque
         }
     };
 
-    const ReadFailures failures; // sees the reads that fail in this process from here on
+    ReadFailures failures; // sees the reads that fail in this process from here on
+    failures.adopt(files.readFailures());
     Assessment assessment = assess(files, options, context, progress);
     if (assessment.error && (assessment.isCancelled() || !readAnyPartition)) {
         return *assessment.error;

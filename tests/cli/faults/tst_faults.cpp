@@ -10,6 +10,7 @@
 #include "core/codec/codec.h"
 #include "tests/support/archives.h"
 #include "tests/support/bytes.h"
+#include "tests/support/fixtures.h"
 #include "tests/support/partition_builder.h"
 #include "tests/support/paths.h"
 
@@ -134,6 +135,25 @@ private Q_SLOTS:
         for (const std::string& each : faults) {
             const Outcome outcome = run(each, "check d --verbose");
             QVERIFY2(outcome.exitCode == 3 && outcome.has("log-torn-tail  zebra-0"), outcome.text.c_str());
+        }
+    }
+
+    /// Some of these are read only while the case is opened, and some are in no log directory.
+    void aReadErrorOnAnyFileAllowsNoStart()
+    {
+        test::copyTree(test::fixture("drills/healthy"), at("cluster"));
+        test::writeFile(at("cluster/server.properties"), test::ofText("node.id=1\nprocess.roles=broker,controller\n"));
+        test::writeFile(at("cluster/server.log"), test::ofText("[2026-01-01 00:00:00,000] INFO Loading logs.\n"));
+        const std::string check = "check cluster --depth walk --json";
+        const std::string safe = R"("state":"safe")";
+        const std::string complete = R"("complete":true)";
+        const Outcome sound = run("", check);
+        QVERIFY2(sound.has(safe) && sound.has(complete), sound.text.c_str());
+
+        for (const char* const file :
+             {"kafka-2/__cluster_metadata-0/quorum-state", "server.properties", "server.log"}) {
+            const Outcome outcome = run(fault("read", file), check);
+            QVERIFY2(outcome.exitCode == 3 && !outcome.has(safe) && !outcome.has(complete), outcome.text.c_str());
         }
     }
 
