@@ -409,9 +409,12 @@ private:
             }
 
             const bool mayBeOnOtherDisk = held.absence->kind == Absence::Kind::Elsewhere;
-            const bool hadRecords = held.absence->highWatermark > Offset{0};
+            // The checkpoint can be gone too, and is only a lower bound. Replicas that were not seen leave the peers
+            // unproven, but without any, nothing else asks where the records are.
+            const bool mayLoseRecords =
+                held.absence->highWatermark > Offset{0} || facts.isOnlyReplica || facts.wasCompared;
             facts.isUnaccountedFor =
-                mayBeOnOtherDisk || (hadRecords && !facts.hasOtherLeader && !cluster_.hasPartitionDir(dir));
+                mayBeOnOtherDisk || (mayLoseRecords && !facts.hasOtherLeader && !cluster_.hasPartitionDir(dir));
             if (!mayBeOnOtherDisk && !facts.wasCompared) {
                 judgeAbsentByFileLists(facts, partition, replicas, all.size() - 1);
             }
