@@ -69,7 +69,7 @@ struct NextStartup {
     enum class Outcome : std::uint8_t { Unknown, Clean, Unclean, DirOffline, WillNotStart };
     Outcome outcome = Outcome::Unknown;
     Rating rating = Rating::Unknown;
-    Text headline = {};             // "The broker will start and discard 34 records"
+    Text headline = {};             // "This log will load, but records are missing"
     Text brief = {};                // for a table cell: "loses 34"
     std::vector<Text> details = {}; // at most two, to follow the headline
     Text sentence = {};

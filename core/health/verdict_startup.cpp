@@ -22,15 +22,15 @@ std::int64_t signedCount(std::uint64_t count)
     return static_cast<std::int64_t>(std::min<std::uint64_t>(count, std::numeric_limits<std::int64_t>::max()));
 }
 
-/// Each pattern continues "The broker will start".
-const char* startsDespite(const Finding& remaining)
+/// Each pattern continues "This log will load".
+const char* loadsDespite(const Finding& remaining)
 {
     // A partition without a leader does not hold up a broker.
     const bool ofPartition = remaining.severity == Severity::Offline && remaining.has(Trait::Topic);
     switch (ofPartition ? Severity::Degraded : remaining.severity) {
     case Severity::Fatal:
     case Severity::Offline:
-        return CORE_TEXT("core", "%1, but may not become ready");
+        return CORE_TEXT("core", "%1, but the broker may not become ready");
     case Severity::Loss:
         return CORE_TEXT("core", "%1, but data is lost or at risk");
     case Severity::Wrong:
@@ -117,10 +117,11 @@ private:
         out_.details = std::move(details);
     }
 
-    Text willStart(const char* pattern = "%1") const
+    /// It speaks of the logs, because only the permission (permission_words.h) speaks for a broker.
+    Text willLoad(const char* pattern = "%1") const
     {
-        const Text start = sentence(outlook_.brokers > 1 ? CORE_TEXT("core", "The brokers will start")
-                                                         : CORE_TEXT("core", "The broker will start"));
+        const Text start = sentence(coverage_.partitions == 1 ? CORE_TEXT("core", "This log will load")
+                                                              : CORE_TEXT("core", "These logs will load"));
         return sentence(pattern, {arg::text(start)});
     }
 
@@ -178,11 +179,12 @@ private:
     {
         if (const std::int64_t records = signedCount(outlook_.lostRecords); records > 0) {
             set(Rating::Loss,
-                sentence(CORE_TEXT("core", "%1 and discard %2"), {arg::text(willStart()), discarded(records)}),
+                sentence(CORE_TEXT("core", "%1, but startup will discard %2"),
+                         {arg::text(willLoad()), discarded(records)}),
                 sentence(CORE_TEXT("core", "loses %1"), {briefCount(records)}),
                 {truncationSentence(), out_.lossSentence});
         } else if (!outlook_.stray.empty()) {
-            set(Rating::Loss, willStart(CORE_TEXT("core", "%1, but treat a partition as stray")),
+            set(Rating::Loss, willLoad(CORE_TEXT("core", "%1, but a partition is treated as stray")),
                 sentence(CORE_TEXT("core", "marked stray")), {outlook_.stray});
         } else if (!outlook_.possibleFailure.empty()) {
             set(Rating::Blocked, sentence(CORE_TEXT("core", "Startup can fail after an unclean shutdown")),
@@ -209,11 +211,11 @@ private:
     bool describeRemainingProblems()
     {
         if (found_.acknowledgedMissing) {
-            set(Rating::Loss, willStart(CORE_TEXT("core", "%1, but records are missing")),
+            set(Rating::Loss, willLoad(CORE_TEXT("core", "%1, but records are missing")),
                 sentence(CORE_TEXT("core", "records missing")),
                 {truncationSentence(), sentence(CORE_TEXT("core", "Acknowledged records are missing or corrupt."))});
         } else if (const Finding* const worst = found_.worstRemaining) {
-            set(std::max(Rating::Loss, ratingOf(worst->severity)), willStart(startsDespite(*worst)),
+            set(std::max(Rating::Loss, ratingOf(worst->severity)), willLoad(loadsDespite(*worst)),
                 sentence(CORE_TEXT("core", "problem remains")), {worst->broker, truncationSentence()});
         }
         return !out_.headline.empty();
@@ -228,7 +230,7 @@ private:
 
     void describeSuccess()
     {
-        set(Rating::Healthy, willStart(), sentence(CORE_TEXT("core", "starts")), {noLossSentence()});
+        set(Rating::Healthy, willLoad(), sentence(CORE_TEXT("core", "starts")), {noLossSentence()});
         if (outlook_.lostBytes > 0) {
             out_.brief = sentence(CORE_TEXT("core", "truncates tail"));
             out_.details = {truncationSentence(),
@@ -279,10 +281,14 @@ private:
                 {arg::count(outlook_.brokers)});
         }
 
-        const char* starts = CORE_TEXT("core", "The broker will start.");
         if (coverage_.otherPartitions > 0) {
-            starts = CORE_TEXT("core", "The broker will start if its other files are intact.");
-        } else if (coverage_.metadataUnread) {
+            return willLoad(outlook_.clean
+                                ? CORE_TEXT("core", "%1 without log recovery, because the last shutdown was clean.")
+                                : CORE_TEXT("core", "%1 with log recovery, because the last shutdown was unclean."));
+        }
+
+        const char* starts = CORE_TEXT("core", "The broker will start.");
+        if (coverage_.metadataUnread) {
             starts = CORE_TEXT("core", "The broker will start if its KRaft metadata is intact.");
         }
         return sentence(outlook_.clean
@@ -381,7 +387,9 @@ NextStartup nextStartupOf(std::span<const Finding> findings, const StartOutlook&
     for (const Finding& finding : findings) {
         worst = std::min(worst, ratingOf(finding.severity));
         found.unsettled |= finding.has(Trait::Unsettled) && !isProblem(finding);
-        const bool blocks = !finding.harmless && finding.effect <= BrokerEffect::DirOffline;
+        // A failure that only a server log shows may be over by now.
+        const bool blocks =
+            !finding.harmless && !finding.has(Trait::Logged) && finding.effect <= BrokerEffect::DirOffline;
         if (blocks && (found.blocking == nullptr || finding.effect < found.blocking->effect)) {
             found.blocking = &finding;
         }

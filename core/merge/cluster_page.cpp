@@ -75,8 +75,7 @@ void addAnswer(FrontPage& page, const ClusterReport& report)
     page.headline = page.incidents.empty() ? sentence(CORE_TEXT("core", "%1."), {arg::text(verdict.problem.title)})
                                            : page.incidents.front().title;
     page.style = headlineStyle(verdict);
-    page.outlook = verdict.problem.severity ? shownPermission(report.assessment)
-                                            : permissionSentences(report.assessment.startPermission);
+    page.outlook = permissionAfterHeadline(report.assessment);
     addSourceQuestion(page, report.assessment);
 }
 

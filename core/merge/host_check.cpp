@@ -324,9 +324,11 @@ private:
         const Text checked =
             checksWholeLogDirs_ ? sentence(CORE_TEXT("core", "the log directory")) : namesPhrase(trouble_.partitions);
         Text text = sentence(
-            hasCopies ? CORE_TEXT("core", "Check %1 together with the fetched copies and follow the steps shown, but "
-                                          "do not start any broker yet.")
-                      : CORE_TEXT("core", "Check %1 and follow the steps shown, but do not start any broker yet."),
+            hasCopies
+                ? CORE_TEXT("core", "Check %1 together with the fetched copies and follow the steps shown, but start "
+                                    "no broker from here until the next merge.")
+                : CORE_TEXT("core",
+                            "Check %1 and follow the steps shown, but start no broker from here until the next merge."),
             {arg::text(checked)});
 
         if (!ownLogDirs_.empty() && ownLogDirs_.front()->info.origin) {

@@ -12,6 +12,7 @@
 
 #include "core/health/catalogue/finding_sets.h"
 #include "core/health/permission/judge_start.h"
+#include "core/health/permission/lasting_problems.h"
 #include "core/io/path.h"
 
 namespace core {
@@ -302,6 +303,12 @@ void MergedPermission::addFindingOfMerge(Finding finding)
 
 void MergedPermission::addFindingOfHost(const Finding& finding)
 {
+    if (!logDirsWithLastingProblem({finding}).empty()) {
+        for (MergedBroker& broker : brokers_) {
+            broker.facts.identity.keepsProblem |= broker.facts.identity.broker == finding.input;
+        }
+    }
+
     // A stored finding has lost the steps of its row, and with them their hold.
     if (kEmptyLogDir.contains(finding.id)) {
         Finding held = finding;

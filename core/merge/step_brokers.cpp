@@ -70,6 +70,7 @@ void addProofsOfHosts(std::vector<StepBroker>& brokers, std::span<const HostedLo
 
     // One result can cover several brokers, and the worst speaks for their host.
     for (const BrokerPermission& each : permission.brokers) {
+        brokers[*each.broker].proof.isSafeAlready = permission.state() == StartState::Safe;
         BrokerPermission& ofHost = brokers[*each.broker].proof.afterSteps;
         if (!ofHost.broker || worseOf(ofHost.state(), each.state()) != ofHost.state()) {
             ofHost = each;

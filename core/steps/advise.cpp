@@ -27,6 +27,7 @@
 #include "core/health/assess/case_progress.h"
 #include "core/health/catalogue/named_facts.h"
 #include "core/health/log_answers/evidence_check.h"
+#include "core/health/permission/permission_of_case.h"
 #include "core/health/replicas/replica_survey.h"
 #include "core/health/verdict/source_question.h"
 #include "core/steps/cluster_hosts.h"
@@ -390,22 +391,6 @@ void mentionStoppedBrokers(Assessment& assessment, const Case& subject)
     }
 }
 
-/// A step can forbid a start for a reason that no finding has, as when the planner refuses a repair.
-void holdBrokersOfHolds(Assessment& assessment, const Case& subject)
-{
-    const auto hold = std::ranges::find(assessment.steps, StepSpec::Hold, &Step::kind);
-    if (hold == assessment.steps.end() || hold->incidents.empty() ||
-        assessment.startPermission.state() == StartState::Unsafe) {
-        return;
-    }
-    const Finding& fix = assessment.findings[assessment.incidents[hold->incidents.front()].first.fix];
-    for (BrokerPermission& permission : assessment.startPermission.brokers) {
-        if (permission.broker == subject.logDirs()[fix.logDir].broker) {
-            permission.ownStartup = {.state = StartState::Unsafe, .reason = hold->text};
-        }
-    }
-}
-
 /// Whether someone waits to start a broker of which only some files were sent, although those show no problem. The
 /// reader of a report does, and so does whoever has a crashed broker, has made a repair, or is asked for more files.
 bool awaitsProofOnHost(const Case& subject, const Assessment& assessment, const AssessOptions& options)
@@ -463,7 +448,7 @@ void advise(const Case& subject, const AssessOptions& options, Assessment& asses
         assessment.onlyCopyNote = noteOnChangedCopy(subject, assessment);
     }
 
-    holdBrokersOfHolds(assessment, subject);
+    assessment.startPermission = permissionWithSteps(assessment);
     mentionStoppedBrokers(assessment, subject);
     if (std::ranges::any_of(assessment.findings, &Finding::copyExplains)) {
         askForSource(assessment, brokerNamerOf(subject));

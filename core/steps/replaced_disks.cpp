@@ -17,6 +17,7 @@
 #include "core/health/replicas/empty_log_dir.h"
 #include "core/health/replicas/replica_phrases.h"
 #include "core/io/path.h"
+#include "core/steps/start_steps.h"
 
 namespace core {
 
@@ -196,8 +197,7 @@ private:
                 continue;
             }
             Step preview = previewStep(host);
-            preview.text = sentence(CORE_TEXT("core", "Preview the startup, and go on only if the preview allows the "
-                                                      "start or calls the startup itself safe."));
+            preview.text = sentence(kPreviewOwnStartup);
             addForHost(steps_, std::move(preview));
             nodes.push_back(*host.origin.nodeId);
             host.isRunning = true;

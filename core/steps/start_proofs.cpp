@@ -85,6 +85,7 @@ void addStartProofs(std::span<StepBroker> brokers, const CaseFacts& ofCase, cons
         const bool isSecondCopy = isForOrigin && ofCase.commands().origins()[i].sameHostAs;
         proof.isWanted =
             subject.brokers()[i].inView && !subject.brokers()[i].successor && !isSecondCopy && !startsNewCluster;
+        proof.isSafeAlready = assessment.startPermission.state() == StartState::Safe;
         proof.preview = isForOrigin ? previewStep(hostOfCase(ofCase.commands(), i)) : withCommand({}, preview);
         proof.previewsAfterRepair = isForOrigin && !reliesOnLeader(ofCase, i);
 

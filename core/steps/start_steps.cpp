@@ -222,8 +222,7 @@ private:
             preview.text = sentence(
                 proof.previewSeesPeers || proof.hasNoPeers
                     ? CORE_TEXT("core", "Preview the startup, and start no broker unless the preview allows it.")
-                    : CORE_TEXT("core", "Preview the startup, and go on only if the preview allows the start or calls "
-                                        "the startup itself safe."));
+                    : kPreviewOwnStartup);
             preview.kind = StepSpec::Check;
             preview.role = StepRole::Preview;
             preview.brokers = {i};
@@ -275,9 +274,7 @@ private:
                               .startsBroker = true,
                               .incidents = step.incidents});
         } else if (!needs.conditional.empty() && std::ranges::count(steps_, StepSpec::Hold, &Step::kind) == 0) {
-            preview.text =
-                followedBy(sentence(CORE_TEXT("core", "Preview the startup, and go on only if that is safe.")),
-                           commonStartText(needs));
+            preview.text = followedBy(sentence(kPreviewOwnStartup), commonStartText(needs));
             preview.startsBroker = true;
             introduceOwnCommand(preview);
         }

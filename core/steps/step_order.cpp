@@ -464,12 +464,12 @@ private:
         if (std::ranges::any_of(turn, runsAndStopsJointly)) {
             return jointStop_.text(turn, runs, [this](const Turn& brokers) { return namesOf(brokers); });
         }
-        if (isClusterDown(turn)) {
-            return sentence(CORE_TEXT("core", "Keep the brokers stopped."));
-        }
         const StepBroker& broker = brokers_[turn.front()]; // a running broker is alone in its turn
         if (!broker.running) {
-            return sentence(CORE_TEXT("core", "Keep %1 stopped."), {arg::text(namesOf(turn))});
+            const Text names = isClusterDown(turn) ? sentence(CORE_TEXT("core", "the brokers")) : namesOf(turn);
+            return sentence(broker.proof.isSafeAlready ? CORE_TEXT("core", "Keep %1 stopped during the repair.")
+                                                       : CORE_TEXT("core", "Keep %1 stopped."),
+                            {arg::text(names)});
         }
 
         Text stop = sentence(CORE_TEXT("core", "Stop %1."), {arg::text(namesOf(turn))});

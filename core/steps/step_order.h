@@ -14,6 +14,7 @@ struct StartProof {
     bool hasNoPeers = false;          // so that no change of its files can affect another replica
     bool isWanted = true;             // false for a broker that is only context, which no step starts
     bool isBestToStart = false;
+    bool isSafeAlready = false; // like all other brokers, so only the repair needs it stopped
 
     Step preview = {};                   // its command and host; without a command if the broker's files are unknown
     bool previewSeesPeers = false;       // so that its answer is the whole permission

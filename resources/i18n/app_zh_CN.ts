@@ -29859,6 +29859,398 @@
         <source>Of %1, produce only those again that consumers lack.</source>
         <translation>对于 %1，只重新生产消费者缺少的那些消息。</translation>
     </message>
+    <message>
+        <source>Its own files will load, but %1</source>
+        <translation>它自己的文件可以加载，但%1</translation>
+    </message>
+    <message>
+        <source>Their own files will load, but %1</source>
+        <translation>它们自己的文件可以加载，但%1</translation>
+    </message>
+    <message>
+        <source>The problem stays until it is repaired.</source>
+        <translation>问题在修复前会一直存在。</translation>
+    </message>
+    <message>
+        <source>The start of %1 is not proven safe.</source>
+        <translation>尚未证实启动 %1 是安全的。</translation>
+    </message>
+    <message>
+        <source>A file could not be read, and may show that a start loses records.</source>
+        <translation>有文件无法读取，其内容可能表明启动会丢失消息。</translation>
+    </message>
+    <message>
+        <source>Run seglens check with --partition for its steps.</source>
+        <translation>运行带 --partition 的 seglens check 可获得处理步骤。</translation>
+    </message>
+    <message>
+        <source>The replicas were not compared, because the logs are large. Run seglens check to see whether an election can discard records.</source>
+        <translation>日志较大，因此没有比较副本。请运行 seglens check，查看选举是否可能丢弃消息。</translation>
+    </message>
+    <message>
+        <source>The simulated startup completes (Kafka %1, %2).</source>
+        <translation>模拟的启动过程能够完成（Kafka %1，%2）。</translation>
+    </message>
+    <message>
+        <source>This log will load (Kafka %1, %2).</source>
+        <translation>此日志可以加载（Kafka %1，%2）。</translation>
+    </message>
+    <message>
+        <source>Go on only if a preview allows the start or says &quot;Its own files will load&quot;.</source>
+        <translation>仅当预览结果允许启动，或显示“它自己的文件可以加载”时，才继续。</translation>
+    </message>
+    <message>
+        <source>%1, but the broker may not become ready</source>
+        <translation>%1，但 broker 可能无法就绪</translation>
+    </message>
+    <message>
+        <source>This log will load</source>
+        <translation>此日志可以加载</translation>
+    </message>
+    <message>
+        <source>These logs will load</source>
+        <translation>这些日志可以加载</translation>
+    </message>
+    <message>
+        <source>%1, but startup will discard %2</source>
+        <translation>%1，但启动会丢弃 %2</translation>
+    </message>
+    <message>
+        <source>%1, but a partition is treated as stray</source>
+        <translation>%1，但有一个分区会被视为 stray 分区</translation>
+    </message>
+    <message>
+        <source>%1 without log recovery, because the last shutdown was clean.</source>
+        <translation>%1。上次是正常关闭，因此不执行日志恢复。</translation>
+    </message>
+    <message>
+        <source>%1 with log recovery, because the last shutdown was unclean.</source>
+        <translation>%1。上次是非正常关闭，因此会执行日志恢复。</translation>
+    </message>
+    <message>
+        <source>{broker} did not start. {problem}.</source>
+        <translation>{broker} 未能启动。{problem}。</translation>
+    </message>
+    <message>
+        <source>{broker} did not become ready. {problem}.</source>
+        <translation>{broker} 未能就绪。{problem}。</translation>
+    </message>
+    <message>
+        <source>The last startup failed. That can recur until its cause is fixed.</source>
+        <translation>上次启动失败。在原因消除之前，故障可能再次发生。</translation>
+    </message>
+    <message>
+        <source>settings</source>
+        <translation>配置</translation>
+    </message>
+    <message>
+        <source>some nodes&apos; settings</source>
+        <translation>部分节点的配置</translation>
+    </message>
+    <message>
+        <source>server logs</source>
+        <translation>服务端日志</translation>
+    </message>
+    <message>
+        <source>some server logs</source>
+        <translation>部分服务端日志</translation>
+    </message>
+    <message>
+        <source>Judged without %1 or %2.</source>
+        <translation>判断时缺少%1和%2。</translation>
+    </message>
+    <message>
+        <source>Judged without %1.</source>
+        <translation>判断时缺少%1。</translation>
+    </message>
+    <message>
+        <source>Too few replicas were in sync, so the high watermark stood still while writes with acks=1 went on.</source>
+        <translation>同步副本太少，高水位停止推进，而 acks=1 的写入仍在继续。</translation>
+    </message>
+    <message>
+        <source>Truncate {dir} on {broker} to offset {offset}, as its start would. This can be undone.</source>
+        <translation>把 {broker} 上的 {dir} 截断到偏移量 {offset}，与它启动后所做的相同。此操作可以撤销。</translation>
+    </message>
+    <message>
+        <source>Produce the exported records again if you still need them. They get new offsets.</source>
+        <translation>如果仍需要导出的消息，请重新生产。它们会得到新的偏移量。</translation>
+    </message>
+    <message>
+        <source>Verify an index against its log without printing its entries</source>
+        <translation>对照日志校验索引，不显示索引项</translation>
+    </message>
+    <message>
+        <source>Largest batch to read when verifying an offset index</source>
+        <translation>校验偏移量索引时可读取的最大批次大小</translation>
+    </message>
+    <message>
+        <source>A closed segment&apos;s time index ends with its largest timestamp. If the index is empty, retention uses the modification time of the .log file instead.</source>
+        <translation>已关闭日志段的时间索引以其最大时间戳结尾。若索引为空，保留策略会改用 .log 文件的修改时间。</translation>
+    </message>
+    <message>
+        <source>The broker takes a segment&apos;s largest timestamp from its last time index entry. If that is too old, timestamp lookups miss the newer records, and retention can delete the segment too early.</source>
+        <translation>Broker 以最后一个时间索引项作为日志段的最大时间戳。若它过早，按时间戳查找会漏掉较新的消息，保留策略也可能过早删除该日志段。</translation>
+    </message>
+    <message>
+        <source>Time index mismatch: entry {entry} has offset {entryOffset}, but its timestamp, {entryTimestamp}, is already reached at offset {rightOffset}.</source>
+        <translation>时间索引不匹配：索引项 {entry} 的偏移量为 {entryOffset}，但其时间戳 {entryTimestamp} 在偏移量 {rightOffset} 处就已出现。</translation>
+    </message>
+    <message>
+        <source>Keep %1 stopped during the repair.</source>
+        <translation>修复期间保持 %1 处于停止状态。</translation>
+    </message>
+    <message>
+        <source>the change was stopped: %1</source>
+        <translation>更改已中止：%1</translation>
+    </message>
+    <message>
+        <source>Deleted segment that the broker has open</source>
+        <translation>已删除但 broker 仍打开的日志段</translation>
+    </message>
+    <message>
+        <source>A .log file was deleted while the broker runs. The broker still reads and writes it, and its records can be rescued until the broker stops.</source>
+        <translation>broker 运行期间有 .log 文件被删除。broker 仍在读写该文件，在它停止之前可以抢救其中的消息。</translation>
+    </message>
+    <message numerus="yes">
+        <source>The broker has %n deleted segments of {partition} open, starting with {firstFile}.</source>
+        <translation>
+            <numerusform>broker 仍打开着 {partition} 的 %n 个已删除的日志段，第一个是 {firstFile}。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>A person or a cleanup job deleted the files while the broker was running.</source>
+        <translation>broker 运行期间，有人或清理任务删除了这些文件。</translation>
+    </message>
+    <message>
+        <source>The broker serves these records until it stops. It can fail as soon as it rolls, compacts or deletes a segment.</source>
+        <translation>broker 在停止之前仍会提供这些消息。一旦滚动、压实或删除日志段，它就可能出错退出。</translation>
+    </message>
+    <message>
+        <source>Do not stop the broker. Follow the steps of the check to rescue the files.</source>
+        <translation>不要停止 broker。请按检查给出的步骤抢救这些文件。</translation>
+    </message>
+    <message>
+        <source>Segments of {partitions} were deleted, and can be rescued only while the broker keeps running.</source>
+        <translation>{partitions} 的日志段已被删除，只有在 broker 保持运行时才能抢救。</translation>
+    </message>
+    <message>
+        <source>Confirm in the server log that the broker did not delete these segments.</source>
+        <translation>请在服务端日志中确认这些日志段不是 broker 删除的。</translation>
+    </message>
+    <message>
+        <source>Rescued if the broker still has their files open</source>
+        <translation>若 broker 仍打开着其文件，则可抢救</translation>
+    </message>
+    <message>
+        <source>No other replica has these records. The broker can run without them.</source>
+        <translation>其他副本都没有这些消息。没有它们，broker 也能运行。</translation>
+    </message>
+    <message>
+        <source>Do not stop the broker</source>
+        <translation>不要停止 broker</translation>
+    </message>
+    <message>
+        <source>A broker has locked %1, and has deleted segments open. Do not stop it before you have run seglens check.</source>
+        <translation>有 broker 锁定了 %1，并且仍打开着已删除的日志段。运行 seglens check 之前不要停止它。</translation>
+    </message>
+    <message>
+        <source>Do not stop the broker yet, because it keeps deleted segments open. To look for them, check all its log directories on its host, as its user.</source>
+        <translation>暂时不要停止 broker，因为它会保持已删除的日志段打开。要查找它们，请在它的主机上以它的用户检查其所有日志目录。</translation>
+    </message>
+    <message>
+        <source>If the broker&apos;s container ends with it, run the shell commands on the container&apos;s host, under the broker&apos;s user ID and with the host&apos;s path of the log directory.</source>
+        <translation>如果容器会随 broker 一起结束，请在宿主机上以 broker 的用户 ID 运行 shell 命令，并使用日志目录在宿主机上的路径。</translation>
+    </message>
+    <message>
+        <source>As the broker&apos;s user, list the deleted segments that it has open. If it has none, skip the next %1 steps.</source>
+        <translation>以 broker 的用户列出它仍打开着的已删除日志段。如果没有，请跳过接下来的 %1 步。</translation>
+    </message>
+    <message>
+        <source>As the broker&apos;s user, keep the deleted segments open in a background process. This prints their size, which must fit into the folder at the end of the command.</source>
+        <translation>以 broker 的用户，用后台进程保持已删除的日志段打开。命令会输出它们的大小，命令末尾的文件夹必须容纳得下。</translation>
+    </message>
+    <message>
+        <source>Copy them at once. Producers can go on writing.</source>
+        <translation>立即复制它们。生产者可以继续写入。</translation>
+    </message>
+    <message>
+        <source>If both commands succeeded, stop the broker, but not its host, and turn off its automatic restart.</source>
+        <translation>如果两条命令都成功，请停止 broker（不要关闭主机），并关闭其自动重启。</translation>
+    </message>
+    <message>
+        <source>Copy the segments again, to get the records that were written since.</source>
+        <translation>再次复制这些日志段，以取得此后写入的消息。</translation>
+    </message>
+    <message>
+        <source>Put the copies back into their partitions.</source>
+        <translation>把复制出的文件放回各自的分区。</translation>
+    </message>
+    <message>
+        <source>Check again. If that finds a problem, such as missing indexes, follow its steps up to the start.</source>
+        <translation>再次检查。如果发现问题（例如缺少索引），请执行其中启动之前的步骤。</translation>
+    </message>
+    <message>
+        <source>Preview the startup.</source>
+        <translation>预览启动。</translation>
+    </message>
+    <message>
+        <source>Start the broker if the preview says that it can be started. For a start that is not proven safe, other brokers must be leading all its replicated partitions.</source>
+        <translation>如果预览表明可以启动，请启动 broker。若启动未被证明安全，则它的所有多副本分区都必须正由其他 broker 担任 leader。</translation>
+    </message>
+    <message>
+        <source>Once consumers can read the rescued records, delete the copies.</source>
+        <translation>消费者能读到抢救回的消息后，删除复制出的文件。</translation>
+    </message>
+    <message>
+        <source>Do not stop the broker if it still runs. On its host, as its user, this lists the deleted segments that it has open. To rescue those, check its log directory there.</source>
+        <translation>如果 broker 仍在运行，不要停止它。在它的主机上以它的用户运行此命令，可列出它仍打开着的已删除日志段。要抢救它们，请在那里检查其日志目录。</translation>
+    </message>
+    <message>
+        <source>Do not stop the broker yet, and let nothing delete more files. It still has the deleted segments open, and they vanish when it ends.</source>
+        <translation>暂时不要停止 broker，也不要再删除任何文件。它仍打开着已删除的日志段，进程一结束它们就会消失。</translation>
+    </message>
+    <message>
+        <source>Do not stop the broker yet, and let nothing delete more files. It may still have the missing segments open, and they vanish when it ends.</source>
+        <translation>暂时不要停止 broker，也不要再删除任何文件。它可能仍打开着缺失的日志段，进程一结束它们就会消失。</translation>
+    </message>
+    <message>
+        <source>Go on only if no deleted segment was listed.</source>
+        <translation>仅当没有列出已删除的日志段时才继续。</translation>
+    </message>
+    <message>
+        <source>Do not stop the broker if it still runs, because it keeps deleted segments open. Follow the steps of the check.</source>
+        <translation>如果 broker 仍在运行，不要停止它，因为它会保持已删除的日志段打开。请按检查给出的步骤操作。</translation>
+    </message>
+    <message>
+        <source>Fetched copies do not show what the other brokers have now. Merge new results.</source>
+        <translation>取回的拷贝不能说明其他 broker 现在有什么。请合并新的结果。</translation>
+    </message>
+    <message>
+        <source>Start no broker until a merge of new results allows it.</source>
+        <translation>在新结果的合并允许之前，不要启动任何 broker。</translation>
+    </message>
+    <message>
+        <source>Compare with this copy from another broker, which is only read; repeatable</source>
+        <translation>与这份来自其他 broker 的拷贝比较，该拷贝只会被读取；可重复</translation>
+    </message>
+    <message>
+        <source>Compare the copies of --replica as check does, and also make the other repairs</source>
+        <translation>像 check 那样比较 --replica 的拷贝，并同时执行其他修复</translation>
+    </message>
+    <message>
+        <source>Directory ID in the quorum</source>
+        <translation>仲裁中的目录 ID</translation>
+    </message>
+    <message>
+        <source>Only if the other controllers have a leader, start this one and remove its old directory ID. Otherwise check the files of all nodes together.</source>
+        <translation>仅当其他控制器已有 leader 时，才启动此控制器并移除它的旧目录 ID。否则请把所有节点的文件放在一起检查。</translation>
+    </message>
+    <message>
+        <source>Voter {node} no longer has the directory ID by which the quorum knows it, and the remaining voters are no majority.</source>
+        <translation>投票者 {node} 已不再具有仲裁所记录的目录 ID，而其余投票者不足多数。</translation>
+    </message>
+    <message>
+        <source>Write the old directory ID of controller {node} back. Metadata changes that only the old disks had stay lost, and those disks must never be used again.</source>
+        <translation>写回控制器 {node} 的旧目录 ID。只存在于旧磁盘上的元数据变更无法找回，这些磁盘也绝不能再使用。</translation>
+    </message>
+    <message>
+        <source>Stop all nodes, or keep them stopped. No leader is elected until a majority of the controllers has its old directory IDs.</source>
+        <translation>停止所有节点，或让它们保持停止。在多数控制器恢复旧目录 ID 之前，选不出 leader。</translation>
+    </message>
+    <message>
+        <source>Do not edit meta.properties yet. Once the metadata logs are restored, the next answer for all nodes has the commands for the old directory IDs.</source>
+        <translation>先不要修改 meta.properties。元数据日志恢复后，针对所有节点的下一次回答会给出写回旧目录 ID 的命令。</translation>
+    </message>
+    <message>
+        <source>On controller {node}, the log directory with the metadata log must get the voter&apos;s old directory.id, and no other may have it. seglens check on that host names the ID.</source>
+        <translation>在控制器 {node} 上，存放元数据日志的日志目录必须使用该投票者的旧 directory.id，其他目录都不能使用它。在该主机上运行 seglens check 可看到此 ID。</translation>
+    </message>
+    <message>
+        <source>A crash may have destroyed records of %1 from offset %2 on.</source>
+        <translation>崩溃可能已破坏 %1 从偏移量 %2 起的消息。</translation>
+    </message>
+    <message>
+        <source>The crash has destroyed offsets %2 to at least %3 in this replica of %1. They may have been acknowledged.</source>
+        <translation>崩溃破坏了 %1 的此副本中从偏移量 %2 到至少 %3 的消息。它们可能已被确认。</translation>
+    </message>
+    <message numerus="yes">
+        <source>Until a repair or a start, %n of them can be exported with seglens records --filter corrupt.</source>
+        <translation>
+            <numerusform>在修复或启动之前，其中 %n 条可用 seglens records --filter corrupt 导出。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>More replicas are affected in the same way.</source>
+        <translation>还有更多副本受到同样的影响。</translation>
+    </message>
+    <message>
+        <source>%1 Records that a crash has destroyed stay lost. This can be undone.</source>
+        <translation>%1被崩溃破坏的消息无法找回。此操作可以撤销。</translation>
+    </message>
+    <message>
+        <source>This plan does not save the records in the bytes that it discards.</source>
+        <translation>此方案无法挽回它所丢弃的字节中的消息。</translation>
+    </message>
+    <message>
+        <source>another process, such as a starting broker, is writing to %1</source>
+        <translation>另一个进程（例如正在启动的 broker）正在写入 %1</translation>
+    </message>
+    <message>
+        <source>the data for %1 has changed since the plan was made, or could not be read</source>
+        <translation>要写入 %1 的数据在方案生成后发生了变化，或无法读取</translation>
+    </message>
+    <message>
+        <source>Check %1 together with the fetched copies and follow the steps shown, but start no broker from here until the next merge.</source>
+        <translation>将 %1 与取得的副本一起检查，并按给出的步骤操作，但从这一步起到下次合并之前，不要启动任何 broker。</translation>
+    </message>
+    <message>
+        <source>Check %1 and follow the steps shown, but start no broker from here until the next merge.</source>
+        <translation>检查 %1，并按给出的步骤操作，但从这一步起到下次合并之前，不要启动任何 broker。</translation>
+    </message>
+    <message>
+        <source>Start the controller, and remove its old directory ID from the quorum. That needs a majority of the voters running with their old disks.</source>
+        <translation>启动该控制器，并从仲裁中移除它的旧目录 ID。这需要多数投票者正使用原来的磁盘运行。</translation>
+    </message>
+    <message>
+        <source>On controller {node}, the log directory with the metadata log must get the voter&apos;s old directory.id, and no other may have it. seglens check --json on that host names the ID.</source>
+        <translation>在控制器 {node} 上，存放元数据日志的日志目录必须使用该投票者的旧 directory.id，其他目录都不能使用它。在该主机上运行 seglens check --json 可看到此 ID。</translation>
+    </message>
+    <message>
+        <source>Start the broker. It repairs the files itself, but the destroyed records stay lost.</source>
+        <translation>启动 broker。它会自行修复文件，但被破坏的消息无法找回。</translation>
+    </message>
+    <message>
+        <source>the change is incomplete: make sure that the broker is stopped, and run seglens check</source>
+        <translation>更改未完成：请确认 broker 已停止，然后运行 seglens check</translation>
+    </message>
+    <message>
+        <source>Startup would fail.</source>
+        <translation>启动会失败。</translation>
+    </message>
+    <message>
+        <source>A log directory would go offline.</source>
+        <translation>日志目录会离线。</translation>
+    </message>
+    <message>
+        <source>A start can lose records.</source>
+        <translation>启动可能丢失消息。</translation>
+    </message>
+    <message>
+        <source>Leave every start to the merge of new results.</source>
+        <translation>是否启动任何 broker，都以新结果的合并为准。</translation>
+    </message>
+    <message>
+        <source>Replication never fills a gap. With the broker stopped, restore the .log file from a backup, or copy the partition from a replica that has these offsets and all later ones intact.</source>
+        <translation>副本复制不会填补空缺。请在 broker 停止时从备份恢复 .log 文件，或从这些偏移量及其后所有偏移量都完好的副本复制该分区。</translation>
+    </message>
+    <message>
+        <source>Look at dmesg, df and the mount options. Repair or replace the volume, and run seglens check on it afterwards. Copy a failing disk with ddrescue first.</source>
+        <translation>查看 dmesg、df 和挂载选项。修复或更换该卷，然后对其运行 seglens check。磁盘即将损坏时，先用 ddrescue 复制。</translation>
+    </message>
+    <message>
+        <source>Look at df and dmesg. Enlarge or repair the volume, and run seglens check on it afterwards.</source>
+        <translation>请查看 df 和 dmesg。扩容或修复该卷，然后对它运行 seglens check。</translation>
+    </message>
 </context>
 <context>
     <name>ui::AbsenceCover</name>
@@ -32059,6 +32451,10 @@ should be %3.</source>
     <message>
         <source>Only occurrence 1 has further facts.</source>
         <translation>只有第 1 处有更多信息。</translation>
+    </message>
+    <message>
+        <source>Rebuilds the indexes that have this problem. No .log file is changed, and the rebuild can be undone.</source>
+        <translation>重建有此问题的索引。不会改动任何 .log 文件，且重建可以撤销。</translation>
     </message>
 </context>
 <context>

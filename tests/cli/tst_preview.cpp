@@ -110,8 +110,10 @@ void TestPreview::onlyWhatFailsOrDiscardsIsPrinted()
     QCOMPARE(preview({logDir("base-plain-clean")}).out.find("Grow"), std::string::npos);
     const std::string healthy = test::fixture("drills/healthy") + "/kafka-1";
     const std::string quiet = runCli({"preview", healthy}).out;
-    QVERIFY2(quiet.find("The startup itself is safe.") == quiet.find('\n') + 1, quiet.c_str());
-    QCOMPARE(std::ranges::count(quiet, '\n'), 3); // the last says that the other replicas were not compared
+    QVERIFY2(quiet.find("The start of broker 1 is not proven safe. Its own files will load, but an election") ==
+                 quiet.find('\n') + 1,
+             quiet.c_str());
+    QCOMPARE(std::ranges::count(quiet, '\n'), 2); // the last says that the other replicas were not compared
     QVERIFY(runCli({"preview", healthy, "--verbose"}).out.find("an older version fails") != std::string::npos);
     QCOMPARE(runCli({"preview", healthy, "--json"}).out, runCli({"preview", healthy, "--json", "--verbose"}).out);
 
@@ -125,7 +127,7 @@ void TestPreview::eachBrokerHasOneLine()
 {
     // Three brokers with two disks each.
     const std::string out = runCli({"preview", test::fixture("account/two-disks-healthy")}).out;
-    QVERIFY2(QString::fromStdString(out).count(u"The broker will start") == 3, out.c_str());
+    QVERIFY2(QString::fromStdString(out).count(u"The simulated startup completes") == 3, out.c_str());
 }
 
 void TestPreview::aCleanStart()
@@ -169,7 +171,7 @@ void TestPreview::aCutIsALoss()
     QVERIFY(cut["from"] == 181 && cut["to"] == 181 && cut["bytes"] == 100);
 
     const std::string text = preview({logDir("crc-s1-first-unclean"), "--verbose"}).out;
-    for (const char* line : {"The broker will start (Kafka 4.4.0, unclean shutdown).", "\nDelete segment   segment 98 ",
+    for (const char* line : {"The simulated startup completes (Kafka 4.4.0, unclean shutdown).", "\nDelete segment   segment 98 ",
                              "\nLost: offsets 49 to 180, ",
                              "\nAfter loading: log start offset 0, log end offset 49, recovery point 0, 2 segments.\n",
                              "    The batch at position 0 of 00000000000000000049.log is corrupt.\n"}) {

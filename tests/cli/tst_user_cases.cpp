@@ -144,7 +144,7 @@ std::vector<Question> aboutIndexes()
          withoutIndexes,
          {"preview", "DIR", "--verbose"},
          {},
-         {"The broker will start (Kafka", ", clean shutdown).",
+         {"The simulated startup completes (Kafka", ", clean shutdown).",
           "reads 2,166 bytes to rebuild the indexes of 3 segments before it serves the partition",
           "Rebuild indexes  segment 0"}},
         known({16}, "negative entry in an offset index", "degraded"), // it only slows fetches down

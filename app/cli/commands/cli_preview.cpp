@@ -234,12 +234,12 @@ std::vector<core::Text> harmTo(const core::PartitionStart& partition, const core
     return sentences;
 }
 
-bool areStartupsSafe(const core::StartPermission& permission)
+/// Where the permission speaks of the start, no other sentence does.
+const char* adviceToCheck(const core::StartPermission& permission)
 {
-    const auto isSafe = [](const core::BrokerPermission& each) {
-        return each.ownStartup.state == core::StartState::Safe;
-    };
-    return !permission.brokers.empty() && std::ranges::all_of(permission.brokers, isSafe);
+    return permission.brokers.empty()
+               ? CORE_TEXT("core", "Run seglens check before you start a broker. It lists the steps to take.")
+               : CORE_TEXT("core", "Run seglens check for the steps that fix this.");
 }
 
 /// Ends the answer with the permission to start. An unsafe start counts as a loss for --fail-on.
@@ -249,12 +249,7 @@ void concludeWithPermission(Session& session, const core::StartPermission& permi
         return;
     }
 
-    // A host alone can settle no more than this, and the steps ask for this sentence.
     core::Sheet sheet{.answer = core::permissionSentences(permission)};
-    if (permission.state() == core::StartState::Unknown && areStartupsSafe(permission)) {
-        sheet.answer.insert(sheet.answer.begin(), core::sentence(CORE_TEXT("core", "The startup itself is safe.")));
-    }
-
     const bool isUnsafe = permission.state() == core::StartState::Unsafe;
     sheet.tone = isUnsafe ? core::SheetTone::Loss : core::SheetTone::Info;
     session.print(sheet);
@@ -493,7 +488,7 @@ private:
         if (const LogDirPreview* const unused = previewOfUnusedLogDir()) {
             session_.print(unusedLogDirSheet(*unused));
             if (outcomes.size() == 1 && !unused->prediction.failure && loss.answer.empty()) {
-                return; // "The broker will start" would be wrong
+                return; // no startup is ahead for these files
             }
             document_.line();
         }
@@ -514,7 +509,7 @@ private:
         const std::vector<core::Text> shared = sharedNotes(outcomes);
         printOutcomes(outcomes, loss, lossLeads, shared);
 
-        // Otherwise "The broker will start" would read as an all-clear.
+        // Otherwise a startup that completes would read as an all-clear.
         const bool hasWarned = showsLoggedFailure() || previewOfUnusedLogDir() != nullptr || !loss.answer.empty() ||
                                previews_.front().prediction.failure;
         const bool showsOtherProblem =
@@ -645,7 +640,7 @@ private:
             outcome = core::sentence(
                 CORE_TEXT("core", "It is not known whether the broker can start. Kafka %1 can load the logs."),
                 {core::arg::name(core::releaseText(preview.prediction.release))});
-        } else if (showsLoggedFailure()) {
+        } else if (isOfOnePartition() && !preview.prediction.failure) {
             outcome = core::loadableSentence(preview.prediction);
         }
         if (isAllClear()) {
@@ -699,14 +694,10 @@ private:
 
     core::Sheet otherProblemSheet() const
     {
-        // The check of a large broker takes hours, for which it need not stay stopped.
-        const bool canWait = !loss_.hasReadLogs() && areStartupsSafe(loss_.permission()) &&
-                             loss_.permission().state() != core::StartState::Unsafe;
-        const char* const advice =
-            canWait
-                ? CORE_TEXT("core",
-                            "Run seglens check with --partition for its steps. The full check can follow the start.")
-                : CORE_TEXT("core", "Run seglens check before you start a broker. It lists the steps to take.");
+        // The check of a large broker takes hours.
+        const char* const advice = loss_.hasReadLogs() || loss_.permission().brokers.empty()
+                                       ? adviceToCheck(loss_.permission())
+                                       : CORE_TEXT("core", "Run seglens check with --partition for its steps.");
         return {.answer = {core::sentence(CORE_TEXT("core", "However, the check finds a problem: %1"),
                                           {core::arg::text(loss_.worstProblem())})},
                 .explanation = {core::sentence(advice)},
@@ -722,13 +713,12 @@ private:
                 CORE_TEXT("core", "If these files were copied from a running broker, that broker has lost nothing.")));
         }
         if (endangersRecords()) {
-            sheet.explanation.push_back(core::sentence(
-                CORE_TEXT("core", "Run seglens check before you start a broker. It lists the steps to take.")));
+            sheet.explanation.push_back(core::sentence(adviceToCheck(loss_.permission())));
         }
         if (!loss_.hasReadLogs() && loss_.isCluster() && loss_.permission().state() != core::StartState::Safe) {
             sheet.explanation.push_back(core::sentence(
-                CORE_TEXT("core", "The replicas were not compared, because the logs are large. An election can still "
-                                  "discard records, so run seglens check before you start a broker.")));
+                CORE_TEXT("core", "The replicas were not compared, because the logs are large. Run seglens check "
+                                  "to see whether an election can discard records.")));
         } else if (!loss_.hasReadLogs()) {
             sheet.explanation.push_back(core::sentence(CORE_TEXT(
                 "core",

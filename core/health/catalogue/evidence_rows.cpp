@@ -61,14 +61,15 @@ CORE_TABLE CheckRow kEvidenceRows[] = {
      .text = {.message = {kLoggedProof},
               .cause = kLoggedMeaning,
               .effect = BrokerEffect::WillNotStart,
+              .inService = CORE_TEXT("core", "The last startup failed. That can recur until its cause is fixed."),
               .fix = {RepairVerb::Propose, false, kLoggedFix},
-              .consequence = {CORE_TEXT("core", "{broker} does not start. {problem}.")},
+              .consequence = {CORE_TEXT("core", "{broker} did not start. {problem}.")},
               .steps = {{kLoggedFix}, kStartAndCheckStep}},
      .variants = {kNoLongerShown,
                   // The logged error delays the startup.
                   {.variant = "not-ready",
                    .effect = BrokerEffect::LeavesIt,
-                   .consequence = {CORE_TEXT("core", "{broker} does not become ready. {problem}.")}},
+                   .consequence = {CORE_TEXT("core", "{broker} did not become ready. {problem}.")}},
                   // The logged error ended the broker's last run.
                   {.variant = "stopped",
                    .effect = BrokerEffect::LeavesIt,

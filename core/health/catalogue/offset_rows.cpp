@@ -278,7 +278,7 @@ CORE_TABLE CheckRow kOffsetRows[] = {
               .inService = kGapSkipped,
               .fix =
                   orIfAlone({RepairVerb::Propose, false,
-                             CORE_TEXT("core", "Replication never fills a gap. Before the broker starts, restore the "
+                             CORE_TEXT("core", "Replication never fills a gap. With the broker stopped, restore the "
                                                ".log file from a backup, or copy the partition from a replica that has "
                                                "these offsets and all later ones intact."),
                              CORE_TEXT("core", "The missing records, but only if no replica or backup has them.")},

@@ -38,6 +38,7 @@ struct BrokerPermission {
     std::string host = {};       // escaped; set in merged results
     bool isController = false;   // a KRaft node that is no broker
     bool isRepairedCopy = false; // the files at hand no longer show what the broker has
+    bool keepsProblem = false;   // it has a problem that a start neither cures nor worsens
 
     StartCondition ownStartup = {}; // its startup succeeds, and discards nothing of value
     StartCondition peers = {};      // it cannot make another replica discard records

@@ -18,6 +18,7 @@
 #include "core/health/catalogue/check_row.h"
 #include "core/health/catalogue/finding_sets.h"
 #include "core/health/incident_text.h"
+#include "core/health/permission/lasting_problems.h"
 #include "core/health/permission/permission_reasons.h"
 #include "core/io/path.h"
 
@@ -266,12 +267,17 @@ StartPermission judgeStart(const StartFacts& facts, const FindingRefs& findings,
         }
     }
 
+    const std::set<std::size_t> withLastingProblem = logDirsWithLastingProblem(findings);
+    const auto hasLastingProblem = [&](std::size_t logDir) { return withLastingProblem.contains(logDir); };
+
+    const Text notGiven = evidenceNotGiven(facts);
     StartPermission all;
     for (const BrokerAtStart& broker : facts.brokers) {
         if (broker.isRunning) {
             continue;
         }
         BrokerPermission& permission = all.brokers.emplace_back(broker.identity);
+        permission.keepsProblem |= std::ranges::any_of(broker.logDirs, hasLastingProblem);
         permission.ownStartup = broker.startup;
         permission.peers = {.state = StartState::Safe, .reason = assumptionOfSafeStart(broker)};
 

@@ -7,6 +7,7 @@
 #include "core/case/known_copies.h"
 #include "core/health/brokers/node_roles.h"
 #include "core/health/copies/files_read.h"
+#include "core/health/permission/permission_reasons.h"
 #include "core/health/permission/replicas_of_case.h"
 #include "core/health/replicas/listed_cluster.h"
 
@@ -160,9 +161,57 @@ StartPermission permissionAfter(const Assessment& before, const RepairedCase& af
         return {};
     }
     StartFacts facts = *before.startFacts;
+    for (BrokerAtStart& broker : facts.brokers) {
+        if (!after.unproven.empty() && broker.startup.state != StartState::Unsafe) {
+            broker.startup = {.state = StartState::Unknown, .reason = after.unproven};
+        }
+    }
     addReplicasAtStart(facts, after.files, {.differing = after.replicas, .depth = depthOfComparison(before.coverage)},
                        context);
     return judgeStart(facts, after.findings, LoggedFailures::Ignore);
+}
+
+StartPermission permissionWithSteps(const Assessment& assessment)
+{
+    // Beside an unsafe start, a hold only says so again, and may be filed under an intact peer.
+    const auto hold = std::ranges::find(assessment.steps, StepSpec::Hold, &Step::kind);
+    if (hold == assessment.steps.end() || hold->incidents.empty() || assessment.startFacts == nullptr ||
+        assessment.startPermission.state() == StartState::Unsafe) {
+        return assessment.startPermission;
+    }
+
+    // A failure that only a server log shows may be over by now.
+    const Finding& fix = assessment.findings[assessment.incidents[hold->incidents.front()].first.fix];
+    const StartCondition held = {.state = fix.has(Trait::Logged) ? StartState::Unknown : StartState::Unsafe,
+                                 .reason = reasonOfFinding(fix)};
+
+    StartFacts facts = *assessment.startFacts;
+    for (BrokerAtStart& broker : facts.brokers) {
+        if (std::ranges::count(broker.logDirs, fix.logDir) > 0) {
+            broker.startup = held;
+        }
+    }
+    return judgeStart(facts, refsTo(assessment.findings));
+}
+
+StartPermission holdsOfIncident(const Assessment& assessment, const Incident& incident)
+{
+    if (assessment.startFacts == nullptr || assessment.startPermission.state() != StartState::Unsafe) {
+        return {};
+    }
+
+    StartFacts bare;
+    for (const BrokerAtStart& broker : assessment.startFacts->brokers) {
+        bare.brokers.push_back({.identity = broker.identity, .logDirs = broker.logDirs, .isRunning = broker.isRunning});
+    }
+    FindingRefs findings{assessment.findings[incident.cause]};
+    for (const std::size_t related : incident.related) {
+        findings.emplace_back(assessment.findings[related]);
+    }
+
+    StartPermission held = judgeStart(bare, findings);
+    std::erase_if(held.brokers, [](const BrokerPermission& each) { return each.state() != StartState::Unsafe; });
+    return held;
 }
 
 } // namespace core

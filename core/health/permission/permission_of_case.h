@@ -22,9 +22,17 @@ struct RepairedCase {
     const Case& files;
     FindingRefs findings;
     std::span<const SurveyedPartition> replicas;
+    Text unproven = {}; // set if these files prove no broker's startup: why
 };
 
 /// Returns the permission after a repair. `before` is the assessment from which it was planned. No segment is read.
 StartPermission permissionAfter(const Assessment& before, const RepairedCase& after, const RunContext& context);
+
+/// Returns the permission with one more fact: a step forbids a start for a reason that no finding has, as when the
+/// planner refuses a repair.
+StartPermission permissionWithSteps(const Assessment& assessment);
+
+/// Returns the permission of the brokers whose start this incident forbids by itself.
+StartPermission holdsOfIncident(const Assessment& assessment, const Incident& incident);
 
 } // namespace core

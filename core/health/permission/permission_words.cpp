@@ -65,8 +65,34 @@ Text assumptionsOf(const PermittedBrokers& brokers)
     return all;
 }
 
-/// Empty if no broker has that state. The first broker's reason stands for all.
-Text sentenceOfState(const StartPermission& permission, StartState state, bool givesReason = true)
+/// One broker's reason stands for all. A host alone can show no more than that its own files will load, and steps wait
+/// for those words, so they must hold for every broker that is named.
+Text whatIsUnproven(const PermittedBrokers& brokers)
+{
+    for (const BrokerPermission* const broker : brokers) {
+        if (broker->ownStartup.state != StartState::Safe) {
+            return broker->reason();
+        }
+    }
+    return sentence(brokers.size() == 1 ? CORE_TEXT("core", "Its own files will load, but %1")
+                                        : CORE_TEXT("core", "Their own files will load, but %1"),
+                    {arg::afterComma(brokers.front()->reason())});
+}
+
+Text remarkOnLastingProblem(const PermittedBrokers& brokers)
+{
+    return std::ranges::any_of(brokers, &BrokerPermission::keepsProblem)
+               ? sentence(CORE_TEXT("core", "The problem stays until it is repaired."))
+               : Text();
+}
+
+struct PermissionWords {
+    Text headline = {};
+    Text reason = {};
+};
+
+/// Empty if no broker has that state. People and scripts look for "can be started", so only one state has those words.
+PermissionWords wordsOfState(const StartPermission& permission, StartState state)
 {
     PermittedBrokers brokers;
     for (const BrokerPermission& broker : permission.brokers) {
@@ -81,64 +107,110 @@ Text sentenceOfState(const StartPermission& permission, StartState state, bool g
     const std::vector<Text> ids = nodeIdsOf(brokers);
     const BrokerNames patterns = namePatternsOf(brokers, ids.size());
     const TextArg list = arg::text(ids.empty() ? Text() : listPhrase(ids, ids.size()));
-    if (state == StartState::Safe) {
-        const Text allowed =
-            sentence(CORE_TEXT("core", "%1 can be started."), {arg::text(sentence(patterns.leading, {list}))});
-        return followedBy(allowed, assumptionsOf(brokers));
-    }
+    const TextArg leading = arg::text(sentence(patterns.leading, {list}));
+    const TextArg within = arg::text(sentence(patterns.within, {list}));
 
-    // Neither has the words of the permission itself, which people and scripts look for.
-    const Text verdict = sentence(state == StartState::Unsafe ? CORE_TEXT("core", "Do not start %1 yet.")
-                                                              : CORE_TEXT("core", "Starting %1 is not proven safe."),
-                                  {arg::text(sentence(patterns.within, {list}))});
-    return givesReason ? followedBy(verdict, brokers.front()->reason()) : verdict;
+    switch (state) {
+    case StartState::Safe:
+        return {.headline = sentence(CORE_TEXT("core", "%1 can be started."), {leading}),
+                .reason = followedBy(remarkOnLastingProblem(brokers), assumptionsOf(brokers))};
+    case StartState::Unsafe:
+        return {.headline = sentence(CORE_TEXT("core", "Do not start %1 yet."), {within}),
+                .reason = brokers.front()->reason()};
+    case StartState::Unknown:
+        return {.headline = sentence(CORE_TEXT("core", "The start of %1 is not proven safe."), {within}),
+                .reason = whatIsUnproven(brokers)};
+    }
+    return {};
+}
+
+/// Beside the titles of grave problems, the full reason of a hold would repeat one of them, with the figure of a single
+/// partition. Empty if there is no hold, or no title explains it.
+Text briefReasonOfHold(const Assessment& assessment)
+{
+    const Verdict& verdict = assessment.verdict;
+    if (assessment.startPermission.state() != StartState::Unsafe) {
+        return {};
+    }
+    if (verdict.startup.outcome == NextStartup::Outcome::WillNotStart) {
+        return sentence(CORE_TEXT("core", "Startup would fail."));
+    }
+    if (verdict.startup.outcome == NextStartup::Outcome::DirOffline) {
+        return sentence(CORE_TEXT("core", "A log directory would go offline."));
+    }
+    return verdict.problem.severity == Severity::Loss ? sentence(CORE_TEXT("core", "A start can lose records."))
+                                                      : Text();
 }
 
 } // namespace
 
 std::vector<Text> permissionSentences(const StartPermission& permission)
 {
-    std::vector<Text> sentences{sentenceOfState(permission, StartState::Unsafe),
-                                sentenceOfState(permission, StartState::Unknown),
-                                sentenceOfState(permission, StartState::Safe)};
-    std::erase(sentences, Text());
+    std::vector<Text> sentences;
+    for (const StartState state : {StartState::Unsafe, StartState::Unknown, StartState::Safe}) {
+        if (const PermissionWords words = wordsOfState(permission, state); !words.headline.empty()) {
+            sentences.push_back(followedBy(words.headline, words.reason));
+        }
+    }
     return sentences;
+}
+
+Text permissionHeadline(const StartPermission& permission)
+{
+    return wordsOfState(permission, permission.state()).headline;
+}
+
+Text objectionHeadlines(const StartPermission& permission)
+{
+    return followedBy(wordsOfState(permission, StartState::Unsafe).headline,
+                      wordsOfState(permission, StartState::Unknown).headline);
+}
+
+StartPermission toldPermission(const Assessment& assessment)
+{
+    // The question whether the brokers were running has the objections itself, and allows no start.
+    if (assessment.question != nullptr) {
+        return {};
+    }
+
+    // Steps that repair one broker can need an intact one stopped too, and then say themselves when it starts. If all
+    // are safe, a stop and the holds after it are only for the time of the repair.
+    StartPermission told = assessment.startPermission;
+    const auto keepsStopped = [](const Step& step) {
+        return step.kind == StepSpec::Stop || step.kind == StepSpec::Hold;
+    };
+    const auto first = std::ranges::find_if(assessment.steps, keepsStopped);
+    if (first != assessment.steps.end() && (first->kind == StepSpec::Hold || told.state() != StartState::Safe)) {
+        std::erase_if(told.brokers, [](const BrokerPermission& each) { return each.state() == StartState::Safe; });
+    }
+    return told;
 }
 
 std::vector<Text> shownPermission(const Assessment& assessment)
 {
-    const StartPermission& permission = assessment.startPermission;
-    const bool hasProblem = std::ranges::any_of(assessment.findings, isProblem);
-    const bool isUnsafe = permission.state() == StartState::Unsafe;
-
-    // The question whether the brokers were running has its own hold.
-    const bool hasReadAll = assessment.verdict.complete && assessment.coverage.otherPartitions == 0;
-    const bool isAllClear = hasReadAll && !hasProblem && !isUnsafe;
+    const bool isAnythingWrong =
+        std::ranges::any_of(assessment.findings, isProblem) || assessment.startPermission.state() == StartState::Unsafe;
     const auto isOfCopy = [](const BrokerAtStart& each) { return each.identity.isRepairedCopy; };
-    if (!hasProblem && !isUnsafe && assessment.startFacts &&
-        std::ranges::any_of(assessment.startFacts->brokers, isOfCopy)) {
+    if (!isAnythingWrong && assessment.startFacts && std::ranges::any_of(assessment.startFacts->brokers, isOfCopy)) {
         return {sentence(kOnlyCopyWasRepaired)};
     }
-    if (isAllClear || assessment.question != nullptr || assessment.coverage.filtered) {
+
+    const bool isAllClear = !isAnythingWrong && assessment.verdict.complete && assessment.coverage.otherPartitions == 0;
+    if (isAllClear || assessment.coverage.filtered) {
         return {};
     }
 
-    // Steps that keep brokers stopped say when each starts and what settles that, and a repair may need an intact one
-    // stopped too. The reason of a hold is in the titles of the problems.
-    const auto keepsBrokersStopped = [](const Step& step) {
-        return step.kind == StepSpec::Stop || step.kind == StepSpec::Hold;
-    };
-    if (!(isUnsafe && hasProblem) && std::ranges::none_of(assessment.steps, keepsBrokersStopped)) {
-        return permissionSentences(permission);
+    std::vector<Text> sentences = permissionSentences(toldPermission(assessment));
+    if (const Text brief = briefReasonOfHold(assessment); !brief.empty() && !sentences.empty()) {
+        sentences.front() = followedBy(permissionHeadline(assessment.startPermission), brief);
     }
-    if (permission.brokers.empty() || permission.state() == StartState::Safe) {
-        return {};
-    }
+    return sentences;
+}
 
-    // By itself, "not proven safe" would seem to contradict the start at the end of the steps.
-    const Text verdict = sentenceOfState(permission, permission.state(), /*givesReason=*/!hasProblem);
-    return {hasProblem && !isUnsafe ? followedBy(verdict, sentence(CORE_TEXT("core", "Follow the steps first.")))
-                                    : verdict};
+std::vector<Text> permissionAfterHeadline(const Assessment& assessment)
+{
+    return assessment.verdict.problem.severity ? shownPermission(assessment)
+                                               : permissionSentences(assessment.startPermission);
 }
 
 } // namespace core

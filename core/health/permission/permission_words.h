@@ -7,11 +7,24 @@ namespace core {
 
 struct Assessment;
 
-/// Returns one text for each state that a broker has, the worst first: "Do not start broker 2 yet. ...", "Starting
+/// Returns one text for each state that a broker has, the worst first: "Do not start broker 2 yet. ...", "The start of
 /// broker 3 is not proven safe. ..." and "Broker 1 can be started."
 std::vector<Text> permissionSentences(const StartPermission& permission);
 
-/// Returns those of them that an answer about the whole case shows. Empty for a fully read case without a problem.
+/// Returns the first of them without its reason, for a line that has no room for more. Empty if there is no broker.
+Text permissionHeadline(const StartPermission& permission);
+
+/// Returns those that allow no start as one text, without their reasons. Empty if there are none.
+Text objectionHeadlines(const StartPermission& permission);
+
+/// Returns the permission of the brokers that an answer with these steps speaks about.
+StartPermission toldPermission(const Assessment& assessment);
+
+/// Returns its sentences for an answer to "what is wrong?". Empty for a fully read case without a problem.
 std::vector<Text> shownPermission(const Assessment& assessment);
+
+/// Returns those that follow a report's headline. A healthy case has them too, since the reader may be waiting to
+/// start.
+std::vector<Text> permissionAfterHeadline(const Assessment& assessment);
 
 } // namespace core

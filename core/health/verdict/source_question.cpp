@@ -15,6 +15,7 @@
 #include "core/health/brokers/node_roles.h"
 #include "core/health/model/loss_words.h"
 #include "core/health/model/step_role.h"
+#include "core/health/permission/permission_words.h"
 #include "core/health/replicas/replica_phrases.h"
 #include "core/health/verdict/loss_headline.h"
 #include "core/io/path.h"
@@ -173,7 +174,11 @@ public:
                              .decidesLoss = !hasOtherLoss(),
                              .isOfHosts = brokers_.areHosts};
         addWordsForCount(asked);
-        if (!assessment_.lossIfRunning.empty()) { // the broker that would truncate is not among those asked about
+
+        // The permission is that after a crash, and a lone partition has none. With a loss if the brokers were running,
+        // the one that would truncate is not among those asked about.
+        asked.meanwhile = objectionHeadlines(assessment_.startPermission);
+        if (asked.meanwhile.empty() || !assessment_.lossIfRunning.empty()) {
             asked.meanwhile = sentence(CORE_TEXT("core", "Do not start any broker yet."));
         }
 
@@ -210,7 +215,6 @@ private:
             asked.question = sentence(CORE_TEXT("core", "Was %1 running throughout the copy?"), names);
             asked.yes = sentence(CORE_TEXT("core", "Yes, it was running"));
             asked.no = sentence(CORE_TEXT("core", "No, it was down"));
-            asked.meanwhile = sentence(CORE_TEXT("core", "Do not start it yet."));
             return;
         }
 
@@ -221,7 +225,6 @@ private:
         asked.yes =
             sentence(areTwo ? CORE_TEXT("core", "Yes, both were running") : CORE_TEXT("core", "Yes, all were running"));
         asked.no = sentence(CORE_TEXT("core", "No, at least one was down"));
-        asked.meanwhile = sentence(CORE_TEXT("core", "Do not start them yet."));
     }
 
     Text reason() const

@@ -23,7 +23,7 @@ struct SourceQuestion {
     Text no = {};    // "No, at least one was down"; it means BrokerSource::Crashed, and is the answer if in doubt
     Text ifNo = {};  // "Starting the cluster now can discard 200 acknowledged records of orders-0."
 
-    Text meanwhile = {}; // "Do not start them yet."
+    Text meanwhile = {}; // "Do not start brokers 1 and 2 yet."
 
     bool decidesLoss = false; // no other problem loses records, so Verdict::loss holds only if the answer is no
     bool isOfHosts = false;   // in merged results, where the answer goes to the check of each host

@@ -10,13 +10,18 @@ namespace core {
 
 namespace {
 
-void withdrawProofOfStartup(StartPermission& permission, const char* reason)
+/// Empty if the repaired files can prove a startup.
+Text whyRepairProvesNoStartup(const Case& repaired, bool isPartial)
 {
-    for (BrokerPermission& broker : permission.brokers) {
-        if (broker.ownStartup.state != StartState::Unsafe) {
-            broker.ownStartup = {.state = StartState::Unknown, .reason = sentence(reason)};
-        }
+    const auto isChangedCopy = [](const CaseLogDir& each) { return each.wasChangedHere() && isKnownCopy(each); };
+    if (std::ranges::any_of(repaired.logDirs(), isChangedCopy)) {
+        return sentence(kOnlyCopyWasRepaired);
     }
+    if (isPartial) {
+        return sentence(CORE_TEXT(
+            "core", "This repair was for a part of the files. Run seglens preview on the whole log directory."));
+    }
+    return {};
 }
 
 } // namespace
@@ -41,16 +46,11 @@ void listenForPermission(StartPermission& permission, RepairEvents& events, cons
         FindingRefs findings = refsTo(repair.findings());
         std::stable_partition(findings.begin(), findings.end(),
                               [](const Finding& each) { return each.cost.records > 0; });
-        permission = permissionAfter(*before, {repair.current(), findings, repair.surveys()}, quiet);
-        const auto isChangedCopy = [](const CaseLogDir& each) { return each.wasChangedHere() && isKnownCopy(each); };
-        if (std::ranges::any_of(repair.current().logDirs(), isChangedCopy)) {
-            withdrawProofOfStartup(permission, kOnlyCopyWasRepaired);
-        } else if (isPartial) {
-            withdrawProofOfStartup(
-                permission,
-                CORE_TEXT("core",
-                          "This repair was for a part of the files. Run seglens preview on the whole log directory."));
-        }
+        const RepairedCase after{.files = repair.current(),
+                                 .findings = findings,
+                                 .replicas = repair.surveys(),
+                                 .unproven = whyRepairProvesNoStartup(repair.current(), isPartial)};
+        permission = permissionAfter(*before, after, quiet);
     };
 }
 

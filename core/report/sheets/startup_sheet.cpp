@@ -155,7 +155,7 @@ const char* nextStartupPattern(StartPrediction::Outcome outcome)
     case StartPrediction::Outcome::Started:
         break;
     }
-    return CORE_TEXT("core", "The broker will start (Kafka %1, %2).");
+    return CORE_TEXT("core", "The simulated startup completes (Kafka %1, %2).");
 }
 
 /// For the startup after a failed one, with the same arguments.
@@ -261,7 +261,7 @@ Sheet startupAnswer(const StartPrediction& prediction)
 
 Text loadableSentence(const StartPrediction& prediction)
 {
-    return outcomeText(CORE_TEXT("core", "The broker can load these files (Kafka %1, %2)."), prediction);
+    return outcomeText(CORE_TEXT("core", "This log will load (Kafka %1, %2)."), prediction);
 }
 
 Sheet startupAnswer(const PartitionStart& partition)

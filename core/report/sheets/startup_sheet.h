@@ -16,7 +16,7 @@ SheetTable actionTable(std::span<const StartAction> actions);
 
 /// The outcome, and what happens to the root files.
 Sheet startupAnswer(const StartPrediction& prediction);
-/// For a startup that succeeds as far as the files decide it, where something else can still stop the broker.
+/// For one partition that loads, which says nothing about its broker.
 Text loadableSentence(const StartPrediction& prediction);
 /// What is lost, what remains, and the actions.
 Sheet startupAnswer(const PartitionStart& partition);

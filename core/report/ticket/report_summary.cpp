@@ -189,13 +189,6 @@ void addStepsOfCase(FrontPage& page, const Report& report)
     }
 }
 
-/// Unlike `check`, the page also tells it for a healthy case, since its reader may be waiting for leave to start.
-std::vector<Text> permissionOnPage(const Assessment& assessment)
-{
-    return assessment.verdict.problem.severity ? shownPermission(assessment)
-                                               : permissionSentences(assessment.startPermission);
-}
-
 /// Adds the sentences below the headline, which say what it leaves open.
 void addOutlook(FrontPage& page, const NextStartup& startup, const Assessment& assessment)
 {
@@ -212,7 +205,7 @@ void addOutlook(FrontPage& page, const NextStartup& startup, const Assessment& a
 
     // That a broker starts is no comfort if it then loses records.
     const bool isMilderThanLoss = !isAtLeast(worst, Severity::Loss);
-    const std::vector<Text> permission = permissionOnPage(assessment);
+    const std::vector<Text> permission = permissionAfterHeadline(assessment);
     std::ranges::copy(permission, std::back_inserter(page.outlook));
     if (permission.empty() && startup.outcome != NextStartup::Outcome::Unknown && isMilderThanLoss) {
         page.outlook.push_back(startup.sentence);

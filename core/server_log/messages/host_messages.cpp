@@ -70,7 +70,7 @@ CORE_TABLE LogMessage kHostMessages[] = {
          "core", "The operating system refused a read or write. The volume is broken, detached or mounted read-only."),
      .fix = CORE_TEXT("core",
                       "Look at dmesg, df and the mount options. Repair or replace the volume, and run seglens check "
-                      "on it before the broker starts. Copy a failing disk with ddrescue first."),
+                      "on it afterwards. Copy a failing disk with ddrescue first."),
      .impact = Impact::Problem},
 
     {.id = "mapped-file-fault",
@@ -81,9 +81,8 @@ CORE_TABLE LogMessage kHostMessages[] = {
      .meaning = CORE_TEXT(
          "core",
          "Usually the disk is full. Otherwise the disk has failed, or the file was truncated while it was mapped."),
-     .fix = CORE_TEXT(
-         "core",
-         "Look at df and dmesg. Enlarge or repair the volume, and run seglens check on it before the broker starts."),
+     .fix = CORE_TEXT("core",
+                      "Look at df and dmesg. Enlarge or repair the volume, and run seglens check on it afterwards."),
      .impact = Impact::Problem},
 
     // "214748" are the first digits of a position just below 2^31. This row must come before short-segment.

@@ -145,8 +145,8 @@ private Q_SLOTS:
         QCOMPARE(disks.runJson("preview").json().at("outcome"), "start-aborted");
         // The text must not say of the intact disk that the broker will start.
         const std::string verbose = runCli({"preview", disks.path, "--verbose"}).out;
-        QVERIFY(mentions(verbose, "The cause is in b.") && !mentions(verbose, "will start"));
-        QVERIFY(disks.run("preview").starts_with("b: ") && !mentions(disks.run("preview"), "will start"));
+        QVERIFY(mentions(verbose, "The cause is in b.") && !mentions(verbose, "startup completes"));
+        QVERIFY(disks.run("preview").starts_with("b: ") && !mentions(disks.run("preview"), "startup completes"));
     }
 
     void historyOfAVolume()

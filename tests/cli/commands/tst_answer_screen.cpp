@@ -90,7 +90,7 @@ private Q_SLOTS:
         QStringList lines = answerOn({shortPath()}, kAnswerColumns);
         if (labelledLines(lines).size() == 1) { // the permission comes on top, in at most two lines
             static const QRegularExpression permission(
-                u"\n(Do not start .* yet\\.|.* can be started\\.|Starting .* is not proven safe.*(\n\\S.*)?)(?=\n)"_s);
+                u"\n(Do not start .* yet|.* can be started|The start of .* is not proven safe)\\..*(\n\\S.*)?(?=\n)"_s);
             lines = lines.join(u'\n').remove(permission).split(u'\n');
         }
         const qsizetype problems = labelledLines(lines).size();

@@ -60,7 +60,8 @@ private Q_SLOTS:
         const std::string dir = test::fixture("situations/31-one-damage-among-fifty-empty-partitions");
         for (const char* const command : {"retention", "preview", "stats", "producers"}) {
             const std::string whole = output({command, dir});
-            const std::string out = whole.substr(0, whole.find("Starting broker 1")); // the permission follows the list
+            const std::string out =
+                whole.substr(0, whole.find("The start of broker 1")); // the permission follows the list
             const std::string lastLine = out.substr(out.rfind('\n', out.size() - 2) + 1);
             QVERIFY2(holds(lastLine, "48 empty partitions") && holds(lastLine, "--json"), out.c_str());
             QVERIFY2(!holds(out, "__consumer_offsets-1\n"), out.c_str());

@@ -339,7 +339,7 @@ private Q_SLOTS:
                    {"**Partition orders-0 is repaired. 1,667 records are permanently lost.** The other 9,934 records",
                     "Missing segment.", "The repair recovered 17 records by correcting the corrupt data."});
         // The copy lacks its metadata log, so nothing proves the start.
-        QVERIFY(test::mentions(copy.report("r.md"), "Starting broker 1 is not proven safe."));
+        QVERIFY(test::mentions(copy.report("r.md"), "The start of broker 1 is not proven safe."));
         QVERIFY(!test::mentions(copy.report("r.md"), "Start broker 1."));
         const std::string html = copy.report("r.html");
         QVERIFY(test::mentions(html, "verdict loss") && html.find(">17 corrupt<") < html.find(">17 recovered<"));

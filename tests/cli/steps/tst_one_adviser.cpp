@@ -120,7 +120,8 @@ private Q_SLOTS:
         QVERIFY2(mentions(closingLineOf(lossless), "180 records"), lossless.out.c_str());
 
         QVERIFY(!mentions(StepBench::run("repair case/data --accept-loss --dry-run").out, "can be started"));
-        QCOMPARE(closingLineOf(StepBench::run("repair case/data --accept-loss --yes")), "Broker 1 can be started.");
+        QCOMPARE(closingLineOf(StepBench::run("repair case/data --accept-loss --yes")),
+                 "Broker 1 can be started. Judged without settings or server logs.");
 
         const std::string page = frontPageOn("case/data");
         QVERIFY2(mentions(page, "60 records are permanently lost") && mentions(page, "What was wrong"), page.c_str());

@@ -22,6 +22,8 @@ final class Customer {
     private static final Pattern STOP = Pattern.compile("Stop (.*)");
     private static final Pattern START = Pattern.compile("(?:^Start|: Start|, (?:then |and )?start) (?!no)(.*)");
     private static final Pattern GO_AHEAD = Pattern.compile("(?:Brokers?|Nodes?) ([\\d, and]+) can be started\\.");
+    private static final Pattern GOOD_PREVIEW =
+            Pattern.compile("can\\s+be\\s+started\\.|Its\\s+own\\s+files\\s+will\\s+load");
     private static final Pattern BOUND = Pattern.compile("--only-offsets (\\S+)");
     private static final Pattern PARTITION = Pattern.compile("--partition (\\S+)");
     private static final Pattern RANGE = Pattern.compile("(?:([\\w-]+):)?(\\d+)(?:-(\\d+))?");
@@ -203,7 +205,7 @@ final class Customer {
             } else if (step.runsSeglens("preview")) {
                 Host.Outcome preview = type(host, command);
                 System.out.print(preview.output().indent(12));
-                isHalted |= preview.exitCode() != 0 || !preview.output().matches("(?s).*(can\\s+be\\s+started|itself\\s+is\\s+safe)\\..*");
+                isHalted |= preview.exitCode() != 0 || !GOOD_PREVIEW.matcher(preview.output()).find();
             } else {
                 type(host, command);
             }

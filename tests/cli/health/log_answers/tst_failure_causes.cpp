@@ -146,7 +146,8 @@ private Q_SLOTS:
         QCOMPARE(causesIn(answer), "");
         QCOMPARE(answer.finding("dir-left-behind").at("severity"), "info");
         const test::CliRun preview = runCli({"preview", oldLogDir()});
-        QVERIFY2(preview.exitCode == 0 && preview.out.starts_with("The broker will start"), preview.out.c_str());
+        QVERIFY2(preview.exitCode == 0 && preview.out.starts_with("The simulated startup completes"),
+                 preview.out.c_str());
     }
 
     void itStaysAProblemIfItMayBeNeeded()

@@ -224,7 +224,7 @@ private Q_SLOTS:
 
         const CliRun check = StepBench::run("check case/a1.tgz");
         QCOMPARE(check.exitCode, 0);
-        QVERIFY2(check.out.find("Starting broker 1 is not proven safe.") != std::string::npos, check.out.c_str());
+        QVERIFY2(check.out.find("The start of broker 1 is not proven safe.") != std::string::npos, check.out.c_str());
     }
 };
 

@@ -207,7 +207,7 @@ private Q_SLOTS:
         VERIFY_SAYS(note, "type 10000");
         VERIFY_SAYS(QString::fromStdString(run("check vendor").out).simplified().toStdString(), note);
         QVERIFY(run("preview vendor --json").json().at("uncertain") == true);
-        QVERIFY(!mentions(run("preview vendor").out, "will start"));
+        QVERIFY(!mentions(run("preview vendor").out, "startup completes"));
 
         writeFile("vendor/data1/p2-0/partition.metadata", ofText("version: 0\ntopic_id: QuojuufISjqoX91Y_WGGEw"));
         QCOMPARE(causes("vendor"), "loss replica-absent data/p1-0, loss pmeta-id-mismatch data1/p2-0");
@@ -234,7 +234,7 @@ private Q_SLOTS:
         VERIFY_SAYS(checked("newer").finding("kraft-metadata-unknown").value("sentence", ""), "metadata.version 34");
         QVERIFY(!mentions(run("check newer --json").out, "The broker will start"));
         const CliRun previewed = run("preview newer");
-        QVERIFY2(previewed.exitCode == 0 && !mentions(previewed.out, "will start"), previewed.out.c_str());
+        QVERIFY2(previewed.exitCode == 0 && !mentions(previewed.out, "startup completes"), previewed.out.c_str());
         QCOMPARE(run("preview newer --json").json().value("uncertain", false), true);
         QCOMPARE(causes("newer --release 4.4.0"), "fatal kraft-metadata-version __cluster_metadata-0");
     }

@@ -8,6 +8,7 @@
 #include "core/report/text/readable.h"
 #include "tests/cli/check_answer.h"
 #include "tests/cli/cli_run.h"
+#include "tests/cli/scratch_copy.h"
 #include "tests/support/bytes.h"
 #include "tests/support/checked.h"
 #include "tests/support/damage.h"
@@ -162,7 +163,8 @@ private Q_SLOTS:
                 taken += std::max<qsizetype>((line.size() + columns - 1) / columns, 1);
             }
             const bool showsPermission = mentions(out, "\nDo not start broker") || mentions(out, "can be started.");
-            QVERIFY2(taken <= rows + (rows != 5 && showsPermission ? 1 : 0), out.c_str());
+            const int rowsOfPermission = mentions(out, "can be started. The problem stays") ? 2 : 1;
+            QVERIFY2(taken <= rows + (rows != 5 && showsPermission ? rowsOfPermission : 0), out.c_str());
         }
     }
 

@@ -64,7 +64,7 @@ private Q_SLOTS:
             "\nQUESTION  Were brokers 1 and 2 both running throughout the copy?\n"
             "  Yes: nothing is lost. Add --source live-copy.\n"
             "  No, or not sure: starting the cluster now can discard 200 acknowledged records of orders-0.\n"
-            "  Do not start them yet. Add --source crashed to get the steps.\n";
+            "  Do not start brokers 1 and 2 yet. Add --source crashed to get the steps.\n";
         QVERIFY2(mentions(run.out, question) && !mentions(run.out, "DATA LOSS"), run.out.c_str());
 
         // The transaction hangs with either answer.
