@@ -34,6 +34,7 @@ set(SEGLENS_ROOT_TESTS
     noRoomForTheBackup noRoomForTheNewFiles aFileThatNobodyMayChange aDirectoryThatNobodyMayChange
     aDirectoryOfAnotherUser aMountedDirectoryIsNotMoved copiesOfLargeFilesAreReflinks"
   "cli.safety placeTakesOverOwnersAndModes aReadOnlySourceIsRepairedInACopy"
+  "core.change_guard aLockFileThatAKillLeavesIsTheBrokers"
   "core.health_file_system permissions"
   "core.io_atomic replacesWithAttributes"
   "core.io_copy contentsTimesAndModesAreKept"

@@ -26,6 +26,7 @@
 #include "core/case/case_evidence.h"
 #include "core/format/java_text.h"
 #include "core/input/frozen_dir.h"
+#include "core/io/log_dir_lock.h"
 #include "core/segment/lookup.h"
 #include "core/server_log/messages/message_rows.h"
 #include "core/settings/broker_settings.h"
@@ -312,7 +313,9 @@ private:
         const auto timeOfLock = [](const Directory& top, const std::string& dir) {
             const bool isLogDir = modifiedMsOf(top, joinPath(dir, kMetaPropertiesFile)).has_value();
             const bool isOfKafka = modifiedMsOf(top, joinPath(dir, kRecoveryPointFile)).has_value();
-            return isOfKafka && !isLogDir ? modifiedMsOf(top, joinPath(dir, kLockFile)) : std::nullopt;
+            const auto lock = top.find(joinPath(dir, kLockFile));
+            const bool wasLockedByBroker = lock && lock.value() && !isLockFileOfChange(lock.value()->mode);
+            return isOfKafka && !isLogDir && wasLockedByBroker ? std::optional(lock.value()->mtimeMs) : std::nullopt;
         };
         if (folder.isOnDisk) {
             return timeOfLock(*diskDirectory(folder.path, /*hasRootFiles=*/true), "");

@@ -12,6 +12,7 @@
 #include "core/base/kafka_names.h"
 #include "core/change/step_work.h"
 #include "core/format/file_name.h"
+#include "core/io/log_dir_lock.h"
 #include "core/io/new_owner.h"
 #include "core/io/path_status.h"
 #include "core/io/system.h"
@@ -557,7 +558,7 @@ Result<std::vector<TreeFile>> treeOfDirectory(const std::string& dir)
             const std::optional<PathStatus> status = linkStatusOf(joinPath(dir, file));
             if (status && status->kind == PathKind::Directory) {
                 dirs.emplace_back(file, depth + 1);
-            } else if (status) {
+            } else if (status && !(file == kLockFile && isLockFileOfChange(status->mode))) {
                 files.push_back({file, status->size, status->mtimeSeconds, status->mtimeNanoseconds});
             }
         }

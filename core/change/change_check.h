@@ -25,7 +25,7 @@ std::map<std::string, std::uint32_t> otherLogsOf(const Journal& journal);
 /// Steps that may have been taken: the first of so many.
 std::size_t touchedSteps(const Journal& journal);
 
-/// The files of a directory that is moved as a whole, by name.
+/// The files of a directory that is moved as a whole, by name, without the .lock that a change creates.
 Result<std::vector<TreeFile>> treeOfDirectory(const std::string& dir);
 
 } // namespace core

@@ -21,8 +21,10 @@ std::uint64_t bytesOfStep(const JournalStep& step)
 
 } // namespace
 
-Result<ChangeRecord> takeSteps(const std::string& journalPath, Journal& journal, const RunContext& context)
+Result<ChangeRecord> takeSteps(OpenChange& change, const RunContext& context)
 {
+    const std::string& journalPath = change.path;
+    Journal& journal = change.journal;
     const StepWork work(journal, journalPath);
     std::uint64_t total = 0;
     for (const JournalStep& step : journal.steps) {
@@ -35,7 +37,7 @@ Result<ChangeRecord> takeSteps(const std::string& journalPath, Journal& journal,
             continue;
         }
         if (context.stopRequested()) {
-            if (Result<ChangeRecord> back = takeBackSteps(journalPath, journal, {}); !back) {
+            if (Result<ChangeRecord> back = takeBackSteps(change, {}); !back) {
                 return back;
             }
             return makeError(Errc::Cancelled, CORE_TEXT("core", "cancelled; all files are unchanged"));
@@ -43,7 +45,8 @@ Result<ChangeRecord> takeSteps(const std::string& journalPath, Journal& journal,
         if (Status moved = moveTo(journalPath, journal, static_cast<std::int64_t>(i)); !moved) {
             return moved.error();
         }
-        if (Status taken = work.take(i); !taken) {
+        const auto take = [&] { return work.take(i); };
+        if (Status taken = change.guard.run(journal.steps[i], take, context); !taken) {
             return taken.error();
         }
         context.report(done, total);
@@ -51,7 +54,11 @@ Result<ChangeRecord> takeSteps(const std::string& journalPath, Journal& journal,
     if (Status moved = moveTo(journalPath, journal, static_cast<std::int64_t>(journal.steps.size())); !moved) {
         return moved.error();
     }
-    if (Status whole = checkDone(journal, {}); !whole) {
+    const Status whole = checkDone(journal, {});
+    if (Status alone = change.guard.mayGoOn(context); !alone) { // first, since it explains a mismatch
+        return alone.error();
+    }
+    if (!whole) {
         return whole.error();
     }
     journal.state = ChangeRecord::State::Done;
@@ -70,13 +77,13 @@ Status takeStepsOfAll(std::vector<OpenChange>& changes, const RunContext& contex
         }
         // Only renames are left, and a broker that is done may have been started since.
         const RunContext own = std::ranges::any_of(changes, isDone) ? RunContext{{}, context.progress} : context;
-        const Result<ChangeRecord> taken = takeSteps(change.path, change.journal, own);
+        const Result<ChangeRecord> taken = takeSteps(change, own);
         if (taken) {
             continue;
         }
         for (OpenChange& other : changes) {
             if (change.journal.state == ChangeRecord::State::Undone && &other != &change) {
-                if (const Result<ChangeRecord> back = takeBackSteps(other.path, other.journal, {}); !back) {
+                if (const Result<ChangeRecord> back = takeBackSteps(other, {}); !back) {
                     return back.error();
                 }
             }
@@ -86,8 +93,10 @@ Status takeStepsOfAll(std::vector<OpenChange>& changes, const RunContext& contex
     return Done{};
 }
 
-Result<ChangeRecord> takeBackSteps(const std::string& journalPath, Journal& journal, const RunContext& context)
+Result<ChangeRecord> takeBackSteps(OpenChange& change, const RunContext& context)
 {
+    const std::string& journalPath = change.path;
+    Journal& journal = change.journal;
     const StepWork work(journal, journalPath);
     const std::size_t touched = touchedSteps(journal);
     if (journal.state != ChangeRecord::State::Undoing) {
@@ -106,10 +115,17 @@ Result<ChangeRecord> takeBackSteps(const std::string& journalPath, Journal& jour
         if (Status moved = moveTo(journalPath, journal, static_cast<std::int64_t>(i) - 1); !moved) {
             return moved.error();
         }
-        if (Status back = work.takeBack(i - 1, context); !back) {
+        if (Status staged = work.stageBackup(i - 1, context); !staged) {
+            return staged.error();
+        }
+        const auto takeBack = [&] { return work.takeBack(i - 1, context); };
+        if (Status back = change.guard.run(journal.steps[i - 1], takeBack, context); !back) {
             return back.error();
         }
         context.report(touched - i + 1, touched);
+    }
+    if (Status alone = touched > 0 ? change.guard.mayGoOn(context) : Status(Done{}); !alone) {
+        return alone.error();
     }
     if (Status tidied = work.removeTemporaries(); !tidied) {
         return tidied.error();

@@ -10,9 +10,7 @@
 
 #include "core/base/checksum.h"
 #include "core/base/escape.h"
-#include "core/base/kafka_names.h"
 #include "core/change/change_group.h"
-#include "core/change/preflight.h"
 #include "core/io/directory.h"
 #include "core/io/path_status.h"
 #include "core/io/system.h"
@@ -185,67 +183,14 @@ Result<std::string> makeChangeDir(const std::string& backupRoot, const std::stri
     return path;
 }
 
-namespace {
-
-Result<HeldLock> lockLogDir(const std::string& logDirPath, const std::string& partitionPath)
+std::string lockPathIn(const std::string& backupRoot, const std::string& rootPath)
 {
-    const PreflightLine line = checkLock(logDirPath, partitionPath);
-    if (!line.ok) {
-        return refusalOf(line);
-    }
-    if (logDirPath.empty() || probeLock(logDirPath) == LockState::Absent) {
-        return HeldLock();
-    }
-    Result<HeldLock> held = HeldLock::take(joinPath(logDirPath, kLockFile), false);
-    if (!held && held.error().code == Errc::Refused) { // taken since it was asked for
-        return refusalOf(checkLock(logDirPath, partitionPath));
-    }
-    return held;
+    return joinPath(backupRoot, "lock-" + hashOfPath(rootPath));
 }
-
-} // namespace
 
 bool isBeingChanged(const std::string& backupRoot, const std::string& rootPath)
 {
-    return probeFile(joinPath(backupRoot, "lock-" + hashOfPath(rootPath))) == LockState::Held;
-}
-
-Result<ChangeLocks> lockForChange(const std::string& backupRoot, const std::string& rootPath,
-                                  const std::string& partitionPath, const std::string& logDirPath)
-{
-    // Ours first: another Seglens at work holds the log dir's lock too, and is no broker.
-    const Error busy = makeError(Errc::Refused, CORE_TEXT("core", "another Seglens process is modifying %1"),
-                                 {arg::path(partitionPath)});
-    Result<HeldLock> own = HeldLock::take(joinPath(backupRoot, "lock-" + hashOfPath(rootPath)), true);
-    if (!own) {
-        return own.error().code == Errc::Refused ? busy : own.error();
-    }
-    OpenFile root = sys::open(rootPath, sys::Open::Directory);
-    if (!root) {
-        return ioError("open", rootPath, errno);
-    }
-    if (!sys::lock(root.fd()) && errno == EWOULDBLOCK) { // some file systems have no such lock
-        return busy;
-    }
-    Result<HeldLock> broker = lockLogDir(logDirPath, partitionPath);
-    if (!broker) {
-        return broker.error();
-    }
-    return ChangeLocks{std::move(own).value(), std::move(root), std::move(broker).value()};
-}
-
-Status GroupLocks::add(const std::string& backupRoot, const std::string& rootPath, const std::string& partitionPath,
-                       const std::string& logDirPath)
-{
-    if (byRoot_.contains(rootPath)) {
-        return Done{};
-    }
-    Result<ChangeLocks> locks = lockForChange(backupRoot, rootPath, partitionPath, logDirPath);
-    if (!locks) {
-        return locks.error();
-    }
-    byRoot_.emplace(rootPath, std::move(locks).value());
-    return Done{};
+    return probeFile(lockPathIn(backupRoot, rootPath)) == LockState::Held;
 }
 
 Status requireReadableBackups(const std::string& backupRoot)
@@ -333,8 +278,7 @@ Result<ChangeRecord> dropChange(const std::string& journalPath)
     if (path != journalPathIn(changeDir)) {
         return makeError(Errc::Refused, CORE_TEXT("core", "%1 is not in a backup directory"), {arg::path(journalPath)});
     }
-    const Result<HeldLock> own =
-        HeldLock::take(joinPath(parentPath(changeDir), "lock-" + hashOfPath(journal.value().rootPath)), true);
+    const Result<HeldLock> own = HeldLock::take(lockPathIn(parentPath(changeDir), journal.value().rootPath), true);
     if (!own) {
         return own.error();
     }

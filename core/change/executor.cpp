@@ -23,6 +23,11 @@ Error stopped()
     return makeError(Errc::Cancelled, CORE_TEXT("core", "cancelled before the first change"));
 }
 
+std::string realRootOf(const RepairPlan& plan)
+{
+    return realPath(plan.rootPath).value_or(plan.rootPath);
+}
+
 /// All that one plan needs before its first step. The phases are called in their order.
 class Preparation {
 public:
@@ -31,6 +36,7 @@ public:
         : plan_(plan)
         , journal_(change.journal)
         , journalPath_(change.path)
+        , guard_(change.guard)
         , backupRoot_(backupRoot)
         , context_(context)
         , progress_(std::move(progress))
@@ -73,6 +79,9 @@ public:
 
     Status markReady()
     {
+        if (Status alone = guard_.mayBegin(journal_, journalPath_); !alone) {
+            return alone;
+        }
         if (const PreflightLine line = checkFiles(plan_); !line.ok) {
             return refusalOf(line);
         }
@@ -161,6 +170,7 @@ private:
     const RepairPlan& plan_;
     Journal& journal_;
     std::string& journalPath_;
+    ChangeGuard& guard_;
     const std::string& backupRoot_;
     const RunContext& context_;
     std::function<void(std::uint64_t)> progress_;
@@ -169,17 +179,28 @@ private:
 /// One change: a plan, or the plans of a group.
 class Execution {
 public:
-    Execution(PlanList plans, const RunContext& context)
+    Execution(PlanList plans, ChangeLocks& locks, const RunContext& context)
         : plans_(std::move(plans))
+        , locks_(locks)
         , context_(context)
     {
+    }
+
+    /// run() does this too. A command with several changes does it for all of them before it runs the first.
+    Status lock(const std::string& backupRoot)
+    {
+        Status done = context_.stopRequested() ? stopped() : openBackups(backupRoot);
+        for (const RepairPlan* const plan : plans_) {
+            done = done ? locks_.add(backups_, realRootOf(*plan), plan->partitionPath, plan->logDirPath) : done;
+        }
+        return done;
     }
 
     /// A later change of one command does not search the journals for an interrupted one again: each adds a journal, so
     /// that would take quadratic time.
     Status run(const std::string& backupRoot, bool first)
     {
-        Status done = context_.stopRequested() ? stopped() : openBackups(backupRoot);
+        Status done = lock(backupRoot);
         for (auto plan = plans_.begin(); done && plan != plans_.end(); ++plan) {
             done = describe(**plan, first);
         }
@@ -218,22 +239,19 @@ private:
 
     Status describe(const RepairPlan& plan, bool first)
     {
-        const std::string root = realPath(plan.rootPath).value_or(plan.rootPath);
-        if (Status locked = locks_.add(backups_, root, plan.partitionPath, plan.logDirPath); !locked) {
-            return locked;
-        }
         const PreflightLine interrupted = first ? checkInterrupted(plan, backups_) : PreflightLine{true, {}};
         for (const PreflightLine& line : {interrupted, checkFiles(plan), checkPlaces(plan), checkWritable(plan)}) {
             if (!line.ok) {
                 return refusalOf(line);
             }
         }
-        Result<Journal> journal = describeChange(plan, root, context_.clock().value, context_);
+        Result<Journal> journal = describeChange(plan, realRootOf(plan), context_.clock().value, context_);
         if (!journal) {
             return journal.error();
         }
         journal.value().groupSize = plan.group.empty() ? 0 : std::ssize(plans_);
-        changes_.push_back({{}, std::move(journal).value()});
+        ChangeGuard guard(journal.value(), locks_);
+        changes_.push_back({{}, std::move(journal).value(), std::move(guard)});
         return Done{};
     }
 
@@ -261,9 +279,9 @@ private:
     }
 
     PlanList plans_;
+    ChangeLocks& locks_;
     const RunContext& context_;
     std::string backups_;
-    GroupLocks locks_;
     std::vector<OpenChange> changes_;
 };
 
@@ -303,9 +321,16 @@ Executed executeAll(std::span<const RepairPlan> plans, const std::string& backup
     if (const Status may = mayExecute(plans, backupRoot); !may) {
         return {.failure = may.error()};
     }
+    const std::vector<PlanList> changes = changesAmong(plans);
+    ChangeLocks locks;
+    for (const PlanList& change : changes) {
+        if (const Status locked = Execution(change, locks, context).lock(backupRoot); !locked) {
+            return {.failure = locked.error()};
+        }
+    }
     Executed executed;
-    for (const PlanList& change : changesAmong(plans)) {
-        Execution execution(change, context);
+    for (const PlanList& change : changes) {
+        Execution execution(change, locks, context);
         const Status done = execution.run(backupRoot, executed.changes.empty());
         const std::vector<ChangeRecord> records = execution.records(bool(done));
         std::ranges::copy(records, std::back_inserter(executed.changes));
@@ -325,7 +350,8 @@ Result<ChangeRecord> execute(const RepairPlan& plan, const std::string& backupRo
     if (plan.isEmpty() && !context.stopRequested()) {
         return makeError(Errc::Refused, CORE_TEXT("core", "the plan changes nothing"));
     }
-    Execution execution({&plan}, context);
+    ChangeLocks locks;
+    Execution execution({&plan}, locks, context);
     const Status done = execution.run(backupRoot, true);
     return done ? Result<ChangeRecord>(execution.records(true).front()) : done.error();
 }

@@ -183,7 +183,7 @@ Status StepWork::takeBack(std::size_t step, const RunContext& context) const
         }
         return syncDirectory(parentPath(path));
     case StepKind::Unlink:
-        return isThere(path) ? syncDirectory(parentPath(path)) : restoreFile(step, context);
+        return isThere(path) ? syncDirectory(parentPath(path)) : restoreFile(step);
     case StepKind::Rename:
     case StepKind::RenameDir:
         return rename(absolute(at.to), path);
@@ -206,7 +206,7 @@ Status StepWork::takeBack(std::size_t step, const RunContext& context) const
     if (at.pos) {
         return overwrite(step, backupOf(step));
     }
-    return at.before ? restoreFile(step, context) : removeFile(path);
+    return at.before ? restoreFile(step) : removeFile(path);
 }
 
 /// Nothing when it was done already. The new name is free.
@@ -288,15 +288,22 @@ Status StepWork::restoreTail(std::size_t step, const RunContext& context) const
     return resize(step, at.size);
 }
 
-Status StepWork::restoreFile(std::size_t step, const RunContext& context) const
+Status StepWork::stageBackup(std::size_t step, const RunContext& context) const
 {
     const JournalStep& at = journal_.steps[step];
-    const std::string target = targetOf(pathOf(step));
-    const std::string temporary = target + kTemporarySuffix;
-    if (Status done = copyPart(backupOf(step), 0, at.before->size, temporary, at.attributes, context); !done) {
-        return done;
+    const bool wasDeleted = at.kind == StepKind::Unlink && !isThere(pathOf(step));
+    const bool wasReplaced = at.kind == StepKind::Write && at.before && !at.pos;
+    if (!wasDeleted && !wasReplaced) {
+        return Done{};
     }
-    return renameFile(temporary, target);
+    const std::string temporary = targetOf(pathOf(step)) + kTemporarySuffix;
+    return copyPart(backupOf(step), 0, at.before->size, temporary, at.attributes, context);
+}
+
+Status StepWork::restoreFile(std::size_t step) const
+{
+    const std::string target = targetOf(pathOf(step));
+    return renameFile(target + kTemporarySuffix, target);
 }
 
 Status StepWork::removeTemporaries() const

@@ -26,6 +26,8 @@ public:
     Result<bool> isTaken(std::size_t step) const;
 
     Status take(std::size_t step) const;
+    /// Must precede takeBack(). If a whole file comes back, this is the slow part: its backup is copied beside it.
+    Status stageBackup(std::size_t step, const RunContext& context) const;
     Status takeBack(std::size_t step, const RunContext& context) const;
 
     /// New contents that nobody waits for any more.
@@ -38,7 +40,7 @@ private:
     Status resize(std::size_t step, std::uint64_t size) const;
     Status overwrite(std::size_t step, const std::string& source) const;
     Status restoreTail(std::size_t step, const RunContext& context) const;
-    Status restoreFile(std::size_t step, const RunContext& context) const;
+    Status restoreFile(std::size_t step) const;
     std::string absolute(const std::string& path) const { return joinPath(journal_.rootPath, path); }
 
     const Journal& journal_;

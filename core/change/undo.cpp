@@ -26,7 +26,7 @@ Status refusedBy(const Objection& objection)
 }
 
 /// The journals of a change. Those in the state `ended` need no lock, since nothing more is done with them.
-Result<std::vector<GroupMember>> lockedMembers(const std::string& journalPath, State ended, GroupLocks& locks)
+Result<std::vector<GroupMember>> lockedMembers(const std::string& journalPath, State ended, ChangeLocks& locks)
 {
     std::vector<GroupMember> members = membersOf(journalPath);
     for (GroupMember& member : members) {
@@ -39,6 +39,8 @@ Result<std::vector<GroupMember>> lockedMembers(const std::string& journalPath, S
                 !locked) {
                 return locked.error();
             }
+        } else if (!journal.logDirPath.empty()) {
+            LogDirLock::removeLeftover(journal.logDirPath);
         }
     }
     for (GroupMember& member : members) { // it may have gone on before the locks were ours
@@ -50,12 +52,33 @@ Result<std::vector<GroupMember>> lockedMembers(const std::string& journalPath, S
     return members;
 }
 
+using ObjectionTo = Objection (*)(const Journal&, const std::string&, const RunContext&);
+
+/// Verifies the files of each member that is not in the state `ended`, and guards them from before that on.
+Result<std::vector<OpenChange>> verifiedChanges(std::vector<GroupMember> members, State ended, ObjectionTo objectionTo,
+                                                ChangeLocks& locks, const RunContext& context)
+{
+    std::vector<OpenChange> changes;
+    for (GroupMember& member : members) {
+        Journal& journal = member.journal.value();
+        ChangeGuard guard(journal, locks);
+        if (journal.state != ended) {
+            const Status verified = refusedBy(objectionTo(journal, member.path, context));
+            if (const Status may = verified ? guard.mayBegin(journal, member.path) : verified; !may) {
+                return may.error();
+            }
+        }
+        changes.push_back({member.path, std::move(journal), std::move(guard)});
+    }
+    return changes;
+}
+
 } // namespace
 
 Result<ChangeRecord> undo(const std::string& pathOrJournal, const std::string& backupRoot, const RunContext& context)
 {
     const Result<std::string> path = journalFor(pathOrJournal, backupRoot, false);
-    GroupLocks locks;
+    ChangeLocks locks;
     Result<std::vector<GroupMember>> members = path ? lockedMembers(path.value(), State::Undone, locks) : path.error();
     if (!members) {
         return members.error();
@@ -64,27 +87,24 @@ Result<ChangeRecord> undo(const std::string& pathOrJournal, const std::string& b
     std::vector<GroupMember>& all = members.value();
     std::ranges::reverse(all);
     std::stable_partition(all.begin(), all.end(), [&](const GroupMember& each) { return each.path != path.value(); });
-    for (const GroupMember& member : all) {
-        if (member.journal.value().state != State::Undone) {
-            if (Status may = refusedBy(objectionToUndo(member.journal.value(), member.path, context)); !may) {
-                return may.error();
-            }
-        }
+    auto changes = verifiedChanges(std::move(all), State::Undone, objectionToUndo, locks, context);
+    if (!changes) {
+        return changes.error();
     }
-    for (GroupMember& member : all) {
-        if (member.journal.value().state != State::Undone) {
-            if (const auto undone = takeBackSteps(member.path, member.journal.value(), context); !undone) {
+    for (OpenChange& change : changes.value()) {
+        if (change.journal.state != State::Undone) {
+            if (const auto undone = takeBackSteps(change, context); !undone) {
                 return undone.error();
             }
         }
     }
-    return recordOf(path.value(), all.back().journal.value());
+    return recordOf(path.value(), changes.value().back().journal);
 }
 
 Result<ChangeRecord> resume(const std::string& pathOrJournal, const std::string& backupRoot, const RunContext& context)
 {
     const Result<std::string> path = journalFor(pathOrJournal, backupRoot, true);
-    GroupLocks locks;
+    ChangeLocks locks;
     Result<std::vector<GroupMember>> members = path ? lockedMembers(path.value(), State::Done, locks) : path.error();
     if (!members) {
         return members.error();
@@ -92,15 +112,11 @@ Result<ChangeRecord> resume(const std::string& pathOrJournal, const std::string&
     if (const std::optional<Text> objection = objectionToResumeAll(members.value())) {
         return refusalOf(*objection);
     }
-    std::vector<OpenChange> changes;
-    for (GroupMember& member : members.value()) {
-        if (member.journal.value().state != State::Done) {
-            if (Status may = refusedBy(objectionToResume(member.journal.value(), member.path, context)); !may) {
-                return may.error();
-            }
-        }
-        changes.push_back({member.path, std::move(member.journal).value()});
+    auto verified = verifiedChanges(std::move(members).value(), State::Done, objectionToResume, locks, context);
+    if (!verified) {
+        return verified.error();
     }
+    std::vector<OpenChange>& changes = verified.value();
     if (const Status taken = takeStepsOfAll(changes, context); !taken) {
         return taken.error();
     }

@@ -13,6 +13,7 @@
 
 #include "core/base/escape.h"
 #include "core/base/kafka_names.h"
+#include "core/io/log_dir_lock.h"
 #include "core/io/path.h"
 #include "core/io/read_failures.h"
 #include "core/io/syscalls.h"
@@ -103,7 +104,8 @@ LockState probeFile(const std::string& path)
     if (::fcntl(file.fd(), F_OFD_GETLK, &lock) != 0) {
         return LockState::Unknown;
     }
-    return lock.l_type == F_UNLCK ? LockState::Free : LockState::Held;
+    const bool isHeldByChange = lock.l_len == kBytesLockedByChange; // so no broker is running
+    return lock.l_type == F_UNLCK || isHeldByChange ? LockState::Free : LockState::Held;
 }
 
 HeldLock::HeldLock(HeldLock&& other) noexcept

@@ -12,7 +12,7 @@ namespace core {
 
 enum class LockState : std::uint8_t { Absent, Free, Held, Unknown }; // Unknown: it could not be opened for reading
 
-/// Asks, without taking anything, whether somebody holds `logDir`/.lock.
+/// Asks, without taking anything, whether somebody holds `logDir`/.lock. A change (log_dir_lock.h) does not count.
 LockState probeLock(const std::string& logDir);
 /// Likewise of any lock file.
 LockState probeFile(const std::string& path);

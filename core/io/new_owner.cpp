@@ -8,12 +8,6 @@ namespace core {
 
 namespace {
 
-bool hasAccessControlList(const FileAttributes& file)
-{
-    const auto isList = [](const auto& attribute) { return attribute.first == "system.posix_acl_access"; };
-    return file.extended && std::ranges::any_of(*file.extended, isList);
-}
-
 /// Whether the owner will still reach the file through its group. All user IDs of a pod get that group from fsGroup. On
 /// a host, it may be a group of operators that the broker's account is not in.
 bool mayOwnerRelyOnGroup(const FileAttributes& file)
@@ -30,6 +24,12 @@ bool mayOwnerRelyOnGroup(const FileAttributes& file)
 }
 
 } // namespace
+
+bool hasAccessControlList(const FileAttributes& file)
+{
+    const auto isList = [](const auto& attribute) { return attribute.first == "system.posix_acl_access"; };
+    return file.extended && std::ranges::any_of(*file.extended, isList);
+}
 
 bool actsAsOwner(std::uint32_t uid)
 {

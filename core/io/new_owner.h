@@ -11,6 +11,8 @@
 
 namespace core {
 
+bool hasAccessControlList(const FileAttributes& file);
+
 /// Whether this process has an owner's rights on the files of `uid`, such as that to set their times.
 bool actsAsOwner(std::uint32_t uid);
 

@@ -7,6 +7,7 @@
 #include "core/change/plan_words.h"
 #include "core/format/file_name.h"
 #include "core/io/atomic_file.h"
+#include "core/io/log_dir_lock.h"
 #include "core/io/path_status.h"
 #include "core/io/read_failures.h"
 #include "core/repair/handover.h"
@@ -146,6 +147,9 @@ private:
             return before.error();
         }
         const Result<FileAttributes> replaced = readAttributes(joinPath(original_, path));
+        if (path == kLockFile && isLockFileOfChange(before.value().mode)) {
+            return Done{}; // it is removed with the lock
+        }
         FileAttributes after = replaced ? replaced.value() : model;
         after.mtimeSeconds = before.value().mtimeSeconds;
         after.mtimeNanoseconds = before.value().mtimeNanoseconds;

@@ -155,7 +155,14 @@ void tellUnfinished(Session& session, const core::Error& error, const std::strin
     }
     const std::string journal = core::shellPath(change->journal);
     const core::TextArg undo = core::arg::name("seglens undo " + journal);
-    if (change->state == core::ChangeRecord::State::Started && change->resumable) {
+    const bool isOpen = change->state == core::ChangeRecord::State::Started ||
+                        change->state == core::ChangeRecord::State::Undoing;
+    const auto outlook = isOpen ? core::outlookOf(change->journal, session.context()) : core::ChangeOutlook();
+    if (outlook && outlook.value().undo && outlook.value().resume) { // each has an objection
+        session.note(CORE_TEXT("core", "the change is incomplete: make sure that the broker is stopped, and run "
+                                       "seglens check"),
+                     {});
+    } else if (change->state == core::ChangeRecord::State::Started && change->resumable) {
         session.note(CORE_TEXT("core", "the change is incomplete: run %2 to complete it, or %1 to revert it"),
                      {undo, core::arg::name("seglens resume " + journal)});
     } else if (change->state == core::ChangeRecord::State::Started) {

@@ -10,6 +10,7 @@
 #include "core/change/executor.h"
 #include "core/change/write_copy.h"
 #include "core/io/copy_tree.h"
+#include "core/io/log_dir_lock.h"
 #include "tests/core/repair/repair_cases.h"
 #include "tests/support/bytes.h"
 #include "tests/support/change_bench.h"
@@ -109,6 +110,8 @@ private:
         if (core::lastChange(bench_->root, bench_->backups)) {
             const auto undone = core::undo(bench_->root, bench_->backups, {});
             QVERIFY2(undone, at(step, undone ? "" : undone.error().detail).c_str());
+        } else { // killed before its journal was begun, or after it was ended
+            core::LogDirLock::removeLeftover(bench_->root);
         }
         QVERIFY2(test::differences(before, bench_->tree()).empty(),
                  at(step, test::differences(before, bench_->tree())).c_str());
@@ -397,6 +400,7 @@ private Q_SLOTS:
     void aResumeThatWouldLoseSomethingIsRefused()
     {
         interrupt(5);
+        core::LogDirLock::removeLeftover(bench_->root); // a refused command does that too
         const std::string log = bench_->root + "/orders-0/00000000000000000024.log";
         test::ByteVector bytes = test::readFile(log);
         bytes.push_back(std::byte{7});

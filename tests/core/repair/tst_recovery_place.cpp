@@ -10,6 +10,7 @@
 #include "core/change/plan_after.h"
 #include "core/format/text_files.h"
 #include "core/io/copy_tree.h"
+#include "core/io/log_dir_lock.h"
 #include "core/repair/place.h"
 #include "tests/support/bytes.h"
 #include "tests/support/change_bench.h"
@@ -157,6 +158,8 @@ private Q_SLOTS:
                 }
                 const auto undone = core::undo(bench_->root, bench_->backups, {});
                 QVERIFY2(undone, undone ? "" : undone.error().detail.c_str());
+            } else { // killed before its journal was begun
+                core::LogDirLock::removeLeftover(bench_->root);
             }
             QCOMPARE(test::differences(before, bench_->tree()), std::string());
             QCOMPARE(test::differences(copy, test::treeOf(copy_)), std::string());

@@ -11,6 +11,7 @@
 
 #include "core/change/executor.h"
 #include "core/io/syscalls.h"
+#include "core/io/log_dir_lock.h"
 #include "core/repair/repair_findings.h"
 #include "core/segment/open.h"
 #include "core/start/start.h"
@@ -341,14 +342,14 @@ private:
 
     void undoes(const test::Tree& before)
     {
+        if (core::lastChange(bench_->root, bench_->backups) && oneIn(3)) {
+            killed([&] { return core::undo(bench_->root, bench_->backups, {}); }, static_cast<int>(upTo(150)));
+        }
         if (core::lastChange(bench_->root, bench_->backups)) {
-            if (oneIn(3)) {
-                killed([&] { return core::undo(bench_->root, bench_->backups, {}); }, static_cast<int>(upTo(150)));
-            }
-            if (core::lastChange(bench_->root, bench_->backups)) {
-                const auto undone = core::undo(bench_->root, bench_->backups, {});
-                QVERIFY2(undone, undone ? "" : undone.error().detail.c_str());
-            }
+            const auto undone = core::undo(bench_->root, bench_->backups, {});
+            QVERIFY2(undone, undone ? "" : undone.error().detail.c_str());
+        } else { // killed before its journal was begun, or after it was ended
+            core::LogDirLock::removeLeftover(bench_->root);
         }
         QVERIFY2(test::differences(before, bench_->tree()).empty(), test::differences(before, bench_->tree()).c_str());
     }

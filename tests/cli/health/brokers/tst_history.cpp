@@ -5,6 +5,7 @@
 #include <fmt/format.h>
 
 #include "core/change/journal.h"
+#include "core/io/log_dir_lock.h"
 #include "tests/cli/case_steps.h"
 #include "tests/cli/check_answer.h"
 #include "tests/support/paths.h"
@@ -208,6 +209,11 @@ private Q_SLOTS:
         for (const int point : points) {
             takeClusters();
             killAt(point, kAdopt);
+            if (point < points.at(2) || point == points.back()) { // no open journal leads to some of the lock files
+                for (const auto& logDir : fs::directory_iterator("new")) {
+                    core::LogDirLock::removeLeftover(logDir.path());
+                }
+            }
             const std::vector<Json> incidents = StepBench::problems("new --depth glance");
             if (incidents.empty()) {
                 QVERIFY(point == points.back() && filesIn("new") == after);

@@ -543,6 +543,8 @@ private Q_SLOTS:
         }
         fs::remove(at("data/.kafka_cleanshutdown"));
         save("data/.lock", "");
+        fs::permissions(at("data/.lock"), fs::perms::sticky_bit, fs::perm_options::add); // left by a killed repair
+        QVERIFY(test::mentions(collect().output, "\nbroker: unknown\n"));
         const core::OpenFile lock(::open(at("data/.lock").c_str(), O_RDWR | O_CLOEXEC));
         QCOMPARE(::lockf(lock.fd(), F_TLOCK, 0), 0);
         mock("sleep", ":");

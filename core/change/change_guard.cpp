@@ -1,0 +1,259 @@
+// Before each step the lock is confirmed, and the step's files are compared with their stamps. Afterwards these are
+// noted again, since our own renames and chowns change them too. The metadata log is compared as a whole, because a
+// starting node rewrites its indexes and quorum-state before it appends to a segment.
+
+#include "core/change/change_guard.h"
+
+#include <algorithm>
+
+#include "core/base/escape.h"
+#include "core/base/kafka_names.h"
+#include "core/change/change_store.h"
+#include "core/io/read_failures.h"
+#include "core/io/system.h"
+
+namespace core {
+
+namespace {
+
+/// The times of a directory change with every step in it.
+FileStamp stampOfGuarded(const std::string& path)
+{
+    return isOfKind(path, PathKind::Directory) ? FileStamp{.exists = true} : stampOf(path);
+}
+
+/// For a file whose name we have changed in between, which sets its ctime.
+bool wasWrittenBetween(const FileStamp& before, FileStamp after)
+{
+    after.ctimeSeconds = before.ctimeSeconds;
+    after.ctimeNanoseconds = before.ctimeNanoseconds;
+    return after.inode == before.inode && after != before;
+}
+
+Error modifiedByAnotherProcess(const std::string& path)
+{
+    return makeError(Errc::Refused, CORE_TEXT("core", "another process, such as a starting broker, is writing to %1"),
+                     {arg::path(path)});
+}
+
+Error stoppedHalfway(const Error& why)
+{
+    return makeError(Errc::Io, CORE_TEXT("core", "the change was stopped: %1"), {arg::error(why)});
+}
+
+/// Keeps a file open while a step replaces or deletes it. If this process is suspended just before that system call, a
+/// node has the time to append records, which then exist nowhere else.
+class OutgoingFile {
+public:
+    explicit OutgoingFile(std::string path)
+        : path_(std::move(path))
+        , file_(sys::open(path_, sys::Open::ReadNoLink))
+        , before_(stampOf(link()))
+    {
+    }
+
+    bool wasWrittenAndIsGone() const
+    {
+        const std::optional<PathStatus> status = statusOfOpen(file_.fd());
+        if (!status || status->kind != PathKind::File || status->links > 0) {
+            return false;
+        }
+        return wasWrittenBetween(before_, stampOf(link())) || isOpenForWriting(link());
+    }
+
+    Status putBack() const
+    {
+        const Result<FileAttributes> attributes = readAttributes(link());
+        if (!attributes) {
+            return attributes.error();
+        }
+        const std::string temporary = path_ + kTemporarySuffix;
+        const Status copied = copyPart(link(), 0, stampOf(link()).size, temporary, attributes.value(), {});
+        return copied ? renameFile(temporary, path_) : copied;
+    }
+
+private:
+    std::string link() const { return "/proc/self/fd/" + std::to_string(file_.fd()); }
+
+    std::string path_;
+    OpenFile file_;
+    FileStamp before_;
+};
+
+} // namespace
+
+ChangeGuard::ChangeGuard(const Journal& journal, ChangeLocks& locks)
+    : locks_(&locks)
+    , root_(journal.rootPath)
+    , logDir_(journal.logDirPath)
+    , metadataLog_(joinPath(logDir_.empty() ? root_ : logDir_, kClusterMetadataDir))
+{
+    if (std::ranges::none_of(journal.steps, [this](const JournalStep& step) { return touchesMetadataLog(step); })) {
+        metadataLog_.clear();
+    }
+    for (const JournalStep& step : journal.steps) {
+        noteStamps(pathsOf(step));
+    }
+    noteStamps(metadataFiles());
+}
+
+Status ChangeGuard::mayBegin(const Journal& journal, const std::string& journalPath)
+{
+    // `place` and its undo exchange a whole log dir for another directory, which must be locked when it arrives.
+    for (std::size_t i = 0; i < journal.steps.size(); ++i) {
+        const JournalStep& step = journal.steps[i];
+        const bool movesDir = step.kind == StepKind::MoveIn || step.kind == StepKind::MoveOut;
+        if (!movesDir || joinPath(root_, step.path) != logDir_) {
+            continue;
+        }
+        const std::string other = step.kind == StepKind::MoveIn ? step.to : backupPathIn(parentPath(journalPath), i);
+        if (Status locked = locks_->keepBrokersOut(other); !locked) {
+            return locked;
+        }
+    }
+    return requireNoBroker();
+}
+
+Status ChangeGuard::mayGoOn(const RunContext& context)
+{
+    const Status alone = requireNoBroker();
+    if (alone) {
+        return Done{};
+    }
+    outlastStartingNode(context);
+    return stoppedHalfway(alone.error());
+}
+
+Status ChangeGuard::run(const JournalStep& step, const std::function<Status()>& work, const RunContext& context)
+{
+    const std::string path = joinPath(root_, step.path);
+    std::optional<OutgoingFile> outgoing;
+    if (touchesMetadataLog(step)) {
+        outgoing.emplace(path);
+        if (Status alone = mayGoOn(context); !alone) {
+            return alone;
+        }
+    }
+    const Status locked = locks_->keepBrokersOut(logDir_);
+    if (const Status unchanged = locked ? requireUnchanged(pathsOf(step)) : locked; !unchanged) {
+        return stoppedHalfway(unchanged.error());
+    }
+
+    const FileStamp incoming = stampOf(path + kTemporarySuffix);
+    if (Status done = work(); !done) {
+        return done;
+    }
+
+    if (outgoing && outgoing->wasWrittenAndIsGone()) {
+        outlastStartingNode(context);
+        const Status back = outgoing->putBack();
+        return stoppedHalfway(back ? modifiedByAnotherProcess(path) : back.error());
+    }
+    noteResultOf(step);
+    if (incoming.exists && wasWrittenBetween(incoming, stamps_.at(path))) { // while the rename was synced
+        outlastStartingNode(context);
+        return stoppedHalfway(modifiedByAnotherProcess(path));
+    }
+    return Done{};
+}
+
+std::vector<std::string> ChangeGuard::pathsOf(const JournalStep& step) const
+{
+    std::vector<std::string> paths{joinPath(root_, step.path)};
+    if (step.kind == StepKind::Rename || step.kind == StepKind::RenameDir) {
+        paths.push_back(joinPath(root_, step.to));
+    }
+    return paths;
+}
+
+bool ChangeGuard::touchesMetadataLog(const JournalStep& step) const
+{
+    return std::ranges::any_of(pathsOf(step), [this](const std::string& path) {
+        return isAtOrBelow(path, metadataLog_) || isAtOrBelow(metadataLog_, path);
+    });
+}
+
+std::vector<std::string> ChangeGuard::knownFilesIn(const std::string& dir) const
+{
+    const std::string prefix = dir + '/';
+    std::vector<std::string> paths;
+    for (auto at = stamps_.lower_bound(prefix); at != stamps_.end() && at->first.starts_with(prefix); ++at) {
+        paths.push_back(at->first);
+    }
+    return paths;
+}
+
+/// Those that were seen before and those that are there now, without our own temporary ones.
+std::vector<std::string> ChangeGuard::metadataFiles() const
+{
+    if (metadataLog_.empty()) {
+        return {};
+    }
+    std::vector<std::string> paths = knownFilesIn(metadataLog_);
+    for (const std::string& name : sys::namesIn(metadataLog_).value_or(std::vector<std::string>())) {
+        std::string path = joinPath(metadataLog_, name);
+        if (!name.ends_with(kTemporarySuffix) && !stamps_.contains(path)) {
+            paths.push_back(std::move(path));
+        }
+    }
+    return paths;
+}
+
+void ChangeGuard::noteStamps(const std::vector<std::string>& paths)
+{
+    for (const std::string& path : paths) {
+        stamps_[path] = stampOfGuarded(path);
+    }
+}
+
+void ChangeGuard::noteResultOf(const JournalStep& step)
+{
+    for (const std::string& path : pathsOf(step)) {
+        noteStamps({path});
+
+        // A directory takes its files along.
+        noteStamps(knownFilesIn(path));
+        if (isAtOrBelow(metadataLog_, path)) {
+            noteStamps(metadataFiles());
+        }
+    }
+}
+
+Status ChangeGuard::requireUnchanged(const std::vector<std::string>& paths) const
+{
+    for (const std::string& path : paths) {
+        const auto known = stamps_.find(path);
+        if (known == stamps_.end() || known->second != stampOfGuarded(path)) {
+            return modifiedByAnotherProcess(path);
+        }
+    }
+    return Done{};
+}
+
+Status ChangeGuard::requireNoBroker()
+{
+    if (Status locked = locks_->keepBrokersOut(logDir_); !locked) {
+        return locked;
+    }
+    // A node that waits for its quorum has the files open, and writes nothing yet.
+    const std::vector<std::string> files = metadataFiles();
+    const auto inUse = std::ranges::find_if(files, isOpenForWriting);
+    return inUse != files.end() ? Status(modifiedByAnotherProcess(*inUse)) : requireUnchanged(files);
+}
+
+/// A node that has opened its metadata log asks for the lock seconds later. Keeping the lock until then ends the node,
+/// which would otherwise start on half a change.
+void ChangeGuard::outlastStartingNode(const RunContext& context) const
+{
+    constexpr int kPauseMs = 100;
+    constexpr int kLongestWaitMs = 30'000;
+    for (int waited = 0; waited < kLongestWaitMs && !context.stopRequested(); waited += kPauseMs) {
+        const bool hasStarted = !logDir_.empty() && probeLock(logDir_) == LockState::Held;
+        if (hasStarted || std::ranges::none_of(metadataFiles(), isOpenForWriting)) {
+            return;
+        }
+        sys::pause(kPauseMs);
+    }
+}
+
+} // namespace core
