@@ -5,6 +5,7 @@
 #include "core/base/escape.h"
 #include "core/base/kafka_names.h"
 #include "core/change/change_check.h"
+#include "core/change/planned_content.h"
 #include "core/format/file_name.h"
 
 namespace core {
@@ -100,29 +101,31 @@ private:
 
     Status addPrints(const PlanStep& step, const std::string& path, JournalStep& out) const
     {
+        const Result<std::optional<Fingerprint>> discarded = fingerprintOfDiscarded(step, root_, context_);
+        if (!discarded) {
+            return discarded.error();
+        }
+        out.backup = discarded.value();
         switch (step.kind) {
-        case StepKind::Write:
-            if (step.only) {
-                out.pos = step.only->pos;
-                out.after = fingerprintOf(step.content.bytes(step.only->pos, step.only->length));
-                return print(path, {step.only->pos, step.only->length}, out.before, &out.backup);
+        case StepKind::Write: {
+            const Result<Fingerprint> written = fingerprintOfWritten(step, context_);
+            if (!written) {
+                return written.error();
             }
-            out.after = fingerprintOf(step.wholeContent());
-            if (step.before.exists) {
-                return print(path, {}, out.before, &out.backup);
-            }
+            out.pos = step.only ? std::optional(step.only->pos) : std::nullopt;
+            out.before = out.backup;
+            out.after = written.value();
             return Done{};
+        }
         case StepKind::Unlink:
-            return print(path, {}, out.before, &out.backup);
+            out.before = out.backup;
+            return Done{};
         case StepKind::Extend: {
-            const Status done = print(path, {}, out.before, nullptr);
-            return done ? print(path, {0, step.before.size, step.sizeAfter - step.before.size}, out.after, nullptr)
-                        : done;
+            const Status done = print(path, {}, out.before);
+            return done ? print(path, {0, step.before.size, step.sizeAfter - step.before.size}, out.after) : done;
         }
-        case StepKind::Truncate: {
-            const Status done = print(path, {0, step.sizeAfter}, out.after, nullptr);
-            return done ? print(path, {step.sizeAfter, step.before.size - step.sizeAfter}, out.backup, nullptr) : done;
-        }
+        case StepKind::Truncate:
+            return print(path, {0, step.sizeAfter}, out.after);
         case StepKind::MakeDir:
             return newDirAttributes(out);
         case StepKind::MoveOut:
@@ -140,8 +143,7 @@ private:
         }
     }
 
-    Status print(const std::string& path, const FilePart& part, std::optional<Fingerprint>& out,
-                 std::optional<Fingerprint>* same) const
+    Status print(const std::string& path, const FilePart& part, std::optional<Fingerprint>& out) const
     {
         const Result<std::optional<Fingerprint>> print = fingerprintOfFile(path, part, context_);
         if (!print) {
@@ -151,9 +153,6 @@ private:
             return changed(path);
         }
         out = print.value();
-        if (same != nullptr) {
-            *same = out;
-        }
         return Done{};
     }
 

@@ -7,9 +7,9 @@
 #include "core/change/change_describe.h"
 #include "core/change/change_run.h"
 #include "core/change/change_store.h"
+#include "core/change/planned_content.h"
 #include "core/change/preflight.h"
 #include "core/change/step_work.h"
-#include "core/io/content_parts.h"
 #include "core/io/system.h"
 
 namespace core {
@@ -152,15 +152,8 @@ private:
         if (context_.stopRequested()) {
             return stopped();
         }
-        const Result<NewAttributes> made = attributesOfNew(step, journal_.rootPath);
-        if (!made) {
-            return made.error();
-        }
-        const StepWork work(journal_, journalPath_);
-        const FileContent content =
-            step.only ? partOf(step.content, step.only->pos, step.only->length) : step.wholeContent();
-        if (Status done = writeTemporary(work.temporaryOf(i), content, made.value().attributes, made.value().keepTime);
-            !done) {
+        const std::string temporary = StepWork(journal_, journalPath_).temporaryOf(i);
+        if (Status done = stageContent(step, *journal_.steps[i].after, journal_.rootPath, temporary, context_); !done) {
             return done;
         }
         progress_(step.bytesChanged());

@@ -5,7 +5,6 @@
 #include <vector>
 
 #include "core/base/escape.h"
-#include "core/base/running_checksum.h"
 #include "core/io/path_status.h"
 #include "core/io/system.h"
 
@@ -16,32 +15,18 @@ namespace {
 constexpr std::size_t kHashBlockBytes = std::size_t{1} << 18;
 constexpr std::uint64_t kHashPieceBytes = std::uint64_t{16} << 20;
 
-class Measuring {
-public:
-    void add(Bytes bytes)
-    {
-        sums_.add(bytes);
-        size_ += bytes.size();
-    }
-    Fingerprint result() const { return {size_, sums_.crc32c(), sums_.crc32()}; }
-
-private:
-    RunningChecksumPair sums_;
-    std::uint64_t size_ = 0;
-};
-
 } // namespace
 
 Fingerprint fingerprintOf(Bytes content)
 {
-    Measuring measuring;
+    RunningFingerprint measuring;
     measuring.add(content);
     return measuring.result();
 }
 
 Fingerprint fingerprintOf(const FileContent& content)
 {
-    Measuring measuring;
+    RunningFingerprint measuring;
     for (std::uint64_t at = 0; at < content.size(); at += kHashPieceBytes) {
         measuring.add(content.bytes(at, kHashPieceBytes));
         content.giveBack(at, at + kHashPieceBytes);
@@ -63,7 +48,7 @@ Result<std::optional<Fingerprint>> fingerprintOfFile(const std::string& path, co
     if (status->kind != PathKind::File) {
         return notRegularFile("read", path);
     }
-    Measuring measuring;
+    RunningFingerprint measuring;
     const std::uint64_t longest = std::max(status->size, part.zeros);
     std::vector<std::byte> block(std::clamp<std::uint64_t>(longest, 1, kHashBlockBytes));
     for (std::uint64_t done = 0; done < part.length;) {

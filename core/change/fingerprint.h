@@ -9,6 +9,7 @@
 #include "core/base/file_content.h"
 #include "core/base/result.h"
 #include "core/base/run_context.h"
+#include "core/base/running_checksum.h"
 
 namespace core {
 
@@ -17,6 +18,20 @@ struct Fingerprint {
     std::uint32_t crc32c = 0;
     std::uint32_t crc32 = 0;
     friend bool operator==(const Fingerprint&, const Fingerprint&) = default;
+};
+
+class RunningFingerprint {
+public:
+    void add(Bytes bytes)
+    {
+        sums_.add(bytes);
+        size_ += bytes.size();
+    }
+    Fingerprint result() const { return {size_, sums_.crc32c(), sums_.crc32()}; }
+
+private:
+    RunningChecksumPair sums_;
+    std::uint64_t size_ = 0;
 };
 
 Fingerprint fingerprintOf(Bytes content);

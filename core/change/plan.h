@@ -12,8 +12,10 @@
 #include "core/base/id.h"
 #include "core/base/run_context.h"
 #include "core/base/text.h"
+#include "core/change/fingerprint.h"
 #include "core/change/former_log.h"
 #include "core/change/open_gaps.h"
+#include "core/change/watched_files.h"
 #include "core/io/atomic_file.h"
 #include "core/io/path.h"
 #include "core/io/path_status.h"
@@ -80,6 +82,9 @@ struct PlanStep {
     std::string copiedFrom = {};           // the replica, if copying from it is all that the step does; not escaped
     /// Write of a new file, if the same plan changes the owner of the log or directory that it takes after.
     std::optional<FileOwner> ownerOfNew = {};
+    // Set by recordContents(), see planned_content.h.
+    std::optional<Fingerprint> written = {};
+    std::optional<Fingerprint> discarded = {};
 
     std::string path() const { return joinPath(dir, file); }
     FileContent wholeContent() const;   // with those zeros
@@ -112,8 +117,8 @@ struct RepairPlan {
     std::vector<PlanStep> steps;
     std::vector<PlanOmission> omissions;
     std::vector<LostRange> lost = {};
-    std::vector<std::pair<std::string, FileStamp>> watched; // "dir/file" of what was read and must not change
-    std::string command;                                    // the same on the command line
+    WatchedFiles watched;   // what else was read and must not change
+    std::string command;    // the same on the command line
     std::string group = {}; // shared by the plans for several log dirs that are one change
     std::vector<ChangedTransaction> transactions = {};
 

@@ -14,6 +14,7 @@
 #include "core/change/change_store.h"
 #include "core/io/atomic_file.h"
 #include "core/io/copy_tree.h"
+#include "core/io/deleted_files.h"
 #include "core/io/existing_part.h"
 #include "core/io/lock.h"
 #include "core/io/new_owner.h"
@@ -32,6 +33,9 @@ constexpr Sentence kNotInPlace{
 constexpr Sentence kLockFree{CORE_TEXT("core", "No broker has locked %1.")};
 constexpr Sentence kLockAbsent{CORE_TEXT("core", "There is no %1, so no broker has this log directory open.")};
 constexpr Sentence kLockHeld{CORE_TEXT("core", "A broker has locked %1. Stop the broker first.")};
+constexpr Sentence kHoldsDeletedFiles{
+    CORE_TEXT("core", "A broker has locked %1, and has deleted segments open. Do not stop it before you have run "
+                      "seglens check.")};
 constexpr Sentence kLockUnknown{CORE_TEXT("core", "%1 cannot be read, so a broker may have this log directory open.")};
 constexpr Sentence kNoRoot{
     CORE_TEXT("core", "The log directory's top-level files are missing, so a running broker cannot be detected.")};
@@ -297,6 +301,9 @@ PreflightLine checkLock(const std::string& logDirPath, const std::string& partit
     case LockState::Absent:
         return {true, {kLockAbsent, {lock}}};
     case LockState::Held:
+        if (const auto deleted = deletedLogFilesOfBroker(logDirPath); deleted && !deleted->empty()) {
+            return {false, {kHoldsDeletedFiles, {lock}}};
+        }
         return {false, {kLockHeld, {lock}}};
     default:
         return {false, {kLockUnknown, {lock}}};
@@ -322,10 +329,8 @@ PreflightLine checkFiles(const RepairPlan& plan)
             return {false, {kChanged, {arg::path(path)}}}; // of a link checkPlaces() tells
         }
     }
-    for (const auto& [file, stamp] : plan.watched) {
-        if (stampOf(joinPath(plan.rootPath, file)) != stamp) {
-            return {false, {kChanged, {arg::path(joinPath(plan.rootPath, file))}}};
-        }
+    if (const std::optional<std::string> changed = plan.watched.firstChanged()) {
+        return {false, {kChanged, {arg::path(*changed)}}};
     }
     return {true, {kUnchanged}};
 }

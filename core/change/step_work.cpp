@@ -84,6 +84,19 @@ Status takeOver(const JournalStep& step, FileAttributes TakenOver::*which)
     return Done{};
 }
 
+/// A backup can change between its check and its copy, and one that has shrunk is copied with zeros.
+Status verifyCopy(const std::string& path, std::uint64_t pos, const Fingerprint& expected, const RunContext& context)
+{
+    const Result<std::optional<Fingerprint>> found = fingerprintOfFile(path, {pos}, context);
+    if (!found) {
+        return found.error();
+    }
+    if (found.value() != expected) {
+        return makeError(Errc::Io, CORE_TEXT("core", "%1 does not match the data written to it"), {arg::path(path)});
+    }
+    return Done{};
+}
+
 } // namespace
 
 std::string StepWork::pathOf(std::size_t step) const
@@ -285,7 +298,8 @@ Status StepWork::restoreTail(std::size_t step, const RunContext& context) const
             return done;
         }
     }
-    return resize(step, at.size);
+    const Status resized = resize(step, at.size);
+    return resized ? verifyCopy(path, at.after->size, *at.backup, context) : resized;
 }
 
 Status StepWork::stageBackup(std::size_t step, const RunContext& context) const
@@ -297,7 +311,8 @@ Status StepWork::stageBackup(std::size_t step, const RunContext& context) const
         return Done{};
     }
     const std::string temporary = targetOf(pathOf(step)) + kTemporarySuffix;
-    return copyPart(backupOf(step), 0, at.before->size, temporary, at.attributes, context);
+    const Status copied = copyPart(backupOf(step), 0, at.before->size, temporary, at.attributes, context);
+    return copied ? verifyCopy(temporary, 0, *at.before, context) : copied;
 }
 
 Status StepWork::restoreFile(std::size_t step) const

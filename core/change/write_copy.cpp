@@ -4,6 +4,7 @@
 
 #include "core/base/escape.h"
 #include "core/change/change_describe.h"
+#include "core/change/planned_content.h"
 #include "core/change/preflight.h"
 #include "core/change/step_work.h"
 #include "core/io/copy_tree.h"
@@ -165,12 +166,15 @@ Status takeStepsInCopy(const RepairPlan& plan, const std::string& original, cons
         if (steps[i].kind != StepKind::Write) {
             continue;
         }
-        const Result<NewAttributes> made = attributesOfNew(steps[i], journal.rootPath);
-        if (!made) {
-            return made.error();
+        if (steps[i].only) { // the copy gets the whole file, not only the patch
+            steps[i].only.reset();
+            steps[i].written.reset();
         }
-        if (Status done = writeTemporary(work.temporaryOf(i), steps[i].wholeContent(), made.value().attributes,
-                                         made.value().keepTime);
+        const Result<Fingerprint> planned = fingerprintOfWritten(steps[i], context);
+        if (!planned) {
+            return planned.error();
+        }
+        if (Status done = stageContent(steps[i], planned.value(), journal.rootPath, work.temporaryOf(i), context);
             !done) {
             return done;
         }

@@ -250,6 +250,9 @@ Result<RepairPlan> planPlace(const std::string& copy, const std::string& origina
     if (!first) {
         return first.error();
     }
+    WatchedFiles compared;
+    compared.addTree(from.value().path);
+    compared.addTree(to.value().path);
     Result<PlaceLoss> loss = checkCopy(from.value(), to.value(), context);
     Result<std::vector<TakenOver>> takenOver = loss ? TakeOver(from.value(), to.value()).run() : loss.error();
     if (!takenOver) {
@@ -275,6 +278,7 @@ Result<RepairPlan> planPlace(const std::string& copy, const std::string& origina
         plan = std::move(handedOver).value();
     }
     plan.logDirPath = logDir->hasRootFiles() ? realPath(logDir->displayPath("")).value_or("") : std::string();
+    plan.watched.merge(compared);
     plan.verb = "place";
     plan.command = command;
     plan.rootPath = parentPath(to.value().path);

@@ -1,7 +1,5 @@
 #include "core/change/plan.h"
 
-#include <map>
-
 #include "core/base/escape.h"
 #include "core/health/frame/partition_view.h"
 #include "core/health/model/repair_command.h"
@@ -18,10 +16,6 @@ Result<RepairPlan> planRebuild(const PartitionDir& partition, const RebuildReque
                          {arg::path(partition.dir)});
     }
     const std::string path = joinPath(*disk, partition.dir);
-    std::map<std::string, FileStamp> logs; // as they were before they were read
-    for (const Segment& segment : partition.segments) {
-        logs.emplace(joinPath(partition.dir, segment.log.name), stampOf(joinPath(path, segment.log.name)));
-    }
     const Result<RepairOutcome> outcome = rebuildFiles(partitionView(partition), partition.dir, request, context);
     if (!outcome) {
         return outcome.error();
@@ -33,10 +27,6 @@ Result<RepairPlan> planRebuild(const PartitionDir& partition, const RebuildReque
         planChanges(outcome.value(), commandName(whole.verb), commandLineOf(whole, path), context);
     if (plan) {
         plan.value().partitionPath = path;
-        for (auto& [file, stamp] : plan.value().watched) {
-            const auto read = logs.find(file);
-            stamp = read != logs.end() ? read->second : stamp;
-        }
     }
     return plan;
 }

@@ -14,6 +14,7 @@
 #include "core/format/index.h"
 #include "core/format/index_size.h"
 #include "core/io/path_status.h"
+#include "core/io/read_failures.h"
 #include "core/repair/handover.h"
 #include "core/start/start_model.h"
 
@@ -34,6 +35,7 @@ public:
         plan_.omissions = outcome.omissions;
         plan_.lost = outcome.lost;
         plan_.transactions = outcome.transactions;
+        plan_.watched = outcome.watched;
         for (const RepairNote& note : outcome.notes) {
             if (const auto earlier = patches_.find(note.path); earlier != patches_.end()) {
                 earlier->second.reset(); // a later change may be anywhere in the file
@@ -55,7 +57,9 @@ public:
         orderSteps(plan_.steps);
         explainSteps();
         plan_.partitionPath = joinPath(disk, onlyDir());
-        watch();
+        if (base_.diskPath()) {
+            watch();
+        }
         return std::move(plan_);
     }
 
@@ -66,7 +70,6 @@ private:
         std::string display; // by the names of afterwards
         DirEntry entry;
         Overlay::Origin origin;
-        std::int64_t mtimeRead = 0; // before, as it was when the overlay read it; 0: a time was set since
         std::string path() const { return joinPath(dir, name); }
     };
 
@@ -191,8 +194,8 @@ private:
             }
             if (entry.kind != EntryKind::Directory) {
                 const std::string display = joinPath(now, entry.name);
-                visit(File{dir, entry.name, display, entry, orThrow(after_.origin(display)).value_or(Overlay::Origin{}),
-                           after_.givenTo(display).mtimeMs ? 0 : entry.mtimeMs});
+                visit(
+                    File{dir, entry.name, display, entry, orThrow(after_.origin(display)).value_or(Overlay::Origin{})});
             }
         }
     }
@@ -257,7 +260,7 @@ private:
             return;
         }
         PlanStep& step = add(StepKind::Unlink, parentOf(path), nameOf(path));
-        setBefore(step, path, entry.mtimeMs);
+        setBefore(step, path);
     }
 
     void addFile(const std::string& path, const File& file)
@@ -269,7 +272,7 @@ private:
         }
         if (from && *from != path) {
             PlanStep& step = add(StepKind::Rename, parentOf(*from), nameOf(*from));
-            setBefore(step, *from, file.mtimeRead);
+            setBefore(step, *from);
             step.to = path;
             step.sizeAfter = step.before.size;
         }
@@ -300,7 +303,7 @@ private:
             return;
         }
         PlanStep& step = add(size < sizeBefore ? StepKind::Truncate : StepKind::Extend, file.dir, file.name);
-        setBefore(step, *from, file.mtimeRead);
+        setBefore(step, *from);
         step.sizeAfter = size;
         step.backupBytes = size < sizeBefore ? std::min(step.backupBytes, sizeBefore - size) : 0;
     }
@@ -314,22 +317,33 @@ private:
             return;
         }
         PlanStep& step = add(StepKind::Attributes, file.dir, file.name);
-        setBefore(step, from, file.origin.basePath ? file.mtimeRead : 0);
+        setBefore(step, from);
         step.ownerAfter = ownerOf(owned ? file.entry : old);
         step.mtimeMs = timed ? *given.mtimeMs : 0;
         step.sizeAfter = file.entry.size;
     }
 
+    /// Old bytes that get a tail of zeros are copied to memory here, where an unreadable page would pass for zeros.
+    FileContent contentOf(const File& file) const
+    {
+        const ReadFailures failures;
+        FileContent content = orThrow(after_.open(file.display));
+        if (file.origin.basePath) {
+            failures.throwIfAffected(base_.displayPath(*file.origin.basePath));
+        }
+        return content;
+    }
+
     void addWrite(const std::string& path, const File& file, const std::string& basePath)
     {
-        const FileContent content = orThrow(after_.open(file.display));
+        const FileContent content = contentOf(file);
         const std::optional<FileSpan> only = basePath == path ? onlyChangedIn(path) : std::nullopt;
         if (!only && !basePath.empty() && basePath == path && sameAsBefore(path, content)) {
             return;
         }
         PlanStep& step = add(StepKind::Write, file.dir, file.name);
         if (!basePath.empty()) {
-            setBefore(step, basePath, file.origin.basePath ? file.mtimeRead : 0);
+            setBefore(step, basePath);
         } else if (!file.dir.empty()) {
             step.ownerOfNew = changedOwnerAround(step);
         }
@@ -382,8 +396,7 @@ private:
         return plan_.steps.back();
     }
 
-    /// `mtimeMs`: as it was when the overlay read it; 0 where no byte of it was kept.
-    void setBefore(PlanStep& step, const std::string& path, std::int64_t mtimeMs)
+    void setBefore(PlanStep& step, const std::string& path)
     {
         const std::string onDisk = joinPath(plan_.rootPath, path);
         step.basePath = path;
@@ -398,12 +411,23 @@ private:
         if (const std::optional<PathStatus> status = kept ? std::nullopt : statusOf(onDisk)) {
             step.backupBytes = std::min(step.before.size, status->allocated);
         }
-        const DirEntry* const listed = before(path);
-        const std::int64_t stampMs = step.before.mtimeSeconds * 1000 + step.before.mtimeNanoseconds / 1'000'000;
-        if (listed == nullptr || listed->size != step.before.size || (mtimeMs != 0 && stampMs != mtimeMs)) {
+        const DirEntry* const read = entryAsRead(path);
+        if (read != nullptr && read->identity == step.before.identity()) {
+            return;
+        }
+        // A step that keeps none of the old bytes can still be shown, as for a running broker, but never taken.
+        if (read == nullptr || (step.kind != StepKind::Write && step.kind != StepKind::Unlink)) {
             throw makeError(Errc::Refused, CORE_TEXT("core", "%1 changed while it was being read"),
                             {arg::path(onDisk)});
         }
+        plan_.watched.addFile(parentPath(onDisk), *read);
+    }
+
+    /// As the overlay listed it, before the repair read it. The overlay forgets a directory that it removes.
+    const DirEntry* entryAsRead(const std::string& path)
+    {
+        const auto dir = dirAfter_.find(parentOf(path));
+        return dir == dirAfter_.end() ? before(path) : entryNamed(after_.entriesBefore(dir->second), nameOf(path));
     }
 
     using NotesByPath = std::map<std::string_view, const RepairNote*>;
@@ -520,17 +544,26 @@ private:
         for (const PlanStep& step : plan_.steps) {
             changed.insert(step.basePath);
         }
-        forEachDir([&](const std::string& dir) {
-            if (dir.empty() || !touched_.contains(dir)) {
-                return;
+        std::set<std::string> dirs = touched_;
+        for (const LostRange& range : plan_.lost) { // a loss can be accepted without a step
+            dirs.insert(range.dir);
+        }
+        dirs.erase("");
+        for (const std::string& dir : dirs) {
+            const std::string onDisk = joinPath(plan_.rootPath, dir);
+            const auto now = dirAfter_.find(dir);
+            if (now == dirAfter_.end() || !after_.isRead(now->second)) {
+                plan_.watched.addTree(onDisk);
+                continue;
             }
-            for (const DirEntry& entry : after_.entriesBefore(dirAfter_[dir])) {
-                const std::string path = joinPath(dir, entry.name);
-                if (entry.kind == EntryKind::File && !changed.contains(path)) {
-                    plan_.watched.emplace_back(path, stampOf(joinPath(plan_.rootPath, path)));
+            const std::span<const DirEntry> entries = after_.entriesBefore(now->second);
+            plan_.watched.addSegmentCount(onDisk, entries);
+            for (const DirEntry& entry : entries) {
+                if (!changed.contains(joinPath(dir, entry.name))) {
+                    plan_.watched.addFile(onDisk, entry);
                 }
             }
-        });
+        }
     }
 
     /// The partition dir where there is but one.

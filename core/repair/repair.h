@@ -33,6 +33,7 @@ struct RepairOutcome {
     std::vector<PlanOmission> omissions = {};
     bool logChanged = false; // the next start has to check the log again (start-up 12, rule 4)
     std::vector<ChangedTransaction> transactions = {};
+    WatchedFiles watched = {}; // what was read without the overlay, such as other replicas
 };
 
 } // namespace core

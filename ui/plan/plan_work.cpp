@@ -4,6 +4,7 @@
 #include <map>
 
 #include "core/change/change_store.h"
+#include "core/change/planned_content.h"
 #include "core/change/preflight.h"
 #include "core/change/write_copy.h"
 #include "core/format/file_name.h"
@@ -136,12 +137,15 @@ core::Result<PlannedRepair> makeDirectoryPlan(const PlanSource& source, RepairRe
     return planned;
 }
 
-/// With what their journals are to keep for the report.
-void addFormerLogs(PlannedRepair& planned)
+/// Adds what the journals need: the fingerprints of the bytes as they are shown, and the former logs for the report.
+void prepareForJournals(PlannedRepair& planned, const core::RunContext& context)
 {
     std::vector<core::RepairPlan> plans(planned.plans().begin(), planned.plans().end());
     for (core::RepairPlan& plan : plans) {
-        plan.formerLogs = planned.summary->formerLogsOf(plan);
+        core::recordContents(plan, context);
+        if (planned.outcome) {
+            plan.formerLogs = planned.summary->formerLogsOf(plan);
+        }
     }
     if (planned.parts != nullptr) {
         planned.parts = std::make_shared<const std::vector<core::RepairPlan>>(std::move(plans));
@@ -205,9 +209,7 @@ core::Result<PlannedRepair> planAndSummarize(const PlanSource& source, const Rep
         core::summarize(planned.plans(), *source.subject, notes, planned.outcome ? &*planned.outcome : nullptr);
     core::addReadableLosses(summary, *source.subject, context);
     planned.summary = std::make_shared<const core::PlanSummary>(std::move(summary));
-    if (planned.outcome) {
-        addFormerLogs(planned);
-    }
+    prepareForJournals(planned, context);
     planned.offered = unusedCopies(*source.subject, *planned.summary, request);
     planned.checks = checkPlan(planned, source.backupRoot);
     return made;

@@ -8,6 +8,7 @@
 #include "core/base/escape.h"
 #include "core/base/shell_word.h"
 #include "core/change/executor.h"
+#include "core/change/planned_content.h"
 #include "core/change/write_copy.h"
 #include "core/health/permission/permission_words.h"
 #include "core/io/copy_tree.h"
@@ -372,7 +373,16 @@ void PlanRun::end()
         }
     }
     // Whoever asked for a copy goes on with it, also if it needed no change.
-    if ((!empty || !outputDir_.empty()) && mayExecute() && mayChange(session_, question(count))) {
+    if ((empty && outputDir_.empty()) || !mayExecute()) {
+        return;
+    }
+    if (!session_.arguments().dryRun && !session_.arguments().yes) {
+        document_.flush();
+        for (core::RepairPlan& plan : plans_) {
+            core::recordContents(plan, session_.context());
+        }
+    }
+    if (!session_.mustEnd() && mayChange(session_, question(count))) {
         outputDir_.empty() ? executeAll() : writeCopy();
     }
 }

@@ -116,6 +116,7 @@ private:
             }
             const std::string path = joinPath(dir, file.entry.name);
             orThrow(overlay().write(path, orThrow(openFile(old, file.entry.name))));
+            outcome_.watched.addSource(old, file.entry);
             // Kafka's retention goes by the file's time if the records have no timestamps.
             orThrow(overlay().setTime(path, file.entry.mtimeMs));
             outcome_.notes.push_back({path, file.name.base, sentence(CORE_TEXT("core", "Copy the old file")), why});

@@ -77,6 +77,7 @@ bool LogDirWork::add(const std::string& dir, RepairOutcome outcome, bool tentati
     std::ranges::move(outcome.notes, std::back_inserter(made_.notes));
     std::ranges::move(outcome.lost, std::back_inserter(made_.lost));
     std::ranges::move(outcome.transactions, std::back_inserter(made_.transactions));
+    made_.watched.merge(outcome.watched);
 
     // A repair that has neither done nor said anything leaves the earlier reasons in force.
     if (changedFiles || !outcome.omissions.empty()) {

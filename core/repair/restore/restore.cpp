@@ -54,6 +54,25 @@ bool wasLackingBeforeRestore(const LostRange& range)
     return range.records == 0;
 }
 
+/// The survey can be much older than the plan, and decides which bytes are copied and which are dropped as corrupt.
+WatchedFiles surveyedSegmentsOf(const RestoreTarget& target, const RestoredLog& log, const Overlay& overlay)
+{
+    WatchedFiles watched;
+    for (const RestorePiece& piece : log.pieces) {
+        const PartitionDir& source = target.dirOf(piece.replica);
+        watched.addSource(source, source.segment(piece.run.segment)->log);
+    }
+
+    // After an earlier repair in the same plan, the survey is of the overlay, whose listing is watched anyway.
+    const PartitionDir& own = target.dirOf(target.index);
+    if (const std::optional<std::string> disk = overlay.base().diskPath(); disk && !overlay.isChanged(own.dir)) {
+        for (const Segment& segment : own.segments) {
+            watched.addFile(joinPath(*disk, own.dir), segment.log);
+        }
+    }
+    return watched;
+}
+
 // Changing the files
 
 /// The producer snapshots and transaction indexes describe the log that is replaced, and a replay would start from
@@ -237,6 +256,7 @@ Result<RepairOutcome> restoreReplica(const RepairStage& logDir, const RestoreReq
                                      const RunContext& context)
 {
     const RestoreTarget target{request.surveyed, request.replica};
+    WatchedFiles watched;
 
     // The work starts outside the partition dir, which may have to be created first.
     Result<RepairOutcome> outcome = makeRepair(logDir, /*dir=*/{}, request.settings, context, [&](RepairWork& work) {
@@ -250,6 +270,7 @@ Result<RepairOutcome> restoreReplica(const RepairStage& logDir, const RestoreReq
 
         const RestoredLog log = restoredLogOf(request.surveyed, request.replica, context);
         requireConsentToDropRecords(target, log, request.allowed);
+        watched = surveyedSegmentsOf(target, log, *work.overlay());
 
         const std::string& dir = target.dirOf(target.index).dir;
         if (target.state().absent) {
@@ -261,6 +282,9 @@ Result<RepairOutcome> restoreReplica(const RepairStage& logDir, const RestoreReq
         requireOutcomeAllowed(work, request.allowed);
     });
 
+    if (outcome) {
+        outcome.value().watched = std::move(watched);
+    }
     // What such copies lack stays missing, so that the next check asks for another replica.
     if (outcome && mayOtherCopiesHaveMore(request.surveyed.partition)) {
         std::erase_if(outcome.value().lost, wasLackingBeforeRestore);

@@ -139,7 +139,11 @@ private:
         GrowingContent content;
         for (const RestorePiece& piece : pieces) {
             work_.stopIfAsked();
-            orThrow(content.append(openLogOf(target_.surveyed, piece), piece.run.pos, piece.run.bytes));
+            const FileContent source = openLogOf(target_.surveyed, piece);
+            orThrow(content.append(source, piece.run.pos, piece.run.bytes));
+            if (source.changedWhileReading()) { // a page that could not be read was appended as zeros
+                refuseChangedReplica(target_.surveyed, piece.replica);
+            }
         }
         return orThrow(content.finish());
     }

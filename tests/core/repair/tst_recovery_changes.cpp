@@ -230,9 +230,10 @@ private Q_SLOTS:
             core::english(plan.steps[1].why),
             std::string("The next startup must run log recovery on orders-0, beginning with segment 24."));
         QCOMPARE(plan.partitionPath, bench_->dir);
-        thereAndBack(outcome);
         outcome.logChanged = false;
         QCOMPARE(linesOf(bench_->plan(outcome)), Lines{"truncate " + k24 + ".log"});
+        outcome.logChanged = true;
+        thereAndBack(outcome);
     }
 
     void withoutRootFilesTheHandOverIsLeftOut()

@@ -105,7 +105,7 @@ private Q_SLOTS:
         const core::RepairPlan nothing = plan();
         QVERIFY(nothing.steps.empty());
         QVERIFY(nothing.omissions.empty());
-        QVERIFY(nothing.watched.empty());
+        QVERIFY(nothing.watched.identities.empty());
         QCOMPARE(nothing.backupBytes(), std::uint64_t{0});
         QCOMPARE(nothing.verb, std::string("rebuild"));
         QCOMPARE(nothing.partitionPath, root_ + "/orders-0");
@@ -130,10 +130,9 @@ private Q_SLOTS:
         QCOMPARE(made.steps[0].entriesAfter, std::optional<std::size_t>(made.steps[0].content.size() / 8));
         QCOMPARE(core::english(made.steps[0].what), std::string("Rebuild the offset index from the log"));
         QCOMPARE(made.steps[0].segment, std::optional(Offset{0}));
-        const auto log =
-            std::ranges::find(made.watched, "orders-0/" + k0 + ".log", &std::pair<std::string, core::FileStamp>::first);
-        QVERIFY(log != made.watched.end());
-        QCOMPARE(log->second, core::stampOf(root_ + "/orders-0/" + k0 + ".log"));
+        const std::string log = root_ + "/orders-0/" + k0 + ".log";
+        QVERIFY(made.watched.identities.contains(log));
+        QCOMPARE(made.watched.identities.at(log), core::stampOf(log).identity());
     }
 
     void whatIsWrongIsSaid_data()

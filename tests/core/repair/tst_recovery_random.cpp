@@ -378,8 +378,8 @@ private:
         for (core::PlanStep& step : again.steps) {
             step.before = step.basePath.empty() ? core::FileStamp() : core::stampOf(bench_->root + "/" + step.basePath);
         }
-        for (auto& [file, stamp] : again.watched) {
-            stamp = core::stampOf(bench_->root + "/" + file);
+        for (auto& [file, identity] : again.watched.identities) {
+            identity = core::stampOf(file).identity();
         }
         const int most = 40 + 20 * static_cast<int>(again.steps.size());
         killed([&] { return core::execute(again, bench_->backups, {}); },
