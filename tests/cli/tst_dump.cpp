@@ -87,7 +87,7 @@ void TestDump::whatTheToolSaysOnStderrIsANote()
     QCOMPARE(unknown.exitCode, 0);
     QCOMPARE(unknown.err, std::string("seglens: Ignoring unknown file odd-0/unknown.bin\n"));
     const test::CliRun damaged = runCli({"dump", "odd-0/00000000000000000405.log"});
-    QCOMPARE(damaged.exitCode, 1); // the tool throws
+    QCOMPARE(damaged.exitCode, 0); // looking at damage is no failure
     QVERIFY(damaged.err.find("no batch starts at byte 90") != std::string::npos);
 }
 
@@ -120,12 +120,15 @@ void TestDump::damagedFilesGetTheAnswersOfKafkasTool()
         const auto out = tool.at("out").get<std::string>();
         QString err = QString::fromStdString(tool.at("err").get<std::string>());
 
-        QVERIFY2(run.exitCode == tool.at("exitCode").get<int>(), told.c_str());
-        if (run.exitCode != 0) { // the tool can throw in the middle of a line
+        // Unlike the tool, the dump reads a corrupt log to its end, and so does not fail over it.
+        const bool isLog = args.back().ends_with(".log");
+        const int exitCodeOfTool = tool.at("exitCode").get<int>();
+        QVERIFY2(run.exitCode == (isLog ? 0 : exitCodeOfTool), told.c_str());
+        if (exitCodeOfTool != 0) { // the tool can throw in the middle of a line
             QVERIFY2(run.out.starts_with(out.substr(0, out.rfind('\n'))) && !run.err.empty(), told.c_str());
             const QString sanity = err.section(QStringLiteral("CorruptIndexException: "), 1);
             QVERIFY2(run.err.ends_with(QString(sanity).remove(QStringLiteral("$PWD/")).toStdString()), told.c_str());
-        } else if (args.back().ends_with(".log")) { // the dump finds batches in what the tool calls invalid bytes
+        } else if (isLog) { // the dump finds batches in what the tool calls invalid bytes
             QVERIFY2(run.out.starts_with(out.substr(0, out.rfind("Found "))), told.c_str());
         } else {
             err.replace(QStringLiteral("$PWD"), QDir::currentPath());

@@ -368,9 +368,6 @@ private:
                 for (const std::string& note : result.notes) {
                     sink_.note(note);
                 }
-                if (!result.notes.empty()) {
-                    failAsTool();
-                }
                 if (result.vanishedAt) {
                     noteVanished(*result.vanishedAt);
                     ended_ = true;
@@ -399,9 +396,6 @@ private:
     {
         const Frame::State state = frameAt(log_, pos).state;
         const bool limited = options_.maxBytes != kNoLimit;
-        if (state == Frame::State::BadSize) {
-            failAsTool();
-        }
         if (state == Frame::State::BadSize || (state == Frame::State::Torn && !limited)) {
             // An entry whose checksum is wrong may have led astray, so the search starts after the last good one.
             const std::uint64_t from = validEnd_ == pos ? pos + 1 : std::max(validEnd_, resumedAt_ + 1);
@@ -423,14 +417,6 @@ private:
             sink_.write(line);
         }
         return std::nullopt;
-    }
-
-    /// The tool never gets to what follows a corrupt length, and a file that shrinks is not corrupt.
-    void failAsTool() const
-    {
-        if (resumedAt_ == 0 && !content_.changedWhileReading()) {
-            sink_.failed();
-        }
     }
 
     void noteVanished(std::uint64_t pos) const
