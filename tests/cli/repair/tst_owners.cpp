@@ -80,7 +80,8 @@ void copyCase(const std::string& source, const std::string& damage)
 
 test::Json findingsAs(const char* runAs)
 {
-    const test::Json answer = shell(seglens(runAs, "check case --json")).json();
+    // Ages would count from the newest file, and a pod's repair gives one today's date.
+    const test::Json answer = shell(seglens(runAs, "check case --json --now 1798761600000")).json();
     test::Json found = test::Json::array();
     for (const test::Json& finding : answer.at("findings")) {
         found.push_back(
