@@ -107,6 +107,27 @@ Step fetchCopyStep(const CaseFacts& ofCase, const Finding& fix)
                        ofCase.commands().restoreFromCopy(fix));
 }
 
+/// Returns the fixes of the incident's other partitions, if its steps export what only one replica has. One start or
+/// repair discards the records of them all, so none can wait for the next check.
+std::vector<const Finding*> furtherReplicasToExport(const IncidentFacts& incident)
+{
+    const Finding& first = incident.fix();
+    const bool exports = std::ranges::count(first.stepsFrom->steps, StepSpec::Export, &StepSpec::kind) > 0;
+    if (!exports || !first.has(Trait::Replicas)) {
+        return {};
+    }
+
+    std::set<std::string> partitions{lastName(first.partition())};
+    std::vector<const Finding*> fixes;
+    for (const Incident* const occurrence : incident.occurrences()) {
+        const Finding& fix = incident.ofCase().finding(occurrence->fix);
+        if (fix.stepsFrom == first.stepsFrom && partitions.insert(lastName(fix.partition())).second) {
+            fixes.push_back(&fix);
+        }
+    }
+    return fixes;
+}
+
 /// Returns the fixes of those occurrences of which no replica has the records.
 std::vector<const Finding*> fixesOfFinalLosses(const IncidentFacts& incident)
 {
@@ -282,6 +303,11 @@ std::vector<Step> give::catalogueSteps(const IncidentFacts& incident)
     // is set.
     for (const StepSpec& spec : fix.stepsFrom->steps) {
         appendCatalogueStep(steps, spec, fix, incident);
+        if (!std::string_view(spec.command).empty()) {
+            for (const Finding* const other : furtherReplicasToExport(incident)) {
+                appendCatalogueStep(steps, spec, *other, incident);
+            }
+        }
     }
     return steps;
 }
