@@ -144,6 +144,12 @@ struct Assignment {
     std::string topicId = {};
     bool uncleanElection = false;
     std::int64_t minIsr = 1;
+    /// The topic or the cluster has a value for unclean elections, so no node's server.properties counts.
+    bool overridesNodeSettings = false;
+    /// So many voters are seen stopped that the metadata cannot change, whatever has become of the leader.
+    bool isQuorumDown = false;
+    /// The leader in output of kafka-topics.sh --describe that was saved after this leader's files were written.
+    std::optional<std::int32_t> laterLeader = {};
 };
 
 /// The input of a comparison. Everywhere else, a replica is named by its index in `replicas`.

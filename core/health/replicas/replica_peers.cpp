@@ -13,6 +13,7 @@
 #include "core/health/catalogue/finding_draft.h"
 #include "core/health/catalogue/named_facts.h"
 #include "core/health/frame/check_context.h"
+#include "core/health/replicas/election_evidence.h"
 #include "core/offsets/partial_copy.h"
 #include "core/segment/scrubbed.h"
 
@@ -126,15 +127,17 @@ std::optional<Assignment> assignmentIn(const Case& openedCase, const ClusterStat
 {
     // The metadata lists every partition. If it does not know this one, the partition does not exist, and a description
     // that has it is from another time.
+    std::optional<Assignment> assignment;
     if (cluster != nullptr) {
-        return assignmentOf(*cluster, dir, settings);
+        assignment = assignmentOf(*cluster, dir, settings);
+    } else if (const auto& described = openedCase.evidence().partitions; described.contains(dir)) {
+        assignment = assignmentOf(described.at(dir), settings);
     }
 
-    const auto& described = openedCase.evidence().partitions;
-    if (!described.contains(dir)) {
+    if (!assignment) {
         return std::nullopt;
     }
-    return assignmentOf(described.at(dir), settings);
+    return withElectionEvidence(std::move(*assignment), openedCase, cluster, dir);
 }
 
 std::optional<std::vector<std::int32_t>> unseenReplicasOf(const Case& openedCase, const Finding& finding)
