@@ -86,7 +86,10 @@ std::optional<bool> isElectable(const PartitionReplicas& partition, const Replic
         const bool isRunningLeader = each.running && !each.absent && each.node == state.leader;
         return isRunningLeader && &each != &replica;
     });
-    if (ledByAnother || !state.hasReplica(*replica.node)) {
+    // Nor does a broker that was restarted and still waits for a quorum. It is fenced once there is one, and a member
+    // of the ELR can then win.
+    const bool mayReplaceLeader = partition.assignment->isQuorumDown && hasNode(state.elr, *replica.node);
+    if ((ledByAnother && !mayReplaceLeader) || !state.hasReplica(*replica.node)) {
         return false;
     }
 

@@ -21,6 +21,7 @@
 
 #include <algorithm>
 
+#include "core/replicas/acks_one.h"
 #include "core/replicas/epoch_history.h"
 #include "core/replicas/tiered_start.h"
 
@@ -207,9 +208,11 @@ private:
 
         // `committed` is the highest high watermark. It can lie beyond what any replica still has, and an election
         // cannot cost those records any more. A divergence above it is left to Kafka even if the user has asked:
-        // whichever replica is elected, the others truncate only uncommitted records.
+        // whichever replica is elected, the others truncate only uncommitted records. Those of acks=1 are the
+        // exception.
         const bool endangersCommitted = *needs_.divergedAt < std::min(comparison_.committed, comparison_.end);
-        return needs_.electable.value_or(userAsked) && endangersCommitted;
+        return needs_.electable.value_or(userAsked) &&
+               (endangersCommitted || discardsAcksOneRecords(partition_, comparison_, *needs_.divergedAt));
     }
 
     void fillHoles(Offset lowestStart)

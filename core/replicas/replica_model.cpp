@@ -10,6 +10,7 @@
 #include <algorithm>
 #include <tuple>
 
+#include "core/replicas/acks_one.h"
 #include "core/replicas/elections.h"
 #include "core/replicas/epoch_history.h"
 #include "core/replicas/find_fills.h"
@@ -234,6 +235,7 @@ Offset PartitionReplicas::cleanedBelowOnAny() const
 ReplicaComparison compareReplicas(const PartitionReplicas& partition)
 {
     ReplicaComparison comparison = HistoryFinder(partition).run();
+    followLaterLeader(partition, comparison);
     findFills(partition, comparison);
     return comparison;
 }

@@ -80,6 +80,17 @@ struct EarlyDeletion {
     }
 };
 
+/// What tells whether the records above a replica's high watermark were acknowledged with acks=1 (acks_one.h).
+struct UncommittedEnd {
+    /// The ISR in its broker's own copy of the metadata, which ends when that broker stops. For a partition without
+    /// one, the last leader.
+    std::optional<std::vector<std::int32_t>> lastIsr = {};
+
+    // Only a clean shutdown checkpoints the exact high watermark, so these are false without one:
+    bool wasInFlight = false; // they all needed acks=all, or were written in the moment in which the ISR shrank
+    bool outlastsLag = false; // writes went on for longer than an in-sync replica may lag
+};
+
 /// One replica, as much as a comparison needs of it.
 struct ReplicaState {
     /// The `logDir` of a copy from --replica. It gives batches, but no broker starts on it.
@@ -101,6 +112,7 @@ struct ReplicaState {
     std::vector<Offset> segments = {}; // their base offsets
     std::vector<EpochEntry> epochs = {};
     std::optional<Offset> highWatermark = {};
+    UncommittedEnd uncommitted = {};
     ReplicaFacts facts = {};
 
     // What is or may be wrong with it:

@@ -124,6 +124,21 @@ constexpr StepSpec kProduceAgain{
                       "They get new offsets. Until the brokers have run, a check still reports this problem."),
     .kind = StepSpec::OnCluster};
 
+constexpr const char* kWrittenWithAcksOne = CORE_TEXT(
+    "core", "Too few replicas were in sync, so the high watermark stood still while writes with acks=1 went on.");
+/// The file is named after both ends, so that the export of a shorter replica does not overwrite it.
+constexpr StepSpec kExportBeforeTruncation{
+    .text = kExportTail.text,
+    .command = "seglens records {dirPath} --from {offset} --jsonl --payload base64 > {dir}-{offset}-{logEnd}.jsonl",
+    .kind = StepSpec::Export};
+constexpr StepSpec kTruncateExportedTail{
+    .text = CORE_TEXT("core", "Truncate {dir} on {broker} to offset {offset}, as its start would. This can be undone."),
+    .command = "seglens truncate {dirPath} --to-offset {offset}",
+    .loses = CORE_TEXT("core", "The records that only {broker} has, starting at offset {offset}.")};
+constexpr StepSpec kProduceExported{
+    .text = CORE_TEXT("core", "Produce the exported records again if you still need them. They get new offsets."),
+    .kind = StepSpec::OnCluster};
+
 constexpr StepSpec kExportOverlap{
     .text = CORE_TEXT("core", "Export the overlapping segments of {broker}, because they may have records that no "
                               "other replica has."),
@@ -732,7 +747,9 @@ CORE_TABLE CheckRow kReplicaRows[] = {
            .inService = CORE_TEXT("core", "As a follower, it fetches the missing records from the leader."),
            .fix = {.how = CORE_TEXT("core",
                                     "Nothing to do: the quorum never elects a voter that lacks committed records.")},
-           .traits = Trait::Routine}}},
+           .traits = Trait::Routine},
+          // Added to "discard-unconfirmed" if only producers with acks=1 can lose records.
+          {.variant = "acks-one", .cause = kWrittenWithAcksOne}}},
     {.info = {"replica-starts-later", Depth::Walk, CORE_TEXT("core", "Replica starts later than another"),
               CORE_TEXT("core", "Another replica still has older records that may not have expired. The files do not "
                                 "show whether they were deleted on purpose, so nothing is restored."),
@@ -882,7 +899,11 @@ CORE_TABLE CheckRow kReplicaRows[] = {
            .fix = {RepairVerb::Propose, false,
                    CORE_TEXT("core", "Back up the replicas, and ask the topic's owner whether these keys were deleted. "
                                      "If so, produce their tombstones again. If not, export them from this replica "
-                                     "with seglens records --from {offset}, and produce them again.")}}}},
+                                     "with seglens records --from {offset}, and produce them again.")}},
+          // Added to "only-copy-unconfirmed" if only producers with acks=1 can lose records.
+          {.variant = "acks-one",
+           .cause = kWrittenWithAcksOne,
+           .steps = {kStopStep, kExportBeforeTruncation, kTruncateExportedTail, kCheckStep, kProduceExported}}}},
 };
 
 } // namespace

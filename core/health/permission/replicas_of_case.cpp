@@ -12,6 +12,7 @@
 #include "core/health/replicas/listed_cluster.h"
 #include "core/health/replicas/replica_glance.h"
 #include "core/health/replicas/replica_peers.h"
+#include "core/health/replicas/uncommitted_end.h"
 #include "core/offsets/partial_copy.h"
 #include "core/payload/cluster_settings.h"
 #include "core/replicas/elections.h"
@@ -304,7 +305,9 @@ private:
         if (!files || (!files.value().segments.empty() && !glanceLogEnd(files.value()))) {
             return std::nullopt;
         }
-        return bareStateOf(held, glanceReplica(files.value()));
+        ReplicaState state = bareStateOf(held, glanceReplica(files.value()));
+        state.uncommitted = uncommittedEndOf(state, files.value(), *held.broker);
+        return state;
     }
 
     bool hasListedRecords(const HeldReplica& held, const std::string& dir) const

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "core/health/catalogue/finding_sets.h"
+#include "core/replicas/acks_one.h"
 #include "core/replicas/partition_outcome.h"
 
 namespace core {
@@ -38,7 +39,8 @@ ReplicaAtStart comparedReplicaAtStart(const PartitionReplicas& partition, const 
         facts.electable = *needs.electable ? Tri::Yes : Tri::No;
     }
     if (const std::optional<Offset> cut = outcomeOf(partition, comparison).cutIfElected(replica)) {
-        facts.lacksAcknowledged = *cut < comparison.committed || mayLackRecordsAboveCheckpoints(partition, state);
+        facts.lacksAcknowledged = *cut < comparison.committed || mayLackRecordsAboveCheckpoints(partition, state) ||
+                                  discardsAcksOneRecords(partition, comparison, *cut);
     }
 
     const auto fillsHole = [&state](const ReplicaFill& fill) { return fill.offsets.from < state.end; };
@@ -46,7 +48,8 @@ ReplicaAtStart comparedReplicaAtStart(const PartitionReplicas& partition, const 
 
     // Raft only ever replaces records that were not committed.
     if (needs.divergedAt && !partition.isMetadataLog()) {
-        facts.hasDiverged = *needs.divergedAt < std::min(state.highWatermark.value_or(state.end), state.end);
+        facts.hasDiverged = *needs.divergedAt < std::min(state.highWatermark.value_or(state.end), state.end) ||
+                            hasDivergedAcksOneRecords(partition, comparison, replica);
         facts.lacksAcknowledged = facts.lacksAcknowledged || *needs.divergedAt < comparison.committed;
     }
     return facts;

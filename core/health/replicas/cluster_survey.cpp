@@ -28,6 +28,7 @@
 #include "core/health/replicas/replica_contents.h"
 #include "core/health/replicas/replica_peers.h"
 #include "core/health/replicas/replica_phrases.h"
+#include "core/health/replicas/uncommitted_end.h"
 #include "core/offsets/gap_causes.h"
 #include "core/offsets/journaled_gaps.h"
 #include "core/payload/cluster_settings.h"
@@ -263,6 +264,7 @@ void ClusterSurvey::readReplicas(SurveyedPartition& surveyed, OpenedReplicas ope
 
         state->logDir = logDir;
         state->cleanShutdown = cleanShutdownOf(logDir);
+        state->uncommitted = uncommittedEndOf(*state, replica.files, case_.brokerOf(logDir));
         state->possibleEarlierStart = possibleEarlierStartOf(*state, replica.files, options.facts.tiered);
         if (const Broker& broker = case_.brokerOf(logDir); broker.source == BrokerSource::LiveCopy) {
             leaveOutEffectsOfCopy(*state, replica.files, CopyWindow(replica.files, broker));

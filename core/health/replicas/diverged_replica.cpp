@@ -9,6 +9,8 @@
 
 #include <algorithm>
 
+#include "core/replicas/acks_one.h"
+
 namespace core {
 
 namespace {
@@ -82,6 +84,9 @@ void judgeDivergedRecords(FindingDraft& draft, const ComparedPartition& compared
         // The second variant adds that doubt to the texts of the first.
         draft.severity = Severity::Loss;
         draft.variant("only-copy").variant("only-copy-unconfirmed").plural(state.end - divergedAt);
+    } else if (isAboveHighWatermark && hasDivergedAcksOneRecords(partition, compared.comparison(), replica)) {
+        draft.severity = Severity::Loss;
+        draft.variant("only-copy").variant("only-copy-unconfirmed").variant("acks-one").plural(state.end - divergedAt);
     } else if (partition.isMetadataLog() || isAboveHighWatermark) {
         // In the metadata log, Raft only ever replaces records that were not committed.
         draft.severity = Severity::Info;

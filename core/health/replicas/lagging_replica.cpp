@@ -3,6 +3,7 @@
 //   - a note if the replica cannot be elected, if running replicas have gone on without it, or if it lacks only records
 //     that are not known to be acknowledged,
 //   - a loss if it may be elected, and either lacks acknowledged records or shows signs of having lost its end,
+//   - also a loss if it may be elected, and lacks more than lag of what was written with acks=1 (acks_one.h),
 //   - in between if it lacks acknowledged records and nothing tells whether it is in the ISR.
 // The texts of the variants are in core/health/catalogue/replica_rows.cpp.
 //
@@ -12,6 +13,8 @@
 #include "core/health/replicas/lagging_replica.h"
 
 #include <algorithm>
+
+#include "core/replicas/acks_one.h"
 
 namespace core {
 
@@ -96,6 +99,7 @@ void judgeLagOfCandidate(FindingDraft& draft, const ComparedPartition& compared,
     const ReplicaState& reference = compared.state(compared.comparison().reference);
     const bool lacksCommittedRecords = state.end < compared.comparison().committed;
     const bool isIsrKnown = compared.needs(replica).electable.has_value();
+    const bool mayLackAcksAll = lacksCommittedRecords || mayLackRecordsBeyondCheckpoints(compared.partition(), state);
 
     if (wasCutWithinAnEpoch(state, reference)) {
         compared.warnOfDiscard(draft, replica, state.end);
@@ -107,7 +111,7 @@ void judgeLagOfCandidate(FindingDraft& draft, const ComparedPartition& compared,
     } else if (mayHaveLostUnflushedRecords(compared, replica)) {
         compared.warnOfDiscard(draft, replica, state.end);
         draft.variant("power-loss");
-    } else if (!lacksCommittedRecords && !mayLackRecordsBeyondCheckpoints(compared.partition(), state)) {
+    } else if (!mayLackAcksAll && !discardsAcksOneRecords(compared.partition(), compared.comparison(), state.end)) {
         draft.variant("uncommitted");
     } else if (!isIsrKnown) {
         // As in ZooKeeper mode. The text without a variant asks for the output of kafka-topics.sh --describe.
@@ -116,6 +120,9 @@ void judgeLagOfCandidate(FindingDraft& draft, const ComparedPartition& compared,
         // The main case: the replica can be elected, and lacks acknowledged records. The predicted cut is its log end,
         // unless log recovery shortens the log first, or it ends before the other logs start.
         compared.warnOfDiscard(draft, replica, compared.outcome().cutIfElected(replica).value_or(state.end));
+        if (!mayLackAcksAll) {
+            draft.variant("acks-one");
+        }
     }
 }
 

@@ -1,0 +1,122 @@
+#include "core/health/replicas/uncommitted_end.h"
+
+#include <algorithm>
+#include <cstdlib>
+
+#include "core/health/replicas/partition_assignment.h"
+#include "core/replicas/acks_one.h"
+#include "core/segment/lookup.h"
+
+namespace core {
+
+namespace {
+
+constexpr std::int64_t kReplicaLagTimeMaxMs = 30'000; // Kafka's default
+
+/// Returns the position of a batch that ends before `offset`, or else 0.
+std::uint64_t indexedPositionBelow(const PartitionDir& files, const Segment& segment, Offset offset)
+{
+    const Result<FileContent> content = segment.index ? openFile(files, segment.index->name) : Error{};
+    const OffsetIndexView index = content ? OffsetIndexView(content.value(), segment.base) : OffsetIndexView();
+    for (std::size_t slot = index.entries(); slot > 0; --slot) {
+        if (const auto entry = index.at(slot - 1); entry.offset < offset) {
+            return static_cast<std::uint64_t>(entry.position);
+        }
+    }
+    return 0;
+}
+
+/// What the batch headers say, from the last committed batch on.
+struct HeadersOfEnd {
+    Offset idempotentUntil = {}; // a producer ID needs acks=all
+    Offset readUntil = {};
+    bool hasCommittedBatch = false;
+    TimestampMs earliest = {INT64_MAX};
+    TimestampMs latest = {0};
+    std::int64_t appendedMs = 0; // the time of the file with the last batch
+
+    void add(const BatchHeader& batch, Offset highWatermark)
+    {
+        if (batch.producerId >= 0 && batch.baseOffset == idempotentUntil) {
+            idempotentUntil = batch.nextOffset();
+        }
+        readUntil = batch.nextOffset();
+        if (batch.maxTimestamp.value >= 0) {
+            hasCommittedBatch |= batch.baseOffset < highWatermark;
+            earliest = std::min(earliest, batch.maxTimestamp);
+            latest = std::max(latest, batch.maxTimestamp);
+        }
+    }
+
+    std::int64_t durationMs() const { return latest.value - earliest.value; }
+};
+
+/// Stops early in a long end, of which the beginning tells enough.
+HeadersOfEnd readHeadersOfEnd(const PartitionDir& files, Offset highWatermark)
+{
+    const auto later = std::ranges::lower_bound(files.segments, highWatermark, {}, &Segment::base);
+    const auto ofLastCommitted = later == files.segments.begin() ? later : std::prev(later);
+
+    HeadersOfEnd headers{.idempotentUntil = highWatermark};
+    int batchesLeft = 1'000'000;
+    for (const Segment& segment : std::span(ofLastCommitted, files.segments.end())) {
+        const Result<FileContent> log = openFile(files, segment.log.name);
+        if (!log) {
+            break;
+        }
+
+        const Bytes bytes = log.value().bytes();
+        std::optional<BatchHeader> batch = batchAt(bytes, indexedPositionBelow(files, segment, highWatermark));
+        for (; batch; batch = batchAt(bytes, batch->end())) {
+            if (batch->nextOffset() >= highWatermark) {
+                headers.add(*batch, highWatermark);
+                headers.appendedMs = segment.log.mtimeMs;
+            }
+            const bool isSettled =
+                headers.durationMs() > kReplicaLagTimeMaxMs && headers.idempotentUntil < headers.readUntil;
+            if (isSettled || --batchesLeft == 0) {
+                return headers;
+            }
+        }
+    }
+    return headers;
+}
+
+/// Brokers that are stopped under load leave the ISR one by one, so the last one keeps the requests of that moment.
+/// Producers can set any timestamp, so a time of the broker's must confirm theirs.
+bool wasWrittenInOneMoment(const HeadersOfEnd& headers, const Broker& broker)
+{
+    constexpr std::int64_t kMomentMs = 500;
+    constexpr std::int64_t kDeliveryMs = 10'000; // a busy producer queues its records
+
+    const auto isConfirmedBy = [&headers](std::int64_t timeMs) {
+        return timeMs > 0 && std::abs(timeMs - headers.latest.value) <= kDeliveryMs;
+    };
+    const std::optional<TimestampMs> stoppedAt = broker.cluster ? broker.cluster->lastTime : std::nullopt;
+    return headers.hasCommittedBatch && headers.durationMs() <= kMomentMs &&
+           (isConfirmedBy(headers.appendedMs) || (stoppedAt && isConfirmedBy(stoppedAt->value)));
+}
+
+} // namespace
+
+UncommittedEnd uncommittedEndOf(const ReplicaState& state, const PartitionDir& files, const Broker& broker)
+{
+    if (!state.highWatermark || *state.highWatermark >= state.end) {
+        return {};
+    }
+
+    UncommittedEnd uncommitted;
+    if (state.cleanShutdown) {
+        const HeadersOfEnd headers = readHeadersOfEnd(files, *state.highWatermark);
+        uncommitted.wasInFlight = headers.idempotentUntil >= state.end ||
+                                  (headers.readUntil >= state.end && wasWrittenInOneMoment(headers, broker));
+        uncommitted.outlastsLag = headers.durationMs() > kReplicaLagTimeMaxMs;
+    }
+    if (const auto own =
+            broker.cluster ? assignmentOf(*broker.cluster, files.dir, broker.settingsOf(files)) : std::nullopt) {
+        uncommitted.lastIsr = lastIsrOf(*own, state);
+    }
+    return uncommitted;
+}
+
+} // namespace core

@@ -1,0 +1,12 @@
+#pragma once
+// Finds what the files show about the records above a replica's high watermark (core/replicas/acks_one.h).
+
+#include "core/case/case.h"
+#include "core/replicas/replica_model.h"
+
+namespace core {
+
+/// `state` has the ends of `files`, which are a replica on `broker`. At most the headers of those batches are read.
+UncommittedEnd uncommittedEndOf(const ReplicaState& state, const PartitionDir& files, const Broker& broker);
+
+} // namespace core
