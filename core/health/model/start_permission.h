@@ -44,8 +44,11 @@ struct BrokerPermission {
     StartCondition peers = {};      // it cannot make another replica discard records
 
     StartState state() const { return worseOf(ownStartup.state, peers.state); }
-    /// The reason of the condition that decides state().
-    const Text& reason() const { return ownStartup.state == state() ? ownStartup.reason : peers.reason; }
+    /// The reason of the condition that decides state(), or what a safe start assumes.
+    const Text& reason() const
+    {
+        return ownStartup.state == state() && state() != StartState::Safe ? ownStartup.reason : peers.reason;
+    }
 };
 
 struct StartPermission {

@@ -14,6 +14,8 @@
 #include <algorithm>
 #include <set>
 
+#include "core/base/paragraph.h"
+#include "core/health/brokers/replaced_voters.h"
 #include "core/health/catalogue/adoption_rows.h"
 #include "core/health/catalogue/check_row.h"
 #include "core/health/catalogue/finding_sets.h"
@@ -279,7 +281,7 @@ StartPermission judgeStart(const StartFacts& facts, const FindingRefs& findings,
         BrokerPermission& permission = all.brokers.emplace_back(broker.identity);
         permission.keepsProblem |= std::ranges::any_of(broker.logDirs, hasLastingProblem);
         permission.ownStartup = broker.startup;
-        permission.peers = {.state = StartState::Safe, .reason = assumptionOfSafeStart(broker)};
+        permission.peers = {.state = StartState::Safe, .reason = followedBy(assumptionOfSafeStart(broker), notGiven)};
 
         // The findings come first, because their reasons have the figures.
         for (std::size_t i = 0; i < findings.size(); ++i) {

@@ -76,6 +76,32 @@ Text reasonOfUnknownAssignments()
                                       "kafka-topics --describe."));
 }
 
+Text evidenceNotGiven(const StartFacts& facts)
+{
+    const auto hasSettings = [](const BrokerAtStart& each) { return each.evidence.hasSettings; };
+    Text settings;
+    if (std::ranges::none_of(facts.brokers, hasSettings)) {
+        settings = sentence(CORE_TEXT("core", "settings"));
+    } else if (!std::ranges::all_of(facts.brokers, hasSettings) ||
+               !std::ranges::all_of(facts.brokers, &BrokerAtStart::hasSettingsOfVoters)) {
+        settings = sentence(CORE_TEXT("core", "some nodes' settings"));
+    }
+
+    const auto hasServerLog = [](const BrokerAtStart& each) { return each.evidence.hasServerLog; };
+    Text logs;
+    if (std::ranges::none_of(facts.brokers, hasServerLog)) {
+        logs = sentence(CORE_TEXT("core", "server logs"));
+    } else if (!std::ranges::all_of(facts.brokers, hasServerLog)) {
+        logs = sentence(CORE_TEXT("core", "some server logs"));
+    }
+
+    if (!settings.empty() && !logs.empty()) {
+        return sentence(CORE_TEXT("core", "Judged without %1 or %2."), {arg::text(settings), arg::text(logs)});
+    }
+    const Text& lacking = settings.empty() ? logs : settings;
+    return lacking.empty() ? Text() : sentence(CORE_TEXT("core", "Judged without %1."), {arg::text(lacking)});
+}
+
 Text assumptionOfSafeStart(const BrokerAtStart& broker)
 {
     if (broker.assumesAllBrokers) {

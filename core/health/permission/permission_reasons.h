@@ -15,5 +15,7 @@ Text reasonOfUnprovenReplica(const ReplicaAtStart& replica, StartState state);
 Text reasonOfUnknownAssignments();
 /// Follows "Brokers 1, 2 and 3 can be started." Empty if the files prove everything.
 Text assumptionOfSafeStart(const BrokerAtStart& broker);
+/// Follows that, and is the same for all brokers. Empty if the settings and server logs of all were given.
+Text evidenceNotGiven(const StartFacts& facts);
 
 } // namespace core

@@ -9,6 +9,7 @@
 
 #include "core/case/case_evidence.h"
 #include "core/case/unsent_files.h"
+#include "core/health/replicas/election_evidence.h"
 #include "core/health/replicas/listed_cluster.h"
 #include "core/health/replicas/replica_glance.h"
 #include "core/health/replicas/replica_peers.h"
@@ -128,6 +129,8 @@ public:
             each.knowsAllReplicas = ((hasAssignments && broker->nodeId) || (hasAllBrokers_ && !mayHaveLostReplicas)) &&
                                     !context_.stopRequested();
             each.assumesAllBrokers = !hasAssignments;
+            each.evidence = evidenceOfNode(case_, broker->nodeId);
+            each.hasSettingsOfVoters = hasSettingsOfVoters();
             each.replicas = std::move(byBroker[broker]);
             if (broker->kraft) {
                 each.replicas.push_back(factsOfMetadataLog(*broker, each.replicas));
@@ -176,18 +179,10 @@ private:
                std::ranges::all_of(held_, isDescribed);
     }
 
-    /// A file that was saved during an earlier stop of the broker also shows it outside the ISR. The clocks of two
-    /// hosts differ a little.
-    bool isDescribedBeforeStopOf(const Broker& broker) const
+    bool hasSettingsOfVoters() const
     {
-        constexpr std::int64_t kToleranceMs = 60'000;
-        const CaseEvidence& evidence = case_.evidence();
-        return broker.time && !broker.timeGiven &&
-               std::ranges::any_of(evidence.settings, [&](const SettingsFile& file) {
-                   const auto saved = evidence.modifiedMs.find(file.source);
-                   return file.describesCluster && saved != evidence.modifiedMs.end() &&
-                          TimestampMs{saved->second} + kToleranceMs < *broker.time;
-               });
+        const auto hasSettings = [this](const auto& voter) { return evidenceOfNode(case_, voter.first).hasSettings; };
+        return cluster_.metadata == nullptr || std::ranges::all_of(cluster_.metadata->quorum.voters, hasSettings);
     }
 
     void findNodesWithMetadata()
@@ -255,8 +250,9 @@ private:
         const auto isStoppedLeader = [&](const Broker* each) {
             return each->nodeId == state.leader && !each->wasRunning();
         };
+        // A file that was saved during an earlier stop of the broker also shows it outside the ISR.
         const bool hasLeftIsr = std::ranges::count(state.isr, *broker.nodeId) == 0;
-        return state.leader >= 0 && hasLeftIsr && !isDescribedBeforeStopOf(broker) &&
+        return state.leader >= 0 && hasLeftIsr && isDescribedAfterStopOf(case_, broker) != Tri::No &&
                std::ranges::none_of(cluster_.brokers, isStoppedLeader);
     }
 

@@ -4,6 +4,7 @@
 
 #include "core/base/tri.h"
 #include "core/health/catalogue/finding.h"
+#include "core/health/model/node_evidence.h"
 #include "core/health/model/start_permission.h"
 #include "core/replicas/replica_model.h"
 
@@ -52,6 +53,9 @@ struct BrokerAtStart {
     bool knowsAllReplicas = false;
     bool assumesAllBrokers = false; // that rests on the given brokers being all, which no file of ZooKeeper mode shows
     std::vector<ReplicaAtStart> replicas = {};
+
+    NodeEvidence evidence = {};
+    bool hasSettingsOfVoters = false; // of all KRaft controllers, whose settings decide the elections
 };
 
 /// Returns the node that a finding about an empty log directory is about, and nothing for any other finding.
