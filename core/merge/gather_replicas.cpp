@@ -9,8 +9,10 @@
 #include "core/merge/gather_replicas.h"
 
 #include <algorithm>
+#include <utility>
 
 #include "core/health/catalogue/finding_sets.h"
+#include "core/replicas/acks_one.h"
 
 namespace core {
 
@@ -73,6 +75,26 @@ bool isAssigned(const ReplicaState& replica, const Assignment& assignment)
     return !replica.node || assignment.state.hasReplica(*replica.node);
 }
 
+/// Returns Assignment::isQuorumDown. The voters are those in the newest copy of the metadata.
+bool showStoppedQuorum(const HostedCluster& cluster, const HostedLogDirs& logDirs)
+{
+    const auto isStopped = [&](std::int32_t node) {
+        return cluster.logDirOfNode.contains(node) && !logDirs.all[cluster.logDirOfNode.at(node)].info.broker.running;
+    };
+    for (const std::uint32_t index : cluster.logDirs) {
+        const HostedLogDir& logDir = logDirs.all[index];
+        const bool isNewest = logDir.info.metadata.progress == cluster.newestMetadata.progress;
+        for (std::size_t i = 0; isNewest && i < logDir.replicas.size(); ++i) {
+            const bool isMetadataLog = logDir.replicas.partition(i) == kClusterMetadataDir;
+            if (const auto quorum = isMetadataLog ? logDir.replicas.unpack(i).assignment : std::nullopt) {
+                const std::vector<std::int32_t>& voters = quorum->state.replicas;
+                return 2 * std::ranges::count_if(voters, isStopped) >= std::ssize(voters);
+            }
+        }
+    }
+    return false;
+}
+
 class ReplicaGatherer {
 public:
     ReplicaGatherer(HostedCluster& cluster, HostedLogDirs& logDirs, LocalIncidents& localIncidents,
@@ -81,6 +103,9 @@ public:
         , logDirs_(logDirs)
         , localIncidents_(localIncidents)
         , counts_(counts)
+        , anyHostElectsUncleanly_(std::ranges::any_of(
+              cluster.logDirs, [&logDirs](std::uint32_t i) { return logDirs.all[i].info.electsUncleanly == true; }))
+        , isQuorumDown_(showStoppedQuorum(cluster, logDirs))
     {
     }
 
@@ -122,6 +147,7 @@ private:
     {
         partition.replicas.reserve(std::min(refs.size(), kMostReplicas));
         MetadataProgress progressOfAssignment;
+        bool electsUncleanly = anyHostElectsUncleanly_;
         std::vector<OffsetSpan> givenUp;
         for (const ReplicaRef& ref : refs) {
             HostedLogDir& logDir = logDirs_.all[ref.logDir];
@@ -132,6 +158,11 @@ private:
             count(replica.state);
             if (provesCheckpointFile(replica)) {
                 logDir.hasCheckpoints = true;
+            }
+            if (replica.assignment) {
+                replica.state.uncommitted.lastIsr = lastIsrOf(*replica.assignment, replica.state);
+                // The result of an older version shows its host's setting only here.
+                electsUncleanly |= !logDir.info.electsUncleanly.has_value() && replica.assignment->uncleanElection;
             }
             // Equal progress must pass, or the first assignment would be ignored if its progress is unknown. Two hosts
             // with the same known progress have read the same metadata, so either will do, and the later one wins.
@@ -156,7 +187,30 @@ private:
                 givenUp.push_back(gap.offsets);
             }
         }
+
+        if (std::optional<Assignment>& assignment = partition.assignment; assignment && !partition.isMetadataLog()) {
+            assignment->isQuorumDown = isQuorumDown_;
+            if (electsUncleanly && !assignment->overridesNodeSettings) {
+                assignment->uncleanElection = true;
+            }
+            if (electsUncleanly && assignment->uncleanElection) {
+                passOnUncleanElection();
+            }
+        }
         return OffsetSet(std::move(givenUp));
+    }
+
+    /// A host does not have the settings of the others, so the checks that it is asked to run must name this one.
+    void passOnUncleanElection()
+    {
+        if (std::exchange(hasPassedOnUncleanElection_, true)) {
+            return;
+        }
+        for (const std::uint32_t i : cluster_.logDirs) {
+            if (LogDirInfo& info = logDirs_.all[i].info; info.electsUncleanly != true) {
+                info.checkedWith += " --config unclean.leader.election.enable=true";
+            }
+        }
     }
 
     void count(const ReplicaState& replica)
@@ -265,6 +319,9 @@ private:
     HostedLogDirs& logDirs_;
     LocalIncidents& localIncidents_;
     ReplicaCounts& counts_;
+    const bool anyHostElectsUncleanly_;
+    const bool isQuorumDown_;
+    bool hasPassedOnUncleanElection_ = false;
 };
 
 } // namespace

@@ -112,7 +112,8 @@ Assignment readAssignment(const JsonNode& json, const std::string& ownTopicId)
     // The writer leaves the topic ID out if it is the replica's own.
     Assignment assignment{.topicId = isPresent(json["topicId"]) ? textOf(json["topicId"]) : ownTopicId,
                           .uncleanElection = isTrue(json["uncleanElection"]),
-                          .minIsr = naturalOf(json["minIsr"]).value_or(1)};
+                          .minIsr = naturalOf(json["minIsr"]).value_or(1),
+                          .overridesNodeSettings = isPresent(json["uncleanElection"])};
     for (const AssignmentNodeList& list : kAssignmentNodeLists) {
         const std::vector<JsonNode> listed = elementsOf(json[list.key]);
         std::vector<std::int32_t>& nodes = assignment.state.*list.nodes;
@@ -210,6 +211,8 @@ ResultReplica readReplica(const JsonNode& json)
     state.end = logEnd.value_or(Offset{});
     state.formerEnd = state.end;
     state.highWatermark = offsetOf(json["highWatermark"]);
+    state.uncommitted = {.wasInFlight = isTrue(json["uncommittedWasInFlight"]),
+                         .outlastsLag = isTrue(json["uncommittedOutlastsLag"])};
     state.facts.ownCleanerPoint = offsetOf(json["cleanedTo"]).value_or(Offset{});
     state.facts.tieredEnd = offsetOf(json["tieredEnd"]).value_or(Offset{});
     state.possibleEarlierStart = offsetOf(json["claimedStart"]);
@@ -273,6 +276,11 @@ Origin readOriginOfResult(const JsonNode& json, const LogDirInfo& info)
 
 void readFactsForStart(const JsonNode& json, LogDirInfo& info)
 {
+    info.evidence = {.hasSettings = isTrue(json["hasSettings"]), .hasServerLog = isTrue(json["hasServerLog"])};
+    if (isPresent(json["uncleanElection"])) {
+        info.electsUncleanly = isTrue(json["uncleanElection"]);
+    }
+
     for (const JsonNode& doubt : elementsOf(json["startupDoubts"])) {
         info.startupDoubts.push_back({.partition = textOf(doubt["dir"]), .findingId = textOf(doubt["finding"])});
     }

@@ -89,8 +89,9 @@ void writeAssignment(JsonWriter& json, const Assignment& assignment, const std::
 
     json.member("leader", std::int64_t{assignment.state.leader});
     json.member("minIsr", assignment.minIsr);
-    if (assignment.uncleanElection) {
-        json.member("uncleanElection", true);
+    // Without this member, the settings of the other hosts decide.
+    if (assignment.uncleanElection || assignment.overridesNodeSettings) {
+        json.member("uncleanElection", assignment.uncleanElection);
     }
     // Without this member, the reader takes the replica's own topic ID.
     if (assignment.topicId != ownTopicId) {
@@ -180,6 +181,12 @@ void writeReplica(JsonWriter& json, const ResultReplica& replica)
     json.member("logStart", present ? std::optional(replica.logStart.value_or(Offset{}).value) : std::nullopt);
     json.member("logEnd", present ? std::optional(state.end.value) : std::nullopt);
     json.member("highWatermark", valueOf(state.highWatermark));
+    if (state.uncommitted.wasInFlight) {
+        json.member("uncommittedWasInFlight", true);
+    }
+    if (state.uncommitted.outlastsLag) {
+        json.member("uncommittedOutlastsLag", true);
+    }
     if (state.facts.wasCleaned()) {
         json.member("cleanedTo", state.facts.cleanedBelow().value);
     }
@@ -258,6 +265,10 @@ void writeOriginOfResult(JsonWriter& json, const Origin& origin)
 
 void writeFactsForStart(JsonWriter& json, const LogDirInfo& info)
 {
+    json.member("hasSettings", info.evidence.hasSettings);
+    json.member("hasServerLog", info.evidence.hasServerLog);
+    json.member("uncleanElection", info.electsUncleanly.value_or(false));
+
     if (!info.startupDoubts.empty()) {
         json.key("startupDoubts").beginArray();
         for (const StartupDoubt& doubt : info.startupDoubts) {

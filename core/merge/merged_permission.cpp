@@ -104,6 +104,8 @@ void MergedPermission::addBroker(const HostedLogDir& logDir)
     broker.isDuplicate = logDir.firstHostOfSameNode != logDir.host;
     broker.facts.identity = {.broker = logDir.host, .node = info.broker.node, .host = logDir.hostName};
     broker.facts.logDirs = {logDirs_.all.size() + logDir.host};
+    broker.facts.evidence = info.evidence;
+    broker.facts.hasSettingsOfVoters = true; // until addMetadataLog() knows of voters
     broker.facts.isRunning = info.broker.running;
     if (info.isUnformatted && info.broker.node && logDirs_.clusters.size() == 1) {
         emptyNodes_.insert(*info.broker.node);
@@ -148,7 +150,8 @@ void MergedPermission::addPartition(const HostedCluster& cluster, const Gathered
 
         ReplicaAtStart facts = comparedFactsOf(partition, comparison, i);
         facts.isOnlyReplica = isWithoutPeers(cluster, partition, replica);
-        facts.hasOtherLeader = broker.arePeersSafeByHost && !isLeaderSeenStopped(partition);
+        facts.hasOtherLeader =
+            broker.arePeersSafeByHost && !isLeaderSeenStopped(partition) && !partition.assignment->uncleanElection;
         addUnlessRepeated(broker.facts.replicas, std::move(facts));
     }
 
@@ -255,6 +258,10 @@ void MergedPermission::addMetadataLog(const HostedCluster& cluster, const Gather
     };
     const bool hasSeenBroker = registered.empty() || std::ranges::any_of(metadataLog.replicas, isOfBroker);
     const std::optional<Assignment>& voters = metadataLog.assignment;
+    const auto hasSettings = [&](std::int32_t node) {
+        return cluster.logDirOfNode.contains(node) &&
+               logDirs_.all[cluster.logDirOfNode.at(node)].info.evidence.hasSettings;
+    };
 
     for (const auto& [node, logDir] : cluster.logDirOfNode) {
         MergedBroker& broker = brokers_[brokerOfLogDir_[logDir]];
@@ -264,6 +271,7 @@ void MergedPermission::addMetadataLog(const HostedCluster& cluster, const Gather
         const bool hasSeenAnother = std::ssize(metadataLog.replicas) >
                                     std::ranges::count(metadataLog.replicas, std::optional(node), &ReplicaState::node);
 
+        broker.facts.hasSettingsOfVoters = !voters || std::ranges::all_of(voters->state.replicas, hasSettings);
         broker.facts.identity.isController = !registered.empty() && !registered.contains(node);
         broker.facts.replicas.push_back(
             {.partition = kClusterMetadataDir,

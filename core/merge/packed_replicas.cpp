@@ -38,7 +38,8 @@ void eachPackedMember(Struct& value, Visitor& visit)
         visitAll(value.usable, state.absent, state.indexAhead, state.topicId, state.start, state.end, state.formerEnd,
                  state.tail, state.highWatermark, state.recoveryCut, state.facts.ownCleanerPoint, state.epochs,
                  state.facts.tieredEnd, state.holes, state.segments, state.transactional, value.assignment,
-                 value.logStart, value.provenMarkers, value.givenUp, state.possibleEarlierStart, state.retention);
+                 value.logStart, value.provenMarkers, value.givenUp, state.possibleEarlierStart, state.retention,
+                 state.uncommitted.wasInFlight, state.uncommitted.outlastsLag);
     } else if constexpr (std::is_same_v<Type, RetentionFacts>) {
         visitAll(value.logStart, value.retentionMs, value.onlyCompacts, value.mayDeleteBySize, value.knowsTimeLimit,
                  value.knowsSizeLimit, value.firstKept, value.firstKeptTime, value.lastRun, value.startUnchangedSince,
@@ -48,7 +49,7 @@ void eachPackedMember(Struct& value, Visitor& visit)
     } else if constexpr (std::is_same_v<Type, Assignment>) {
         auto& state = value.state;
         visitAll(state.replicas, state.isr, state.elr, state.lastKnownElr, state.adding, state.leader, value.topicId,
-                 value.uncleanElection, value.minIsr);
+                 value.uncleanElection, value.minIsr, value.overridesNodeSettings);
     } else if constexpr (std::is_same_v<Type, SurveyedHole>) {
         visitAll(value.offsets.from, value.offsets.to, value.bytes.size, value.bytes.hasMisplacedBatches,
                  value.bytes.hasForeignBatches);

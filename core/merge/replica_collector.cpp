@@ -19,8 +19,10 @@
 #include "core/change/executor.h"
 #include "core/health/log/renamed_logs.h"
 #include "core/health/replicas/copied_replica.h"
+#include "core/health/replicas/election_evidence.h"
 #include "core/health/replicas/empty_log_dir.h"
 #include "core/health/replicas/replica_check.h"
+#include "core/health/replicas/uncommitted_end.h"
 #include "core/input/log_dir_set.h"
 #include "core/io/path.h"
 #include "core/merge/result_startup.h"
@@ -292,6 +294,7 @@ void ReplicaCollector::add(const PartitionChecked& checked)
         replica.state.facts.tieredEnd = tieredEndOf(partition, *uploads, context_.withoutProgress());
     }
 
+    replica.state.uncommitted = uncommittedEndOf(replica.state, partition, case_.brokerOf(checked.logDir));
     addFactsOfBeginning(replica, checked, case_, context_.withoutProgress());
     if (const Broker& broker = case_.brokerOf(checked.logDir); broker.source == BrokerSource::LiveCopy) {
         leaveOutEffectsOfCopy(replica.state, partition, CopyWindow(partition, broker));
@@ -362,6 +365,8 @@ ResultLogDir& ReplicaCollector::entryOf(std::size_t logDir, const RootState& roo
     info.checkedWith = evidenceArguments(case_);
     info.origin = originOfCheckedPath(case_, case_.logDirs()[logDir].directory->diskPath().value_or(""));
     info.checkedWith += backupArgument(case_, info.origin);
+    info.evidence = evidenceOfNode(case_, info.broker.node);
+    info.electsUncleanly = anyNodeElectsUncleanly(case_);
     info.replicaCounts = replicaCounts(case_, case_.brokerOf(logDir).cluster.get());
     if (const Broker& broker = case_.brokerOf(logDir); broker.cluster != nullptr) {
         info.metadata = hostMetadataOf(*broker.cluster);

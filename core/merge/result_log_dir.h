@@ -8,6 +8,7 @@
 #include "core/case/broker_source.h"
 #include "core/case/origin.h"
 #include "core/health/brokers/last_quorum_leader.h"
+#include "core/health/model/node_evidence.h"
 #include "core/replicas/replica_model.h"
 
 namespace core {
@@ -78,6 +79,9 @@ struct LogDirInfo {
     std::optional<Origin> origin = {};
     /// How many replicas each node of the cluster is assigned, as far as this host knows.
     std::map<std::int32_t, std::int64_t> replicaCounts = {};
+    NodeEvidence evidence = {};
+    /// See anyNodeElectsUncleanly(). Nothing in the result of an older version.
+    std::optional<bool> electsUncleanly = {};
 };
 
 /// One log dir in a result.
