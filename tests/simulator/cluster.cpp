@@ -84,6 +84,7 @@ public:
                       : event.is("mode", "kraft") ? Mode::Kraft
                                                   : Mode::ZooKeeper,
                       event.number("disks"), ids_, now_)
+        , uncleanOn_(has(ids_, event.number("unclean-on")) ? event.number("unclean-on") : 0)
     {
         for (const int id : ids_) {
             brokers_.push_back({id});
@@ -336,7 +337,25 @@ private:
             value.resize(value.size() + static_cast<std::size_t>(event.number("bytes")), 'x');
             records.push_back({.key = fmt::format("k{}", event.number("key") + 5 * i), .value = value});
         }
-        produce(indexOf(event), event.number("producer"), std::move(records));
+        if (event.is("acks", "1")) {
+            produceWithAcksOne(indexOf(event), std::move(records));
+        } else {
+            produce(indexOf(event), event.number("producer"), std::move(records));
+        }
+    }
+
+    /// The leader acknowledges at once, whatever the size of the ISR. Such a producer cannot be idempotent.
+    void produceWithAcksOne(std::size_t index, std::vector<test::BuiltRecord> records)
+    {
+        Log* log = logOf(index, metadata().partitions[index].leader);
+        if (log == nullptr) {
+            return;
+        }
+        const std::int64_t before = now_;
+        append(index, *log, {.records = std::move(records)});
+        for (auto entry = ledger_.upper_bound(before); entry != ledger_.end(); ++entry) {
+            entry->second.acknowledged = true;
+        }
     }
 
     void deleteKey(const Event& event)
@@ -391,6 +410,9 @@ private:
                               {"unclean.leader.election.enable", partition.unclean ? "true" : "false"}};
         if (topic.tiered || partition.isInternal()) {
             partition.settings["retention.ms"] = "-1";
+        } else if (uncleanOn_ != 0) {
+            partition.settings.erase("unclean.leader.election.enable");
+            partition.unclean = true;
         }
         if (topic.tiered) {
             partition.settings.insert(
@@ -750,6 +772,7 @@ private:
         Halted halted{files(),      described_.value_or(metadata()), ledger_, ids_, {}, backups_, deletedBelow_, {},
                       now_ + 60'000};
         halted.shortenedByHand = shortenedByHand_;
+        halted.uncleanOn = uncleanOn_;
         for (const Broker& each : brokers_) {
             if (each.runs()) {
                 halted.running.push_back(each.id);
@@ -769,6 +792,7 @@ private:
     std::int64_t now_ = kBeginning;
     Brokers ids_;
     Controller controller_;
+    int uncleanOn_;
     std::vector<Broker> brokers_;
     std::vector<Topic> topics_;
     Ledger ledger_;

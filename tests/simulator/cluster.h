@@ -44,6 +44,7 @@ struct Halted {
     std::int64_t now = 0;
     bool diskReplaced = false;
     std::set<std::string> shortenedByHand = {}; // the topic IDs of which an operator has removed a first segment
+    int uncleanOn = 0; // the active controller, if only its server.properties enables unclean elections
 };
 
 Halted live(const Script& script);

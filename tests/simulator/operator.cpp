@@ -194,8 +194,14 @@ public:
     {
         session_.sawAllHostsAtOnce = view_ == "files" || (view_ == "host" && cluster_.running.empty());
         try {
+            if (cluster_.uncleanOn != 0) {
+                writeSettings();
+            }
             Json answer = check();
-            if (answer.dump().find("add its server.properties") != std::string::npos && writeSettings()) {
+            // Without KRaft, nothing else says which log dirs a broker has.
+            if (cluster_.metadata.mode == Mode::ZooKeeper &&
+                answer.dump().find("add its server.properties") != std::string::npos) {
+                writeSettings();
                 answer = check();
             }
             session_.first = session_.reported = problemsOf(answer);
@@ -218,7 +224,7 @@ public:
             session_.after = session_.reported;
             note(failure);
         }
-        session_.files = followed_.empty() ? cluster_.files : readTree(case_);
+        session_.files = followed_.empty() ? cluster_.files : filesOfCase();
         try {
             undo();
         } catch (const Failed& failure) {
@@ -231,6 +237,14 @@ private:
     void note(const Failed& failure)
     {
         session_.failure = session_.failure.empty() ? failure.what() : session_.failure;
+    }
+
+    /// Steps that know a host's settings keep their backups in a folder beside its log dirs.
+    Files filesOfCase() const
+    {
+        Files files = readTree(case_);
+        std::erase_if(files, [](const auto& file) { return file.first.starts_with("seglens/"); });
+        return files;
     }
 
     Output seglens(const Words& arguments) const
@@ -269,16 +283,27 @@ private:
         }
     }
 
-    /// Without KRaft, nothing else says which log dirs a broker has.
-    bool writeSettings()
+    std::string identitySettingsOf(int broker) const
     {
-        for (const int broker : cluster_.metadata.mode == Mode::ZooKeeper ? cluster_.brokers : Brokers()) {
+        if (cluster_.metadata.mode == Mode::ZooKeeper) {
+            return fmt::format("broker.id={}\nzookeeper.connect=127.0.0.1:2181\n", broker);
+        }
+        Words voters;
+        for (const int voter : cluster_.brokers) {
+            voters.push_back(fmt::format("{0}@kafka-{0}:9093", voter));
+        }
+        return fmt::format("node.id={}\nprocess.roles=broker,controller\ncontroller.quorum.voters={}\n", broker,
+                           fmt::join(voters, ","));
+    }
+
+    void writeSettings()
+    {
+        for (const int broker : cluster_.brokers) {
             settings_[broker] = workplace_.dir / fmt::format("server-{}.properties", broker);
             std::ofstream(settings_[broker])
-                << fmt::format("broker.id={}\nzookeeper.connect=127.0.0.1:2181\nlog.dirs={}\n", broker,
-                               fmt::join(logDirPathsOf(broker), ","));
+                << identitySettingsOf(broker) << fmt::format("log.dirs={}\n", fmt::join(logDirPathsOf(broker), ","))
+                << (broker == cluster_.uncleanOn ? "unclean.leader.election.enable=true\n" : "");
         }
-        return !settings_.empty();
     }
 
     Words logDirPathsOf(int broker) const
@@ -469,8 +494,10 @@ private:
             if (command.starts_with("seglens check") && step.value("kind", "") == "hold") {
                 any = followOwnCheck(commandsOf(command)[0]) || any;
             }
-            if (command.empty() || command.starts_with("seglens check") || command.starts_with("seglens report") ||
-                command.starts_with("seglens preview") || step.value("needsCluster", false) ||
+            const bool writesResult = command.find("/seglens check ") != std::string::npos; // as the next check() does
+            if (command.empty() || writesResult || command.starts_with("seglens check") ||
+                command.starts_with("seglens report") || command.starts_with("seglens preview") ||
+                step.value("needsCluster", false) ||
                 (command.starts_with("kafka-") && !command.starts_with("kafka-storage"))) {
                 continue;
             }
@@ -519,7 +546,7 @@ private:
     {
         Words words(command.begin() + 1, command.end());
         words.insert(words.end(), {"--threads", "1", "--now", std::to_string(cluster_.now)});
-        const Files before = readTree(case_);
+        const Files before = filesOfCase();
         for (int checks = 1;; ++checks) {
             show(words);
             words.emplace_back("--json");
@@ -527,7 +554,7 @@ private:
             words.pop_back();
             std::ranges::copy(problemsOf(answer), std::back_inserter(session_.reported));
             if (!follow(answer)) {
-                return readTree(case_) != before;
+                return filesOfCase() != before;
             }
             if (checks == kMostChecks) {
                 throw Failed("the steps never end");
@@ -712,7 +739,7 @@ private:
                 }
             }
         }
-        if (readTree(case_) != cluster_.files) {
+        if (filesOfCase() != cluster_.files) {
             throw Failed("undo does not restore the files");
         }
     }

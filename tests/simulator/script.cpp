@@ -48,6 +48,20 @@ constexpr Form kLife[] = {
     {1, "recreate topic=$t"},
 };
 
+/// A last part of the life, for the seeds with this remainder. A new row leaves the scripts of all others as they are.
+struct Ending {
+    static constexpr std::uint64_t kDivisor = 16;
+
+    std::uint64_t remainder;
+    std::string_view lines;
+    std::string_view uncleanOn = {}; // the node whose server.properties enables unclean elections
+};
+
+constexpr Ending kEndings[] = {
+    {0, "lag brokers=123;write topic=$t acks=1 producer=0 records=1..4 key=0..11 bytes=10..120"},
+    {8, "lag brokers=$b;write topic=$t producer=0 records=1..4 key=0..11 bytes=10..120", "1..3"},
+};
+
 constexpr std::string_view kHalt =
     "halt how=stop|stop|kill brokers=all|all|all|all|one first=1..3 unconfirmed=0|0|1|2|3 "
     "view=files|files|files|merged|host";
@@ -74,7 +88,7 @@ constexpr Form kFaults[] = {
 constexpr std::string_view kVictims = "1|2|3|1|2|3|1|2|3|12|13|23|123|123";
 
 // For the arguments that a saved script may leave out.
-constexpr std::string_view kDefaults = "any codec=0 disks=1 second-disk=0 tiered=0 disk=all";
+constexpr std::string_view kDefaults = "any codec=0 disks=1 second-disk=0 tiered=0 disk=all acks=all unclean-on=0";
 
 std::vector<std::string> piecesOf(std::string_view text, char separator)
 {
@@ -102,7 +116,8 @@ Event eventOf(std::string_view line)
 class Author {
 public:
     explicit Author(std::uint64_t seed)
-        : random_(seed)
+        : seed_(seed)
+        , random_(seed)
     {
     }
 
@@ -128,6 +143,7 @@ public:
         for (int count = 15 + below(70); count > 0; --count) {
             add(draw(life_));
         }
+        addEnding();
         add(kHalt);
         constexpr int kMostDraws = 20; // a cluster without records may have nothing to hit
         const std::size_t halt = script_.size() - 1;
@@ -161,6 +177,18 @@ private:
         return std::ranges::find_if(forms, [&](const Form& form) { return (left -= form.weight) < 0; })->lines;
     }
 
+    void addEnding()
+    {
+        const auto* const ending = std::ranges::find(kEndings, seed_ % Ending::kDivisor, &Ending::remainder);
+        if (ending == std::end(kEndings)) {
+            return;
+        }
+        add(ending->lines);
+        if (!ending->uncleanOn.empty()) {
+            script_.front().arguments["unclean-on"] = valueOf(ending->uncleanOn);
+        }
+    }
+
     std::string valueOf(std::string_view choices)
     {
         if (const std::size_t dots = choices.find(".."); dots != std::string_view::npos) {
@@ -191,6 +219,7 @@ private:
         }
     }
 
+    std::uint64_t seed_;
     std::mt19937_64 random_;
     std::vector<Form> life_;
     int topics_ = 0;
