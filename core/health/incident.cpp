@@ -429,8 +429,9 @@ private:
     std::vector<Kind> kinds_;         // in the order of their worst findings
 };
 
-/// Each logged message has its own fix, and so has each setting of a file that stops the broker. Returns the name of
-/// that message or setting, which keeps their incidents apart. Empty for other findings.
+/// Each logged message has its own fix, and so has each setting of a file that stops the broker, and each replaced
+/// voter. Returns the name of that message, setting or voter, which keeps their incidents apart. Empty for other
+/// findings.
 std::string subjectOfOwnFix(const Finding& cause)
 {
     if (cause.has(Trait::Logged)) {
@@ -439,7 +440,7 @@ std::string subjectOfOwnFix(const Finding& cause)
     if (cause.severity == Severity::Fatal && cause.evidence.find("source")) {
         return cause.evidence.find("name").value_or(TextArg()).text;
     }
-    return {};
+    return cause.evidence.find("voterDirectoryId").value_or(TextArg()).text;
 }
 
 using Wording = std::pair<std::string_view, std::uint8_t>; // id and variant

@@ -193,6 +193,15 @@ std::vector<IncidentOnReplica> LocalIncidents::on(const std::string& partition, 
     return found;
 }
 
+const Finding* LocalIncidents::causeOfNode(std::size_t host, std::int32_t node, const FindingSet& causes) const
+{
+    const auto found = std::ranges::find_if(incidents_, [&](const LocalIncident& incident) {
+        const std::optional<TextArg> named = incident.cause().evidence.find("node");
+        return incident.host() == host && causes.contains(incident.cause().id) && named && named->number == node;
+    });
+    return found != incidents_.end() ? &found->cause() : nullptr;
+}
+
 void LocalIncidents::supersede(const std::string& partition, std::span<const ReplicaState> replicas,
                                const FindingSet& causes)
 {

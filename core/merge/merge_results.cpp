@@ -6,7 +6,7 @@
 //   2. For each partition, the replicas are gathered (gather_replicas.h) and compared (compare_gathered.h), and the
 //      differences become incidents (partition_incidents.h). These can supersede what a host concluded alone.
 //   3. Hosts with only empty folders are matched with the brokers that are missing (wiped_hosts.h), and the voters'
-//      last elections and metadata logs are compared (forgotten_elections.h, outdated_voters.h).
+//      IDs, last elections and metadata logs are compared (lost_quorum.h, forgotten_elections.h, outdated_voters.h).
 //   4. The hosts' own incidents that remain are added.
 //   5. Each cause is listed once (merged_causes.h). Its steps are advice (host_steps.h), or lead to a check on each
 //      affected host (host_check.h): the merge has no partition files, so it never chooses a repair.
@@ -24,6 +24,7 @@
 #include "core/io/path.h"
 #include "core/merge/compare_gathered.h"
 #include "core/merge/forgotten_elections.h"
+#include "core/merge/lost_quorum.h"
 #include "core/merge/merged_permission.h"
 #include "core/merge/outdated_voters.h"
 #include "core/merge/partition_incidents.h"
@@ -247,7 +248,10 @@ public:
         reportUnlistedReplicas(logDirs_, causes);
         reportWipedHosts(logDirs_, localIncidents_, causes);
         reportWronglyFormattedHosts(logDirs_, localIncidents_, causes);
-        reportForgottenElections(logDirs_, localIncidents_, causes);
+        // No order of starts helps until the other voters can elect a leader.
+        if (!reportLostQuorums(logDirs_, findings, localIncidents_, causes)) {
+            reportForgottenElections(logDirs_, localIncidents_, causes);
+        }
         reportOutdatedVoters(logDirs_, causes, report_.hosts);
         for (; passedOn < findings.size(); ++passedOn) {
             permission.addFindingOfMerge(findings[passedOn]);

@@ -135,8 +135,14 @@ void ResultFindings::add(const JsonNode& json, Severity severity)
 
     // An empty folder does not say whose it is, but the host's settings did (wiped_hosts.h).
     const std::optional<std::int64_t> node = naturalOf(json["evidence"]["node"]);
-    if (node && kEmptyLogDir.contains(finding.id)) {
+    if (node && (kEmptyLogDir.contains(finding.id) || kReplacedVoter.contains(finding.id))) {
         finding.evidence = {TextArg{.kind = TextArg::Kind::Number, .number = *node, .key = "node"}};
+    }
+
+    // Only the merge can tell whether the voter needs this ID back (lost_quorum.h).
+    if (std::string id = textOf(json["evidence"]["voterDirectoryId"]); !id.empty()) {
+        finding.evidence.append(
+            {TextArg{.kind = TextArg::Kind::Name, .text = std::move(id), .key = "voterDirectoryId"}});
     }
 
     // The message tells what its advice does (fix_advice.h).

@@ -10,6 +10,7 @@
 
 #include "core/base/kafka_names.h"
 #include "core/base/pieces.h"
+#include "core/base/plain_id.h"
 #include "core/base/release_rules.h"
 #include "core/case/case_evidence.h"
 #include "core/health/assess/assess.h"
@@ -19,12 +20,6 @@
 namespace core {
 
 namespace {
-
-bool isPlainId(std::string_view id)
-{
-    constexpr std::string_view kBase64Url = "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789_-";
-    return !id.empty() && id.find_first_not_of(kBase64Url) == std::string_view::npos;
-}
 
 std::string storedMetaProperty(const Directory& logDir, const std::string& key)
 {

@@ -25,6 +25,7 @@
 #include "core/health/brokers/history_check.h"
 #include "core/health/brokers/last_quorum_leader.h"
 #include "core/health/brokers/own_directory.h"
+#include "core/health/brokers/replaced_voters.h"
 #include "core/health/brokers/rolled_back_voters.h"
 #include "core/health/check_cache.h"
 #include "core/health/check_log_dir.h"
@@ -163,6 +164,7 @@ public:
         takeAll(checkLostMetadata(case_, options_.workingDir, context_));
         takeAll(checkRolledBackVoters(case_, options_.workingDir, context_.withoutProgress()));
         takeAll(checkRoomForReplicas(case_, result_.replicas, result_.findings, context_));
+        takeAll(checkReplacedVoters(case_, result_.findings, context_.withoutProgress()));
         takeAll(checkLastQuorumLeader(case_, result_.findings));
         takeEvidence();
         coverReadErrors();

@@ -7,6 +7,7 @@
 #include <algorithm>
 
 #include "core/base/kafka_names.h"
+#include "core/health/brokers/replaced_voters.h"
 #include "core/health/dirs/root_check.h"
 #include "core/health/incident.h"
 #include "core/io/path.h"
@@ -64,19 +65,6 @@ std::optional<KnownElection> lastElectionOfNode(const Case& subject, const Broke
     return logDir ? readLastElection(subject.logDirs()[*logDir]) : std::nullopt;
 }
 
-/// Returns the log dir that should have the broker's metadata log, if the comparison of the replicas misses that log.
-/// Without such a finding, the log may only not have been collected.
-std::optional<std::size_t> logDirThatLostMetadataLog(const Broker& broker, std::span<const Finding> found)
-{
-    for (const Finding& finding : found) {
-        if (finding.has(Trait::Replicas) && isProblem(finding) && lastName(finding.dir) == kClusterMetadataDir &&
-            std::ranges::count(broker.logDirs, finding.logDir) > 0) {
-            return finding.logDir;
-        }
-    }
-    return std::nullopt;
-}
-
 /// Whether another voter would tell `node` that it leads in an epoch later than that of `own`.
 bool hasForgottenElection(const Case& subject, const Broker& broker, std::int32_t node, const KnownElection& own)
 {
@@ -108,6 +96,17 @@ bool hasForgottenElection(const Case& subject, const Broker& broker, std::int32_
 
 } // namespace
 
+std::optional<std::size_t> logDirThatLostMetadataLog(const Broker& broker, std::span<const Finding> found)
+{
+    for (const Finding& finding : found) {
+        if (finding.has(Trait::Replicas) && isProblem(finding) && lastName(finding.dir) == kClusterMetadataDir &&
+            std::ranges::count(broker.logDirs, finding.logDir) > 0) {
+            return finding.logDir;
+        }
+    }
+    return std::nullopt;
+}
+
 std::optional<KnownElection> lastElectionOfVoter(const Case& subject, const Broker& broker)
 {
     return isVoterThatCanWait(broker) ? lastElectionOfNode(subject, broker) : std::nullopt;
@@ -125,6 +124,11 @@ Finding forgottenElectionFinding(std::int32_t node, const KnownElection& own)
 
 std::vector<Finding> checkLastQuorumLeader(const Case& subject, std::span<const Finding> found)
 {
+    // No order of starts helps until the other voters can elect a leader.
+    if (std::ranges::any_of(found, saysQuorumIsLost)) {
+        return {};
+    }
+
     std::vector<Finding> findings;
     for (const Broker& broker : subject.brokers()) {
         if (!broker.inView || broker.wasRunning() || !broker.nodeId || !isVoterThatCanWait(broker)) {

@@ -22,6 +22,10 @@ struct KnownElection {
     }
 };
 
+/// Returns the log dir that should have the broker's metadata log, if the comparison of the replicas misses that log.
+/// Without such a finding, the log may only not have been collected.
+std::optional<std::size_t> logDirThatLostMetadataLog(const Broker& broker, std::span<const Finding> found);
+
 /// Returns what the broker remembers, if it is a voter of a quorum that can elect a leader without it. Returns nothing
 /// if its metadata log is not in the case, or if the file cannot be read.
 std::optional<KnownElection> lastElectionOfVoter(const Case& subject, const Broker& broker);

@@ -27,6 +27,8 @@ inline constexpr FindingSet kLongAbortedRun{.ids = "txn-long-aborted-run"};
 // These bear on the permission to start.
 inline constexpr FindingSet kWrongClusterMetadata{
     .ids = "cluster-id-wrong kraft-voters-behind kraft-metadata-reset kraft-topics-lost"};
+inline constexpr FindingSet kReplacedVoter{.ids = "kraft-voter-replaced"};
+inline constexpr FindingSet kForgottenElection{.ids = "kraft-quorum-state-missing"};
 inline constexpr FindingSet kEmptiedPartition{.ids = "dir-empty"};
 inline constexpr FindingSet kMissingBeginning{.ids = "seg-first-missing"};
 inline constexpr FindingSet kIncompleteReplica{.ids = "replica-incomplete"};

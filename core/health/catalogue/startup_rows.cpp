@@ -45,6 +45,28 @@ constexpr const char* kOtherVotersFirst =
     CORE_TEXT("core", "Start the other voters first. Once they have elected a leader, start node {node}. If it still "
                       "exits with an IllegalStateException, start it again.");
 
+constexpr const char* kRemoveController =
+    "kafka-metadata-quorum.sh --bootstrap-server HOST:PORT remove-controller --controller-id {node} "
+    "--controller-directory-id={voterDirectoryId}";
+constexpr StepSpec kAddController{
+    CORE_TEXT("core", "On that controller, use its own settings to add it back to the quorum."),
+    "kafka-metadata-quorum.sh --bootstrap-server HOST:PORT --command-config SERVER_PROPERTIES add-controller", "",
+    StepSpec::OnCluster};
+constexpr StepSpec kConfirmVoter{CORE_TEXT("core", "Confirm that the controller is listed under CurrentVoters."),
+                                 "kafka-metadata-quorum.sh --bootstrap-server HOST:PORT describe --status", "",
+                                 StepSpec::OnCluster};
+
+constexpr StepSpec kHoldLostQuorum{
+    .text = CORE_TEXT("core", "Stop all nodes, or keep them stopped. No leader is elected until a majority of the "
+                              "controllers has its old directory IDs."),
+    .kind = StepSpec::Hold};
+constexpr const char* kRestoreVoterFirst =
+    CORE_TEXT("core", "Do not edit meta.properties yet. Once the metadata logs are restored, the next answer for all "
+                      "nodes has the commands for the old directory IDs.");
+constexpr const char* kGiveVoterItsId =
+    CORE_TEXT("core", "On controller {node}, the log directory with the metadata log must get the voter's old "
+                      "directory.id, and no other may have it. seglens check --json on that host names the ID.");
+
 CORE_TABLE CheckRow kStartupRows[] = {
     {.info = {"kraft-metadata-version", Depth::Glance, CORE_TEXT("core", "Unsupported metadata.version"),
               CORE_TEXT("core", "Each Kafka version supports a range of metadata.version levels. Once the level has "
@@ -484,7 +506,10 @@ CORE_TABLE CheckRow kStartupRows[] = {
               CORE_TEXT("core", "A dynamic quorum identifies a voter by node ID and directory ID. If its directory ID "
                                 "changes, the controller is only an observer."),
               kNodeSection},
-     .facts = {{"node"}, {"directoryId", FactKind::Name}, {"voterDirectoryId", FactKind::Name}},
+     .facts = {{"node"},
+               {"directoryId", FactKind::Name},
+               {"voterDirectoryId", FactKind::Name, CORE_TEXT("core", "Directory ID in the quorum")},
+               {"edit", FactKind::Name}},
      .text =
          {.message = {CORE_TEXT("core", "Voter {node} has directory ID {voterDirectoryId} in the quorum, but "
                                         "meta.properties has {directoryId}.")},
@@ -497,27 +522,44 @@ CORE_TABLE CheckRow kStartupRows[] = {
                    "core",
                    "Use kafka-metadata-quorum.sh: remove-controller with the old directory ID, then add-controller.")},
           .consequence = {CORE_TEXT("core", "The quorum has lost the vote of controller {node}.")},
-          .steps =
-              {startingBroker(
-                   {CORE_TEXT("core", "Start the controller, and remove its old directory ID from the quorum."),
-                    "kafka-metadata-quorum.sh --bootstrap-server HOST:PORT remove-controller --controller-id {node} "
-                    "--controller-directory-id={voterDirectoryId}",
-                    "", StepSpec::OnCluster}),
-               {CORE_TEXT("core", "On that controller, use its own settings to add it back to the quorum."),
-                "kafka-metadata-quorum.sh --bootstrap-server HOST:PORT --command-config SERVER_PROPERTIES "
-                "add-controller",
-                "", StepSpec::OnCluster},
-               {CORE_TEXT("core", "Confirm that the controller is listed under CurrentVoters."),
-                "kafka-metadata-quorum.sh --bootstrap-server HOST:PORT describe --status", "", StepSpec::OnCluster}}},
-     // The quorum has only one or two voters, so none can be spared.
-     .variants = {{.variant = "no-majority",
-                   .inService = CORE_TEXT(
-                       "core", "The quorum cannot elect a leader without this voter, so no broker becomes ready."),
-                   .fix = {RepairVerb::Propose, false,
-                           CORE_TEXT("core", "If this is the complete metadata log of the voter, set directory.id back "
-                                             "to {voterDirectoryId}.")},
-                   .consequence = {CORE_TEXT("core",
-                                             "The controllers cannot elect a leader, so no broker becomes ready.")}}}},
+          .steps = {startingBroker(
+                        {CORE_TEXT("core", "Start the controller, and remove its old directory ID from the quorum."),
+                         kRemoveController, "", StepSpec::OnCluster}),
+                    kAddController, kConfirmVoter}},
+     .variants =
+         {// Too few of the other voters are in the case.
+          {.variant = "majority-unknown",
+           .steps = {startingBroker({CORE_TEXT("core",
+                                               "Start the controller, and remove its old directory ID from the quorum. "
+                                               "That needs a majority of the voters running with their old disks."),
+                                     kRemoveController, "", StepSpec::OnCluster}),
+                     kAddController, kConfirmVoter}},
+          // One of the next two variants can follow this one.
+          {.variant = "no-majority",
+           .message = {CORE_TEXT("core", "Voter {node} no longer has the directory ID by which the quorum knows it, "
+                                         "and the remaining voters are no majority.")},
+           .inService =
+               CORE_TEXT("core", "The quorum cannot elect a leader without this voter, so no broker becomes ready."),
+           .fix = {RepairVerb::Propose, false, kGiveVoterItsId},
+           .traits = Trait::ConcernsBroker,
+           .consequence = {CORE_TEXT("core", "The controllers cannot elect a leader, so no broker becomes ready.")},
+           .steps = {kHoldLostQuorum, replacingLogDir({kGiveVoterItsId}), kCheckStep}},
+          {.variant = "restore-first",
+           .fix = {RepairVerb::Propose, false, kRestoreVoterFirst},
+           .steps = {kHoldLostQuorum, {kRestoreVoterFirst}, kCheckStep}},
+          {.variant = "write-back",
+           .fix =
+               {RepairVerb::Propose, false,
+                CORE_TEXT(
+                    "core",
+                    "If this is the complete metadata log of the voter, set directory.id back to {voterDirectoryId}.")},
+           .steps = {kHoldLostQuorum,
+                     replacingLogDir(
+                         {CORE_TEXT("core",
+                                    "Write the old directory ID of controller {node} back. Metadata changes that only "
+                                    "the old disks had stay lost, and those disks must never be used again."),
+                          "sed -i {edit} {filePath}"}),
+                     kCheckStep}}}},
     {.info = {"kraft-old-registration", Depth::Glance, CORE_TEXT("core", "Old registration blocks an upgrade"),
               CORE_TEXT("core", "metadata.version can be raised only to a level that all registered nodes support. A "
                                 "node stays registered after it is shut down."),

@@ -103,30 +103,6 @@ public:
         report(std::move(finding));
     }
 
-    /// A dynamic quorum knows a voter by node ID and directory ID. With a new disk, the controller is only an observer.
-    void checkVoterDirectory(const StartIdentity& identity) const
-    {
-        const auto own = quorum_.voters.find(identity.nodeId.value_or(-1));
-        if (own == quorum_.voters.end()) {
-            return;
-        }
-        const auto& [node, directoryInQuorum] = *own;
-        const bool isNamedInQuorum = !directoryInQuorum.empty() && directoryInQuorum != kMigratingDirectory;
-        if (!isNamedInQuorum || identity.directoryId.empty() || directoryInQuorum == identity.directoryId) {
-            return;
-        }
-
-        FindingDraft finding = draftOfLogDir("kraft-voter-replaced", Severity::Degraded, {}, kMetaPropertiesFile);
-        finding.fact("node", node).fact("voterDirectoryId", directoryInQuorum);
-        finding.fact("directoryId", escapeName(identity.directoryId));
-        // Of one or two voters, none can be spared for a majority.
-        if (quorum_.voters.size() <= 2) {
-            finding.severity = Severity::Offline;
-            finding.variant("no-majority");
-        }
-        report(std::move(finding));
-    }
-
     /// The metadata places replicas on a disk that the broker no longer has. They can stay without a leader, because
     /// the controller holds its election when the broker is unfenced, which can be before it learns the new directory.
     void checkReplacedLogDir(const StartIdentity& identity) const
@@ -287,7 +263,6 @@ void checkNode(const std::vector<LogDirFacts>& logDirs, const CheckOptions& opti
             check.checkStartupFaults(options.settings, identity);
             check.checkMissingLog();
             check.checkMetadataReset(now);
-            check.checkVoterDirectory(identity);
             check.checkReplacedLogDir(identity);
             check.checkRegistrations(rules);
         }

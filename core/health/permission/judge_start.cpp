@@ -71,6 +71,8 @@ const FindingRule kFindingRules[] = {
     {"partition directories are not here", [](const Finding& f) { return kJudgedByFacts.contains(f.id); },
      Bearing::None},
 
+    {"a majority of a dynamic quorum has new directory IDs", saysQuorumIsLost, Bearing::HoldsCluster},
+
     // A quorum that forms without the newest metadata makes every broker set its partitions aside as strays.
     {"the quorum would lose metadata",
      [](const Finding& f) {
