@@ -72,8 +72,7 @@ TimestampMs Broker::timeOf(const PartitionDir& partition) const
 }
 
 Case::Case(std::vector<CaseInput> inputs, StartOptions given, const RunContext& context, const CaseEvidence* evidence)
-    : inputs_(std::move(inputs))
-    , given_(std::move(given))
+    : given_(std::move(given))
 {
     // Tests count the cases, to show that the window does not open one needlessly.
     ++casesOpened;
@@ -89,6 +88,9 @@ Case::Case(std::vector<CaseInput> inputs, StartOptions given, const RunContext& 
     LogDirsByIdentity added;
     for (std::size_t input = 0; input < inputs_.size(); ++input) {
         addLogDirsOf(input, added);
+    }
+    for (const CaseInput& copy : copies) {
+        addPeerCopy(copy, added);
     }
     listEmptyDirs();
     listUnread();

@@ -26,6 +26,7 @@ struct CaseEvidence;
 struct CaseInput {
     Opened opened;                       // if it is one member of a set of log dirs, the others are context
     std::vector<std::string> paths = {}; // as the user gave them, for commands; empty: where the data is on disk
+    bool isPeerCopy = false;             // see Case::peerCopies()
 };
 
 /// The part of a log dir that an input asks about.
@@ -75,6 +76,7 @@ struct CaseLogDir {
     bool isCutOff = false;
 
     LogDirUse use = {};
+    bool isPeerCopy = false; // see Case::peerCopies()
 
     bool isUnused() const { return use.state == LogDirUse::State::NotInUse; }
     bool isInView() const { return !views.empty(); }
@@ -149,6 +151,9 @@ public:
          const CaseEvidence* evidence = nullptr);
 
     const std::vector<CaseInput>& inputs() const { return inputs_; }
+    /// The paths of replicas that were fetched from other brokers. They are compared and give batches, but are not
+    /// among inputs() and never in view: a repair of them, or a verdict on them, would not hold for their brokers.
+    const std::vector<std::string>& peerCopies() const { return peerCopies_; }
     const std::vector<CaseLogDir>& logDirs() const { return logDirs_; }
     const std::vector<Broker>& brokers() const { return brokers_; }
     const StartOptions& given() const { return given_; }
@@ -224,6 +229,7 @@ private:
     // In case_inputs.cpp.
     void gatherEvidence(const CaseEvidence* named, const RunContext& context);
     void addLogDirsOf(std::size_t input, LogDirsByIdentity& added);
+    void addPeerCopy(const CaseInput& copy, LogDirsByIdentity& added);
     void addOtherDisksOfFirstBroker(LogDirsByIdentity& added);
     void listEmptyDirs();
     void listUnread();
@@ -246,6 +252,7 @@ private:
     void assignEmptyDirs();
 
     std::vector<CaseInput> inputs_;
+    std::vector<std::string> peerCopies_;
     StartOptions given_;
     std::shared_ptr<const CaseEvidence> evidence_;
     bool hasData_ = true;

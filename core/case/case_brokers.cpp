@@ -188,8 +188,9 @@ void Case::groupBrokers()
     }
 
     // Several inputs get one such line for the whole case. Without any root files there were no IDs to group by, and so
-    // there is nothing to tell.
-    if (inputs_.size() > 1 && logDirs_.size() > 1 && std::ranges::any_of(brokers_, &Broker::rootFiles)) {
+    // there is nothing to tell. The line would also call fetched copies brokers.
+    if (inputs_.size() > 1 && logDirs_.size() > 1 && peerCopies_.empty() &&
+        std::ranges::any_of(brokers_, &Broker::rootFiles)) {
         takenAs_ = describeBrokers(groups);
     }
 }

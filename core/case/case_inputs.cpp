@@ -182,6 +182,18 @@ void Case::addLogDirsOf(std::size_t input, LogDirsByIdentity& added)
     }
 }
 
+void Case::addPeerCopy(const CaseInput& copy, LogDirsByIdentity& added)
+{
+    std::ranges::copy(copy.paths, std::back_inserter(peerCopies_));
+    const std::shared_ptr<const Directory>& top = copy.opened.directory;
+    for (const LogDirSet::Member& member : logDirsIn(top)) {
+        const std::string identity = identityOfLogDir(*member.directory, partitionAskedFor(member, copy.opened, *top));
+        if (added.emplace(identity, logDirs_.size()).second) {
+            logDirs_.push_back({.directory = member.directory, .path = member.path, .isPeerCopy = true});
+        }
+    }
+}
+
 /// Adds the log dirs of --log-dir, by which the user states that the broker has these disks too. So they are not
 /// grouped by their meta.properties. They get no view, and are only context.
 void Case::addOtherDisksOfFirstBroker(LogDirsByIdentity& added)

@@ -56,4 +56,18 @@ std::string sourceWords(StartOptions::Source source)
     return optionWords("source", std::string(sourceName(isCopy ? BrokerSource::LiveCopy : BrokerSource::Crashed)));
 }
 
+std::string peerCopyWordsOfCheck(const Case& subject)
+{
+    std::string words;
+    for (const std::string& path : subject.peerCopies()) {
+        words += " --replica " + shellPath(path);
+    }
+    return words;
+}
+
+std::string peerCopyWordsOfRepair(const Case& subject)
+{
+    return subject.peerCopies().empty() ? "" : peerCopyWordsOfCheck(subject) + " --as-peers";
+}
+
 } // namespace core

@@ -18,4 +18,8 @@ StartOptions::Source statedSource(std::string_view value);
 /// Returns the option --source, or nothing if the user has not stated one.
 std::string sourceWords(StartOptions::Source source);
 
+/// Returns the options that give Case::peerCopies() to `check`, and to `repair`.
+std::string peerCopyWordsOfCheck(const Case& subject);
+std::string peerCopyWordsOfRepair(const Case& subject);
+
 } // namespace core

@@ -3,7 +3,7 @@
 //   1. For each log dir of another broker that has one of the partitions:
 //        mkdir FOLDER && scp -pr -- kafka-2:/data/orders-0 kafka-2:/data/meta.properties ... FOLDER
 //   2. Stop the broker, or keep it stopped.
-//   3. seglens check /data/orders-0 FOLDER/orders-0 ..., which prints the repair.
+//   3. seglens check /data/orders-0 --replica FOLDER ..., which prints the repair. It only reads the copies.
 //   4. Merge again.
 //
 // The check names only the partition directories with a problem. If a problem is elsewhere (a directory is absent, or a
@@ -220,7 +220,7 @@ private:
     }
 
     /// Returns a folder name that is new for each state of the replicas. The segments of an earlier copy must not mix
-    /// with these, and the undo of an earlier repair must not take this copy for the one that it changed.
+    /// with these.
     std::string folderFor(std::size_t source) const
     {
         constexpr std::uint64_t kSixHexDigits = 0xffffff;
@@ -230,19 +230,16 @@ private:
         return folder;
     }
 
-    /// Returns the step that copies from one log dir of another broker, and adds the copies to the paths of the check.
+    /// Returns the step that copies from one log dir of another broker, and gives the copy to the check.
     Step fetchStep(std::size_t sourceIndex, const ListedDirs& listed)
     {
         const HostedLogDir& source = logDirs_[sourceIndex];
         const std::string folder = folderFor(sourceIndex);
 
-        // The check is given partition directories, and finds the root files beside them. If there is none to copy, an
-        // empty one is made, such as the broker would create at startup. One is enough to lead to the root files.
+        // If there is no partition directory to copy, an empty one is made, such as the broker would create at startup.
         const bool lacksAll = listed.present.empty();
         const std::vector<std::string> dirs = lacksAll ? std::vector{listed.absent.front()} : listed.present;
-        for (const std::string& dir : dirs) {
-            checkedPaths_.push_back(joinPath(folder, rawName(dir)));
-        }
+        copies_.push_back(folder);
 
         std::string command = "mkdir " + shellPath(folder);
         if (lacksAll) {
@@ -310,6 +307,9 @@ private:
         for (const std::string& path : checkedPaths_) {
             command += ' ' + shellPath(path);
         }
+        for (const std::string& folder : copies_) {
+            command += " --replica " + shellPath(folder);
+        }
         // A truncated result has findings but no log dirs, so the user must fill in the path.
         if (ownLogDirs_.empty()) {
             return command + " LOG_DIR";
@@ -358,6 +358,7 @@ private:
     std::vector<const HostedLogDir*> ownLogDirs_;
 
     std::vector<std::string> checkedPaths_; // the arguments of `seglens check`, unescaped
+    std::vector<std::string> copies_;       // the fetched folders, likewise
     bool checksWholeLogDirs_ = false;
     std::uint64_t stateHash_ = 0; // of the replicas that were looked up so far
 };

@@ -302,6 +302,8 @@ bool fillInSteps(Assessment& assessment, const CaseFacts& facts, ChosenRepairs r
         }
         assessment.steps = std::move(*onHosts);
         assessment.stepsAreForOrigin = true;
+    } else if (!facts.subject().peerCopies().empty()) {
+        leaveStartsToMerge(assessment.steps);
     } else {
         shortenStop(assessment.steps, brokers, facts, options);
         proveStarts(assessment.steps, brokers);
@@ -322,7 +324,11 @@ bool fillInSteps(Assessment& assessment, const CaseFacts& facts, ChosenRepairs r
         if (assessment.stepsAreForOrigin) {
             note.steps = noteOnHosts(facts, note);
         }
-        proveStarts(note.steps, brokers);
+        if (facts.subject().peerCopies().empty()) {
+            proveStarts(note.steps, brokers);
+        } else {
+            leaveStartsToMerge(note.steps);
+        }
     }
     return true;
 }

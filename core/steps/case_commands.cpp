@@ -175,7 +175,7 @@ std::optional<Step> stepOfRow(const StepSpec& spec, const Finding& finding, cons
 
 bool areStepsForOrigin(const Case& subject, const AssessOptions& options)
 {
-    if (options.stepsFor == StepsFor::FilesAtHand || !options.adopt.empty()) {
+    if (options.stepsFor == StepsFor::FilesAtHand || !options.adopt.empty() || !subject.peerCopies().empty()) {
         return false;
     }
 
@@ -247,6 +247,8 @@ Command CaseCommands::checkOf(const std::set<std::string>& partitions) const
         command.add("--partition %1", {word::value(partition)});
     }
 
+    command.addOptions(peerCopyWordsOfCheck(case_));
+
     const StartOptions& given = case_.given();
     const std::string now = given.now ? std::to_string(given.now->value) : "";
     // checkingWords() writes --depth and --start. `given.kind` is the kind of startup that the user has asked to
@@ -270,7 +272,7 @@ Command CaseCommands::preview() const
         all.clear();
         for (std::size_t i = 0; i < case_.logDirs().size(); ++i) {
             const std::string path = case_.brokerOf(i).rootFiles ? pathOfLogDir(i) : "LOG_DIR";
-            if (std::ranges::count(all, path) == 0) {
+            if (!case_.logDirs()[i].isPeerCopy && std::ranges::count(all, path) == 0) {
                 all.push_back(path);
             }
         }
@@ -313,7 +315,7 @@ Command CaseCommands::repair(const RepairRequest& request) const
 
     std::set<std::string> named;
     std::erase_if(all, [&named](const std::string& path) { return !named.insert(path).second; });
-    return repairCommand(request, all).addOptions(backupWords());
+    return repairCommand(request, all).addOptions(peerCopyWordsOfRepair(case_) + backupWords());
 }
 
 Command CaseCommands::restoreFromCopy(const Finding& finding, const std::string& path) const

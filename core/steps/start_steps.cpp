@@ -1,6 +1,7 @@
 #include "core/steps/start_steps.h"
 
 #include <algorithm>
+#include <set>
 
 #include "core/base/paragraph.h"
 #include "core/health/model/repair_command.h"
@@ -343,6 +344,30 @@ void proveStarts(std::vector<Step>& procedure, std::span<const StepBroker> broke
         prover.add(std::move(step));
     }
     procedure = std::move(prover).take();
+}
+
+void leaveStartsToMerge(std::vector<Step>& procedure)
+{
+    const auto needsStart = [](const Step& step) { return step.startsBroker || step.needsCluster; };
+    const auto first = std::ranges::find_if(procedure, needsStart);
+    if (first == procedure.end()) {
+        return;
+    }
+
+    std::set<std::size_t> incidents;
+    for (const Step& step : std::span(first, procedure.end())) {
+        incidents.insert(step.incidents.begin(), step.incidents.end());
+    }
+    Step last{.text = sentence(CORE_TEXT("core", "Leave every start to the merge of new results."))};
+    if (first->kind == StepSpec::Check && !first->needsCluster) {
+        last.text = followedBy(sentence(CORE_TEXT("core", "Check again.")), last.text);
+        last.kind = StepSpec::Check;
+        setCommand(last, commandOfStep(*first));
+    }
+    last.incidents.assign(incidents.begin(), incidents.end());
+
+    procedure.erase(first, procedure.end());
+    procedure.push_back(std::move(last));
 }
 
 Step plainStart(const std::vector<std::size_t>& started, std::span<const StepBroker> brokers)

@@ -16,6 +16,10 @@ inline constexpr const char* kPreviewOwnStartup =
 /// Goes by StepBroker::proof. `procedure` comes from orderSteps().
 void proveStarts(std::vector<Step>& procedure, std::span<const StepBroker> brokers);
 
+/// Takes the place of proveStarts() in a check with fetched copies, which prove no start. The procedure ends before its
+/// first start, and refers to the next merge.
+void leaveStartsToMerge(std::vector<Step>& procedure);
+
 /// Returns "Start broker 2.", still without its proof.
 Step plainStart(const std::vector<std::size_t>& started, std::span<const StepBroker> brokers);
 

@@ -18,6 +18,7 @@
 #include "core/io/path.h"
 #include "core/merge/log_dirs_writer.h"
 #include "core/merge/replica_collector.h"
+#include "core/repair/planner/corrected_copies.h"
 #include "core/report/inventory/inventory_report.h"
 #include "core/report/tables/account_json.h"
 #include "core/report/tables/answer_text.h"
@@ -497,9 +498,12 @@ void runCheck(Session& session)
     session.document().beginRows("findings");
     core::SortedPaths sorted = sortPaths(session, session.arguments().paths);
     const std::string first = sorted.inputs.empty() ? "" : sorted.inputs.front().paths.front();
-    const core::Case subject =
-        core::openCase(std::move(sorted), *given, backupRootOf(session.arguments()), session.context());
-    if (!first.empty() && holdsNothing(subject)) {
+    if (!addPeerCopies(session, sorted)) {
+        return;
+    }
+    const core::Case subject = core::openCaseWithCorrectedCopies(std::move(sorted), *given,
+                                                                 backupRootOf(session.arguments()), session.context());
+    if (!first.empty() && subject.peerCopies().empty() && holdsNothing(subject)) {
         session.fail(
             core::makeError(core::Errc::Io, CORE_TEXT("core", "%1 holds no partition"), {core::arg::path(first)}));
     }

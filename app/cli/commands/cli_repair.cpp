@@ -71,6 +71,12 @@ bool staysWithinLossBounds(Session& session, const core::RepairRequest& request,
     return static_cast<bool>(within);
 }
 
+/// With --as-peers, the copies are a part of the case instead.
+std::vector<std::string> copiesToRestoreFrom(const Arguments& arguments)
+{
+    return arguments.asPeers ? std::vector<std::string>() : arguments.replicas;
+}
+
 core::RepairRequest repairRequestOf(Session& session, RequestVerb verb, const core::StartOptions& start)
 {
     const Arguments& arguments = session.arguments();
@@ -79,7 +85,7 @@ core::RepairRequest repairRequestOf(Session& session, RequestVerb verb, const co
         !arguments.yes && !arguments.dryRun && session.streams().inIsTerminal && session.streams().errIsTerminal;
     request.verb = verb;
     request.ids.insert(arguments.findings.begin(), arguments.findings.end());
-    request.replicas = arguments.replicas;
+    request.replicas = copiesToRestoreFrom(arguments);
     request.lossless = arguments.lossless;
     request.acceptLoss = arguments.acceptLoss;
     for (const std::string& value : arguments.onlyOffsets) {
@@ -228,7 +234,7 @@ bool isCase(Session& session)
 {
     const Arguments& arguments = session.arguments();
     const std::vector<std::string>& paths = arguments.paths;
-    if (paths.size() > 1 || !arguments.partitionNames.empty()) {
+    if (paths.size() > 1 || !arguments.partitionNames.empty() || arguments.asPeers) {
         return true;
     }
     if (paths.front() == "-" || core::isArchive(paths.front())) {
@@ -272,8 +278,8 @@ void repairCase(Session& session)
     }
     const bool oneDirectory = subject->inputs().size() == 1 && path->opened.directory->diskPath();
     if (!arguments.outputDir.empty() || arguments.downgrade ||
-        (!oneDirectory &&
-         (!arguments.replicas.empty() || (!arguments.topicId.empty() && arguments.partitionNames.empty())))) {
+        (!oneDirectory && (!copiesToRestoreFrom(arguments).empty() ||
+                           (!arguments.topicId.empty() && arguments.partitionNames.empty())))) {
         session.failUsage(CORE_TEXT(
             "core", "--replica, --output, --topic-id and --downgrade take one log directory or partition directory"));
         return;
@@ -323,7 +329,8 @@ void runRepair(Session& session)
         }
     }
     const Arguments& arguments = session.arguments();
-    if ((!arguments.replicas.empty() || arguments.acceptLoss) && (!arguments.findings.empty() || arguments.downgrade)) {
+    if ((!copiesToRestoreFrom(arguments).empty() || arguments.acceptLoss) &&
+        (!arguments.findings.empty() || arguments.downgrade)) {
         session.failUsage(
             CORE_TEXT("core", "--replica and --accept-loss cannot be combined with --finding or --downgrade"));
         return;

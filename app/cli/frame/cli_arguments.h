@@ -96,6 +96,7 @@ struct Arguments {
     std::vector<std::string> replicas = {};
     std::vector<std::string> adopt = {};
     bool lossless = false;
+    bool asPeers = false;
     bool acceptLoss = false;
     std::vector<std::string> onlyOffsets = {};
     bool restoreBits = false;

@@ -336,6 +336,11 @@ CommandSpec checkSpec()
          .value = "TOPIC-N",
          .target = &Arguments::partitionNames,
          .help = CORE_TEXT("core", "Only this partition, on every broker; repeatable")},
+        {.name = "replica",
+         .value = "PATH",
+         .target = &Arguments::replicas,
+         .help = CORE_TEXT("core", "Compare with this copy from another broker, which is only read; repeatable"),
+         .path = true},
     };
     return {.name = "check",
             .help = CORE_TEXT("core", "Find what is wrong and list the steps that fix it"),
@@ -457,6 +462,9 @@ CommandSpec repairSpec()
              "core",
              "Restore batches from this copy of another replica: a directory, an archive or a segment; repeatable"),
          .path = true},
+        {.name = "as-peers",
+         .target = &Arguments::asPeers,
+         .help = CORE_TEXT("core", "Compare the copies of --replica as check does, and also make the other repairs")},
         {.name = "accept-loss",
          .target = &Arguments::acceptLoss,
          .help = CORE_TEXT("core", "Also accept the loss of records that are not intact in any given replica; use this "

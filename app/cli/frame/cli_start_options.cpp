@@ -12,6 +12,7 @@
 #include "core/io/path.h"
 #include "core/io/saved_text.h"
 #include "core/payload/cluster_state.h"
+#include "core/repair/planner/corrected_copies.h"
 
 namespace app {
 
@@ -159,6 +160,21 @@ std::optional<std::vector<core::CaseInput>> openInputs(Session& session, const s
     return session.failed() ? std::nullopt : std::optional(std::move(sorted.inputs));
 }
 
+bool addPeerCopies(Session& session, core::SortedPaths& sorted)
+{
+    for (const std::string& path : session.arguments().replicas) {
+        std::optional<std::vector<core::CaseInput>> copies = openInputs(session, {path});
+        if (!copies) {
+            return false;
+        }
+        for (core::CaseInput& copy : *copies) {
+            copy.isPeerCopy = true;
+            sorted.inputs.push_back(std::move(copy));
+        }
+    }
+    return true;
+}
+
 std::optional<core::Case> openCase(Session& session, const core::OpenChoices& choices)
 {
     std::optional<core::StartOptions> given = startOptionsOf(session);
@@ -167,6 +183,9 @@ std::optional<core::Case> openCase(Session& session, const core::OpenChoices& ch
     }
     core::SortedPaths sorted = sortPaths(session, session.arguments().paths, choices);
     if ((sorted.inputs.empty() && sorted.evidence.empty()) || !addLogDirs(session, *given)) {
+        return std::nullopt;
+    }
+    if (session.arguments().asPeers && !addPeerCopies(session, sorted)) {
         return std::nullopt;
     }
     return openCase(session, std::move(sorted), std::move(*given));
@@ -210,8 +229,8 @@ std::string backupRootOf(const Arguments& arguments)
 
 core::Case openCase(Session& session, core::SortedPaths sorted, core::StartOptions given)
 {
-    core::Case subject =
-        core::openCase(std::move(sorted), std::move(given), backupRootOf(session.arguments()), session.context());
+    core::Case subject = core::openCaseWithCorrectedCopies(std::move(sorted), given, backupRootOf(session.arguments()),
+                                                           session.context());
     noteUnreadMetadata(session, subject);
     return subject;
 }

@@ -28,6 +28,9 @@ core::SortedPaths sortPaths(Session& session, const std::vector<std::string>& pa
 /// Paths that must all hold data. Nothing after a failure, which has been told.
 std::optional<std::vector<core::CaseInput>> openInputs(Session& session, const std::vector<std::string>& paths);
 
+/// Adds the paths of --replica as core::Case::peerCopies(). False after a failure, which has been told.
+bool addPeerCopies(Session& session, core::SortedPaths& sorted);
+
 /// The case of the command's paths and options. Nothing if an option is wrong or no path could be used, which has been
 /// told. If only some could not, the session has failed and they are in Case::unread().
 std::optional<core::Case> openCase(Session& session, const core::OpenChoices& choices = {});

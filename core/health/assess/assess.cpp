@@ -347,6 +347,9 @@ private:
     bool applies(const Finding& finding) const
     {
         const CaseLogDir& logDir = case_.logDirs()[finding.logDir];
+        if (logDir.isPeerCopy) {
+            return false;
+        }
         // A lone file was saved outside its partition, so the absence of the other files means nothing.
         if (const LoneFile* const lone = loneFileOf(logDir)) {
             return lone->contains(finding.file) && !finding.has(Trait::OtherFiles) &&
@@ -710,6 +713,9 @@ private:
         withdrawQuestionsOfCrashedBrokers();
         coverSingleFiles();
         completeAccounts();
+        if (!case_.peerCopies().empty()) { // a new disk has only the absent replicas that the copies show
+            result_.coverage.partitions = std::max(result_.coverage.partitions, result_.accounts.size());
+        }
         if (!isOutlookBacked() || std::ranges::all_of(case_.logDirs(), loneFileOf)) {
             outlook_ = {};
         }

@@ -55,6 +55,11 @@ const char* whyStartupIsUnread(const Case& subject, const Assessment& assessment
         return CORE_TEXT("core", "Startup can truncate files that could not be read. Run seglens preview on the host.");
     }
 
+    // A copy can be incomplete, and its broker may have run or been repaired since.
+    if (!subject.peerCopies().empty()) {
+        return CORE_TEXT("core", "Fetched copies do not show what the other brokers have now. Merge new results.");
+    }
+
     // A ZooKeeper broker takes an empty folder as a further disk, and its assignments show whether it lacks replicas.
     const bool canAddDisk = !broker.kraft && !subject.evidence().partitions.empty();
     if (subject.brokers().size() == 1 && hasEmptyFolder(subject) && !canAddDisk) {

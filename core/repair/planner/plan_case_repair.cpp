@@ -16,6 +16,7 @@
 
 #include <algorithm>
 
+#include "core/case/option_words.h"
 #include "core/repair/plan_changes.h"
 #include "core/repair/planner/assess_for_repair.h"
 #include "core/repair/planner/case_repair.h"
@@ -201,7 +202,7 @@ Result<std::vector<RepairPlan>> planAmongBrokers(const Case& files, Assessment a
     }
 
     std::vector<RepairPlan> plans;
-    const std::string command = commandLineOf(request, files.paths());
+    const std::string command = commandLineOf(request, files.paths()) + peerCopyWordsOfRepair(files);
     for (const auto& [logDir, work] : repair.work()) {
         Result<RepairPlan> plan = work.plan("repair", command, context);
         if (!plan) {
