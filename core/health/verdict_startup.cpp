@@ -9,6 +9,7 @@
 #include <limits>
 
 #include "core/base/kafka_names.h"
+#include "core/health/catalogue/finding_sets.h"
 #include "core/health/first_minutes.h"
 #include "core/health/model/loss_words.h"
 #include "core/health/verdict.h"
@@ -50,7 +51,8 @@ struct StartupFindings {
     std::int64_t losses = 0;
     std::int64_t misleading = 0; // problems that still give consumers wrong results after the startup
     bool acknowledgedMissing = false;
-    bool unsettled = false; // some question is open, as when segments were not sent
+    bool mayHaveLostEnd = false; // as when a crash has destroyed the last records
+    bool unsettled = false;      // some question is open, as when segments were not sent
 
     void addRemaining(const Finding& finding)
     {
@@ -223,7 +225,8 @@ private:
 
     Text noLossSentence() const
     {
-        return sentence(found_.remaining > 0 || found_.notice != nullptr || outlook_.failure
+        return sentence(found_.remaining > 0 || found_.notice != nullptr || outlook_.failure ||
+                                (found_.mayHaveLostEnd && !outlook_.clean)
                             ? CORE_TEXT("core", "The next startup discards no records.")
                             : CORE_TEXT("core", "No data is lost."));
     }
@@ -406,6 +409,8 @@ NextStartup nextStartupOf(std::span<const Finding> findings, const StartOutlook&
         const bool unchanged =
             finding.effect == BrokerEffect::DoesNotNotice || finding.effect == BrokerEffect::LeavesIt;
         found.misleading += unchanged && finding.severity == Severity::Wrong ? 1 : 0;
+        found.mayHaveLostEnd |= kUnreadableLogEnd.contains(finding.id) ||
+                                (finding.has(Trait::DanglingEntry) && finding.has(Trait::MisplacesLogEnd));
         found.losses += finding.severity == Severity::Loss ? 1 : 0;
     }
 

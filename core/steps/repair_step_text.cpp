@@ -275,6 +275,10 @@ Text withAssurance(const Text& action, const Step& step, const RepairEffect& eff
     if (!step.loses.empty() || !effect.removals.empty()) {
         return sentence(CORE_TEXT("core", "%1 This can be undone."), {arg::text(action)});
     }
+    if (effect.leavesDestroyedEnd) {
+        return sentence(CORE_TEXT("core", "%1 Records that a crash has destroyed stay lost. This can be undone."),
+                        {arg::text(action)});
+    }
     const auto isTiered = [](const HelpedProblem& problem) { return reliesOnTieredStorage(*problem.fix); };
     if (std::ranges::any_of(effect.helped, isTiered)) {
         return sentence(CORE_TEXT("core", "%1 Nothing is lost if the remote segments are intact, which Seglens "

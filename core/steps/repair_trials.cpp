@@ -217,6 +217,10 @@ void RepairTrials::offer(const RepairRequest& request, const CandidateGroup& gro
             effect.partitionsWithProblems.insert(lastName(assessment_.findings[occurrence.cause].partition()));
         }
     }
+    effect.leavesDestroyedEnd = std::ranges::any_of(effect.helped, [this](const HelpedProblem& each) {
+        const std::vector<DestroyedEnd>& ends = assessment_.verdict.loss.destroyedEnds;
+        return std::ranges::count(ends, lastName(each.fix->partition()), &DestroyedEnd::partition) > 0;
+    });
     describeRepairStep(step, effect);
     addStep(std::move(step), before, after);
     if (after) {

@@ -441,7 +441,12 @@ std::vector<Step> give::startAfterChange(const IncidentFacts& /*incident*/)
 
 std::vector<Step> give::startToRepair(const IncidentFacts& incident)
 {
-    const Text text = sentence(CORE_TEXT("core", "Start the broker. It repairs this problem itself."));
+    // All such incidents share one start, and so its words.
+    const auto isProven = [](const DestroyedEnd& end) { return end.offsets.from < end.offsets.to; };
+    const Text text = sentence(
+        std::ranges::any_of(incident.ofCase().assessment().verdict.loss.destroyedEnds, isProven)
+            ? CORE_TEXT("core", "Start the broker. It repairs the files itself, but the destroyed records stay lost.")
+            : CORE_TEXT("core", "Start the broker. It repairs this problem itself."));
     return {Step{.text = text, .loses = incident.fix().repair.loses, .kind = StepSpec::Start}};
 }
 

@@ -372,7 +372,7 @@ void FindingDetail::showButtons(const core::Finding& finding, const core::Accoun
     offerButton(rebuild_, offers_.rebuild ? tr("Rebuild now") : QString());
     rebuild_->setIcon(icon(QStringLiteral("wrench"), Tint::OnAccent));
     rebuild_->setToolTip(
-        tr("Rebuilds the indexes that have this problem. Nothing is lost, and the rebuild can be undone."));
+        tr("Rebuilds the indexes that have this problem. No .log file is changed, and the rebuild can be undone."));
     offerButton(plan_, offers_.plan ? tr("Show plan") : QString());
     offerButton(command_, commandOf(finding).isEmpty() ? QString() : tr("Copy command"));
     const bool isLoss = needsReplica(finding) || (incident_.fix != nullptr && needsReplica(*incident_.fix));

@@ -183,7 +183,9 @@ FixWords fixText(const core::Finding& finding, const core::AccountRange* range, 
     const bool needsRecords = range != nullptr && core::isProblem(finding) && !finding.repair.automatic &&
                               range->isUnexplained() && range->unless == core::AccountRange::Unless::Nothing;
     if (!needsRecords) {
-        const bool lossless = finding.repair.automatic && finding.repair.loses.empty() && core::isProblem(finding);
+        // A corrupt end may have held records.
+        const bool lossless = finding.repair.automatic && finding.repair.loses.empty() && core::isProblem(finding) &&
+                              !finding.has(core::Trait::CorruptTail);
         return {.text = localized(finding.repair.how), .lossless = lossless};
     }
 

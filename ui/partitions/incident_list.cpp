@@ -46,7 +46,8 @@ bool showsThatNothingIsLost(const core::Assessment& assessment)
         return core::provesMissingRecords(each) || (core::isProblem(each) && each.has(core::Trait::DependsOnSettings));
     };
     return assessment.verdict.complete && assessment.verdict.loss.partitions.empty() &&
-           assessment.deletions == nullptr && std::ranges::all_of(assessment.incidents, isMild) &&
+           assessment.verdict.loss.destroyedEnds.empty() && assessment.deletions == nullptr &&
+           std::ranges::all_of(assessment.incidents, isMild) &&
            std::ranges::none_of(assessment.findings, missesRecords);
 }
 

@@ -214,6 +214,10 @@ void printForcedRecoveryWarnings(Session& session, const core::PlanSummary& summ
 
 void printStartupLoss(Session& session, const core::PlanSummary& summary)
 {
+    for (const core::Text& destroyed : core::destroyedEndSentences(summary)) {
+        printPlanLine(session, "", destroyed, core::Tone::Bad);
+    }
+
     const core::Text danger = core::startupLossSentence(summary);
     if (danger.empty()) {
         return;

@@ -52,6 +52,7 @@
 #include "core/health/startup_reading.h"
 #include "core/health/title_in_case.h"
 #include "core/health/verdict/case_loss.h"
+#include "core/health/verdict/destroyed_ends.h"
 #include "core/health/verdict/loss_headline.h"
 #include "core/health/verdict/loss_if_running.h"
 #include "core/health/verdict/note_total.h"
@@ -691,6 +692,29 @@ private:
         }
         countSegmentsWithBadIndexes(at);
         warnOfUncheckedCrcs(at);
+        tellDestroyedEnds();
+    }
+
+    /// Each is told once, right after the proof. A power failure can hit thousands of partitions.
+    void tellDestroyedEnds()
+    {
+        constexpr std::size_t kMostOfIncident = 3;
+        std::set<const DestroyedEnd*> told;
+        for (CaseIncident& incident : result_.incidents) {
+            std::vector<Text> sentences;
+            for (const std::size_t i : incident.findings) {
+                const DestroyedEnd* const end = destroyedEndShownBy(result_.findings[i], result_.verdict.loss);
+                if (end != nullptr && told.insert(end).second) {
+                    sentences.push_back(destroyedEndSentence(*end));
+                }
+            }
+            if (sentences.size() > kMostOfIncident) {
+                sentences.resize(kMostOfIncident - 1);
+                sentences.push_back(sentence(CORE_TEXT("core", "More replicas are affected in the same way.")));
+            }
+            const auto afterProof = incident.why.begin() + (incident.why.empty() ? 0 : 1);
+            incident.why.insert(afterProof, sentences.begin(), sentences.end());
+        }
     }
 
     /// The titles are about Kafka's own consumer. The difference to other clients is told once.
@@ -729,6 +753,7 @@ private:
         result_.verdict = verdictOf(result_.findings, outlook_, result_.coverage);
         writeSummary();
         result_.verdict.loss = lossOf(result_, case_);
+        result_.verdict.loss.destroyedEnds = destroyedEndsOf(result_, case_, context_.withoutProgress());
         result_.startFacts =
             std::make_shared<const StartFacts>(startFactsOf(case_, result_, startupReadings_, context_));
         result_.startPermission = judgeStart(*result_.startFacts, refsTo(result_.findings));

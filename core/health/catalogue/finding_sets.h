@@ -51,6 +51,9 @@ inline constexpr FindingSet kExplainsItsFailure{.ids = "pmeta-empty pmeta-malfor
 inline constexpr FindingSet kOffsetsOutOfOrder{
     .ids = "batch-offset-backwards batch-offset-below-base batch-offset-overflow batch-overlaps-next-segment"};
 
+/// A segment ends in bytes that are more than an unfinished write.
+inline constexpr FindingSet kUnreadableLogEnd{.ids = "log-zero-tail log-garbage-after-good"};
+
 /// A group has committed the offset of corrupt bytes.
 inline constexpr FindingSet kStuckGroup{.ids = "group-blocked"};
 

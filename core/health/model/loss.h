@@ -43,13 +43,28 @@ struct PartitionLoss {
 
     bool onlyRecords = false; // no offset was a transaction marker or compacted, so a count of offsets is exact
     bool isFinal = false;     // every replica was read, so only a backup can have what is `missing`
+
+    bool mayBeHeldOpen = false; // a running broker may still have it in deleted files
+};
+
+/// Records at the end of a replica that a crash has destroyed, beyond all that its checkpoints vouch for. Those are
+/// seconds old, so the records may have been acknowledged. No other replica in the case has them.
+struct DestroyedEnd {
+    std::size_t logDir = 0;
+    std::string partition = {};
+    /// Up to the furthest that any file shows. Empty if only unreadable bytes suggest that there were records.
+    OffsetSpan offsets = {};
+    std::int64_t readable = 0; // though unverified
+    bool hasCorruptBytes = false;
+    bool mayBeLiveCopy = false; // which would look the same
 };
 
 /// Selects one of the four figures, as in `&PartitionLoss::missing`.
 using LossKind = LostRecords PartitionLoss::*;
 
 struct Loss {
-    std::vector<PartitionLoss> partitions = {}; // by name; only those with a figure
+    std::vector<PartitionLoss> partitions = {};   // by name; only those with a figure
+    std::vector<DestroyedEnd> destroyedEnds = {}; // they are in no account, and so not among the missing records
 
     /// The sum over all partitions. It stops at INT64_MAX.
     std::int64_t total(LossKind kind) const;

@@ -129,6 +129,9 @@ void PlanNotes::take(const Assessment& assessment, const std::set<std::string>& 
     std::ranges::copy_if(
         assessment.verdict.loss.partitions, std::back_inserter(loss.partitions),
         [&partitions](const PartitionLoss& each) { return partitions.empty() || partitions.contains(each.partition); });
+    std::ranges::copy_if(
+        assessment.verdict.loss.destroyedEnds, std::back_inserter(loss.destroyedEnds),
+        [&partitions](const DestroyedEnd& each) { return partitions.empty() || partitions.contains(each.partition); });
     leading = leadingProblemOf(assessment, partitions);
     checked = true;
 }

@@ -6,6 +6,7 @@
 #include <algorithm>
 
 #include "core/health/model/loss_words.h"
+#include "core/health/verdict/destroyed_ends.h"
 #include "core/io/path.h"
 #include "core/report/plan/damage_phrases.h"
 #include "core/report/plan/plan_lines.h"
@@ -56,6 +57,16 @@ Text sentenceAboutDiscard(const char* format, const Loss& loss)
                     {arg::text(discardedRecordsPhrase(loss)), arg::text(lossPlacePhrase(loss, kDiscardedAtStartup))});
 }
 
+/// Whether the plans remove corrupt bytes whose records count among those that a startup discards.
+bool removesEndangeredBytes(const PlanSummary& summary)
+{
+    return std::ranges::any_of(summary.otherLosses, [&summary](const LostRange& lost) {
+        const PartitionLoss* const loss = summary.lossWithoutRepair.find(lastName(lost.dir));
+        return loss != nullptr && loss->intactDiscarded < loss->discarded.count &&
+               !loss->discarded.offsets.from(lost.from).empty();
+    });
+}
+
 } // namespace
 
 std::set<std::string> partitionsEndangeredByStartup(const Loss& loss)
@@ -101,6 +112,26 @@ std::vector<Text> forcedRecoveryWarningsOf(std::span<const RepairPlan> plans)
     return warnings;
 }
 
+std::vector<Text> destroyedEndSentences(const PlanSummary& summary)
+{
+    std::vector<Text> sentences;
+    for (DestroyedEnd end : summary.lossWithoutRepair.destroyedEnds) {
+        // The check before the plans has not seen the copies of --replica.
+        bool isRestored = false;
+        for (const CopiedBatches& copy : summary.copies) {
+            if (copy.partition == end.partition && copy.offsets.to > end.offsets.from) {
+                isRestored = copy.offsets.to >= end.offsets.to;
+                end.offsets.from = copy.offsets.to;
+                end.readable = 0;
+            }
+        }
+        if (!isRestored) {
+            sentences.push_back(destroyedEndSentence(end));
+        }
+    }
+    return sentences;
+}
+
 Text startupLossSentence(const PlanSummary& summary)
 {
     const Loss& loss = summary.lossWithoutRepair;
@@ -133,6 +164,10 @@ Text startupLossOutcomeSentence(const PlanSummary& summary)
                                         ? CORE_TEXT("core", "After this plan, it still discards %1 of %2.")
                                         : CORE_TEXT("core", "After this plan, it can still discard %1 of %2."),
                                     remaining);
+    }
+
+    if (discardedPhrase(summary).empty() && removesEndangeredBytes(summary)) {
+        return sentence(CORE_TEXT("core", "This plan does not save the records in the bytes that it discards."));
     }
 
     // The plan opens with a warning, of a forced log recovery or of the removal of an outdated log. The sentences

@@ -24,4 +24,7 @@ Text startupLossSentence(const PlanSummary& summary);
 /// the plan prevents it but causes another.
 Text startupLossOutcomeSentence(const PlanSummary& summary);
 
+/// Says what a crash has destroyed, and the plans do not bring back.
+std::vector<Text> destroyedEndSentences(const PlanSummary& summary);
+
 } // namespace core

@@ -22,21 +22,21 @@ namespace core {
 namespace {
 
 /// All that the report knows about one partition.
-struct PartitionFacts {
+struct KnownPartition {
     std::vector<const Finding*> problems = {};
     std::multimap<std::size_t, const Finding*> byIncident = {}; // the same problems
     std::vector<ReportPartition*> replicas = {};
     std::map<std::size_t, const Account*> accounts = {}; // by log dir of the case
 };
 
-std::map<std::string, PartitionFacts> factsByPartition(Report& report)
+std::map<std::string, KnownPartition> factsByPartition(Report& report)
 {
     const Assessment& assessment = *report.assessment;
-    std::map<std::string, PartitionFacts> all;
+    std::map<std::string, KnownPartition> all;
     for (const CaseIncident& incident : assessment.incidents) {
         for (const std::size_t i : incident.findings) {
             if (const Finding& finding = assessment.findings[i]; isProblem(finding) && !finding.partition().empty()) {
-                PartitionFacts& own = all[lastName(finding.partition())];
+                KnownPartition& own = all[lastName(finding.partition())];
                 own.problems.push_back(&finding);
                 own.byIncident.emplace(incident.index, &finding);
             }
@@ -109,7 +109,7 @@ bool isRepairedInSimulation(std::span<const Step> steps, std::size_t incident)
     return isRepaired;
 }
 
-bool mayBeSkipped(const OffsetSet& offsets, const PartitionFacts& facts)
+bool mayBeSkipped(const OffsetSet& offsets, const KnownPartition& facts)
 {
     const auto skipsSome = [&offsets](const FetchEffect& each) {
         return each.kind == FetchEffect::Kind::Skips && !offsets.from(each.from).below(each.endOfRecords()).empty();
@@ -120,7 +120,7 @@ bool mayBeSkipped(const OffsetSet& offsets, const PartitionFacts& facts)
 }
 
 /// A rebuilt index does not take back what consumers got from the wrong one.
-StepsOutcome outcomeOfRebuild(const PartitionFacts& facts)
+StepsOutcome outcomeOfRebuild(const KnownPartition& facts)
 {
     const auto anyIndex = [&facts](FetchEffect::Kind kind) {
         return std::ranges::any_of(facts.problems, [kind](const Finding* each) {
@@ -139,7 +139,7 @@ StepsOutcome outcomeOfRebuild(const PartitionFacts& facts)
 
 /// An index that was not simulated in full has its whole segment counted. That is only an upper bound, and no offset
 /// is named without a simulated effect.
-void keepSimulatedOffsets(FatedRecords& misindexed, const PartitionFacts& facts)
+void keepSimulatedOffsets(FatedRecords& misindexed, const KnownPartition& facts)
 {
     std::vector<OffsetSpan> simulated;
     for (const Finding* const finding : facts.problems) {
@@ -157,7 +157,7 @@ void keepSimulatedOffsets(FatedRecords& misindexed, const PartitionFacts& facts)
     misindexed.isExact = misindexed.isExact && misindexed.count == misindexed.offsets.size();
 }
 
-StepsOutcome outcomeOfSteps(const FatedRecords& records, const OffsetSet& lostBySteps, const PartitionFacts& facts,
+StepsOutcome outcomeOfSteps(const FatedRecords& records, const OffsetSet& lostBySteps, const KnownPartition& facts,
                             std::span<const Step> steps)
 {
     const OffsetSet removed = commonOffsets(records.offsets, lostBySteps);
@@ -189,6 +189,44 @@ StepsOutcome outcomeOfSteps(const FatedRecords& records, const OffsetSet& lostBy
     }
     return refetched == incidents && records.fate == RecordFate::Lacked ? StepsOutcome::Refetched
                                                                         : StepsOutcome::Unknown;
+}
+
+/// The report counts what a crash has destroyed above the checkpoints among the lost records.
+void addDestroyedEnds(PartitionLoss& loss, const KnownPartition& facts, const Loss& all)
+{
+    for (const DestroyedEnd& end : all.destroyedEnds) {
+        if (end.partition == loss.partition && facts.accounts.contains(end.logDir)) {
+            const OffsetSet added = OffsetSet({end.offsets}) - loss.missing.offsets;
+            loss.missing.offsets = loss.missing.offsets | added;
+            loss.missing.count += std::clamp<std::int64_t>(added.size(), 0, INT64_MAX - loss.missing.count);
+            loss.onlyRecords = facts.accounts.at(end.logDir)->onlyRecords;
+        }
+    }
+}
+
+void addDestroyedEnd(Account& account, std::size_t logDir, const std::string& partition, const Loss& all)
+{
+    for (const DestroyedEnd& end : all.destroyedEnds) {
+        if (end.logDir == logDir && end.partition == partition && end.offsets.from < end.offsets.to) {
+            for (AccountRange* const range : account.cutOut(end.offsets)) {
+                range->state = end.hasCorruptBytes ? OffsetState::Corrupt : OffsetState::Missing;
+            }
+        }
+    }
+}
+
+/// A startup counts the batch at which it truncates a corrupt end. A repair of that end removes the batch too.
+OffsetSet offsetsInTruncatedEnd(const PartitionLoss& loss, const KnownPartition& facts)
+{
+    const auto truncates = [](const Finding* each) { return each->repair.verb == RepairVerb::Truncate; };
+    if (loss.cause == PartitionLoss::Cause::Election || std::ranges::none_of(facts.problems, truncates)) {
+        return {};
+    }
+    OffsetSet beyond = loss.discarded.offsets;
+    for (const auto& [logDir, account] : facts.accounts) {
+        beyond = beyond.from(account->end());
+    }
+    return beyond;
 }
 
 DamagedRange rangeOfPlace(const FindingPlace& place)
@@ -254,7 +292,7 @@ public:
         chooseDrawnPartitions(partitions);
         for (PartitionRecords& records : partitions) {
             if (!records.lanes.empty() && !records.fates.empty() && report_.depth != Depth::Glance) {
-                const PartitionFacts& facts = facts_.at(records.name);
+                const KnownPartition& facts = facts_.at(records.name);
                 addZeros(records, facts);
                 addTimes(records, facts);
                 addGroups(records, facts);
@@ -266,10 +304,11 @@ public:
 private:
     std::size_t logDirOf(const ReportPartition& replica) const { return report_.logDirs.at(replica.logDir).index; }
 
-    PartitionRecords recordsOf(const std::string& name, const PartitionFacts& facts)
+    PartitionRecords recordsOf(const std::string& name, const KnownPartition& facts)
     {
         const PartitionLoss* const known = report_.verdict.loss.find(name);
-        const PartitionLoss loss = known != nullptr ? *known : PartitionLoss{.partition = name};
+        PartitionLoss loss = known != nullptr ? *known : PartitionLoss{.partition = name};
+        addDestroyedEnds(loss, facts, report_.verdict.loss);
         CorruptContent content;
         for (const ReportPartition* const replica : facts.replicas) {
             if (loss.missing.count > 0) {
@@ -279,7 +318,7 @@ private:
 
         PartitionRecords records = sortRecordsByFate(lanesOf(name, facts), loss, content);
         const std::vector<Step>& steps = report_.assessment->steps;
-        const OffsetSet lostBySteps = offsetsLostBySteps(steps, name);
+        const OffsetSet lostBySteps = offsetsLostBySteps(steps, name) | offsetsInTruncatedEnd(loss, facts);
         for (FatedRecords& each : records.fates) {
             each.outcome = outcomeOfSteps(each, lostBySteps, facts, steps);
             if (each.fate == RecordFate::Misindexed) {
@@ -289,7 +328,7 @@ private:
         return records;
     }
 
-    std::vector<ReplicaLane> lanesOf(const std::string& name, const PartitionFacts& facts)
+    std::vector<ReplicaLane> lanesOf(const std::string& name, const KnownPartition& facts)
     {
         std::vector<std::size_t> logDirs;
         std::vector<TimelineRow> rows = paintedRows(report_, name, facts.problems, logDirs);
@@ -298,6 +337,7 @@ private:
             lanes[i].row = std::move(rows[i]);
             if (const auto account = facts.accounts.find(logDirs[i]); account != facts.accounts.end()) {
                 lanes[i].account = *account->second;
+                addDestroyedEnd(lanes[i].account, logDirs[i], name, report_.verdict.loss);
             }
             for (const Finding* const finding : facts.problems) {
                 const bool lacksIndex = finding->has(Trait::MissingIndex) && finding->has(Trait::OffsetIndex);
@@ -320,7 +360,7 @@ private:
     }
 
     /// A segment counts as examined only if all of its corrupt places were.
-    void examineCorruptBytes(CorruptContent& content, const ReportPartition& replica, const PartitionFacts& facts)
+    void examineCorruptBytes(CorruptContent& content, const ReportPartition& replica, const KnownPartition& facts)
     {
         std::map<Offset, std::vector<const Finding*>> bySegment;
         for (const Finding* const finding : facts.problems) {
@@ -371,7 +411,7 @@ private:
         return areOthersGone;
     }
 
-    static void addZeros(PartitionRecords& records, const PartitionFacts& facts)
+    static void addZeros(PartitionRecords& records, const KnownPartition& facts)
     {
         for (const Finding* const finding : facts.problems) {
             if (finding->evidence.find("zeroBytes") && !finding->places.empty() && finding->segment) {
@@ -381,7 +421,7 @@ private:
     }
 
     /// The timestamp at the first of these offsets that some replica can read.
-    std::optional<TimestampMs> timeAtFirstOf(std::initializer_list<Offset> offsets, const PartitionFacts& facts) const
+    std::optional<TimestampMs> timeAtFirstOf(std::initializer_list<Offset> offsets, const KnownPartition& facts) const
     {
         for (const Offset offset : offsets) {
             for (const ReportPartition* const replica : facts.replicas) {
@@ -401,7 +441,7 @@ private:
     }
 
     /// An account has the times around its own damage. Otherwise the neighbours tell, or the ends of an intact copy.
-    void addTimes(PartitionRecords& records, const PartitionFacts& facts) const
+    void addTimes(PartitionRecords& records, const KnownPartition& facts) const
     {
         std::vector<OffsetSpan> spans = records.worstOffsets().spans();
         if (spans.size() > kMostListedRanges) {
@@ -428,7 +468,7 @@ private:
         }
     }
 
-    void addGroups(PartitionRecords& records, const PartitionFacts& facts)
+    void addGroups(PartitionRecords& records, const KnownPartition& facts)
     {
         const OffsetSet worst = records.worstOffsets();
         if (facts.replicas.empty() || worst.empty()) {
@@ -450,7 +490,7 @@ private:
     const Report& report_;
     const ReportInput& input_;
     RunContext context_ = input_.context.withoutProgress();
-    std::map<std::string, PartitionFacts> facts_;
+    std::map<std::string, KnownPartition> facts_;
     std::map<std::string, GroupTable> groupsByCluster_;
     std::uint64_t bytesLeft_ = std::uint64_t{16}
                                << 20U; // of corrupt places, so that a ruined disk costs no second pass

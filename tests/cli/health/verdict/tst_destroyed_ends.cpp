@@ -1,0 +1,97 @@
+// In zero-tail-saved, a real broker has written offsets up to 6999 to orders-0, and checkpointed a high watermark of
+// 6600. The batch with offset 6880 begins at position 423981, and all from 425984 on is zeros. The 2,003 bytes between
+// hold its header of 61 bytes and three whole records of 514.
+
+#include <QTest>
+
+#include "tests/cli/case_steps.h"
+
+using namespace test;
+namespace fs = std::filesystem;
+
+namespace {
+
+constexpr int kValidBytes = 423'981;
+constexpr int kFlushedBytes = 425'984;
+constexpr int kWrittenBytes = 486'027;
+
+class PowerFailure : public StepBench {
+public:
+    /// Zeros follow the kept bytes.
+    PowerFailure(int keptBytes, int size)
+    {
+        copyNodes(fixture("outages/zero-tail-saved") + "/zero-tail-saved", ".", {"orders-0"});
+        resize(".log", keptBytes);
+        resize(".log", size);
+    }
+
+    static void resize(const std::string& suffix, int size)
+    {
+        fs::resize_file("data/orders-0/00000000000000006060" + suffix, static_cast<std::uintmax_t>(size));
+    }
+
+    static std::string check() { return run("check data/orders-0 --source crashed --json").out; }
+};
+
+} // namespace
+
+class TestDestroyedEnds : public QObject {
+    Q_OBJECT
+
+private Q_SLOTS:
+    void noTextSavesThem_data()
+    {
+        QTest::addColumn<int>("keptBytes");
+        QTest::addColumn<int>("size");
+        QTest::newRow("zeros in a batch") << kFlushedBytes << kWrittenBytes;
+        QTest::newRow("zeros after a batch") << kValidBytes << kWrittenBytes;
+        QTest::newRow("cut in a batch") << kFlushedBytes << kFlushedBytes;
+        QTest::newRow("cut after a batch") << kValidBytes << kValidBytes;
+    }
+
+    void noTextSavesThem()
+    {
+        QFETCH(int, keptBytes);
+        QFETCH(int, size);
+        const PowerFailure bench(keptBytes, size);
+        const bool hasReadable = keptBytes == kFlushedBytes;
+
+        const std::string report = StepBench::run("report data/orders-0 --source crashed -o -").out;
+        const std::string plan = StepBench::run("repair data/orders-0 --lossless --dry-run").out;
+        for (const std::string& text : {PowerFailure::check(), report, plan}) {
+            QVERIFY2(mentions(text, "destroyed offsets 6880 to at least 6999"), text.c_str());
+            QCOMPARE(mentions(text, "3 of them can be exported"), hasReadable);
+            for (const char* const promise : {"Nothing is lost", "No data is lost", "Saved by", "prevents that"}) {
+                QVERIFY2(!mentions(text, promise), promise);
+            }
+        }
+        QVERIFY2(mentions(report, hasReadable ? "Gone: 117" : "Gone: 120"), report.c_str());
+    }
+
+    void withoutIndexEntries_data()
+    {
+        QTest::addColumn<int>("keptBytes");
+        QTest::addColumn<int>("size");
+        QTest::addColumn<QByteArray>("words");
+        QTest::newRow("header") << kFlushedBytes << kWrittenBytes << QByteArray("6880 to at least 6899");
+        QTest::newRow("only zeros") << kValidBytes << kWrittenBytes << QByteArray("may have destroyed");
+        QTest::newRow("unfinished write") << kFlushedBytes << kFlushedBytes << QByteArray();
+    }
+
+    void withoutIndexEntries()
+    {
+        QFETCH(int, keptBytes);
+        QFETCH(int, size);
+        QFETCH(QByteArray, words);
+        const PowerFailure bench(keptBytes, size);
+        PowerFailure::resize(".index", 0);
+        PowerFailure::resize(".timeindex", 0);
+
+        const std::string answer = PowerFailure::check();
+        QCOMPARE(mentions(answer, "destroyed"), !words.isEmpty());
+        QVERIFY(mentions(answer, words.constData()));
+    }
+};
+
+QTEST_GUILESS_MAIN(TestDestroyedEnds)
+#include "tst_destroyed_ends.moc"
