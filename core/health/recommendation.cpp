@@ -73,6 +73,9 @@ public:
 
     Recommendation inOneWord() const
     {
+        if (coverage_.live && hasProblem([](const Finding& each) { return each.has(Trait::MayBeHeldOpen); })) {
+            return underHeadline(CORE_TEXT("core", "Do not stop the broker"), recommending(Advice::LookOnly));
+        }
         // No local repair brings acknowledged records back, and some would make their loss final.
         if (turnsToOtherReplica()) {
             return recommending(Advice::FetchFirst);

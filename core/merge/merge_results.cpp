@@ -26,6 +26,7 @@
 #include "core/merge/forgotten_elections.h"
 #include "core/merge/lost_quorum.h"
 #include "core/merge/merged_permission.h"
+#include "core/merge/merged_rescues.h"
 #include "core/merge/outdated_voters.h"
 #include "core/merge/partition_incidents.h"
 #include "core/merge/result_reader.h"
@@ -215,6 +216,7 @@ public:
 
         const PartitionNames dirsOfDeletedTopics = partitionsOfDeletedTopics(result.incidents);
         withdrawQuestionIfCrashed(result);
+        rescues_.add(result.incidents, host);
         std::ranges::move(result.deletions, std::back_inserter(deletions_));
         for (HostIncident& incident : result.incidents) {
             localIncidents_.add(std::move(incident), host);
@@ -269,6 +271,7 @@ public:
         completeClusterSteps(report_, logDirs_, permission);
         withholdAdviceOfHosts(report_);
         askForSource(report_.assessment, [this](const auto& findings) { return brokersOnHostsOf(findings, report_); });
+        putRescuesFirst(report_.assessment, rescues_.rescues(logDirs_, findings));
         return std::move(report_);
     }
 
@@ -288,6 +291,7 @@ private:
     ClusterReport report_;
     HostedLogDirs logDirs_;
     LocalIncidents localIncidents_{logDirs_};
+    MergedRescues rescues_;
     std::vector<RecentDeletion> deletions_;
 };
 

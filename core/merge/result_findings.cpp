@@ -20,6 +20,7 @@
 #include "core/io/path.h"
 #include "core/merge/stored_effects.h"
 #include "core/steps/fix_advice.h"
+#include "core/steps/rescue_steps.h"
 #include "core/steps/stored_step.h"
 
 namespace core {
@@ -65,6 +66,9 @@ void takeSteps(HostIncident& incident, const Finding& cause, std::span<const Jso
 
     incident.need = Need::Nothing;
     for (const JsonNode& step : steps) {
+        if (looksForDeletedSegments(textOf(step["command"]))) {
+            continue;
+        }
         const std::string kind = textOf(step["kind"]);
         const bool needsCluster = isTrue(step["needsCluster"]); // such a step comes after the brokers have started
         // Whatever its kind, such a step counts as advice. So "Check again after startup" goes into the report as it

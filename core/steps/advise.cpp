@@ -8,7 +8,8 @@
 //      A procedure for the brokers' hosts is completed for that place instead (host_procedure.h).
 //      Last, each start gets its proof (start_steps.h).
 //   5. The problems that a copy of a running broker would explain become one question (source_question.h).
-//   6. All other advice in the assessment is made to agree with the steps (follow_steps.h).
+//   6. The rescue of deleted segments that a broker still has open goes before all of that (rescue_steps.h).
+//   7. All other advice in the assessment is made to agree with the steps (follow_steps.h).
 //
 // Two lists are called incidents. `verdict.incidents` has each occurrence, such as a corrupt batch in orders-0 and one
 // in orders-1. `Assessment::incidents` has one entry for all like occurrences, and gets the steps.
@@ -37,6 +38,7 @@
 #include "core/steps/partial_repairs.h"
 #include "core/steps/rehearsal.h"
 #include "core/steps/replaced_disks_of_case.h"
+#include "core/steps/rescue_steps.h"
 #include "core/steps/short_stop.h"
 #include "core/steps/start_gate.h"
 #include "core/steps/start_proofs.h"
@@ -459,6 +461,7 @@ void advise(const Case& subject, const AssessOptions& options, Assessment& asses
     if (std::ranges::any_of(assessment.findings, &Finding::copyExplains)) {
         askForSource(assessment, brokerNamerOf(subject));
     }
+    putRescuesFirst(assessment, rescuesOf(subject, options, assessment));
     followSteps(assessment);
 }
 

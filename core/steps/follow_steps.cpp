@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "core/health/brokers/held_segments.h"
 #include "core/health/catalogue/finding_sets.h"
 #include "core/health/model/log_answer.h"
 #include "core/health/recommendation.h"
@@ -9,6 +10,7 @@
 #include "core/server_log/messages/log_messages.h"
 #include "core/server_log/quote_text.h"
 #include "core/steps/fix_advice.h"
+#include "core/steps/rescue_steps.h"
 #include "core/steps/start_gate.h"
 
 namespace core {
@@ -42,6 +44,28 @@ void withdrawAdviceToCopy(Assessment& assessment)
             finding.repair.how = sentence(CORE_TEXT(
                 "core",
                 "This is the only replica, so only a backup can have these records. Follow the steps of the check."));
+        }
+    }
+}
+
+bool advisesRestore(const Finding& finding)
+{
+    return advisesCopyOfReplica(finding) || canShowDeletedSegment(finding);
+}
+
+/// The catalogue's fixes turn to a backup, and need a stopped broker. That stop would destroy the deleted files.
+void adviseRescueInstead(Assessment& assessment)
+{
+    std::set<std::string> partitions;
+    for (const Finding& finding : assessment.findings) {
+        if (finding.has(Trait::MayBeHeldOpen)) {
+            partitions.insert(lastName(finding.partition()));
+        }
+    }
+    for (Finding& finding : assessment.findings) {
+        if (partitions.contains(lastName(finding.partition())) && advisesRestore(finding)) {
+            finding.repair.how = fixByRescue();
+            finding.repair.loses = {};
         }
     }
 }
@@ -89,7 +113,7 @@ void applyGate(AdviceGate gate, LogAnswer& answer)
 
 bool mayStepsChangeFix(const Finding& finding)
 {
-    return isGated(adviceOfFix(finding)) || advisesCopyOfReplica(finding);
+    return isGated(adviceOfFix(finding)) || advisesRestore(finding);
 }
 
 void followSteps(Assessment& assessment)
@@ -107,6 +131,7 @@ void followSteps(Assessment& assessment)
         }
     }
     withdrawAdviceToCopy(assessment);
+    adviseRescueInstead(assessment);
     assessment.verdict.action = recommendationOf(assessment);
 }
 

@@ -329,6 +329,12 @@ std::vector<Step> give::acceptLoss(const IncidentFacts& incident)
                                ? CORE_TEXT("core", "The replication factor is 1, so only a backup can bring these "
                                                    "records back. The broker can run without them.")
                                : kNoOtherReplica);
+    const auto mayBeHeldOpen = [&partitions](const Finding& finding) {
+        return finding.has(Trait::MayBeHeldOpen) && partitions.contains(lastName(finding.partition()));
+    };
+    if (std::ranges::any_of(incident.ofCase().assessment().findings, mayBeHeldOpen)) {
+        reason = sentence(CORE_TEXT("core", "No other replica has these records. The broker can run without them."));
+    }
     // The reason is not true of other partitions, whose steps stand in the same list.
     const auto isOtherLoss = [&partitions](const Finding& finding) {
         return finding.severity == Severity::Loss && finding.has(Trait::Replicas) &&

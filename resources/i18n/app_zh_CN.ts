@@ -15998,8 +15998,8 @@
         <translation>%1；是否想输入 %2？</translation>
     </message>
     <message>
-        <source>Can lose records: a repair may remove corrupt data, in which case its plan lists the offsets as lost. With --lossless, no records are lost. seglens undo reverts the repair.</source>
-        <translation>可能丢失消息：修复可能移除损坏的数据，此时方案会把这些偏移量列为丢失。加上 --lossless 则不会丢失任何消息。可用 seglens undo 撤销。</translation>
+        <source>Can lose records: a repair may remove corrupt data, in which case its plan lists the offsets as lost. With --lossless, no intact records are lost. seglens undo reverts the repair.</source>
+        <translation>可能丢失消息：修复可能移除损坏的数据，此时方案会把这些偏移量列为丢失。加上 --lossless 则不会丢失完好的消息。可用 seglens undo 撤销。</translation>
     </message>
     <message>
         <source>Restores the state before the change, so any records that the change recovered will be missing again. It refuses to run if the files have changed since.</source>
@@ -30250,6 +30250,10 @@
     <message>
         <source>Look at df and dmesg. Enlarge or repair the volume, and run seglens check on it afterwards.</source>
         <translation>请查看 df 和 dmesg。扩容或修复该卷，然后对它运行 seglens check。</translation>
+    </message>
+    <message>
+        <source>Start the broker if the preview says that it can be started. Where its only doubt is replicas that were not compared, it is enough that other brokers lead those partitions.</source>
+        <translation>如果预览表明可以启动，请启动 broker。若唯一的疑虑是有副本未经比较，则只要这些分区正由其他 broker 担任 leader 即可。</translation>
     </message>
 </context>
 <context>

@@ -14,6 +14,7 @@
 #include <algorithm>
 
 #include "core/offsets/account_text.h"
+#include "core/steps/rescue_steps.h"
 #include "ui/document/document.h"
 #include "ui/document/health_words.h"
 #include "ui/document/names.h"
@@ -327,6 +328,11 @@ void AbsencePanel::refresh()
 
     const bool isLoss = Fate{range->state, range->unless}.isLoss();
     back_->setText(advice_.isEmpty() || isLoss ? wayBack(*range, hasSingleReplica(context_.document)) : advice_);
+    const auto mayBeHeldOpen = [](const core::Finding& each) { return each.has(core::Trait::MayBeHeldOpen); };
+    if (range->state == core::OffsetState::Missing &&
+        std::ranges::any_of(context_.document.findings(), mayBeHeldOpen)) {
+        back_->setText(localized(core::fixByRescue()));
+    }
     add_->setText(addCopyLabel(context_.document));
     add_->setIcon(icon(QStringLiteral("plus")));
     add_->setVisible(core::isLostOrNotSent(range->state) && !range->onOtherReplica && !range->uploaded);

@@ -22,6 +22,7 @@
 #include "core/health/assess/summarize_replicas.h"
 #include "core/health/brokers/cluster_id_check.h"
 #include "core/health/brokers/full_disk.h"
+#include "core/health/brokers/held_segments.h"
 #include "core/health/brokers/history_check.h"
 #include "core/health/brokers/last_quorum_leader.h"
 #include "core/health/brokers/own_directory.h"
@@ -161,6 +162,7 @@ public:
         // The checks of the case as a whole. The later ones look at what was found before them.
         takeAll(checkListedOwners(case_, result_.findings));
         takeAll(checkChanges(case_));
+        takeHeldSegments();
         takeAll(checkClusterIds(case_, options_.workingDir, context_));
         takeAll(checkLostMetadata(case_, options_.workingDir, context_));
         takeAll(checkRolledBackVoters(case_, options_.workingDir, context_.withoutProgress()));
@@ -418,6 +420,7 @@ private:
         notePartialMetadata(finding, case_);
         noteAnnouncedGap(finding, case_);
         dropAdviceAboutPeers(finding, case_);
+        warnOfAbsenceWhileRunning(finding, case_);
         agreeWithOutcome(finding);
         if (admit(finding)) {
             if (events_.finding) {
@@ -565,6 +568,16 @@ private:
                 take(std::move(finding));
             }
         }
+    }
+
+    void takeHeldSegments()
+    {
+        HeldSegments held = checkHeldSegments(case_);
+        takeAll(std::move(held.findings));
+        std::erase_if(held.unseenLogDirs, [this](std::size_t logDir) {
+            return result_.sources[case_.logDirs()[logDir].broker] == BrokerSource::Crashed;
+        });
+        markWhatMayBeHeld(result_.findings, held.unseenLogDirs);
     }
 
     void takeEvidence()

@@ -57,12 +57,9 @@ CORE_TABLE CheckRow kSegmentSetRows[] = {
                    .confirm = {CORE_TEXT(
                        "core",
                        "Confirm in the server log that the broker was not deleting these segments when it stopped.")}},
-                  // Stopping the broker would end the last chance to get the records back.
                   {.variant = "while-running",
                    .confirm = {CORE_TEXT("core",
-                                         "Before you stop the broker, look for the deleted .log files with "
-                                         "ls -l /proc/PID/fd. If it still has them open, copy them from there to "
-                                         "another folder, and put them back under their names once it has stopped.")}},
+                                         "Confirm in the server log that the broker did not delete these segments.")}},
                   {.variant = "unless",
                    .message = {CORE_TEXT("core", "Offsets {firstMissing} to {lastMissing} are missing, unless only the "
                                                  "newest segments were copied or the topic is tiered.")},
@@ -161,6 +158,28 @@ CORE_TABLE CheckRow kSegmentSetRows[] = {
        .cause = kShownByJournal,
        .traits = Trait::BeyondLogEnd},
       kInferredByJournal}},
+    {.info = {"seg-deleted-but-open", Depth::Glance, CORE_TEXT("core", "Deleted segment that the broker has open"),
+              CORE_TEXT("core", "A .log file was deleted while the broker runs. The broker still reads and writes it, "
+                                "and its records can be rescued until the broker stops."),
+              "health checks 6"},
+     .traits =
+         Trait::MayBeHeldOpen | Trait::ComesFirst | Trait::ConcernsBroker | Trait::BeyondPrediction | Trait::Transient,
+     .facts = {{"segments", FactKind::Count, CORE_TEXT("core", "Segments")},
+               {"bytes", FactKind::Count, CORE_TEXT("core", "Bytes")},
+               {"firstFile", FactKind::Name},
+               {"partition", FactKind::Name},
+               {"partitions", FactKind::Words}},
+     .text = {.message = {CORE_TEXT_N("core", "The broker has %n deleted segments of {partition} open, starting with "
+                                              "{firstFile}."),
+                          "The broker has %n deleted segment of {partition} open: {firstFile}."},
+              .cause = CORE_TEXT("core", "A person or a cleanup job deleted the files while the broker was running."),
+              .effect = BrokerEffect::DoesNotNotice,
+              .inService = CORE_TEXT("core", "The broker serves these records until it stops. It can fail as soon as "
+                                             "it rolls, compacts or deletes a segment."),
+              .fix = {RepairVerb::Propose, false,
+                      CORE_TEXT("core", "Do not stop the broker. Follow the steps of the check to rescue the files.")},
+              .consequence = {CORE_TEXT("core", "Segments of {partitions} were deleted, and can be rescued only while "
+                                                "the broker keeps running.")}}},
     {.info = {"seg-empty-middle", Depth::Glance, CORE_TEXT("core", "Empty segment"),
               CORE_TEXT("core",
                         "A segment other than the active one is empty. Log compaction and forced rolls leave such "

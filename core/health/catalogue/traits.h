@@ -70,6 +70,8 @@ enum class Trait : std::uint8_t {
 
     ShownByIndexes, // nothing else shows this loss, so they are rebuilt only by a repair that names it
 
+    MayBeHeldOpen, // a running broker has, or may have, the deleted .log files open
+
     NamesSource, // the note that says how the files got here, which every answer shows
 
     // What a start of the cluster discards. The finding's plural is the number of the records.

@@ -98,7 +98,9 @@ public:
         }
 
         loss_.onlyRecords = hasOnlyRecords();
-        loss_.isFinal = loss_.missing.count > 0 && isMissingForGood();
+        loss_.mayBeHeldOpen = std::ranges::any_of(evidence_.problems,
+                                                  [](const Finding* each) { return each->has(Trait::MayBeHeldOpen); });
+        loss_.isFinal = loss_.missing.count > 0 && !loss_.mayBeHeldOpen && isMissingForGood();
         return std::move(loss_);
     }
 

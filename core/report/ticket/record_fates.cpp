@@ -119,10 +119,11 @@ private:
         const std::int64_t goneCount = lost.count - unverifiedCount - unexaminedCount;
 
         const StepsOutcome outcome = loss_.isFinal ? StepsOutcome::NeedsBackup : StepsOutcome::NeedsReplicaOrBackup;
-        add({RecordFate::Gone, lost.offsets - unverified - unexamined, goneCount, loss_.onlyRecords, outcome});
+        const StepsOutcome ofAbsent = loss_.mayBeHeldOpen ? StepsOutcome::NeedsRescue : outcome;
+        add({RecordFate::Gone, lost.offsets - unverified - unexamined, goneCount, loss_.onlyRecords, ofAbsent});
         add({RecordFate::Corrupt, unexamined, unexaminedCount, loss_.onlyRecords, outcome});
         add({RecordFate::Unverified, unverified, unverifiedCount, /*isExact=*/true, StepsOutcome::Exportable});
-        add({RecordFate::Unproven, loss_.suspected.offsets, loss_.suspected.count, /*isExact=*/false, outcome});
+        add({RecordFate::Unproven, loss_.suspected.offsets, loss_.suspected.count, /*isExact=*/false, ofAbsent});
     }
 
     /// Log recovery also discards the corrupt batch at which it truncates, and that has a row already.

@@ -41,6 +41,7 @@ enum class StepsOutcome : std::uint8_t {
     RemovedButExportable,
     NeedsBackup,
     NeedsReplicaOrBackup,
+    NeedsRescue,
     SavedAfterSkip,
     MayNeedRereading, // a wrong index may have kept them from consumers
     MayHaveBeenRead   // although they were aborted

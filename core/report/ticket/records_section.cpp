@@ -42,6 +42,7 @@ constexpr std::array kOutcomeTitles{
     CORE_TEXT("core", "Removed, but can be exported"),
     CORE_TEXT("core", "Lost, unless you have a backup"),
     CORE_TEXT("core", "Lost, unless another replica or a backup has them"),
+    CORE_TEXT("core", "Rescued if the broker still has their files open"),
     CORE_TEXT("core", "Saved by the repair, but groups may have skipped some"),
     CORE_TEXT("core", "Intact, but groups may have to read them again"),
     CORE_TEXT("core", "Hidden again, but groups may have read them"),

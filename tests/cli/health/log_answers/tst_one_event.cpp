@@ -119,7 +119,8 @@ private Q_SLOTS:
 
     void anOnlyReplicaGetsNoAdviceAboutOthers()
     {
-        const CheckAnswer answer(test::runCli({"check", "--json", test::fixture("ticket/deleted-while-running")}));
+        const CheckAnswer answer(
+            test::runCli({"check", "--json", "--source", "crashed", test::fixture("ticket/deleted-while-running")}));
         QVERIFY(stepsSay(answer, "only a backup") && !stepsSay(answer, "from a replica"));
     }
 

@@ -46,7 +46,9 @@ private Q_SLOTS:
         const auto lock = core::HeldLock::take("case/data/.lock", /*create=*/false);
         const test::CliRun deleted = runOnTicket("check case/data/audit-0");
         QCOMPARE(deleted.exitCode, 1);
-        QVERIFY2(mentions(deleted.out, "running") && mentions(deleted.out, "1,120 missing"), deleted.out.c_str());
+        QVERIFY2(mentions(deleted.out, "running") && mentions(deleted.out, "1. Do not stop"), deleted.out.c_str());
+        const test::CheckAnswer answer(runOnTicket("check case/data/audit-0 --json"));
+        QCOMPARE(answer.evidence("seg-first-missing").at("missingOffsets").get<int>(), 1120);
         QVERIFY(deleted.out.find("/proc/") < deleted.out.find("Stop the broker"));
 
         // Retention may be about to trim the leader epochs.

@@ -1,0 +1,180 @@
+#include "core/health/brokers/held_segments.h"
+
+#include <algorithm>
+
+#include "core/base/escape.h"
+#include "core/health/brokers/node_roles.h"
+#include "core/health/catalogue/finding_draft.h"
+#include "core/health/catalogue/finding_sets.h"
+#include "core/health/incident.h"
+#include "core/health/replicas/replica_phrases.h"
+#include "core/io/deleted_files.h"
+#include "core/io/path_status.h"
+
+namespace core {
+
+namespace {
+
+/// Whether someone has put a whole file in its place. That does not help the active segment, because the broker goes on
+/// appending to the deleted file.
+bool isReplacedForGood(const DeletedLogFile& deleted)
+{
+    const std::optional<PathStatus> successor = statusOf(deleted.path);
+    if (!successor || successor->size < deleted.size) {
+        return false;
+    }
+    const auto isLaterSegment = [name = lastName(deleted.path)](const DirEntry& entry) {
+        const FileName parsed = parseFileName(entry.name);
+        return parsed.kind == FileKind::Log && parsed.state == FileState::Live && entry.name > name;
+    };
+    const auto entries = diskDirectory(parentPath(deleted.path), /*hasRootFiles=*/false)->names("");
+    return entries && std::ranges::any_of(entries.value(), isLaterSegment);
+}
+
+std::optional<std::vector<DeletedLogFile>> filesOnlyHeldBy(const Broker& broker, const Case& subject)
+{
+    for (const auto& logDir : subject.directoriesOf(broker.logDirs)) {
+        const std::optional<std::string> path = logDir->diskPath();
+        if (auto files = path ? deletedLogFilesOfBroker(*path) : std::nullopt) {
+            std::erase_if(*files, isReplacedForGood);
+            return files;
+        }
+    }
+    return std::nullopt;
+}
+
+/// Nothing if the partition is on a disk that the user has not named. A stop loses its files all the same.
+std::optional<std::size_t> logDirOfHeldPartition(const std::string& dir, const Broker& broker, const Case& subject)
+{
+    for (const std::size_t logDir : broker.logDirs) {
+        const std::optional<std::string> path = subject.logDirs()[logDir].directory->diskPath();
+        if (path && (isSameFile(*path, parentPath(dir)) || isSameFile(joinPath(*path, lastName(dir)), dir))) {
+            return logDir;
+        }
+    }
+    return std::nullopt;
+}
+
+std::vector<Finding> findingsOfHeld(const std::vector<DeletedLogFile>& files, const Broker& broker, const Case& subject)
+{
+    struct Held {
+        std::string firstFile;
+        std::uint64_t segments = 0;
+        std::uint64_t bytes = 0;
+    };
+    std::map<std::string, Held> byDir;
+    std::set<std::string> partitions;
+    for (const DeletedLogFile& file : files) {
+        const std::string dir = parentPath(file.path);
+        Held& held = byDir.try_emplace(dir, Held{.firstFile = lastName(file.path)}).first->second;
+        ++held.segments;
+        held.bytes += file.size;
+        partitions.insert(lastName(dir));
+    }
+
+    const Text allPartitions = partitions.empty() ? Text() : partitionDirsPhrase(partitions);
+    std::vector<Finding> findings;
+    for (const auto& [dir, held] : byDir) {
+        const std::optional<std::size_t> logDir = logDirOfHeldPartition(dir, broker, subject);
+        FindingDraft draft(kHeldSegments.ids, Severity::Loss);
+        draft.logDir = static_cast<std::uint32_t>(logDir.value_or(broker.logDirs.front()));
+        draft.dir = logDir ? lastName(dir) : "";
+        draft.fact("segments", held.segments).fact("bytes", held.bytes).fact("firstFile", held.firstFile);
+        draft.fact("partition", escapeName(lastName(dir))).phrase("partitions", allPartitions);
+        draft.plural(static_cast<std::int64_t>(held.segments));
+        findings.push_back(std::move(draft).finish());
+    }
+    return findings;
+}
+
+} // namespace
+
+HeldSegments checkHeldSegments(const Case& subject)
+{
+    HeldSegments result;
+    for (const Broker& broker : subject.brokers()) {
+        // A newly formatted disk has no clean shutdown file either.
+        const bool mayBeCopyOfRunning =
+            broker.source == BrokerSource::CrashedOrCopied && broker.rootFiles && hasLoadedLogs(subject, broker);
+        if (!broker.inView || !(broker.wasRunning() || mayBeCopyOfRunning)) {
+            continue;
+        }
+        if (const auto files = broker.running ? filesOnlyHeldBy(broker, subject) : std::nullopt) {
+            std::ranges::move(findingsOfHeld(*files, broker, subject), std::back_inserter(result.findings));
+        } else {
+            result.unseenLogDirs.insert(broker.logDirs.begin(), broker.logDirs.end());
+        }
+    }
+    return result;
+}
+
+void warnOfAbsenceWhileRunning(Finding& finding, const Case& subject)
+{
+    const Broker& broker = subject.brokerOf(finding.logDir);
+    if (broker.running && kJudgedByFacts.contains(finding.id) && finding.evidence.find("absentPartitions") &&
+        !filesOnlyHeldBy(broker, subject)) {
+        finding.repair.how =
+            sentence(CORE_TEXT("core", "Do not stop the broker yet, because it keeps deleted segments open. To look "
+                                       "for them, check all its log directories on its host, as its user."));
+    }
+}
+
+bool canShowDeletedSegment(const Finding& finding)
+{
+    return isProblem(finding) && (kLogFileIsGone.contains(finding.id) || kLogFileIsGoneOrShort.contains(finding.id));
+}
+
+std::vector<std::size_t> signsOfDeletedSegments(std::span<const Finding> findings)
+{
+    std::set<std::pair<std::uint32_t, std::string>> withShortFile; // log dir and partition
+    for (const Finding& finding : findings) {
+        if (isProblem(finding) && kLogFileIsShort.contains(finding.id)) {
+            withShortFile.emplace(finding.logDir, finding.dir);
+        }
+    }
+
+    std::vector<std::size_t> signs;
+    for (std::size_t i = 0; i < findings.size(); ++i) {
+        const Finding& finding = findings[i];
+        // What copying explains is a problem only after a crash, and then no process is left.
+        if (!canShowDeletedSegment(finding) || finding.copyExplains) {
+            continue;
+        }
+        if (kLogFileIsGone.contains(finding.id) || !withShortFile.contains({finding.logDir, finding.dir})) {
+            signs.push_back(i);
+        }
+    }
+    return signs;
+}
+
+std::set<std::string> partitionsWholeOnPeers(std::span<const Finding> findings)
+{
+    std::set<std::string> whole;
+    for (const Finding& finding : findings) {
+        if (finding.repair.verb == RepairVerb::Restore || finding.has(Trait::Refetched)) {
+            whole.insert(lastName(finding.partition()));
+        }
+    }
+    for (const Finding& finding : findings) {
+        if (finding.has(Trait::Replicas) && finding.evidence.find("lostOffsets")) {
+            whole.erase(lastName(finding.partition()));
+        }
+    }
+    return whole;
+}
+
+void markWhatMayBeHeld(std::span<Finding> findings, const std::set<std::size_t>& unseenLogDirs)
+{
+    if (unseenLogDirs.empty()) {
+        return;
+    }
+    const std::set<std::string> whole = partitionsWholeOnPeers(findings);
+    for (const std::size_t sign : signsOfDeletedSegments(findings)) {
+        Finding& finding = findings[sign];
+        if (unseenLogDirs.contains(finding.logDir) && !whole.contains(lastName(finding.partition()))) {
+            finding.variantTraits = finding.variantTraits | Trait::MayBeHeldOpen;
+        }
+    }
+}
+
+} // namespace core

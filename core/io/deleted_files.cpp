@@ -1,0 +1,87 @@
+#include "core/io/deleted_files.h"
+
+#include <fcntl.h>
+#include <filesystem>
+#include <map>
+
+#include "core/base/kafka_names.h"
+#include "core/io/path.h"
+#include "core/io/path_status.h"
+#include "core/io/syscalls.h"
+
+namespace core {
+
+namespace {
+
+/// Only the kind of lock that Java takes names its process, and only within our PID namespace.
+std::optional<int> processThatLocks(const std::string& path)
+{
+    if (!isOfKind(path, PathKind::File)) {
+        return std::nullopt;
+    }
+    const OpenFile file(::open(path.c_str(), O_RDONLY | O_CLOEXEC | O_NONBLOCK));
+    struct flock lock = {};
+    lock.l_type = F_WRLCK;
+    lock.l_whence = SEEK_SET;
+    const bool isLocked = file && ::fcntl(file.fd(), F_OFD_GETLK, &lock) == 0 && lock.l_type != F_UNLCK;
+    return isLocked && lock.l_pid > 0 ? std::optional(lock.l_pid) : std::nullopt;
+}
+
+/// Retention, the cleaner and the deletion of a topic first give the file or its directory a suffix. A descriptor
+/// follows that rename, so what Kafka itself deletes never has a path of the form orders-0/00000000000000000000.log.
+bool isPathOfLiveSegment(const std::string& path)
+{
+    constexpr const char* kDigits = "0123456789";
+    constexpr std::size_t kDigitsOfBase = 20;
+    const std::string file = lastName(path);
+    const std::string dir = lastName(parentPath(path));
+    const std::size_t beforeNumber = dir.find_last_not_of(kDigits);
+    const bool isPartition = beforeNumber != std::string::npos && dir[beforeNumber] == '-' && !dir.ends_with('-');
+    return isPartition && file.find_first_not_of(kDigits) == kDigitsOfBase && file.substr(kDigitsOfBase) == ".log";
+}
+
+} // namespace
+
+std::optional<std::vector<DeletedLogFile>> deletedLogFilesOfBroker(const std::string& logDir)
+{
+    namespace fs = std::filesystem;
+    constexpr std::string_view kDeletedMark = " (deleted)";
+
+    const std::optional<int> pid = processThatLocks(joinPath(logDir, kLockFile));
+    if (!pid) {
+        return std::nullopt;
+    }
+    const std::string process = "/proc/" + std::to_string(*pid);
+
+    bool hasSegmentOpen = false;
+    std::map<std::string, std::uint64_t> sizes;
+    std::error_code failed;
+    for (fs::directory_iterator each(process + "/fd", failed); each != fs::directory_iterator();
+         each.increment(failed)) {
+        std::error_code closedMeanwhile;
+        std::string path = fs::read_symlink(each->path(), closedMeanwhile);
+        const bool isDeleted = path.ends_with(kDeletedMark);
+        path.resize(path.size() - (isDeleted ? kDeletedMark.size() : 0));
+        if (!isPathOfLiveSegment(path)) {
+            continue;
+        }
+        hasSegmentOpen = true;
+        if (const std::optional<PathStatus> status = isDeleted ? statusOf(each->path()) : std::nullopt) {
+            sizes[path] = status->size;
+        }
+    }
+    // A broker has every segment open, so a process without any only holds the lock.
+    if (failed || !hasSegmentOpen) {
+        return std::nullopt;
+    }
+
+    const std::string root = process + "/root";
+    std::vector<DeletedLogFile> files;
+    files.reserve(sizes.size());
+    for (const auto& [path, size] : sizes) {
+        files.push_back({.path = root + path, .size = size});
+    }
+    return files;
+}
+
+} // namespace core

@@ -1,0 +1,42 @@
+#pragma once
+// The steps that rescue deleted segments from a running broker (core/health/brokers/held_segments.h).
+
+#include "core/case/origin.h"
+#include "core/health/assessment.h"
+#include "core/health/model/step_command.h"
+
+namespace core {
+
+/// A broker that has, or may have, deleted segments open.
+struct Rescue {
+    enum class Certainty : std::uint8_t {
+        Seen,        // it has them open
+        BrokerRuns,  // its open files could not be seen
+        BrokerMayRun // nor is it known whether it runs
+    };
+    Certainty certainty = Certainty::Seen;
+    std::size_t broker = 0;  // as in Step::brokers
+    std::string host = {};   // as in Step::host
+    std::string logDir = {}; // the absolute path of any of its log dirs, on its host
+    Origin origin = {};
+    bool isForOrigin = false; // the commands are for an administrator of that host
+    Command check = {};       // of the whole broker
+    Command preview = {};
+
+    /// Makes `check` and `preview` name the origin's log dirs and settings.
+    void checkPathsOfOrigin();
+};
+
+std::vector<Rescue> rescuesOf(const Case& subject, const AssessOptions& options, const Assessment& assessment);
+
+/// Puts the rescues before all other steps, since those may stop a broker. After one that is certain, the other steps
+/// would be about files that have changed, so they are left to its check.
+void putRescuesFirst(Assessment& assessment, std::span<const Rescue> rescues);
+
+/// Whether a step of a stored result only has the user look for such files. A merge decides that anew.
+bool looksForDeletedSegments(const std::string& command);
+
+/// Replaces the general fix of a finding about records that may be rescued.
+Text fixByRescue();
+
+} // namespace core

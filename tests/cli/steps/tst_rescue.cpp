@@ -1,0 +1,191 @@
+// Segments that were deleted under a running broker. A child process stands in for it: it has Java's kind of lock, and
+// every segment open.
+
+#include <QScopeGuard>
+#include <QTest>
+
+#include <csignal>
+#include <fcntl.h>
+#include <fstream>
+#include <sys/prctl.h>
+#include <sys/wait.h>
+#include <unistd.h>
+
+#include "core/io/lock.h"
+#include "tests/cli/case_steps.h"
+#include "tests/cli/check_answer.h"
+#include "tests/support/paths.h"
+
+namespace {
+
+constexpr const char* kHeldOpenId = "seg-deleted-but-open";
+
+class BrokerWithOpenFiles {
+public:
+    explicit BrokerWithOpenFiles(const std::string& logDir)
+    {
+        for (const auto& entry : std::filesystem::recursive_directory_iterator(logDir)) {
+            if (entry.path().extension() == ".log") {
+                descriptors_[entry.path()] = ::open(entry.path().c_str(), O_RDWR);
+            }
+        }
+        const std::string lock = logDir + "/.lock";
+        pid_ = ::fork();
+        if (pid_ == 0) {
+            ::prctl(PR_SET_PDEATHSIG, SIGKILL);
+            if (::lockf(::open(lock.c_str(), O_RDWR | O_CREAT, 0644), F_LOCK, 0) == 0) {
+                ::raise(SIGSTOP);
+            }
+            ::_exit(1);
+        }
+        ::waitpid(pid_, nullptr, WUNTRACED);
+        for (const auto& [path, descriptor] : descriptors_) {
+            ::close(descriptor);
+        }
+    }
+    BrokerWithOpenFiles(const BrokerWithOpenFiles&) = delete;
+    BrokerWithOpenFiles& operator=(const BrokerWithOpenFiles&) = delete;
+    ~BrokerWithOpenFiles() { stop(); }
+
+    void append(const std::string& path, const std::string& bytes) const
+    {
+        std::ofstream("/proc/" + std::to_string(pid_) + "/fd/" + std::to_string(descriptors_.at(path)), std::ios::app)
+            << bytes;
+    }
+
+    void stop()
+    {
+        if (pid_ > 0) {
+            ::kill(pid_, SIGKILL);
+            ::waitpid(std::exchange(pid_, 0), nullptr, 0);
+        }
+    }
+
+private:
+    std::map<std::string, int> descriptors_;
+    pid_t pid_ = 0;
+};
+
+struct RescueBench : test::StepBench {
+    explicit RescueBench(const std::string& logDir = "data")
+    {
+        test::copyTree(test::sourceDir() + "/resources/demo", logDir);
+        std::filesystem::remove(logDir + "/.kafka_cleanshutdown");
+    }
+
+    static test::CheckAnswer check(const std::string& path = "data")
+    {
+        return test::CheckAnswer(test::runCli({"check", "--json", path}));
+    }
+
+    static bool forbidsStop(const test::Json& answer)
+    {
+        const test::Json& steps = answer.at("steps");
+        return !steps.empty() && steps.front().at("text").get<std::string>().starts_with("Do not stop the broker");
+    }
+
+    static void verifyAllAnswersForbidStop()
+    {
+        const std::string result = run("check data --jsonl").out;
+        std::ofstream("host.jsonl") << result;
+        const test::CliRun merged = run("report --from host.jsonl --json");
+        QVERIFY(forbidsStop(check().json()));
+        QVERIFY(forbidsStop(merged.json()));
+        for (const std::string& text : {result, merged.out, run("report data -o -").out}) {
+            QVERIFY(test::mentions(text, "Do not stop the broker") && test::mentions(text, "/proc/"));
+            QVERIFY(!test::mentions(text, "only a backup") && !test::mentions(text, "unless you have a backup"));
+        }
+    }
+};
+
+} // namespace
+
+class TestRescue : public QObject {
+    Q_OBJECT
+
+private Q_SLOTS:
+    void onlyDeletionsByOthersAreReported_data()
+    {
+        QTest::addColumn<QString>("deletion");
+        QTest::addColumn<int>("segments");
+        QTest::newRow("all") << "rm *.log" << 6;
+        QTest::newRow("oldest") << "rm *0000.*" << 1;
+        QTest::newRow("middle") << "rm *1178.log" << 1;
+        QTest::newRow("active") << "rm *2793.log" << 1;
+        QTest::newRow("directory") << "rm -r ../orders-0" << 6;
+        QTest::newRow("active replaced") << "cp *2793.log x; mv x *2793.log" << 1;
+        QTest::newRow("closed replaced") << "cp *1178.log x; mv x *1178.log" << 0;
+        QTest::newRow("retention") << "for f in *0000.*; do mv $f $f.deleted; done; rm *.deleted" << 0;
+        QTest::newRow("deleted topic") << "cd ..; mv orders-0 orders-0.0123abcd-delete; rm -r *-delete" << 0;
+    }
+
+    void onlyDeletionsByOthersAreReported()
+    {
+        QFETCH(QString, deletion);
+        QFETCH(int, segments);
+        const RescueBench bench;
+        const BrokerWithOpenFiles broker("data");
+        QCOMPARE(std::system(("cd data/orders-0 || exit; " + deletion.toStdString()).c_str()), 0);
+
+        const test::CheckAnswer answer(RescueBench::run("check data --json --depth glance"));
+        QCOMPARE(answer.has(kHeldOpenId) ? answer.evidence(kHeldOpenId).at("segments").get<int>() : 0, segments);
+        QCOMPARE(RescueBench::forbidsStop(answer.json()), segments > 0);
+    }
+
+    void noAnswerSaysToStopFirst()
+    {
+        const RescueBench bench;
+        const BrokerWithOpenFiles broker("data");
+        QCOMPARE(std::system("rm data/orders-0/*1178.log"), 0);
+        RescueBench::verifyAllAnswersForbidStop();
+        QVERIFY(RescueBench::forbidsStop(RescueBench::check("data/prices-0").json()));
+
+        const test::CliRun rebuild = RescueBench::run("rebuild data/orders-0 --yes");
+        QVERIFY2(test::mentions(rebuild.out + rebuild.err, "Do not stop"), rebuild.err.c_str());
+    }
+
+    void theUserLooksWhereSeglensCannot()
+    {
+        const RescueBench bench;
+        QCOMPARE(std::system("rm data/orders-0/*1178.log"), 0);
+        RescueBench::verifyAllAnswersForbidStop();
+        QVERIFY(!RescueBench::forbidsStop(RescueBench::run("check data --json --source crashed").json()));
+
+        const auto lock = core::HeldLock::take("data/.lock", /*create=*/true);
+        RescueBench::verifyAllAnswersForbidStop();
+        QVERIFY(!RescueBench::check().has(kHeldOpenId));
+    }
+
+    void theCommandsRescueTheLastBytes()
+    {
+        const std::string logDir = "it's [a] $dir";
+        const std::string oldest = logDir + "/orders-0/00000000000000000000.log";
+        const std::string active = logDir + "/orders-0/00000000000000002793.log";
+        const RescueBench bench(logDir);
+        const std::string before = test::asText(test::readFile(active));
+        BrokerWithOpenFiles broker(logDir);
+        std::filesystem::remove_all(logDir + "/orders-0");
+
+        const test::Json steps = RescueBench::check(logDir).steps();
+        QCOMPARE(test::stepKinds(steps), "advice advice advice stop advice advice check check start advice");
+        enum : std::uint8_t { Hold = 1, Copy = 2, CopyAgain = 4, PutBack = 5, DeleteCopies = 9 };
+        const auto succeeds = [&steps](std::size_t step) {
+            return std::system((steps.at(step).at("command").get<std::string>() + " >/dev/null 2>&1").c_str()) == 0;
+        };
+        const auto cleanUp = qScopeGuard([&] { succeeds(DeleteCopies); });
+
+        QVERIFY(succeeds(Hold) && succeeds(Copy));
+        QVERIFY(!succeeds(CopyAgain) && !succeeds(PutBack)); // the broker still runs
+        broker.append(active, "last");
+        broker.stop();
+        QVERIFY(succeeds(CopyAgain) && succeeds(PutBack));
+        QVERIFY(test::asText(test::readFile(active)) == before + "last");
+
+        test::writeFile(oldest, test::ofText("after a restart"));
+        QVERIFY(!succeeds(PutBack));
+        QCOMPARE(test::asText(test::readFile(oldest)), "after a restart");
+    }
+};
+
+QTEST_GUILESS_MAIN(TestRescue)
+#include "tst_rescue.moc"
