@@ -169,7 +169,10 @@ private:
         // A broker's setting is only a default, so it ranks below the cluster metadata. A topic's ranks above it.
         const bool isDefault = isBrokerSettingName(name) || (ofBroker_ && topic_.empty() && isAlsoOfBroker(name));
         const SettingSource source = isDefault ? SettingSource::BrokerFile : SettingSource::Given;
-        const bool appliesToAll = topic_.empty() && before_.sourceOf(name) < source;
+        // Any node may become the active controller, so one node's false does not undo another's true.
+        const bool electsUncleanly =
+            isDefault && name == "unclean.leader.election.enable" && settingFlag(value) == true;
+        const bool appliesToAll = topic_.empty() && (before_.sourceOf(name) < source || electsUncleanly);
         const bool wasDescribed =
             before_.topics && before_.topics->contains(topic_) && before_.topics->at(topic_).contains(name);
 
