@@ -205,6 +205,19 @@ private:
         return followedBy(needs.free.empty() ? Text() : plainStart(needs.free, brokers_).text, conditionOnPeers(needs));
     }
 
+    /// The peers were judged on the repaired files. A preview on one host passes a log that is still too short.
+    Text whenToLeaveOutStart(const StepBroker& broker) const
+    {
+        const auto repairs = [](const Step& step) { return step.repair != nullptr; };
+        if (broker.hasPeers && !broker.proof.hasNoPeers && std::ranges::any_of(steps_, repairs)) {
+            return sentence(CORE_TEXT(
+                "core",
+                "If not, or if a repair failed or was declined, leave out the start, but not the steps after that."));
+        }
+        return sentence(CORE_TEXT(
+            "core", "If it says no, or you cannot run it, leave out the start, but not the steps after that."));
+    }
+
     /// Hosts that are set up alike share one step.
     void addPreviews(const Step& start, const BrokerIndexes& previewed)
     {
@@ -229,11 +242,7 @@ private:
             preview.brokers = {i};
             preview.incidents = start.incidents;
             if (preview.hostOfBroker) {
-                preview.text = followedBy(
-                    preview.text,
-                    sentence(CORE_TEXT(
-                        "core",
-                        "If it says no, or you cannot run it, leave out the start, but not the steps after that.")));
+                preview.text = followedBy(preview.text, whenToLeaveOutStart(brokers_[i]));
             }
         }
 

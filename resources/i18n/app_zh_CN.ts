@@ -30255,6 +30255,18 @@
         <source>Start the broker if the preview says that it can be started. Where its only doubt is replicas that were not compared, it is enough that other brokers lead those partitions.</source>
         <translation>如果预览表明可以启动，请启动 broker。若唯一的疑虑是有副本未经比较，则只要这些分区正由其他 broker 担任 leader 即可。</translation>
     </message>
+    <message>
+        <source>This assumes that the leaders in the --describe output are running now. Otherwise a start can discard records of %1.</source>
+        <translation>前提是 --describe 输出中的 leader 此刻正在运行，否则启动可能丢弃 %1 的消息。</translation>
+    </message>
+    <message>
+        <source>If not, or if a repair failed or was declined, leave out the start, but not the steps after that.</source>
+        <translation>如果不是这样，或者有修复失败或被拒绝，请跳过启动，但仍执行其后的步骤。</translation>
+    </message>
+    <message>
+        <source>Do not stop the broker. It has deleted segments open, which this preview counts as lost. Run seglens check for the steps that rescue them.</source>
+        <translation>不要停止 broker。它仍打开着已删除的日志段，本预览把它们算作已丢失。请运行 seglens check 查看抢救步骤。</translation>
+    </message>
 </context>
 <context>
     <name>ui::AbsenceCover</name>
