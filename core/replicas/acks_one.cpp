@@ -93,16 +93,6 @@ bool hasAcksOneRecordsFrom(const PartitionReplicas& partition, const ReplicaComp
     return inSync && std::ranges::all_of(*inSync, hasThemToo);
 }
 
-bool historyHasAcksOneRecordsFrom(const PartitionReplicas& partition, const ReplicaComparison& comparison, Offset cut)
-{
-    for (std::size_t i = 0; i < comparison.needs.size(); ++i) {
-        if (!comparison.needs[i].divergedAt && hasAcksOneRecordsFrom(partition, comparison, i, cut)) {
-            return true;
-        }
-    }
-    return false;
-}
-
 std::optional<std::size_t> replicaOfLaterLeader(const PartitionReplicas& partition, const ReplicaComparison& comparison)
 {
     const std::optional<std::size_t> leader =
@@ -126,6 +116,16 @@ std::vector<std::int32_t> lastIsrOf(const Assignment& known, const ReplicaState&
         return {};
     }
     return state.isr.empty() ? state.lastKnownElr : state.isr;
+}
+
+bool historyHasAcksOneRecordsFrom(const PartitionReplicas& partition, const ReplicaComparison& comparison, Offset cut)
+{
+    for (std::size_t i = 0; i < comparison.needs.size(); ++i) {
+        if (!comparison.needs[i].divergedAt && hasAcksOneRecordsFrom(partition, comparison, i, cut)) {
+            return true;
+        }
+    }
+    return false;
 }
 
 bool discardsAcksOneRecords(const PartitionReplicas& partition, const ReplicaComparison& comparison, Offset cut)

@@ -12,6 +12,9 @@ namespace core {
 /// Returns UncommittedEnd::lastIsr of `holder`, by the assignment that its own broker knew last.
 std::vector<std::int32_t> lastIsrOf(const Assignment& known, const ReplicaState& holder);
 
+/// Whether a replica that has not diverged has such records from `cut` on, whoever leads.
+bool historyHasAcksOneRecordsFrom(const PartitionReplicas& partition, const ReplicaComparison& comparison, Offset cut);
+
 /// Whether the election of a log that ends at `cut` discards such records of the partition's history.
 bool discardsAcksOneRecords(const PartitionReplicas& partition, const ReplicaComparison& comparison, Offset cut);
 

@@ -108,6 +108,14 @@ Text assumptionOfSafeStart(const BrokerAtStart& broker)
         return sentence(CORE_TEXT("core", "This assumes that the cluster has no other broker."));
     }
 
+    // Output from just before the last leader stopped reads the same as output from after its restart.
+    const auto relying = std::ranges::find_if(broker.replicas, &ReplicaAtStart::reliesOnLaterLeader);
+    if (relying != broker.replicas.end()) {
+        return sentence(CORE_TEXT("core", "This assumes that the leaders in the --describe output are running now. "
+                                          "Otherwise a start can discard records of %1."),
+                        {arg::path(relying->partition)});
+    }
+
     // The output of --describe has no leader epochs, so it cannot show that a replica has diverged.
     const auto restsOnLeader = [](const ReplicaAtStart& each) { return each.hasOtherLeader && !each.wasCompared; };
     if (std::ranges::any_of(broker.replicas, restsOnLeader)) {

@@ -41,6 +41,8 @@ ReplicaAtStart comparedReplicaAtStart(const PartitionReplicas& partition, const 
     if (const std::optional<Offset> cut = outcomeOf(partition, comparison).cutIfElected(replica)) {
         facts.lacksAcknowledged = *cut < comparison.committed || mayLackRecordsAboveCheckpoints(partition, state) ||
                                   discardsAcksOneRecords(partition, comparison, *cut);
+        facts.reliesOnLaterLeader =
+            !facts.lacksAcknowledged && historyHasAcksOneRecordsFrom(partition, comparison, *cut);
     }
 
     const auto fillsHole = [&state](const ReplicaFill& fill) { return fill.offsets.from < state.end; };

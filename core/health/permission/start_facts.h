@@ -4,8 +4,8 @@
 
 #include "core/base/tri.h"
 #include "core/health/catalogue/finding.h"
-#include "core/health/model/node_evidence.h"
 #include "core/health/model/start_permission.h"
+#include "core/health/replicas/node_evidence.h"
 #include "core/replicas/replica_model.h"
 
 namespace core {
@@ -28,6 +28,8 @@ struct ReplicaAtStart {
     bool wasCompared = false; // with all other replicas, by topic IDs, leader epochs, starts and ends
     /// Another replica has records that were or may have been acknowledged, and would discard them to follow this one.
     bool lacksAcknowledged = false;
+    /// It lacks records of acks=1, and only Assignment::laterLeader keeps it from being elected.
+    bool reliesOnLaterLeader = false;
     /// Another replica has records that are corrupt or missing within this log. The broker can take such a place for
     /// the end of its log.
     bool hasRestorableHoles = false;

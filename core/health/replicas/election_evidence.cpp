@@ -5,7 +5,9 @@
 
 #include <algorithm>
 
+#include "core/base/byte_cursor.h"
 #include "core/case/case_evidence.h"
+#include "core/io/disk_file.h"
 #include "core/segment/setting_value.h"
 
 namespace core {
@@ -68,10 +70,24 @@ bool areTooManyVotersStopped(const Case& subject, const QuorumFacts& quorum)
     return stopped > 0 && 2 * stopped >= std::ssize(quorum.voters);
 }
 
-std::optional<std::int32_t> leaderDescribedLater(const Case& subject, const std::string& dir)
+/// Mail and scp renew a file's time, so its content must fit too. The replicas that can be elected were the last to
+/// leave the ISR, so older output has them in it. Any other follower may have been started and caught up since.
+bool showsStoppedCandidateInSync(const Case& subject, const ClusterPartition& described, const Assignment& known)
+{
+    return std::ranges::any_of(described.isr, [&](std::int32_t node) {
+        const auto isRunning = [node](const Broker& each) { return each.nodeId == node && each.wasRunning(); };
+        const bool isCandidate = known.uncleanElection || std::ranges::count(known.state.isr, node) > 0 ||
+                                 std::ranges::count(known.state.elr, node) > 0 ||
+                                 std::ranges::count(known.state.lastKnownElr, node) > 0;
+        return node != described.leader && isCandidate && std::ranges::none_of(subject.brokers(), isRunning);
+    });
+}
+
+std::optional<std::int32_t> leaderDescribedLater(const Case& subject, const std::string& dir, const Assignment& known)
 {
     const auto described = subject.evidence().partitions.find(dir);
-    if (described == subject.evidence().partitions.end()) {
+    if (described == subject.evidence().partitions.end() ||
+        showsStoppedCandidateInSync(subject, described->second, known)) {
         return std::nullopt;
     }
     const auto leader = std::ranges::find(subject.brokers(), std::optional(described->second.leader), &Broker::nodeId);
@@ -79,12 +95,29 @@ std::optional<std::int32_t> leaderDescribedLater(const Case& subject, const std:
     return isLater ? leader->nodeId : std::nullopt;
 }
 
+/// The joined settings keep only the last node ID, so the files are read again for the others. A pipe cannot be.
+bool hasConfigFileOf(const Settings& stated, std::int32_t node)
+{
+    constexpr std::size_t kMostPropertiesBytes = std::size_t{1} << 20;
+
+    const auto namesNode = [node](const std::string& path) {
+        const Result<FileContent> file = openDiskFile(path);
+        if (!file || file.value().bytes().size() > kMostPropertiesBytes) {
+            return false;
+        }
+        Settings own;
+        return readConfigFile(own, textOf(file.value().bytes())) && configuredNodeId(own) == node;
+    };
+    return configuredNodeId(stated) == node || std::ranges::any_of(stated.files, namesNode);
+}
+
 } // namespace
 
 NodeEvidence evidenceOfNode(const Case& subject, std::optional<std::int32_t> node)
 {
     const bool isOnlyNode = subject.brokers().size() == 1 && subject.brokers().front().nodeId == node;
-    const bool hasConfigOption = !subject.given().settings.files.empty();
+    const Settings& stated = subject.given().settings;
+    const bool hasConfigOption = !stated.files.empty() && (isOnlyNode || (node && hasConfigFileOf(stated, *node)));
     return {.hasSettings = subject.evidence().propertiesOf(node, isOnlyNode) != nullptr || hasConfigOption,
             .hasServerLog = subject.evidence().storyOf(node, isOnlyNode) != nullptr};
 }
@@ -141,7 +174,7 @@ Assignment withElectionEvidence(Assignment assignment, const Case& subject, cons
 
     if (cluster != nullptr) {
         assignment.isQuorumDown = areTooManyVotersStopped(subject, cluster->quorum);
-        assignment.laterLeader = leaderDescribedLater(subject, dir);
+        assignment.laterLeader = leaderDescribedLater(subject, dir, assignment);
     }
     return assignment;
 }

@@ -51,6 +51,23 @@ struct ElectionBench : StepBench {
         fs::last_write_time("topics.txt", fs::last_write_time("case/kafka-1/data/.kafka_cleanshutdown") + afterStop);
     }
 
+    /// The file's time is an hour after the stop, as if it had been mailed.
+    static void receiveDescription(const std::string& leader, const std::string& isr)
+    {
+        std::ofstream("topics.txt") << "Topic: clicks\tPartitionCount: 1\tReplicationFactor: 3\tConfigs: \n"
+                                    << "\tTopic: clicks\tPartition: 0\tLeader: " << leader
+                                    << "\tReplicas: 1,2,3\tIsr: " << isr << '\n';
+        fs::last_write_time("topics.txt",
+                            fs::last_write_time("case/kafka-1/data/.kafka_cleanshutdown") + std::chrono::hours(1));
+    }
+
+    /// Moves a host's settings out of the case, and returns the option that names them.
+    static std::string asConfigFile(const std::string& host)
+    {
+        fs::rename("case/" + host + "/server.properties", host + ".properties");
+        return " --config-file " + host + ".properties";
+    }
+
     static Json firstReason(const std::string& command)
     {
         return run(command + " --json").json().at("startPermission").at("brokers").at(0).at("reason");
@@ -134,6 +151,54 @@ private Q_SLOTS:
         QCOMPARE(bench.held("preview case topics.txt"), "");
         bench.saveDescription("shorter-leads.txt", std::chrono::minutes(10));
         QCOMPARE(bench.held("preview case topics.txt"), "1 unsafe;");
+    }
+
+    void anOldDescriptionInANewFileEndsNoHold()
+    {
+        const ElectionBench bench("stopped");
+        for (const auto& [leader, isr] : {std::pair("1", "1,2,3"), {"1", "1,2"}, {"2", "1,2"}}) {
+            bench.receiveDescription(leader, isr);
+            QCOMPARE(bench.held("preview case topics.txt"), "2 unsafe;");
+        }
+
+        // Broker 3 is not held, so it may have caught up.
+        for (const char* const isr : {"1", "1,3"}) {
+            bench.receiveDescription("1", isr);
+            const Json permission = bench.run("preview case topics.txt --json").json().at("startPermission");
+            QVERIFY(permission.dump().find("unsafe") == std::string::npos);
+            QVERIFY(permission.dump().find("--describe output are running now") != std::string::npos);
+        }
+    }
+
+    void anyConfigFileEnablesUncleanElections()
+    {
+        const ElectionBench bench("unclean-on-controller");
+        std::ofstream("case/kafka-3/server.properties", std::ios::app) << "unclean.leader.election.enable=false\n";
+        const std::string controller = bench.asConfigFile("controller-7");
+        const std::string broker = bench.asConfigFile("kafka-3");
+        QCOMPARE(bench.held("preview case" + controller + broker), "3 unsafe;");
+        QCOMPARE(bench.held("preview case" + broker + controller), "3 unsafe;");
+        QCOMPARE(bench.held("preview case --config unclean.leader.election.enable=false" + controller), "");
+    }
+
+    void aConfigFileIsOfOneNode()
+    {
+        const ElectionBench bench("under-load");
+        const std::string controller = bench.asConfigFile("controller-7");
+        const std::string broker = bench.asConfigFile("kafka-3");
+        QCOMPARE(bench.firstReason("preview case" + broker), "Judged without some nodes' settings or server logs.");
+        QCOMPARE(bench.firstReason("preview case" + controller + broker), "Judged without server logs.");
+    }
+
+    void aReportStartsNothingAfterAFailedRestore()
+    {
+        for (const char* const name : {"stopped", "unclean-on-controller"}) {
+            const ElectionBench bench(name);
+            const std::string report = bench.run("report case -o -").out;
+            const std::size_t gate = report.find("if a repair failed or was declined, leave out the start");
+            QVERIFY2(report.find("Restore the records") < gate && gate < report.find("Start the brokers."),
+                     report.c_str());
+        }
     }
 
     void aLeaderWithoutAQuorumProtectsNothing()
