@@ -67,7 +67,7 @@ void createLockFile(const OpenFile& dir, const FileAttributes& wanted)
 #ifdef __linux__
     // The file gets its name last, so that neither a broker nor a kill can catch it with the wrong owner.
     const OpenFile unnamed(::openat(dir.fd(), ".", O_TMPFILE | O_RDWR | O_CLOEXEC, kLockableByAll));
-    const std::string link = "/proc/self/fd/" + std::to_string(unnamed.fd());
+    const std::string link = pathOfOpenFile(unnamed);
     if (unnamed && giveLockFileToBroker(unnamed, wanted) &&
         ::linkat(AT_FDCWD, link.c_str(), dir.fd(), kLockFile, AT_SYMLINK_FOLLOW) == 0) {
         return;
@@ -175,6 +175,11 @@ LogDirLock::~LogDirLock()
 bool LogDirLock::protects(const std::string& logDir) const
 {
     return namesOpenFile(AT_FDCWD, joinPath(logDir, kLockFile).c_str(), file_);
+}
+
+std::string pathOfOpenFile(const OpenFile& file)
+{
+    return "/proc/self/fd/" + std::to_string(file.fd());
 }
 
 bool isOpenForWriting(const std::string& file)

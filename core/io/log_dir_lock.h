@@ -40,6 +40,9 @@ private:
     OpenFile file_;
 };
 
+/// A path that leads to the open file, even if that has no name.
+std::string pathOfOpenFile(const OpenFile& file);
+
 /// Whether any process has the file open or mapped for writing. Only its owner and root can tell; otherwise false.
 bool isOpenForWriting(const std::string& file);
 

@@ -8,7 +8,7 @@
 #include "core/case/broker_source.h"
 #include "core/case/origin.h"
 #include "core/health/brokers/last_quorum_leader.h"
-#include "core/health/model/node_evidence.h"
+#include "core/health/replicas/node_evidence.h"
 #include "core/replicas/replica_model.h"
 
 namespace core {

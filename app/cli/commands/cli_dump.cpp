@@ -1,5 +1,4 @@
 #include <algorithm>
-#include <filesystem>
 
 #include "app/cli/commands/cli_commands.h"
 #include "app/cli/frame/cli_targets.h"
@@ -107,9 +106,8 @@ void dumpOne(Session& session, const std::string& path, const core::DumpOptions&
     if (!target || refuseManyFiles(session, *target)) {
         return;
     }
-    std::error_code failure;
-    const std::string absolute = std::filesystem::absolute(path, failure).string();
-    const std::string listed = core::escapeName(javaPath(failure ? path : absolute));
+    const std::string absolute = path.starts_with('/') ? path : core::joinPath(core::workingDir().value_or(""), path);
+    const std::string listed = core::escapeName(javaPath(absolute));
     const core::DumpSink sink{[&](std::string_view text) {
                                   return session.streams().outIsTerminal ? session.write(withoutControls(text))
                                                                          : session.write(text);

@@ -4,7 +4,7 @@
 
 #include "core/base/tri.h"
 #include "core/case/case.h"
-#include "core/health/model/node_evidence.h"
+#include "core/health/replicas/node_evidence.h"
 #include "core/replicas/replica_model.h"
 
 namespace core {
