@@ -193,11 +193,13 @@ std::vector<IncidentOnReplica> LocalIncidents::on(const std::string& partition, 
     return found;
 }
 
-const Finding* LocalIncidents::causeOfNode(std::size_t host, std::int32_t node, const FindingSet& causes) const
+const Finding* LocalIncidents::causeOnHost(std::size_t host, std::optional<std::int32_t> node,
+                                           const FindingSet& causes) const
 {
     const auto found = std::ranges::find_if(incidents_, [&](const LocalIncident& incident) {
         const std::optional<TextArg> named = incident.cause().evidence.find("node");
-        return incident.host() == host && causes.contains(incident.cause().id) && named && named->number == node;
+        const bool isOfNode = !node || (named && named->number == *node);
+        return incident.host() == host && causes.contains(incident.cause().id) && isOfNode;
     });
     return found != incidents_.end() ? &found->cause() : nullptr;
 }

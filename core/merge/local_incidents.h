@@ -37,8 +37,8 @@ public:
 
     /// Returns the incidents on these replicas of a partition, except for the superseded ones.
     std::vector<IncidentOnReplica> on(const std::string& partition, std::span<const ReplicaState> replicas);
-    /// Returns the first cause on `host` that is one of `causes` and names `node`, or null.
-    const Finding* causeOfNode(std::size_t host, std::int32_t node, const FindingSet& causes) const;
+    /// Returns the first cause on `host` that is one of `causes` and names `node`, if that is given. Else null.
+    const Finding* causeOnHost(std::size_t host, std::optional<std::int32_t> node, const FindingSet& causes) const;
     /// Supersedes those incidents on the replicas whose cause is one of `causes`.
     void supersede(const std::string& partition, std::span<const ReplicaState> replicas, const FindingSet& causes);
     /// Supersedes the incidents of `host` whose cause has this finding ID.

@@ -57,7 +57,12 @@ private:
         const std::size_t index = withLog != cluster.logDirs.end() ? *withLog : cluster.logDirOfNode.at(node);
         const HostedLogDir& logDir = logDirs_.all[index];
 
-        if (const Finding* const own = localIncidents_.causeOfNode(logDir.host, node, kReplacedVoter)) {
+        // Before 0.8.0 a stored finding named no node, which matters only in a result with several.
+        const bool sharesResult = std::ranges::any_of(cluster.logDirs, [&](std::uint32_t i) {
+            return logDirs_.all[i].host == logDir.host && logDirs_.all[i].info.broker.node != node;
+        });
+        const std::optional<std::int32_t> named = sharesResult ? std::optional(node) : std::nullopt;
+        if (const Finding* const own = localIncidents_.causeOnHost(logDir.host, named, kReplacedVoter)) {
             return ReplacedVoter{.node = node,
                                  .logDir = index,
                                  .hasMetadataLog = logDir.info.metadata.progress.offset > 0,

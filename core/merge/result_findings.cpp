@@ -137,7 +137,8 @@ void ResultFindings::add(const JsonNode& json, Severity severity)
             TextArg{.kind = TextArg::Kind::LogOffset, .number = *highWatermark, .key = "highWatermark"}};
     }
 
-    // An empty folder does not say whose it is, but the host's settings did (wiped_hosts.h).
+    // An empty folder does not say whose it is, but the host's settings did (wiped_hosts.h). And one result can have
+    // several voters.
     const std::optional<std::int64_t> node = naturalOf(json["evidence"]["node"]);
     if (node && (kEmptyLogDir.contains(finding.id) || kReplacedVoter.contains(finding.id))) {
         finding.evidence = {TextArg{.kind = TextArg::Kind::Number, .number = *node, .key = "node"}};

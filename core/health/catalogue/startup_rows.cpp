@@ -506,7 +506,7 @@ CORE_TABLE CheckRow kStartupRows[] = {
               CORE_TEXT("core", "A dynamic quorum identifies a voter by node ID and directory ID. If its directory ID "
                                 "changes, the controller is only an observer."),
               kNodeSection},
-     .facts = {{"node"},
+     .facts = {{"node", FactKind::Number, CORE_TEXT("core", "Node ID")},
                {"directoryId", FactKind::Name},
                {"voterDirectoryId", FactKind::Name, CORE_TEXT("core", "Directory ID in the quorum")},
                {"edit", FactKind::Name}},
