@@ -17,6 +17,7 @@
 #include "core/health/catalogue/marks.h"
 #include "core/health/consumer_effects.h"
 #include "core/health/incident_text.h"
+#include "core/steps/rescue_steps.h"
 #include "ui/document/health_words.h"
 #include "ui/document/range_cause.h"
 #include "ui/look/harm_paint.h"
@@ -117,7 +118,7 @@ QString simulatedEffectText(const core::Finding& finding, const core::AccountRan
 QString effectText(const core::Finding& finding, const core::AccountRange* range)
 {
     if (finding.effect == core::BrokerEffect::WillNotStart) {
-        return RowText::tr("The broker will not start.");
+        return finding.has(core::Trait::Logged) ? localized(finding.broker) : RowText::tr("The broker will not start.");
     }
     if (finding.effect == core::BrokerEffect::DirOffline) {
         return RowText::tr("The log directory will go offline.");
@@ -200,6 +201,9 @@ FixWords fixText(const core::Finding& finding, const core::AccountRange* range, 
         return {.text = range->uploaded ? RowText::tr("Tiered storage has these records.")
                                         : RowText::tr("The records can be copied from another replica."),
                 .lossless = true};
+    }
+    if (finding.has(core::Trait::MayBeHeldOpen)) {
+        return {.text = localized(core::fixByRescue())};
     }
     if (copies == OtherCopies::BackupOnly) {
         return {.text = RowText::tr("No other replica: add a backup, or accept the loss.")};

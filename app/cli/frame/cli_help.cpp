@@ -49,7 +49,7 @@ constexpr CommandGuide kGuides[] = {
 
     {"repair", kRepair, "/var/lib/kafka --dry-run\nbroker-1 broker-2 broker-3",
      CORE_TEXT("core", "Can lose records: a repair may remove corrupt data, in which case its plan lists the offsets "
-                       "as lost. With --lossless, no records are lost. seglens undo reverts the repair.")},
+                       "as lost. With --lossless, no intact records are lost. seglens undo reverts the repair.")},
     {"undo", kRepair, "/var/lib/kafka/orders-0",
      CORE_TEXT("core", "Restores the state before the change, so any records that the change recovered will be missing "
                        "again. It refuses to run if the files have changed since.")},

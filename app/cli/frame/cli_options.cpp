@@ -35,9 +35,9 @@ Options searching()
         {.name = "key",
          .value = "TEXT",
          .target = &Arguments::key,
-         .help = CORE_TEXT(
-             "core", "Records with this key, also as a binary number; in internal topics, the records of a group, member, topic or "
-                     "transactional id")},
+         .help = CORE_TEXT("core", "Records with this key, also as a binary number; in internal topics, the records of "
+                                   "a group, member, topic or "
+                                   "transactional id")},
         {.name = "bytes",
          .value = "HEX",
          .target = &Arguments::bytes,
@@ -274,7 +274,7 @@ CommandSpec dumpSpec()
          .help = CORE_TEXT("core", "Only run the broker's index sanity check")},
         {.name = "verify-index-only",
          .target = &Arguments::verifyIndexOnly,
-         .help = CORE_TEXT("core", "Do not print the entries of an index")},
+         .help = CORE_TEXT("core", "Verify an index against its log without printing its entries")},
         {.name = "max-bytes",
          .value = "N",
          .target = &Arguments::maxBytes,
@@ -282,7 +282,7 @@ CommandSpec dumpSpec()
         {.name = "max-message-size",
          .value = "N",
          .target = &Arguments::maxMessageSize,
-         .help = CORE_TEXT("core", "Accepted for compatibility with kafka-dump-log; has no effect")},
+         .help = CORE_TEXT("core", "Largest batch to read when verifying an offset index")},
         {.name = "key-decoder-class",
          .value = "CLASS",
          .target = &Arguments::keyDecoder,
