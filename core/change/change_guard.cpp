@@ -5,6 +5,7 @@
 #include "core/change/change_guard.h"
 
 #include <algorithm>
+#include <set>
 
 #include "core/base/escape.h"
 #include "core/base/kafka_names.h"
@@ -41,6 +42,39 @@ Error stoppedHalfway(const Error& why)
     return makeError(Errc::Io, CORE_TEXT("core", "the change was stopped: %1"), {arg::error(why)});
 }
 
+/// Nothing if `dir` is no partition.
+std::optional<std::string> pathOfActiveLogIn(const std::string& dir)
+{
+    std::vector<std::string> names = sys::namesIn(dir).value_or(std::vector<std::string>());
+    std::erase_if(names, [](const std::string& name) { return !name.starts_with('0') || !name.ends_with(".log"); });
+    return names.empty() ? std::nullopt : std::optional(joinPath(dir, std::ranges::max(names)));
+}
+
+/// Shows a broker whose .lock was deleted or replaced, even if its process cannot be seen. It opens indexes only on
+/// demand, but always has the active segment open.
+Status requireNoWriterAt(std::set<std::string> paths, const std::string& logDir)
+{
+    if (paths.contains(logDir)) { // it is exchanged as a whole
+        for (const std::string& name : sys::namesIn(logDir).value_or(std::vector<std::string>())) {
+            paths.insert(joinPath(logDir, name));
+        }
+    }
+
+    std::set<std::string> dirs;
+    for (const std::string& path : paths) {
+        dirs.insert(isOfKind(path, PathKind::Directory) ? path : parentPath(path));
+    }
+    for (const std::string& dir : dirs) {
+        if (const std::optional<std::string> active = pathOfActiveLogIn(dir)) {
+            paths.insert(*active);
+        }
+    }
+
+    paths.erase(joinPath(logDir, kLockFile)); // the change itself has it open
+    const auto inUse = std::ranges::find_if(paths, isOpenForWriting);
+    return inUse != paths.end() ? Status(modifiedByAnotherProcess(*inUse)) : Status(Done{});
+}
+
 /// Keeps a file open while a step replaces or deletes it. If this process is suspended just before that system call, a
 /// node has the time to append records, which then exist nowhere else.
 class OutgoingFile {
@@ -73,7 +107,7 @@ public:
     }
 
 private:
-    std::string link() const { return "/proc/self/fd/" + std::to_string(file_.fd()); }
+    std::string link() const { return pathOfOpenFile(file_); }
 
     std::string path_;
     OpenFile file_;
@@ -111,7 +145,15 @@ Status ChangeGuard::mayBegin(const Journal& journal, const std::string& journalP
             return locked;
         }
     }
-    return requireNoBroker();
+    if (Status alone = requireNoBroker(); !alone) {
+        return alone;
+    }
+
+    std::set<std::string> paths;
+    for (const JournalStep& step : journal.steps) {
+        std::ranges::move(pathsOf(step), std::inserter(paths, paths.end()));
+    }
+    return requireNoWriterAt(std::move(paths), logDir_);
 }
 
 Status ChangeGuard::mayGoOn(const RunContext& context)

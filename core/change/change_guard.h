@@ -17,7 +17,7 @@ public:
     /// Notes the stamps of the journal's files, so make it before they are verified. `locks` must outlive it.
     ChangeGuard(const Journal& journal, ChangeLocks& locks);
 
-    /// Before any step is taken or taken back. Refused if a broker has the log dir or uses the metadata log.
+    /// Before any step is taken or taken back. Refused if a broker has the log dir or uses the files.
     Status mayBegin(const Journal& journal, const std::string& journalPath);
 
     // These two fail with Io, because the change then stays incomplete. Taking it back would write to files in use.

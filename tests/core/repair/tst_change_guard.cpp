@@ -307,6 +307,21 @@ private Q_SLOTS:
         }
     }
 
+    void aWriterWithoutLockRefusesTheChange_data() { addCommands(); }
+    void aWriterWithoutLockRefusesTheChange()
+    {
+        QFETCH(QString, command);
+        prepareFor(command);
+        std::vector<std::ofstream> broker;
+        for (const auto& entry : fs::directory_iterator(first_.dir)) {
+            if (entry.path().extension() == ".log") {
+                broker.emplace_back(entry.path(), std::ios::app);
+            }
+        }
+        const std::string failure = run(command);
+        QVERIFY2(failure.find("is writing to") != std::string::npos, failure.c_str());
+    }
+
     void aNodeThatWaitsForItsQuorumRefusesTheChange()
     {
         const core::RepairPlan plan = planForMetadataLog();
