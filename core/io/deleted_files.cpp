@@ -5,6 +5,7 @@
 #include <map>
 
 #include "core/base/kafka_names.h"
+#include "core/io/lock_holders.h"
 #include "core/io/path.h"
 #include "core/io/path_status.h"
 #include "core/io/syscalls.h"
@@ -14,10 +15,11 @@ namespace core {
 namespace {
 
 /// Only the kind of lock that Java takes names its process, and only within our PID namespace.
-std::optional<int> processThatLocks(const std::string& path)
+std::optional<int> processThatLocks(const std::string& logDir)
 {
+    const std::string path = joinPath(logDir, kLockFile);
     if (!isOfKind(path, PathKind::File)) {
-        return std::nullopt;
+        return processWithDeletedLock(logDir);
     }
     const OpenFile file(::open(path.c_str(), O_RDONLY | O_CLOEXEC | O_NONBLOCK));
     struct flock lock = {};
@@ -47,7 +49,7 @@ std::optional<std::vector<DeletedLogFile>> deletedLogFilesOfBroker(const std::st
     namespace fs = std::filesystem;
     constexpr std::string_view kDeletedMark = " (deleted)";
 
-    const std::optional<int> pid = processThatLocks(joinPath(logDir, kLockFile));
+    const std::optional<int> pid = processThatLocks(logDir);
     if (!pid) {
         return std::nullopt;
     }

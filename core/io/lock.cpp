@@ -1,18 +1,14 @@
 #include "core/io/lock.h"
 
-#include <array>
 #include <fcntl.h>
 #include <filesystem>
-#include <fstream>
-#include <set>
-#include <sstream>
 #include <sys/stat.h>
 #include <unistd.h>
 #include <utility>
-#include <vector>
 
 #include "core/base/escape.h"
 #include "core/base/kafka_names.h"
+#include "core/io/lock_holders.h"
 #include "core/io/log_dir_lock.h"
 #include "core/io/path.h"
 #include "core/io/read_failures.h"
@@ -32,22 +28,6 @@ struct flock wholeFile()
     return lock;
 }
 
-/// The directories whose .lock a process has open.
-std::vector<std::string> logDirsOfProcess(const std::string& pid)
-{
-    namespace fs = std::filesystem;
-    constexpr int kMostDescriptors = 4096; // a broker locks its log dirs before it opens their many segments
-    std::vector<std::string> dirs;
-    std::error_code failed;
-    fs::directory_iterator descriptor("/proc/" + pid + "/fd", failed);
-    for (int i = 0; i < kMostDescriptors && descriptor != fs::directory_iterator(); ++i, descriptor.increment(failed)) {
-        if (const fs::path file = fs::read_symlink(descriptor->path(), failed); file.filename() == kLockFile) {
-            dirs.push_back(file.parent_path());
-        }
-    }
-    return dirs;
-}
-
 bool hasLinkTo(const std::string& logDir, const std::string& target)
 {
     namespace fs = std::filesystem;
@@ -65,18 +45,9 @@ bool hasLinkTo(const std::string& logDir, const std::string& target)
 std::optional<std::string> lockedLogDirLinkingTo(const std::string& dir)
 {
     const std::optional<std::string> target = realPath(dir);
-    std::ifstream locks("/proc/locks"); // "1: POSIX  ADVISORY  WRITE 4711 fe:00:99 0 EOF"
-    std::set<std::string> asked;
-    for (std::string line; target && std::getline(locks, line);) {
-        std::array<std::string, 5> words;
-        std::istringstream(line) >> words[0] >> words[1] >> words[2] >> words[3] >> words[4];
-        if (words[1] != "POSIX" || words[3] != "WRITE" || !asked.insert(words[4]).second) {
-            continue;
-        }
-        for (const std::string& logDir : logDirsOfProcess(words[4])) {
-            if (hasLinkTo(logDir, *target)) {
-                return logDir;
-            }
+    for (const LockHolder& holder : lockHolders()) {
+        if (target && hasLinkTo(holder.logDir, *target)) {
+            return holder.logDir;
         }
     }
     return std::nullopt;
@@ -84,7 +55,8 @@ std::optional<std::string> lockedLogDirLinkingTo(const std::string& dir)
 
 LockState probeLock(const std::string& logDir)
 {
-    return probeFile(joinPath(logDir, kLockFile));
+    const LockState state = probeFile(joinPath(logDir, kLockFile));
+    return state == LockState::Absent && processWithDeletedLock(logDir) ? LockState::Held : state;
 }
 
 LockState probeFile(const std::string& path)
