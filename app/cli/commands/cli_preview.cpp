@@ -17,6 +17,7 @@
 #include "core/case/log_dir_use.h"
 #include "core/case/unsent_files.h"
 #include "core/health/assess/assess.h"
+#include "core/health/brokers/held_segments.h"
 #include "core/health/catalogue/finding.h"
 #include "core/health/first_minutes.h"
 #include "core/health/frame/check_context.h"
@@ -242,6 +243,14 @@ const char* adviceToCheck(const core::StartPermission& permission)
                : CORE_TEXT("core", "Run seglens check for the steps that fix this.");
 }
 
+void countAsLossForExitCode(Session& session)
+{
+    const std::optional<core::Severity> failOn = core::parseSeverity(session.arguments().failOn);
+    if (failOn && core::isAtLeast(core::Severity::Loss, *failOn)) {
+        session.setResult(kExitFindings);
+    }
+}
+
 /// Ends the answer with the permission to start. An unsafe start counts as a loss for --fail-on.
 void concludeWithPermission(Session& session, const core::StartPermission& permission)
 {
@@ -254,9 +263,8 @@ void concludeWithPermission(Session& session, const core::StartPermission& permi
     sheet.tone = isUnsafe ? core::SheetTone::Loss : core::SheetTone::Info;
     session.print(sheet);
 
-    const std::optional<core::Severity> failOn = core::parseSeverity(session.arguments().failOn);
-    if (isUnsafe && failOn && core::isAtLeast(core::Severity::Loss, *failOn)) {
-        session.setResult(kExitFindings);
+    if (isUnsafe) {
+        countAsLossForExitCode(session);
     }
 }
 
@@ -300,6 +308,7 @@ public:
             session_.fail(counted.error());
             return;
         }
+        warnOfHeldSegments();
         showOutcomes();
         showPartitions();
         if (loss_.permission().state() == core::StartState::Unsafe) {
@@ -470,6 +479,21 @@ private:
             json.endObject();
         }
         json.endArray();
+    }
+
+    /// Whoever previews a running broker is about to restart it, and here the stop itself loses records.
+    void warnOfHeldSegments()
+    {
+        if (core::checkHeldSegments(case_).findings.empty()) {
+            return;
+        }
+        const core::Text warning = core::sentence(
+            CORE_TEXT("core", "Do not stop the broker. It has deleted segments open, which this preview counts as "
+                              "lost. Run seglens check for the steps that rescue them."));
+        session_.print(core::Sheet{.answer = {warning}, .tone = core::SheetTone::Loss});
+        document_.line();
+        previews_.front().noteRoutine(warning); // for JSON
+        countAsLossForExitCode(session_);
     }
 
     void showOutcomes()
