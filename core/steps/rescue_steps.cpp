@@ -33,46 +33,92 @@ using RescueCertainty = Rescue::Certainty;
 /// The test of `find` for a deleted segment. What Kafka deletes has a suffix in its name or in its directory's.
 constexpr const char* kIsDeletedSegment = R"sh(-lname "*[0-9]/0???????????????????.log (deleted)")sh";
 
-/// Sets $lock to the broker's descriptor of .lock.
-constexpr const char* kFindLockScript = R"sh(set -e; cd /; lock=; for f in /proc/[0-9]*/fd/*; do )sh"
-                                        R"sh(if [ $f -ef "$1/.lock" ]; then lock=$f; break; fi; done; )sh";
+/// A report has relative paths. `find` fails in a working directory that the broker's user may not read.
+constexpr const char* kResolvePathsScript =
+    R"sh(set -e; d=$(realpath -e -- "$1"); set -- "$d" "$(realpath -ms -- "$2")"; cd /; )sh";
+
+/// Sets $lock to the broker's descriptor of .lock, which may be deleted too.
+constexpr const char* kFindLockScript =
+    R"sh(lock=; for f in $(find /proc/[0-9]*/fd -lname "*/.lock" -o -lname "*/.lock (deleted)" 2>/dev/null); do )sh"
+    R"sh(if d=$(readlink $f) && [ "${f%/fd/*}/root${d%/*}" -ef "$1" ]; then lock=$f; break; fi; done; )sh";
+
+/// After a reboot another process can have the holder's ID, but not its working directory.
+constexpr const char* kHolderLivesTest = R"sh([ "$2/fd/../cwd/open" -ef "$2/open" ])sh";
 
 /// Another user's process must not pass for one without deleted files. `find` fails if a connection closes meanwhile.
 std::string findDeletedScript()
 {
-    return fmt::format(R"sh({}: "${{lock:?no broker of this user runs in $1}}"; )sh"
+    return fmt::format(R"sh({}{}: "${{lock:?no broker of this user runs in $1}}"; )sh"
                        R"sh(files=$(find ${{lock%/*}} {} 2>/dev/null || true); )sh",
-                       kFindLockScript, kIsDeletedSegment);
+                       kResolvePathsScript, kFindLockScript, kIsDeletedSegment);
 }
 
 constexpr const char* kListDeletedScript = R"sh(for f in $files; do readlink $f; done)sh";
 
+/// A second run for the same broker takes over the first holder's files, some of which the broker may have closed.
+std::string findEarlierHolderScript()
+{
+    return fmt::format(R"sh(old=; if {} && [ "$2/broker" -ef ${{lock%/fd/*}} ]; then old=$2.$$; )sh"
+                       R"sh(files="$(find $(readlink "$2/fd") {}) $files"; fi; )sh",
+                       kHolderLivesTest, kIsDeletedSegment);
+}
+
 constexpr const char* kHoldOpenScript =
     R"sh(: "${files:?no deleted segment is open}"; )sh"
     // The folder of an earlier rescue may have the only copy of other records.
-    R"sh(if [ -e "$2" ]; then mv -T "$2" "$2.$$"; fi; mkdir -m 700 "$2"; cd "$2"; mkdir home; )sh"
+    R"sh(if [ -e "$2" ]; then mv -T "$2" "$2.$$"; fi; mkdir -m 700 "$2"; cd "$2"; mkdir home copy; )sh"
     R"sh(ln -s ${lock%/fd/*} broker; top=$(readlink $lock); ulimit -n hard; )sh"
     R"sh(for f in $files; do exec {n}<$f; f=$(readlink /proc/$$/fd/$n); f=${f% *}; d=${f%/*}; p=${d##*/}; )sh"
     // A broker in a container knows the log directory by another path.
     R"sh(if [ "${d%/*}" = "${top%/*}" ]; then d=$1/$p; fi; )sh"
     R"sh(mkdir -p "open/$p"; ln -sf ../../fd/$n "open/$p/${f##*/}"; ln -sfn "$d" "home/$p"; done; )sh"
     R"sh(trap "" HUP; setsid sh -c "while [ -d open ]; do sleep 1; done" </dev/null >/dev/null 2>&1 & )sh"
-    R"sh(ln -s /proc/$!/fd fd; du -shL open)sh";
+    R"sh(ln -s /proc/$!/fd fd; if [ -n "$old" ]; then mv -T "$old/copy" copy; rm -r "$old"; fi; du -shL open)sh";
 
 /// Retention can go by the time of a file, which -p keeps.
-constexpr const char* kCopyHeldScript = R"sh(set -e; cd "$2"; cp -RLp open/. copy; find copy -exec sync {} +)sh";
+constexpr const char* kCopyHeldScript = R"sh(cd "$2"; cp -RLp open/. copy; find copy -exec sync {} +)sh";
 
 /// A combined node still writes its metadata log after it has released the lock, so the process counts.
 constexpr const char* kNeedsEndedBrokerScript =
     R"sh(if [ -e "$2/broker/root" ]; then echo The broker still runs >&2; exit 1; fi; )sh";
 
-constexpr const char* kEndHolderScript = R"sh(; rm -r open; sleep 2)sh";
+std::string needsHolderScript(std::string_view otherwise)
+{
+    return fmt::format(
+        R"sh(set -e; {} || {{ echo "No background process has the segments open. {}" >&2; exit 1; }}; )sh",
+        kHolderLivesTest, otherwise);
+}
+
+/// Copying takes time, so the look for segments that the holder lacks comes last.
+std::string firstCopyScript()
+{
+    return fmt::format(
+        R"sh({}{}; for f in $(find broker/fd/ {} 2>/dev/null); do t=$(readlink $f); t=${{t% *}}; )sh"
+        R"sh([ $f -ef "open${{t#"${{t%/*/*}}"}}" ] || {{ echo "More segments were deleted. Do not stop the broker. )sh"
+        R"sh(End what deletes them, then repeat the previous command and this one." >&2; exit 1; }}; done)sh",
+        needsHolderScript("Repeat the previous command."), kCopyHeldScript, kIsDeletedSegment);
+}
+
+std::string lastCopyScript()
+{
+    return needsHolderScript("Go on with the copies that you have.") + kNeedsEndedBrokerScript + kCopyHeldScript +
+           "; rm -r open; sleep 2";
+}
+
+/// The last copy ends the holder, so one that lives may have more. If it has died, the copies are all that is left.
+std::string needsLastCopyScript()
+{
+    return fmt::format(R"sh(if {}; then echo "The copies may lack the last records. )sh"
+                       R"sh(Repeat the previous command once the broker has ended." >&2; exit 1; fi; )sh",
+                       kHolderLivesTest);
+}
 
 /// A file of the same name is replaced only if it is the beginning of the copy. A broker that was restarted in between
 /// has put new records there.
 constexpr const char* kPutBackScript =
     R"sh(if [ -n "$lock" ]; then echo The broker still runs >&2; exit 1; fi; cd "$2/copy"; rc=0; )sh"
-    R"sh(for f in $(find . -type f); do d=$(readlink "../home/${f%/*}"); to=$d/${f##*/}; [ -d "$d" ] || mkdir "$d"; )sh"
+    R"sh(files=$(find . -type f); : "${files:?no segment was copied}"; )sh"
+    R"sh(for f in $files; do d=$(readlink "../home/${f%/*}"); to=$d/${f##*/}; [ -d "$d" ] || mkdir "$d"; )sh"
     R"sh(if [ ! -e "$to" ] || cmp -sn $(stat -c %s "$to") $f "$to"; then cp -p $f "$to"; sync "$to" "$d"; )sh"
     R"sh(else echo "Not replaced, because it has other data: $to" >&2; rc=1; fi; done; exit $rc)sh";
 
@@ -115,8 +161,8 @@ public:
     {
         add(CORE_TEXT("core", "As the broker's user, keep the deleted segments open in a background process. This "
                               "prints their size, which must fit into the folder at the end of the command."),
-            script(findDeletedScript() + kHoldOpenScript));
-        add(CORE_TEXT("core", "Copy them at once. Producers can go on writing."), script(kCopyHeldScript));
+            script(findDeletedScript() + findEarlierHolderScript() + kHoldOpenScript));
+        add(CORE_TEXT("core", "Copy them at once. Producers can go on writing."), script(firstCopyScript()));
     }
 
     void restoreAndStart()
@@ -127,9 +173,9 @@ public:
         stop.brokers = {rescue_.broker};
 
         add(CORE_TEXT("core", "Copy the segments again, to get the records that were written since."),
-            script(std::string(kNeedsEndedBrokerScript) + kCopyHeldScript + kEndHolderScript));
+            script(lastCopyScript()));
         add(CORE_TEXT("core", "Put the copies back into their partitions."),
-            script(std::string(kFindLockScript) + kPutBackScript));
+            script(kResolvePathsScript + needsLastCopyScript() + kFindLockScript + kPutBackScript));
 
         if (rescue_.isForOrigin) {
             add("").text = bringProgramText(rescue_.origin);

@@ -7,6 +7,7 @@
 #include <csignal>
 #include <fcntl.h>
 #include <fstream>
+#include <sstream>
 #include <sys/prctl.h>
 #include <sys/wait.h>
 #include <unistd.h>
@@ -98,6 +99,32 @@ struct RescueBench : test::StepBench {
     }
 };
 
+/// The commands of the report, which has relative paths.
+class ReportedRescue {
+public:
+    enum Script : std::uint8_t { Hold, Copy, CopyAgain, PutBack };
+
+    ReportedRescue()
+    {
+        std::istringstream report(RescueBench::run("report data -o -").out);
+        for (std::string line; std::getline(report, line);) {
+            if (test::mentions(line, "bash -c ")) {
+                commands_.push_back(line.substr(0, line.rfind(' ')) + " saved");
+            }
+        }
+    }
+
+    /// Empty if it succeeds.
+    std::string failureOf(Script script) const
+    {
+        const bool succeeds = std::system((commands_.at(script) + " >/dev/null 2>errors").c_str()) == 0;
+        return succeeds ? "" : "failed: " + test::asText(test::readFile("errors"));
+    }
+
+private:
+    std::vector<std::string> commands_;
+};
+
 } // namespace
 
 class TestRescue : public QObject {
@@ -112,6 +139,8 @@ private Q_SLOTS:
         QTest::newRow("oldest") << "rm *0000.*" << 1;
         QTest::newRow("middle") << "rm *1178.log" << 1;
         QTest::newRow("active") << "rm *2793.log" << 1;
+        QTest::newRow("with the lock") << "rm *0000.* ../.lock" << 1;
+        QTest::newRow("only the lock") << "rm ../.lock" << 0;
         QTest::newRow("directory") << "rm -r ../orders-0" << 6;
         QTest::newRow("active replaced") << "cp *2793.log x; mv x *2793.log" << 1;
         QTest::newRow("closed replaced") << "cp *1178.log x; mv x *1178.log" << 0;
@@ -154,6 +183,81 @@ private Q_SLOTS:
         const auto lock = core::HeldLock::take("data/.lock", /*create=*/true);
         RescueBench::verifyAllAnswersForbidStop();
         QVERIFY(!RescueBench::check().has(kHeldOpenId));
+    }
+
+    void aBrokerWithoutItsLockFileRefusesChanges()
+    {
+        const RescueBench bench;
+        BrokerWithOpenFiles broker("data");
+        std::filesystem::remove("data/.lock");
+        QCOMPARE(core::probeLock("data"), core::LockState::Held);
+        QCOMPARE(RescueBench::run("repair data --lossless --yes").exitCode, 4);
+
+        // Now only the active segment shows the broker, and the repair is of an older segment's index.
+        test::writeFile("data/.lock", {});
+        QCOMPARE(RescueBench::run("repair data --lossless --yes").exitCode, 4);
+
+        std::filesystem::remove("data/.lock");
+        QCOMPARE(core::probeLock("data"), core::LockState::Held);
+        broker.stop();
+        QCOMPARE(RescueBench::run("repair data --lossless --yes").exitCode, 0);
+    }
+
+    void thePreviewForbidsTheStop()
+    {
+        const RescueBench bench;
+        const BrokerWithOpenFiles broker("data");
+        QCOMPARE(RescueBench::run("preview data").exitCode, 0);
+        QCOMPARE(std::system("rm data/orders-0/*1178.log"), 0);
+        for (const char* command : {"preview data", "preview data --json"}) {
+            const test::CliRun preview = RescueBench::run(command);
+            QCOMPARE(preview.exitCode, 1);
+            QVERIFY(test::mentions(preview.out, "Do not stop the broker"));
+        }
+    }
+
+    void laterDeletionsAndRecordsAreNotLeftBehind()
+    {
+        const std::string active = "data/orders-0/00000000000000002793.log";
+        const RescueBench bench;
+        const std::string before = test::asText(test::readFile(active));
+        BrokerWithOpenFiles broker("data");
+        QCOMPARE(std::system("rm data/.lock data/orders-0/*1178.log"), 0);
+        const ReportedRescue rescue;
+        QCOMPARE(rescue.failureOf(ReportedRescue::Hold), "");
+        const std::filesystem::path firstHolder = std::filesystem::read_symlink("saved/fd").parent_path();
+
+        std::filesystem::remove(active);
+        QVERIFY(test::mentions(rescue.failureOf(ReportedRescue::Copy), "More segments were deleted"));
+        QCOMPARE(rescue.failureOf(ReportedRescue::Hold), "");
+        QCOMPARE(rescue.failureOf(ReportedRescue::Copy), "");
+
+        broker.append(active, "last");
+        broker.stop();
+        QVERIFY(test::mentions(rescue.failureOf(ReportedRescue::PutBack), "may lack the last records"));
+        QCOMPARE(rescue.failureOf(ReportedRescue::CopyAgain), "");
+        QCOMPARE(rescue.failureOf(ReportedRescue::PutBack), "");
+        QVERIFY(test::asText(test::readFile(active)) == before + "last");
+        QTRY_VERIFY(::access((firstHolder / "cwd").c_str(), F_OK) != 0);
+    }
+
+    void theFirstCopiesOutlastAReboot()
+    {
+        const std::string segment = "data/orders-0/00000000000000001178.log";
+        const RescueBench bench;
+        const auto before = test::readFile(segment);
+        BrokerWithOpenFiles broker("data");
+        std::filesystem::remove(segment);
+        const ReportedRescue rescue;
+        QCOMPARE(rescue.failureOf(ReportedRescue::Hold), "");
+        QCOMPARE(rescue.failureOf(ReportedRescue::Copy), "");
+
+        // Other processes get the IDs of the holder and of the broker.
+        broker.stop();
+        QCOMPARE(std::system("ln -sfn /proc/$PPID/fd saved/fd && ln -sfn /proc/$PPID saved/broker"), 0);
+        QVERIFY(test::mentions(rescue.failureOf(ReportedRescue::CopyAgain), "Go on with the copies"));
+        QCOMPARE(rescue.failureOf(ReportedRescue::PutBack), "");
+        QVERIFY(test::readFile(segment) == before);
     }
 
     void theCommandsRescueTheLastBytes()
