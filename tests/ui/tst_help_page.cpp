@@ -84,9 +84,9 @@ private Q_SLOTS:
     {
         const test::PartitionCopy copy;
         const ShownWindow shown(test::fixture("ticket/repair-exits-zero") + "/repair-exits-zero/data", copy.backups());
-        const auto permission = [&shown] { return shown.window->findChild<QLabel*>(u"overview.permission"_s); };
-        QTRY_VERIFY_WITH_TIMEOUT(shown.isReady() && permission() != nullptr, 30'000);
-        QCOMPARE(permission()->text(), u"Do not start broker 1 yet."_s);
+        const auto* const inBar = shown.window->findChild<QWidget*>(u"verdict"_s)->findChild<ui::ElidedLabel*>();
+        QTRY_VERIFY2_WITH_TIMEOUT(inBar->text().startsWith(u"Do not start broker 1 yet. "), qPrintable(inBar->text()),
+                                  30'000);
     }
 
     void pagesFitANarrowDock()

@@ -77,7 +77,7 @@ private Q_SLOTS:
     {
         core::Finding unsent = finding(Severity::Info);
         unsent.id = "segments-not-sent";
-        QVERIFY(words({finding(Severity::Loss)}).start.headline.startsWith(u"The broker will start"));
+        QVERIFY(words({finding(Severity::Loss)}).start.headline.startsWith(u"This log will load"));
         QCOMPARE(words({finding(Severity::Loss), unsent}).start.headline, u"The next startup is unknown"_s);
     }
     void stillChecking();

@@ -175,7 +175,7 @@ void TestStartupView::saysWhatTheBrokerDid()
 void TestStartupView::acknowledgedRecordsAreFetchedFirst()
 {
     Bench bench("torn-30-unclean"); // its high watermark, 181, covers the incomplete batch
-    QVERIFY2(bench.spoken().contains(u"Do not start it yet."_s), qPrintable(bench.spoken()));
+    QVERIFY2(bench.spoken().contains(u"Do not start any broker yet."_s), qPrintable(bench.spoken()));
 
     bench.document().setStatedSource(core::StartOptions::Source::Crashed);
     QTRY_VERIFY(bench.spoken().contains(u"copy the partition from a replica"_s));
@@ -188,7 +188,7 @@ void TestStartupView::tornTailIsTheBrokersWork()
     std::ofstream(bench.logDir().toStdString() + "/replication-offset-checkpoint") << "0\n1\ntorn-30-unclean 0 147\n";
     bench.open();
     const StartWords words = wordStart(bench.document().verdict().startup);
-    QCOMPARE(words.headline, u"The broker will start"_s);
+    QCOMPARE(words.headline, u"This log will load"_s);
     QCOMPARE(words.look, Look::Ok);
     QVERIFY(words.details.value(0).contains(u"147"_s) && words.details.value(0).contains(u"2,513"_s));
     QVERIFY(bench.spoken().contains(u"Start the broker. It repairs this problem itself"_s));
@@ -231,7 +231,7 @@ void TestStartupView::cleanStartDoesNotNotice()
     QCOMPARE(bench.json["result"]["logEndOffset"].get<int>(), 181); // the damaged batch is still there
     QVERIFY(bench.starts().foundClean());
     const StartWords words = wordStart(bench.document().verdict().startup);
-    QCOMPARE(words.headline, u"The broker will start, but can give wrong results"_s);
+    QCOMPARE(words.headline, u"This log will load, but can give wrong results"_s);
     QCOMPARE(words.look, Look::Wrong);
     // The same files without the marker: the batch, offsets 177 to 180, is cut off.
     bench.press(Qt::Key_C);
@@ -439,7 +439,7 @@ void TestStartupView::nothingToChange()
     bench.settle();
     QVERIFY(bench.starts().foundClean());
     const StartWords words = wordStart(bench.document().verdict().startup);
-    QCOMPARE(words.headline, u"The broker will start"_s);
+    QCOMPARE(words.headline, u"This log will load"_s);
     QCOMPARE(words.details, QStringList{u"No data is lost."_s});
     QCOMPARE(bench.view->side().matrix().matrix().chosen().data().toString(), u"starts"_s);
     QVERIFY(spokenFacts(bench.view->side()).contains(u"Lost: nothing"_s));

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "core/health/permission/permission_of_case.h"
 #include "core/io/path.h"
 
 namespace ui {
@@ -13,11 +14,12 @@ std::vector<CaseProblem> problemsOfCase(const core::Assessment& whole)
         if (incident.first.kind != core::Incident::Kind::Problem) {
             continue;
         }
-        CaseProblem problem{.title = incident.listedTitle(), .severity = incident.first.severity};
+        CaseProblem problem{.title = incident.listedTitle(),
+                            .severity = incident.first.severity,
+                            .holds = core::holdsOfIncident(whole, incident.first)};
         for (const std::size_t number : incident.findings) {
             const core::Finding& finding = whole.findings.at(number);
             problem.partitions.insert(core::lastName(std::string(finding.partition())));
-            problem.stopsBroker = problem.stopsBroker || finding.effect == core::BrokerEffect::WillNotStart;
         }
         problems.push_back(std::move(problem));
     }

@@ -14,7 +14,7 @@ struct CaseProblem {
     core::Text title = {};
     core::Severity severity = core::Severity::Info;
     std::set<std::string> partitions = {}; // TOPIC-PARTITION of each finding; "" stands for a log dir's own files
-    bool stopsBroker = false;
+    core::StartPermission holds = {};      // of the brokers whose start it forbids
 };
 
 std::vector<CaseProblem> problemsOfCase(const core::Assessment& whole);

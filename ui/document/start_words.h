@@ -15,7 +15,7 @@ namespace ui {
 
 struct StartWords {
     Look look = Look::Info;
-    QString headline;    // "The broker will start and discard 34 records"
+    QString headline;    // "This log will load, but records are missing", or the permission to start
     QStringList details; // at most two sentences
     friend bool operator==(const StartWords&, const StartWords&) = default;
 };

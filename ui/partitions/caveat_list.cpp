@@ -36,7 +36,7 @@ QStringList smallPrintOf(const core::Assessment& assessment, const Document& doc
     const core::Verdict& verdict = assessment.verdict;
     QStringList caveats{localized(assessment.onlyCopyNote)};
 
-    // The bar says either what was read or what the startup does. The other one stands here.
+    // A hold takes the place of what was read in the bar.
     if (!belowSizes) {
         const auto [counted, read] = splitSentence(localized(assessment.summary));
         caveats << (startupWarning(document).isEmpty() ? predictedStartup(assessment) : read);
@@ -59,19 +59,10 @@ QString startupWarning(const Document& document)
     if (assessment == nullptr || document.canGoUp()) {
         return {};
     }
-    const core::Verdict& verdict = assessment->verdict;
 
-    // Beside a hold, "The brokers will start" would read as leave to start them.
-    const bool showsHarm = verdict.startup.outcome == core::NextStartup::Outcome::WillNotStart ||
-                           verdict.startup.outcome == core::NextStartup::Outcome::DirOffline ||
-                           verdict.startup.lostRecords > 0;
-    if (!showsHarm && assessment->startPermission.state() == core::StartState::Unsafe) {
-        return localizedAll(core::shownPermission(*assessment)).value(0);
-    }
-
-    const Look look = lookOf(verdict.startup.rating);
-    const bool goesWrong = verdict.problem.severity && look != Look::Ok && look != Look::Info;
-    return goesWrong ? predictedStartup(*assessment) : QString();
+    // As the title above a list of problems, leave to start would read as an all-clear.
+    const bool isHeld = assessment->startPermission.state() == core::StartState::Unsafe;
+    return isHeld ? localizedAll(core::shownPermission(*assessment)).value(0) : QString();
 }
 
 CaveatList::CaveatList(const ViewContext& context, QWidget* parent)

@@ -13,8 +13,8 @@ struct Assessment;
 
 namespace ui {
 
-/// What goes wrong at the next startup, for the bar above the Overview's incidents. Empty if nothing does, if that is
-/// unknown, or if only a part of the case is in view.
+/// "Do not start broker 1 yet. ...", for the bar above the Overview's incidents. Empty if no start is unsafe, or if
+/// only a part of the case is in view.
 QString startupWarning(const Document& document);
 
 class CaveatList : public QWidget {

@@ -55,6 +55,7 @@
 #include "ui/window/start_selectors.h"
 #include "ui/window/status_line.h"
 #include "ui/window/verdict_bar.h"
+#include "ui/window/verdict_permission.h"
 #include "ui/window/verdict_question.h"
 #include "ui/window/whereabouts.h"
 #include "ui/window/window_actions.h"
@@ -141,7 +142,7 @@ AccessSign accessSignOf(const Document& document)
                 MainWindow::tr("A broker is running on this log directory, so its files may change at any time."),
                 true};
     }
-    if (document.hasWritten()) {
+    if (document.hasWritten() || document.isOutdated()) {
         return {MainWindow::tr("Files changed"), onlyRepairs};
     }
     if (document.hasGlance() && !document.isOnDisk()) {
@@ -173,11 +174,6 @@ void addCaseProblems(const Document& document, VerdictWords& words, BarPlace& pl
         if (!words.keepsAdvice) {
             words.adviceText.clear(); // it would say that there is nothing to do
         }
-    }
-
-    const auto outage = std::ranges::find_if(problems, &CaseProblem::stopsBroker);
-    if (outage != problems.end() && document.verdict().startup.rating != core::Rating::Blocked) {
-        words.start = {.look = lookOf(outage->severity), .headline = localized(outage->title), .details = {}};
     }
 }
 
@@ -655,6 +651,7 @@ void MainWindow::adoptWorkspace(Workspace* workspace)
     connect(&document, &Document::filesChanged, this, [this] {
         banner_->show({QStringLiteral("changed"), tr("Files changed on disk since they were read."), tr("Reload"),
                        [this] { workspace_->document().reload(); }});
+        refreshLock();
     });
     connect(&document, &Document::jobStarted, actions_, &ActionRegistry::refresh);
     connect(&document, &Document::jobFinished, actions_, &ActionRegistry::refresh);
@@ -771,6 +768,7 @@ void MainWindow::refreshVerdict()
     if (page != u"overview" || document.canGoUp()) {
         addCaseProblems(document, words, place);
     }
+    addPermission(document, words.start);
     const bool showsPlan = page == u"plan" || page == u"replicas";
     if ((words.button == Button::ShowFix && (showsPlan || page == u"health")) ||
         (words.button == Button::Plan && !document.isOnDisk())) {

@@ -160,7 +160,7 @@ private Q_SLOTS:
     {
         bench_->open(QString::fromStdString(test::fixture("ticket/zero-page") + "/zero-page/dmg"));
         bench_->window().resize(1366, 768);
-        const QString warning = u"The broker will not start."_s;
+        const QString warning = u"Do not start broker 1 yet. Startup would fail."_s;
         QCOMPARE(shown(u"verdict"_s)->findChild<ui::ElidedLabel*>()->text(), warning);
         QVERIFY(!textsIn(*shown(u"overview.caveats"_s)).contains(warning));
 

@@ -508,9 +508,28 @@ private Q_SLOTS:
 
         const std::vector<ui::CaseProblem> problems = bench_->document().caseProblems();
         QCOMPARE(problems.size(), std::size_t{1});
-        QVERIFY(problems.front().stopsBroker && problems.front().partitions.contains("prod.iot.live-gps-0"));
+        QCOMPARE(problems.front().holds.state(), core::StartState::Unsafe);
+        QVERIFY(problems.front().partitions.contains("prod.iot.live-gps-0"));
         const QString bar = window().findChild<ui::VerdictBar*>()->accessibleName();
-        QVERIFY2(bar.contains(u"will not start") && !bar.contains(u"The broker will start"), qPrintable(bar));
+        QVERIFY2(bar.contains(u"will not start") && bar.contains(u"Do not start broker"), qPrintable(bar));
+    }
+
+    /// A real broker takes the whole log directory offline for one malformed leader epoch checkpoint.
+    void aHealthyPartitionDoesNotSpeakForItsBroker()
+    {
+        const QTemporaryDir folder;
+        const std::string logDir = folder.path().toStdString() + "/data";
+        test::copyTree(test::fixture("drills/healthy") + "/kafka-1", logDir);
+        test::writeFile(logDir + "/payments-0/leader-epoch-checkpoint", test::ofText("garbage\n"));
+        const auto startInBar = [this] { return window().findChild<ui::VerdictBar*>()->words().start.headline; };
+
+        open(QString::fromStdString(logDir + "/orders-0"));
+        QTRY_COMPARE(startInBar(), u"This log will load"_s);
+
+        open(QString::fromStdString(logDir));
+        bench_->document().openPartition(u"orders-0"_s);
+        settle();
+        QTRY_COMPARE(startInBar(), u"Do not start broker 1 yet."_s);
     }
 
     void theWindowFollowsARenamedDirectory_data()
