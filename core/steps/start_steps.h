@@ -11,7 +11,7 @@ namespace core {
 
 /// It quotes the permission (permission_words.h), since a host alone can prove no more than that.
 inline constexpr const char* kPreviewOwnStartup =
-    CORE_TEXT("core", "Go on only if a preview allows the start or says \"Its own files will load\".");
+    CORE_TEXT("core", "Go on only if a preview allows it or says \"own files will load\".");
 
 /// Goes by StepBroker::proof. `procedure` comes from orderSteps().
 void proveStarts(std::vector<Step>& procedure, std::span<const StepBroker> brokers);

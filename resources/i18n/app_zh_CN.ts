@@ -8486,10 +8486,6 @@
         <translation>启动会将该目录重命名为 -stray。Kafka 3.7 之前则会将其删除。</translation>
     </message>
     <message>
-        <source>Keep the brokers stopped.</source>
-        <translation>先不要启动这些 broker。</translation>
-    </message>
-    <message>
         <source>Startup is predicted to fail or to take the log directory offline. No other finding explains why.</source>
         <translation>预计启动会失败或使日志目录离线，而其他检查结果都无法解释原因。</translation>
     </message>
@@ -9480,10 +9476,6 @@
         <translation>磁盘或其文件系统发生故障</translation>
     </message>
     <message>
-        <source>Look at dmesg, df and the mount options. Repair or replace the volume, and run seglens check on it before the broker starts. Copy a failing disk with ddrescue first.</source>
-        <translation>查看 dmesg、df 和挂载选项。修复或更换该卷，并在 broker 启动前对其运行 seglens check。磁盘即将损坏时，先用 ddrescue 复制。</translation>
-    </message>
-    <message>
         <source>A read went beyond the end of a segment</source>
         <translation>读取超出了日志段的末尾</translation>
     </message>
@@ -9918,14 +9910,6 @@
     <message>
         <source>In its last run, the broker failed, did not become ready or lost a log directory. The finding quotes the log line that shows why, along with the root cause.</source>
         <translation>broker 在最后一次运行中失败、未能就绪或失去了一个日志目录。该检查结果会引用说明原因的日志行及其根本原因。</translation>
-    </message>
-    <message>
-        <source>{broker} does not start. {problem}.</source>
-        <translation>{broker} 无法启动。{problem}。</translation>
-    </message>
-    <message>
-        <source>{broker} does not become ready. {problem}.</source>
-        <translation>{broker} 无法就绪。{problem}。</translation>
     </message>
     <message>
         <source>{broker} has stopped. {problem}.</source>
@@ -12542,10 +12526,6 @@
     <message>
         <source>Usually the disk is full. Otherwise the disk has failed, or the file was truncated while it was mapped.</source>
         <translation>通常是磁盘已满。否则就是磁盘故障，或文件在映射期间被截断。</translation>
-    </message>
-    <message>
-        <source>Look at df and dmesg. Enlarge or repair the volume, and run seglens check on it before the broker starts.</source>
-        <translation>请查看 df 和 dmesg。扩容或修复该卷，并在 broker 启动前对它运行 seglens check。</translation>
     </message>
     <message>
         <source>A position in a segment of almost 2 GiB overflows</source>
@@ -16314,16 +16294,8 @@
         <translation>只执行 broker 的索引健全性检查</translation>
     </message>
     <message>
-        <source>Do not print the entries of an index</source>
-        <translation>不显示索引项</translation>
-    </message>
-    <message>
         <source>Skip batches that end beyond position N</source>
         <translation>跳过结束于物理位置 N 之后的批次</translation>
-    </message>
-    <message>
-        <source>Accepted for compatibility with kafka-dump-log; has no effect</source>
-        <translation>为兼容 kafka-dump-log 而接受，不起作用</translation>
     </message>
     <message>
         <source>Key decoder: Kafka&apos;s StringDecoder, IntegerDecoder or LongDecoder</source>
@@ -18626,10 +18598,6 @@
         <translation>文件复制不完整，或文件系统修复时截断了该文件。</translation>
     </message>
     <message>
-        <source>Replication never fills a gap. Before the broker starts, restore the .log file from a backup, or copy the partition from a replica that has these offsets and all later ones intact.</source>
-        <translation>副本复制不会填补空缺。请在 broker 启动前从备份恢复 .log 文件，或从这些偏移量及其后所有偏移量都完好的副本复制该分区。</translation>
-    </message>
-    <message>
         <source>Proposed topic ID</source>
         <translation>建议的主题 ID</translation>
     </message>
@@ -20014,10 +19982,6 @@
         <translation>时间索引为空</translation>
     </message>
     <message>
-        <source>A rolled segment&apos;s time index ends with its largest timestamp. If the index is empty, retention uses the modification time of the .log file instead.</source>
-        <translation>已滚动日志段的时间索引以其最大时间戳结尾。若索引为空，保留策略会改用 .log 文件的修改时间。</translation>
-    </message>
-    <message>
         <source>Empty time index: segment {segment} has timestamps up to {maxTimestamp} but no index entries.</source>
         <translation>时间索引为空：日志段 {segment} 的时间戳最大为 {maxTimestamp}，却没有索引项。</translation>
     </message>
@@ -20166,10 +20130,6 @@
     <message>
         <source>Time index ends too early</source>
         <translation>时间索引末项过早</translation>
-    </message>
-    <message>
-        <source>Time-based retention uses a rolled segment&apos;s last time index entry. If that is older than the newest record, the segment can be deleted too early.</source>
-        <translation>基于时间的保留策略依据已滚动日志段的最后一个时间索引项。若它早于最新的消息，日志段可能被过早删除。</translation>
     </message>
     <message>
         <source>The time index of segment {segment} ends too early. It ends at {entryTimestamp}, but the largest record timestamp is {maxTimestamp}.</source>
@@ -21706,14 +21666,6 @@
     <message>
         <source>One flipped bit at position %1 is restored, and the CRC matches again.</source>
         <translation>恢复物理位置 %1 处翻转的一个比特，CRC 随即重新匹配。</translation>
-    </message>
-    <message>
-        <source>Check %1 together with the fetched copies and follow the steps shown, but do not start any broker yet.</source>
-        <translation>将 %1 与取得的副本一起检查，并按给出的步骤操作，但暂时不要启动任何 broker。</translation>
-    </message>
-    <message>
-        <source>Check %1 and follow the steps shown, but do not start any broker yet.</source>
-        <translation>检查 %1，并按给出的步骤操作，但暂时不要启动任何 broker。</translation>
     </message>
     <message>
         <source>%1 Do not accept any loss until you have a result from %2, which may have the records.</source>
@@ -23262,10 +23214,6 @@
         <translation>设置 %1，或挂载此 broker 自己的卷。不要删除 meta.properties：使用新 ID 时，broker 不会为这些分区提供服务。</translation>
     </message>
     <message>
-        <source>%1, but may not become ready</source>
-        <translation>%1，但可能无法就绪</translation>
-    </message>
-    <message>
         <source>%1, but data is lost or at risk</source>
         <translation>%1，但数据已丢失或有丢失风险</translation>
     </message>
@@ -23288,10 +23236,6 @@
     <message>
         <source>The log directory will go offline</source>
         <translation>日志目录将离线</translation>
-    </message>
-    <message>
-        <source>%1, but treat a partition as stray</source>
-        <translation>%1，但会把一个分区视为 stray 分区</translation>
     </message>
     <message>
         <source>Startup can fail after an unclean shutdown</source>
@@ -23692,10 +23636,6 @@
         <translation>如果这些文件是一份拷贝，已满的是本机的磁盘。此时不要删除拷贝中的任何内容，请把它移到有空间的磁盘上再检查。</translation>
     </message>
     <message>
-        <source>The replicas were not compared, because the logs are large. An election can still discard records, so run seglens check before you start a broker.</source>
-        <translation>日志较大，因此没有比较副本。选举仍可能丢弃消息，请在启动 broker 前运行 seglens check。</translation>
-    </message>
-    <message>
         <source>Broker %3 now has the same records as an intact replica and can safely be elected leader. On real files, run seglens repair with --lossless on the log directories of all brokers.</source>
         <translation>broker %3 重新拥有了完好副本中的消息，当选 leader 也不会造成损害。对真实文件，请对所有 broker 的日志目录运行 seglens repair 并加上 --lossless。</translation>
     </message>
@@ -23938,10 +23878,6 @@
     <message>
         <source>%1 more segments, up to segment %2</source>
         <translation>另外 %1 个日志段，直到日志段 %2</translation>
-    </message>
-    <message>
-        <source>The broker can load these files (Kafka %1, %2).</source>
-        <translation>broker 可以加载这些文件（Kafka %1，%2）。</translation>
     </message>
     <message>
         <source>diverged offsets: %1</source>
@@ -24414,10 +24350,6 @@
     <message>
         <source>This log directory and the newer {current} are named after two containers.</source>
         <translation>此日志目录和较新的 {current} 分别以两个容器命名。</translation>
-    </message>
-    <message>
-        <source>Rebuild each affected index from the log before the broker starts.</source>
-        <translation>在 broker 启动前根据日志重建受影响的索引。</translation>
     </message>
     <message>
         <source>The data files confirm this.</source>
@@ -26514,10 +26446,6 @@
         <translation>不是，它停止过</translation>
     </message>
     <message>
-        <source>Do not start it yet.</source>
-        <translation>暂时不要启动它。</translation>
-    </message>
-    <message>
         <source>Were %1 both running throughout the copy?</source>
         <translation>复制期间，%1 是否都一直在运行？</translation>
     </message>
@@ -26536,10 +26464,6 @@
     <message>
         <source>No, at least one was down</source>
         <translation>不是，至少有一个停止过</translation>
-    </message>
-    <message>
-        <source>Do not start them yet.</source>
-        <translation>暂时不要启动它们。</translation>
     </message>
     <message>
         <source>The files look the same after a crash and in a copy of a running broker.</source>
@@ -28300,10 +28224,6 @@
         <translation>暂时不要启动 %1。</translation>
     </message>
     <message>
-        <source>Starting %1 is not proven safe.</source>
-        <translation>尚未证实启动 %1 是安全的。</translation>
-    </message>
-    <message>
         <source>An empty log directory can erase the other replicas. Check the files of all nodes together.</source>
         <translation>空的日志目录可能清空其他副本。请一起检查所有节点的文件。</translation>
     </message>
@@ -28332,16 +28252,8 @@
         <translation>日志目录为空。</translation>
     </message>
     <message>
-        <source>The startup itself is safe.</source>
-        <translation>启动过程本身是安全的。</translation>
-    </message>
-    <message>
         <source>Preview the startup, and start no broker unless the preview allows it.</source>
         <translation>预览启动过程。除非预览结果允许，否则不要启动任何 broker。</translation>
-    </message>
-    <message>
-        <source>Preview the startup, and go on only if the preview allows the start or calls the startup itself safe.</source>
-        <translation>预览启动过程。仅当预览结果允许启动，或表明启动过程本身安全时，才继续。</translation>
     </message>
     <message>
         <source>If seglens preview allows a start: %1</source>
@@ -28472,10 +28384,6 @@
         <translation>如果还要检查数据文件，请在每台 broker 上运行 seglens-collect，或者运行这条命令后再用 seglens report --from 合并：</translation>
     </message>
     <message>
-        <source>Preview the startup, and go on only if that is safe.</source>
-        <translation>预览启动过程，仅当其安全时才继续。</translation>
-    </message>
-    <message>
         <source>Only Seglens on the host can show that the start is safe. %1</source>
         <translation>只有在该主机上运行 Seglens 才能证明启动是安全的。%1</translation>
     </message>
@@ -28556,28 +28464,12 @@
         <translation>如果备份和其他副本都没有受损的消息，请丢弃它们并修复 %1。该命令还会读取未发送的日志段，并拒绝丢失其他消息。此操作可以撤销。</translation>
     </message>
     <message>
-        <source>The broker will start if its other files are intact.</source>
-        <translation>如果其他文件完好，broker 能完成启动。</translation>
-    </message>
-    <message>
         <source>The broker will start if its KRaft metadata is intact.</source>
         <translation>如果 KRaft 元数据完好，broker 能完成启动。</translation>
     </message>
     <message>
         <source>The broker will start.</source>
         <translation>broker 能完成启动。</translation>
-    </message>
-    <message>
-        <source>The brokers will start</source>
-        <translation>各 broker 能完成启动</translation>
-    </message>
-    <message>
-        <source>The broker will start</source>
-        <translation>broker 能完成启动</translation>
-    </message>
-    <message>
-        <source>The broker will start (Kafka %1, %2).</source>
-        <translation>broker 能完成启动（Kafka %1，%2）。</translation>
     </message>
     <message>
         <source>A stopped broker must stay down until Seglens says that it can be started. %1</source>
@@ -28750,10 +28642,6 @@
         <translation>
             <numerusform>下次启动最多会丢弃 %1 的 %n 条消息。</numerusform>
         </translation>
-    </message>
-    <message>
-        <source>%1 and discard %2</source>
-        <translation>%1，并丢弃 %2</translation>
     </message>
     <message>
         <source>Startup can discard %1</source>
@@ -29142,10 +29030,6 @@
     <message>
         <source>With these transaction indexes, a read_committed consumer misses this committed record.</source>
         <translation>按现有的事务索引，read_committed 消费者会漏掉这条已提交的消息。</translation>
-    </message>
-    <message>
-        <source>Run seglens check with --partition for its steps. The full check can follow the start.</source>
-        <translation>运行带 --partition 的 seglens check 可获得处理步骤。完整检查可以在启动之后进行。</translation>
     </message>
     <message>
         <source>A fetch of %1 jumps to offset %2 without an error.</source>
@@ -29642,10 +29526,6 @@
         <translation>只有 log.dirs 指向该目录后，本预览才成立。运行 seglens check 可获得步骤。</translation>
     </message>
     <message>
-        <source>Follow the steps first.</source>
-        <translation>请先按步骤操作。</translation>
-    </message>
-    <message>
         <source>Consumers cannot read them.</source>
         <translation>消费者无法读取这些消息。</translation>
     </message>
@@ -29668,10 +29548,6 @@
     <message>
         <source>Normal: the local log starts at offset {firstBase}. Earlier records, from offset {logStart}, are probably in tiered storage.</source>
         <translation>正常：本地日志从偏移量 {firstBase} 开始。更早的消息（从偏移量 {logStart} 起）很可能在分层存储中。</translation>
-    </message>
-    <message>
-        <source>Before you stop the broker, look for the deleted .log files with ls -l /proc/PID/fd. If it still has them open, copy them from there to another folder, and put them back under their names once it has stopped.</source>
-        <translation>停止 broker 之前，先用 ls -l /proc/PID/fd 查找被删除的 .log 文件。如果它仍打开着这些文件，请从那里把它们复制到别的文件夹，等它停止后再按原名放回。</translation>
     </message>
     <message>
         <source>It can mislead lookups by time once the segment grows.</source>
@@ -29896,8 +29772,8 @@
         <translation>此日志可以加载（Kafka %1，%2）。</translation>
     </message>
     <message>
-        <source>Go on only if a preview allows the start or says &quot;Its own files will load&quot;.</source>
-        <translation>仅当预览结果允许启动，或显示“它自己的文件可以加载”时，才继续。</translation>
+        <source>Go on only if a preview allows it or says &quot;own files will load&quot;.</source>
+        <translation>仅当预览结果允许启动，或显示“自己的文件可以加载”时，才继续。</translation>
     </message>
     <message>
         <source>%1, but the broker may not become ready</source>
@@ -29989,7 +29865,7 @@
     </message>
     <message>
         <source>The broker takes a segment&apos;s largest timestamp from its last time index entry. If that is too old, timestamp lookups miss the newer records, and retention can delete the segment too early.</source>
-        <translation>Broker 以最后一个时间索引项作为日志段的最大时间戳。若它过早，按时间戳查找会漏掉较新的消息，保留策略也可能过早删除该日志段。</translation>
+        <translation>broker 以最后一个时间索引项作为日志段的最大时间戳。若它过早，按时间戳查找会漏掉较新的消息，保留策略也可能过早删除该日志段。</translation>
     </message>
     <message>
         <source>Time index mismatch: entry {entry} has offset {entryOffset}, but its timestamp, {entryTimestamp}, is already reached at offset {rightOffset}.</source>
@@ -30094,10 +29970,6 @@
         <translation>预览启动。</translation>
     </message>
     <message>
-        <source>Start the broker if the preview says that it can be started. For a start that is not proven safe, other brokers must be leading all its replicated partitions.</source>
-        <translation>如果预览表明可以启动，请启动 broker。若启动未被证明安全，则它的所有多副本分区都必须正由其他 broker 担任 leader。</translation>
-    </message>
-    <message>
         <source>Once consumers can read the rescued records, delete the copies.</source>
         <translation>消费者能读到抢救回的消息后，删除复制出的文件。</translation>
     </message>
@@ -30126,10 +29998,6 @@
         <translation>取回的拷贝不能说明其他 broker 现在有什么。请合并新的结果。</translation>
     </message>
     <message>
-        <source>Start no broker until a merge of new results allows it.</source>
-        <translation>在新结果的合并允许之前，不要启动任何 broker。</translation>
-    </message>
-    <message>
         <source>Compare with this copy from another broker, which is only read; repeatable</source>
         <translation>与这份来自其他 broker 的拷贝比较，该拷贝只会被读取；可重复</translation>
     </message>
@@ -30140,10 +30008,6 @@
     <message>
         <source>Directory ID in the quorum</source>
         <translation>仲裁中的目录 ID</translation>
-    </message>
-    <message>
-        <source>Only if the other controllers have a leader, start this one and remove its old directory ID. Otherwise check the files of all nodes together.</source>
-        <translation>仅当其他控制器已有 leader 时，才启动此控制器并移除它的旧目录 ID。否则请把所有节点的文件放在一起检查。</translation>
     </message>
     <message>
         <source>Voter {node} no longer has the directory ID by which the quorum knows it, and the remaining voters are no majority.</source>
@@ -30160,10 +30024,6 @@
     <message>
         <source>Do not edit meta.properties yet. Once the metadata logs are restored, the next answer for all nodes has the commands for the old directory IDs.</source>
         <translation>先不要修改 meta.properties。元数据日志恢复后，针对所有节点的下一次回答会给出写回旧目录 ID 的命令。</translation>
-    </message>
-    <message>
-        <source>On controller {node}, the log directory with the metadata log must get the voter&apos;s old directory.id, and no other may have it. seglens check on that host names the ID.</source>
-        <translation>在控制器 {node} 上，存放元数据日志的日志目录必须使用该投票者的旧 directory.id，其他目录都不能使用它。在该主机上运行 seglens check 可看到此 ID。</translation>
     </message>
     <message>
         <source>A crash may have destroyed records of %1 from offset %2 on.</source>
@@ -32371,10 +32231,6 @@
     <message>
         <source>Rebuild now</source>
         <translation>立即重建</translation>
-    </message>
-    <message>
-        <source>Rebuilds the indexes that have this problem. Nothing is lost, and the rebuild can be undone.</source>
-        <translation>重建存在此问题的索引。不会丢失任何内容，并且可以撤销。</translation>
     </message>
     <message>
         <source>Show plan</source>
