@@ -10,7 +10,7 @@ set(SEGLENS_SLOW_TESTS
   cli.copy_order cli.evidence cli.explain cli.faults cli.harmless_steps cli.history cli.holds cli.live_copies
   cli.log_answers cli.look cli.nothing_vanishes cli.one_answer cli.one_repair cli.origin_steps cli.plan_text
   cli.random_repairs cli.rehearsed_steps cli.repair_order cli.replicas cli.report_account cli.visible_losses
-  cli.host_commands cli.large_broker
+  cli.host_commands cli.large_broker cli.rescue
   root.cli.owners
   ui.account_view ui.case ui.explore ui.first_screen ui.hex_files ui.marks ui.one_loss ui.plan_view_repair
   ui.random_use ui.record_page ui.repair_actions ui.shell_screenshot ui.window_layout ui.zoom)

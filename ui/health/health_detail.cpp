@@ -376,7 +376,8 @@ void FindingDetail::showButtons(const core::Finding& finding, const core::Accoun
     offerButton(plan_, offers_.plan ? tr("Show plan") : QString());
     offerButton(command_, commandOf(finding).isEmpty() ? QString() : tr("Copy command"));
     const bool isLoss = needsReplica(finding) || (incident_.fix != nullptr && needsReplica(*incident_.fix));
-    offerButton(replica_, range != nullptr && needsReplica(*range) && isLoss ? addCopyLabel(context_.document) : QString());
+    offerButton(replica_,
+                range != nullptr && needsReplica(*range) && isLoss ? addCopyLabel(context_.document) : QString());
     offerButton(records_, hasRecords && !offers_.plan && !showsRows() ? tr("Show records") : QString());
     offerButton(bytes_, showsRows() ? tr("Show in Bytes") : QString());
     copy_->setText(tr("Copy picture"));

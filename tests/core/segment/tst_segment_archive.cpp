@@ -321,6 +321,8 @@ void TestSegmentArchive::entriesAreLikeThoseOnDisk()
                 a[i].size = b[i].size = 0;
             }
             a[i].allocated = b[i].allocated = 0;
+            QVERIFY(a[i].identity != b[i].identity); // a copy is another file
+            a[i].identity = b[i].identity;
             QVERIFY2(a[i] == b[i], a[i].name.c_str());
         }
     }

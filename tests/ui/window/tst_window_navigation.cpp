@@ -203,18 +203,12 @@ private Q_SLOTS:
         QVERIFY(broken.shown->window->close());
     }
 
-    void aReloadReadsOnlyWhatIsShown()
+    void aReloadCoversEveryPartition()
     {
         test::WindowBench bench;
         bench.open(bench.demo());
-        // Size and time stay, so only reading the segment shows the change.
         const std::string log = bench.orders().toStdString() + "/00000000000000000000.log";
-        const auto flip = [&log, time = std::filesystem::last_write_time(log)] {
-            test::ByteVector bytes = test::readFile(log);
-            bytes.at(70) ^= std::byte{1};
-            test::writeFile(log, bytes);
-            std::filesystem::last_write_time(log, time);
-        };
+        const auto flip = [&log] { test::flipBitKeepingTime(log, 70); };
         const auto afterReloadOf = [&bench](const QString& dir) {
             bench.document().openPartition(dir);
             bench.settle();
@@ -224,7 +218,7 @@ private Q_SLOTS:
             return bench.window().verdictBar()->words().headline;
         };
         flip();
-        QVERIFY(!afterReloadOf(u"prices-0"_s).contains(u"CRC"));
+        QVERIFY(afterReloadOf(u"prices-0"_s).contains(u"CRC"));
         QVERIFY(afterReloadOf(u"orders-0"_s).contains(u"CRC"));
         flip();
         QVERIFY(!afterReloadOf({}).contains(u"CRC"));

@@ -40,19 +40,19 @@ FileMap cleanedUpTo(std::int64_t offset, FileMap files)
     return files;
 }
 
-/// The replicas of orders-0 on two brokers in ZooKeeper mode, of which broker 2 is the leader and alone in the ISR.
+/// The replicas of orders-0 on two brokers in ZooKeeper mode, of which broker 2 is the leader.
 class TwoBrokers : public StepBench {
 public:
     static constexpr const char* kPaths = "b1 b2 topics.txt";
 
-    TwoBrokers(const FileMap& first, const FileMap& second, const std::string& config)
+    TwoBrokers(const FileMap& first, const FileMap& second, const std::string& config, const char* isr = "2")
     {
         writeBroker(1, first);
         writeBroker(2, second);
         writeFile("topics.txt",
                   ofText(fmt::format("Topic: orders\tPartitionCount: 1\tReplicationFactor: 2\tConfigs: {}\n"
-                                     "\tTopic: orders\tPartition: 0\tLeader: 2\tReplicas: 1,2\tIsr: 2\n",
-                                     config)));
+                                     "\tTopic: orders\tPartition: 0\tLeader: 2\tReplicas: 1,2\tIsr: {}\n",
+                                     config, isr)));
     }
 
     static CheckAnswer check() { return CheckAnswer(run(fmt::format("check {} --json", kPaths))); }
@@ -150,7 +150,19 @@ private Q_SLOTS:
             const TwoBrokers onlyFollower(files, newLeader.files(), "unclean.leader.election.enable=false");
             QCOMPARE(TwoBrokers::check().loss().at("discarded").get<int>(), 0);
         }
-        const TwoBrokers electable(files, newLeader.files(), "unclean.leader.election.enable=true");
+        {
+            // Alone in the ISR, the new leader has acknowledged 100 to 119. So the ten records must go before an
+            // election.
+            const TwoBrokers unclean(files, newLeader.files(), "unclean.leader.election.enable=true");
+            const CheckAnswer held = TwoBrokers::check();
+            QCOMPARE(held.loss().at("discarded").get<int>(), 100 - 30);
+            QVERIFY2(mentions(stepKinds(held.steps()), "export"), held.steps().dump().c_str());
+            QVERIFY2(mentions(held.steps().dump(), "--accept-loss"), held.steps().dump().c_str());
+            QCOMPARE(TwoBrokers::repair().exitCode, 4);
+            QCOMPARE(StepBench::run(fmt::format("repair {} --accept-loss --yes", TwoBrokers::kPaths)).exitCode, 0);
+            QVERIFY(readFile("b1/" + oldLeader.path(0, ".log")) == log.log());
+        }
+        const TwoBrokers electable(files, newLeader.files(), "unclean.leader.election.enable=true", /*isr=*/"2,1");
         const CheckAnswer answer = TwoBrokers::check();
         QCOMPARE(answer.loss().at("discarded").get<int>(), 100 - 30);
         QVERIFY2(mentions(stepKinds(answer.steps()), "export"), "The ten records must be saved before they go.");

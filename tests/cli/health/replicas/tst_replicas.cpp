@@ -573,6 +573,13 @@ private Q_SLOTS:
         test::copyTree(donor, copy.beside("orders-0"));
         QCOMPARE(copy.change({"repair", copy.node(1), "--replica", copy.beside("orders-0")}).exitCode, 4);
         followHostSteps(copy);
+        QVERIFY(batchesIn(copy.node(3) + "/orders-0") == batchesIn(donor));
+
+        // Broker 1 cannot be elected, so the steps leave it to replication.
+        QVERIFY(!fs::exists(copy.node(1) + "/orders-0"));
+        const CliRun filled = copy.change({"repair", copy.node(1), "--replica", copy.node(2), "--replica", copy.node(3),
+                                           "--as-peers", "--accept-loss"});
+        QVERIFY2(filled.exitCode == 0, filled.err.c_str());
         QVERIFY(batchesIn(copy.node(1) + "/orders-0") == batchesIn(donor));
     }
 
