@@ -92,10 +92,13 @@ final class Procedure {
         String command = step.get("command").asText("");
         if (text.startsWith("Stop broker") || text.startsWith("Stop node")) {
             cluster.stop(runningNodesNamedIn(text));
+        } else if (text.contains(", stop the broker, ")) { // in a rescue of deleted segments
+            cluster.stop(List.of(node));
         } else if (command.contains("HOST:PORT") && !cluster.isRunning()) {
             return false; // it belongs to the start
         } else if (!command.isEmpty()) {
             operator.type(command.replace("SERVER_PROPERTIES", cluster.settings(node).toString())
+                .replace("/var/tmp/seglens-rescue", cluster.files().resolveSibling("rescue").toString())
                 .replace("HOST:PORT", cluster.bootstrapServers()));
         } else if (text.contains("log.dirs")) {
             cluster.setLogDir(node, movedLogDir());
