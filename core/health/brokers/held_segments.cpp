@@ -127,9 +127,13 @@ bool canShowDeletedSegment(const Finding& finding)
 std::vector<std::size_t> signsOfDeletedSegments(std::span<const Finding> findings)
 {
     std::set<std::pair<std::uint32_t, std::string>> withShortFile; // log dir and partition
+    std::set<std::pair<std::uint32_t, std::string>> withRenamedFile;
     for (const Finding& finding : findings) {
         if (isProblem(finding) && kLogFileIsShort.contains(finding.id)) {
             withShortFile.emplace(finding.logDir, finding.dir);
+        }
+        if (isProblem(finding) && finding.repair.verb == RepairVerb::Names) {
+            withRenamedFile.emplace(finding.logDir, finding.dir);
         }
     }
 
@@ -138,6 +142,9 @@ std::vector<std::size_t> signsOfDeletedSegments(std::span<const Finding> finding
         const Finding& finding = findings[i];
         // What copying explains is a problem only after a crash, and then no process is left.
         if (!canShowDeletedSegment(finding) || finding.copyExplains) {
+            continue;
+        }
+        if (withRenamedFile.contains({finding.logDir, finding.dir})) { // it only seems to be missing
             continue;
         }
         if (kLogFileIsGone.contains(finding.id) || !withShortFile.contains({finding.logDir, finding.dir})) {

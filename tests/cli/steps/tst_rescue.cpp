@@ -185,6 +185,13 @@ private Q_SLOTS:
         QVERIFY(!RescueBench::check().has(kHeldOpenId));
     }
 
+    void aRenamedSegmentNeedsNoRescue()
+    {
+        const RescueBench bench;
+        std::filesystem::rename("data/orders-0/00000000000000001178.log", "data/orders-0/00000000000000001178-old.log");
+        QVERIFY(!RescueBench::forbidsStop(RescueBench::run("check data --json").json()));
+    }
+
     void aBrokerWithoutItsLockFileRefusesChanges()
     {
         const RescueBench bench;
