@@ -13,6 +13,7 @@
 
 #include <algorithm>
 
+#include "core/case/case_evidence.h"
 #include "core/case/unsent_files.h"
 #include "core/case/work_counts.h"
 #include "core/insight/retention.h"
