@@ -215,6 +215,14 @@ private:
                (endangersCommitted || discardsAcksOneRecords(partition_, comparison_, *needs_.divergedAt));
     }
 
+    bool isInTieredStorage(OffsetSpan offsets) const
+    {
+        const auto coversThem = [offsets](const AccountRange& gap) {
+            return gap.state == OffsetState::Tiered && gap.offsets.from <= offsets.from && offsets.to <= gap.offsets.to;
+        };
+        return offsets.to <= tieredEnd_ || std::ranges::any_of(target_.facts.explainedGaps, coversThem);
+    }
+
     void fillHoles(Offset lowestStart)
     {
         for (const SurveyedHole& hole : target_.holes) {
@@ -241,7 +249,15 @@ private:
             }
 
             // The batches must fit between the target's own, so its epochs count here, even if it has diverged.
-            addLost(fill(wanted, target_), hole.bytes);
+            const std::vector<OffsetSpan> lost = fill(wanted, target_);
+            addLost(lost, hole.bytes);
+
+            // A broker reads from tiered storage only below its first segment. A restored beginning that does not
+            // reach that segment would hide the offsets in between.
+            const bool leavesGap = !lost.empty() && lost.back().to == wanted.to;
+            if (isMissingBeginning && leavesGap && isInTieredStorage(lost.back())) {
+                std::erase_if(needs_.fills, [&](const ReplicaFill& each) { return each.offsets.to <= wanted.to; });
+            }
 
             // A hole has no offsets if its bytes lie between consecutive batches, such as 40 to 49 and 50 to 59.
             // Misplaced batches there would be dropped with nothing in their place. addLost() does not notice that,
