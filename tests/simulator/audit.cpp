@@ -395,7 +395,7 @@ private:
                 !each.transactional || (each.decidedBy >= 0 && entry(each.decidedBy).acknowledged &&
                                         !entry(each.decidedBy).aborts && entry(each.decidedBy).current == each.current);
             if (each.topicId != partition_.topicId || each.marker || !each.acknowledged || !committed ||
-                each.offset < start_) {
+                each.wasAborted || each.offset < start_) {
                 continue;
             }
             expected_.insert(time);

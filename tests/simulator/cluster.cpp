@@ -381,7 +381,11 @@ private:
         for (const BatchPtr& batch : log->batches()) {
             if (batch->content.producerId == id && batch->last() >= first && !batch->content.control) {
                 for (const test::BuiltRecord& record : batch->content.records) {
-                    ledger_.at(record.timestamp).decidedBy = now_;
+                    Entry& decided = ledger_.at(record.timestamp);
+                    if (const auto earlier = ledger_.find(decided.decidedBy); earlier != ledger_.end()) {
+                        decided.wasAborted |= earlier->second.aborts && earlier->second.acknowledged;
+                    }
+                    decided.decidedBy = now_;
                 }
             }
         }

@@ -20,7 +20,8 @@ struct Entry {
     bool aborts = false;         // of a marker
     std::int64_t decidedBy = -1; // the marker of its transaction
     bool acknowledged = false;
-    bool current = true; // false once a leader without it was elected
+    bool wasAborted = false; // and its producer was told so, even if an unclean election has lost that marker since
+    bool current = true;     // false once a leader without it was elected
 };
 
 /// By timestamp, which no two entries share.
