@@ -54,6 +54,12 @@ std::vector<Words> commandsOf(const std::string& line)
     return commands;
 }
 
+/// Puts back the quotes that commandsOf() has removed. Without them, a script would run without its arguments.
+std::string shellLineOf(const Words& words)
+{
+    return fmt::format("'{}'", fmt::join(words, "' '"));
+}
+
 Output runInShell(const std::string& line)
 {
     Output output;
@@ -98,6 +104,22 @@ bool startsUnchecked(const Json& steps)
         }
     }
     return false;
+}
+
+/// The simulated brokers have no deleted segment open, so the steps that would rescue those are skipped, as they say.
+Json withoutRescues(const Json& steps)
+{
+    static const std::regex skip(R"(If it has none, skip the next (\d+) steps)");
+    Json kept = Json::array();
+    for (std::size_t i = 0; i < steps.size(); ++i) {
+        const std::string text = textOf(steps[i], "text");
+        if (std::smatch match; std::regex_search(text, match, skip)) {
+            i += std::stoul(match[1]);
+        } else {
+            kept.push_back(steps[i]);
+        }
+    }
+    return kept;
 }
 
 /// Why a person could not follow the steps in their order; empty if they could.
@@ -251,7 +273,7 @@ private:
     {
         if (!workplace_.program.empty()) {
             return runInShell(
-                fmt::format("'{}' '{}' 2>/dev/null </dev/null", workplace_.program, fmt::join(arguments, "' '")));
+                fmt::format("'{}' {} 2>/dev/null </dev/null", workplace_.program, shellLineOf(arguments)));
         }
         Output output;
         output.code = app::runCli(arguments, {.out = [&](std::string_view text) { return output.out += text, 0; },
@@ -465,7 +487,7 @@ private:
                 steps = incident["steps"];
             }
         }
-        return steps;
+        return withoutRescues(steps);
     }
 
     /// Whether there was a command that had not been run before.
@@ -497,7 +519,7 @@ private:
             const bool writesResult = command.find("/seglens check ") != std::string::npos; // as the next check() does
             if (command.empty() || writesResult || command.starts_with("seglens check") ||
                 command.starts_with("seglens report") || command.starts_with("seglens preview") ||
-                step.value("needsCluster", false) ||
+                step.value("needsCluster", false) || command.starts_with("find /proc/") ||
                 (command.starts_with("kafka-") && !command.starts_with("kafka-storage"))) {
                 continue;
             }
@@ -607,7 +629,7 @@ private:
                 fetched_ = true;
                 std::ranges::for_each(words, [](std::string& word) { word.erase(0, word.find(':') + 1); });
             }
-            if (const Output output = runInShell(fmt::format("{} 2>&1", fmt::join(words, " "))); output.code != 0) {
+            if (const Output output = runInShell(shellLineOf(words) + " 2>&1"); output.code != 0) {
                 throw Failed(fmt::format("{} fails: {}", words[0], output.out));
             }
             undoable_ = undoable_ && (words[0] == "cp" || words[0] == "mkdir");
