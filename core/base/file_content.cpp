@@ -46,6 +46,12 @@ std::uint64_t FileContent::skipHole(std::uint64_t pos) const
     return backing_ != nullptr && pos < size() ? std::clamp(backing_->skipHole(pos), pos, size()) : pos;
 }
 
+std::vector<ByteSpan> FileContent::unreadableIn(ByteSpan span) const
+{
+    span.to = std::min(span.to, size());
+    return backing_ != nullptr && span.from < span.to ? backing_->unreadableIn(span) : std::vector<ByteSpan>();
+}
+
 std::uint64_t FileContent::usedBytes() const
 {
     constexpr std::uint64_t kPage = 4096;

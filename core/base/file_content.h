@@ -1,7 +1,8 @@
 #pragma once
 // The bytes of one file, readable in place for as long as a copy of this value lives: a read-only mapping, or memory.
 // A mapped file may shrink while it is read (a live follower truncates): what is gone then reads as zeros and
-// changedWhileReading() turns true; the process never dies of it.
+// changedWhileReading() turns true; the process never dies of it. Bytes that the disk fails to read are zeros in memory
+// too, and unreadableIn() tells them from real ones.
 
 #include <cstdint>
 #include <memory>
@@ -11,6 +12,15 @@
 #include "core/base/byte_cursor.h"
 
 namespace core {
+
+/// Positions in a file; `to` is exclusive.
+struct ByteSpan {
+    std::uint64_t from = 0;
+    std::uint64_t to = 0;
+
+    std::uint64_t size() const { return to - from; }
+    bool overlaps(ByteSpan other) const { return from < other.to && other.from < to; }
+};
 
 class FileContent {
 public:
@@ -23,6 +33,8 @@ public:
         virtual std::uint64_t skipHole(std::uint64_t pos) const { return pos; }
         virtual void expectScan() const {}
         virtual std::uint64_t source() const { return 0; }
+        /// In file order, and no two of them touch.
+        virtual std::vector<ByteSpan> unreadableIn(ByteSpan) const { return {}; }
     };
 
     FileContent() = default;
@@ -59,6 +71,10 @@ public:
     std::uint64_t source() const { return backing_ != nullptr ? backing_->source() : 0; }
     /// The file became shorter, or could not be read, after it was opened.
     bool changedWhileReading() const { return backing_ != nullptr && backing_->changed(); }
+    /// The parts of `span` that the disk has failed to read. A failure shows only once the bytes were touched, so ask
+    /// after reading them. Asking reads nothing.
+    std::vector<ByteSpan> unreadableIn(ByteSpan span) const;
+    bool hasUnreadable(ByteSpan span = {0, UINT64_MAX}) const { return !unreadableIn(span).empty(); }
 
 private:
     Bytes bytes_;

@@ -147,6 +147,7 @@ ByteBlock BlockMaker::begin(BlockKind kind, const BytePlace& place, ByteSpan spa
                     .pos = span.from,
                     .length = span.to - span.from,
                     .isInFault = isInFault,
+                    .isInReadError = isInReadError,
                     .canOpen = true};
     if (!place.inner && kind != BlockKind::Run) {
         block.wrong = wrongBytesIn(span);
@@ -179,6 +180,7 @@ ByteBlock BlockMaker::heading(Text headline, Text note) const
             .unit = unit,
             .pos = unit,
             .isInFault = true,
+            .isInReadError = isInReadError,
             .headline = std::move(headline),
             .note = std::move(note),
             .rows = {{.pos = unit}}};
@@ -378,6 +380,24 @@ ByteBlock BlockMaker::invalid(ByteSpan span) const
     block.fields.push_back(opaqueBytesField(kUnparsedSpec, log.bytes(), span));
     block.fields.back().isInSummary = true;
     return finish(std::move(block), log.bytes());
+}
+
+ByteBlock BlockMaker::unreadable(ByteSpan span) const
+{
+    ByteBlock block = begin(BlockKind::Unreadable, {segment, span.from}, span, false);
+    block.canOpen = false;
+    block.isOpen = false;
+    block.title = sentence(CORE_TEXT("core", "Read error"));
+    block.headline = sentence(CORE_TEXT("core", "The disk fails to read %1."), {arg::text(block.lengthText())});
+    return finish(std::move(block), log.bytes());
+}
+
+ByteBlock BlockMaker::besideUnreadable(ByteSpan span) const
+{
+    ByteBlock block = invalid(span);
+    block.title = sentence(CORE_TEXT("core", "Part of a batch"));
+    block.state = BlockState::Unverified;
+    return block;
 }
 
 } // namespace core

@@ -2,7 +2,7 @@
 // Makes single blocks of one batch or corrupt range: their fields, their words and their rows.
 
 #include "core/bytes/byte_rows.h"
-#include "core/bytes/corrupt_parts.h"
+#include "core/segment/corrupt_parts.h"
 
 namespace core {
 
@@ -34,6 +34,7 @@ struct BlockMaker {
     Offset segment = {};
     std::uint64_t unit = 0;
     bool isInFault = false;
+    bool isInReadError = false; // that fault is no corruption
     std::optional<ByteSpan> flippedByte = {};
 
     BytePlace placeOf(const RecordSource& source, std::uint64_t pos) const;
@@ -61,6 +62,9 @@ struct BlockMaker {
     ByteBlock recordEnd(const CorruptPart& part, const CorruptPart& next) const;
     ByteBlock zeros(const CorruptPart& part) const;
     ByteBlock invalid(ByteSpan span) const;
+    ByteBlock unreadable(ByteSpan span) const;
+    /// The readable bytes of a batch that has unreadable ones.
+    ByteBlock besideUnreadable(ByteSpan span) const;
 
 private:
     ByteBlock begin(BlockKind kind, const BytePlace& place, ByteSpan span, bool isFault) const;

@@ -37,6 +37,7 @@ enum class BlockKind : std::uint8_t {
     Record,
     Run, // records next to a fault, folded into one row
     Zeros,
+    Unreadable, // the disk fails to read these bytes, so its row has none
     Invalid
 };
 
@@ -79,6 +80,7 @@ struct ByteBlock {
     std::uint64_t length = 0;
     BlockState state = BlockState::None;
     bool isInFault = false;
+    bool isInReadError = false; // that fault is no corruption
     bool canOpen = false;
     bool isOpen = false;
     bool isMatch = false; // a record that the filter matches

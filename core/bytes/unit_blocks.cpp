@@ -118,6 +118,22 @@ public:
         }
     }
 
+    void addBatchesWithReadError(ByteSpan batches)
+    {
+        std::uint64_t pos = batches.from;
+        const auto addReadableUpTo = [&](std::uint64_t end) {
+            if (const ByteSpan span{pos, end}; span.size() > 0) {
+                add(placeInFile(pos), [span](const BlockMaker& maker) { return maker.besideUnreadable(span); });
+            }
+        };
+        for (const ByteSpan& run : maker_->log.unreadableIn(batches)) {
+            addReadableUpTo(run.from);
+            add(placeInFile(run.from), [run](const BlockMaker& maker) { return maker.unreadable(run); });
+            pos = run.to;
+        }
+        addReadableUpTo(batches.to);
+    }
+
     void addCorruptParts(const std::vector<CorruptPart>& parts, Offset expected, bool isTornTail)
     {
         const auto firstZeros = static_cast<std::size_t>(
@@ -461,6 +477,7 @@ UnitOutline UnitBlocks::outline(const LogUnit& unit)
     const bool isCorrupt = !unit.batch.crcValid;
     const Text wrongField = maker.wrongFieldOf(header);
     maker.isInFault = (isCorrupt && !isPreallocatedTail(unit)) || !wrongField.empty();
+    maker.isInReadError = unit.damage && unit.damage->kind == DamageKind::Unreadable;
     maker.flippedByte = isCorrupt && !unit.damage ? locateFlippedBit(log_, header) : std::nullopt;
     OutlineBuilder builder(maker, context_);
 
@@ -472,7 +489,11 @@ UnitOutline UnitBlocks::outline(const LogUnit& unit)
     const Offset expected = hidesFirstOffset ? offsetAfterPreviousBatch(unit, log_, context_) : range.firstOffset;
     BatchDecoder decoder(kMostShownDecompressed);
     const auto hasZeros = [&] { return !provenZerosOf(log_, header, 1, context_).empty(); };
-    if (unit.damage || (isCorrupt && (unverified.hasLostBytes(header, decoder) || hasZeros()))) {
+    if (maker.isInReadError) {
+        const std::optional<Offset> next = offsetAfter(unit);
+        builder.addHeading(unit.problem, next > expected ? offsetRangeText(expected, *next + -1) : Text());
+        builder.addBatchesWithReadError(range.bytes);
+    } else if (unit.damage || (isCorrupt && (unverified.hasLostBytes(header, decoder) || hasZeros()))) {
         const auto parts = cache_.partsOf(unit.place.segment, log_, range, offsetAfter(unit), context_);
         if (maker.isInFault) {
             addCorruptHeading(builder, unit, range, *parts);

@@ -3,6 +3,8 @@
 #include "core/base/escape.h"
 #include "core/change/change_describe.h"
 #include "core/io/content_parts.h"
+#include "core/io/syscalls.h"
+#include "core/io/unreadable_pages.h"
 #include "core/segment/walk.h"
 
 namespace core {
@@ -95,7 +97,11 @@ Result<std::optional<Fingerprint>> fingerprintOfDiscarded(const PlanStep& step, 
     if (step.discarded || !part) {
         return step.discarded;
     }
-    return fingerprintOfFile(joinPath(root, step.basePath), *part, context);
+    const std::string path = joinPath(root, step.basePath);
+    if (!UnreadablePages(step.before).in({0, step.before.size}).empty()) {
+        return ioError("read", path, EIO);
+    }
+    return fingerprintOfFile(path, *part, context);
 }
 
 Status stageContent(const PlanStep& step, const Fingerprint& planned, const std::string& root,

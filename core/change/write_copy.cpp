@@ -63,6 +63,8 @@ public:
                           (step.kind != StepKind::Rename || step.to.starts_with(from_ + "/")));
     }
 
+    std::string inOriginal(const PlanStep& step) const { return whole_ ? step.path() : step.file; }
+
     PlanStep inCopy(PlanStep step) const
     {
         if (!whole_) {
@@ -114,6 +116,19 @@ RepairPlan planForCopy(const RepairPlan& plan, const std::string& original)
     RepairPlan inside = plan;
     std::erase_if(inside.steps, [&](const PlanStep& step) { return !names.has(step); });
     return inside;
+}
+
+std::set<std::string> filesReplacedBy(const RepairPlan& plan, const std::string& original)
+{
+    const Names names(plan, original, original);
+    std::set<std::string> files;
+    for (const PlanStep& step : plan.steps) {
+        const bool replaces = step.kind == StepKind::Unlink || step.kind == StepKind::Write;
+        if (replaces && step.basePath == step.path() && names.has(step)) {
+            files.insert(names.inOriginal(step));
+        }
+    }
+    return files;
 }
 
 Status takeStepsInCopy(const RepairPlan& plan, const std::string& original, const std::string& copy,

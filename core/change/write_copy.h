@@ -1,6 +1,7 @@
 #pragma once
 // A repair whose result goes into a copy, while the original is left alone.
 
+#include <set>
 #include <vector>
 
 #include "core/base/run_context.h"
@@ -13,6 +14,9 @@ namespace core {
 /// kept. Refused when the original is no longer what was planned on.
 Status takeStepsInCopy(const RepairPlan& plan, const std::string& original, const std::string& copy,
                        const RunContext& context);
+
+/// The files of `original` of which the plan keeps no bytes in place. A copy need not read them, and may be unable to.
+std::set<std::string> filesReplacedBy(const RepairPlan& plan, const std::string& original);
 
 /// May the result be written into `copy`? No broker is in the way of that, as the original is only read.
 std::vector<PreflightLine> preflightCopy(const RepairPlan& plan, const std::string& original, const std::string& copy);

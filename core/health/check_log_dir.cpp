@@ -350,6 +350,10 @@ private:
 
     bool needsPrediction(const PartitionDir& partition, Depth depth, const std::vector<Finding>& findings) const
     {
+        // It would read the failing disk again, and see zeros where the broker gets an error.
+        if (std::ranges::any_of(findings, [](const Finding& finding) { return finding.has(Trait::ReadError); })) {
+            return false;
+        }
         // Log recovery reads whole segments, which a glance must not.
         const bool mayRead = depth != Depth::Glance;
         if (!isStartKnown(partition)) {
@@ -395,6 +399,9 @@ private:
                 }
                 agreeOnPartition(findings, partition.dir, *one.start, one.outlook,
                                  {rootFailure_, knownStrays_.contains({logDir, partition.dir})});
+                if (broker_.running) {
+                    expectCleanRestart(findings, *one.start);
+                }
                 if (one.outlook.known && !isStartKnown(partition)) {
                     rateTailAsUnacknowledged(findings);
                 }
@@ -551,6 +558,7 @@ private:
                              .logDir = broker_.logDirs[logDir],
                              .coverage = {.depth = own.depth, .rootFiles = facts.root->known},
                              .account = std::move(account)};
+        one.groups = broker_.peerLogDirs.empty() || &internal != &ofBroker_ ? internal.checks.groups() : nullptr;
         predict(logDir, one, scanned ? std::nullopt : std::optional(scanned.error()), findings);
         if (scanned && own.depth != Depth::Glance) {
             addConsumerEffects(findings, servedReplicaOf(one, internal.checks), context_);

@@ -94,6 +94,7 @@ public:
     std::uint64_t skipHole(std::uint64_t pos) const override { return std::min(whole_.skipHole(pos), size_); }
     void expectScan() const override { whole_.expectScan(); }
     std::uint64_t source() const override { return whole_.source(); }
+    std::vector<ByteSpan> unreadableIn(ByteSpan span) const override { return whole_.unreadableIn(span); }
     bool changed() const override
     {
         if (!landmark_.isIn(whole_)) {

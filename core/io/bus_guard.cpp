@@ -1,18 +1,23 @@
 #include "core/io/bus_guard.h"
 
+#include <algorithm>
 #include <cerrno>
 #include <csignal>
+#include <ctime>
 #include <mutex>
 #include <sys/mman.h>
 #include <sys/stat.h>
 #include <unistd.h>
+#include <utility>
 #include <vector>
 #ifdef __linux__
 #include <sys/syscall.h>
 #endif
 
+#include "core/io/disk_file.h"
 #include "core/io/read_failures.h"
 #include "core/io/stat_times.h"
+#include "core/io/syscalls.h"
 
 namespace core {
 
@@ -21,8 +26,11 @@ namespace core {
 struct BusGuard::Range {
     std::atomic<std::uintptr_t> begin = 0;
     std::atomic<std::uintptr_t> end = 0;
-    std::atomic<bool> lost = false;
+    std::atomic<bool> shrunk = false;
     std::atomic<bool> unreadable = false;
+    std::atomic<bool> givenUp = false;  // all of it counts as unreadable, because `pages` had no room for a run
+    std::atomic<bool> handling = false; // a thread is in the handler for this range
+    UnreadablePages pages;              // changes only while `end` is 0
     GuardedFile file;      // changes only while `end` is 0
     Range* next = nullptr; // never changes once the range is in the list
 };
@@ -95,18 +103,112 @@ bool mapZeros(std::uintptr_t page, std::uintptr_t length)
 #endif
 }
 
+void readInSinglePages(const BusGuard::Range& range, ByteSpan span)
+{
+    void* const address = reinterpret_cast<void*>(range.begin.load() + span.from);
+    const std::uint64_t length = std::min(span.to, range.file.stamp.size) - span.from;
+    ::madvise(address, length, MADV_RANDOM);
+#ifdef __linux__
+    ::madvise(address, length, MADV_NOHUGEPAGE);
+#endif
+}
+
+bool replaceUnreadable(BusGuard::Range& range, ByteSpan run)
+{
+    if (!range.unreadable.exchange(true)) {
+        ++unreadableRanges;
+    }
+    // Reading ahead from a neighbour would try the run again.
+    constexpr std::uint64_t kMargin = std::uint64_t{1} << 20;
+    readInSinglePages(range, {run.from - std::min(run.from, kMargin), run.to + kMargin});
+    return mapZeros(range.begin.load() + run.from, run.size());
+}
+
+/// The kernel caches a file in aligned units of up to a huge page, and one bad sector makes its whole unit fault. So a
+/// page gets a second try, with a plain read. Some file systems fail that for the whole unit too, which shows in the
+/// other page of an aligned pair.
+bool isReadableOnItsOwn(const BusGuard::Range& range, std::uint64_t pos, int fd)
+{
+    const bool pairFails = diskFailsAt(fd, pos ^ pageBytes);
+    if (!pairFails && diskFailsAt(fd, pos)) {
+        return false;
+    }
+
+    const std::uint64_t hugePage = pageBytes / sizeof(void*) * pageBytes;
+    const std::uint64_t from = pos / hugePage * hugePage;
+    const ByteSpan units{from, from + 2 * hugePage}; // the second was read ahead
+    readInSinglePages(range, units);
+    dropCachedPages(fd, units);
+    return !diskFailsAt(fd, pos);
+}
+
+/// A page that can be read, but never mapped, must not keep its thread in a loop.
+bool mayRetry(std::uintptr_t page)
+{
+    constexpr int kMostRetries = 8;
+    thread_local std::uintptr_t lastPage = 0;
+    thread_local int retries = 0;
+    retries = std::exchange(lastPage, page) == page ? retries + 1 : 0;
+    return retries < kMostRetries;
+}
+
+/// Closed if the path leads to another file by now.
+OpenFile reopen(const GuardedFile& guarded)
+{
+    OpenFile file(openForReading(guarded.path));
+    struct stat now = {};
+    if (!file || ::fstat(file.fd(), &now) != 0 || !hasInodeOf(now, guarded.stamp)) {
+        return {};
+    }
+    stopReadingAhead(file.fd());
+    return file;
+}
+
+/// Returns whether the access to `page` can be repeated. Flags are set before zeros appear, so that no thread takes
+/// those for data.
+bool replaceLostPage(BusGuard::Range& range, std::uintptr_t page)
+{
+    const std::uint64_t pos = page - range.begin.load();
+    std::optional<ByteSpan> run = range.pages.runAt(pos);
+    if (!run) {
+        // A running broker changes its active segment all the time, so only a read tells why that has lost a page.
+        const OpenFile file = reopen(range.file);
+        if (!isUnchanged(range.file) && !diskFailsAt(file.fd(), pos)) {
+            range.shrunk.store(true);
+            return mapZeros(page, lostBytes(range, page));
+        }
+        if (mayRetry(page) && isReadableOnItsOwn(range, pos, file.fd())) {
+            return true;
+        }
+        run = range.pages.addRunAround(pos, file.fd());
+    }
+
+    if (!run) {
+        range.givenUp.store(true);
+        run = ByteSpan{0, range.file.stamp.size};
+    }
+    return replaceUnreadable(range, *run);
+}
+
+/// Threads that run into the same bad stretch take turns, so that only the first one measures it.
+bool replaceLostPageInTurn(BusGuard::Range& range, std::uintptr_t page)
+{
+    constexpr timespec kPause{.tv_sec = 0, .tv_nsec = 100'000};
+    while (range.handling.exchange(true)) {
+        ::nanosleep(&kPause, nullptr);
+    }
+    const bool isReplaced = replaceLostPage(range, page);
+    range.handling.store(false);
+    return isReplaced;
+}
+
 void onBusError(int signal, siginfo_t* info, void* context)
 {
     const int savedErrno = errno;
     const auto address = reinterpret_cast<std::uintptr_t>(info->si_addr);
     BusGuard::Range* const range = info->si_code > 0 ? rangeOf(address) : nullptr; // > 0: from the kernel, not kill()
     const std::uintptr_t page = address & ~(pageBytes - 1);
-    if (range != nullptr && mapZeros(page, lostBytes(*range, page))) {
-        range->lost.store(true);
-        if (isUnchanged(range->file) && !range->unreadable.exchange(true)) {
-            ++unreadableRanges;
-        }
-    } else {
+    if (range == nullptr || !replaceLostPageInTurn(*range, page)) {
         passOn(signal, info, context);
     }
     errno = savedErrno;
@@ -114,7 +216,7 @@ void onBusError(int signal, siginfo_t* info, void* context)
 
 void installHandler()
 {
-    pageBytes = static_cast<std::uintptr_t>(::sysconf(_SC_PAGESIZE));
+    pageBytes = systemPageBytes();
     struct sigaction action = {};
     action.sa_sigaction = onBusError;
     action.sa_flags = SA_SIGINFO | SA_ONSTACK;
@@ -155,12 +257,19 @@ BusGuard::BusGuard(void* begin, std::uint64_t length, const GuardedFile& file)
 {
     static std::once_flag once;
     std::call_once(once, installHandler);
+    const UnreadablePages pages(file.stamp);
+    const std::vector<ByteSpan> known = pages.in({0, length});
     range_ = takeRange();
     const auto from = reinterpret_cast<std::uintptr_t>(begin);
-    range_->lost.store(false);
+    range_->shrunk.store(false);
+    range_->givenUp.store(false);
+    range_->pages = pages;
     range_->file = file;
     range_->begin.store(from);
     range_->end.store(from + ((length + pageBytes - 1) & ~(pageBytes - 1)));
+    for (const ByteSpan& run : known) {
+        replaceUnreadable(*range_, run);
+    }
 }
 
 BusGuard::~BusGuard()
@@ -196,7 +305,20 @@ void BusGuard::recordUnreadable()
 
 bool BusGuard::pagesLost() const
 {
-    return range_->lost.load();
+    return range_->shrunk.load() || range_->unreadable.load();
+}
+
+bool BusGuard::isOutdated() const
+{
+    return range_->shrunk.load() || range_->pages != UnreadablePages(range_->file.stamp);
+}
+
+std::vector<ByteSpan> BusGuard::unreadableIn(ByteSpan span) const
+{
+    if (!range_->unreadable.load()) {
+        return {};
+    }
+    return range_->givenUp.load() ? std::vector{span} : range_->pages.in(span);
 }
 
 } // namespace core

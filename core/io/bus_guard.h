@@ -1,11 +1,12 @@
 #pragma once
 // A page of a mapped file that is no longer there raises SIGBUS when it is touched. While an address range is guarded,
-// the signal puts a page of zeros there and sets a flag, and the reader goes on.
+// the signal puts a page of zeros there and sets a flag, and the reader goes on. The same holds for a page that the disk
+// fails to read, which is also recorded in UnreadablePages.
 
 #include <atomic>
 #include <cstdint>
 
-#include "core/io/path_status.h"
+#include "core/io/unreadable_pages.h"
 
 namespace core {
 
@@ -16,7 +17,8 @@ struct GuardedFile {
 
 class BusGuard {
 public:
-    /// Guards [begin, begin + length), a mapping of a file from its start.
+    /// Guards [begin, begin + length), a mapping of a file from its start. Pages that are known to be unreadable
+    /// become zeros at once.
     BusGuard(void* begin, std::uint64_t length, const GuardedFile& file);
     BusGuard(const BusGuard&) = delete;
     BusGuard& operator=(const BusGuard&) = delete;
@@ -24,7 +26,11 @@ public:
     ~BusGuard();
 
     bool pagesLost() const;
-    /// Records in ReadFailures each guarded file that lost a page without having changed: the disk failed to read it.
+    /// Whether a new mapping of the same file could show bytes that this one has lost.
+    bool isOutdated() const;
+    /// As FileContent::unreadableIn().
+    std::vector<ByteSpan> unreadableIn(ByteSpan span) const;
+    /// Records in ReadFailures each guarded file of which the disk has failed to read a page.
     static void recordUnreadable();
 
     struct Range;

@@ -21,6 +21,14 @@ public:
     void giveBack(std::uint64_t from, std::uint64_t to) const override { whole_.giveBack(pos_ + from, pos_ + to); }
     bool changed() const override { return whole_.changedWhileReading(); }
     std::uint64_t skipHole(std::uint64_t pos) const override { return whole_.skipHole(pos_ + pos) - pos_; }
+    std::vector<ByteSpan> unreadableIn(ByteSpan span) const override
+    {
+        std::vector<ByteSpan> runs = whole_.unreadableIn({pos_ + span.from, pos_ + span.to});
+        for (ByteSpan& run : runs) {
+            run = {run.from - pos_, run.to - pos_};
+        }
+        return runs;
+    }
     void expectScan() const override { whole_.expectScan(); }
     std::uint64_t source() const override
     {

@@ -14,6 +14,7 @@
 #include "core/io/atomic_file.h"
 #include "core/io/copy_data.h"
 #include "core/io/directory.h"
+#include "core/io/disk_file.h"
 #include "core/io/path.h"
 #include "core/io/read_failures.h"
 #include "core/io/stat_times.h"
@@ -27,9 +28,12 @@ constexpr int kMostDepth = 8; // a log dir has two levels; links may make circle
 
 class TreeCopy {
 public:
-    explicit TreeCopy(const RunContext& context)
+    TreeCopy(const std::string& root, const std::set<std::string>& replaced, const RunContext& context)
         : context_(context)
     {
+        for (const std::string& file : replaced) {
+            replaced_.insert(joinPath(root, file));
+        }
     }
 
     Status measure(const std::string& dir, int depth)
@@ -93,14 +97,18 @@ private:
 
     Status copyFile(const std::string& from, const std::string& to)
     {
-        const OpenFile source(::open(from.c_str(), O_RDONLY | O_CLOEXEC));
+        const bool isRead = !replaced_.contains(from);
+        const OpenFile source(isRead ? openForReading(from.c_str()) : -1);
         struct stat status = {};
-        if (!source || ::fstat(source.fd(), &status) != 0) {
+        if (isRead ? !source || ::fstat(source.fd(), &status) != 0 : ::stat(from.c_str(), &status) != 0) {
             return ioError("read", from, errno);
         }
         const OpenFile target = sys::create(to, sys::Create::New, 0600);
         if (!target) {
             return ioError("create", to, errno);
+        }
+        if (!isRead) {
+            return keepAttributes(from, to, status);
         }
         const CopyEnds ends{source.fd(), target.fd(), from, to};
         const CopyRange range{0, 0, static_cast<std::uint64_t>(status.st_size)};
@@ -142,6 +150,7 @@ private:
     }
 
     const RunContext& context_;
+    std::set<std::string> replaced_;
     std::uint64_t total_ = 0;
     std::uint64_t done_ = 0;
 };
@@ -179,12 +188,13 @@ Status mayCopyTree(const std::string& from, const std::string& to)
     return realPath(parent) ? Status(Done{}) : ioError("create", to, errno);
 }
 
-Status copyTree(const std::string& from, const std::string& to, const RunContext& context)
+Status copyTree(const std::string& from, const std::string& to, const RunContext& context,
+                const std::set<std::string>& replaced)
 {
     if (Status may = mayCopyTree(from, to); !may) {
         return may;
     }
-    TreeCopy copy(context);
+    TreeCopy copy(from, replaced, context);
     if (Status measured = copy.measure(from, 0); !measured) {
         return measured;
     }

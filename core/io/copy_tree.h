@@ -4,6 +4,7 @@
 // an ordinary user makes is writable by that user.
 
 #include <optional>
+#include <set>
 #include <string>
 
 #include "core/base/result.h"
@@ -12,7 +13,9 @@
 namespace core {
 
 /// `to` must pass mayCopyTree(), and is marked as a copy of `from`. What was copied before a failure stays.
-Status copyTree(const std::string& from, const std::string& to, const RunContext& context);
+/// The `replaced` files, which are named below `from`, are not read and stay empty in the copy.
+Status copyTree(const std::string& from, const std::string& to, const RunContext& context,
+                const std::set<std::string>& replaced = {});
 
 /// Refused unless `to` may be a new directory and lies outside of `from`.
 Status mayCopyTree(const std::string& from, const std::string& to);

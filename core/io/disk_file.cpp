@@ -45,18 +45,6 @@ FileKey keyOf(const struct stat& status)
     return {stamp, isScratch ? newIdentity() : stamp.identity()};
 }
 
-/// Updating the access time is a write to the disk for each file. Only the owner and root may prevent it.
-int openForReading(const std::string& path)
-{
-    constexpr int kFlags = O_RDONLY | O_CLOEXEC | O_NONBLOCK | O_NOCTTY;
-#ifdef __linux__
-    if (const int fd = ::open(path.c_str(), kFlags | O_NOATIME); fd >= 0 || errno != EPERM) {
-        return fd;
-    }
-#endif
-    return ::open(path.c_str(), kFlags);
-}
-
 class MappedFile : public FileContent::Backing {
 public:
     MappedFile(void* address, const FileKey& key, bool sparse, std::string path)
@@ -83,7 +71,7 @@ public:
     // page in which two neighbouring ranges meet would cost memory.
     void giveBack(std::uint64_t from, std::uint64_t to) const override
     {
-        static const auto page = static_cast<std::uint64_t>(::sysconf(_SC_PAGESIZE));
+        const std::uint64_t page = systemPageBytes();
         const std::uint64_t start = from & ~(page - 1);
         ::madvise(address_ + start, to - start, MADV_DONTNEED);
         if (counted_ != nullptr) {
@@ -92,6 +80,8 @@ public:
     }
 
     std::uint64_t source() const override { return key_.source; }
+    std::vector<ByteSpan> unreadableIn(ByteSpan span) const override { return guard_->unreadableIn(span); }
+    bool isOutdated() const { return guard_->isOutdated(); }
 
     // A file that was cut inside its last page raises no signal, so its size is asked for as well.
     bool changed() const override
@@ -104,10 +94,14 @@ public:
     // The file is opened again because a descriptor per mapping would exhaust the limit on open files.
     std::uint64_t skipHole(std::uint64_t pos) const override
     {
+        // Unreadable bytes are zeros too, and no scan needs to look at a gigabyte of them.
+        if (const std::vector<ByteSpan> runs = unreadableIn({pos, size()}); !runs.empty() && runs.front().from == pos) {
+            return runs.front().to;
+        }
         if (!sparse_) {
             return pos;
         }
-        const OpenFile file(openForReading(path_));
+        const OpenFile file(openForReading(path_.c_str()));
         struct stat now = {};
         if (!file || ::fstat(file.fd(), &now) != 0 || !hasInodeOf(now, key_.stamp)) {
             return pos;
@@ -119,10 +113,11 @@ public:
         return static_cast<std::uint64_t>(data);
     }
 
-    // Huge pages make the kernel read ahead in pieces of megabytes, which a hole or a small file does not repay.
+    // Huge pages make the kernel read ahead in pieces of megabytes, which a hole or a small file does not repay, and
+    // which would try unreadable pages again.
     void expectScan() const override
     {
-        if (!sparse_ && size() >= std::uint64_t{4} << 20) {
+        if (!sparse_ && !guard_->pagesLost() && size() >= std::uint64_t{4} << 20) {
             ::madvise(address_, size(), MADV_SEQUENTIAL);
 #ifdef __linux__
             ::madvise(address_, size(), MADV_HUGEPAGE);
@@ -176,8 +171,8 @@ public:
     /// All pages that the range touches, except those with a patch, which would come back without it.
     void giveBack(std::uint64_t from, std::uint64_t to) const override
     {
-        static const auto page = static_cast<std::uint64_t>(::sysconf(_SC_PAGESIZE));
-        const auto pageAfter = [](std::uint64_t pos) { return (pos + page - 1) & ~(page - 1); };
+        const std::uint64_t page = systemPageBytes();
+        const auto pageAfter = [page](std::uint64_t pos) { return (pos + page - 1) & ~(page - 1); };
         std::uint64_t start = from & ~(page - 1);
         const std::uint64_t end = pageAfter(std::min(to, size_));
         const auto giveBackUntil = [&](std::uint64_t pos) {
@@ -196,6 +191,7 @@ public:
     }
     std::uint64_t source() const override { return source_; }
     bool changed() const override { return guard_->pagesLost(); }
+    std::vector<ByteSpan> unreadableIn(ByteSpan span) const override { return guard_->unreadableIn(span); }
 
 private:
     std::byte* address_;
@@ -208,7 +204,7 @@ private:
 };
 
 struct LiveMappings {
-    std::recursive_mutex mutex; // without memory, mapFile() destroys its new mapping under the lock
+    std::mutex mutex; // never held during a system call, which can hang on a failing disk
     std::map<FileKey, std::weak_ptr<const MappedFile>> files;
 };
 
@@ -227,6 +223,26 @@ void forget(const FileKey& key)
     if (at != live.files.end() && at->second.expired()) {
         live.files.erase(at);
     }
+}
+
+std::shared_ptr<const MappedFile> liveMappingOf(const FileKey& key)
+{
+    LiveMappings& live = liveMappings();
+    const std::lock_guard guard(live.mutex);
+    const auto at = live.files.find(key);
+    return at == live.files.end() ? nullptr : at->second.lock();
+}
+
+void* mapForReading(int fd, std::size_t size)
+{
+    void* address = ::mmap(nullptr, size, PROT_READ, MAP_SHARED, fd, 0);
+    if (address == MAP_FAILED && errno == ENODEV) { // FUSE with direct I/O allows only private mappings
+        address = ::mmap(nullptr, size, PROT_READ, MAP_PRIVATE, fd, 0);
+    }
+    if (DiskObserver* const observer = diskObserver(); observer != nullptr && address != MAP_FAILED) {
+        observer->afterMapping(fd, {static_cast<std::byte*>(address), size});
+    }
+    return address;
 }
 
 /// On tmpfs, reading a hole through a mapping allocates its page. That uses up the disk, and faults on a full one.
@@ -271,18 +287,11 @@ Result<FileContent> mapFile(int fd, const struct stat& status, const std::string
     FileKey key = keyOf(status);
     const bool masksHoles = allocatesHolesWhenRead(fd, status);
     key.blocksAroundHoles = masksHoles ? status.st_blocks : 0;
-    LiveMappings& live = liveMappings();
-    std::shared_ptr<const MappedFile> known; // both let go after the lock: the end of a mapping takes it too
-    std::shared_ptr<const MappedFile> mapped;
-    const std::lock_guard guard(live.mutex);
     // A shared mapping would hide the reads of its second user from the count.
-    if (const auto at = live.files.find(key); at != live.files.end() && !ReadCounter::isCounting()) {
-        known = at->second.lock();
-        if (known != nullptr && !known->changed()) {
-            return FileContent(known->bytes(), known);
-        }
+    if (const auto known = liveMappingOf(key); known != nullptr && !known->isOutdated() && !ReadCounter::isCounting()) {
+        return FileContent(known->bytes(), known);
     }
-    void* const address = ::mmap(nullptr, static_cast<std::size_t>(status.st_size), PROT_READ, MAP_SHARED, fd, 0);
+    void* const address = mapForReading(fd, static_cast<std::size_t>(status.st_size));
     if (address == MAP_FAILED) {
         return ReadFailures::record("map", path, errno);
     }
@@ -295,66 +304,137 @@ Result<FileContent> mapFile(int fd, const struct stat& status, const std::string
         // A preallocated index with few entries: reading ahead would only fill the cache with its zeros.
         ::madvise(address, static_cast<std::size_t>(status.st_size), MADV_RANDOM);
     }
-    mapped = {new MappedFile(address, key, status.st_blocks * S_BLKSIZE < status.st_size, path),
-              [key](const MappedFile* file) {
-                  delete file;
-                  forget(key);
-              }};
-    live.files[key] = mapped;
+    const bool sparse = status.st_blocks * S_BLKSIZE < status.st_size;
+    const std::shared_ptr<const MappedFile> mapped(new MappedFile(address, key, sparse, path),
+                                                   [key](const MappedFile* file) {
+                                                       delete file;
+                                                       forget(key);
+                                                   });
+    const std::lock_guard guard(liveMappings().mutex);
+    liveMappings().files[key] = mapped;
     return FileContent(mapped->bytes(), mapped);
 }
 
 class ReadFile : public FileContent::Backing {
 public:
-    ReadFile(std::vector<std::byte> bytes, bool cutShort, std::uint64_t source)
+    ReadFile(std::vector<std::byte> bytes, bool cutShort, std::uint64_t source, std::optional<UnreadablePages> failed)
         : bytes_(std::move(bytes))
         , cutShort_(cutShort)
         , source_(source)
+        , failed_(failed)
     {
     }
     Bytes bytes() const { return bytes_; }
     void giveBack(std::uint64_t, std::uint64_t) const override {}
-    bool changed() const override { return cutShort_; }
+    bool changed() const override { return cutShort_ || failed_; }
+    std::vector<ByteSpan> unreadableIn(ByteSpan span) const override
+    {
+        return failed_ ? failed_->in(span) : std::vector<ByteSpan>();
+    }
     std::uint64_t source() const override { return source_; }
 
 private:
     std::vector<std::byte> bytes_;
     bool cutShort_;
     std::uint64_t source_;
+    std::optional<UnreadablePages> failed_;
 };
 
-Result<FileContent> readFile(int fd, std::uint64_t pos, std::size_t size, const std::string& path,
-                             std::uint64_t source = 0)
+Error readErrorAt(std::uint64_t pos, const std::string& path, int reason)
 {
-    std::vector<std::byte> bytes(size);
-    std::size_t filled = 0;
-    while (filled < size) {
-        const ssize_t got = ::pread(fd, bytes.data() + filled, size - filled, static_cast<off_t>(pos + filled));
-        if (got < 0 && errno == EINTR) {
+    Error error = ReadFailures::record("read", path, reason);
+    error.filePos = pos;
+    return error;
+}
+
+/// Fills `into` from `pos`, except where `pages` has or gets a run. Returns the bytes up to the end of the file.
+Result<std::size_t> readAroundFailures(int fd, std::span<std::byte> into, std::uint64_t pos,
+                                       const UnreadablePages& pages, const std::string& path)
+{
+    const std::uint64_t end = pos + into.size();
+    std::uint64_t at = pos;
+    if (at < end && pages.in({0, UINT64_MAX}).empty()) {
+        at += static_cast<std::uint64_t>(std::max<std::int64_t>(readFromDisk(fd, into, pos), 0));
+        if (at < end) {
+            dropCachedPages(fd, {at, end});
+        }
+    }
+    if (at < end) {
+        stopReadingAhead(fd);
+    }
+
+    // A read of several pages does not tell which of them has failed.
+    while (at < end) {
+        if (const std::optional<ByteSpan> run = pages.runAt(at)) {
+            at = std::min(run->to, end);
             continue;
         }
-        if (got < 0) {
-            Error error = ReadFailures::record("read", path, errno);
-            error.filePos = pos + filled;
-            return error;
-        }
+        const std::uint64_t length = std::min(end - at, systemPageBytes() - at % systemPageBytes());
+        const std::int64_t got = readFromDisk(fd, into.subspan(at - pos, length), at);
         if (got == 0) {
             break;
         }
-        filled += static_cast<std::size_t>(got);
+        if (got > 0) {
+            at += static_cast<std::uint64_t>(got);
+        } else if (const int reason = errno; reason != EIO || !pages.addRunAround(at, fd)) {
+            return readErrorAt(at, path, reason);
+        }
     }
-    bytes.resize(filled);
+    return static_cast<std::size_t>(at - pos);
+}
+
+/// Only batches have checksums, by which a reader finds its way again behind unreadable bytes.
+bool isNamedLikeSegment(std::string_view path)
+{
+    const std::string_view name = path.substr(path.rfind('/') + 1);
+    return name.find_first_of("0123456789") == 0 && name.find(".log") != std::string_view::npos;
+}
+
+Result<FileContent> readFile(int fd, const FileKey& file, std::optional<FileRange> part, const std::string& path)
+{
+    const std::uint64_t pos = part ? std::min(part->pos, file.stamp.size) : 0;
+    const std::size_t size = std::min<std::uint64_t>(part ? part->length : SIZE_MAX, file.stamp.size - pos);
+    const UnreadablePages pages(file.stamp);
+    std::vector<std::byte> bytes(size);
+    const Result<std::size_t> filled = readAroundFailures(fd, bytes, pos, pages, path);
+    if (!filled) {
+        return filled.error();
+    }
+
+    const std::vector<ByteSpan> failed = pages.in({pos, pos + size});
+    if (!failed.empty()) {
+        Error error = readErrorAt(failed.front().from, path, EIO);
+        if (part || !isNamedLikeSegment(path)) {
+            return error;
+        }
+    }
+
+    bytes.resize(filled.value());
     ReadCounter::noteOpened(fd, path);
     ReadCounter::noteRead(fd, std::ssize(bytes));
-    const auto backing = std::make_shared<const ReadFile>(std::move(bytes), filled < size, source);
+    const auto backing = std::make_shared<const ReadFile>(std::move(bytes), filled.value() < size,
+                                                          part ? 0 : file.source,
+                                                          failed.empty() ? std::nullopt : std::optional(pages));
     return FileContent(backing->bytes(), backing);
 }
 
 } // namespace
 
+// Updating the access time is a write to the disk for each file. Only the owner and root may prevent it.
+int openForReading(const char* path)
+{
+    constexpr int kFlags = O_RDONLY | O_CLOEXEC | O_NONBLOCK | O_NOCTTY;
+#ifdef __linux__
+    if (const int fd = ::open(path, kFlags | O_NOATIME); fd >= 0 || errno != EPERM) {
+        return fd;
+    }
+#endif
+    return ::open(path, kFlags);
+}
+
 Result<FileContent> openPatchedFile(const std::string& path, std::uint64_t size, const std::vector<FilePatch>& patches)
 {
-    const OpenFile file(openForReading(path));
+    const OpenFile file(openForReading(path.c_str()));
     struct stat status = {};
     if (!file || ::fstat(file.fd(), &status) != 0) {
         return ReadFailures::record("open", path, errno);
@@ -393,20 +473,15 @@ Result<FileContent> openDiskFile(const std::string& path, std::optional<FileRang
     if (!S_ISREG(status.st_mode)) {
         return notRegularFile("open", path);
     }
-    const OpenFile file(openForReading(path));
+    const OpenFile file(openForReading(path.c_str()));
     if (!file || ::fstat(file.fd(), &status) != 0) {
         return ReadFailures::record("open", path, errno);
     }
     if (!S_ISREG(status.st_mode)) {
         return notRegularFile("open", path);
     }
-    const auto size = static_cast<std::uint64_t>(status.st_size);
-    if (part) {
-        const std::uint64_t pos = std::min(part->pos, size);
-        return readFile(file.fd(), pos, std::min<std::uint64_t>(part->length, size - pos), path);
-    }
-    if (size < kSmallestMapped) {
-        return readFile(file.fd(), 0, size, path, keyOf(status).source);
+    if (part || static_cast<std::uint64_t>(status.st_size) < kSmallestMapped) {
+        return readFile(file.fd(), keyOf(status), part, path);
     }
     return unlessOversizedText(mapFile(file.fd(), status, path), path, path);
 }

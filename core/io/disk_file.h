@@ -20,8 +20,12 @@ struct FileRange {
 };
 
 /// Never blocks: what is no regular file is refused without being opened. A file that is open already and has not
-/// changed is not mapped a second time. A `part` is always read.
+/// changed is not mapped a second time. A `part` is always read. A read error fails a part, and a small file that is no
+/// segment. Otherwise it shows in FileContent::unreadableIn().
 Result<FileContent> openDiskFile(const std::string& path, std::optional<FileRange> part = {});
+
+/// Returns a descriptor, or -1. Leaves the access time alone if it may. A signal handler can call it.
+int openForReading(const char* path);
 
 struct FilePatch {
     std::uint64_t pos = 0;

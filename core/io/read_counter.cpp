@@ -11,6 +11,8 @@
 #include <utility>
 #include <vector>
 
+#include "core/io/unreadable_pages.h"
+
 namespace core {
 
 namespace {
@@ -39,11 +41,6 @@ ReadCounts& readCounts()
 {
     static auto* const counts = new ReadCounts;
     return *counts;
-}
-
-std::uint64_t systemPageBytes()
-{
-    return static_cast<std::uint64_t>(::sysconf(_SC_PAGESIZE));
 }
 
 class WatchedMapping : public CountedMapping {

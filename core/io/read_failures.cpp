@@ -48,7 +48,7 @@ void ReadFailures::adopt(const std::vector<ReadFailure>& earlier)
 {
     const std::lock_guard guard(failureRegistry().mutex);
     for (const ReadFailure& failure : earlier) {
-        errors_.emplace(failure.path, failure.error);
+        errors_.emplace(failure.path, failure);
     }
 }
 
@@ -59,8 +59,8 @@ std::vector<ReadFailure> ReadFailures::ofReads() const
     std::vector<ReadFailure> failures;
     const std::lock_guard guard(failureRegistry().mutex);
     failures.reserve(errors_.size());
-    for (const auto& [path, error] : errors_) {
-        failures.push_back({path, error});
+    for (const auto& [path, failure] : errors_) {
+        failures.push_back(failure);
     }
     return failures;
 }
@@ -88,10 +88,12 @@ std::vector<ReadFailure> ReadFailures::affecting(const std::string& path) const
     return failures;
 }
 
-void ReadFailures::throwIfAffected(const std::string& path) const
+void ReadFailures::throwIfAffected(const std::string& path, const std::set<std::string>& expected) const
 {
-    if (const std::vector<ReadFailure> failures = affecting(path); !failures.empty()) {
-        throw Error(failures.front().error);
+    for (const ReadFailure& failure : affecting(path)) {
+        if (!expected.contains(failure.path)) {
+            throw Error(failure.error);
+        }
     }
 }
 
@@ -104,19 +106,27 @@ std::vector<std::string> ReadFailures::shrunkFiles() const
 Error ReadFailures::record(std::string_view doing, const std::string& path, int errorNumber)
 {
     constexpr std::array kAbsentOrForbidden = {ENOENT, ENOTDIR, ELOOP, ENAMETOOLONG, EACCES, EPERM};
-    const Error error = ioError(doing, path, errorNumber);
-    return std::ranges::count(kAbsentOrForbidden, errorNumber) == 0 ? record(path, error) : error;
+    Error error = ioError(doing, path, errorNumber);
+    if (std::ranges::count(kAbsentOrForbidden, errorNumber) == 0) {
+        add({.path = path, .error = error, .isOfDisk = errorNumber == EIO});
+    }
+    return error;
 }
 
 Error ReadFailures::record(const std::string& path, Error error)
 {
+    add({.path = path, .error = error});
+    return error;
+}
+
+void ReadFailures::add(const ReadFailure& failure)
+{
     const std::lock_guard guard(failureRegistry().mutex);
     for (ReadFailures* const collector : failureRegistry().collectors) {
         if (collector->errors_.size() < kMaxKept) {
-            collector->errors_.emplace(path, error);
+            collector->errors_.emplace(failure.path, failure);
         }
     }
-    return error;
 }
 
 void ReadFailures::recordShrunk(const std::string& path)

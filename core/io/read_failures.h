@@ -5,6 +5,7 @@
 #include <map>
 #include <memory>
 #include <optional>
+#include <set>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -20,6 +21,7 @@ struct ReadFailure {
     /// Set for an archive whose other members are intact: the path of the member that is not, or empty for none.
     std::optional<std::string> member = {};
     bool othersPresent = false; // besides, no member is missing
+    bool isOfDisk = false;      // EIO, rather than a lack of memory or descriptors, or a bad copy
 };
 
 /// Collects the failures of all threads while it exists, and those of mappings and archives that are still open.
@@ -40,8 +42,8 @@ public:
     std::vector<ReadFailure> all() const;
     /// Those at or below `path`, and that of an archive around it.
     std::vector<ReadFailure> affecting(const std::string& path) const;
-    /// Throws the Error of the first one that affects `path`.
-    void throwIfAffected(const std::string& path) const;
+    /// Throws the Error of the first one that affects `path`, and is not of one of the `expected` files.
+    void throwIfAffected(const std::string& path, const std::set<std::string>& expected = {}) const;
     /// Files that were truncated under their mapping, which is normal under a running broker.
     std::vector<std::string> shrunkFiles() const;
 
@@ -53,7 +55,9 @@ public:
     static void recordArchive(const std::string& path, const std::shared_ptr<const std::vector<ReadFailure>>& failures);
 
 private:
-    std::map<std::string, Error> errors_;
+    static void add(const ReadFailure& failure);
+
+    std::map<std::string, ReadFailure> errors_;
     std::vector<std::string> shrunk_;
 };
 

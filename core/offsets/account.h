@@ -5,6 +5,7 @@
 
 #include <array>
 #include <functional>
+#include <memory>
 #include <optional>
 #include <string>
 #include <vector>
@@ -15,21 +16,22 @@ namespace core {
 
 /// What became of an offset.
 enum class OffsetState : std::uint8_t {
-    Deleted,   // below the log start offset
-    Readable,  // in valid batches, also behind a place where consumers stop
-    Present,   // in a file that was not read
-    Tiered,    // only in tiered storage
-    Compacted, // removed by the log cleaner
-    GivenUp,   // a repair announced their loss
-    NotSent,   // in a .log file that the broker has, and that this copy of its files leaves out
-    Corrupt,   // the bytes in their place hold no valid batch
-    Missing    // nothing explains why they are gone
+    Deleted,    // below the log start offset
+    Readable,   // in valid batches, also behind a place where consumers stop
+    Present,    // in a file that was not read
+    Tiered,     // only in tiered storage
+    Compacted,  // removed by the log cleaner
+    GivenUp,    // a repair announced their loss
+    NotSent,    // in a .log file that the broker has, and that this copy of its files leaves out
+    Corrupt,    // the bytes in their place hold no valid batch
+    Unreadable, // the disk fails to read the bytes in their place
+    Missing     // nothing explains why they are gone
 };
 
 /// All states, from the least to the most serious. Summaries list them in this order.
-inline constexpr std::array kOffsetStates{OffsetState::Deleted, OffsetState::Readable,  OffsetState::Present,
-                                          OffsetState::Tiered,  OffsetState::Compacted, OffsetState::GivenUp,
-                                          OffsetState::NotSent, OffsetState::Corrupt,   OffsetState::Missing};
+inline constexpr std::array kOffsetStates{
+    OffsetState::Deleted, OffsetState::Readable, OffsetState::Present, OffsetState::Tiered,     OffsetState::Compacted,
+    OffsetState::GivenUp, OffsetState::NotSent,  OffsetState::Corrupt, OffsetState::Unreadable, OffsetState::Missing};
 
 /// Whether `a` comes before `b` in kOffsetStates.
 bool isLessSerious(OffsetState a, OffsetState b);
@@ -37,7 +39,7 @@ bool isLessSerious(OffsetState a, OffsetState b);
 /// Whether offsets in this state are a problem, because nothing explains why they have no valid batch.
 constexpr bool isDamage(OffsetState state)
 {
-    return state == OffsetState::Corrupt || state == OffsetState::Missing;
+    return state == OffsetState::Corrupt || state == OffsetState::Unreadable || state == OffsetState::Missing;
 }
 
 /// Whether the records are absent although Kafka has neither removed nor uploaded them.
@@ -148,12 +150,15 @@ OffsetSet offsetsWhere(const Account& account, const std::function<bool(const Ac
 /// The offsets of the ranges in this state. Holes count with the readable range around them.
 OffsetSet offsetsIn(const Account& account, OffsetState state);
 
+struct GroupTable;
+
 /// The account of a replica in a case.
 struct ReplicaAccount {
     std::size_t logDir = 0;
     std::size_t input = 0;
     std::string name = {}; // as in the input: "broker-1/orders-0"
     Account account = {};
+    std::shared_ptr<const GroupTable> groups = {}; // of its cluster, if the check has read them
 };
 
 } // namespace core

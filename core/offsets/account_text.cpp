@@ -40,6 +40,8 @@ constexpr auto kStateWords = std::to_array<StateWords>({
      CORE_TEXT("core", "Offset %1 is in a .log file that this copy does not include.")},
     {"corrupt", CORE_TEXT("core", "%1 corrupt"),
      CORE_TEXT("core", "Offset %1 is corrupt: the data for offsets %2 to %3 contains no valid batch.")},
+    {"unreadable", CORE_TEXT("core", "%1 unreadable"),
+     CORE_TEXT("core", "Offset %1 is unreadable: the disk fails to read the data for offsets %2 to %3.")},
     {"missing", CORE_TEXT("core", "%1 missing"),
      CORE_TEXT("core", "Offset %1 is missing: nothing explains why offsets %2 to %3 are gone.")},
 });
@@ -84,6 +86,9 @@ const char* fateWordsOf(const Account& account, const AccountRange& range, Offse
     // one of their own. The sentence for compaction names no ends, and fits.
     if (range.holes > 0 && state == OffsetState::Corrupt) {
         return CORE_TEXT("core", "Offset %1 is corrupt, in a segment with more corrupt places than Seglens lists.");
+    }
+    if (range.holes > 0 && state == OffsetState::Unreadable) {
+        return CORE_TEXT("core", "Offset %1 is unreadable, in a segment with more read errors than Seglens lists.");
     }
     if (range.holes > 0 && state != OffsetState::Compacted) {
         return CORE_TEXT("core", "Offset %1 is missing, in a segment with more gaps than Seglens lists.");

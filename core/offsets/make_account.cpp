@@ -28,6 +28,7 @@
 #include "core/offsets/restored_losses.h"
 #include "core/offsets/tally_segments.h"
 #include "core/offsets/unread_offsets.h"
+#include "core/offsets/unreadable_offsets.h"
 #include "core/offsets/witnesses.h"
 #include "core/segment/emptied_log.h"
 #include "core/segment/misnamed.h"
@@ -274,13 +275,14 @@ private:
         const bool hasOrphanIndex =
             orphan != orphans.end() && orphan->kind != Witness::Kind::Snapshot && orphan->offset < part.offsets.to;
         const bool reachesNextSegment = partition_.segment(part.offsets.to) != nullptr;
+        const OffsetState state = stateOfInvalidBytes(part.offsets, tally_);
         if (hasOrphanIndex && reachesNextSegment) {
-            account_.appendGap({.offsets = {end(), orphan->offset}, .state = OffsetState::Corrupt}, kNoBatchTime);
+            account_.appendGap({.offsets = {end(), orphan->offset}, .state = state}, kNoBatchTime);
             return;
         }
 
         const SegmentPart* const next = partAfter(part);
-        account_.appendGap({.offsets = {end(), part.offsets.to}, .state = OffsetState::Corrupt},
+        account_.appendGap({.offsets = {end(), part.offsets.to}, .state = state},
                            next != nullptr ? next->firstTime : kNoBatchTime);
     }
 
@@ -303,9 +305,9 @@ private:
                 continue;
             }
             // A file with too many corrupt places has the later ones tallied as gaps, so all its gaps count as corrupt.
-            AccountRange range = part.gapsHoldBytes
-                                     ? AccountRange{.offsets = gap.offsets, .state = OffsetState::Corrupt}
-                                     : explainer_.explain(gap.offsets, Location::InSegment);
+            AccountRange range = part.gapsHoldBytes ? AccountRange{.offsets = gap.offsets,
+                                                                   .state = stateOfInvalidBytes(gap.offsets, tally_)}
+                                                    : explainer_.explain(gap.offsets, Location::InSegment);
             if (range.state == OffsetState::Compacted) {
                 compactionIsInferred = compactionIsInferred || range.inferred;
                 compacted.addGap(gap.offsets);
@@ -598,7 +600,7 @@ private:
             range.state = OffsetState::NotSent;
         } else if (tally_.endsInCorruption()) {
             // The last file ends in bytes without a valid batch, which are taken to have held these offsets.
-            range.state = OffsetState::Corrupt;
+            range.state = stateOfInvalidBytes({tally_.parts().back().offsets.from, range.offsets.to}, tally_);
         } else if (causes_.givenUp.fresh && causes_.givenUp.covers(range.offsets)) {
             // `fresh` means that the broker has not run since the repair. A gap inside the log stays for good, but at
             // the end of the log, new records take the given-up offsets again. Their loss would be a new one.
@@ -618,22 +620,23 @@ private:
     AccountBuilder account_;
 };
 
-/// Returns the causes without the accepted losses that a copy has restored since. Nothing if `causes` serve as they
-/// are.
+/// Returns the causes without the accepted losses whose offsets have got records again. Nothing if no loss was
+/// accepted.
 std::optional<GapCauses> causesAfterRestores(const PartitionDir& partition, const OffsetTally& tally,
                                              const GapCauses& causes)
 {
     if (causes.givenUp.offsets.empty()) {
         return std::nullopt;
     }
+    GapCauses current = causes;
+    OffsetSet& accepted = current.givenUp.offsets;
+    accepted = accepted - causes.givenUp.outdated;
+
     // In a log that is not compacted, a gap that a restore leaves among such offsets is the rest of the loss.
     const auto wasCleaned = [](const SegmentPart& part) { return part.removedFromBatches > 0; };
-    if (causes.compacted() != Tri::Yes && std::ranges::none_of(tally.parts(), wasCleaned)) {
-        return std::nullopt;
+    if (causes.compacted() == Tri::Yes || std::ranges::any_of(tally.parts(), wasCleaned)) {
+        accepted = accepted - restoredSpansOf(accepted, partition, tally);
     }
-
-    GapCauses current = causes;
-    current.givenUp.offsets = causes.givenUp.offsets - restoredSpansOf(causes.givenUp.offsets, partition, tally);
     return current;
 }
 

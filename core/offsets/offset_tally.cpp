@@ -136,6 +136,12 @@ void OffsetTally::addCorruptBytes(OffsetSpan claimed)
     corruptTo_ = claimed.from == to ? std::max(to, claimed.to) : to;
 }
 
+void OffsetTally::addUnreadableBytes()
+{
+    addCorruptBytes();
+    unreadableFrom_.push_back(reached_);
+}
+
 void OffsetTally::endSegment()
 {
     if (!corruptTo_) {

@@ -54,6 +54,8 @@ public:
     void addBatch(const BatchHeader& header, std::optional<Offset> first, TimestampMs firstTime);
     /// Adds bytes that hold no valid batch. `claimed` are the offsets that a header among them names.
     void addCorruptBytes(OffsetSpan claimed = {});
+    /// Adds bytes that the disk fails to read. They get a corrupt part too, which unreadableFrom() tells apart.
+    void addUnreadableBytes();
     void endSegment();
     /// Forgets the batches of the segment that was started last, so that it can be tallied again.
     void dropSegment();
@@ -67,6 +69,8 @@ public:
     const std::vector<SegmentPart>& parts() const { return parts_; }
     /// The offset after the last batch that looks as if the cleaner had touched it.
     Offset cleanerMarksEnd() const { return cleanerMarksEnd_; }
+    /// The first offset of each place that the disk fails to read.
+    const std::vector<Offset>& unreadableFrom() const { return unreadableFrom_; }
     bool hasTransactions() const { return hasTransactions_; }
     /// Whether the log ends in bytes that hold no valid batch.
     bool endsInCorruption() const { return endsInCorruption_; }
@@ -77,6 +81,7 @@ private:
     void addGap(SegmentPart& part, const BatchHeader& header, OffsetSpan offsets, TimestampMs timeAfter);
 
     std::vector<SegmentPart> parts_;
+    std::vector<Offset> unreadableFrom_;
     std::size_t listedGaps_ = 0;
     Offset cleanerMarksEnd_;
     bool hasTransactions_ = false;

@@ -47,7 +47,12 @@ std::vector<MisdirectedBatches> tallySegmentOnce(const std::vector<MisdirectedBa
     Offset reached = segment.base;
     std::uint64_t talliedBytes = 0; // the position after the last batch that was accepted
 
+    FileContent log;
+    const auto addBytesUpTo = [&](std::uint64_t end) {
+        log.hasUnreadable({talliedBytes, end}) ? tally.addUnreadableBytes() : tally.addCorruptBytes();
+    };
     const auto takeBlock = [&](const Segment&, const WalkBlock& block) {
+        log = *block.log;
         misdirected.take(block);
         for (const WalkedBatch& batch : block.batches) {
             const BatchHeader& header = batch.header;
@@ -57,7 +62,7 @@ std::vector<MisdirectedBatches> tallySegmentOnce(const std::vector<MisdirectedBa
             }
             // What lies between two accepted batches is corrupt, including the batches that were rejected above.
             if (static_cast<std::uint64_t>(header.pos.value) != talliedBytes) {
-                tally.addCorruptBytes();
+                addBytesUpTo(static_cast<std::uint64_t>(header.pos.value));
             }
             // The header of a compressed message of format 0 or 1 only names its last offset.
             const bool hidesFirstOffset = header.isLegacy() && header.codec() != CodecId::None;
@@ -81,7 +86,7 @@ std::vector<MisdirectedBatches> tallySegmentOnce(const std::vector<MisdirectedBa
     }
 
     if (talliedBytes < segment.log.size) {
-        tally.addCorruptBytes();
+        addBytesUpTo(segment.log.size);
     }
     tally.endSegment();
     return misdirected.endSegment(segment);

@@ -109,8 +109,15 @@ void CommittedReader::pass(const Segment& segment, const DamagedRange& range)
     const std::optional<Offset> after = range.atEnd ? segment.nextBase : range.nextGood;
     const bool preallocated = range.kind == DamageKind::ZeroTail && range.zeroBytes == range.bytes &&
                               (!after || after == range.expected.value_or(segment.base));
-    if (!ended() && !preallocated && (!after || *after > start_)) {
-        endAtCorrupt(range.expected.value_or(segment.base));
+    if (ended() || preallocated || (after && *after <= start_)) {
+        return;
+    }
+    const Offset offset = range.expected.value_or(segment.base);
+    if (range.kind == DamageKind::Unreadable) {
+        end_ = sentence(CORE_TEXT("core", "Stopped at offset %1 by a read error. Run seglens check for details."),
+                        {arg::offset(offset.value)});
+    } else {
+        endAtCorrupt(offset);
     }
 }
 

@@ -298,7 +298,9 @@ bool LogFollower::skipCorrupt(const FileContent& log, bool active, const RunCont
     const bool isBeforeStart = !reportFrom_ || (isSkipping() && after && after->baseOffset <= *reportFrom_);
     if (!isBeforeStart) {
         sink({FollowEvent::Kind::Corrupt, *segment_,
-              sentence(CORE_TEXT("core", "Skipped %1 of corrupt data at position %2 of segment %3."),
+              sentence(log.hasUnreadable({pos_, next})
+                           ? CORE_TEXT("core", "Skipped %1 with a read error at position %2 of segment %3.")
+                           : CORE_TEXT("core", "Skipped %1 of corrupt data at position %2 of segment %3."),
                        {arg::fileSize(next - pos_), arg::byte(static_cast<std::int64_t>(pos_)),
                         arg::offset(segment_->value)})});
     }

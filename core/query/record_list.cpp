@@ -125,6 +125,10 @@ Text damageSentence(const DamagedRange& range)
     if (isTailOfZeros(range)) {
         return sentence(CORE_TEXT("core", "The segment ends with %1 of zeros."), {arg::fileSize(range.bytes)});
     }
+    if (range.kind == DamageKind::Unreadable) {
+        return sentence(CORE_TEXT("core", "Read error: %1 of batches at position %2 are unreadable."),
+                        {arg::fileSize(range.bytes), arg::byte(range.from.value)});
+    }
     if (range.kind == DamageKind::TornTail && !range.isText) {
         return sentence(CORE_TEXT("core", "Incomplete batch at position %1."), {arg::byte(range.from.value)});
     }

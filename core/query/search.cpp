@@ -4,6 +4,7 @@
 #include <cstring>
 
 #include "core/base/parallel.h"
+#include "core/io/syscalls.h"
 #include "core/query/committed_reader.h"
 #include "core/segment/record_scan.h"
 #include "core/segment/unverified_records.h"
@@ -311,7 +312,8 @@ private:
             consumer_->pass(*segment_, range);
             return true;
         }
-        undecodable_ += range.kind == DamageKind::ZeroTail && range.zeroBytes == range.bytes ? 0 : 1;
+        const bool isOnlyZeros = range.kind == DamageKind::ZeroTail && range.zeroBytes == range.bytes;
+        undecodable_ += isOnlyZeros || range.kind == DamageKind::Unreadable ? 0 : 1;
         if (!flush() || !openLog() || !giveRange(range)) {
             return false;
         }
@@ -418,8 +420,15 @@ Result<SearchGaps> searchRecords(const PartitionDir& partition, const SearchTarg
         return scope.onlyDamage ? walkPartitionOnce(partition, segments, context, onBlock, onEnd)
                                 : walkPartition(partition, segments, context, onBlock, onEnd);
     };
+    const auto addBlock = [&](const Segment& segment, const WalkBlock& block) {
+        if (!unreadable && std::ranges::count(block.damage, DamageKind::Unreadable, &DamagedRange::kind) > 0) {
+            const std::string file = joinPath(partition.dir, segment.log.name);
+            unreadable = ioError("read", partition.directory->displayPath(file), EIO);
+        }
+        return chunks.add(segment, block);
+    };
     const Status status =
-        walk([&](const Segment& segment, const WalkBlock& block) { return chunks.add(segment, block); },
+        walk(addBlock,
              [&](const Segment&, const Result<WalkSummary>& summary) {
                  if (!summary && !unreadable) {
                      unreadable = summary.error();

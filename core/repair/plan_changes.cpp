@@ -381,7 +381,7 @@ private:
             return false;
         }
         const auto now = base_.open(path);
-        return now && haveSameBytes(now.value(), content);
+        return now && haveSameBytes(now.value(), content) && !now.value().hasUnreadable();
     }
 
     PlanStep& add(StepKind kind, const std::string& dir, const std::string& file)

@@ -13,6 +13,7 @@
 #include "core/repair/record_rebatch.h"
 #include "core/repair/repair_markers.h"
 #include "core/repair/repair_steps.h"
+#include "core/repair/repair_unreadable.h"
 #include "core/segment/bit_flip.h"
 #include "core/segment/decode.h"
 #include "core/segment/emptied_log.h"
@@ -72,6 +73,7 @@ public:
     Salvage(RepairWork& work, const SalvageRequest& request)
         : work_(work)
         , request_(request)
+        , firstChanged_(leaveOutUnreadableStep(work, request.unreadable))
         , partition_(work.partition())
     {
     }
@@ -150,7 +152,7 @@ private:
         if (!parts_.changed) {
             return;
         }
-        firstChanged_ = firstChanged_.value_or(segment.base);
+        firstChanged_ = std::min(firstChanged_.value_or(segment.base), segment.base);
         if (parts_.made.empty() && parts_.whole.empty()) {
             dropSegment(segment);
             return;
@@ -224,12 +226,17 @@ private:
             }
             return;
         }
-        if (decoder_.decode(log_->bytes(), header, [](const Record&) { return true; }).state ==
-            DecodeOutcome::State::Undecodable) {
+        // The header of a compressed message of magic 0 or 1 has only its last offset.
+        Offset first = header.baseOffset;
+        const auto noteOffset = [&first](const Record& record) {
+            first = std::min(first, record.offset);
+            return true;
+        };
+        if (decoder_.decode(log_->bytes(), header, noteOffset).state == DecodeOutcome::State::Undecodable) {
             leaveOut(header.size, header.nextOffset());
             return;
         }
-        endLoss(header.baseOffset);
+        endLoss(header.magic < 2 ? first : header.baseOffset);
         keepWhole(pos, header.size);
         repeats_.keep(header);
         kept_ = header.nextOffset();
@@ -368,7 +375,7 @@ private:
 
     void dropSegment(const Segment& segment)
     {
-        firstChanged_ = firstChanged_.value_or(segment.base);
+        firstChanged_ = std::min(firstChanged_.value_or(segment.base), segment.base);
         for (const char* suffix : {".log", ".index", ".timeindex", ".txnindex"}) {
             work_.unlinkIfThere(
                 work_.in(segmentFileName(segment.base, suffix)), {{CORE_TEXT("core", "Remove the file")}},
@@ -429,7 +436,8 @@ private:
 
     RepairWork& work_;
     const SalvageRequest& request_;
-    const PartitionDir partition_;
+    std::optional<Offset> firstChanged_;
+    const PartitionDir partition_; // without what is unreadable
     MisdirectedFinder finder_{partition_, checkpointedEnd(partition_), work_.run()};
     std::vector<MisdirectedBatches> misdirected_; // in this segment
     BatchDecoder decoder_;
@@ -449,7 +457,6 @@ private:
     std::uint64_t repeated_ = 0;
     std::uint64_t aboveRepeated_ = 0;
     Offset lostTo_;
-    std::optional<Offset> firstChanged_;
 };
 
 } // namespace
@@ -457,7 +464,8 @@ private:
 Result<RepairOutcome> salvageLog(const RepairStage& logDir, const std::string& dir, const SalvageRequest& request,
                                  const RunContext& context)
 {
-    return makeRepair(logDir, dir, request.settings, context, [&](RepairWork& work) { Salvage(work, request).run(); });
+    const auto salvage = [&request](RepairWork& work) { Salvage(work, request).run(); };
+    return makeRepair(logDir, dir, request.settings, context, salvage, request.unreadable);
 }
 
 } // namespace core

@@ -39,7 +39,8 @@ struct SalvageRequest {
     bool records = false; // also what can be decoded of batches with a wrong checksum
     /// Whole batches to leave out besides: segment and byte.
     std::set<std::pair<Offset, std::uint64_t>> drop = {};
-    MarkerWitnesses witnesses = {}; // of the transaction markers that are lost
+    MarkerWitnesses witnesses = {};        // of the transaction markers that are lost
+    std::set<std::string> unreadable = {}; // from findUnreadableFiles()
 };
 Result<RepairOutcome> salvageLog(const RepairStage& logDir, const std::string& dir, const SalvageRequest& request,
                                  const RunContext& context);

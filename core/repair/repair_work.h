@@ -85,17 +85,18 @@ private:
 
 [[noreturn]] void refuse(const Text& why);
 
-/// Runs `verb(work)` on the stage, which a failure leaves as it was.
+/// Runs `verb(work)` on the stage, which a failure leaves as it was. A read error is a failure, except in the
+/// `unreadable` files, which the verb must leave out. They are named as by Directory::displayPath().
 template <class Verb>
 Result<RepairOutcome> makeRepair(const RepairStage& logDir, const std::string& dir, const Settings& settings,
-                                 const RunContext& run, Verb verb)
+                                 const RunContext& run, Verb verb, const std::set<std::string>& unreadable = {})
 {
     const ReadFailures failures;
     logDir.overlay()->savepoint();
     try {
         RepairWork work(logDir, dir, settings, run);
         verb(work);
-        failures.throwIfAffected(logDir.overlay()->base().displayPath(""));
+        failures.throwIfAffected(logDir.overlay()->base().displayPath(""), unreadable);
         return std::move(work).take();
     } catch (const Error& error) {
         logDir.overlay()->rollBack();

@@ -91,7 +91,7 @@ std::optional<FoundBatch> BatchFinder::tryAt(std::uint64_t pos, const Bounds& bo
     if (!crc) {
         return FoundBatch{FoundBatch::State::Stopped};
     }
-    if (*crc == header->crc) {
+    if (*crc == header->crc && !log_->hasUnreadable({pos, header->end()})) {
         return FoundBatch{FoundBatch::State::Found, *header};
     }
     checksums_->wasWrong(header->size);

@@ -45,6 +45,14 @@ constexpr FieldSpec kSkippedSpec{"skipped",
                                  CORE_TEXT("core", "Bytes up to the next complete batch with a valid checksum. They "
                                                    "may include the rest of a batch whose beginning is lost."),
                                  "record batches 1"};
+constexpr FieldSpec kReadErrorSpec{
+    "read error",
+    FieldType::Raw,
+    kAfterPrevious,
+    FieldKind::Damaged,
+    "",
+    CORE_TEXT("core", "The disk fails to read some of these bytes, so the batches here cannot be verified or copied."),
+    "record batches 1"};
 
 Text brokenWords(DamageKind kind, std::int64_t bytes)
 {
@@ -70,6 +78,8 @@ Text brokenWords(DamageKind kind, std::int64_t bytes)
                  CORE_TEXT("core", "%n byte after an invalid batch length")},
                 {},
                 bytes};
+    case DamageKind::Unreadable:
+        return sentence(CORE_TEXT("core", "%1 of batches with a read error"), {arg::size(bytes)});
     case DamageKind::Garbage:
         break;
     }
@@ -130,6 +140,10 @@ std::vector<DamagePart> damageParts(const DamagedRange& range)
         return {textPart(range)};
     }
     const auto from = static_cast<std::uint64_t>(range.from.value);
+    if (range.kind == DamageKind::Unreadable) {
+        const Text words = brokenWords(range.kind, static_cast<std::int64_t>(range.bytes));
+        return {{DamagePart::Kind::Unreadable, from, range.bytes, words}};
+    }
     const std::uint64_t end = range.end();
     std::vector<DamagePart> parts;
     const bool zeros = range.zeroBytes > 0 && range.zeroFrom >= from && range.zeroFrom < end;
@@ -174,6 +188,8 @@ Text damageTitle(const DamagedRange& range)
         return {{CORE_TEXT("core", "invalid batch length")}};
     case DamageKind::LengthHuge:
         return {{CORE_TEXT("core", "batch length exceeds the file")}};
+    case DamageKind::Unreadable:
+        return {{CORE_TEXT("core", "read error")}};
     case DamageKind::Garbage:
         break;
     }
@@ -208,6 +224,8 @@ const FieldSpec& partSpec(DamagePart::Kind kind)
         return kBrokenSpec;
     case DamagePart::Kind::Zeros:
         return kZerosSpec;
+    case DamagePart::Kind::Unreadable:
+        return kReadErrorSpec;
     case DamagePart::Kind::Skipped:
         break;
     }

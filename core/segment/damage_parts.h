@@ -12,7 +12,7 @@
 namespace core {
 
 struct DamagePart {
-    enum class Kind : std::uint8_t { Broken, Zeros, Skipped };
+    enum class Kind : std::uint8_t { Broken, Zeros, Skipped, Unreadable };
     Kind kind = Kind::Broken;
     std::uint64_t from = 0;
     std::uint64_t length = 0;
@@ -21,7 +21,7 @@ struct DamagePart {
     friend bool operator==(const DamagePart&, const DamagePart&) = default;
 };
 
-/// In order, covering the range.
+/// In order, covering the range. One of DamageKind::Unreadable is a single part, with the readable ends of its batches.
 std::vector<DamagePart> damageParts(const DamagedRange& range);
 
 /// "4,096 bytes of zeros at position 8192"

@@ -186,7 +186,8 @@ Field damageTree(Bytes log, const DamagedRange& range, std::uint64_t records)
     const Bytes bytes = log.subspan(static_cast<std::size_t>(range.from.value), static_cast<std::size_t>(range.bytes));
     FieldBuilder builder(bytes, static_cast<std::uint64_t>(range.from.value));
     std::vector<DamagePart> parts;
-    if (std::optional<Field> whole = range.isText ? std::nullopt : mismeasuredTree(log, range, records)) {
+    const bool mayBeBatch = !range.isText && range.kind != DamageKind::Unreadable;
+    if (std::optional<Field> whole = mayBeBatch ? mismeasuredTree(log, range, records) : std::nullopt) {
         builder.add(std::move(*whole));
     } else {
         parts = damageParts(range);
@@ -196,7 +197,7 @@ Field damageTree(Bytes log, const DamagedRange& range, std::uint64_t records)
             builder.add(brokenTree(log, part, records));
         } else {
             builder.skip(partSpec(part.kind), part.length, part.words);
-            builder.last().damaged = part.kind == DamagePart::Kind::Zeros || range.isText;
+            builder.last().damaged = part.kind != DamagePart::Kind::Skipped || range.isText;
         }
     }
     Field root = builder.group(damageSpec());

@@ -10,15 +10,6 @@
 
 namespace core {
 
-/// Positions in a file; `to` is exclusive.
-struct ByteSpan {
-    std::uint64_t from = 0;
-    std::uint64_t to = 0;
-
-    std::uint64_t size() const { return to - from; }
-    bool overlaps(ByteSpan other) const { return from < other.to && other.from < to; }
-};
-
 class KnownDamage {
 public:
     /// `located`: the damage that a checksum has pointed to, if any. Short runs of zeros then count as data.

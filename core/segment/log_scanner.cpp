@@ -102,7 +102,9 @@ LogScanner::End LogScanner::run(std::uint64_t& pos, std::uint64_t to, WalkedBloc
 // files. Leaves off where another entry stands, or the block is full.
 void LogScanner::takeGoodBatches(std::uint64_t& pos, std::uint64_t to, WalkedBlock& block) const
 {
-    const Bytes log = log_.bytes();
+    // The zeros in the place of unreadable bytes can pass a checksum, which does not cover the base offset either.
+    const std::vector<ByteSpan> unreadable = log_.unreadableIn({pos, log_.size()});
+    const Bytes log = unreadable.empty() ? log_.bytes() : log_.bytes(0, unreadable.front().from);
     std::uint64_t records = 0;
     TimestampMs maxTimestamp = block.maxTimestamp_;
     WalkedBatch* slot = block.room(mode_ == Mode::Whole ? kBlockBatches : SIZE_MAX);
@@ -115,6 +117,9 @@ void LogScanner::takeGoodBatches(std::uint64_t& pos, std::uint64_t to, WalkedBlo
         records += static_cast<std::uint64_t>(std::max(header.count, 0));
         maxTimestamp = std::max(maxTimestamp, header.maxTimestamp);
         at += header.size;
+    }
+    if (log_.hasUnreadable({pos, at})) { // a page has failed just now
+        return;
     }
     pos = at;
     block.used_ = static_cast<std::size_t>(slot - block.slots_.data());
@@ -135,6 +140,10 @@ std::optional<LogScanner::End> LogScanner::takeEntry(std::uint64_t& pos, std::ui
     const std::optional<std::uint32_t> crc = checksums_.compute(pos, header->size, header->magic);
     if (!crc) {
         return End::Cancelled;
+    }
+    if (log_.hasUnreadable({pos, header->end()})) {
+        checksums_.wasWrong(header->size);
+        return takeDamage(pos, to, pos, block);
     }
     if (*crc != header->crc) {
         checksums_.wasWrong(header->size);
@@ -312,12 +321,16 @@ std::optional<LogScanner::End> LogScanner::takeDamage(std::uint64_t& pos, std::u
     const std::optional<BatchHeader> header = wholeEntryAt(log, pos);
     const bool sizeIsWrong = !header || header->end() > rangeEnd; // too small, or good batches stand where it reaches
     range.kind = kindOf(frame, good, sizeIsWrong, explains, explains && zeros.to == log.size());
+    range.isText = isPlainText(log.subspan(pos, range.bytes));
+    if (log_.hasUnreadable({pos, rangeEnd})) {
+        range.kind = DamageKind::Unreadable;
+        range.isText = false;
+    }
     if (range.kind == DamageKind::ZeroTail || range.kind == DamageKind::ZeroHole) {
         range.zeroFrom = zeros.from;
         range.zeroBytes = zeros.bytes();
     }
     range.atEnd = !good;
-    range.isText = isPlainText(log.subspan(pos, range.bytes));
     if (good) {
         range.nextGood = found.header.baseOffset;
     }

@@ -139,6 +139,10 @@ private:
 std::vector<ByteSpan> provenZerosIn(const FileContent& log, ByteSpan corrupt, std::size_t most,
                                     const RunContext& context)
 {
+    if (log.hasUnreadable(corrupt)) { // those are zeros only in memory
+        return {};
+    }
+
     // A page can reach into a valid neighbour, where that had zeros anyway.
     const ByteSpan window{corrupt.from - std::min(corrupt.from, kZerosInHeader),
                           std::min(corrupt.to + kZerosInHeader, log.size())};

@@ -229,7 +229,7 @@ WalkSummary RangedWalk::summary() const
     if (goodSoFar_) {
         summary.goodPrefix = from_ + summary_.bytes;
     }
-    summary.fileChanged = log_.changedWhileReading();
+    summary.fileChanged = log_.changedWhileReading() && !log_.hasUnreadable();
     return summary;
 }
 

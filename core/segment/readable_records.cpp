@@ -349,7 +349,7 @@ private:
 void readCorruptRange(const FileContent& log, const CorruptRange& range, const RunContext& context,
                       const std::function<bool(const ReadableRecord&)>& sink)
 {
-    if (range.bytes.from < range.bytes.to && range.bytes.to <= log.size()) {
+    if (range.bytes.from < range.bytes.to && range.bytes.to <= log.size() && !log.hasUnreadable(range.bytes)) {
         CorruptRangeReader(log, range, context, sink).read();
     }
 }

@@ -51,6 +51,9 @@ public:
     template <class Part>
     std::shared_ptr<const Part> find(const FileContent& log, std::uint64_t inputs = 0) const
     {
+        if (log.hasUnreadable()) { // a page that fails changes no source
+            return nullptr;
+        }
         return std::static_pointer_cast<const Part>(findPart(log.source(), {typeid(Part), log.size(), inputs}));
     }
     /// Makes room for `bytes` by dropping the oldest summaries that are not pinned. Does nothing if that is not enough.

@@ -43,6 +43,7 @@ enum class DamageKind : std::uint8_t {
     LengthInvalid, // size field too small, or good batches stand where the entry would reach
     LengthHuge,    // size field reaches past the end though good batches follow
     Garbage,       // nothing of the above
+    Unreadable,    // the disk fails to read some of it, so the batches there are neither valid nor corrupt
 };
 
 /// Bytes that hold no batch.

@@ -11,6 +11,9 @@ add_executable(seglens_bench ${BENCH_SOURCES} ${PROJECT_SOURCE_DIR}/tests/suppor
 seglens_unit_per_folder(seglens_bench)
 target_link_libraries(seglens_bench PRIVATE
   seglens_core seglens_test_paths CLI11::CLI11 fmt::fmt PkgConfig::BENCH_CODECS ${SNAPPY_LIBRARY} ${SIMDJSON_LIBRARY})
+if(TARGET io_faults)
+  add_dependencies(seglens_bench io_faults)
+endif()
 
 if("bench" MATCHES "${SEGLENS_SUITES}" AND NOT SEGLENS_SANITIZE)
   seglens_add_test(bench.runs $<TARGET_FILE:seglens_bench> --size 4 --repeats 1

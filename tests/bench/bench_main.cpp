@@ -52,6 +52,7 @@ void run(const bench::Options& options, const std::string& parent, const std::se
     section("restore", bench::measureRestore, dir.path());
     section("rehearsal", bench::measureRehearsal, dir.path());
     section("commands", bench::measureCommands, dir.path());
+    section("bad-page", bench::measureBadPage, dir.path());
     section("filter", bench::measureFilter, dir.path());
     section("static", bench::measureStatic, workloads);
     section("builds", bench::measureBuilds, dir.path());
@@ -87,7 +88,8 @@ int main(int argc, char** argv)
     std::set<std::string> only;
     app.add_option("--only", only, "Sections to run")
         ->check(CLI::IsMember({"memory", "scale", "logs", "lessons", "merge", "restore", "static", "walk", "decode",
-                               "check", "recovery", "kafka", "commands", "rehearsal", "filter", "builds", "production"}));
+                               "check", "recovery", "kafka", "commands", "rehearsal", "filter", "builds", "production",
+                               "bad-page"}));
     CLI11_PARSE(app, argc, argv);
     options.bytes = size << 20U;
     options.kafkaBytes = kafkaSize << 20U;

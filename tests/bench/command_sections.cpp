@@ -6,6 +6,7 @@
 #include "tests/bench/measure.h"
 #include "tests/bench/reading.h"
 #include "tests/bench/sections.h"
+#include "tests/support/paths.h"
 
 namespace bench {
 
@@ -76,6 +77,33 @@ void measureCommands(const Options& options, const std::string& root)
             return running({options.seglens, "check", logDir, "--depth", "walk", "--threads", threads});
         };
         compare({"threads: " + threads, 1.2, written.bytes, checking(unindexed), checking(intact)}, options.repeats);
+    }
+    std::filesystem::remove_all(home);
+}
+
+void measureBadPage(const Options& options, const std::string& root)
+{
+    const std::string faults = test::buildDir() + "/tests/libio_faults.so";
+    if (options.seglens.empty() || !std::filesystem::exists(faults)) {
+        return;
+    }
+    const std::string home = root + "/bad-page";
+    const Workload written = writeOrders(home, 2 * options.bytes);
+    std::ofstream(written.dir + "/partition.metadata") << "version: 0\ntopic_id: p6kZxL3pRSaY5n0tQn4Zpg";
+    std::ofstream(written.dir + "/leader-epoch-checkpoint") << "0\n1\n0 0\n";
+    std::ofstream(home + "/.kafka_cleanshutdown").flush();
+
+    printHeading(fmt::format("check of {} with one unreadable page, over that without", mib(written.bytes)));
+    for (const std::string depth : {"walk", "decode"}) {
+        const auto checking = [&](const std::string& fault) {
+            return [&, fault] {
+                const ChildRun run =
+                    runChild({"env", "LD_PRELOAD=" + faults, "SEGLENS_FAULT=" + fault, "SEGLENS_FAULT_PATH=.log",
+                              options.seglens, "check", home, "--depth", depth});
+                expect((run.exitCode == 3) != fault.empty(), "only the unreadable page must fail the check");
+            };
+        };
+        compare({"--depth " + depth, 1.2, written.bytes, checking("middle-page"), checking("")}, options.repeats);
     }
     std::filesystem::remove_all(home);
 }

@@ -52,6 +52,8 @@ void measureProduction(const Options& options, const std::string& root);
 void measureLogs(const Options& options, const std::string& root);
 /// Whole commands on a copy of JSON records, and on an archive of it.
 void measureCommands(const Options& options, const std::string& root);
+/// `check` of a segment of twice the size with one unreadable page, against the same without.
+void measureBadPage(const Options& options, const std::string& root);
 /// A filter on a JSON field against decoding and a look-up by simdjson.
 void measureFilter(const Options& options, const std::string& root);
 /// The static program against the dynamic one.

@@ -14,7 +14,9 @@
 #include "core/io/path.h"
 #include "core/io/system.h"
 #include "core/repair/planner/plan_repair.h"
+#include "core/report/plan/affected_by_plans.h"
 #include "core/report/plan/readable_losses.h"
+#include "core/report/plan/remember_in_plans.h"
 #include "core/report/plan/summarize_plans.h"
 #include "core/report/tables/change_rows.h"
 #include "ui/document/change_work.h"
@@ -137,8 +139,10 @@ core::Result<PlannedRepair> makeDirectoryPlan(const PlanSource& source, RepairRe
     return planned;
 }
 
-/// Adds what the journals need: the fingerprints of the bytes as they are shown, and the former logs for the report.
-void prepareForJournals(PlannedRepair& planned, const core::RunContext& context)
+/// Adds what the journals need: the fingerprints of the bytes as they are shown, the former logs for the report,
+/// and the affected records.
+void prepareForJournals(PlannedRepair& planned, const core::Case& subject, const core::PlanNotes& notes,
+                        const core::RunContext& context)
 {
     std::vector<core::RepairPlan> plans(planned.plans().begin(), planned.plans().end());
     for (core::RepairPlan& plan : plans) {
@@ -147,6 +151,7 @@ void prepareForJournals(PlannedRepair& planned, const core::RunContext& context)
             plan.formerLogs = planned.summary->formerLogsOf(plan);
         }
     }
+    core::rememberInPlans(plans, planned.summary->affected, subject, notes);
     if (planned.parts != nullptr) {
         planned.parts = std::make_shared<const std::vector<core::RepairPlan>>(std::move(plans));
     } else {
@@ -207,9 +212,11 @@ core::Result<PlannedRepair> planAndSummarize(const PlanSource& source, const Rep
     }
     core::PlanSummary summary =
         core::summarize(planned.plans(), *source.subject, notes, planned.outcome ? &*planned.outcome : nullptr);
+    summary.affected = core::affectedByPlans(planned.plans(), *source.subject, notes,
+                                             planned.outcome ? &*planned.outcome : nullptr, context);
     core::addReadableLosses(summary, *source.subject, context);
     planned.summary = std::make_shared<const core::PlanSummary>(std::move(summary));
-    prepareForJournals(planned, context);
+    prepareForJournals(planned, *source.subject, notes, context);
     planned.offered = unusedCopies(*source.subject, *planned.summary, request);
     planned.checks = checkPlan(planned, source.backupRoot);
     return made;
@@ -282,7 +289,8 @@ ExecutedRepair carryOut(const PlannedRepair& planned, const std::string& backupR
         if (const core::Status may = core::mayCopyTree(plan.partitionPath, output); !may) {
             return {{}, {}, may.error()};
         }
-        core::Status written = core::copyTree(plan.partitionPath, output, context);
+        core::Status written =
+            core::copyTree(plan.partitionPath, output, context, core::filesReplacedBy(plan, plan.partitionPath));
         if (written) {
             written = core::takeStepsInCopy(plan, plan.partitionPath, output, context);
         }

@@ -8,6 +8,7 @@
 #include "core/base/escape.h"
 #include "core/base/shell_word.h"
 #include "core/change/executor.h"
+#include "core/change/failing_disk_guard.h"
 #include "core/change/planned_content.h"
 #include "core/change/write_copy.h"
 #include "core/health/permission/permission_words.h"
@@ -15,6 +16,7 @@
 #include "core/io/path.h"
 #include "core/report/plan/permission_after_plan.h"
 #include "core/report/plan/plan_stages.h"
+#include "core/report/plan/remember_in_plans.h"
 #include "core/report/plan/summarize_plans.h"
 #include "core/report/tables/change_rows.h"
 #include "core/report/tables/file_change_lines.h"
@@ -212,7 +214,7 @@ void PlanRun::add(core::RepairPlan plan, const std::string& dir)
 
 void PlanRun::add(std::vector<core::RepairPlan> plans, const core::Case& subject, const core::PlanNotes& notes)
 {
-    const bool journaled = outputDir_.empty() && !session_.arguments().dryRun && core::changesRecords(plans);
+    const bool journaled = isJournaled() && !std::ranges::all_of(plans, &core::RepairPlan::isEmpty);
     const bool printsSummary = isRepair() && document_.isText();
     core::Result<core::PlanSummary> checked = core::Error{};
     if (journaled || printsSummary) {
@@ -220,6 +222,9 @@ void PlanRun::add(std::vector<core::RepairPlan> plans, const core::Case& subject
         const core::LossAfterRepair lossAfterRepair =
             printsSummary && outputDir_.empty() ? core::LossAfterRepair::Predict : core::LossAfterRepair::Skip;
         checked = core::checkAndSummarize(plans, subject, notes, session_.context().withoutProgress(), lossAfterRepair);
+    }
+    if (journaled && checked) {
+        core::rememberInPlans(plans, checked.value().affected, subject, notes);
     }
     // The planner has rehearsed the plans, so they stand even if the files could not be read once more.
     const core::PlanSummary summary = checked ? std::move(checked).value() : core::summarize(plans);
@@ -238,6 +243,18 @@ void PlanRun::add(std::vector<core::RepairPlan> plans, const core::Case& subject
     for (core::RepairPlan& plan : plans) {
         show(std::move(plan), /*dir=*/{});
     }
+}
+
+void PlanRun::rememberRebuilds(const core::Case& subject)
+{
+    if (isJournaled()) {
+        core::rememberInRebuilds(plans_, subject, session_.context().withoutProgress());
+    }
+}
+
+bool PlanRun::isJournaled() const
+{
+    return outputDir_.empty() && !session_.arguments().dryRun;
 }
 
 bool PlanRun::isRepair() const
@@ -451,6 +468,12 @@ std::string PlanRun::question(std::size_t steps) const
 bool PlanRun::mayExecute()
 {
     const Arguments& arguments = session_.arguments();
+    const auto isOnFailingDisk = [this](const core::RepairPlan& plan) {
+        return core::hasDiskFailed(session_.readFailures(), plan.rootPath);
+    };
+    if (outputDir_.empty() && std::ranges::any_of(plans_, isOnFailingDisk)) {
+        return false; // the session tells the read errors at its end
+    }
     const bool asks = outputDir_.empty() && !arguments.dryRun && !arguments.yes;
     const core::Status may = asks ? core::mayExecute(plans_, backupRoot_) : core::Done{};
     if (!may) {
@@ -526,7 +549,11 @@ void PlanRun::tellPermission()
 void PlanRun::writeCopy()
 {
     const std::string& source = session_.arguments().paths.front();
-    const core::Status copied = core::copyTree(source, outputDir_, session_.context());
+    std::set<std::string> replaced;
+    for (const core::RepairPlan& plan : plans_) {
+        replaced.merge(core::filesReplacedBy(plan, source));
+    }
+    const core::Status copied = core::copyTree(source, outputDir_, session_.context(), replaced);
     if (!copied) {
         session_.fail(copied.error());
         return;

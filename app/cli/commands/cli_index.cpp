@@ -3,6 +3,7 @@
 #include "app/cli/commands/checked_index.h"
 #include "app/cli/commands/cli_commands.h"
 #include "app/cli/frame/cli_targets.h"
+#include "core/io/unreadable_pages.h"
 #include "core/report/tables/entry_rows.h"
 
 namespace app {
@@ -69,6 +70,13 @@ void runIndex(Session& session)
     const core::Result<core::FileContent> content = path->opened.directory->open(filePathOf(path->opened));
     if (!content) {
         session.fail(content.error());
+        return;
+    }
+    const std::string file = path->opened.directory->displayPath(filePathOf(path->opened));
+    const core::Status read =
+        name.kind == core::FileKind::Log ? core::Done{} : core::requireReadable(content.value(), file);
+    if (!read) {
+        session.fail(read.error());
         return;
     }
     const core::Result<core::EntryList> list = core::entriesOf(content.value(), name, path->shown);

@@ -19,6 +19,8 @@
 #include "core/health/adoption/adoption_check.h"
 #include "core/health/adoption/lost_metadata.h"
 #include "core/health/adoption/only_voter.h"
+#include "core/health/affected/crashed_end.h"
+#include "core/health/affected/list_affected.h"
 #include "core/health/assess/summarize_replicas.h"
 #include "core/health/brokers/cluster_id_check.h"
 #include "core/health/brokers/full_disk.h"
@@ -37,8 +39,10 @@
 #include "core/health/copies/listed_owners_check.h"
 #include "core/health/copies/listed_sizes_check.h"
 #include "core/health/copies/unread_data.h"
+#include "core/health/follow_up/find_follow_ups.h"
 #include "core/health/frame/check_context.h"
 #include "core/health/incident_text.h"
+#include "core/health/log/read_errors.h"
 #include "core/health/log_answers/answer_lines.h"
 #include "core/health/log_answers/evidence_check.h"
 #include "core/health/log_answers/logged_cause.h"
@@ -52,8 +56,7 @@
 #include "core/health/replicas/unique_records.h"
 #include "core/health/startup_reading.h"
 #include "core/health/title_in_case.h"
-#include "core/health/verdict/case_loss.h"
-#include "core/health/verdict/destroyed_ends.h"
+#include "core/health/verdict/crashed_end_words.h"
 #include "core/health/verdict/loss_headline.h"
 #include "core/health/verdict/loss_if_running.h"
 #include "core/health/verdict/note_total.h"
@@ -170,6 +173,7 @@ public:
         takeAll(checkReplacedVoters(case_, result_.findings, context_.withoutProgress()));
         takeAll(checkLastQuorumLeader(case_, result_.findings));
         takeEvidence();
+        takeReadErrors();
         coverReadErrors();
 
         conclude();
@@ -183,6 +187,16 @@ private:
             result_.coverage.addUnreadable(error);
             if (events_.failed) {
                 events_.failed({}, error);
+            }
+        }
+    }
+
+    void takeReadErrors()
+    {
+        for (std::uint32_t logDir = 0; logDir < case_.logDirs().size(); ++logDir) {
+            for (Finding& finding : checkReadErrors(*case_.logDirs()[logDir].directory, failures_, withReadError_)) {
+                finding.logDir = logDir;
+                take(std::move(finding));
             }
         }
     }
@@ -411,10 +425,14 @@ private:
     /// Completes a finding with what the rest of the case knows, and adds it to the result unless it is dropped.
     void take(Finding finding)
     {
+        if (finding.has(Trait::ReadError)) {
+            const Directory& logDir = *case_.logDirs()[finding.logDir].directory;
+            withReadError_.insert(logDir.displayPath(joinPath(finding.dir, finding.file)));
+        }
         blameFullDisk(finding, case_);
         takeCauseFromLog(finding, case_);
         offerAdoption(finding, case_, options_.workingDir);
-        adviseOnlyVoter(finding, case_, options_.workingDir);
+        adviseOnlyVoter(finding, case_, options_.workingDir, context_.withoutProgress());
         offerOwnDirectory(finding, case_, options_.workingDir);
         proposeTopicIdOfReplicas(finding, case_);
         notePartialMetadata(finding, case_);
@@ -442,7 +460,7 @@ private:
     {
         const CaseLogDir& logDir = case_.logDirs()[one.logDir];
         if (loneFileOf(logDir) != nullptr && one.files.segments.empty()) {
-            result_.coverage.indexWithoutLog =
+            result_.coverage.indexWithoutLog |=
                 std::ranges::any_of(one.files.files, [](const NamedFile& file) { return isIndexKind(file.name.kind); });
         }
         if (std::optional<Finding> request = requestForLogEnd(one, case_)) {
@@ -457,7 +475,10 @@ private:
         one.input = view.input;
         one.name = joinPath(view.prefix, one.files.dir);
         if (view.file.empty() && loneFileOf(logDir) == nullptr && !hasUnusableFile(one.files, failures_)) {
-            result_.accounts.push_back({one.logDir, one.input, one.name, one.account});
+            // The brokers of a cluster read the same groups, so only one table is kept.
+            std::shared_ptr<const GroupTable>& groups = groupsByCluster_[case_.brokerOf(one.logDir).clusterId];
+            groups = groups != nullptr && !case_.brokerOf(one.logDir).peerLogDirs.empty() ? groups : one.groups;
+            result_.accounts.push_back({one.logDir, one.input, one.name, one.account, groups});
         }
         noteUncompared(one);
         result_.coverage.remoteSegments |= one.account.count(OffsetState::Tiered) > 0;
@@ -712,15 +733,17 @@ private:
     void tellDestroyedEnds()
     {
         constexpr std::size_t kMostOfIncident = 3;
-        std::set<const DestroyedEnd*> told;
+        std::set<const AffectedPartition*> told;
         for (CaseIncident& incident : result_.incidents) {
             std::vector<Text> sentences;
             for (const std::size_t i : incident.findings) {
-                const DestroyedEnd* const end = destroyedEndShownBy(result_.findings[i], result_.verdict.loss);
-                if (end != nullptr && told.insert(end).second) {
-                    sentences.push_back(destroyedEndSentence(*end));
+                const Finding& finding = result_.findings[i];
+                const AffectedPartition* const own = result_.verdict.affected().find(lastName(finding.dir));
+                if (own != nullptr && own->openEnd && canShowDestroyedEnd(finding) && told.insert(own).second) {
+                    sentences.push_back(destroyedEndSentence(*own));
                 }
             }
+            std::erase(sentences, Text());
             if (sentences.size() > kMostOfIncident) {
                 sentences.resize(kMostOfIncident - 1);
                 sentences.push_back(sentence(CORE_TEXT("core", "More replicas are affected in the same way.")));
@@ -765,8 +788,7 @@ private:
         // From here on, the findings are referred to by their indexes.
         result_.verdict = verdictOf(result_.findings, outlook_, result_.coverage);
         writeSummary();
-        result_.verdict.loss = lossOf(result_, case_);
-        result_.verdict.loss.destroyedEnds = destroyedEndsOf(result_, case_, context_.withoutProgress());
+        listAffected(result_, case_, context_.withoutProgress());
         result_.startFacts =
             std::make_shared<const StartFacts>(startFactsOf(case_, result_, startupReadings_, context_));
         result_.startPermission = judgeStart(*result_.startFacts, refsTo(result_.findings));
@@ -775,6 +797,7 @@ private:
         result_.requests = requestsFor(case_, result_.findings, unsentFilesOf(lines_));
         nameSoundPartitions(result_);
         result_.deletions = recentDeletionsOf(case_);
+        result_.followUps = findFollowUps(case_, result_, context_.withoutProgress());
         result_.answers = answersTo(lines_, result_, case_);
     }
 
@@ -784,11 +807,13 @@ private:
     const AssessEvents& events_;
     const CaseView outside_; // stands for the disks of the broker that are only context
     ReadFailures failures_;
+    std::set<std::string> withReadError_; // the paths of the files that have that finding
     std::map<std::pair<std::size_t, std::string>, ReplicaOutcome> outcomes_; // of the replicas that others can restore
     ReplicaNames refetched_;                                // the replicas that their brokers fetch again by themselves
     bool mayAdopt_ = false;                                 // some partition may be of an old cluster
     std::vector<JudgedLine> lines_;                         // of the server logs
     std::map<std::size_t, StartupReading> startupReadings_; // by broker
+    std::map<std::string, std::shared_ptr<const GroupTable>> groupsByCluster_;
     Assessment result_;
     StartOutlook& outlook_ = result_.outlook;
 };

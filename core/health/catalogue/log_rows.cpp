@@ -9,7 +9,7 @@ namespace {
 constexpr Explains kEffectsOfCorruption{
     Explains::SameSegment,
     {Trait::DanglingEntry | Trait::LostMarker | Trait::SkippedByRecovery | Trait::BeyondLogEnd,
-     "group-blocked pid-sequence-gap"}};
+     "group-blocked group-may-be-blocked pid-sequence-gap"}};
 constexpr FactSpec kDamageFrom{"from", FactKind::Byte, CORE_TEXT("core", "First corrupt position")};
 constexpr FactSpec kDamageBytes{"bytes", FactKind::Size, CORE_TEXT("core", "Corrupt size")};
 constexpr FactSpec kDamageExpected{"expectedOffset", FactKind::LogOffset, CORE_TEXT("core", "Expected offset")};
@@ -451,7 +451,7 @@ CORE_TABLE CheckRow kLogRows[] = {
      .explains = {{Explains::SameSegment,
                    {Trait::CorruptLog | Trait::CorruptHeader | Trait::OffsetIndex | Trait::TimeIndex | Trait::TxnIndex |
                         Trait::OffsetGap,
-                    "batch-offset-backwards batch-offset-below-base batch-overlaps-next-segment"}},
+                    "batch-offset-backwards batch-offset-below-base batch-overlaps-next-segment group-may-be-blocked"}},
                   {Explains::SamePartition,
                    {Trait::LeaderEpochs | Trait::Snapshot | Trait::BeyondLogEnd | Trait::LostMarker}}},
      .facts = {kLogPosition,
@@ -569,6 +569,39 @@ CORE_TABLE CheckRow kLogRows[] = {
 };
 
 CORE_TABLE CheckRow kReadingRows[] = {
+    {.info = {"file-read-error", Depth::Glance, CORE_TEXT("core", "Disk read error"),
+              CORE_TEXT("core", "The disk returns an I/O error for a file, or for a part of it. What those bytes hold "
+                                "is unknown. A disk with read errors often gets worse, so nothing is repaired on it."),
+              "health checks 0"},
+     .traits = Trait::ReadError | Trait::Transient | Trait::BeyondPrediction | Trait::ConcernsBroker,
+     .facts = {{"from", FactKind::Byte, CORE_TEXT("core", "First unreadable position")},
+               {"bytes", FactKind::Size, CORE_TEXT("core", "Unreadable size")},
+               {"readErrors", FactKind::Count, CORE_TEXT("core", "Unreadable places")},
+               {"firstOffset", FactKind::LogOffset, CORE_TEXT("core", "First offset")},
+               {"lastOffset", FactKind::LogOffset, CORE_TEXT("core", "Last offset")},
+               {"lostOffsets", FactKind::Count, CORE_TEXT("core", "Unreadable offsets")}},
+     .text = {.message = {CORE_TEXT("core", "The disk fails to read {file}.")},
+              .cause = CORE_TEXT("core", "The disk has bad sectors, or its connection fails. dmesg shows which."),
+              .effect = BrokerEffect::LeavesIt,
+              .inService = CORE_TEXT("core", "The broker gets the same error when it reads there, and can take the log "
+                                             "directory offline."),
+              .fix = {.how = CORE_TEXT("core", "Copy the log directory to another disk. Follow the steps of the check.")},
+              .consequence = {CORE_TEXT("core", "The disk is failing, and the log directory can go offline.")}},
+     .variants =
+         {{.variant = "directory", .message = {CORE_TEXT("core", "The disk fails to list the directory.")}},
+          {.variant = "located",
+           .message = {CORE_TEXT_N("core", "The disk fails to read {bytes} of {file} in %n places, the first at "
+                                           "position {from}."),
+                       "The disk fails to read {bytes} of {file} at position {from}."}},
+          {.variant = "offsets",
+           .message = {CORE_TEXT_N("core", "The disk fails to read {bytes} of segment {segment} in %n places. The first "
+                                           "is at position {from}, and affects offsets {firstOffset} to {lastOffset}."),
+                       "The disk fails to read {bytes} of segment {segment} at position {from}, which affects offsets "
+                       "{firstOffset} to {lastOffset}."},
+           .consequence = {CORE_TEXT("core", "The disk is failing, and records of {dir} are unreadable.")}},
+          {.variant = "open-end",
+           .message = {CORE_TEXT("core", "The disk fails to read {bytes} of segment {segment} at position {from}, which "
+                                         "affects any records from offset {firstOffset} on.")}}}},
     {.info = {"file-changed-while-reading", Depth::Walk, CORE_TEXT("core", "File changed while it was read"),
               CORE_TEXT(
                   "core",

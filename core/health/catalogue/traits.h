@@ -36,6 +36,7 @@ enum class Trait : std::uint8_t {
     AbortedByCoordinator,
     LostMarker, // a transaction lacks its COMMIT or ABORT marker
     Unreadable,
+    ReadError, // the disk fails to read the file, or a part of it
 
     // What is needed to decide it.
     OwnBytes,            // its own file alone, so it holds although other files are unreadable

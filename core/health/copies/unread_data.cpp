@@ -36,6 +36,12 @@ bool isIrrelevantTo(const Finding& finding, const std::string& path)
            finding.has(Trait::OffsetIndex | Trait::TimeIndex);
 }
 
+/// The walk tells the unreadable bytes of a segment from corrupt ones, and reads the rest.
+bool isSteppedOver(const ReadFailure& failure)
+{
+    return failure.isOfDisk && failure.path.ends_with(".log");
+}
+
 /// An archive can hold several brokers, which are compared with each other.
 bool isConsultedFor(const std::string& member, const std::string& partitionDir)
 {
@@ -69,7 +75,7 @@ bool restsOnUnreadData(const Finding& finding, const Directory& logDir, const Re
 {
     const std::string root = logDir.displayPath("");
     const std::vector<ReadFailure> failed = failures.affecting(root);
-    if (failed.empty() || kDeniedAccess.contains(finding.id)) {
+    if (failed.empty() || finding.has(Trait::ReadError) || kDeniedAccess.contains(finding.id)) {
         return false;
     }
 
@@ -79,6 +85,9 @@ bool restsOnUnreadData(const Finding& finding, const Directory& logDir, const Re
     // Such a finding rests on the bytes of one file, and holds although other files are unreadable.
     const bool needsOnlyOwnFile = finding.has(Trait::OwnBytes);
     const auto mayCauseFinding = [&](const ReadFailure& failure) {
+        if (needsOnlyOwnFile && isSteppedOver(failure)) {
+            return !finding.has(Trait::CorruptLog | Trait::WrongCrc) && failure.path == file;
+        }
         if (needsOnlyOwnFile) {
             return isAtOrBelow(file, failure.member.value_or(failure.path));
         }
@@ -117,7 +126,9 @@ bool hasUnusableFile(const PartitionDir& partition, const ReadFailures& failures
     const std::string path = partition.directory->displayPath(partition.dir);
     return std::ranges::any_of(failures.affecting(path), [&path](const ReadFailure& failure) {
         const bool isOfArchive = failure.member.has_value();
-        return !isOfArchive && isAtOrBelow(failure.path, path);
+        // The account has a state for what the disk fails to read in a file, but not for a listing.
+        const bool isAccountedFor = failure.isOfDisk && failure.path != path;
+        return !isOfArchive && !isAccountedFor && isAtOrBelow(failure.path, path);
     });
 }
 

@@ -22,7 +22,7 @@ std::vector<Error> unexplained(const std::vector<Unread>& inventory, std::span<c
 /// Lists each failure once among the gaps of `coverage`.
 void addReadFailures(Coverage& coverage, const std::vector<ReadFailure>& failures);
 
-/// A file of the partition was altered in transit or failed to read, so nothing can be said about its offsets.
+/// A file of the partition was altered in transit or could not be opened, so nothing can be said about its offsets.
 bool hasUnusableFile(const PartitionDir& partition, const ReadFailures& failures);
 
 /// Returns the errors of the failed reads of any file of the case: data in view or not, evidence and journals.

@@ -221,6 +221,9 @@ void LogDamageCheck::batch(const WalkedBatch& batch, bool)
 void LogDamageCheck::damage(const DamagedRange& range)
 {
     misdirected_.take(range);
+    if (range.kind == DamageKind::Unreadable) { // reading_check.cpp reports it
+        return;
+    }
     // The broker takes four letters for the length of a batch, but no write of its own leaves text here.
     if (range.isText) {
         addRange(range.atEnd ? at_.textAtEnd : at_.textInside, range);

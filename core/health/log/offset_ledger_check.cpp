@@ -43,10 +43,13 @@ public:
     }
 
     void batch(const WalkedBatch& batch, bool inSequence);
-    void damage(const DamagedRange& /*range*/) override
+    void damage(const DamagedRange& range) override
     {
         settle();
         breakOff({});
+        if (range.kind == DamageKind::Unreadable) {
+            context_.tally().addUnreadableBytes();
+        }
     }
     void endSegment(const WalkSummary& summary) override;
     void unreadable(const Segment& segment) override

@@ -26,10 +26,12 @@
 #include "core/base/kafka_names.h"
 #include "core/change/plan_after.h"
 #include "core/change/preflight.h"
+#include "core/offsets/gap_causes.h"
 #include "core/payload/cluster_state.h"
 #include "core/repair/planner/hidden_losses.h"
 #include "core/repair/planner/log_dir_work.h"
 #include "core/repair/planner/plan_guard.h"
+#include "core/repair/repair_unreadable.h"
 #include "core/repair/repair_verbs.h"
 #include "core/start/start_node.h"
 
@@ -85,6 +87,10 @@ private:
 
     Verb verb() const { return job_.request.verb; }
 
+    /// The copy of a whole log dir from a failing disk may be the last one. So it keeps all that is readable, and
+    /// repairs are left for the new disk.
+    bool leavesFailingDisk() const { return job_.isForWholeLogDir() && !unreadable_.empty(); }
+
     /// Returns the startup that `recover` simulates.
     StartOptions startOptions() const
     {
@@ -126,6 +132,14 @@ private:
             return;
         }
 
+        if (verb() == Verb::Salvage) {
+            unreadable_ = findUnreadableFiles(*job_.target.logDir, dirs.value(), job_.context);
+        }
+        if (leavesFailingDisk()) {
+            addOutcome(kWholeTarget,
+                       leaveOutUnreadable(work_.stage(), "", unreadable_, BrokenBatches::Drop, {}, job_.context));
+        }
+
         for (const std::string& dir : dirs.value()) {
             const Result<PartitionDir> partition = glancePartition(job_.target.logDir, dir, root.value());
             if (partition) {
@@ -151,8 +165,14 @@ private:
         if (verb() == Verb::Truncate) {
             return truncateLog(work_.stage(), partition.dir, {.to = request.to, .settings = settings}, job_.context);
         }
+        if (leavesFailingDisk()) {
+            const bool showsGaps = gapCausesIn(job_.subject, partition, job_.context).compacted() == Tri::No;
+            const BrokenBatches broken = showsGaps ? BrokenBatches::Drop : BrokenBatches::Keep;
+            return leaveOutUnreadable(work_.stage(), partition.dir, unreadable_, broken, settings, job_.context);
+        }
         if (verb() == Verb::Salvage) {
-            return salvageLog(work_.stage(), partition.dir, {.settings = settings, .records = request.records},
+            return salvageLog(work_.stage(), partition.dir,
+                              {.settings = settings, .records = request.records, .unreadable = unreadable_},
                               job_.context);
         }
         return cleanLeftovers(work_.stage(), partition.dir, {.settings = settings}, job_.context);
@@ -231,7 +251,7 @@ private:
             return Done{};
         }
 
-        if (cluster->quorum.voters.size() > 1) {
+        if (cluster->quorum.voters.size() > 1 && !leavesFailingDisk()) {
             return makeError(
                 Errc::Refused,
                 CORE_TEXT("core", "Salvage would leave a gap in the metadata log, and a gap stops the node. The other "
@@ -338,6 +358,7 @@ private:
 
     const TargetedRequest& job_;
     LogDirWork work_;
+    std::set<std::string> unreadable_; // only for a salvage
     bool anySucceeded_ = false;
     std::optional<Error> lastError_;
     bool stopped_ = false; // by the last error

@@ -2,6 +2,7 @@
 
 #include "core/base/escape.h"
 #include "core/format/file_name.h"
+#include "core/io/unreadable_pages.h"
 #include "core/report/dump/dump_files.h"
 #include "core/report/text/append.h"
 
@@ -58,10 +59,15 @@ std::string logTitle(const DumpInput& input, const DumpSink& sink)
     return title;
 }
 
+bool isExtensionOfBatches(std::string_view extension)
+{
+    return extension == ".log" || extension == ".checkpoint";
+}
+
 Status dumpContent(const DumpInput& input, const DumpOptions& options, const RunContext& context, const DumpSink& sink)
 {
     const std::string_view extension = extensionOf(input.name);
-    if (extension == ".log" || extension == ".checkpoint") {
+    if (isExtensionOfBatches(extension)) {
         if (!sink.write(logTitle(input, sink))) {
             return Done{};
         }
@@ -109,6 +115,11 @@ Status dumpFile(const Directory& directory, const std::string& path, const std::
         return content.error();
     }
     input.content = std::move(content).value();
+    if (!isExtensionOfBatches(extensionOf(input.name))) {
+        if (Status read = requireReadable(input.content, directory.displayPath(path)); !read) {
+            return read;
+        }
+    }
     return dumpContent(input, options, context, sink);
 }
 

@@ -3,6 +3,7 @@
 #include "core/base/checksum.h"
 #include "core/base/escape.h"
 #include "core/format/batch.h"
+#include "core/io/unreadable_pages.h"
 #include "core/report/dump/dump_decoded.h"
 #include "core/report/dump/dump_files.h"
 #include "core/report/dump/field_line.h"
@@ -318,7 +319,7 @@ public:
                 input_.content.giveBack(chunks.front().from, pos);
             }
             context_.report(pos, log_.size());
-            if (frameAt(log_, pos).state == Frame::State::Whole) {
+            if (frameAt(log_, pos).state == Frame::State::Whole && !hasUnreadableFrame(pos)) {
                 continue;
             }
             const std::optional<std::uint64_t> next = afterDamage(pos);
@@ -333,6 +334,16 @@ public:
     }
 
 private:
+    bool hasUnreadableFrame(std::uint64_t pos) const { return content_.hasUnreadable({pos, pos + kLogOverhead}); }
+
+    std::string unreadableNote(ByteSpan batches) const
+    {
+        std::string note = escapeName(input_.shownName);
+        appendField(note, ": read error; leaving out the batches from byte ", static_cast<std::int64_t>(batches.from));
+        appendField(note, " to byte ", static_cast<std::int64_t>(batches.to));
+        return note;
+    }
+
     /// Whole entries from `pos` on, by the broker's framing: as many as one round of work takes.
     std::vector<Chunk> nextWindow(std::uint64_t pos) const
     {
@@ -340,7 +351,7 @@ private:
         Chunk chunk{pos, pos};
         while (chunks.size() < kWindowChunks) {
             const Frame frame = frameAt(log_, chunk.to);
-            if (frame.state != Frame::State::Whole) {
+            if (frame.state != Frame::State::Whole || hasUnreadableFrame(chunk.to)) {
                 break;
             }
             chunk.to += frame.size;
@@ -384,7 +395,11 @@ private:
             if (frame.state != Frame::State::Whole) {
                 return {std::move(formatter.notes()), formatter.validEnd(), pos};
             }
-            formatter.append(out, pos);
+            if (const ByteSpan batch{pos, pos + frame.size}; failsToRead(content_, batch)) {
+                formatter.notes().push_back(unreadableNote(batch));
+            } else {
+                formatter.append(out, pos);
+            }
             pos += frame.size;
         }
         return {std::move(formatter.notes()), formatter.validEnd()};
@@ -394,6 +409,11 @@ private:
     /// bytes left unless their size field is too small, in which case it fails.
     std::optional<std::uint64_t> afterDamage(std::uint64_t pos)
     {
+        if (hasUnreadableFrame(pos)) {
+            resumedAt_ = findNextBatch(content_, pos + 1, context_);
+            sink_.note(unreadableNote({pos, resumedAt_}));
+            return resumedAt_;
+        }
         const Frame::State state = frameAt(log_, pos).state;
         const bool limited = options_.maxBytes != kNoLimit;
         if (state == Frame::State::BadSize || (state == Frame::State::Torn && !limited)) {
@@ -406,7 +426,7 @@ private:
                 return next;
             }
         }
-        if (state == Frame::State::BadSize && content_.changedWhileReading()) {
+        if (state == Frame::State::BadSize && content_.changedWhileReading() && !content_.hasUnreadable()) {
             noteVanished(pos);
         } else if (state == Frame::State::BadSize) {
             noteDamage(pos, log_.size());

@@ -212,6 +212,8 @@ std::string_view damageName(DamageKind kind)
         return "length-invalid";
     case DamageKind::LengthHuge:
         return "length-huge";
+    case DamageKind::Unreadable:
+        return "unreadable";
     case DamageKind::Garbage:
         break;
     }
@@ -234,6 +236,8 @@ Text damageWords(const DamagedRange& range)
         return sentence(CORE_TEXT("core", "batch length too small"));
     case DamageKind::LengthHuge:
         return sentence(CORE_TEXT("core", "batch length extends past the end of the file"));
+    case DamageKind::Unreadable:
+        return sentence(CORE_TEXT("core", "read error"));
     case DamageKind::Garbage:
         break;
     }

@@ -38,6 +38,12 @@ std::string pathOf(int fd)
     return std::filesystem::read_symlink("/proc/self/fd/" + std::to_string(fd), ignored);
 }
 
+size_t middlePageOf(size_t size)
+{
+    const auto page = static_cast<size_t>(::sysconf(_SC_PAGESIZE));
+    return size / 2 / page * page;
+}
+
 template <class Function>
 Function* original(Function*, const char* name)
 {
@@ -72,6 +78,11 @@ dirent* readdir(DIR* dir)
 ssize_t pread(int fd, void* bytes, size_t size, off_t pos)
 {
     const std::string path = pathOf(fd);
+    std::error_code ignored;
+    if (pos > 0 && static_cast<size_t>(pos) == middlePageOf(std::filesystem::file_size(path, ignored)) &&
+        strikes("middle-page", path)) {
+        return -1;
+    }
     return strikes("read", path) || strikes("page", path) ? -1 : original(pread, "pread")(fd, bytes, size, pos);
 }
 
@@ -82,9 +93,16 @@ void* mmap(void* address, size_t size, int protection, int flags, int fd, off_t 
     if (strikes("map", path)) {
         return MAP_FAILED;
     }
+    if ((flags & MAP_SHARED) != 0 && strikes("shared-map", path)) {
+        errno = ENODEV;
+        return MAP_FAILED;
+    }
     void* const mapped = map(address, size, protection, flags, fd, pos);
     if (strikes("page", path)) { // like a bad sector, a page far beyond the end of the file raises SIGBUS
         return map(mapped, size, protection, flags | MAP_FIXED, fd, off_t{1} << 40);
+    }
+    if (strikes("middle-page", path)) {
+        map(static_cast<char*>(mapped) + middlePageOf(size), 1, protection, flags | MAP_FIXED, fd, off_t{1} << 40);
     }
     if (strikes("shrink", path)) {
         std::error_code ignored;

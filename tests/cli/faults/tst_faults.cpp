@@ -106,11 +106,22 @@ private Q_SLOTS:
                 const Outcome outcome = run(fault(kind, "d/" + kFirstSegment + ".log"), command);
                 QVERIFY2(outcome.exitCode == 3 && outcome.has(error), outcome.text.c_str());
             }
+            // Only a failing disk is salvaged, and the copy has no zeros in the place of the segment.
+            if (std::string_view(error).ends_with("Input/output error")) {
+                QVERIFY(!std::filesystem::exists(at("out/00000000000000000000.log")));
+                QVERIFY(std::filesystem::remove_all(at("out")) > 1);
+            }
             QCOMPARE(run("diff -r intact d && test ! -e out &&", "--version").exitCode, 0);
         }
     }
 
-    void aReadErrorIsNeitherAFindingNorHealthy()
+    void aFileSystemWithoutSharedMappingsIsRead()
+    {
+        const Outcome outcome = run(fault("shared-map", ".log"), "check d");
+        QVERIFY2(outcome.exitCode == 0 && outcome.has("[fault]"), outcome.text.c_str());
+    }
+
+    void aReadErrorIsNeitherCorruptionNorHealthy()
     {
         const std::vector<std::string> faults = {fault("page", kFirstSegment + ".log"),
                                                  fault("list", "orders-0"),
@@ -126,9 +137,11 @@ private Q_SLOTS:
                                                  fault("read", "epoch-checkpoint"),
                                                  fault("open", "partition.metadata")};
         for (const std::string& each : faults) {
-            // The wording is the point: the report's headline must be neither an all-clear nor an alarm.
+            // The wording is the point: the report's headline is no all-clear, and blames the disk only for EIO.
+            const bool isOfDisk = each.find("=descriptors") == std::string::npos;
+            const char* const headline = isOfDisk ? "**The disk is failing" : "**Not fully checked";
             const Outcome outcome = run(each, "report d -o -");
-            QVERIFY2(outcome.exitCode == 3 && outcome.has("**Not fully checked") && !outcome.has("will not start"),
+            QVERIFY2(outcome.exitCode == 3 && outcome.has(headline) && !outcome.has("will not start"),
                      outcome.text.c_str());
         }
         std::filesystem::resize_file(at("d/zebra-0/00000000000000000000.log"), 70);

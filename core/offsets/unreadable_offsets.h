@@ -1,0 +1,17 @@
+#pragma once
+// The offsets in bytes that the disk fails to read.
+
+#include "core/offsets/account.h"
+#include "core/offsets/offset_tally.h"
+#include "core/segment/walk.h"
+
+namespace core {
+
+/// Those between the valid batches around `range`. At the end of the log they reach as far as a checkpoint or a
+/// producer snapshot shows, so there may be more.
+OffsetSpan offsetsOfUnreadable(const DamagedRange& range, const PartitionDir& partition, const Segment& segment);
+
+/// Returns the state of offsets that have bytes, but no valid batch: Unreadable or Corrupt.
+OffsetState stateOfInvalidBytes(OffsetSpan offsets, const OffsetTally& tally);
+
+} // namespace core

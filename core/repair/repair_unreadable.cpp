@@ -1,0 +1,163 @@
+#include "core/repair/repair_unreadable.h"
+
+#include "core/io/growing_content.h"
+#include "core/io/unreadable_pages.h"
+#include "core/offsets/unreadable_offsets.h"
+#include "core/repair/repair_steps.h"
+#include "core/segment/file_roles.h"
+
+namespace core {
+
+namespace {
+
+void readUntilFailure(const FileContent& file, const RunContext& context)
+{
+    constexpr std::uint64_t kPieceBytes = std::uint64_t{4} << 20;
+    file.expectScan();
+    for (std::uint64_t pos = 0; pos < file.size() && !context.stopRequested(); pos = file.skipHole(pos + kPieceBytes)) {
+        if (failsToRead(file, {pos, pos + kPieceBytes})) {
+            return;
+        }
+        file.giveBack(pos, pos + kPieceBytes);
+    }
+}
+
+void removeUnreadableFile(RepairWork& work, const std::string& file)
+{
+    work.unlink(work.in(file), sentence(CORE_TEXT("core", "Remove the file")),
+                sentence(CORE_TEXT("core", "The disk fails to read it.")));
+}
+
+/// If nothing is left of the segment, its indexes stay, and show that it is missing.
+void keepReadableBatches(RepairWork& work, const PartitionDir& partition, const Segment& segment, BrokenBatches broken)
+{
+    const auto lose = [&](const DamagedRange& range) {
+        const OffsetSpan offsets = offsetsOfUnreadable(range, partition, segment);
+        work.lose({offsets.from, offsets.to, range.bytes});
+    };
+    const Result<FileContent> log = openFile(partition, segment.log.name);
+    if (!log) {
+        DamagedRange whole;
+        whole.bytes = segment.log.size;
+        lose(whole);
+        removeUnreadableFile(work, segment.log.name);
+        return;
+    }
+
+    std::vector<ByteSpan> readable{{0, log.value().size()}};
+    orThrow(walkLog(log.value(), {}, work.run(), [&](const WalkBlock& block) {
+        for (const DamagedRange& range : block.damage) {
+            if (range.kind == DamageKind::Unreadable) {
+                lose(range);
+                const ByteSpan batches{static_cast<std::uint64_t>(range.from.value), range.end()};
+                for (const ByteSpan& cut :
+                     broken == BrokenBatches::Keep ? log.value().unreadableIn(batches) : std::vector{batches}) {
+                    readable.back().to = cut.from;
+                    readable.push_back({cut.to, log.value().size()});
+                }
+            }
+        }
+        return true;
+    }));
+
+    GrowingContent kept;
+    for (const ByteSpan& span : readable) {
+        work.stopIfAsked();
+        orThrow(kept.append(log.value(), span.from, span.size()));
+        if (log.value().hasUnreadable(span)) { // it has failed since the walk, and was appended as zeros
+            throw ioError("read", partition.directory->displayPath(work.in(segment.log.name)), EIO);
+        }
+    }
+    if (kept.empty()) {
+        removeUnreadableFile(work, segment.log.name);
+        return;
+    }
+    work.write(work.in(segment.log.name), orThrow(kept.finish()),
+               sentence(CORE_TEXT("core", "Leave out the batches that the disk fails to read")),
+               sentence(broken == BrokenBatches::Keep
+                            ? CORE_TEXT("core", "Their readable parts stay, since a gap would look like compaction. "
+                                                "Run seglens check on the copy to repair that.")
+                            : CORE_TEXT("core", "The other batches keep their offsets.")));
+}
+
+} // namespace
+
+std::set<std::string> findUnreadableFiles(const Directory& logDir, std::span<const std::string> dirs,
+                                          const RunContext& context)
+{
+    std::set<std::string> unreadable;
+    const auto readFilesOf = [&](const std::string& dir) {
+        const ReadFailures failures;
+        const Result<std::vector<DirEntry>> entries = logDir.list(dir);
+        if (!entries) { // the planner reports that
+            return;
+        }
+        for (const DirEntry& entry : entries.value()) {
+            if (entry.kind != EntryKind::File || entry.size == 0 || context.stopRequested()) {
+                continue;
+            }
+            if (const Result<FileContent> file = logDir.open(joinPath(dir, entry.name))) {
+                readUntilFailure(file.value(), context);
+            }
+        }
+        for (const ReadFailure& failure : failures.affecting(logDir.displayPath(""))) {
+            if (failure.isOfDisk) {
+                unreadable.insert(failure.path);
+            }
+        }
+    };
+    readFilesOf("");
+    std::ranges::for_each(dirs, readFilesOf);
+    return unreadable;
+}
+
+std::optional<Offset> leaveOutUnreadableStep(RepairWork& work, const std::set<std::string>& unreadable,
+                                             BrokenBatches broken)
+{
+    if (unreadable.empty()) {
+        return std::nullopt;
+    }
+    const PartitionDir partition = work.dir().empty() ? PartitionDir() : work.partition();
+    std::optional<Offset> firstChanged;
+    RebuildRequest indexes{.settings = work.settings()};
+
+    for (const DirEntry& file : orThrow(work.overlay()->list(work.dir()))) {
+        if (!unreadable.contains(work.overlay()->base().displayPath(work.in(file.name)))) {
+            continue;
+        }
+        const FileName name = parseFileName(file.name);
+        const Segment* const segment = name.base ? partition.segment(*name.base) : nullptr;
+        const bool isIndex = liveBase(name, FileKind::OffsetIndex) || liveBase(name, FileKind::TimeIndex);
+        if (segment != nullptr && segment->log.name == file.name) {
+            firstChanged = firstChanged.value_or(segment->base);
+            keepReadableBatches(work, partition, *segment, broken);
+            if (broken == BrokenBatches::Drop) {
+                indexes.segments.insert(segment->base);
+            }
+        } else if (segment != nullptr && isIndex) {
+            work.unlink(work.in(file.name), sentence(CORE_TEXT("core", "Rebuild the index from the log")),
+                        sentence(CORE_TEXT("core", "The disk fails to read it.")));
+            indexes.segments.insert(segment->base);
+        } else {
+            removeUnreadableFile(work, file.name);
+            work.omit(name.base, file.name,
+                      sentence(CORE_TEXT("core", "The disk fails to read this file. Run seglens check on the copy.")));
+        }
+    }
+
+    std::erase_if(indexes.segments, [&](Offset base) { return !work.exists(work.in(segmentFileName(base, ".log"))); });
+    if (!indexes.segments.empty()) {
+        rebuildStep(work, indexes);
+    }
+    return firstChanged;
+}
+
+Result<RepairOutcome> leaveOutUnreadable(const RepairStage& logDir, const std::string& dir,
+                                         const std::set<std::string>& unreadable, BrokenBatches broken,
+                                         const Settings& settings, const RunContext& context)
+{
+    const auto leaveOut = [&](RepairWork& work) { leaveOutUnreadableStep(work, unreadable, broken); };
+    return makeRepair(logDir, dir, settings, context, leaveOut, unreadable);
+}
+
+} // namespace core
