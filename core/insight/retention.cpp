@@ -97,6 +97,22 @@ private:
         return local == kSameAsTotal ? total : local;
     }
 
+    /// Not so for a file that a running broker has just deleted, or that a copy only lists.
+    bool hasFailed(const Result<FileContent>& content, const DirEntry& file) const
+    {
+        if (content) {
+            return content.value().hasUnreadable();
+        }
+        const auto now = partition_.directory->find(joinPath(partition_.dir, file.name));
+        return partition_.directory->diskPath() && (!now || now.value());
+    }
+
+    Error unknownWithout(const DirEntry& file) const
+    {
+        return makeError(Errc::Io, CORE_TEXT("core", "what retention deletes is unknown, because %1 cannot be read"),
+                         {arg::path(joinPath(partition_.dir, file.name))});
+    }
+
     Status readAge(const Segment& segment, const ActiveSegmentEnd* active)
     {
         SegmentFate fate;
@@ -118,10 +134,16 @@ private:
                 largest = walked.value().maxTimestamp;
                 out_.logEnd = walked.value().nextOffset;
             }
+            if (hasFailed(log, segment.log)) {
+                return unknownWithout(segment.log);
+            }
         } else if (segment.timeIndex) {
             const Result<FileContent> file = openFile(partition_, segment.timeIndex->name);
             if (const TimeIndexView index(file ? file.value().bytes() : Bytes(), segment.base); index.slots() > 0) {
                 largest = index.at(index.slots() - 1).timestamp; // the broker takes the last slot, whatever is in it
+            }
+            if (hasFailed(file, *segment.timeIndex)) {
+                return unknownWithout(*segment.timeIndex);
             }
         }
         fate.byFileTime = largest.value < 0;
