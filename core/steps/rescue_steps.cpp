@@ -33,9 +33,12 @@ using RescueCertainty = Rescue::Certainty;
 /// The test of `find` for a deleted segment. What Kafka deletes has a suffix in its name or in its directory's.
 constexpr const char* kIsDeletedSegment = R"sh(-lname "*[0-9]/0???????????????????.log (deleted)")sh";
 
+/// Passed to ssh, a command loses its quotes, and its script runs without arguments and without the first `set -e`.
+constexpr const char* kNeedsArgumentsScript = R"sh(set -e; : "${2:?run this command in a shell on the host}"; )sh";
+
 /// A report has relative paths. `find` fails in a working directory that the broker's user may not read.
 constexpr const char* kResolvePathsScript =
-    R"sh(set -e; d=$(realpath -e -- "$1"); set -- "$d" "$(realpath -ms -- "$2")"; cd /; )sh";
+    R"sh(d=$(realpath -e -- "$1"); set -- "$d" "$(realpath -ms -- "$2")"; cd /; )sh";
 
 /// Sets $lock to the broker's descriptor of .lock, which may be deleted too.
 constexpr const char* kFindLockScript =
@@ -84,9 +87,8 @@ constexpr const char* kNeedsEndedBrokerScript =
 
 std::string needsHolderScript(std::string_view otherwise)
 {
-    return fmt::format(
-        R"sh(set -e; {} || {{ echo "No background process has the segments open. {}" >&2; exit 1; }}; )sh",
-        kHolderLivesTest, otherwise);
+    return fmt::format(R"sh({} || {{ echo "No background process has the segments open. {}" >&2; exit 1; }}; )sh",
+                       kHolderLivesTest, otherwise);
 }
 
 /// Copying takes time, so the look for segments that the holder lacks comes last.
@@ -217,8 +219,8 @@ private:
 
     Command script(const std::string& text) const
     {
-        return placed(
-            Command("bash -c %1 rescue %2 %3", {word::value(text), word::path(rescue_.logDir), word::path(folder_)}));
+        return placed(Command("bash -c %1 rescue %2 %3", {word::value(kNeedsArgumentsScript + text),
+                                                          word::path(rescue_.logDir), word::path(folder_)}));
     }
 
     const Rescue& rescue_;

@@ -185,6 +185,29 @@ private Q_SLOTS:
         QVERIFY(!RescueBench::check().has(kHeldOpenId));
     }
 
+    void aScriptThatLostItsQuotesStopsAtOnce()
+    {
+        const RescueBench bench;
+        const BrokerWithOpenFiles broker("data");
+        std::filesystem::remove("data/orders-0/00000000000000001178.log");
+
+        int scripts = 0;
+        std::istringstream report(RescueBench::run("report data -o -").out);
+        for (std::string line; std::getline(report, line);) {
+            if (!test::mentions(line, "bash -c ")) {
+                continue;
+            }
+            ++scripts;
+            std::erase(line, '\'');
+            std::ofstream("unquoted") << line.substr(0, line.rfind(" rescue "));
+
+            // Without a PATH, a script that goes on all the same can harm nothing.
+            QCOMPARE(std::system("PATH=/nonexistent /bin/bash unquoted 2>&1 | tail -1 | grep -q 'shell on the host'"),
+                     0);
+        }
+        QCOMPARE(scripts, 4);
+    }
+
     void aRenamedSegmentNeedsNoRescue()
     {
         const RescueBench bench;
