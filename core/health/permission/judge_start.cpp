@@ -88,6 +88,9 @@ const FindingRule kFindingRules[] = {
      },
      Bearing::HoldsStartup},
 
+    // A startup writes to that disk, and since Kafka 4.0 log recovery empties a segment that it fails to read.
+    {"the disk has read errors", [](const Finding& f) { return f.has(Trait::ReadError); }, Bearing::HoldsStartup},
+
     // An incomplete last batch above the high watermark has neither of these costs.
     {"log recovery discards records", [](const Finding& f) { return f.cost.records > 0 || f.cost.acknowledged; },
      Bearing::HoldsStartup},
@@ -171,8 +174,11 @@ const ReplicaProof kProofsOfReplica[] = {
     {"it cannot be elected",
      [](const ReplicaAtStart& r) { return r.electable == Tri::No && (r.wasCompared || r.isAbsent); }},
 
+    // Output of --describe from just before the last leader stopped reads the same as output from after its restart.
     {"it lacks nothing that a peer has",
-     [](const ReplicaAtStart& r) { return r.wasCompared && !r.lacksAcknowledged && !r.hasRestorableHoles; }},
+     [](const ReplicaAtStart& r) {
+         return r.wasCompared && !r.lacksAcknowledged && !r.reliesOnLaterLeader && !r.hasRestorableHoles;
+     }},
 
     // The metadata never shows this, because a killed broker stays the leader there. The leader has this
     // replica's records if every peer was in sync with it. Otherwise only a comparison rules out a forced election.

@@ -54,6 +54,11 @@ Text reasonOfUnprovenReplica(const ReplicaAtStart& replica, StartState state)
         return sentence(CORE_TEXT("core", "Repair %1 first, or a corrupt leader can truncate the others."),
                         {partition});
     }
+    if (replica.reliesOnLaterLeader) {
+        return sentence(CORE_TEXT("core", "%1 lacks records, which are safe only while its leader in the --describe "
+                                          "output runs. No file shows that it still does."),
+                        {partition});
+    }
     if (replica.hasOtherLeader) {
         return sentence(CORE_TEXT("core", "After a forced election, %1 can lose records that only this broker has. "
                                           "Check the files of all nodes together."),
@@ -106,14 +111,6 @@ Text assumptionOfSafeStart(const BrokerAtStart& broker)
 {
     if (broker.assumesAllBrokers) {
         return sentence(CORE_TEXT("core", "This assumes that the cluster has no other broker."));
-    }
-
-    // Output from just before the last leader stopped reads the same as output from after its restart.
-    const auto relying = std::ranges::find_if(broker.replicas, &ReplicaAtStart::reliesOnLaterLeader);
-    if (relying != broker.replicas.end()) {
-        return sentence(CORE_TEXT("core", "This assumes that the leaders in the --describe output are running now. "
-                                          "Otherwise a start can discard records of %1."),
-                        {arg::path(relying->partition)});
     }
 
     // The output of --describe has no leader epochs, so it cannot show that a replica has diverged.

@@ -148,7 +148,7 @@ private Q_SLOTS:
         bench.saveDescription("fuller-leads.txt", std::chrono::minutes(0));
         QCOMPARE(bench.held("preview case topics.txt"), "2 unsafe;");
         bench.saveDescription("fuller-leads.txt", std::chrono::minutes(10));
-        QCOMPARE(bench.held("preview case topics.txt"), "");
+        QCOMPARE(bench.held("preview case topics.txt"), "2 unknown;");
         bench.saveDescription("shorter-leads.txt", std::chrono::minutes(10));
         QCOMPARE(bench.held("preview case topics.txt"), "1 unsafe;");
     }
@@ -164,9 +164,7 @@ private Q_SLOTS:
         // Broker 3 is not held, so it may have caught up.
         for (const char* const isr : {"1", "1,3"}) {
             bench.receiveDescription("1", isr);
-            const Json permission = bench.run("preview case topics.txt --json").json().at("startPermission");
-            QVERIFY(permission.dump().find("unsafe") == std::string::npos);
-            QVERIFY(permission.dump().find("--describe output are running now") != std::string::npos);
+            QCOMPARE(bench.held("preview case topics.txt"), "2 unknown;");
         }
     }
 
