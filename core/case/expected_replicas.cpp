@@ -391,11 +391,23 @@ private:
             }
             for (const auto& [dir, events] : log.partitionEvents) {
                 if (!found_.all.contains(dir) && isAbsent(dir) && isExpectedByServerLog(dir)) {
-                    found_.all.emplace(dir,
-                                       Absence{.kind = Kind::Lingering, .logDir = emptiest, .isOnlyInServerLog = true});
+                    const Kind kind = wentWithDisk(dir, emptiest) ? Kind::WithItsDisk : Kind::Lingering;
+                    found_.all.emplace(dir, Absence{.kind = kind, .logDir = emptiest, .isOnlyInServerLog = true});
                 }
             }
         }
+    }
+
+    /// Tells whether a replica that had records can only have been on this log dir, which was formatted since. If a
+    /// peer has the partition, the comparison of the replicas judges it.
+    bool wentWithDisk(const std::string& dir, std::size_t logDir) const
+    {
+        const auto hasIt = [&](std::size_t peer) {
+            const auto entry = case_.logDirs()[peer].directory->find(dir);
+            return entry && entry.value();
+        };
+        return std::ranges::count(disks_.formatted, logDir) > 0 && !hasHighWatermarks(listings_.at(logDir)) &&
+               loggedEndOf(case_, broker_, dir) > Offset{0} && std::ranges::none_of(broker_.peerLogDirs, hasIt);
     }
 
     bool isExpectedByServerLog(const std::string& dir) const

@@ -69,6 +69,18 @@ constexpr FindingText kDiscardAtMostVariant{
     .variant = "discard-at-most",
     .consequence = {CORE_TEXT_N("core", "Starting the cluster now can discard up to %n acknowledged records of {dir}."),
                     "Starting the cluster now can discard up to %n acknowledged record of {dir}."}};
+/// Added to "discard" if some of the records lie above the checkpointed high watermarks.
+constexpr FindingText kMixedDiscardVariant{
+    .variant = "discard-mixed",
+    .consequence = {
+        CORE_TEXT_N("core", "Starting the cluster now can discard %n records of {dir}, including acknowledged ones."),
+        "Starting the cluster now can discard %n record of {dir}."}};
+constexpr FindingText kMixedDiscardAtMostVariant{
+    .variant = "discard-mixed-at-most",
+    .consequence = {
+        CORE_TEXT_N("core",
+                    "Starting the cluster now can discard up to %n records of {dir}, including acknowledged ones."),
+        "Starting the cluster now can discard up to %n record of {dir}."}};
 /// Like "discard", but nothing shows that the records were acknowledged.
 constexpr FindingText kUnconfirmedVariant{
     .variant = "discard-unconfirmed",
@@ -210,6 +222,8 @@ CORE_TABLE CheckRow kReplicaRows[] = {
      .variants =
          {kDiscardVariant,
           kDiscardAtMostVariant,
+          kMixedDiscardVariant,
+          kMixedDiscardAtMostVariant,
           kUnconfirmedVariant,
           kElectableVariant,
           kVoterVariant,
@@ -404,6 +418,8 @@ CORE_TABLE CheckRow kReplicaRows[] = {
               .consequence = {CORE_TEXT("core", "{dir} has one replica fewer until {broker} has fetched it again.")}},
      .variants = {kDiscardVariant,
                   kDiscardAtMostVariant,
+                  kMixedDiscardVariant,
+                  kMixedDiscardAtMostVariant,
                   kUnconfirmedVariant,
                   kElectableVariant,
                   kVoterVariant,
@@ -494,6 +510,14 @@ CORE_TABLE CheckRow kReplicaRows[] = {
                       .fix = kPutItBack,
                       .consequence = {CORE_TEXT(
                           "core", "Partitions of {broker} were lost with its disk, unless another host has them.")}},
+                  {.variant = "server-log",
+                   .message = {CORE_TEXT("core", "The server log shows records in this replica. It is on no disk of "
+                                                 "{broker}, and one of them was formatted since.")},
+                   .cause = "",
+                   .inService = kStartsEmpty,
+                   .fix = kPutItBack,
+                   .consequence = {CORE_TEXT(
+                       "core", "Partitions of {broker} were lost with its disk, unless another host has them.")}},
                   {.variant = "earlier-archive",
                    .message = {CORE_TEXT("core",
                                          "An earlier archive shows this replica on a disk of {broker} that has since "
@@ -711,6 +735,8 @@ CORE_TABLE CheckRow kReplicaRows[] = {
      .variants =
          {kDiscardVariant,
           kDiscardAtMostVariant,
+          kMixedDiscardVariant,
+          kMixedDiscardAtMostVariant,
           kUnconfirmedVariant,
           kElectableVariant,
           // The replica is known not to be electable.
@@ -857,6 +883,8 @@ CORE_TABLE CheckRow kReplicaRows[] = {
                 "Starting {broker} discards the only copy of %n record of {dir} that may have been acknowledged."}},
           kDiscardVariant,
           kDiscardAtMostVariant,
+          kMixedDiscardVariant,
+          kMixedDiscardAtMostVariant,
           kUnconfirmedVariant,
           kElectableVariant,
           // The diverged replica can be elected, and the others would then discard committed records.

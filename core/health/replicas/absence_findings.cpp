@@ -144,8 +144,8 @@ private:
         LoggedLoss loss;
         std::set<std::string> dirs;
         for (const auto& [dir, absence] : cluster_.absent.at(&broker).all) {
-            const bool wasOnlyReplica =
-                !absence.isOnlyInEarlierArchive && absence.others.empty() && !cluster_.hasPartitionDir(dir);
+            const bool wasOnlyReplica = !absence.isOnlyInEarlierArchive && !absence.isOnlyInServerLog &&
+                                        absence.others.empty() && !cluster_.hasPartitionDir(dir);
             if (absence.kind != Kind::WithItsDisk || !wasOnlyReplica) {
                 continue;
             }
@@ -182,6 +182,8 @@ private:
         const auto lacksItToo = [&](std::int32_t other) { return isKnownToLack(other, dir); };
         if (absence.isOnlyInEarlierArchive) {
             draft.variant("earlier-archive");
+        } else if (absence.isOnlyInServerLog) {
+            draft.variant("server-log");
         } else if (absence.others.empty()) {
             draft.variant(hasNewDisk ? "only-replica-new-disk" : "only-replica");
         } else if (std::ranges::all_of(absence.others, lacksItToo)) {
