@@ -1,4 +1,5 @@
-// The journal of the manifest's Nth "journal" line is the file repair-N.journal beside the manifest.
+// The journal of the manifest's Nth "journal" line is the file repair-N.journal beside the manifest. Its marks
+// (done_marks.h) are in repair-N.done.
 
 #include "core/case/packed_journals.h"
 
@@ -7,6 +8,7 @@
 #include <limits>
 
 #include "core/base/byte_cursor.h"
+#include "core/change/done_marks.h"
 #include "core/change/journal.h"
 
 namespace core {
@@ -48,17 +50,20 @@ KnownChange changeOfPacked(Journal journal, const std::string& pathOnHost, std::
     std::erase_if(journal.gaps, [](const LostRange& gap) { return gap.from < Offset{0} || gap.to < gap.from; });
 
     constexpr std::int64_t kTarResolutionMs = 1000;
-    return {.state = stateOfPacked(journal),
-            .journal = pathOnHost,
-            .verb = journal.verb,
-            .logDir = journal.logDirPath.empty() ? journal.rootPath : journal.logDirPath,
-            .dirs = recordOf(pathOnHost, journal).dirs,
-            .gaps = journal.gaps,
-            .openGaps = journal.openGaps,
-            .startedMs = boundedJournalTime(journal.startedMs),
-            .endedMs = boundedJournalTime(writtenMs) + kTarResolutionMs,
-            .isPacked = true,
-            .packedJournal = std::make_shared<const Journal>(journal)};
+    KnownChange change = changeInJournal(pathOnHost, journal);
+    change.state = stateOfPacked(journal);
+    change.startedMs = boundedJournalTime(journal.startedMs);
+    change.endedMs = boundedJournalTime(writtenMs) + kTarResolutionMs;
+    change.isPacked = true;
+    change.packedJournal = std::make_shared<const Journal>(std::move(journal));
+    return change;
+}
+
+std::set<std::string> packedDoneMarks(const Directory& top, const std::string& path)
+{
+    const Result<std::optional<DirEntry>> entry = top.find(path);
+    const Result<FileContent> content = entry && entry.value() ? top.open(path) : Error{};
+    return content ? parseDoneMarks(content.value()) : std::set<std::string>();
 }
 
 } // namespace
@@ -75,6 +80,8 @@ PackedJournals readPackedJournals(const CollectorManifest& manifest, const Direc
 
         if (journal && journal->state != ChangeRecord::State::Undone) {
             packed.changes.push_back(changeOfPacked(*std::move(journal), manifest.journals[i], entry.value()->mtimeMs));
+            packed.changes.back().doneMarks =
+                packedDoneMarks(top, joinPath(folder, fmt::format("repair-{}.done", i + 1)));
         } else if (!journal && packed.unread.size() < kMostNamedJournals) {
             packed.unread.push_back(makeError(Errc::Malformed, CORE_TEXT("core", "%1 is not a valid journal"),
                                               {arg::path(manifest.journals[i])}));

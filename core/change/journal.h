@@ -33,6 +33,8 @@
 //                         "certainty"}: "proven", "inferred" or "unless-compacted"
 //     formerLogs          optional: array of {"dir", "byRetention", "ranges"}, see former_log.h. It is only for
 //                         reports, so a journal stays usable if this member is not understood
+//     affected            optional, and likewise: {"problems", "replicas"}, see repair_memory.h. Each replica is {"dir",
+//                         "topicId", "records"}, and may have "lastEpoch" and "reusedFrom"
 //
 // Version 3 is written only if a step of kind write has "pos": it overwrites the bytes from there on in place, and its
 // before, after and backup describe only those.
@@ -101,6 +103,7 @@ struct Journal {
     std::vector<LostRange> gaps = {};
     std::vector<FormerLog> formerLogs = {};
     std::vector<OpenGapsOfReplica> openGaps = {};
+    std::shared_ptr<const RepairMemory> memory = {};
     friend bool operator==(const Journal&, const Journal&) = default;
 };
 

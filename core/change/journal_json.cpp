@@ -1,5 +1,6 @@
 // The text of a journal: written in its newest form, read in every one.
 
+#include <algorithm>
 #include <charconv>
 #include <fmt/format.h>
 #include <limits>
@@ -9,6 +10,7 @@
 #include "core/base/escape.h"
 #include "core/change/change_names.h"
 #include "core/change/journal.h"
+#include "core/change/repair_memory.h"
 
 namespace core {
 
@@ -157,6 +159,27 @@ json formerLogJson(const FormerLog& log)
         ranges.push_back(std::move(object));
     }
     return {{"dir", nameJson(log.dir)}, {"byRetention", log.byRetention}, {"ranges", std::move(ranges)}};
+}
+
+json memoryJson(const RepairMemory& memory)
+{
+    json replicas = json::array();
+    for (const RememberedReplica& replica : memory.replicas) {
+        // The records stay one string. As a tree, those of thousands of partitions would take ten times the memory.
+        json object = {{"dir", nameJson(replica.dir)},
+                       {"topicId", nameJson(replica.topicId)},
+                       {"records", nameJson(replica.records)}};
+        if (replica.lastEpoch) {
+            object["lastEpoch"] = *replica.lastEpoch;
+        }
+        if (replica.reusedFrom) {
+            object["reusedFrom"] = replica.reusedFrom->value;
+        }
+        replicas.push_back(std::move(object));
+    }
+    json problems = json::array();
+    std::ranges::transform(memory.problems, std::back_inserter(problems), nameJson);
+    return {{"problems", std::move(problems)}, {"replicas", std::move(replicas)}};
 }
 
 /// The compact text of the elements of an array. As a tree, the steps of a large change take ten times the memory.
@@ -371,6 +394,7 @@ public:
             }
         }
         journal.formerLogs = Reader().formerLogs(change);
+        journal.memory = Reader().memory(change);
         if (change.contains("otherLogs")) {
             journal.otherLogs.emplace();
             for (const json& dir : array(change, "otherLogs")) {
@@ -471,6 +495,30 @@ private:
         return failed_ ? std::vector<FormerLog>() : logs;
     }
 
+    /// Null if it is absent or malformed.
+    std::shared_ptr<const RepairMemory> memory(const json& change)
+    {
+        const json& affected = member(change, "affected");
+        RepairMemory read;
+        for (const json& id : array(affected, "problems")) {
+            read.problems.push_back(text(id));
+        }
+        for (const json& each : array(affected, "replicas")) {
+            RememberedReplica replica{.dir = text(member(each, "dir")),
+                                      .topicId = text(member(each, "topicId")),
+                                      .records = text(member(each, "records"))};
+            if (each.contains("lastEpoch")) {
+                replica.lastEpoch = static_cast<std::int32_t>(number(each, "lastEpoch"));
+            }
+            if (each.contains("reusedFrom")) {
+                replica.reusedFrom = Offset{static_cast<std::int64_t>(size(each, "reusedFrom"))};
+            }
+            read.replicas.push_back(std::move(replica));
+        }
+        std::ranges::sort(read.replicas, {}, &RememberedReplica::dir);
+        return failed_ ? nullptr : std::make_shared<const RepairMemory>(std::move(read));
+    }
+
     // Version 1: whole files of one partition dir.
     void files(const json& change, Journal& journal)
     {
@@ -568,6 +616,9 @@ std::string journalText(const Journal& journal)
     }
     for (const FormerLog& log : journal.formerLogs) {
         change["formerLogs"].push_back(formerLogJson(log));
+    }
+    if (journal.memory != nullptr) {
+        change["affected"] = memoryJson(*journal.memory);
     }
     if (journal.otherLogs) {
         change["otherLogs"] = json::array();

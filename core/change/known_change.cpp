@@ -13,6 +13,7 @@
 #include "core/change/change_describe.h"
 #include "core/change/change_group.h"
 #include "core/change/change_store.h"
+#include "core/change/done_marks.h"
 
 namespace core {
 
@@ -36,9 +37,7 @@ std::vector<std::string> withDirsOfGaps(std::vector<std::string> dirs, const std
 struct FoundChange {
     ChangeRecord record;
     std::string group;
-    std::string logDir;
-    std::vector<LostRange> gaps;
-    std::vector<OpenGapsOfReplica> openGaps;
+    KnownChange change;
 };
 
 /// Reads the journals in `backups`, and returns the changes to `logDirs`. `states` gets every journal, because a change
@@ -59,13 +58,28 @@ std::vector<FoundChange> findChanges(const std::vector<std::string>& logDirs, co
         states.add(journal);
         if (const std::string& logDir = logDirOfChange(journal.logDirPath, journal.rootPath);
             std::ranges::count(logDirs, logDir) > 0) {
-            found.push_back({recordOf(path, journal), journal.group, logDir, journal.gaps, journal.openGaps});
+            found.push_back({recordOf(path, journal), journal.group, changeInJournal(path, journal)});
         }
     }
     return found;
 }
 
 } // namespace
+
+KnownChange changeInJournal(const std::string& path, const Journal& journal)
+{
+    return {.journal = path,
+            .verb = journal.verb,
+            .logDir = logDirOfChange(journal.logDirPath, journal.rootPath),
+            .dirs = recordOf(path, journal).dirs,
+            .gaps = journal.gaps,
+            .openGaps = journal.openGaps,
+            .startedMs = journal.startedMs,
+            .memory = journal.memory,
+            .formerLogs = journal.memory == nullptr ? journal.formerLogs : std::vector<FormerLog>(),
+            .files = journal.steps.size(),
+            .firstFile = journal.steps.empty() ? "" : lastName(journal.steps.front().path)};
+}
 
 std::vector<KnownChange> knownChanges(const std::vector<std::string>& logDirs, const std::string& backupRoot,
                                       const RunContext& context)
@@ -85,15 +99,11 @@ std::vector<KnownChange> knownChanges(const std::vector<std::string>& logDirs, c
             continue;
         }
 
+        KnownChange& change = each.change;
+        change.dirs = withDirsOfGaps(std::move(change.dirs), change.gaps);
+        change.doneMarks = doneMarksBeside(record.journal);
         // The journal is last written when the change ends. Its time is rounded up to a whole second.
-        KnownChange change{.journal = record.journal,
-                           .verb = record.verb,
-                           .logDir = each.logDir,
-                           .dirs = withDirsOfGaps(std::move(record.dirs), each.gaps),
-                           .gaps = std::move(each.gaps),
-                           .openGaps = std::move(each.openGaps),
-                           .startedMs = record.startedMs,
-                           .endedMs = (stampOf(record.journal).mtimeSeconds + 1) * 1000};
+        change.endedMs = (stampOf(record.journal).mtimeSeconds + 1) * 1000;
 
         if (!finished) {
             const auto [outlook, isNew] = outlooks.try_emplace(each.group.empty() ? record.journal : each.group);

@@ -2,16 +2,19 @@
 // What a case needs to know of the changes that Seglens has made, or is about to make, to its log dirs.
 
 #include <memory>
+#include <set>
 #include <string>
 #include <vector>
 
 #include "core/base/run_context.h"
+#include "core/change/former_log.h"
 #include "core/change/open_gaps.h"
 #include "core/start/lost_range.h"
 
 namespace core {
 
 struct Journal;
+struct RepairMemory;
 struct RepairPlan;
 
 struct KnownChange {
@@ -31,7 +34,17 @@ struct KnownChange {
     /// `journal` and `logDir` are paths on that host.
     bool isPacked = false;
     std::shared_ptr<const Journal> packedJournal = {}; // set if `isPacked`, since no path here leads to it
+
+    // For the follow-ups.
+    std::shared_ptr<const RepairMemory> memory = {}; // null if the journal has none
+    std::vector<FormerLog> formerLogs = {};          // only without `memory`
+    std::size_t files = 0;                           // that it changes
+    std::string firstFile = {};                      // without its directory
+    std::set<std::string> doneMarks = {};            // see done_marks.h
 };
+
+/// The change as far as the journal's own text tells, which leaves out its state and its end.
+KnownChange changeInJournal(const std::string& path, const Journal& journal);
 
 /// The changes to these log dirs that are not undone, oldest first. A journal that cannot be read is left out.
 std::vector<KnownChange> knownChanges(const std::vector<std::string>& logDirs, const std::string& backupRoot,

@@ -3,6 +3,7 @@
 // Nothing is written by making one. Plans come from what a repair made of an overlay (plan_changes.h).
 
 #include <cstdint>
+#include <memory>
 #include <optional>
 #include <set>
 #include <string>
@@ -24,6 +25,8 @@
 #include "core/start/lost_range.h"
 
 namespace core {
+
+struct RepairMemory;
 
 struct FileOwner {
     std::uint32_t uid = 0;
@@ -126,6 +129,7 @@ struct RepairPlan {
     std::vector<LostRange> givenUp = {};
     std::vector<FormerLog> formerLogs = {}; // for the journal
     std::vector<OpenGapsOfReplica> openGaps = {}; // for the journal; the plan neither causes nor accepts these losses
+    std::shared_ptr<const RepairMemory> memory = {}; // for the journal; may be null
 
     /// A plan without steps can still give up missing offsets, which only its journal then records.
     bool isEmpty() const { return steps.empty() && lost.empty(); }

@@ -67,10 +67,13 @@ public:
     void add(core::RepairPlan plan, const std::string& dir = {});
     /// Shows the plans of one request, after what they do to the records of `subject`.
     void add(std::vector<core::RepairPlan> plans, const core::Case& subject, const core::PlanNotes& notes);
+    /// Finds the records that the rebuilt indexes have affected, for the journals. Call it after the last add().
+    void rememberRebuilds(const core::Case& subject);
     /// Asks, and carries out. Without steps only a copy is written, and that only if nothing has failed.
     void end();
 
 private:
+    bool isJournaled() const;
     bool isRepair() const;
     /// Prints all that comes before the files of a repair.
     void introduceRepair(std::span<const core::RepairPlan> plans, const core::PlanSummary& summary,

@@ -61,6 +61,9 @@ public:
     {
         if (!refuseArchive(session_, path_) && plans_.begin()) {
             forEachTarget(session_, false, [this](const Target& target) { return plan(target); });
+            if (!session_.mustEnd()) {
+                plans_.rememberRebuilds(case_.get());
+            }
             plans_.end();
         }
     }

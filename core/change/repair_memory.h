@@ -1,0 +1,31 @@
+#pragma once
+// What a journal remembers of the fault that its change has repaired. Afterwards the files no longer show which records
+// were affected, but their owners may still have to be told (core/health/follow_up).
+
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "core/base/id.h"
+
+namespace core {
+
+struct RememberedReplica {
+    std::string dir = {};
+    std::string topicId = {}; // empty if the replica has none
+    /// Its affected records, as core/offsets/affected_json.h writes them. This layer only stores the text.
+    std::string records = {};
+    std::optional<std::int32_t> lastEpoch = {}; // the newest leader epoch before the change
+    /// Set if the log has lost its end. Once the broker runs, it gives the offsets from here on to new records.
+    std::optional<Offset> reusedFrom = {};
+};
+
+struct RepairMemory {
+    std::vector<std::string> problems = {};       // the ids of the findings in what the change touches, worst first
+    std::vector<RememberedReplica> replicas = {}; // sorted by `dir`
+
+    /// Null if nothing is remembered of this partition dir.
+    const RememberedReplica* find(const std::string& dir) const;
+};
+
+} // namespace core
