@@ -1,5 +1,5 @@
 // Collects the possible causes of gaps from four sources: the settings and the log dir (gapCausesOf), the uploads in
-// __remote_log_metadata (addUploads), the journals of earlier repairs (givenUpIn), and the way in which the files were
+// __remote_log_metadata (addUploads), the journals of earlier repairs (given_up.cpp), and the way in which the files were
 // copied (segmentsWereNotSent). gapCausesIn() combines them. No segment of the partition is read here.
 //
 // `root->known` means that the root files of the log dir were given, which a copy of a partition dir alone lacks.
@@ -81,56 +81,6 @@ OffsetSet uploadsOfSameHistory(const std::vector<UploadedEpochs::Part>& parts, c
 }
 
 } // namespace
-
-bool GivenUp::covers(OffsetSpan gap) const
-{
-    return std::ranges::any_of(offsets.spans(), [&](const OffsetSpan& announced) {
-        const bool endFits = fresh ? gap.to <= announced.to : gap.to == announced.to;
-        return announced.from <= gap.from && endFits;
-    });
-}
-
-bool hasRunSinceChanges(const Case& openedCase, std::size_t logDir)
-{
-    const CaseLogDir& changed = openedCase.logDirs()[logDir];
-    const Result<std::shared_ptr<const RootState>> root = readRoot(*changed.directory);
-    // If the root files cannot be read, "yes" is the cautious answer: the journal then explains fewer gaps.
-    if (openedCase.brokerOf(logDir).running || !root) {
-        return true;
-    }
-
-    // A broker that gets as far as loading its logs writes the files at the root of the log dir.
-    const std::int64_t lastChangeMs = std::ranges::max(changed.changes, {}, &KnownChange::endedMs).endedMs;
-    return std::ranges::any_of(root.value()->files,
-                               [&](const NamedFile& file) { return file.entry.mtimeMs > lastChangeMs; });
-}
-
-GivenUp givenUpIn(const Case& openedCase, std::size_t logDir, const std::string& dir)
-{
-    const std::string& clusterId = openedCase.brokerOf(logDir).clusterId;
-    std::vector<OffsetSpan> gaps;
-    const KnownChange* ownRepair = nullptr; // the last one that left a gap in this replica
-    // Followers copy a gap from their leader, so the repairs on all brokers of the cluster count. Without a cluster ID,
-    // nothing shows that another log dir is of this cluster. `changes` are the journals of a log dir.
-    for (std::size_t i = 0; i < openedCase.logDirs().size(); ++i) {
-        const bool isOfSameCluster = !clusterId.empty() && openedCase.brokerOf(i).clusterId == clusterId;
-        if (i != logDir && !isOfSameCluster) {
-            continue;
-        }
-        for (const KnownChange& change : openedCase.logDirs()[i].changes) {
-            for (const LostRange& gap : change.gaps) {
-                if (change.state == KnownChange::State::Finished && gap.dir == dir && gap.from < gap.to) {
-                    gaps.push_back({gap.from, gap.to});
-                    ownRepair = i == logDir ? &change : ownRepair;
-                }
-            }
-        }
-    }
-
-    // A rehearsal enters its planned repair as a finished change without a journal. No broker has run on that result.
-    const bool fresh = ownRepair != nullptr && (ownRepair->journal.empty() || !hasRunSinceChanges(openedCase, logDir));
-    return {.offsets = OffsetSet(std::move(gaps)), .fresh = fresh};
-}
 
 Tri GapCauses::compacted() const
 {

@@ -12,6 +12,7 @@ namespace core {
 
 struct Broker;
 class Case;
+struct KnownChange;
 struct ClusterState;
 class RemoteUploads;
 
@@ -20,6 +21,8 @@ struct GivenUp {
     OffsetSet offsets = {};
     /// This very replica was repaired, and its broker has not run since. The repairs of peers never make it true.
     bool fresh = false;
+    /// Those of `offsets` that have had records again since, or may have. A gap among them is a new loss.
+    OffsetSet outdated = {};
 
     /// Whether these repairs explain `gap`. Suppose offsets 100 to 199 were given up. While `fresh`, any gap among them
     /// is explained. Later, the broker may have given those offsets to new records, and a gap from 120 to 149 would be
@@ -31,6 +34,8 @@ struct GivenUp {
 GivenUp givenUpIn(const Case& openedCase, std::size_t logDir, const std::string& dir);
 /// Whether the broker has loaded this log dir after the last change that Seglens made to it. There must be a change.
 bool hasRunSinceChanges(const Case& openedCase, std::size_t logDir);
+/// The same for one of its changes. `root` is that of the log dir.
+bool hasRunSince(const KnownChange& change, const Case& openedCase, std::size_t logDir, const RootState& root);
 
 /// How the broker left a log. Only after a clean stop are the checkpoints and the leader epochs up to date.
 enum class BrokerStop : std::uint8_t { Clean, Unclean, StillRunning, Unknown };

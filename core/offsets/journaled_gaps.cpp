@@ -34,6 +34,15 @@ AccountRange missingRangeOf(const OpenGap& gap, AccountRange::Location location)
             .witnesses = {{Witness::Kind::OpenGap, gap.from}}};
 }
 
+/// A topic that was deleted and created again has a directory of the same name.
+bool isOfOtherTopic(const OpenGapsOfReplica& journaled, const PartitionDir& partition)
+{
+    const bool bothHaveId = !journaled.topicId.empty() && partition.metadata && isTopicId(partition.metadata->topicId);
+    return bothHaveId && journaled.topicId != partition.metadata->topicId;
+}
+
+} // namespace
+
 OffsetSet offsetsAcceptedBy(const KnownChange& change, const std::string& dir)
 {
     std::vector<OffsetSpan> spans;
@@ -44,15 +53,6 @@ OffsetSet offsetsAcceptedBy(const KnownChange& change, const std::string& dir)
     }
     return OffsetSet(std::move(spans));
 }
-
-/// A topic that was deleted and created again has a directory of the same name.
-bool isOfOtherTopic(const OpenGapsOfReplica& journaled, const PartitionDir& partition)
-{
-    const bool bothHaveId = !journaled.topicId.empty() && partition.metadata && isTopicId(partition.metadata->topicId);
-    return bothHaveId && journaled.topicId != partition.metadata->topicId;
-}
-
-} // namespace
 
 std::vector<OpenGap> openGapsIn(const Case& openedCase, std::size_t logDir, const PartitionDir& partition)
 {

@@ -15,6 +15,10 @@
 namespace core {
 
 class Case;
+struct KnownChange;
+
+/// The offsets of this partition dir whose loss the change has accepted. There are none unless it is finished.
+OffsetSet offsetsAcceptedBy(const KnownChange& change, const std::string& dir);
 
 /// The gaps that repairs of this replica have left open, and whose loss none has accepted since.
 std::vector<OpenGap> openGapsIn(const Case& openedCase, std::size_t logDir, const PartitionDir& partition);
