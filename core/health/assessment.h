@@ -11,6 +11,7 @@
 namespace core {
 
 struct EarlierReading;
+struct FollowUps;
 struct LogAnswer;
 struct RecentDeletions;
 struct SourceQuestion;
@@ -64,8 +65,9 @@ struct PartitionChecked {
     StartOutlook outlook = {};
     Coverage coverage = {};
     CheckScanned scanned = {};
-    StartOutlook firstMinutes = {}; // what retention and the coordinator add to `outlook`
-    Account account = {};           // by this replica's files alone
+    StartOutlook firstMinutes = {};                // what retention and the coordinator add to `outlook`
+    Account account = {};                          // by this replica's files alone
+    std::shared_ptr<const GroupTable> groups = {}; // that its broker knows; null if they were not read
 };
 
 /// For showing progress. Each may be empty.
@@ -132,6 +134,7 @@ struct Assessment {
     std::vector<LogAnswer> answers;                        // to the lines of the server logs (log_answer.h)
     std::shared_ptr<const SourceQuestion> question = {};   // null if nothing is asked (source_question.h)
     std::shared_ptr<const RecentDeletions> deletions = {}; // null if there are none (recent_deletions.h)
+    std::shared_ptr<const FollowUps> followUps = {};       // null without any, and without a repair (follow_up.h)
 
     std::vector<SurveyedPartition> replicas;   // the partitions whose replicas lack offsets or have diverged
     std::vector<ReplicaAccount> accounts = {}; // of the replicas in view, absent ones included

@@ -16,6 +16,7 @@
 
 #include "core/health/permission/permission_words.h"
 #include "core/report/tables/answer_text.h"
+#include "core/report/tables/follow_up_json.h"
 #include "core/report/tables/permission_json.h"
 
 namespace core {
@@ -275,6 +276,9 @@ void writeClusterReport(DocumentWriter& document, const ClusterReport& report, s
     document.member("startPermission",
                     [&](JsonWriter& json) { writeStartPermission(json, report.assessment.startPermission); });
     document.member("steps", [&](JsonWriter& json) { writeSteps(json, report.assessment.steps); });
+    if (const FollowUps* const followUps = report.assessment.followUps.get()) {
+        document.members([&](JsonWriter& json) { writeFollowUps(json, followUps); });
+    }
     if (const RecentDeletions* const deletions = report.assessment.deletions.get()) {
         document.member("recentDeletions", [&](JsonWriter& json) { writeRecentDeletions(json, *deletions); });
     }

@@ -7,6 +7,7 @@
 #include <algorithm>
 
 #include "core/health/permission/permission_words.h"
+#include "core/report/ticket/follow_up_section.h"
 #include "core/report/ticket/report_question.h"
 #include "core/report/ticket/report_words.h"
 
@@ -22,10 +23,10 @@ void addRecordsAtRisk(FrontPage& page, const ClusterReport& report)
         const auto rows = report.timelines.find(finding.dir);
         if (isProblem(finding) && finding.has(Trait::Replicas) && rows != report.timelines.end() &&
             added.insert(finding.dir).second) {
-            page.records.push_back(sortRecordsByFate(finding.dir, rows->second));
+            page.records.push_back(recordsOfComparedRows(finding.dir, rows->second));
         }
     }
-    std::erase_if(page.records, [](const PartitionRecords& each) { return each.fates.empty(); });
+    std::erase_if(page.records, [](const PartitionRecords& each) { return each.entries.empty(); });
     chooseDrawnPartitions(page.records);
 }
 
@@ -76,6 +77,12 @@ void addAnswer(FrontPage& page, const ClusterReport& report)
                                            : page.incidents.front().title;
     page.style = headlineStyle(verdict);
     page.outlook = permissionAfterHeadline(report.assessment);
+    addPastRepairs(page, report.assessment);
+    const bool isSettled = verdict.complete && std::ranges::none_of(report.hosts, &HostSummary::unsettled);
+    if (!page.done.empty() && page.incidents.empty() && isSettled) {
+        page.headline = sentence(CORE_TEXT("core", "The files are repaired."));
+    }
+    addFollowUps(page, report.assessment);
     addSourceQuestion(page, report.assessment);
 }
 
@@ -96,6 +103,7 @@ public:
             addCause(incident);
             addHostsOfCause(incident);
         }
+        std::ranges::move(allFollowUpsBlocks(report_.assessment, language_), std::back_inserter(blocks_));
         addAllHosts();
         addOpenQuestions();
     }

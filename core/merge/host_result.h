@@ -2,6 +2,7 @@
 // The result of one host (the output of its `check --jsonl`), as the merge uses it. All strings are safe to print.
 
 #include "core/health/assessment.h"
+#include "core/health/follow_up/follow_up.h"
 #include "core/health/log_answers/recent_deletions.h"
 #include "core/health/model/start_permission.h"
 #include "core/merge/packed_replicas.h"
@@ -62,6 +63,7 @@ struct HostResult {
     std::vector<HostIncident> incidents = {}; // also those of a truncated result
     std::vector<PackedLogDir> logDirs = {};
     std::vector<RecentDeletion> deletions = {};
+    FollowUps followUps = {};
 };
 
 } // namespace core

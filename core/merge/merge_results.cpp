@@ -25,6 +25,8 @@
 #include "core/merge/compare_gathered.h"
 #include "core/merge/forgotten_elections.h"
 #include "core/merge/lost_quorum.h"
+#include "core/merge/merged_failing_disks.h"
+#include "core/merge/merged_follow_ups.h"
 #include "core/merge/merged_permission.h"
 #include "core/merge/merged_rescues.h"
 #include "core/merge/outdated_voters.h"
@@ -33,6 +35,7 @@
 #include "core/merge/steps_on_origins.h"
 #include "core/merge/wiped_hosts.h"
 #include "core/merge/wrongly_formatted_hosts.h"
+#include "core/steps/cluster_hosts.h"
 #include "core/steps/fix_advice.h"
 #include "core/steps/follow_steps.h"
 
@@ -218,9 +221,7 @@ public:
         withdrawQuestionIfCrashed(result);
         rescues_.add(result.incidents, host);
         std::ranges::move(result.deletions, std::back_inserter(deletions_));
-        for (HostIncident& incident : result.incidents) {
-            localIncidents_.add(std::move(incident), host);
-        }
+        followUps_.addHost(std::move(result.followUps), host, summary.name);
 
         for (PackedLogDir& packed : result.logDirs) {
             HostedLogDir& logDir = logDirs_.add(std::move(packed), host, summary.name);
@@ -233,6 +234,12 @@ public:
                 summary.notes.push_back("It has the same node ID as " + report_.hosts[logDir.firstHostOfSameNode].name +
                                         ", so their replicas were not compared with each other.");
             }
+        }
+
+        std::ranges::move(failingDisksIn(result.incidents, std::span(logDirs_.all).last(result.logDirs.size())),
+                          std::back_inserter(failingDisks_));
+        for (HostIncident& incident : result.incidents) {
+            localIncidents_.add(std::move(incident), host);
         }
     }
 
@@ -267,8 +274,13 @@ public:
         report_.assessment.startPermission = permission.judge();
         std::move(causes).finish();
         report_.assessment.deletions = mergedDeletions(std::move(deletions_));
+        report_.assessment.followUps = std::move(followUps_).finish();
         addVerdict(report_);
-        completeClusterSteps(report_, logDirs_, permission);
+        if (failingDisks_.empty()) {
+            completeClusterSteps(report_, logDirs_, permission);
+        } else {
+            replaceProcedure(report_.assessment, stepsOffFailingDisksOnHosts(failingDisks_, /*isOfCluster=*/true));
+        }
         withholdAdviceOfHosts(report_);
         askForSource(report_.assessment, [this](const auto& findings) { return brokersOnHostsOf(findings, report_); });
         putRescuesFirst(report_.assessment, rescues_.rescues(logDirs_, findings));
@@ -284,6 +296,7 @@ private:
             if (comparison) {
                 findings = reportPartition(partition, *comparison, logDirs_, localIncidents_, causes, report_);
             }
+            followUps_.addPartition(partition);
             permission.addPartition(cluster, partition, comparison ? &*comparison : nullptr, findings);
         });
     }
@@ -292,6 +305,8 @@ private:
     HostedLogDirs logDirs_;
     LocalIncidents localIncidents_{logDirs_};
     MergedRescues rescues_;
+    MergedFollowUps followUps_{logDirs_};
+    std::vector<FailingDisk> failingDisks_;
     std::vector<RecentDeletion> deletions_;
 };
 

@@ -18,6 +18,7 @@
 #include "core/io/pages_behind.h"
 #include "core/merge/log_dirs_reader.h"
 #include "core/merge/result_findings.h"
+#include "core/merge/stored_follow_ups.h"
 
 namespace core {
 
@@ -229,6 +230,7 @@ private:
         for (const JsonNode& deletion : elementsOf(json["recentDeletions"])) {
             readDeletion(deletion);
         }
+        readStoredFollowUps(json, result_.followUps);
         if (isPresent(json["settings"])) {
             sawEnd_ = true;
         }

@@ -133,6 +133,13 @@ public:
         return disks;
     }
 
+    std::vector<std::shared_ptr<const Directory>> earlierStates() const
+    {
+        std::vector<std::shared_ptr<const Directory>> states = earlierStatesOf(*later_);
+        states.push_back(earlier_);
+        return states;
+    }
+
 private:
     const Directory& holderOf(const std::string& path) const
     {
@@ -242,7 +249,7 @@ const char* noteOnEarlierArchive(bool wasReplaced, bool addsFiles)
     }
     return addsFiles ? CORE_TEXT("core", "%1 and %2 are archives of the same broker. Reading %1, which is newer, "
                                          "together with the segments that are only in %2.")
-                     : CORE_TEXT("core", "%2 is left out, because %1 is a later archive of the same broker.");
+                     : CORE_TEXT("core", "%1 is a later archive of the same broker, so %2 is only compared.");
 }
 
 void addEarlierArchive(Opened& later, const Opened& earlier)
@@ -266,15 +273,13 @@ void addEarlierArchive(Opened& later, const Opened& earlier)
         const auto both = std::make_shared<const LogDirOfTwoArchives>(current->directory, old.directory);
         addsFiles = addsFiles || !both->addsNothing();
         wasReplaced = wasReplaced || both->wasReplaced();
-        if (!both->addsNothing() || both->wasReplaced()) {
-            current->directory = both;
-        }
+        current->directory = both;
     }
 
     // An archive with one log dir has no LogDirSet, and is that log dir itself.
     if (later.logDirs == nullptr && !members.empty()) {
         later.directory = members.front().directory;
-    } else if (!members.empty() && (addsFiles || wasReplaced)) {
+    } else if (!members.empty()) {
         later.logDirs = openLogDirs(later.logDirs, members, later.logDirs->unsearched()).logDirs;
         later.directory = later.logDirs;
     }
@@ -296,6 +301,12 @@ std::vector<const Directory*> replacedDisksOf(const Directory& logDir)
 {
     const auto* const joined = dynamic_cast<const LogDirOfTwoArchives*>(&logDir);
     return joined != nullptr ? joined->replacedDisks() : std::vector<const Directory*>();
+}
+
+std::vector<std::shared_ptr<const Directory>> earlierStatesOf(const Directory& logDir)
+{
+    const auto* const joined = dynamic_cast<const LogDirOfTwoArchives*>(&logDir);
+    return joined != nullptr ? joined->earlierStates() : std::vector<std::shared_ptr<const Directory>>();
 }
 
 bool isArchiveWithFileList(const Opened& input)

@@ -18,4 +18,7 @@ bool isArchiveWithFileList(const Opened& input);
 /// `logDir`.
 std::vector<const Directory*> replacedDisksOf(const Directory& logDir);
 
+/// The same, whether or not the disk was replaced. The newest comes first.
+std::vector<std::shared_ptr<const Directory>> earlierStatesOf(const Directory& logDir);
+
 } // namespace core

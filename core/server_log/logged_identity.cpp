@@ -22,6 +22,16 @@ std::string_view identityValueAfter(std::string_view text, std::string_view lead
     return text.substr(0, text.find_first_of(ends));
 }
 
+/// Returns -1 if no number follows `lead`.
+template <class Number>
+Number identityNumberAfter(std::string_view text, std::string_view lead)
+{
+    const std::string_view digits = identityValueAfter(text, lead, " ,");
+    Number number = -1;
+    std::from_chars(digits.data(), digits.data() + digits.size(), number);
+    return number;
+}
+
 } // namespace
 
 void LoggedIdentity::takeEntry(std::string_view text)
@@ -30,15 +40,23 @@ void LoggedIdentity::takeEntry(std::string_view text)
         if (const std::string_view id = identityValueAfter(text, lead, " ,.\n"); !id.empty()) {
             if (!announcedClusterId.empty() && announcedClusterId != id) {
                 directoryIds.clear(); // they were those of another cluster
+                unfencedEpochs.clear();
             }
             announcedClusterId = id;
         }
     }
 
-    const std::string_view digits = identityValueAfter(text, "RegisterBrokerRecord(brokerId=", ",");
-    std::int32_t node = 0;
-    const bool namesBroker = std::from_chars(digits.data(), digits.data() + digits.size(), node).ec == std::errc{};
-    if (namesBroker && directoryIds.size() < kMostRegisteredBrokers) {
+    if (const auto epoch = identityNumberAfter<std::int64_t>(text, " with broker epoch "); epoch >= 0) {
+        ownEpoch = epoch;
+    }
+    const auto changed = identityNumberAfter<std::int32_t>(text, "BrokerRegistrationChangeRecord(brokerId=");
+    const bool isUnfenced = identityValueAfter(text, " fenced=", ",)") == "-1";
+    if (changed >= 0 && isUnfenced && unfencedEpochs.size() < kMostRegisteredBrokers) {
+        unfencedEpochs[changed] = identityNumberAfter<std::int64_t>(text, " brokerEpoch=");
+    }
+
+    const auto node = identityNumberAfter<std::int32_t>(text, "RegisterBrokerRecord(brokerId=");
+    if (node >= 0 && directoryIds.size() < kMostRegisteredBrokers) {
         std::vector<std::string>& ids = directoryIds[node];
         ids.clear();
         for (const std::string_view id : piecesOf(identityValueAfter(text, " logDirs=[", "]"), ",")) {

@@ -59,7 +59,7 @@ public:
                 loss_.refetching = true;
             }
             break;
-        default: // LoadsLog and ShowsLogEnd
+        default: // LoadsLog, TruncatesLog and ShowsLogEnd
             takeLogEnd(each.event);
             break;
         }

@@ -30127,6 +30127,832 @@
         <source>Do not stop the broker. It has deleted segments open, which this preview counts as lost. Run seglens check for the steps that rescue them.</source>
         <translation>不要停止 broker。它仍打开着已删除的日志段，本预览把它们算作已丢失。请运行 seglens check 查看抢救步骤。</translation>
     </message>
+    <message>
+        <source>%1 has %2 free, and the undo needs %3. Make room there first.</source>
+        <translation>%1 的可用空间为 %2，而撤销需要 %3。请先在那里腾出空间。</translation>
+    </message>
+    <message>
+        <source>%1 has too few free inodes for the undo. Make room there first.</source>
+        <translation>%1 的可用 inode 不足以完成撤销。请先在那里腾出空间。</translation>
+    </message>
+    <message>
+        <source>The broker answers that there is no such record, until its high watermark (%2) passes offset %1.</source>
+        <translation>在高水位（%2）超过偏移量 %1 之前，broker 会回答没有这样的消息。</translation>
+    </message>
+    <message>
+        <source>The broker answers that there is no such record, unless its high watermark has passed offset %1. At the last checkpoint it was %2.</source>
+        <translation>除非高水位已超过偏移量 %1，否则 broker 会回答没有这样的消息。最近一次检查点中的高水位为 %2。</translation>
+    </message>
+    <message>
+        <source>A clean restart skips the log recovery that would rebuild this index.</source>
+        <translation>正常重启会跳过日志恢复，因此不会重建此索引。</translation>
+    </message>
+    <message>
+        <source>read_committed consumers of %1 can silently skip committed records.</source>
+        <translation>%1 的 read_committed 消费者可能跳过已提交的消息且不报错。</translation>
+    </message>
+    <message>
+        <source>read_committed consumers of %1 can get aborted records.</source>
+        <translation>%1 的 read_committed 消费者可能收到已中止的消息。</translation>
+    </message>
+    <message>
+        <source>Consumers that read this batch can miss %1.</source>
+        <translation>读取此批次的消费者可能漏掉%1。</translation>
+    </message>
+    <message>
+        <source>After %1, a consumer can loop or get OFFSET_OUT_OF_RANGE.</source>
+        <translation>读过%1 后，消费者可能陷入循环或收到 OFFSET_OUT_OF_RANGE。</translation>
+    </message>
+    <message>
+        <source>That number depends on where their fetches start.</source>
+        <translation>具体数量取决于各次拉取的起点。</translation>
+    </message>
+    <message>
+        <source>Consumers of %1 can get stuck at offset %2, or skip records.</source>
+        <translation>%1 的消费者可能卡在偏移量 %2，或跳过消息。</translation>
+    </message>
+    <message>
+        <source>Consumers of %1 can silently skip %2, or get stuck there.</source>
+        <translation>%1 的消费者可能跳过%2 且不报错，或卡在该处。</translation>
+    </message>
+    <message>
+        <source>Consumers of %1 can silently skip %2.</source>
+        <translation>%1 的消费者可能跳过%2 且不报错。</translation>
+    </message>
+    <message>
+        <source>A consumer that reads through the segment with the default fetch size gets the right records. Not all other fetches were simulated.</source>
+        <translation>以默认拉取大小读完该日志段的消费者会得到正确的消息。其他拉取方式未全部模拟。</translation>
+    </message>
+    <message>
+        <source>Group may be stuck before corrupt data</source>
+        <translation>消费者组可能卡在损坏的数据之前</translation>
+    </message>
+    <message>
+        <source>Some clients, such as Sarama, reject a whole fetch response if one of its batches is corrupt. They stop up to one fetch before that batch.</source>
+        <translation>只要拉取响应中有一个批次损坏，Sarama 等客户端就会拒绝整个响应。它们会停在该批次之前，最多相距一次拉取。</translation>
+    </message>
+    <message>
+        <source>First corrupt offset</source>
+        <translation>第一个损坏的偏移量</translation>
+    </message>
+    <message>
+        <source>Group {group} may be stuck at offset {committedOffset}, because a fetch from there includes the corrupt data at offset {corruptOffset}.</source>
+        <translation>消费者组 {group} 可能卡在偏移量 {committedOffset}，因为从该处开始的拉取包含偏移量 {corruptOffset} 处损坏的数据。</translation>
+    </message>
+    <message>
+        <source>The Java consumer can stop up to max.poll.records earlier.</source>
+        <translation>Java 消费者可能提前停止，最多提前 max.poll.records 条消息。</translation>
+    </message>
+    <message numerus="yes">
+        <source>Consumers of %1 can silently skip up to %n records in segment %2, or get stuck.</source>
+        <translation>
+            <numerusform>%1 的消费者可能在日志段 %2 中跳过最多 %n 条消息且不报错，或者卡住。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1 unreadable</source>
+        <translation>%1 条无法读取</translation>
+    </message>
+    <message>
+        <source>Offset %1 is unreadable: the disk fails to read the data for offsets %2 to %3.</source>
+        <translation>偏移量 %1 无法读取：磁盘读不出偏移量 %2 至 %3 的数据。</translation>
+    </message>
+    <message>
+        <source>Offset %1 is unreadable, in a segment with more read errors than Seglens lists.</source>
+        <translation>偏移量 %1 无法读取，所在日志段的读取错误多于 Seglens 能列出的数量。</translation>
+    </message>
+    <message>
+        <source>The disk fails to read some of these bytes, so the batches here cannot be verified or copied.</source>
+        <translation>磁盘读不出其中部分字节，因此无法校验或复制此处的批次。</translation>
+    </message>
+    <message>
+        <source>%1 of batches with a read error</source>
+        <translation>%1 的批次存在读取错误</translation>
+    </message>
+    <message>
+        <source>read error</source>
+        <translation>读取错误</translation>
+    </message>
+    <message>
+        <source>Read error</source>
+        <translation>读取错误</translation>
+    </message>
+    <message>
+        <source>The disk fails to read it.</source>
+        <translation>磁盘无法读取该文件。</translation>
+    </message>
+    <message>
+        <source>Leave out the batches that the disk fails to read</source>
+        <translation>略去磁盘无法读取的批次</translation>
+    </message>
+    <message>
+        <source>The other batches keep their offsets.</source>
+        <translation>其余批次的偏移量保持不变。</translation>
+    </message>
+    <message>
+        <source>The disk fails to read this file. Run seglens check on the copy.</source>
+        <translation>磁盘无法读取此文件。请对复制出的目录运行 seglens check。</translation>
+    </message>
+    <message>
+        <source>Disk read error</source>
+        <translation>磁盘读取错误</translation>
+    </message>
+    <message>
+        <source>The disk returns an I/O error for a file, or for a part of it. What those bytes hold is unknown. A disk with read errors often gets worse, so nothing is repaired on it.</source>
+        <translation>磁盘在读取某个文件或其中一部分时返回 I/O 错误，这些字节的内容未知。出现读取错误的磁盘往往会继续恶化，因此不在其上进行任何修复。</translation>
+    </message>
+    <message>
+        <source>First unreadable position</source>
+        <translation>首个无法读取的物理位置</translation>
+    </message>
+    <message>
+        <source>Unreadable size</source>
+        <translation>无法读取的大小</translation>
+    </message>
+    <message>
+        <source>Unreadable places</source>
+        <translation>无法读取的位置数</translation>
+    </message>
+    <message>
+        <source>Unreadable offsets</source>
+        <translation>无法读取的偏移量数</translation>
+    </message>
+    <message>
+        <source>The disk fails to read {file}.</source>
+        <translation>磁盘无法读取 {file}。</translation>
+    </message>
+    <message>
+        <source>The disk has bad sectors, or its connection fails. dmesg shows which.</source>
+        <translation>磁盘存在坏扇区，或其连接出现故障。可通过 dmesg 确认。</translation>
+    </message>
+    <message>
+        <source>The broker gets the same error when it reads there, and can take the log directory offline.</source>
+        <translation>broker 读到此处时会遇到同样的错误，并可能使日志目录离线。</translation>
+    </message>
+    <message>
+        <source>Copy the log directory to another disk. Follow the steps of the check.</source>
+        <translation>将日志目录复制到另一块磁盘。请按检查给出的步骤操作。</translation>
+    </message>
+    <message>
+        <source>The disk is failing, and the log directory can go offline.</source>
+        <translation>磁盘出现故障，日志目录可能离线。</translation>
+    </message>
+    <message>
+        <source>The disk fails to list the directory.</source>
+        <translation>磁盘无法列出该目录。</translation>
+    </message>
+    <message numerus="yes">
+        <source>The disk fails to read {bytes} of {file} in %n places, the first at position {from}.</source>
+        <translation>
+            <numerusform>磁盘无法读取 {file} 中的 {bytes}，共 %n 处，始于物理位置 {from}。</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>The disk fails to read {bytes} of segment {segment} in %n places. The first is at position {from}, and affects offsets {firstOffset} to {lastOffset}.</source>
+        <translation>
+            <numerusform>磁盘无法读取日志段 {segment} 中的 {bytes}，共 %n 处。第一处位于物理位置 {from}，影响偏移量 {firstOffset} 至 {lastOffset}。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The disk is failing, and records of {dir} are unreadable.</source>
+        <translation>磁盘出现故障，{dir} 的部分消息无法读取。</translation>
+    </message>
+    <message>
+        <source>The disk fails to read {bytes} of segment {segment} at position {from}, which affects any records from offset {firstOffset} on.</source>
+        <translation>磁盘无法读取日志段 {segment} 中物理位置 {from} 处的 {bytes}，影响从偏移量 {firstOffset} 起的所有消息。</translation>
+    </message>
+    <message>
+        <source>Read error: %1 of batches at position %2 are unreadable.</source>
+        <translation>读取错误：物理位置 %2 处有 %1 的批次无法读取。</translation>
+    </message>
+    <message>
+        <source>The disk fails to read %1.</source>
+        <translation>磁盘无法读取 %1。</translation>
+    </message>
+    <message>
+        <source>Part of a batch</source>
+        <translation>批次的一部分</translation>
+    </message>
+    <message>
+        <source>what retention deletes is unknown, because %1 cannot be read</source>
+        <translation>无法读取 %1，因此不知道保留策略会删除哪些内容</translation>
+    </message>
+    <message>
+        <source>Replace %1 with %2 in the broker&apos;s settings (log.dirs, metadata.log.dir). Keep the old disk until the broker runs again.</source>
+        <translation>在 broker 的配置（log.dirs、metadata.log.dir）中把 %1 换成 %2。broker 重新运行之前，请保留旧磁盘。</translation>
+    </message>
+    <message>
+        <source>Check the copy. The file that this writes has no records.</source>
+        <translation>检查这份拷贝。此命令写出的文件不含消息。</translation>
+    </message>
+    <message>
+        <source>Stop %1, and turn off its automatic restart. Write nothing to its failing disk.</source>
+        <translation>停止 %1，并关闭其自动重启。不要向它的故障磁盘写入任何内容。</translation>
+    </message>
+    <message>
+        <source>Keep %1 stopped, and write nothing to its failing disk.</source>
+        <translation>让 %1 保持停止，不要向它的故障磁盘写入任何内容。</translation>
+    </message>
+    <message>
+        <source>The disk has many read errors, and may soon fail completely. As root, unmount its DEVICE and rescue it into the file IMAGE on another disk.</source>
+        <translation>该磁盘有很多读取错误，可能很快彻底损坏。以 root 身份卸载其设备 DEVICE，并把它抢救到另一块磁盘上的文件 IMAGE 中。</translation>
+    </message>
+    <message>
+        <source>As root, mount the image at MOUNT_POINT, where the disk was.</source>
+        <translation>以 root 身份把镜像挂载到该磁盘原来的位置 MOUNT_POINT。</translation>
+    </message>
+    <message>
+        <source>As the files&apos; owner, copy them to %1, a new folder on another disk.</source>
+        <translation>以文件所有者的身份，把它们复制到另一块磁盘上的新文件夹 %1。</translation>
+    </message>
+    <message>
+        <source>Only if you cannot make an image, use this command in place of the previous one. It must print &quot;Written to&quot;, and exits with 3.</source>
+        <translation>仅当无法制作镜像时，才用此命令代替上一条。它必须输出“已写入”（Written to），退出码为 3。</translation>
+    </message>
+    <message>
+        <source>As the files&apos; owner, copy all that is readable to %1, a new folder on another disk. This must print &quot;Written to&quot;, and exits with 3.</source>
+        <translation>以文件所有者的身份，把所有可读内容复制到另一块磁盘上的新文件夹 %1。此命令必须输出“已写入”（Written to），退出码为 3。</translation>
+    </message>
+    <message>
+        <source>Check the copy, and follow the steps of that check. They restore what other replicas have.</source>
+        <translation>检查这份拷贝，并按该检查的步骤操作。这些步骤会恢复其他副本上还有的消息。</translation>
+    </message>
+    <message>
+        <source>Merge that result with those of the other hosts, and follow the steps of the merge. Start no broker until Seglens says that it &quot;can be started&quot;.</source>
+        <translation>把该结果与其他主机的结果合并，并按合并后的步骤操作。在 Seglens 表示“可以启动”之前，不要启动任何 broker。</translation>
+    </message>
+    <message>
+        <source>Follow the steps in that report, or send it to us. Start no broker until those steps start it, or Seglens says that it &quot;can be started&quot;.</source>
+        <translation>按该报告中的步骤操作，或把报告发给我们。在这些步骤要求启动或 Seglens 表示“可以启动”之前，不要启动任何 broker。</translation>
+    </message>
+    <message>
+        <source>files on a failing disk are not repaired. Run seglens check for the steps that copy them to another disk</source>
+        <translation>不会修复故障磁盘上的文件。请运行 seglens check，查看把它们复制到另一块磁盘的步骤</translation>
+    </message>
+    <message>
+        <source>Their readable parts stay, since a gap would look like compaction. Run seglens check on the copy to repair that.</source>
+        <translation>其中可读的部分会保留，因为空缺看起来会像日志压实。请对拷贝运行 seglens check 来修复。</translation>
+    </message>
+    <message>
+        <source>%1 is a failed download: it contains a web page, such as a sign-in form or an error message. Download the file again</source>
+        <translation>%1 下载失败：其内容是网页，例如登录表单或错误信息。请重新下载该文件</translation>
+    </message>
+    <message>
+        <source>Reading renamed files such as %1 under Kafka&apos;s names. A broker cannot use them until they have those names again.</source>
+        <translation>按 Kafka 的文件名读取 %1 等已改名的文件。恢复原名之前，broker 无法使用它们。</translation>
+    </message>
+    <message>
+        <source>too many segments lie outside a partition directory; the first one left out is %1</source>
+        <translation>分区目录之外的日志段太多；第一个未读取的是 %1</translation>
+    </message>
+    <message>
+        <source>Reading each saved segment on its own. Checks that need other files are skipped.</source>
+        <translation>单独读取保存的每个日志段。已跳过需要其他文件的检查。</translation>
+    </message>
+    <message>
+        <source>%1 contains bytes as text, but does not begin with a batch. Remove what comes before the batch, or ask for the file itself</source>
+        <translation>%1 含有文本形式的字节，但不以批次开头。请删除批次之前的内容，或索取文件本身</translation>
+    </message>
+    <message>
+        <source>The .log files have names in upper case, such as {example}. The broker does not read such files.</source>
+        <translation>.log 文件的名称是大写的，例如 {example}。broker 不会读取这样的文件。</translation>
+    </message>
+    <message>
+        <source>A copy through another file system changed the names.</source>
+        <translation>经由其他文件系统复制时，文件名被改变了。</translation>
+    </message>
+    <message>
+        <source>Before startup, change the names of the files back to lower case.</source>
+        <translation>启动前，请把文件名改回小写。</translation>
+    </message>
+    <message>
+        <source>If this is a copy, first confirm that it is complete: files are missing despite a clean shutdown. Compare the names and sizes with the broker&apos;s, and copy again what differs.</source>
+        <translation>如果这些文件是复制来的，请先确认复制完整：虽然是正常关闭，却有文件缺失。请与 broker 上的文件比较名称和大小，并重新复制不一致的文件。</translation>
+    </message>
+    <message>
+        <source>{source} begins with a byte order mark, so Kafka does not recognise {name} in its first line.</source>
+        <translation>{source} 以字节顺序标记开头，因此 Kafka 无法识别第一行的 {name}。</translation>
+    </message>
+    <message>
+        <source>Notepad or PowerShell saved the file, or only this copy of it.</source>
+        <translation>该文件（或只是这份拷贝）是用记事本或 PowerShell 保存的。</translation>
+    </message>
+    <message>
+        <source>Save {source} as UTF-8 without a byte order mark.</source>
+        <translation>请将 {source} 保存为不带字节顺序标记的 UTF-8。</translation>
+    </message>
+    <message>
+        <source>Kafka does not start with {source}, because of its encoding.</source>
+        <translation>由于编码问题，Kafka 无法使用 {source} 启动。</translation>
+    </message>
+    <message>
+        <source>{source} is encoded in UTF-16, so Kafka recognises none of its settings.</source>
+        <translation>{source} 采用 UTF-16 编码，因此 Kafka 无法识别其中的任何配置。</translation>
+    </message>
+    <message>
+        <source>Offsets {firstMissing} to {lastMissing} are missing between a .log.swap file and segment {firstBase}.</source>
+        <translation>.log.swap 文件与日志段 {firstBase} 之间缺少偏移量 {firstMissing} 到 {lastMissing}。</translation>
+    </message>
+    <message>
+        <source>This broker cannot serve them.</source>
+        <translation>此 broker 无法提供这些消息。</translation>
+    </message>
+    <message>
+        <source>unreadable</source>
+        <translation>无法读取</translation>
+    </message>
+    <message>
+        <source>the disk fails to read some of these bytes</source>
+        <translation>磁盘读不出其中的部分字节</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n ordinary or committed</source>
+        <translation>
+            <numerusform>%n 条普通或已提交的消息</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n aborted</source>
+        <translation>
+            <numerusform>%n 条已中止的消息</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n in undecided transactions</source>
+        <translation>
+            <numerusform>%n 条事务结果未定的消息</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n transaction markers</source>
+        <translation>
+            <numerusform>%n 个事务标记</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Intact in the log: %1.</source>
+        <translation>在日志中完好：%1。</translation>
+    </message>
+    <message>
+        <source>from %1 on</source>
+        <translation>%1 起</translation>
+    </message>
+    <message>
+        <source>These are the times of the neighbouring records.</source>
+        <translation>这是相邻消息的时间。</translation>
+    </message>
+    <message>
+        <source>They are not in the log.</source>
+        <translation>它们不在日志中。</translation>
+    </message>
+    <message>
+        <source>They had not read past these offsets.</source>
+        <translation>它们当时尚未读过这些偏移量。</translation>
+    </message>
+    <message>
+        <source>They were past these offsets, and may have received the records.</source>
+        <translation>它们当时已越过这些偏移量，可能已收到这些消息。</translation>
+    </message>
+    <message>
+        <source>Possibly lost</source>
+        <translation>可能丢失</translation>
+    </message>
+    <message>
+        <source>any records from offset %1 on</source>
+        <translation>从偏移量 %1 起的所有消息</translation>
+    </message>
+    <message>
+        <source>No file shows how far the log had reached.</source>
+        <translation>没有文件表明日志曾写到哪里。</translation>
+    </message>
+    <message>
+        <source>They were past these offsets, so they will not read them again by themselves.</source>
+        <translation>它们当时已越过这些偏移量，因此不会自行重新读取。</translation>
+    </message>
+    <message>
+        <source>To do</source>
+        <translation>待办</translation>
+    </message>
+    <message>
+        <source>Offset indexes</source>
+        <translation>偏移量索引</translation>
+    </message>
+    <message>
+        <source>Time indexes</source>
+        <translation>时间索引</translation>
+    </message>
+    <message>
+        <source>Transaction indexes</source>
+        <translation>事务索引</translation>
+    </message>
+    <message>
+        <source>checked. See the notes.</source>
+        <translation>个已检查，请查看提示。</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n segments</source>
+        <translation>
+            <numerusform>%n 个日志段</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>batches in %1. Every CRC is valid.</source>
+        <translation>个批次（%1），CRC 全部有效。</translation>
+    </message>
+    <message>
+        <source>batch in %1. Its CRC is valid.</source>
+        <translation>个批次（%1），CRC 有效。</translation>
+    </message>
+    <message>
+        <source>from %1 to %2, without gaps.</source>
+        <translation>个，从 %1 到 %2，连续无缺失。</translation>
+    </message>
+    <message>
+        <source>The log is empty.</source>
+        <translation>日志为空。</translation>
+    </message>
+    <message>
+        <source>in total: %1.</source>
+        <translation>个，其中：%1。</translation>
+    </message>
+    <message>
+        <source>entries in %1 match the log.</source>
+        <translation>个索引项（%1）与日志一致。</translation>
+    </message>
+    <message>
+        <source>entry in %1 matches the log.</source>
+        <translation>个索引项（%1）与日志一致。</translation>
+    </message>
+    <message>
+        <source>entries in %1.</source>
+        <translation>个索引项（%1）。</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n files</source>
+        <translation>
+            <numerusform>%n 个文件</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Producer snapshots</source>
+        <translation>生产者快照</translation>
+    </message>
+    <message>
+        <source>files are valid, and do not contradict the log.</source>
+        <translation>个文件有效，且与日志没有矛盾。</translation>
+    </message>
+    <message>
+        <source>file is valid, and does not contradict the log.</source>
+        <translation>个文件有效，且与日志没有矛盾。</translation>
+    </message>
+    <message>
+        <source>epochs in the checkpoint match the batches.</source>
+        <translation>个检查点条目与批次一致。</translation>
+    </message>
+    <message>
+        <source>epoch in the checkpoint matches the batches.</source>
+        <translation>个检查点条目与批次一致。</translation>
+    </message>
+    <message>
+        <source>What consumers really received</source>
+        <translation>消费者实际收到了什么</translation>
+    </message>
+    <message numerus="yes">
+        <source>The broker&apos;s other %n partitions</source>
+        <translation>
+            <numerusform>该 broker 的其他 %n 个分区</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The server log</source>
+        <translation>服务端日志</translation>
+    </message>
+    <message>
+        <source>Other brokers</source>
+        <translation>其他 broker</translation>
+    </message>
+    <message>
+        <source>Disks and network</source>
+        <translation>磁盘和网络</translation>
+    </message>
+    <message>
+        <source>all %1 of %2 were read</source>
+        <translation>已读取 %2 的全部 %1</translation>
+    </message>
+    <message>
+        <source>need a follow-up</source>
+        <translation>需要跟进</translation>
+    </message>
+    <message>
+        <source>can be skipped</source>
+        <translation>可能被跳过</translation>
+    </message>
+    <message>
+        <source>%1 lacks records, which are safe only while its leader in the --describe output runs. No file shows that it still does.</source>
+        <translation>%1 缺少消息，只有 --describe 输出中的 leader 在运行，这些消息才安全。没有文件表明它仍在运行。</translation>
+    </message>
+    <message>
+        <source>Ask the owners of the producers whether records are missing.</source>
+        <translation>请询问生产者的负责人是否缺少消息。</translation>
+    </message>
+    <message>
+        <source>If the producers still have the records, they can send them again.</source>
+        <translation>如果生产者还保留着这些消息，可以重新发送。</translation>
+    </message>
+    <message>
+        <source>The partition has lost %1.</source>
+        <translation>该分区丢失了 %1。</translation>
+    </message>
+    <message>
+        <source>Lost: %1 of %2.</source>
+        <translation>已丢失：%2 的 %1。</translation>
+    </message>
+    <message>
+        <source>Tell the owners of the topic which records are lost.</source>
+        <translation>请告知主题的负责人丢失了哪些消息。</translation>
+    </message>
+    <message>
+        <source>This replica has lost %1.</source>
+        <translation>此副本丢失了 %1。</translation>
+    </message>
+    <message>
+        <source>Lost, unless another replica has them: %1 of %2.</source>
+        <translation>已丢失，除非其他副本还有：%2 的 %1。</translation>
+    </message>
+    <message>
+        <source>The partition has probably lost %1.</source>
+        <translation>该分区很可能丢失了 %1。</translation>
+    </message>
+    <message>
+        <source>Probably lost: %1 of %2.</source>
+        <translation>很可能已丢失：%2 的 %1。</translation>
+    </message>
+    <message>
+        <source>Consumers may have skipped %1.</source>
+        <translation>消费者可能跳过了%1。</translation>
+    </message>
+    <message>
+        <source>Consumers may have skipped %1 of %2.</source>
+        <translation>消费者可能跳过了 %2 的%1。</translation>
+    </message>
+    <message>
+        <source>Ask the owners of the consumers whether records are missing.</source>
+        <translation>请询问消费者的负责人是否缺少消息。</translation>
+    </message>
+    <message>
+        <source>If so, send them an export of these records.</source>
+        <translation>如果是，请把这些消息导出后发给他们。</translation>
+    </message>
+    <message>
+        <source>Consumers may have read %1 from aborted transactions.</source>
+        <translation>消费者可能读到了已中止事务中的 %1。</translation>
+    </message>
+    <message>
+        <source>Consumers may have read %1 from aborted transactions of %2.</source>
+        <translation>消费者可能读到了 %2 的已中止事务中的 %1。</translation>
+    </message>
+    <message>
+        <source>Ask the owners of the consumers whether they have processed aborted records.</source>
+        <translation>请询问消费者的负责人是否处理了已中止的消息。</translation>
+    </message>
+    <message>
+        <source>Possibly lost: any records that %1 had from offset %2 on.</source>
+        <translation>可能丢失：%1 原有的从偏移量 %2 起的消息。</translation>
+    </message>
+    <message>
+        <source>Possibly lost: an unknown number of records at the end of %1.</source>
+        <translation>可能丢失：%1 末尾数量未知的消息。</translation>
+    </message>
+    <message>
+        <source>Repaired on %1.</source>
+        <translation>修复于 %1。</translation>
+    </message>
+    <message>
+        <source>The archive of %1 shows acknowledged records that are gone.</source>
+        <translation>%1 的归档表明，有已确认的消息现已不存在。</translation>
+    </message>
+    <message>
+        <source>Truncated at the startup of %1.</source>
+        <translation>在 %1 启动时被截断。</translation>
+    </message>
+    <message>
+        <source>The only replica is on a broker whose files of %1 lack its last writes, as after a restore from a snapshot or a power failure.</source>
+        <translation>唯一副本所在 broker 的文件（%1）缺少它最后的写入，例如从快照恢复或断电之后。</translation>
+    </message>
+    <message>
+        <source>Records may have been lost.</source>
+        <translation>可能丢失了消息。</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n records need a follow-up.</source>
+        <translation>
+            <numerusform>%n 条消息需要跟进。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>an unknown date</source>
+        <translation>未知日期</translation>
+    </message>
+    <message>
+        <source>The report also lists the earlier follow-ups.</source>
+        <translation>报告还列出了更早的待跟进事项。</translation>
+    </message>
+    <message>
+        <source>Accepted the loss in %1.</source>
+        <translation>已接受 %1 中的丢失。</translation>
+    </message>
+    <message>
+        <source>Rebuilt %1 of %2.</source>
+        <translation>已重建 %2 的 %1。</translation>
+    </message>
+    <message>
+        <source>Until the repair, fetches could fail or stall at %1.</source>
+        <translation>修复之前，在 %1 处的拉取可能失败或停滞。</translation>
+    </message>
+    <message>
+        <source>They were %1.</source>
+        <translation>这些消息%1。</translation>
+    </message>
+    <message>
+        <source>Group %1 had not read all of them.</source>
+        <translation>消费者组 %1 当时尚未读完这些消息。</translation>
+    </message>
+    <message>
+        <source>Groups %1 had not read all of them.</source>
+        <translation>消费者组 %1 当时尚未读完这些消息。</translation>
+    </message>
+    <message>
+        <source>Group %1 had passed them, and will not read them again by itself.</source>
+        <translation>消费者组 %1 当时已越过这些消息，不会自行重读。</translation>
+    </message>
+    <message>
+        <source>Groups %1 had passed them, and will not read them again by themselves.</source>
+        <translation>消费者组 %1 当时已越过这些消息，不会自行重读。</translation>
+    </message>
+    <message>
+        <source>There are %1 follow-ups in all.</source>
+        <translation>共有 %1 项待跟进。</translation>
+    </message>
+    <message>
+        <source>The full report lists them.</source>
+        <translation>完整报告会列出它们。</translation>
+    </message>
+    <message>
+        <source>More may have been lost.</source>
+        <translation>可能还丢失了更多消息。</translation>
+    </message>
+    <message>
+        <source>This restored %1.</source>
+        <translation>由此恢复了 %1。</translation>
+    </message>
+    <message>
+        <source>There were %1 repairs in all.</source>
+        <translation>共进行了 %1 次修复。</translation>
+    </message>
+    <message>
+        <source>All follow-ups</source>
+        <translation>全部待跟进事项</translation>
+    </message>
+    <message>
+        <source>Follow-up</source>
+        <translation>后续跟进</translation>
+    </message>
+    <message>
+        <source>FOLLOW-UP</source>
+        <translation>待跟进</translation>
+    </message>
+    <message>
+        <source>The server log shows records in this replica. It is on no disk of {broker}, and one of them was formatted since.</source>
+        <translation>服务端日志表明此副本有消息。它不在 {broker} 的任何磁盘上，而其中一块磁盘此后被格式化过。</translation>
+    </message>
+    <message>
+        <source>Unreadable on this disk</source>
+        <translation>在此磁盘上无法读取</translation>
+    </message>
+    <message>
+        <source>Intact, but consumers can skip them</source>
+        <translation>完好，但消费者可能跳过</translation>
+    </message>
+    <message>
+        <source>Still intact</source>
+        <translation>目前完好</translation>
+    </message>
+    <message>
+        <source>Not changed by the repair</source>
+        <translation>修复后不变</translation>
+    </message>
+    <message numerus="yes">
+        <source>at least %n records</source>
+        <translation>
+            <numerusform>至少 %n 条消息</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>at least %n offsets</source>
+        <translation>
+            <numerusform>至少 %n 个偏移量</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>at least %1</source>
+        <translation>至少 %1</translation>
+    </message>
+    <message>
+        <source>Above the high watermark, the crash has also destroyed %1 of %2.</source>
+        <translation>在高水位之上，崩溃还损毁了 %2 的%1。</translation>
+    </message>
+    <message>
+        <source>The crash has destroyed %1 of %2.</source>
+        <translation>崩溃损毁了 %2 的%1。</translation>
+    </message>
+    <message>
+        <source>In total, wrong indexes put %1 of %2 at risk.</source>
+        <translation>%2 中因索引错误而有风险的消息合计：%1。</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n records of %1 cannot be read.</source>
+        <translation>
+            <numerusform>%1 有 %n 条消息无法读取。</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Up to %n records of %1 cannot be read.</source>
+        <translation>
+            <numerusform>%1 最多有 %n 条消息无法读取。</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Starting the cluster now can discard %n records of {dir}, including acknowledged ones.</source>
+        <translation>
+            <numerusform>现在启动集群可能丢弃 {dir} 的 %n 条消息，其中包括已确认的消息。</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Starting the cluster now can discard up to %n records of {dir}, including acknowledged ones.</source>
+        <translation>
+            <numerusform>现在启动集群可能丢弃 {dir} 的最多 %n 条消息，其中包括已确认的消息。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>After a crash, records from offset %1 on may be lost too.</source>
+        <translation>如果发生过崩溃，从偏移量 %1 起的消息也可能已丢失。</translation>
+    </message>
+    <message>
+        <source>After this plan, a wrong index still puts %1 at risk.</source>
+        <translation>执行此方案后，仍因索引错误而有风险：%1。</translation>
+    </message>
+    <message>
+        <source>Stopped at offset %1 by a read error. Run seglens check for details.</source>
+        <translation>因读取错误在偏移量 %1 处停止。运行 seglens check 查看详情。</translation>
+    </message>
+    <message>
+        <source>Skipped %1 with a read error at position %2 of segment %3.</source>
+        <translation>已跳过日志段 %3 中物理位置 %2 处存在读取错误的 %1。</translation>
+    </message>
+    <message>
+        <source>Truncated at or before the startup of %1.</source>
+        <translation>在 %1 的启动时或此前被截断。</translation>
+    </message>
+    <message>
+        <source>A crash destroyed records of %1 above the checkpointed high watermark. They may have been acknowledged.</source>
+        <translation>崩溃破坏了 %1 中位于检查点高水位之上的消息。它们可能已被确认。</translation>
+    </message>
+    <message>
+        <source>%1 contains only saved files; pass the partition or log directory that you want to change</source>
+        <translation>%1 中只有单独保存的文件；请指定要修改的分区或日志目录</translation>
+    </message>
+    <message>
+        <source>Rebuild the index from the log</source>
+        <translation>根据日志重建索引</translation>
+    </message>
+    <message>
+        <source>%1 is a later archive of the same broker, so %2 is only compared.</source>
+        <translation>%1 是同一 broker 较晚的归档，因此 %2 只用于比较。</translation>
+    </message>
+    <message>
+        <source>If the image is mounted, copy the files as their owner to %1, a new folder on another disk.</source>
+        <translation>如果镜像已挂载，以文件所有者的身份把文件复制到另一块磁盘上的新文件夹 %1。</translation>
+    </message>
+    <message>
+        <source>If you could make no image, copy all that is readable from the disk itself. This must print &quot;Written to&quot;, and exits with 3.</source>
+        <translation>如果无法制作镜像，就直接从该磁盘复制所有可读内容。此命令必须输出“已写入”（Written to），退出码为 3。</translation>
+    </message>
+    <message>
+        <source>The record at offset %2 was %1.</source>
+        <translation>偏移量 %2 的消息%1。</translation>
+    </message>
+    <message>
+        <source>%1 has an archive extension but is not an archive: a failed download left a web page in it. Download the file again</source>
+        <translation>%1 的扩展名表示归档文件，但它不是：下载失败，其内容是网页。请重新下载该文件</translation>
+    </message>
+    <message>
+        <source>The broker&apos;s next restart finishes the deletion. Look for the failed rename in its server log.</source>
+        <translation>broker 下次重启时会完成删除。请在其服务端日志中查找失败的重命名。</translation>
+    </message>
+    <message>
+        <source>Segment {segment} of {dir} is only partly deleted.</source>
+        <translation>{dir} 的日志段 {segment} 只删除了一部分。</translation>
+    </message>
 </context>
 <context>
     <name>ui::AbsenceCover</name>
@@ -31068,6 +31894,10 @@
         <source>%1 bytes, all 0x%2</source>
         <translation>%1 字节，均为 0x%2</translation>
     </message>
+    <message>
+        <source>%1 bytes that the disk fails to read</source>
+        <translation>磁盘读不出的 %1 字节</translation>
+    </message>
 </context>
 <context>
     <name>ui::ByteRows</name>
@@ -31354,6 +32184,10 @@
     <message>
         <source>Hexadecimal Addresses</source>
         <translation>十六进制地址</translation>
+    </message>
+    <message>
+        <source>Nothing was copied: %1.</source>
+        <translation>未复制任何内容：%1。</translation>
     </message>
 </context>
 <context>
@@ -31790,6 +32624,10 @@
     <message>
         <source>zeros</source>
         <translation>全零字节</translation>
+    </message>
+    <message>
+        <source>read error</source>
+        <translation>读取错误</translation>
     </message>
 </context>
 <context>
@@ -32327,6 +33165,10 @@ should be %3.</source>
     <message>
         <source>Rebuilds the indexes that have this problem. No .log file is changed, and the rebuild can be undone.</source>
         <translation>重建有此问题的索引。不会改动任何 .log 文件，且重建可以撤销。</translation>
+    </message>
+    <message>
+        <source>Export…</source>
+        <translation>导出…</translation>
     </message>
 </context>
 <context>
@@ -33949,6 +34791,14 @@ should be %3.</source>
         <source>Reading the records…</source>
         <translation>正在读取消息…</translation>
     </message>
+    <message>
+        <source>The list shows these records as they will be after the repair. Fields and Bytes show the file as it is.</source>
+        <translation>列表显示的是这些消息修复后的内容。“字段”和“字节”显示文件的现状。</translation>
+    </message>
+    <message>
+        <source>Show as stored</source>
+        <translation>按现状显示</translation>
+    </message>
 </context>
 <context>
     <name>ui::MainWindow</name>
@@ -34210,6 +35060,34 @@ Uses Qt %1.</source>
     <message>
         <source>These are the files of the host on which Seglens runs. For files on your own computer, cancel, and use Upload in the bar below.</source>
         <translation>这里列出的是运行 Seglens 的主机上的文件。要使用你自己电脑上的文件，请取消，再点击页面下方的“上传”。</translation>
+    </message>
+    <message>
+        <source>The change has not stopped yet. Close anyway?</source>
+        <translation>更改尚未停止。仍要关闭吗？</translation>
+    </message>
+    <message>
+        <source>The files may be left partly changed. Before the broker starts, open them again to resume or undo the change.</source>
+        <translation>文件可能只更改了一部分。请在 broker 启动之前重新打开这些文件，继续或撤销此更改。</translation>
+    </message>
+    <message>
+        <source>Close anyway</source>
+        <translation>仍然关闭</translation>
+    </message>
+    <message>
+        <source>Keep waiting</source>
+        <translation>继续等待</translation>
+    </message>
+    <message>
+        <source>A report or an export is still being written. Close anyway?</source>
+        <translation>报告或导出文件仍在写入。仍要关闭吗？</translation>
+    </message>
+    <message>
+        <source>Closing cancels it.</source>
+        <translation>关闭会取消写入。</translation>
+    </message>
+    <message>
+        <source>This disk has read errors. Copy the log directory to another disk, and repair the copy.</source>
+        <translation>此磁盘有读取错误。请把日志目录复制到另一块磁盘，再修复拷贝。</translation>
     </message>
 </context>
 <context>
@@ -37653,6 +38531,10 @@ Uses Qt %1.</source>
         <source>can be skipped</source>
         <translation>可能被跳过</translation>
     </message>
+    <message>
+        <source>%1 of segment %2: unreadable</source>
+        <translation>日志段 %2 的%1：无法读取</translation>
+    </message>
 </context>
 <context>
     <name>ui::TopicList</name>
@@ -37984,6 +38866,10 @@ Uses Qt %1.</source>
         <source>One question before the verdict.</source>
         <translation>给出结论之前，请先回答一个问题。</translation>
     </message>
+    <message>
+        <source>The files are repaired.</source>
+        <translation>文件已修复。</translation>
+    </message>
 </context>
 <context>
     <name>ui::View</name>
@@ -38196,6 +39082,96 @@ Uses Qt %1.</source>
     <message>
         <source>%1, offsets %2 to %3</source>
         <translation>%1，偏移量 %2 至 %3</translation>
+    </message>
+</context>
+<context>
+    <name>ui::AccountBar</name>
+    <message>
+        <source>%1: %2</source>
+        <translation>%1：%2</translation>
+    </message>
+</context>
+<context>
+    <name>ui::FollowUpCard</name>
+    <message>
+        <source>Undo</source>
+        <translation>撤销</translation>
+    </message>
+    <message>
+        <source>Show records</source>
+        <translation>显示消息</translation>
+    </message>
+    <message>
+        <source>Export…</source>
+        <translation>导出…</translation>
+    </message>
+    <message>
+        <source>Show the place</source>
+        <translation>显示所在位置</translation>
+    </message>
+    <message>
+        <source>Report…</source>
+        <translation>报告…</translation>
+    </message>
+    <message>
+        <source>Mark as done</source>
+        <translation>标记为已完成</translation>
+    </message>
+    <message>
+        <source>Later checks and reports no longer show this follow-up. No file of Kafka is changed.</source>
+        <translation>之后的检查和报告不再显示此跟进事项。不会更改 Kafka 的任何文件。</translation>
+    </message>
+    <message>
+        <source>Only the last change of these files can be undone.</source>
+        <translation>只能撤销对这些文件的最近一次更改。</translation>
+    </message>
+    <message>
+        <source>Can&apos;t mark the follow-up as done: %1.</source>
+        <translation>无法将跟进事项标记为已完成：%1。</translation>
+    </message>
+</context>
+<context>
+    <name>ui::FollowUpSection</name>
+    <message>
+        <source>Follow-up</source>
+        <translation>跟进事项</translation>
+    </message>
+</context>
+<context>
+    <name>ui::HealthSummary</name>
+    <message>
+        <source>Follow-ups and verified files</source>
+        <translation>跟进事项和已验证的文件</translation>
+    </message>
+</context>
+<context>
+    <name>ui::ShownAffected</name>
+    <message>
+        <source>Offsets %1: %2</source>
+        <translation>偏移量 %1：%2</translation>
+    </message>
+</context>
+<context>
+    <name>ui::VerifiedPanel</name>
+    <message>
+        <source>Verified after the repair</source>
+        <translation>修复后已验证</translation>
+    </message>
+    <message>
+        <source>Verified</source>
+        <translation>已验证</translation>
+    </message>
+    <message>
+        <source>Not checked</source>
+        <translation>未检查</translation>
+    </message>
+    <message>
+        <source>Check them</source>
+        <translation>检查它们</translation>
+    </message>
+    <message>
+        <source>Add…</source>
+        <translation>添加…</translation>
     </message>
 </context>
 </TS>

@@ -23,6 +23,7 @@
 #include "core/report/tables/account_json.h"
 #include "core/report/tables/answer_text.h"
 #include "core/report/tables/check_text.h"
+#include "core/report/tables/follow_up_json.h"
 #include "core/report/tables/log_answer_rows.h"
 #include "core/report/tables/permission_json.h"
 #include "core/report/tables/setting_rows.h"
@@ -173,7 +174,8 @@ private:
         const core::AnswerLayout layout{
             .originOf = [this](const core::Finding& finding) { return originOf(finding.input, finding.dir); },
             .read = std::move(read),
-            .linesOfHosts = linesOfHosts(),
+            .linesOfHosts = linesOfFolders(core::Opened::Match::Below),
+            .renamings = linesOfFolders(core::Opened::Match::Renamed),
             .columns = session_.streams().columns,
             .limit = showsIncidents() ? session_.arguments().limit : std::nullopt,
             .loader = loader(),
@@ -370,6 +372,7 @@ private:
             if (result.deletions != nullptr) {
                 core::writeRecentDeletions(json.key("recentDeletions"), *result.deletions);
             }
+            core::writeFollowUps(json, result.followUps.get());
             core::writeLogAnswers(json, result.answers);
             writeAccounts(json.key("accounts"), result.accounts);
             if (isStreaming()) {
@@ -403,11 +406,11 @@ private:
         return folder + session_.say(line);
     }
 
-    std::vector<std::string> linesOfHosts() const
+    std::vector<std::string> linesOfFolders(core::Opened::Match match) const
     {
         std::vector<std::string> lines;
         for (const core::CaseInput& input : case_.inputs()) {
-            if (input.opened.match == core::Opened::Match::Below) {
+            if (input.opened.match == match && input.opened.file.empty()) {
                 lines.push_back(takenAs(input));
             }
         }

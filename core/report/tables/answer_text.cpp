@@ -21,6 +21,7 @@
 #include "core/health/catalogue/finding_draft.h"
 #include "core/health/catalogue/finding_sets.h"
 #include "core/health/catalogue/named_facts.h"
+#include "core/health/follow_up/follow_up_words.h"
 #include "core/health/incident_text.h"
 #include "core/health/log_answers/recent_deletions.h"
 #include "core/health/model/listed_steps.h"
@@ -172,6 +173,7 @@ public:
         if (isAllClear) { // a start that needs proof has steps without any problem
             addSteps(screen);
         }
+        addFollowUpLines(screen);
         addRecentDeletions(screen);
         insertLogAnswers(screen);
         for (const Paragraph& paragraph : screen) {
@@ -276,8 +278,8 @@ private:
             const std::size_t end = std::min(line.find(". "), line.find("。"));
             const bool warns = end != std::string::npos && end + std::string_view("。").size() < line.size();
             Spare spare = warns ? Spare::Place : Spare::HowRead;
-            if (out.empty()) {
-                spare = Spare::Never; // the summary
+            if (const bool isSummary = out.empty(); isSummary || std::ranges::count(layout_.renamings, line) > 0) {
+                spare = Spare::Never;
             }
             out.push_back({.text = line, .spare = spare});
         }
@@ -359,6 +361,28 @@ private:
         const std::string total = say(totalOfNote(note, assessment_));
         return {spacedAfter(total, named ? words : dir + ": " + words), Tone::Plain,
                 say(CORE_TEXT("core", "NOTE")) + "  ", 2};
+    }
+
+    std::span<const FollowUp> openFollowUps() const
+    {
+        return assessment_.followUps != nullptr ? assessment_.followUps->open : std::span<const FollowUp>();
+    }
+
+    /// The gaps of an accepted loss stay in the log, also once no follow-up tells of them any more.
+    Text givenUpWithoutFollowUp() const
+    {
+        const auto tellsLoss = [](const FollowUp& each) {
+            return each.source == FollowUp::Source::Repair &&
+                   std::ranges::count(each.records.entries, Aftermath::Lost, aftermathOf) > 0;
+        };
+        return std::ranges::any_of(openFollowUps(), tellsLoss) ? Text() : givenUpSentence(verdict_.loss);
+    }
+
+    void addFollowUpLines(Paragraphs& out) const
+    {
+        for (const Text& line : followUpLines(openFollowUps())) {
+            out.push_back({say(line), Tone::Warning, say(CORE_TEXT("core", "FOLLOW-UP")) + "  ", 2});
+        }
     }
 
     /// They take no room from the problems and their steps, so they are added after the screen has been fitted.
@@ -493,7 +517,7 @@ private:
     std::string scopedTitle() const
     {
         std::string title = say(CORE_TEXT("core", "%1."), {arg::text(verdict_.problem.title)});
-        if (const Text givenUp = givenUpSentence(verdict_.loss); !givenUp.empty()) {
+        if (const Text givenUp = givenUpWithoutFollowUp(); !givenUp.empty()) {
             title = spacedAfter(title, say(givenUp));
         }
         const bool hasScope = verdict_.complete && !verdict_.scope.empty();
@@ -653,8 +677,9 @@ private:
     /// place of the blank one, and then of the one that says how the paths were read.
     Paragraphs withInventoryHint(Paragraphs screen) const
     {
-        // Recent deletions follow, and can be what the user asks about.
-        if (layout_.inventoryCommand.empty() || !verdict_.complete || assessment_.deletions != nullptr) {
+        // Follow-ups and recent deletions come next, and can be what the user asks about.
+        if (layout_.inventoryCommand.empty() || !verdict_.complete || assessment_.deletions != nullptr ||
+            !openFollowUps().empty()) {
             return screen;
         }
         const auto fits = [this](const Paragraphs& all) {
@@ -881,7 +906,7 @@ private:
         if (const Text discard = unnamedDiscard(); !discard.empty() && !showsDiscardBelowHeadline()) {
             out.push_back({say(discard), Tone::Warning});
         }
-        if (const Text givenUp = givenUpSentence(verdict_.loss); !givenUp.empty()) {
+        if (const Text givenUp = givenUpWithoutFollowUp(); !givenUp.empty()) {
             out.push_back({.text = say(givenUp), .spare = Spare::Detail});
         }
         if (!outlook.failure && !outlook.possibleFailure.empty()) {

@@ -79,7 +79,7 @@ private:
             page_.hasPayloads
                 ? CORE_TEXT("core", "Made with Seglens from %1. This report can contain record keys and values.")
                 : CORE_TEXT("core", "Made with Seglens from %1. This report contains no record keys or values.");
-        const bool isCalm = page_.incidents.empty() && page_.done.empty();
+        const bool isCalm = page_.incidents.empty() && page_.done.empty() && page_.followUps.empty();
         blocks_.push_back({.kind = Kind::Title,
                            .text = said(isCalm ? CORE_TEXT("core", "Kafka health report")
                                                : CORE_TEXT("core", "Kafka incident report")),
@@ -211,6 +211,10 @@ private:
             section(CORE_TEXT("core", "What was done"));
             addEvents(page_.done);
         }
+        if (!page_.followUps.empty()) {
+            section(CORE_TEXT("core", "Follow-up"));
+            addEvents(page_.followUps);
+        }
     }
 
     void addEvents(const std::vector<FrontPage::Event>& events)
@@ -248,7 +252,7 @@ private:
                                      {arg::text(listPhrase(page_.notChecked, page_.notChecked.size()))}));
         }
 
-        if (hasProblem || !page_.done.empty()) {
+        if (hasProblem || !page_.done.empty() || !page_.followUps.empty()) {
             blocks_.push_back({Kind::Aside, said(sentencesAsOneText(lines))});
         } else {
             section(CORE_TEXT("core", "What was checked"));

@@ -5,7 +5,7 @@
 #include "core/health/model/log_answer.h"
 #include "core/health/model/step.h"
 #include "core/report/ticket/cause_chain.h"
-#include "core/report/ticket/record_fates.h"
+#include "core/report/ticket/partition_records.h"
 #include "core/report/ticket/report_blocks.h"
 
 namespace core {
@@ -64,6 +64,7 @@ struct FrontPage {
     Text story = {}; // what it found
     std::vector<Event> happened = {};
     std::vector<Event> done = {};
+    std::vector<Event> followUps = {};
     std::string pictured = {};              // the replica that is drawn before and after; escaped
     std::vector<TimelineRow> replicas = {}; // its two states
     std::vector<RowAccount> accounts = {};  // of `replicas`

@@ -1,5 +1,6 @@
 #include "core/base/escape.h"
 #include "core/report/tables/finding_rows.h"
+#include "core/report/tables/follow_up_json.h"
 #include "core/report/tables/info_rows.h"
 #include "core/report/tables/log_answer_rows.h"
 #include "core/report/tables/permission_json.h"
@@ -178,6 +179,7 @@ void writeTicketMembers(JsonWriter& json, const Report& report)
     writeLogAnswers(json, report.assessment->answers);
     writeObjects(json, "logDirs", report.logDirs, writeReportLogDir);
     writeObjects(json, "repairs", report.repairs, writePastRepair);
+    writeFollowUps(json, report.assessment->followUps.get());
     json.member("beforeRepair", unlessEmpty(report.beforeRepair ? english(sentenceOf(*report.beforeRepair)) : ""));
     writeObjects(json, "bookmarks", report.bookmarks, writeBookmark);
     writeObjects(json, "checksums", report.checksums, writeChecksum);

@@ -13,6 +13,7 @@
 #include "core/base/kafka_names.h"
 #include "core/report/sheets/answers.h"
 #include "core/report/sheets/startup_sheet.h"
+#include "core/report/ticket/follow_up_section.h"
 #include "core/report/ticket/records_section.h"
 #include "core/report/ticket/report_damage.h"
 #include "core/report/ticket/report_evidence.h"
@@ -59,6 +60,7 @@ public:
             section(CORE_TEXT("core", "All affected offsets"), Fold::Open);
             blocks_.push_back(std::move(ranges));
         }
+        std::ranges::move(allFollowUpsBlocks(*report_.assessment, language_), std::back_inserter(blocks_));
         addRepairs();
         addBookmarks();
         addNotes();

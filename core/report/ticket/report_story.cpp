@@ -15,6 +15,7 @@
 #include <tuple>
 
 #include "core/case/known_copies.h"
+#include "core/change/repair_memory.h"
 #include "core/health/catalogue/check_row.h"
 #include "core/health/catalogue/manual_fixes.h"
 #include "core/health/replicas/replica_findings.h"
@@ -23,6 +24,7 @@
 #include "core/report/plan/damage_phrases.h"
 #include "core/report/plan/journaled_account.h"
 #include "core/report/sheets/sheet.h"
+#include "core/report/ticket/follow_up_section.h"
 #include "core/report/ticket/report_damage.h"
 
 namespace core {
@@ -62,7 +64,7 @@ public:
         // It shows the repairs that change no records, such as a rebuilt index.
         // Of a repair on another host there is only the journal.
         const bool wasRepairedElsewhere = files_ > 0 && !report_.input->diskPath();
-        const bool repaired = isOfCopy_ || !replicas_.empty() || wasRepairedElsewhere ||
+        const bool repaired = isOfCopy_ || !replicas_.empty() || wasRepairedElsewhere || remembersProblem_ ||
                               (report_.beforeRepair && report_.beforeRepair->severity);
         addRecords();
         if (!repaired) {
@@ -137,6 +139,12 @@ private:
             return;
         }
         files_ += repair.steps.size();
+        remembersProblem_ = remembersProblem_ || (repair.memory != nullptr && !repair.memory->problems.empty());
+        for (const JournalDir& dir : repair.dirs) {
+            if (repair.memory != nullptr && repair.memory->find(dir.path) != nullptr) {
+                remembered_.insert(dir.path);
+            }
+        }
 
         // What each log was like before this repair, and which of its offsets the repair brought back.
         std::map<std::string, Account> accounts;
@@ -225,37 +233,29 @@ private:
         }
     }
 
-    static Text lostForGood(RecordCount count)
-    {
-        return {count.onlyRecords ? Sentence{CORE_TEXT_N("core", "%n records are permanently lost."),
-                                             "%n record is permanently lost."}
-                                  : Sentence{CORE_TEXT_N("core", "Up to %n records are permanently lost."),
-                                             "Up to %n record is permanently lost."},
-                {},
-                count.offsets};
-    }
-
     /// `ranges` are in the order of their offsets.
     static void addGivenUp(PartitionRecords& partition, std::span<const DamagedRecords> ranges)
     {
-        if (partition.fates.empty() || !isLost(partition.fates.front().fate)) { // its times are those of other records
-            partition.dated.clear();
-            partition.groups.clear();
+        std::vector<OffsetSpan> spans;
+        std::vector<DatedSpan> written;
+        for (const DamagedRecords& range : ranges) {
+            spans.push_back(range.offsets);
+            written.push_back({range.offsets, range.writtenAfter, range.writtenBefore});
         }
-        if (ranges.size() <= kMostListedRanges) {
-            std::ranges::copy(ranges, std::back_inserter(partition.dated));
-        } else {
-            const bool isInOrder = ranges.front().writtenAfter <= ranges.back().writtenBefore;
-            partition.dated.push_back({.writtenAfter = ranges.front().writtenAfter,
-                                       .writtenBefore = isInOrder ? ranges.back().writtenBefore : std::nullopt});
+        if (ranges.size() > kMostListedRanges) {
+            const bool isInOrder = written.front().first <= written.back().last;
+            written = {DatedSpan{{spans.front().from, spans.back().to},
+                                 written.front().first,
+                                 isInOrder ? written.back().last : std::nullopt}};
         }
 
-        std::vector<OffsetSpan> spans(ranges.size());
-        std::ranges::transform(ranges, spans.begin(), &DamagedRecords::offsets);
         const RecordCount count = countOf(ranges);
-        partition.fates.push_back({RecordFate::GivenUp, OffsetSet(std::move(spans)), count.offsets, count.onlyRecords,
-                                   StepsOutcome::NeedsBackup});
-        std::ranges::sort(partition.fates, {}, &FatedRecords::fate);
+        partition.add({.state = RecordState::GivenUp,
+                       .offsets = OffsetSet(std::move(spans)),
+                       .count = count.offsets,
+                       .bound = count.onlyRecords ? CountBound::Exact : CountBound::UpTo,
+                       .after = StateAfter::NeedsBackup,
+                       .written = std::move(written)});
     }
 
     void addRecords()
@@ -271,7 +271,9 @@ private:
             page_.outlook.push_back(sentence(
                 CORE_TEXT("core", "In addition, an earlier repair recorded the loss of %1."), {records(givenUp_)}));
         } else {
-            page_.loss = lostForGood(countOf(givenUp_));
+            const RecordCount count = countOf(givenUp_);
+            page_.loss =
+                permanentLossSentence({count.offsets, count.onlyRecords ? CountBound::Exact : CountBound::UpTo});
             page_.style = "loss";
         }
 
@@ -282,14 +284,14 @@ private:
         for (auto& [name, ranges] : byPartition) {
             std::ranges::sort(ranges, {}, [](const DamagedRecords& each) { return each.offsets.from; });
             const auto known = std::ranges::find(page_.records, name, &PartitionRecords::name);
-            addGivenUp(known != page_.records.end() ? *known : page_.records.emplace_back(PartitionRecords{name}),
+            addGivenUp(known != page_.records.end() ? *known : page_.records.emplace_back(PartitionRecords{{name}}),
                        ranges);
         }
     }
 
     std::set<std::string> partitions() const
     {
-        std::set<std::string> names;
+        std::set<std::string> names = remembered_;
         for (const auto& [key, replica] : replicas_) {
             names.insert(key.partition);
         }
@@ -338,7 +340,7 @@ private:
         if (givenUp_.empty()) {
             const bool gaveUpOffsets =
                 std::ranges::any_of(report_.repairs, [](const Journal& each) { return !each.gaps.empty(); });
-            if (!gaveUpOffsets) {
+            if (!gaveUpOffsets && !hasFollowUpOfLoss(*report_.assessment)) {
                 page_.outlook = {sentence(CORE_TEXT("core", "The repair discarded no records."))};
             }
         } else if (const Account& account = report_.assessment->accounts.front().account;
@@ -585,6 +587,8 @@ private:
     std::map<Key, RepairedReplica> replicas_;
     std::vector<DamagedRecords> givenUp_; // and still lost
     std::size_t files_ = 0;               // that the repairs changed
+    bool remembersProblem_ = false;       // a journal names the findings that it was made for
+    std::set<std::string> remembered_;    // the changed partitions that had affected records
 };
 
 } // namespace
@@ -592,6 +596,9 @@ private:
 void addStory(FrontPage& page, const Report& report, const Translate& translate)
 {
     StoryTeller(page, report).tell(translate);
+    if (!page.done.empty()) {
+        addPastRepairs(page, *report.assessment);
+    }
 }
 
 } // namespace core

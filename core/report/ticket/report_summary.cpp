@@ -17,6 +17,7 @@
 #include "core/health/replicas/replica_phrases.h"
 #include "core/io/path.h"
 #include "core/report/tables/log_answer_rows.h"
+#include "core/report/ticket/follow_up_section.h"
 #include "core/report/ticket/report_headline.h"
 #include "core/report/ticket/report_page.h"
 #include "core/report/ticket/report_question.h"
@@ -109,11 +110,11 @@ bool isToldByRecords(const FrontPage& page, const Finding& cause)
     const auto partition = std::ranges::find(page.records, lastName(cause.partition()), &PartitionRecords::name);
     // Records that also have a worse fate are not in that row.
     const auto skips = cause.consumers->total(FetchEffect::Kind::Skips);
-    const auto hasThemAll = [&skips](const FatedRecords& each) {
-        return each.fate == RecordFate::Misindexed && (!skips || each.offsets.size() >= skips->records);
+    const auto hasThemAll = [&skips](const AffectedEntry& each) {
+        return each.state == RecordState::Misindexed && (!skips || each.offsets.size() >= skips->records);
     };
     return cause.has(Trait::OffsetIndex) && cause.severity == Severity::Wrong && partition != page.records.end() &&
-           std::ranges::any_of(partition->fates, hasThemAll);
+           std::ranges::any_of(partition->entries, hasThemAll);
 }
 
 /// The chain is about one partition, which a headline with a total does not single out.
@@ -254,6 +255,7 @@ FrontPage frontPageOf(const Report& report, const Translate& translate)
     addProblemsOfCase(page, report);
     addOutlook(page, verdict.startup, *report.assessment);
     addStory(page, report, translate);
+    addFollowUps(page, *report.assessment);
     addSourceQuestion(page, *report.assessment);
     addWhatWasNotChecked(page, report);
 

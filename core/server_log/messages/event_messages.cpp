@@ -46,6 +46,9 @@ CORE_TABLE EventRow kEventRows[] = {
                   "Completed load of log {dir}*log end offset {n:logEnd}"}},
     // This row takes the lines about a loaded log from which the row above can read no log end offset.
     {.event = RunEvent::HasLogs, .patterns = {"Completed load of Log(", "Completed load of log "}},
+    {.event = RunEvent::TruncatesLog,
+     .patterns = {"partition={dir}*Corruption found in segment *truncating to offset {n:logEnd}",
+                  "Corruption found in segment {n} of log {dir}*truncating to offset {n:logEnd}"}},
     {.event = RunEvent::ShowsLogEnd,
      .patterns = {"partition={dir}] Writing producer snapshot at offset {n:logEnd}",
                   "partition={dir}] Wrote producer snapshot at offset {n:logEnd}",
@@ -84,7 +87,9 @@ CORE_TABLE EventRow kEventRows[] = {
 
     // Facts that the broker prints.
     {.event = RunEvent::PrintsClusterId, .patterns = {"Cluster ID = "}},
-    {.event = RunEvent::PrintsIdentity, .patterns = {"] Incarnation *in cluster ", "RegisterBrokerRecord(brokerId="}},
+    {.event = RunEvent::PrintsIdentity,
+     .patterns = {"] Incarnation *in cluster ", "RegisterBrokerRecord(brokerId=",
+                  "BrokerRegistrationChangeRecord(brokerId=", "Successfully registered broker "}},
     {.event = RunEvent::PrintsSettings, .patterns = {"KafkaConfig values:"}},
     {.event = RunEvent::PrintsTopic,
      .patterns = {"Updating topic *with new configuration", "Creating topic *with configuration",

@@ -51,6 +51,7 @@ enum class RunEvent : std::uint8_t {
     // What happens to one partition.
     CreatesLog,
     LoadsLog,
+    TruncatesLog,     // log recovery cuts it off at an invalid batch
     ShowsLogEnd,      // it writes a producer snapshot or rolls a segment at the log end offset
     FetchesFromStart, // it begins to follow a leader with an empty log
     RemovesLog
@@ -87,6 +88,7 @@ constexpr bool isPartitionEvent(RunEvent event)
     switch (event) {
     case RunEvent::CreatesLog:
     case RunEvent::LoadsLog:
+    case RunEvent::TruncatesLog:
     case RunEvent::ShowsLogEnd:
     case RunEvent::FetchesFromStart:
     case RunEvent::RemovesLog:

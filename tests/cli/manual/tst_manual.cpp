@@ -129,6 +129,7 @@ QString consoleOutput(const QString& line, const QString& home, FileTimes& times
     app::runCli(args, streams);
     return QString::fromStdString(shown)
         .replace(home, u"/home/you"_s)
+        .replace(QRegularExpression(u"((?:Repaired on|修复于) )\\d{4}-\\d\\d-\\d\\d"_s), u"\\1YYYY-MM-DD"_s)
         .replace(QRegularExpression(u"\\d{8}T\\d{6}\\.\\d+Z-[0-9a-f-]+"_s), u"TIME-ID"_s);
 }
 

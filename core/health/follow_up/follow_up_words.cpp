@@ -1,0 +1,221 @@
+#include "core/health/follow_up/follow_up_words.h"
+
+#include <algorithm>
+#include <array>
+#include <map>
+
+#include "core/base/paragraph.h"
+#include "core/health/replicas/replica_phrases.h"
+#include "core/offsets/affected_names.h"
+
+namespace core {
+
+namespace {
+
+struct AftermathWords {
+    Aftermath aftermath;
+    const char* headline;  // takes the records
+    const char* withPlace; // and where they are
+    const char* firstAdvice;
+    const char* nextAdvice;
+};
+
+constexpr const char* kAskProducers = CORE_TEXT("core", "Ask the owners of the producers whether records are missing.");
+constexpr const char* kSendAgain =
+    CORE_TEXT("core", "If the producers still have the records, they can send them again.");
+
+constexpr auto kAftermathWords = std::to_array<AftermathWords>({
+    {Aftermath::Lost, CORE_TEXT("core", "The partition has lost %1."), CORE_TEXT("core", "Lost: %1 of %2."),
+     CORE_TEXT("core", "Tell the owners of the topic which records are lost."), kSendAgain},
+    {Aftermath::LostOnThisReplica, CORE_TEXT("core", "This replica has lost %1."),
+     CORE_TEXT("core", "Lost, unless another replica has them: %1 of %2."), kAskProducers, kSendAgain},
+    {Aftermath::ProbablyLost, CORE_TEXT("core", "The partition has probably lost %1."),
+     CORE_TEXT("core", "Probably lost: %1 of %2."), kAskProducers, kSendAgain},
+    {Aftermath::MaybeSkipped, CORE_TEXT("core", "Consumers may have skipped %1."),
+     CORE_TEXT("core", "Consumers may have skipped %1 of %2."),
+     CORE_TEXT("core", "Ask the owners of the consumers whether records are missing."),
+     CORE_TEXT("core", "If so, send them an export of these records.")},
+    {Aftermath::MaybeReadThoughAborted, CORE_TEXT("core", "Consumers may have read %1 from aborted transactions."),
+     CORE_TEXT("core", "Consumers may have read %1 from aborted transactions of %2."),
+     CORE_TEXT("core", "Ask the owners of the consumers whether they have processed aborted records."),
+     CORE_TEXT("core", "If so, send them an export of these records.")},
+});
+
+/// The records of some follow-ups that have one aftermath.
+struct AftermathSum {
+    AffectedTotal total = {};
+    std::map<std::string, OffsetSet> byPartition = {};
+
+    AftermathSum(std::span<const FollowUp> followUps, Aftermath aftermath)
+    {
+        for (const FollowUp& followUp : followUps) {
+            for (const AffectedEntry& entry : followUp.records.entries) {
+                if (aftermathOf(entry) == aftermath) {
+                    total.add(entry);
+                    OffsetSet& offsets = byPartition[followUp.records.name];
+                    offsets = offsets | entry.offsets;
+                }
+            }
+        }
+        if (aftermath == Aftermath::MaybeSkipped) { // it depends on where each fetch began
+            total.bound = CountBound::UpTo;
+        }
+    }
+
+    TextArg records() const { return arg::text(boundedRecordsPhrase(total.count, total.bound)); }
+
+    Text place(std::size_t mostRanges) const
+    {
+        std::set<std::string> names;
+        for (const auto& [name, offsets] : byPartition) {
+            names.insert(name);
+        }
+        const auto& [name, offsets] = *byPartition.begin();
+        if (names.size() > 1 || offsets.empty()) {
+            return partitionDirsPhrase(names);
+        }
+
+        std::vector<Text> ranges;
+        for (const OffsetSpan& span : offsets.spans()) {
+            ranges.push_back(offsetsPhrase(OffsetSet({span})));
+        }
+        return sentence(CORE_TEXT("core", "%1 (%2)"), {arg::path(name), arg::text(listPhrase(ranges, mostRanges))});
+    }
+};
+
+/// Null if the follow-up has only an open end.
+const AftermathWords* worstWordsOf(const FollowUp& followUp)
+{
+    const auto found = std::ranges::find_if(kAftermathWords, [&](const AftermathWords& words) {
+        return std::ranges::count(followUp.records.entries, words.aftermath, aftermathOf) > 0;
+    });
+    return found != kAftermathWords.end() ? &*found : nullptr;
+}
+
+/// The entries have counted the first records of an open end, as far as any file showed them.
+Offset firstUncountedOffset(const AffectedPartition& records)
+{
+    const OffsetSet counted = records.offsets().from(*records.openEnd);
+    return !counted.empty() && counted.first() == records.openEnd ? counted.spans().front().to : *records.openEnd;
+}
+
+Text openEndsSentence(std::span<const FollowUp> followUps)
+{
+    std::set<std::string> partitions;
+    Offset lowest{INT64_MAX};
+    for (const FollowUp& followUp : followUps) {
+        if (followUp.records.openEnd) {
+            partitions.insert(followUp.records.name);
+            lowest = std::min(lowest, firstUncountedOffset(followUp.records));
+        }
+    }
+    if (partitions.empty()) {
+        return {};
+    }
+    return sentence(partitions.size() == 1
+                        ? CORE_TEXT("core", "Possibly lost: any records that %1 had from offset %2 on.")
+                        : CORE_TEXT("core", "Possibly lost: an unknown number of records at the end of %1."),
+                    {arg::text(partitionDirsPhrase(partitions)), arg::offset(lowest.value)});
+}
+
+Text recordsOfFollowUps(std::span<const FollowUp> followUps, std::size_t mostRanges)
+{
+    Text text;
+    for (const AftermathWords& words : kAftermathWords) {
+        if (const AftermathSum sum(followUps, words.aftermath); sum.total.count > 0) {
+            text = followedBy(text, sentence(words.withPlace, {sum.records(), arg::text(sum.place(mostRanges))}));
+        }
+    }
+    return followedBy(text, openEndsSentence(followUps));
+}
+
+/// Empty if the time is unknown.
+std::string dayOfFollowUp(const FollowUp& followUp)
+{
+    const std::string time = followUp.time ? englishTime(followUp.time->value) : std::string();
+    return time.substr(0, time.find(' '));
+}
+
+const char* eventPatternOf(FollowUp::Source source)
+{
+    switch (source) {
+    case FollowUp::Source::Repair:
+        return CORE_TEXT("core", "Repaired on %1.");
+    case FollowUp::Source::EarlierArchive:
+        return CORE_TEXT("core", "The archive of %1 shows acknowledged records that are gone.");
+    case FollowUp::Source::ServerLog:
+        return CORE_TEXT("core", "Truncated at or before the startup of %1.");
+    case FollowUp::Source::OlderFiles:
+        break;
+    }
+    return CORE_TEXT("core", "The only replica is on a broker whose files of %1 lack its last writes, as after a "
+                             "restore from a snapshot or a power failure.");
+}
+
+} // namespace
+
+Text followUpTotal(std::span<const FollowUp> followUps)
+{
+    AffectedTotal total;
+    for (const FollowUp& followUp : countedOnce({followUps.begin(), followUps.end()})) {
+        for (const AffectedEntry& entry : followUp.records.entries) {
+            total.add(entry);
+        }
+    }
+    if (total.count == 0) {
+        return sentence(followUps.empty() ? "" : CORE_TEXT("core", "Records may have been lost."));
+    }
+    return {{CORE_TEXT_N("core", "%n records need a follow-up."), "%n record needs a follow-up."}, {}, total.count};
+}
+
+Text followUpHeadline(const FollowUp& followUp)
+{
+    if (const AftermathWords* const words = worstWordsOf(followUp)) {
+        return sentence(words->headline, {AftermathSum({&followUp, 1}, words->aftermath).records()});
+    }
+    return openEndsSentence({&followUp, 1});
+}
+
+Text followUpEvent(const FollowUp& followUp)
+{
+    const TextArg day =
+        followUp.time ? arg::name(dayOfFollowUp(followUp)) : arg::text(sentence(CORE_TEXT("core", "an unknown date")));
+    return sentence(eventPatternOf(followUp.source), {day});
+}
+
+Text followUpRecords(const FollowUp& followUp, std::size_t mostRanges)
+{
+    return recordsOfFollowUps({&followUp, 1}, mostRanges);
+}
+
+FollowUpAdvice followUpAdvice(const FollowUp& followUp)
+{
+    if (const AftermathWords* const words = worstWordsOf(followUp)) {
+        return {sentence(words->firstAdvice), sentence(words->nextAdvice)};
+    }
+    return {sentence(kAskProducers), sentence(kSendAgain)};
+}
+
+std::vector<Text> followUpLines(std::span<const FollowUp> followUps)
+{
+    constexpr std::size_t kMostLines = 3;
+    constexpr std::size_t kMostRangesInLine = 2;
+
+    std::map<std::pair<std::string, FollowUp::Source>, std::vector<FollowUp>, std::greater<>> byEvent;
+    for (FollowUp& followUp : countedOnce({followUps.begin(), followUps.end()})) {
+        std::vector<FollowUp>& ofEvent = byEvent[{dayOfFollowUp(followUp), followUp.source}];
+        ofEvent.push_back(std::move(followUp));
+    }
+
+    std::vector<Text> lines;
+    for (const auto& [event, ofEvent] : byEvent) {
+        if (lines.size() == kMostLines) {
+            lines.push_back(sentence(CORE_TEXT("core", "The report also lists the earlier follow-ups.")));
+            break;
+        }
+        lines.push_back(followedBy(followUpEvent(ofEvent.front()), recordsOfFollowUps(ofEvent, kMostRangesInLine)));
+    }
+    return lines;
+}
+
+} // namespace core

@@ -1,0 +1,139 @@
+#include "core/merge/merged_follow_ups.h"
+
+#include <algorithm>
+
+#include "core/base/kafka_names.h"
+#include "core/health/follow_up/ends_on_peers.h"
+#include "core/health/follow_up/older_files.h"
+
+namespace core {
+
+namespace {
+
+/// Whether the newest metadata has a registration of the broker that its own files do not know.
+bool hasRegisteredSince(const LogDirInfo& info, const HostMetadata& newest, std::optional<TimestampMs> lastWrite)
+{
+    const std::int32_t node = info.broker.node.value_or(-1);
+    const auto knowsNode = [node](const HostMetadata& copy) {
+        return copy.exists() && copy.progress.epoch != MetadataProgress::kUnknown &&
+               copy.rules->brokerEpochs.contains(node);
+    };
+    if (!knowsNode(info.metadata) || !knowsNode(newest)) {
+        return false;
+    }
+
+    // If only the metadata log is old or cut short, the checkpoints were written long after its last record.
+    constexpr std::int64_t kSameMomentMs = 60'000;
+    const std::optional<TimestampMs> ownEnd = info.metadata.rules->asOf;
+    const bool areAllFilesOld = ownEnd && lastWrite && *lastWrite <= *ownEnd + kSameMomentMs;
+    const std::int64_t own =
+        std::max(info.metadata.rules->brokerEpochs.at(node), info.broker.cleanShutdown.value_or(-1));
+    return areAllFilesOld && newest.rules->brokerEpochs.at(node) > own;
+}
+
+} // namespace
+
+void MergedFollowUps::addHost(FollowUps ofHost, std::size_t host, const std::string& hostName)
+{
+    for (FollowUp& followUp : ofHost.open) {
+        followUp.logDir = host;
+        std::vector<FollowUp>& ofPartition = byPartition_[followUp.records.name];
+        ofPartition.push_back(std::move(followUp));
+    }
+    for (PastRepair& repair : ofHost.repairs) {
+        repair.host = hostName;
+        repairs_.push_back(std::move(repair));
+    }
+}
+
+void MergedFollowUps::addPartition(const GatheredPartition& partition)
+{
+    if (byPartition_.contains(partition.name)) {
+        for (FollowUp& followUp : byPartition_.at(partition.name)) {
+            dropWhatPeersHave(followUp, partition);
+        }
+    }
+    if (!partition.assignment || partition.name == kClusterMetadataDir) {
+        return;
+    }
+
+    const ClusterPartition& assigned = partition.assignment->state;
+    const bool hasRunningReplica = std::ranges::any_of(partition.replicas, &ReplicaState::running);
+    for (const ReplicaState& replica : partition.replicas) {
+        const std::optional<BrokerSource> source = logDirs_.of(replica).info.source;
+        if (replica.absent || (source != BrokerSource::Stopped && source != BrokerSource::Crashed)) {
+            continue;
+        }
+        if (assigned.replicas.size() == 1) {
+            ifFilesAreOlder_[replica.logDir].push_back(
+                {.source = FollowUp::Source::OlderFiles,
+                 .time = replica.retention ? replica.retention->lastRun : std::nullopt,
+                 .logDir = logDirs_.of(replica).host,
+                 .records = {.name = partition.name, .openEnd = replica.end}});
+        }
+        if (std::ranges::any_of(partition.replicas, [&](const auto& peer) { return lacksOwnWrites(replica, peer); })) {
+            behindInOwnEpoch_[replica.logDir].insert(partition.name);
+        }
+        // The last member of an ISR can stay in it while it is down.
+        if (hasRunningReplica && assigned.isr.size() > 1 &&
+            std::ranges::count(assigned.isr, replica.node.value_or(-1)) > 0) {
+            startedSince_.insert(replica.logDir);
+        }
+    }
+}
+
+void MergedFollowUps::dropWhatPeersHave(FollowUp& followUp, const GatheredPartition& partition) const
+{
+    const auto own = std::ranges::find_if(
+        partition.replicas, [&](const ReplicaState& each) { return logDirs_.of(each).host == followUp.logDir; });
+    if (own == partition.replicas.end()) {
+        return;
+    }
+
+    // Without the metadata, a host does not know that it has other replicas to fetch from.
+    AffectedPartition& records = followUp.records;
+    if (followUp.source == FollowUp::Source::ServerLog && partition.replicas.size() > 1) {
+        records = {};
+        return;
+    }
+
+    dropEndThatPeersHave(records, *own, partition.replicas);
+}
+
+bool MergedFollowUps::hasOlderFiles(std::size_t logDir) const
+{
+    const HostedLogDir& own = logDirs_.all[logDir];
+    if (startedSince_.contains(logDir) || !logDirs_.clusters.contains(own.info.clusterId)) {
+        return false;
+    }
+
+    // Only the host's own metadata says what the broker was leading when its files end.
+    for (std::size_t i = 0; i < own.replicas.size() && behindInOwnEpoch_.contains(logDir); ++i) {
+        if (own.info.metadata.exists() && behindInOwnEpoch_.at(logDir).contains(own.replicas.partition(i))) {
+            const std::optional<Assignment> assignment = own.replicas.unpack(i).assignment;
+            if (assignment && assignment->state.leader == own.info.broker.node) {
+                return true;
+            }
+        }
+    }
+    return hasRegisteredSince(own.info, logDirs_.clusters.at(own.info.clusterId).newestMetadata,
+                              ifFilesAreOlder_.at(logDir).front().time);
+}
+
+std::shared_ptr<const FollowUps> MergedFollowUps::finish() &&
+{
+    std::vector<FollowUp> open;
+    for (auto& [partition, ofPartition] : byPartition_) {
+        std::ranges::move(ofPartition, std::back_inserter(open));
+    }
+    for (auto& [logDir, unreplicated] : ifFilesAreOlder_) {
+        if (hasOlderFiles(logDir)) {
+            std::ranges::move(unreplicated, std::back_inserter(open));
+        }
+    }
+
+    FollowUps all{.open = countedOnce(std::move(open)), .repairs = std::move(repairs_)};
+    return all.open.empty() && all.repairs.empty() ? nullptr : std::make_shared<const FollowUps>(std::move(all));
+}
+
+} // namespace core

@@ -1,0 +1,266 @@
+#include "core/report/ticket/follow_up_section.h"
+
+#include <algorithm>
+#include <map>
+#include <utility>
+
+#include "core/base/paragraph.h"
+#include "core/health/catalogue/check_row.h"
+#include "core/health/follow_up/follow_up_words.h"
+#include "core/health/replicas/replica_phrases.h"
+#include "core/report/plan/damage_phrases.h"
+
+namespace core {
+
+namespace {
+
+constexpr std::size_t kMostFollowUpsOnFront = 4;
+constexpr std::size_t kMostFollowUpRangesOnFront = 4;
+
+std::vector<FollowUp> followUpsIn(const Assessment& assessment)
+{
+    return assessment.followUps != nullptr ? countedOnce(assessment.followUps->open) : std::vector<FollowUp>();
+}
+
+/// One span of time for all entries. A side stays open unless each entry has it.
+Text timesOfFollowUp(const FollowUp& followUp)
+{
+    std::vector<DatedSpan> spans;
+    for (const AffectedEntry& entry : followUp.records.entries) {
+        if (entry.written.empty()) {
+            return {};
+        }
+        std::ranges::copy(entry.written, std::back_inserter(spans));
+    }
+    if (spans.empty()) {
+        return {};
+    }
+
+    DamagedRecords all{.writtenAfter = std::ranges::min(spans, {}, &DatedSpan::first).first};
+    if (std::ranges::min(spans, {}, &DatedSpan::last).last && !followUp.records.openEnd) {
+        all.writtenBefore = std::ranges::max(spans, {}, &DatedSpan::last).last;
+    }
+    const Text written = writtenPhrase(all);
+    return written.empty() ? Text() : sentence(CORE_TEXT("core", "They were %1."), {arg::text(written)});
+}
+
+/// Of lost records, the groups that will never get them. Of intact ones, those that will not come back for them.
+Text groupsOfFollowUp(const FollowUp& followUp)
+{
+    constexpr std::size_t kMostNamed = 8;
+    std::set<std::string> before;
+    std::set<std::string> past;
+    for (const AffectedEntry& entry : followUp.records.entries) {
+        if (endsIntact(entry.after)) {
+            past.insert(entry.groupsPast.begin(), entry.groupsPast.end());
+        } else {
+            before.insert(entry.groupsBefore.begin(), entry.groupsBefore.end());
+        }
+    }
+
+    const auto told = [](const std::set<std::string>& groups, const char* ofOne, const char* ofMany) {
+        std::vector<Text> names(groups.size());
+        std::ranges::transform(groups, names.begin(),
+                               [](const auto& each) { return sentence("%1", {arg::name(each)}); });
+        return names.empty() ? Text()
+                             : sentence(names.size() == 1 ? ofOne : ofMany, {arg::text(listPhrase(names, kMostNamed))});
+    };
+    return followedBy(
+        told(before, CORE_TEXT("core", "Group %1 had not read all of them."),
+             CORE_TEXT("core", "Groups %1 had not read all of them.")),
+        told(past, CORE_TEXT("core", "Group %1 had passed them, and will not read them again by itself."),
+             CORE_TEXT("core", "Groups %1 had passed them, and will not read them again by themselves.")));
+}
+
+Text detailsOfFollowUp(const FollowUp& followUp)
+{
+    return followedBy(followedBy(timesOfFollowUp(followUp), groupsOfFollowUp(followUp)), followUpEvent(followUp));
+}
+
+bool mayHaveLostRecords(const FollowUp& followUp)
+{
+    return followUp.records.openEnd ||
+           !std::ranges::all_of(followUp.records.entries, endsIntact, &AffectedEntry::after);
+}
+
+/// No account reaches beyond the high watermark, so the damaged places of a story do not include these.
+Text destroyedEndsSentence(std::span<const FollowUp> followUps)
+{
+    std::set<std::string> partitions;
+    for (const FollowUp& followUp : followUps) {
+        if (std::ranges::any_of(followUp.records.entries, &AffectedEntry::isAboveWatermark)) {
+            partitions.insert(followUp.records.name);
+        }
+    }
+    if (partitions.empty()) {
+        return {};
+    }
+    return sentence(
+        CORE_TEXT(
+            "core",
+            "A crash destroyed records of %1 above the checkpointed high watermark. They may have been acknowledged."),
+        {arg::text(partitionDirsPhrase(partitions))});
+}
+
+/// The story of a repair has a table for the losses that were accepted.
+bool isInTableOfRecords(const FollowUp& followUp, const FrontPage& page)
+{
+    const auto listed = std::ranges::find(page.records, followUp.records.name, &PartitionRecords::name);
+    return listed != page.records.end() && !followUp.records.openEnd && page.incidents.empty() &&
+           (followUp.records.offsets() - listed->offsetsIn(RecordState::GivenUp)).empty();
+}
+
+/// A crash or a startup can have cost more than any repair has accepted, and the headline has one figure for all.
+void addLossesToTable(FrontPage& page, std::span<const FollowUp> followUps)
+{
+    std::map<std::string, std::size_t> indexByName;
+    for (std::size_t i = 0; i < page.records.size(); ++i) {
+        indexByName[page.records[i].name] = i;
+    }
+    for (const FollowUp& followUp : followUps) {
+        for (AffectedEntry entry : followUp.records.entries) {
+            if (aftermathOf(entry) != Aftermath::Lost) {
+                continue;
+            }
+            const auto [index, isNew] = indexByName.try_emplace(followUp.records.name, page.records.size());
+            if (isNew) {
+                page.records.push_back({{followUp.records.name}});
+            }
+            entry.state = entry.after == StateAfter::Removed ? RecordState::GivenUp : RecordState::Gone;
+            entry.after = StateAfter::NeedsBackup;
+            PartitionRecords& listed = page.records[index->second];
+            listed.add(entry.within(entry.offsets - listed.offsets()));
+        }
+    }
+
+    AffectedTotal lost;
+    for (const PartitionRecords& partition : page.records) {
+        for (const AffectedEntry& entry : partition.entries) {
+            if (isLost(entry.state)) {
+                lost.add(entry);
+            }
+        }
+    }
+    page.loss = lost.count > 0 ? permanentLossSentence(lost) : followUpTotal(followUps);
+}
+
+} // namespace
+
+Text permanentLossSentence(AffectedTotal total)
+{
+    constexpr Sentence kCounted{CORE_TEXT_N("core", "%n records are permanently lost."),
+                                "%n record is permanently lost."};
+    constexpr Sentence kAtMost{CORE_TEXT_N("core", "Up to %n records are permanently lost."),
+                               "Up to %n record is permanently lost."};
+    return {total.bound == CountBound::UpTo ? kAtMost : kCounted, {}, total.count};
+}
+
+bool hasFollowUpOfLoss(const Assessment& assessment)
+{
+    return assessment.followUps != nullptr && std::ranges::any_of(assessment.followUps->open, mayHaveLostRecords);
+}
+
+void addFollowUps(FrontPage& page, const Assessment& assessment)
+{
+    const std::vector<FollowUp> all = followUpsIn(assessment);
+    if (std::ranges::all_of(all, [&page](const FollowUp& each) { return isInTableOfRecords(each, page); })) {
+        return;
+    }
+
+    Text lastAdvice;
+    for (const FollowUp& followUp : std::span(all).first(std::min(all.size(), kMostFollowUpsOnFront))) {
+        const auto [first, then] = followUpAdvice(followUp);
+        const Text advice = std::exchange(lastAdvice, first) == first ? Text() : followedBy(first, then);
+        page.followUps.push_back({mayHaveLostRecords(followUp) ? OffsetState::GivenUp : OffsetState::Readable,
+                                  followUpRecords(followUp, kMostFollowUpRangesOnFront),
+                                  followedBy(detailsOfFollowUp(followUp), advice)});
+    }
+    if (all.size() > kMostFollowUpsOnFront) {
+        page.followUps.push_back(
+            {OffsetState::GivenUp,
+             sentence(CORE_TEXT("core", "There are %1 follow-ups in all."), {arg::count(std::ssize(all))}),
+             sentence(CORE_TEXT("core", "The full report lists them."))});
+    }
+
+    if (page.incidents.empty()) {
+        const bool hasOpenEnd =
+            std::ranges::any_of(all, [](const FollowUp& each) { return each.records.openEnd.has_value(); });
+        const bool hasCount =
+            std::ranges::any_of(all, [](const FollowUp& each) { return !each.records.entries.empty(); });
+        addLossesToTable(page, all);
+        page.loss = followedBy(page.loss,
+                               sentence(hasOpenEnd && hasCount ? CORE_TEXT("core", "More may have been lost.") : ""));
+        if (page.style != severityName(Severity::Loss)) {
+            page.style = severityName(std::ranges::any_of(all, mayHaveLostRecords) ? Severity::Loss : Severity::Wrong);
+        }
+    }
+}
+
+void addPastRepairs(FrontPage& page, const Assessment& assessment)
+{
+    constexpr std::size_t kMostRepairs = 6;
+    if (assessment.followUps == nullptr) {
+        return;
+    }
+    std::vector<PastRepair> repairs = assessment.followUps->repairs;
+    std::ranges::stable_sort(repairs, std::greater(), &PastRepair::time);
+
+    std::vector<Text> problems;
+    for (const PastRepair& repair : repairs) {
+        for (const std::string& id : repair.problems) {
+            const CheckInfo* const check = findCheck(id);
+            if (check != nullptr && std::ranges::count(problems, sentence(check->title)) == 0) {
+                problems.push_back(sentence(check->title));
+            }
+        }
+    }
+    if (page.story.empty() && page.incidents.empty()) {
+        for (const Text& title : std::span(problems).first(std::min(problems.size(), kMostRepairs))) {
+            page.story = followedBy(page.story, sentence(CORE_TEXT("core", "%1."), {arg::text(title)}));
+        }
+    }
+
+    for (const PastRepair& repair : std::span(repairs).first(std::min(repairs.size(), kMostRepairs))) {
+        page.story = followedBy(page.story, repair.outage);
+    }
+    page.story = followedBy(destroyedEndsSentence(assessment.followUps->open), page.story);
+
+    if (!page.done.empty()) {
+        return;
+    }
+    for (const PastRepair& repair : std::span(repairs).first(std::min(repairs.size(), kMostRepairs))) {
+        const Text saved = sentence(repair.savedRecords > 0 ? CORE_TEXT("core", "This restored %1.") : "",
+                                    {arg::text(recordsOrOffsetsPhrase({repair.savedRecords, /*onlyRecords=*/false}))});
+        page.done.push_back({OffsetState::Readable,
+                             sentence(CORE_TEXT("core", "%1: %2"), {arg::name(repair.host), arg::text(repair.done)}),
+                             followedBy(saved, followUpEvent({.time = repair.time}))});
+    }
+    if (repairs.size() > kMostRepairs) {
+        page.done.push_back({OffsetState::Readable, sentence(CORE_TEXT("core", "There were %1 repairs in all."),
+                                                             {arg::count(std::ssize(repairs))})});
+    }
+}
+
+std::vector<ReportBlock> allFollowUpsBlocks(const Assessment& assessment, const ReportLanguage& language)
+{
+    constexpr std::size_t kMostRanges = 50;
+    const std::vector<FollowUp> all = followUpsIn(assessment);
+    const bool hasManyRanges = std::ranges::any_of(
+        all, [](const FollowUp& each) { return each.records.offsets().spans().size() > kMostFollowUpRangesOnFront; });
+    if (all.size() <= kMostFollowUpsOnFront && !hasManyRanges) {
+        return {};
+    }
+
+    ReportBlock list{.kind = ReportBlock::Kind::List};
+    for (const FollowUp& followUp : all) {
+        list.rows.push_back(
+            {language.text(followedBy(followUpRecords(followUp, kMostRanges), detailsOfFollowUp(followUp)))});
+    }
+    return {{.kind = ReportBlock::Kind::Heading,
+             .text = language.text(sentence(CORE_TEXT("core", "All follow-ups"))),
+             .level = 2,
+             .id = "follow-ups"},
+            std::move(list)};
+}
+
+} // namespace core
