@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <array>
 #include <ranges>
+#include <set>
 
 #include "core/base/escape.h"
 #include "core/base/kafka_names.h"
@@ -459,6 +460,30 @@ StartOutlook startOutlook(const PredictedStart& start, std::optional<Offset> hig
     outlook.belowHighWatermark = name && name->state == PartitionDirState::Live && partition->result && !allIntact &&
                                  !partition->lost.empty() && partition->result->logEnd < highWatermark;
     return outlook;
+}
+
+void expectCleanRestart(std::vector<Finding>& findings, const PredictedStart& predicted)
+{
+    const PartitionStart* const start = predicted.partition();
+    if (start == nullptr) {
+        return;
+    }
+    std::set<std::optional<Offset>> recovered;
+    for (const StartAction& action : start->actions) {
+        if (action.op == StartOp::RebuildIndexes && action.cause == StartCause::Unflushed) {
+            recovered.insert(action.segment);
+        }
+    }
+
+    for (Finding& finding : findings) {
+        const bool isWrongIndex = isProblem(finding) && isIndexKind(parseFileName(finding.file).kind) &&
+                                  !(finding.has(Trait::MissingIndex) && finding.has(Trait::OffsetIndex));
+        if (isWrongIndex && finding.effect == BrokerEffect::Repairs && recovered.contains(finding.segment)) {
+            finding.effect = BrokerEffect::LeavesIt;
+            finding.broker =
+                sentence(CORE_TEXT("core", "A clean restart skips the log recovery that would rebuild this index."));
+        }
+    }
 }
 
 std::function<bool(const Finding&)> touchedBy(const PredictedStart& predicted)

@@ -78,6 +78,10 @@ struct Accounted {
 void agreeOnPartition(std::vector<Finding>& findings, const std::string& dir, const PredictedStart& predicted,
                       const StartOutlook& outlook, const Accounted& accounted = {});
 
+/// `predicted` is the startup after a crash, but a running broker is normally stopped cleanly. So an index that only
+/// log recovery would rebuild stays wrong.
+void expectCleanRestart(std::vector<Finding>& findings, const PredictedStart& predicted);
+
 /// Tells whether the startup changes a finding's file or segment. `predicted` must outlive the result.
 std::function<bool(const Finding&)> touchedBy(const PredictedStart& predicted);
 

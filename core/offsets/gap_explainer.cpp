@@ -13,6 +13,8 @@
 #include "core/offsets/compacted_gaps.h"
 #include "core/offsets/replica_facts.h"
 #include "core/offsets/witnesses.h"
+#include "core/segment/finished_swaps.h"
+#include "core/segment/second_look.h"
 
 namespace core {
 
@@ -96,20 +98,26 @@ bool GapExplainer::awaitsSwap(OffsetSpan gap)
     // The cleaner names the joined segment after the first one that it replaces, which can be the one before the gap.
     const Segment* const before = partition_.segmentOf(gap.from + -1);
     const OffsetSpan possibleNames{before != nullptr ? before->base : gap.from, gap.to};
-    return std::ranges::any_of(swapBases(), [&](Offset base) { return possibleNames.contains(base); });
+    const auto mayHaveGap = [&](const Segment& swap) { return possibleNames.contains(swap.base); };
+    return !swapBases().empty() && std::ranges::any_of(finishedSwapsOf(partition_), mayHaveGap);
 }
 
 bool GapExplainer::isAboveCleanerPoint(Offset offset)
 {
     const Offset cleanerPoint = checkpointedCleanerPoint(partition_);
-    // The checkpoint only counts if the root files were given (`known`), and no running cleaner can be ahead of it.
-    const bool hasSettledCheckpoint = partition_.root->known && causes_.brokerStop != BrokerStop::StillRunning;
-    if (!hasSettledCheckpoint || offset < cleanerPoint) {
+    // The checkpoint only counts if the root files were given (`known`).
+    if (!partition_.root->known || offset < cleanerPoint) {
         return false;
     }
     // The cleaner checkpoints only at the end of a pass. A .swap file shows that it has come further, and so do its
     // traces in batches above the checkpoint: removed records, gaps, or a delete horizon.
-    return tally_.cleanerMarksEnd() <= cleanerPoint && swapBases().empty();
+    if (tally_.cleanerMarksEnd() > cleanerPoint || !swapBases().empty()) {
+        return false;
+    }
+    if (!isCleanerAtRest_) {
+        isCleanerAtRest_ = partition_.root->lock != LockState::Held || rulesOutRunningCleaner(partition_);
+    }
+    return *isCleanerAtRest_;
 }
 
 const std::vector<Witness>& GapExplainer::orphans()

@@ -49,6 +49,7 @@ private:
 
     std::optional<std::vector<Witness>> orphans_;
     std::optional<std::vector<Offset>> swapBases_;
+    std::optional<bool> isCleanerAtRest_;
     bool hasSampledRecords_ = false;
     std::optional<Witness> uncleanedRecord_;
 };

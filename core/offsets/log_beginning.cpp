@@ -30,7 +30,9 @@
 #include "core/offsets/journaled_gaps.h"
 #include "core/offsets/witnesses.h"
 #include "core/segment/emptied_log.h"
+#include "core/segment/finished_swaps.h"
 #include "core/segment/metadata_snapshots.h"
+#include "core/segment/second_look.h"
 
 namespace core {
 
@@ -122,18 +124,6 @@ bool keepsItsFirstOffset(const GapCauses& causes)
     return topicKnown && causes.policy.compacts && !causes.policy.deletes;
 }
 
-/// Whether a running broker has had time to trim the epochs since a file last came or went in this directory. It writes
-/// a checkpoint every few seconds, which serves as its clock.
-bool hasRunOnSinceLastDeletion(const PartitionDir& partition)
-{
-    constexpr std::int64_t kTimeToTrimMs = 10'000;
-    const Result<std::optional<DirEntry>> found = partition.directory->find(partition.dir);
-    const std::optional<DirEntry> dir = found ? found.value() : std::nullopt;
-    return dir && std::ranges::any_of(partition.root->files, [&dir](const NamedFile& file) {
-               return TimestampMs{file.entry.mtimeMs} - TimestampMs{dir->mtimeMs} >= kTimeToTrimMs;
-           });
-}
-
 /// Whether the leader epochs can lag behind a deletion. Retention renames segments to .deleted, trims the epochs
 /// moments later, and removes the renamed files after a minute. A broker that crashed before it trimmed the epochs has
 /// therefore left .deleted files. Without such files, the epochs of a stopped broker are up to date.
@@ -143,8 +133,10 @@ bool mayBeDeleting(const PartitionDir& partition, const GapCauses& causes)
 {
     const bool isLiveDataPartition = liveKeyOf(partition.name) && partition.dir != kClusterMetadataDir;
     const auto isRenamedForDeletion = [](const NamedFile& file) { return file.name.state == FileState::Deleted; };
-    const bool mayBeAtWork = causes.brokerStop == BrokerStop::StillRunning && !hasRunOnSinceLastDeletion(partition);
-    return !isLiveDataPartition || mayBeAtWork || std::ranges::any_of(partition.files, isRenamedForDeletion);
+    if (!isLiveDataPartition || std::ranges::any_of(partition.files, isRenamedForDeletion)) {
+        return true;
+    }
+    return causes.brokerStop == BrokerStop::StillRunning && !rulesOutRunningRetention(partition);
 }
 
 /// Step 4. The leader epochs cover the offsets `absent`, which end at the first segment.
@@ -181,10 +173,54 @@ Beginning beginningByEpochs(const PartitionDir& partition, const GapCauses& caus
     return {.logStart = absent.from, .ranges = {std::move(missing)}, .claimedStart = claimedStart};
 }
 
+/// Where the offsets end that `swap` stands for. It may have joined several segments, and lost its last records to the
+/// cleaner. But the cleaner leaves no index of such a segment without a .log file in some state.
+Offset reachOfLeadingSwap(const PartitionDir& partition, const GapCauses& causes, const Segment& swap)
+{
+    const Offset firstBase = partition.segments.front().base;
+    const Offset end = swap.log.size == 0 ? swap.base : glanceSegmentEnd(partition, swap).value_or(firstBase);
+    if (causes.compacted() == Tri::No) {
+        return std::clamp(end, swap.base, firstBase);
+    }
+
+    for (const Witness& orphan : orphansOf(partition)) {
+        const auto isItsLog = [&orphan](const NamedFile& file) {
+            return file.name.kind == FileKind::Log && file.name.base == orphan.offset;
+        };
+        const bool isIndexInGap =
+            orphan.kind == Witness::Kind::TimeIndex && end <= orphan.offset && orphan.offset < firstBase;
+        if (isIndexInGap && std::ranges::none_of(partition.files, isItsLog)) {
+            return orphan.offset;
+        }
+    }
+    return firstBase;
+}
+
+/// The log begins with `swaps` once a startup has renamed them. They are not read, so their offsets count as present.
+Beginning beginningWithSwaps(const PartitionDir& partition, const GapCauses& causes, const std::vector<Segment>& swaps)
+{
+    PartitionDir started = partition;
+    started.segments.insert(started.segments.begin(), swaps.begin(), swaps.end());
+    Beginning beginning = beginningOf(started, causes);
+
+    const Offset firstBase = partition.segments.front().base;
+    const Offset reach = std::max(reachOfLeadingSwap(partition, causes, swaps.back()), beginning.logStart);
+    beginning.ranges.push_back(
+        {.offsets = {swaps.front().base, std::min(reach, firstBase)}, .state = OffsetState::Present});
+    if (reach < firstBase) {
+        beginning.ranges.push_back(missingBeginning({reach, firstBase}, {Witness::Kind::SegmentName, firstBase}));
+    }
+    return beginning;
+}
+
 } // namespace
 
 Beginning beginningOf(const PartitionDir& partition, const GapCauses& causes)
 {
+    if (const std::vector<Segment> swaps = leadingSwapsOf(partition); !swaps.empty()) {
+        return beginningWithSwaps(partition, causes, swaps);
+    }
+
     const std::optional<Offset> checkpoint = plausibleLogStartCheckpoint(partition);
     const Offset checkpointedStart = std::max(checkpoint.value_or(Offset{}), replacedBySnapshot(partition));
     if (partition.segments.empty() || partition.segments.front().base <= checkpointedStart) {

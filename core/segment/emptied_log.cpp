@@ -1,6 +1,7 @@
 // Tells lost records from gaps that are normal, by what the index files still remember. Each function first looks for
 // index entries beyond what the .log file has. It then rules out the harmless causes: compaction, a deletion, or an
-// interrupted swap, in which the log cleaner replaces segments by way of .swap files.
+// interrupted swap, in which the log cleaner replaces segments by way of .swap files. A running broker
+// needs no rule here, because its files are listed between two of its operations (core/input/frozen_dir.h).
 //
 // A segment's `nextBase` is the base offset of the following one, and the active segment has none. `partition.root` is
 // what the files at the top of the log dir say, and `cleanerPoint` is the entry in cleaner-offset-checkpoint.
@@ -75,8 +76,7 @@ bool isCutOff(const PartitionDir& partition, const Segment& segment, Offset end)
 {
     // The log cleaner has worked only below its checkpoint. Without the root files (`known`), that offset is unknown.
     const bool uncleaned = partition.root->known && partition.cleanerPoint.value_or(Offset{}) <= segment.base;
-    const bool brokerIsRunning = partition.root->lock == LockState::Held;
-    if (!segment.nextBase || brokerIsRunning) {
+    if (!segment.nextBase) {
         return false;
     }
 
@@ -120,8 +120,7 @@ const NamedFile* indexOfLostSegment(const PartitionDir& partition, Offset from, 
     };
     const auto end = fileAt(std::max(from, to));
     const auto found = std::find_if(fileAt(from), end, isOfLostSegment);
-    // A running broker holds the lock, and may be deleting the files of that segment right now.
-    return found == end || partition.root->lock == LockState::Held ? nullptr : &*found;
+    return found == end ? nullptr : &*found;
 }
 
 } // namespace core

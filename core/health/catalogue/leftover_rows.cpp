@@ -203,7 +203,11 @@ CORE_TABLE CheckRow kLeftoverRows[] = {
                        "Start the broker, which finishes the deletion. If it runs on Windows or on a Windows mount, "
                        "move log.dirs to a Linux file system, or the next deletion will also fail.")}),
               .consequence = {CORE_TEXT(
-                  "core", "The broker failed or was stopped while deleting segment {segment} of {dir}.")}}},
+                  "core", "The broker failed or was stopped while deleting segment {segment} of {dir}.")}},
+     .variants = {{.variant = "running",
+                   .fix = fixByStart({.how = CORE_TEXT("core", "The broker's next restart finishes the deletion. Look "
+                                                               "for the failed rename in its server log.")}),
+                   .consequence = {CORE_TEXT("core", "Segment {segment} of {dir} is only partly deleted.")}}}},
     {.info = {"disk-largest-topic", Depth::Glance, CORE_TEXT("core", "Largest topic in the log directory"),
               CORE_TEXT("core", "Kafka has no limit for a log directory as a whole. Each topic grows until its own "
                                 "retention deletes segments, and retention.bytes applies to each partition."),

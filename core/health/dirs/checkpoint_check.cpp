@@ -8,6 +8,9 @@
 #include "core/health/dirs/dir_glance.h"
 #include "core/health/frame/index_findings.h"
 #include "core/health/frame/walk_check.h"
+#include "core/input/frozen_dir.h"
+#include "core/offsets/witnesses.h"
+#include "core/segment/second_look.h"
 #include "core/start/start_metadata.h"
 
 namespace core {
@@ -67,6 +70,7 @@ private:
     void recoveryPoint(const std::vector<const Segment*>& damaged);
     void highWatermark();
     void cleanerPoint();
+    bool mayCleanerCatchUp() const;
     /// A running broker writes its checkpoints periodically, so they lag behind the log.
     bool mayLag() const { return root_.lock == LockState::Held; }
     void missingLine(const char* name)
@@ -148,13 +152,37 @@ void Checkpoints::highWatermark()
     context_.report(std::move(finding));
 }
 
+/// Retention can overtake the checkpoint of a running cleaner. The leader epochs are trimmed then, which dates it.
+bool Checkpoints::mayCleanerCatchUp() const
+{
+    // A cleaner corrects its checkpoint when it next chooses a log, and may be busy with a large one until then. Old
+    // versions only warn, so they get two rounds of log.cleaner.backoff.ms in which to clean this one.
+    constexpr std::int64_t kLongPassMs = 1'800'000;
+    constexpr std::int64_t kTwoRoundsMs = 30'000;
+    if (!mayLag()) {
+        return false;
+    }
+
+    const auto epochFile = std::ranges::find(partition_.files, FileKind::LeaderEpochCheckpoint,
+                                             [](const NamedFile& each) { return each.name.kind; });
+    const std::vector<EpochEntry> epochs = checkpointedEpochs(partition_);
+    const bool isDated =
+        epochFile != partition_.files.end() && !epochs.empty() && epochs.front().startOffset > partition_.cleanerPoint;
+    if (!isDated) {
+        return true;
+    }
+    const std::int64_t patienceMs = context_.release() < Release{2, 5} ? kTwoRoundsMs : kLongPassMs;
+    return fileClock().now() - TimestampMs{epochFile->entry.mtimeMs} < patienceMs ||
+           !rulesOutRunningCleaner(partition_);
+}
+
 void Checkpoints::cleanerPoint()
 {
     if (!partition_.cleanerPoint) {
         return;
     }
     const Offset start = partition_.logStart().value_or(first());
-    if ((*partition_.cleanerPoint >= start || mayLag()) && *partition_.cleanerPoint <= end_) {
+    if ((*partition_.cleanerPoint >= start || mayCleanerCatchUp()) && *partition_.cleanerPoint <= end_) {
         return;
     }
     FindingDraft finding = draft("ck-cleaner-out-of-range", Severity::Degraded, kCleanerPointFile);

@@ -73,9 +73,6 @@ void reportDeleted(CheckContext& context)
 void reportInterruptedDeletion(CheckContext& context)
 {
     const PartitionDir& partition = context.partition();
-    if (partition.root->lock == LockState::Held) {
-        return;
-    }
     std::map<Offset, const NamedFile*> renamedLogs;
     for (const NamedFile& file : partition.files) {
         if (file.name.kind == FileKind::Log && file.name.state == FileState::Deleted && file.name.base &&
@@ -89,6 +86,9 @@ void reportInterruptedDeletion(CheckContext& context)
             FindingDraft finding =
                 context.draft("seg-deletion-interrupted", Severity::Degraded, nullptr, file.entry.name);
             finding.segment = file.name.base;
+            if (partition.root->lock == LockState::Held) {
+                finding.variant("running");
+            }
             context.report(finding.fact("renamed", escapeName(renamedLogs.at(*file.name.base)->entry.name)));
             return;
         }

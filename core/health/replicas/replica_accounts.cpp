@@ -156,8 +156,9 @@ void addMissingSegments(SurveyedPartition& surveyed, const RunContext& context)
         ReplicaState& state = surveyed.partition.replicas[i];
         std::vector<OffsetSpan> gaps = uncleanedGapsBetweenSegments(surveyed.files[i], state);
         std::erase_if(gaps, [&surveyed](OffsetSpan gap) { return !anyReplicaHasBatchIn(surveyed, gap); });
-        // The files of a running broker change while they are read, and a copy from --replica is never repaired.
-        if (gaps.empty() || state.running || state.isCopy()) {
+        // The files of a live copy are from different moments, and a copy from --replica is never repaired.
+        const bool isLiveCopy = state.running && surveyed.files[i].files.frozen == nullptr;
+        if (gaps.empty() || isLiveCopy || state.isCopy()) {
             continue;
         }
 

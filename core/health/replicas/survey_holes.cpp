@@ -183,9 +183,14 @@ private:
             return true;
         }
         // isGapDoubtful() tells whether anything speaks against the cleaner as the cause, such as an index with entries
-        // in the gap. It rests on the indexes and file names, which on a running broker change while they are read.
-        return !state_.running &&
-               isGapDoubtful(files_, gap, position_.segment, next.segment, state_.facts.cleanedBelow());
+        // in the gap. It rests on the indexes and file names, which of a running broker agree only if they are
+        // `frozen`.
+        if (state_.running && files_.frozen == nullptr) {
+            return false;
+        }
+        // A running cleaner can be ahead of its checkpoint, which addMissingSegments() rules out later.
+        const Offset cleanedBelow = state_.running ? Offset{INT64_MAX} : state_.facts.cleanedBelow();
+        return isGapDoubtful(files_, gap, position_.segment, next.segment, cleanedBelow);
     }
 
     /// With log.preallocate, zeros follow the last batch. They are no damage unless the indexes, the checkpoints or the

@@ -257,6 +257,7 @@ private Q_SLOTS:
         QVERIFY2(merged.at("id") == "replica-incomplete" && merged.at("severity") == "loss", merged.dump().c_str());
         VERIFY_HAS(merged.value("consequence", ""), "2040 records of orders-1");
         // Retention runs on each replica by itself, and the leader epochs follow it a moment later.
+        writeFile("case/kafka-2/orders-1/00000000000000000000.log.deleted", {});
         QCOMPARE(ranges("case --config retention.ms=1", "kafka-2/orders-1"), u"deleted 0-2039, readable 2040-3599");
     }
 
@@ -407,7 +408,8 @@ private Q_SLOTS:
     void theHeadlineCountsAllSegmentsWithBadIndexes()
     {
         const std::string text = run("check " + fixture("account/index-faults")).out;
-        VERIFY_HAS(text, "in segment 16955. 4 more segments have index problems.");
+        VERIFY_HAS(text, "16,821 records in segment 50712, or get stuck. 4 more segments have index problems.");
+        VERIFY_HAS(text, "In total, wrong indexes put up to 26,039 records"); // with 9,177 and 41 in other segments
         VERIFY_HAS(text, "truncated the index file");
     }
 

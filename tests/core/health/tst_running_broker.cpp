@@ -17,6 +17,7 @@
 #include "tests/support/bytes.h"
 #include "tests/support/checked.h"
 #include "tests/support/damage.h"
+#include "tests/support/log_dirs.h"
 #include "tests/support/repair_bench.h"
 #include "tests/support/walked.h"
 
@@ -187,6 +188,29 @@ void finish(const Operation& operation, const std::string& root)
             fs::remove(fs::path(root) / name);
         }
     }
+}
+
+void eraseSegment(test::FileMap& files, std::int64_t base)
+{
+    std::erase_if(files, [base](const auto& file) { return file.first.starts_with(nameOf(base, ".")); });
+}
+
+/// Segments 0, 40 and 80 of a compacted topic.
+test::FileMap filesCleanedBelow(int cleanerPoint)
+{
+    test::PartitionBuilder builder;
+    builder.cleanMarker(false);
+    for (int i = 0; i < 3; ++i) {
+        builder.segment().records(10, 500).records(10, 500).records(10, 500).records(10, 500);
+    }
+    test::FileMap files = builder.recoveryPoint(80).files();
+    files["cleaner-offset-checkpoint"] = test::checkpointOf("orders", 0, cleanerPoint);
+    return files;
+}
+
+std::string problemsOfCompacted(const core::PartitionDir& partition)
+{
+    return test::checked(partition, test::optionsWith({{"cleanup.policy", "compact"}})).serious();
 }
 
 std::string namesAndSizes(const core::PartitionDir& partition)
@@ -410,6 +434,80 @@ private Q_SLOTS:
         const std::string whenStopped = problemsOf(test::glanced(files, "orders-0"));
         QVERIFY(whenStopped.find("batch-crc-mismatch") != std::string::npos);
         QCOMPARE(problemsOf(LockedLogDir(files).glance()), whenStopped);
+    }
+
+    void lostSegmentsAreJudgedAsIfItWereStopped()
+    {
+        std::map<std::string, test::FileMap> cases;
+        (cases["the oldest log"] = filesCleanedBelow(80)).erase(nameOf(0, ".log"));
+        (cases["a middle log"] = filesCleanedBelow(80)).erase(nameOf(40, ".log"));
+        eraseSegment(cases["the oldest segment"] = filesCleanedBelow(80), 0);
+        eraseSegment(cases["an uncleaned segment"] = filesCleanedBelow(0), 40);
+        test::ByteVector& cut = (cases["half a log"] = filesCleanedBelow(0)).at(nameOf(40, ".log"));
+        cut.resize(core::readBatchHeader(cut, 0).value().size);
+
+        for (const auto& [name, files] : cases) {
+            const std::string whenStopped = name + problemsOfCompacted(test::glanced(files, "orders-0"));
+            QVERIFY2(whenStopped.find(":loss") != std::string::npos, whenStopped.c_str());
+            QCOMPARE(name + problemsOfCompacted(LockedLogDir(files).glance()), whenStopped);
+        }
+    }
+
+    void aDeletionThatNeverEndsIsReported()
+    {
+        test::FileMap files = filesCleanedBelow(0);
+        files[nameOf(0, ".log.deleted")] = files.extract(nameOf(0, ".log")).mapped();
+        QVERIFY(test::checked(LockedLogDir(files).glance()).has("seg-deletion-interrupted"));
+    }
+
+    /// With file.delete.delay.ms=0 neither leaves a .deleted file.
+    void retentionAndTheCleanerGetASecondLook()
+    {
+        struct LateWrite {
+            std::int64_t removedSegment;
+            const char* file;
+            const char* text;
+        };
+        for (const LateWrite& write : {LateWrite{0, "/orders-0/leader-epoch-checkpoint", "0\n1\n0 40\n"},
+                                       LateWrite{0, "/orders-0/leader-epoch-checkpoint.tmp", ""},
+                                       LateWrite{40, "/cleaner-offset-checkpoint", "0\n1\norders 0 80\n"},
+                                       LateWrite{40, "/orders-0/00000000000000000080.log.cleaned", ""}}) {
+            test::FileMap files = filesCleanedBelow(0);
+            eraseSegment(files, write.removedSegment);
+            LockedLogDir live(files);
+            const core::PartitionDir partition = live.glance();
+            live.clock.startAt(live.root + "/orders-0", [&](int waitedMs) {
+                if (waitedMs == 1900) {
+                    test::writeFile(live.root + write.file, test::ofText(write.text));
+                }
+            });
+            QCOMPARE(write.file + problemsOfCompacted(partition), write.file);
+        }
+    }
+
+    void aCleanerCheckpointLagsOnlyForAWhile()
+    {
+        test::FileMap files = filesCleanedBelow(20);
+        eraseSegment(files, 0);
+        files.at("orders-0/leader-epoch-checkpoint") = test::ofText("0\n1\n0 40\n");
+        const LockedLogDir live(files);
+        const auto isReportedAfter = [&live](std::int64_t seconds, const char* release) {
+            test::setTime(live.root + "/orders-0/leader-epoch-checkpoint",
+                          core::fileClock().now().value / 1000 - seconds);
+            return test::checked(live.glance(), test::optionsOf(release)).has("ck-cleaner-out-of-range");
+        };
+        QVERIFY(!isReportedAfter(10, "2.3") && isReportedAfter(60, "2.3"));
+        QVERIFY(!isReportedAfter(60, "4.4") && isReportedAfter(3600, "4.4"));
+    }
+
+    void noIndexIsLeftToLogRecovery()
+    {
+        test::FileMap files = filesCleanedBelow(0);
+        files.at(nameOf(80, ".timeindex")).resize(core::kTimeEntryBytes);
+        QCOMPARE(test::checkedBroker(files).only("tidx-last-too-low").effect, core::BrokerEffect::Repairs);
+        const LockedLogDir live(files);
+        QCOMPARE(test::checkedLogDirs({live.directory()}).only("tidx-last-too-low").effect,
+                 core::BrokerEffect::LeavesIt);
     }
 
     void aPreallocatedLogEndsAtItsLastBatch()

@@ -41,7 +41,6 @@ private Q_SLOTS:
 
     void segmentsDeletedUnderARunningBrokerAreALoss()
     {
-        namespace fs = std::filesystem;
         const InferredTicket ticket("deleted-while-running");
         const auto lock = core::HeldLock::take("case/data/.lock", /*create=*/false);
         const test::CliRun deleted = runOnTicket("check case/data/audit-0");
@@ -51,13 +50,8 @@ private Q_SLOTS:
         QCOMPARE(answer.evidence("seg-first-missing").at("missingOffsets").get<int>(), 1120);
         QVERIFY(deleted.out.find("/proc/") < deleted.out.find("Stop the broker"));
 
-        // Retention may be about to trim the leader epochs.
-        const auto deletedAt = fs::last_write_time("case/data/audit-0");
-        fs::last_write_time("case/data/audit-0", fs::last_write_time("case/data/replication-offset-checkpoint"));
-        QCOMPARE(runOnTicket("check case/data/audit-0").exitCode, 0);
-
+        // Retention may be about to trim the leader epochs. core.running_broker has that race without .deleted files.
         test::writeFile("case/data/audit-0/00000000000000000560.log.deleted", {});
-        fs::last_write_time("case/data/audit-0", deletedAt);
         QCOMPARE(runOnTicket("check case/data/audit-0").exitCode, 0);
     }
 
