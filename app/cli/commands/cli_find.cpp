@@ -10,6 +10,7 @@
 #include "core/fetch/transaction_effects.h"
 #include "core/health/assess/lookup_after_start.h"
 #include "core/report/sheets/answers.h"
+#include "core/report/sheets/withheld_lookup.h"
 #include "core/report/tables/find_rows.h"
 #include "core/report/tables/record_rows.h"
 #include "core/segment/txn_outcomes.h"
@@ -133,13 +134,18 @@ private:
         if (!change.empty()) {
             unsearched_.push_back(change);
         }
+
+        // A stopped broker answers nobody before its startup has changed the files.
+        core::LookupResult answered = result;
+        if (afterStart && !change.empty()) {
+            answered.broker = afterStart->broker;
+            answered.fails = afterStart->fails;
+        }
+        if (wanted.timestamp) {
+            applyHighWatermark(target.partition, answered);
+        }
         if (!lookup_) {
-            lookup_ = result;
-            // A stopped broker answers nobody before its startup has changed the files.
-            if (afterStart && !change.empty()) {
-                lookup_->broker = afterStart->broker;
-                lookup_->fails = afterStart->fails;
-            }
+            lookup_ = std::move(answered);
         }
 
         if (!document_.isText()) {
@@ -156,6 +162,17 @@ private:
         if (session_.arguments().explain || result.indexWrong || sheet.tone >= core::SheetTone::Degraded) {
             session_.print(sheet);
             document_.line();
+        }
+    }
+
+    void applyHighWatermark(const core::PartitionDir& partition, core::LookupResult& result)
+    {
+        const core::ClusterState* const cluster = case_.get().brokerOf(partition).cluster.get();
+        if (const std::optional<core::WithheldLookup> withheld = core::withheldLookup(partition, cluster, result)) {
+            unsearched_.push_back(withheld->note);
+            if (withheld->isCertain) {
+                result.broker.reset();
+            }
         }
     }
 

@@ -9,6 +9,7 @@
 #include "core/fetch/consumer.h"
 #include "core/report/sheets/answers.h"
 #include "core/report/sheets/lookup_replay.h"
+#include "core/report/sheets/withheld_lookup.h"
 #include "core/segment/txn_outcomes.h"
 
 namespace core {
@@ -288,9 +289,16 @@ Result<LookupReplay> replayLookup(const SheetQuery& query, bool verify, const Ru
     if (const std::optional<RecordPlace>& place = replay.result.truth; place && !place->control) {
         replay.outcome = TxnOutcomes(*query.partition).of(place->segment, place->batch, context);
     }
-    if (const char* const caveat = transactionCaveat(replay.outcome)) {
-        replay.answer.insert(replay.answer.begin() + 1, sentence(caveat));
+    const auto addCaveat = [&replay](const Text& caveat) {
+        replay.answer.insert(replay.answer.begin() + 1, caveat);
         replay.tone = replay.tone == SheetTone::Ok ? SheetTone::Info : replay.tone;
+    };
+    if (const char* const caveat = transactionCaveat(replay.outcome)) {
+        addCaveat(sentence(caveat));
+    }
+    if (const auto withheld = withheldLookup(*query.partition, query.cluster.get(), replay.result);
+        withheld && query.time) {
+        addCaveat(withheld->note);
     }
     return replay;
 }
