@@ -55,7 +55,7 @@ constexpr auto kCopyRows = std::to_array<CopyRow>({
     {CopyPlace::AfterCutLog,
      {.ids = "ck-rp-ahead-of-damage offsets-unexplained pid-sequence-gap pid-duplicate txn-marker-lost "
              "txn-marker-without-data psnap-content-mismatch psnap-open-txn-stale xidx-no-marker xidx-lso-wrong "
-             "group-blocked group-offset-below-start group-offset-beyond-end"}},
+             "group-blocked group-may-be-blocked group-offset-below-start group-offset-beyond-end"}},
     {CopyPlace::AfterAny, {.ids = "startup-fails startup-discards-records txn-marker-lost"}},
 
     // Each broker is copied at its own time.

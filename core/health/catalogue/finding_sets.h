@@ -51,11 +51,15 @@ inline constexpr FindingSet kExplainsItsFailure{.ids = "pmeta-empty pmeta-malfor
 inline constexpr FindingSet kOffsetsOutOfOrder{
     .ids = "batch-offset-backwards batch-offset-below-base batch-offset-overflow batch-overlaps-next-segment"};
 
+/// Consumers fail on batches whose checksum is valid.
+inline constexpr FindingSet kUndecodableBatches{.ids = "batch-undecodable batch-count-mismatch"};
+
 /// A segment ends in bytes that are more than an unfinished write.
 inline constexpr FindingSet kUnreadableLogEnd{.ids = "log-zero-tail log-garbage-after-good"};
 
 /// A group has committed the offset of corrupt bytes.
 inline constexpr FindingSet kStuckGroup{.ids = "group-blocked"};
+inline constexpr FindingSet kPossiblyStuckGroup{.ids = "group-may-be-blocked"};
 
 /// Findings that rest on owners and modes alone, and so hold although their files could not be read.
 inline constexpr FindingSet kDeniedAccess{

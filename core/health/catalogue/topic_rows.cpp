@@ -166,6 +166,17 @@ CORE_TABLE CheckRow kTopicRows[] = {
                       "{command}",
                       CORE_TEXT("core", "The records at offsets {committedOffset} to {lastSkipped}, but only for this "
                                         "group, which skips them.")}}}}},
+    {.info = {"group-may-be-blocked", Depth::Walk, CORE_TEXT("core", "Group may be stuck before corrupt data"),
+              CORE_TEXT("core", "Some clients, such as Sarama, reject a whole fetch response if one of its batches is "
+                                "corrupt. They stop up to one fetch before that batch."),
+              kTopicSection},
+     .facts = {kTopicGroup,
+               kTopicCommitted,
+               {"corruptOffset", FactKind::LogOffset, CORE_TEXT("core", "First corrupt offset")}},
+     .text = {.message = {CORE_TEXT("core", "Group {group} may be stuck at offset {committedOffset}, because a fetch "
+                                            "from there includes the corrupt data at offset {corruptOffset}.")},
+              .cause = "",
+              .fix = {.how = CORE_TEXT("core", "Repair the partition. The group then continues by itself.")}}},
     {.info = {"group-offsets-expired", Depth::Walk, CORE_TEXT("core", "Expired group offsets"),
               CORE_TEXT("core", "The coordinator removes the offsets of an inactive group after "
                                 "offsets.retention.minutes. The old values stay in the log until it is compacted."),

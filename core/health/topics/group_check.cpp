@@ -1,5 +1,5 @@
 // Checks the committed offsets of groups from two sides:
-//   - For a partition that groups read: an offset beyond its end, below its start, or at corrupt bytes.
+//   - For a partition that groups read: an offset beyond its end, below its start, or at or near corrupt bytes.
 //   - For a partition that stores groups: offsets that have expired, were never committed, or lie in a partition that
 //     the coordinator no longer reads.
 
@@ -8,6 +8,7 @@
 #include "core/base/kafka_names.h"
 #include "core/commands/command_fact.h"
 #include "core/commands/kafka_commands.h"
+#include "core/fetch/consumer.h"
 #include "core/health/topics/group_findings.h"
 #include "core/offsets/log_beginning.h"
 
@@ -86,6 +87,56 @@ std::vector<GroupPosition> groupsStuckAt(const TopicContext& topic, OffsetSpan u
     std::stable_partition(stuck.begin(), stuck.end(),
                           [](const GroupPosition& each) { return !isDisposable(*each.group); });
     return stuck;
+}
+
+/// The first corrupt place behind `offset` that a fetch from there includes, and that a consumer rejects. Null if there
+/// is none. Bytes that only look incomplete end many a healthy response, so they stop nobody early.
+const FindingPlace* rejectedPlaceInFetch(const TopicContext& topic, const Segment& segment, Offset offset,
+                                         const std::vector<Finding>& found)
+{
+    const FindingPlace* nearest = nullptr;
+    for (const Finding& damage : found) {
+        if (damage.segment != segment.base || !damage.has(Trait::CorruptLog) || damage.severity == Severity::Info) {
+            continue;
+        }
+        for (const FindingPlace& place : damage.places) {
+            if (place.offset > offset && (nearest == nullptr || place.filePos < nearest->filePos)) {
+                nearest = &place;
+            }
+        }
+    }
+    if (nearest == nullptr) {
+        return nullptr;
+    }
+
+    ServedLog log(topic.partition, {.start = topic.start, .end = {INT64_MAX}}, {}, topic.run);
+    const FetchResponse response = log.fetch({.offset = offset});
+    const Bytes sent = response.log.bytes();
+    const bool beginsIntact = response.segment != nullptr && response.segment->base == segment.base &&
+                              response.position < nearest->filePos &&
+                              receptionAt(sent, response.position) == Reception::Accepted;
+    if (!beginsIntact) {
+        return nullptr;
+    }
+    const Reception reception = receptionAt(sent, nearest->filePos);
+    return reception == Reception::Accepted || reception == Reception::Incomplete ? nullptr : nearest;
+}
+
+/// No reset is offered to these groups, because it would also skip the intact records before the corrupt ones.
+void addGroupsNearDamage(const TopicContext& topic, const std::vector<Finding>& found, GroupFindings& findings)
+{
+    for (const auto& [group, at] : topic.positions) {
+        const Segment* const segment = topic.partition.segmentOf(at->offset);
+        if (segment == nullptr || group->type == "share" || isDisposable(*group) || isOfEarlierTopic(topic, *at)) {
+            continue;
+        }
+        if (const FindingPlace* const place = rejectedPlaceInFetch(topic, *segment, at->offset, found)) {
+            FindingDraft finding =
+                topic.check.draft("group-may-be-blocked", Severity::Degraded, segment, segment->log.name);
+            finding.fact("committedOffset", at->offset).fact("corruptOffset", place->offset.value_or(at->offset));
+            findings.add(*group, std::move(finding));
+        }
+    }
 }
 
 std::string namesOfGroups(std::span<const GroupPosition> positions)
@@ -265,6 +316,7 @@ void checkBlockedGroups(const TopicContext& topic, const std::vector<Finding>& f
             findings.add(*group, std::move(finding));
         }
     }
+    addGroupsNearDamage(topic, found, findings);
     findings.report(topic.check);
 }
 

@@ -189,6 +189,28 @@ private Q_SLOTS:
         QCOMPARE(at(20).verdict().incidents.size(), at(19).verdict().incidents.size());
     }
 
+    void aGroupMayBeStuckWithinOneFetch()
+    {
+        // Batches of 400 kB: a fetch of 1 MiB has two whole ones. That of offsets 30 to 39 is corrupt.
+        PartitionBuilder orders;
+        SegmentBuilder& segment = orders.segment();
+        for (int batch = 0; batch < 5; ++batch) {
+            segment.records(10, 40'000);
+        }
+        const auto at = [&orders](std::int64_t offset) {
+            FileMap files = withCommits(orders, {commit(offset)});
+            files.at("orders-0/" + segmentName(0, ".log")).at(1'400'000) ^= std::byte{1};
+            return checkedBroker(files);
+        };
+        const std::string id = "group-may-be-blocked";
+        QCOMPARE(evidence(at(20).only(id), "corruptOffset"), "30");
+        QVERIFY(at(29).has(id) && !at(19).has(id) && !at(30).has(id) && !at(40).has(id));
+        QCOMPARE(at(20).verdict().incidents.size(), at(19).verdict().incidents.size());
+
+        orders.cleanMarker(false).recoveryPoint(0); // so the startup truncates the log there
+        QVERIFY(!at(20).has(id));
+    }
+
     void filesWithoutRecordsToConsume()
     {
         const std::string id = "topic-seems-empty";
