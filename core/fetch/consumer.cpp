@@ -56,8 +56,6 @@ Reception contentOfBatch(Bytes log, const BatchHeader& header, BatchDecoder& dec
     return areValid ? Reception::Accepted : Reception::BadCrc;
 }
 
-/// After a KafkaException, poll() first returns the records that it has. But bytes that only look like a compressed
-/// message of the old formats cause other exceptions.
 bool failsWholePoll(Bytes log, const BatchHeader& header)
 {
     return wrapsMessages(header) && !isRefusedWrapper(log, header) &&
@@ -242,6 +240,12 @@ Reception receptionAt(Bytes log, std::uint64_t position)
     const std::optional<BatchHeader> header = framedBatchAt(log, position);
     BatchDecoder decoder;
     return header ? contentOfBatch(log, *header, decoder) : framingAt(log, position);
+}
+
+bool failsWholePollAt(Bytes log, std::uint64_t position)
+{
+    const std::optional<BatchHeader> header = framedBatchAt(log, position);
+    return header && failsWholePoll(log, *header);
 }
 
 ConsumerEnd consume(ServedLog& log, const FetchRequest& first, const ConsumerSinks& sinks)

@@ -19,6 +19,10 @@ enum class Reception : std::uint8_t {
 
 Reception receptionAt(Bytes log, std::uint64_t position);
 
+/// After a KafkaException, poll() first returns the records that it has. But bytes that only look like a compressed
+/// message of the old formats cause other exceptions.
+bool failsWholePollAt(Bytes log, std::uint64_t position);
+
 struct ConsumedBatch {
     const Segment& segment;
     const BatchHeader& header;

@@ -40,6 +40,12 @@ Text titleOfTransactions(const ConsumerEffects& effects, const TextArg& partitio
 {
     const std::optional<FetchEffect> shown = effects.total(FetchEffect::Kind::ShowsAborted);
     const std::optional<FetchEffect> hidden = effects.total(FetchEffect::Kind::HidesCommitted);
+    if (effects.dependsOnFetchStart) {
+        return sentence(hidden
+                            ? CORE_TEXT("core", "read_committed consumers of %1 can silently skip committed records.")
+                            : CORE_TEXT("core", "read_committed consumers of %1 can get aborted records."),
+                        {partition});
+    }
     if (shown && hidden) {
         return sentence(CORE_TEXT("core", "read_committed consumers of %1 get aborted records (%2) and miss committed "
                                           "ones (%3)."),
@@ -80,6 +86,10 @@ Text effectSentence(const FetchEffect& effect)
         return sentence(CORE_TEXT("core", "A lookup by time misses the records at %1."), {offsets});
     case FetchEffect::Kind::Stops:
         return sentence(CORE_TEXT("core", "Consumers stop with an error at %1."), {offsets});
+    case FetchEffect::Kind::Drops:
+        return sentence(CORE_TEXT("core", "Consumers that read this batch can miss %1."), {offsets});
+    case FetchEffect::Kind::Derails:
+        return sentence(CORE_TEXT("core", "After %1, a consumer can loop or get OFFSET_OUT_OF_RANGE."), {offsets});
     case FetchEffect::Kind::ShowsAborted:
         return {{CORE_TEXT_N("core", "read_committed consumers get %n aborted records within %1."),
                  "read_committed consumers get %n aborted record at %1."},
@@ -102,6 +112,12 @@ std::vector<Text> effectSentences(const ConsumerEffects& effects)
             sentences.push_back(effectSentence(*all));
         }
     }
+    if (effects.failsWholePoll) {
+        sentences.push_back(sentence(CORE_TEXT("core", "The Java consumer can stop up to max.poll.records earlier.")));
+    }
+    if (effects.dependsOnFetchStart) {
+        sentences.push_back(sentence(CORE_TEXT("core", "That number depends on where their fetches start.")));
+    }
     if (effects.isPartial) {
         sentences.push_back(sentence(CORE_TEXT("core", "Only the intact parts of the segment were simulated.")));
     }
@@ -116,10 +132,15 @@ Text titleOfIndexEffects(const ConsumerEffects& effects, const TextArg& partitio
 {
     // Only a fetch that starts at a wrong entry is misled, so a consumer can also pass unharmed.
     if (const std::optional<FetchEffect> skips = effects.total(FetchEffect::Kind::Skips)) {
-        return {{CORE_TEXT_N("core", "Consumers of %1 can silently skip up to %n records in segment %2."),
-                 "Consumers of %1 can silently skip %n record in segment %2."},
-                {partition, arg::offset(segment.value)},
-                skips->records};
+        const Sentence onlySkips{
+            CORE_TEXT_N("core", "Consumers of %1 can silently skip up to %n records in segment %2."),
+            "Consumers of %1 can silently skip %n record in segment %2."};
+        const Sentence alsoStops{
+            CORE_TEXT_N("core", "Consumers of %1 can silently skip up to %n records in segment %2, or get stuck."),
+            "Consumers of %1 can silently skip %n record in segment %2, or get stuck."};
+        const bool canStop =
+            effects.first(FetchEffect::Kind::Fails) != nullptr || effects.first(FetchEffect::Kind::Stalls) != nullptr;
+        return {canStop ? alsoStops : onlySkips, {partition, arg::offset(segment.value)}, skips->records};
     }
     if (Text title = titleOfTransactions(effects, partition); !title.empty()) {
         return effects.delayedFrom
@@ -136,10 +157,30 @@ Text titleOfIndexEffects(const ConsumerEffects& effects, const TextArg& partitio
     return {};
 }
 
+Text titleOfWrongOffsets(const ConsumerEffects& effects, const TextArg& partition)
+{
+    const FetchEffect* const derailed = effects.first(FetchEffect::Kind::Derails);
+    std::optional<FetchEffect> missed = effects.total(FetchEffect::Kind::Drops);
+    if (!missed && derailed != nullptr) {
+        return sentence(CORE_TEXT("core", "Consumers of %1 can get stuck at offset %2, or skip records."),
+                        {partition, arg::offset(derailed->from.value)});
+    }
+    missed = missed ? missed : effects.total(FetchEffect::Kind::Skips);
+    if (!missed) {
+        return titleOfLogEffects(effects, partition);
+    }
+    return sentence(derailed != nullptr ? CORE_TEXT("core", "Consumers of %1 can silently skip %2, or get stuck there.")
+                                        : CORE_TEXT("core", "Consumers of %1 can silently skip %2."),
+                    {partition, fetchedOffsets(*missed)});
+}
+
 const FetchEffect* effectOnArrival(const ConsumerEffects& effects)
 {
     const FetchEffect* first = effects.first(FetchEffect::Kind::Stops);
     for (const FetchEffect& each : effects.ranges) {
+        if (each.kind == FetchEffect::Kind::Drops || each.kind == FetchEffect::Kind::Derails) { // it accepts that batch
+            continue;
+        }
         // Since Kafka 4.1, a fetch from inside the batch before fails too. A consumer that arrives has read that batch.
         const bool leadsUpToStop = first != nullptr && each.kind != FetchEffect::Kind::Skips && each.to >= first->from;
         if (first == nullptr || (each.from < first->from && !leadsUpToStop)) {

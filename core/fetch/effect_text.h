@@ -17,6 +17,8 @@ Text titleOfIndexEffects(const ConsumerEffects& effects, const TextArg& partitio
 /// `leader` names the broker that has these bytes, if other replicas are intact.
 Text titleOfLogEffects(const ConsumerEffects& effects, const TextArg& partition,
                        const std::optional<TextArg>& leader = {});
+/// The headline for a valid batch with a wrong base offset. Empty if no consumer skips or stops because of it.
+Text titleOfWrongOffsets(const ConsumerEffects& effects, const TextArg& partition);
 /// What a consumer that arrives at corrupt bytes meets first; null if nothing.
 const FetchEffect* effectOnArrival(const ConsumerEffects& effects);
 

@@ -40,6 +40,10 @@ std::string_view fetchEffectName(FetchEffect::Kind kind)
         return "missed-by-time";
     case FetchEffect::Kind::Stops:
         return "stops";
+    case FetchEffect::Kind::Drops:
+        return "drops";
+    case FetchEffect::Kind::Derails:
+        return "derails";
     case FetchEffect::Kind::ShowsAborted:
         return "shows-aborted";
     case FetchEffect::Kind::HidesCommitted:

@@ -8,6 +8,7 @@
 
 #include "core/fetch/consumer.h"
 #include "core/fetch/intact_headers.h"
+#include "core/fetch/wrong_base_offset.h"
 #include "core/segment/batch_finder.h"
 #include "core/segment/walk_order.h"
 
@@ -139,6 +140,9 @@ private:
         walkedTo_ = position;
         const bool hasKnownMagic = header.magic >= 0 && header.magic <= 2; // no CRC covers it
         if (!batch.crcValid() || !hasKnownMagic || faults_.misnumbered.contains(position)) {
+            if (batch.crcValid() && hasKnownMagic && !isInCorruptBytes_) {
+                arriveAtMisnumbered(header);
+            }
             beginCorruptBytes(position);
             // Offsets behind the batch can have been compacted away, and passing over those is no skip.
             const bool tellsItsEnd = !header.isLegacy() && !faults_.misnumbered.contains(position) &&
@@ -157,6 +161,31 @@ private:
         hasServedBatch_ = header.lastOffset >= log_.bounds().start;
         return canGoOn();
     }
+
+    void arriveAtMisnumbered(const BatchHeader& header)
+    {
+        const Bytes bytes = files_.log.bytes();
+        const auto position = static_cast<std::uint64_t>(header.pos.value);
+        const bool hasOwnInnerOffsets = header.magic == 0 && header.codec() != CodecId::None;
+        if (hasOwnInnerOffsets || checkedReception(bytes, position) != Reception::Accepted) {
+            return;
+        }
+
+        // Its length is only a lower bound for its end, because compaction can have left a gap before it.
+        Offset to = next_ + (header.nextOffset() - firstOffsetOf(bytes, header));
+        const std::optional<BatchHeader> following = wholeEntryAt(bytes, header.end());
+        if (following && seemsToBeOwn(*following) && !faults_.misnumbered.contains(header.end())) {
+            to = firstOffsetOf(bytes, *following);
+        }
+        if (next_ < to && to <= end_) {
+            const MisnumberedBatch batch{
+                .header = header, .from = next_, .to = to, .segmentEnd = end_, .logEnd = logEnd()};
+            addEffectsOfArrival(effectsOfBytesAt(position), bytes, batch);
+            missedBelow_ = std::max(to, endOfOffsetsMissedBehind(bytes, batch));
+        }
+    }
+
+    Offset logEnd() const { return std::max(end_, log_.bounds().end); }
 
     bool takeRange(const DamagedRange& range)
     {
@@ -179,6 +208,7 @@ private:
 
         if (hasServedBatch_ && reception != Reception::Accepted && reception != Reception::Incomplete) {
             effects.add({.kind = FetchEffect::Kind::Stops, .from = next_, .to = next_ + 1});
+            effects.failsWholePoll = effects.failsWholePoll || failsWholePollAt(files_.log.bytes(), position);
         }
         // The broker appends behind a corrupt end of the log, where its searches do not find the new batches.
         if (segment_.isActive() && !faults_.absentNext && next_ >= end_ && reception != Reception::Accepted) {
@@ -297,7 +327,9 @@ private:
         if (*first <= next_) {
             return std::nullopt;
         }
-        const Offset endOfSkipped = std::min(*first, std::max(end_, log_.bounds().end));
+        // Only a wrong base offset lies beyond the log, and the end of the response takes the consumer back from there.
+        const bool comesBack = *first > logEnd() && missedBelow_ > next_;
+        const Offset endOfSkipped = comesBack ? missedBelow_ : std::min(*first, logEnd());
         return FetchEffect{.kind = FetchEffect::Kind::Skips, .resumesAt = *first, .records = endOfSkipped - next_};
     }
 
@@ -348,6 +380,7 @@ private:
     Offset corruptBelow_;                           // a bound for their offsets
     std::uint64_t intactFrom_ = 0;                  // the first batch behind them
     std::optional<std::uint64_t> mayBeShiftedFrom_; // until an index entry behind them proves right
+    Offset missedBelow_;                            // because of the latest wrong base offset
 
     // The search for next_.
     SearchStart start_;

@@ -92,12 +92,27 @@ Offset firstFetchableOffset(ServedLog& log, Offset from)
 std::optional<CommittedRead> readAsCommitted(ServedLog& log, const CommittedRange& range)
 {
     MarkerComparison comparison(range);
-    const ConsumerEnd end = consume(log, {.offset = range.from, .readCommitted = true},
+    const ConsumerEnd end = consume(log, {.offset = range.from, .readCommitted = true, .maxBytes = range.fetchBytes},
                                     {.batch = [&](const ConsumedBatch& batch) { return comparison.take(batch); }});
     if (!log.isReliable() || comparison.hasOverflowed()) {
         return std::nullopt;
     }
     return std::move(comparison).finish(end);
+}
+
+std::optional<ConsumerEffects> readWithSmallFetches(ServedLog log, const Segment& segment, CommittedRange range)
+{
+    constexpr std::uint64_t kFetchesInSegment = 4096;
+    range.fetchBytes = segment.log.size / kFetchesInSegment + 1; // a response has at least one batch
+    std::optional<CommittedRead> read = readAsCommitted(log, range);
+    if (!read || !read->isComplete || !read->effects.isHarmful()) {
+        return std::nullopt;
+    }
+    read->effects.dependsOnFetchStart = true;
+    for (FetchEffect& each : read->effects.ranges) {
+        each.isExact = false;
+    }
+    return std::move(read->effects);
 }
 
 std::optional<ConsumerEffects> readIntactPartsAsCommitted(ServedLog& log, std::span<const CommittedRange> intact)

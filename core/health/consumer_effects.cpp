@@ -269,10 +269,12 @@ private:
         if (effects.isPartial && !effects.isHarmful()) { // the harm may lie in what was left out
             return;
         }
-        const FetchEffect* missed = effects.first(FetchEffect::Kind::Skips);
-        missed = missed != nullptr ? missed : effects.first(FetchEffect::Kind::HidesCommitted);
-        if (missed != nullptr && replica_.groupsFrom) {
-            effects.groups = replica_.groupsFrom(missed->endOfRecords());
+        for (const FetchEffect::Kind kind : kEffectsWorstFirst) {
+            const FetchEffect* const missed = effects.first(kind);
+            if (missed != nullptr && missed->missesRecords() && replica_.groupsFrom) {
+                effects.groups = replica_.groupsFrom(missed->endOfRecords());
+                break;
+            }
         }
         const auto shared = std::make_shared<const ConsumerEffects>(std::move(effects));
         for (Finding* const finding : findings) {
@@ -314,6 +316,7 @@ private:
             const auto distance = [at = position](const Finding* each) { return distanceFromPlaces(*each, at); };
             ConsumerEffects& all = byFinding[*std::ranges::min_element(problems.log, {}, distance)];
             all.stopsAtCrc = all.stopsAtCrc || ofPlace.stopsAtCrc;
+            all.failsWholePoll = all.failsWholePoll || ofPlace.failsWholePoll;
             for (const FetchEffect& each : ofPlace.ranges) {
                 all.add(each);
             }
@@ -357,6 +360,9 @@ private:
         } else if (std::optional<CommittedRead> read = readAsCommitted(log_, range);
                    read && (read->isComplete || read->effects.first(FetchEffect::Kind::Stalls) != nullptr)) {
             effects = std::move(read->effects);
+            if (!effects->isHarmful()) {
+                effects = readWithSmallFetches(log_, segment, range).value_or(*effects);
+            }
         }
         if (effects) {
             noteOpenTransaction(*effects);
@@ -417,6 +423,20 @@ void dropGroupsThatSkip(std::vector<Finding>& findings)
     });
 }
 
+/// A group before corrupt bytes is not stuck if no consumer stops at them, as when the startup removes them.
+void dropGroupsThatMeetNoStop(std::vector<Finding>& findings)
+{
+    std::set<std::optional<Offset>> stopping; // segments
+    for (const Finding& finding : findings) {
+        if (finding.consumers != nullptr && finding.consumers->first(FetchEffect::Kind::Stops) != nullptr) {
+            stopping.insert(finding.segment);
+        }
+    }
+    std::erase_if(findings, [&stopping](const Finding& finding) {
+        return kPossiblyStuckGroup.contains(finding.id) && !stopping.contains(finding.segment);
+    });
+}
+
 Text groupsToReadAgain(const std::vector<std::string>& groups)
 {
     if (groups.empty()) {
@@ -439,6 +459,7 @@ void addConsumerEffects(std::vector<Finding>& findings, const ServedReplica& rep
         EffectFinder(std::move(problems), replica, context).run();
         dropGroupsThatSkip(findings);
     }
+    dropGroupsThatMeetNoStop(findings);
 }
 
 Text consumersText(const Finding& finding)
@@ -448,7 +469,7 @@ Text consumersText(const Finding& finding)
     }
     if (finding.has(Trait::TxnIndex) && !finding.consumers->isHarmful()) {
         return sentence(CORE_TEXT("core", "A consumer that reads through the segment with the default fetch size gets "
-                                          "the right records. Other fetches were not simulated."));
+                                          "the right records. Not all other fetches were simulated."));
     }
 
     // rateHarmlessIndexes() has the reasons for which an index that misleads nobody now still counts as wrong.

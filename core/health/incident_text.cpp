@@ -55,8 +55,6 @@ constexpr auto kFamilyTitles = std::to_array<FamilyTitle>({
     {Trait::LeaderEpochs, Severity::Wrong, CORE_TEXT("core", "Replicas of {dir} can diverge after a leader change.")},
 });
 
-constexpr const char* kWrongOffsetsTitle = CORE_TEXT("core", "The broker serves a batch of {dir} with wrong offsets.");
-
 bool stopsStartup(std::optional<BrokerEffect> effect)
 {
     return effect && *effect <= BrokerEffect::DirOffline;
@@ -66,6 +64,16 @@ std::string_view partitionNameOf(const Finding& finding)
 {
     const std::string_view dir = finding.partition();
     return dir.substr(dir.rfind('/') + 1);
+}
+
+std::optional<Text> wrongOffsetsTitle(const Finding& finding)
+{
+    const TextArg partition = arg::path(std::string(partitionNameOf(finding)));
+    const bool hasConsumers = finding.consumers != nullptr && !partitionNameOf(finding).starts_with(kOffsetsTopic);
+    if (Text title = hasConsumers ? titleOfWrongOffsets(*finding.consumers, partition) : Text(); !title.empty()) {
+        return title;
+    }
+    return boundText({CORE_TEXT("core", "The broker serves a batch of {dir} with wrong offsets.")}, finding);
 }
 
 /// The consequence that the finding's row in the catalogue states, if it applies.
@@ -99,7 +107,7 @@ std::optional<Text> catalogueTitleWithEffects(const FindingAt& at, const Inciden
         return general;
     }
     if (kOffsetsOutOfOrder.contains(finding.id)) {
-        return boundText({kWrongOffsetsTitle}, finding);
+        return wrongOffsetsTitle(finding);
     }
     const Text effect = variant == "only-text" ? titleOfLogEffects(*finding.consumers, partition) : Text();
     return effect.empty() ? general : sentence(CORE_TEXT("core", "%1 %2"), {arg::text(*general), arg::text(effect)});
@@ -197,11 +205,10 @@ std::optional<Text> familyTitle(const Finding& cause)
         return boundText({CORE_TEXT("core", "The broker will stop serving the records of {dir}.")}, cause);
     }
     if (cause.has(Trait::CorruptHeader) && isAtLeast(cause.severity, Severity::Degraded)) {
-        const bool isBaseOffset = cause.evidence.find("expectedBaseOffset").has_value();
-        return boundText({isBaseOffset
-                              ? kWrongOffsetsTitle
-                              : CORE_TEXT("core", "The broker serves a batch of {dir} with a wrong leader epoch.")},
-                         cause);
+        if (cause.evidence.find("expectedBaseOffset")) {
+            return wrongOffsetsTitle(cause);
+        }
+        return boundText({CORE_TEXT("core", "The broker serves a batch of {dir} with a wrong leader epoch.")}, cause);
     }
     // A time index that misleads lookups keeps its general title, which also covers retention.
     const bool isSimulated =
@@ -219,7 +226,13 @@ std::optional<Text> familyTitle(const Finding& cause)
     const auto* const row = std::ranges::find_if(kFamilyTitles, [&](const FamilyTitle& each) {
         return cause.has(each.family) && isAtLeast(cause.severity, each.severity);
     });
-    return row == kFamilyTitles.end() ? std::nullopt : boundText({row->title}, cause);
+    std::optional<Text> general = row == kFamilyTitles.end() ? std::nullopt : boundText({row->title}, cause);
+    // An index that can lose records later may stop consumers already.
+    const std::optional<Text> effect = misleadsFetches(cause) ? simulatedIndexTitle(cause) : std::nullopt;
+    if (general && effect) {
+        return sentence(CORE_TEXT("core", "%1 %2"), {arg::text(*general), arg::text(*effect)});
+    }
+    return general;
 }
 
 /// What log recovery discards of the cause's partition. The title of an incident about replicas, about a broker that
@@ -317,7 +330,8 @@ bool effectsAddToTitle(const Finding& cause)
     if (cause.consumers == nullptr || stopsStartup(cause.effect)) {
         return false;
     }
-    return !cause.has(Trait::CorruptLog) || cause.consumers->first(FetchEffect::Kind::Skips) != nullptr;
+    return !cause.has(Trait::CorruptLog) || cause.consumers->failsWholePoll ||
+           cause.consumers->first(FetchEffect::Kind::Skips) != nullptr;
 }
 
 /// What the broker does about it, unless the title has said that already.

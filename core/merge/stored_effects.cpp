@@ -35,8 +35,10 @@ std::shared_ptr<const ConsumerEffects> storedConsumerEffects(const JsonNode& jso
         return nullptr;
     }
     ConsumerEffects effects{.stopsAtCrc = untrusted::isTrue(json["stopsAtCrc"]),
+                            .failsWholePoll = untrusted::isTrue(json["failsWholePoll"]),
                             .delayedFrom = untrusted::offsetOf(json["delayedFrom"]),
-                            .isPartial = untrusted::isTrue(json["partial"])};
+                            .isPartial = untrusted::isTrue(json["partial"]),
+                            .dependsOnFetchStart = untrusted::isTrue(json["dependsOnFetchStart"])};
     for (const JsonNode& each : untrusted::elementsOf(json["effects"])) {
         const std::optional<FetchEffect> effect = storedEffect(each);
         if (!effect) {

@@ -7,6 +7,7 @@
 #include "core/base/escape.h"
 #include "core/fetch/fetch_effect.h"
 #include "core/health/log_answers/recent_deletions.h"
+#include "core/offsets/affected_json.h"
 
 namespace core {
 
@@ -105,7 +106,13 @@ void writeConsumerEffects(JsonWriter& json, const ConsumerEffects& effects)
     json.endArray();
 
     json.member("stopsAtCrc", effects.stopsAtCrc);
+    if (effects.failsWholePoll) {
+        json.member("failsWholePoll", true);
+    }
     json.member("partial", effects.isPartial);
+    if (effects.dependsOnFetchStart) {
+        json.member("dependsOnFetchStart", true);
+    }
     json.member("delayedFrom", valueOf(effects.delayedFrom));
     json.key("groups").beginArray();
     for (const std::string& group : effects.groups) {
@@ -193,6 +200,9 @@ void writeLoss(JsonWriter& json, const Loss& loss)
 
     json.key("partitions").beginArray();
     for (const PartitionLoss& partition : loss.partitions) {
+        if (std::ranges::none_of(kFigures, [&](const Figure& each) { return (partition.*each.second).count > 0; })) {
+            continue;
+        }
         json.beginObject();
         json.member("partition", escapeName(partition.partition));
         for (const auto& [name, kind] : kFigures) {
@@ -226,6 +236,9 @@ void writeVerdict(JsonWriter& json, const Verdict& verdict)
     json.member("sentence", english(startup.lossSentence));
     writeLoss(json, verdict.loss);
     json.endObject();
+    if (!verdict.affected().partitions.empty()) {
+        json.key("affected").raw(affectedToJson(verdict.affected()));
+    }
     json.key("readers").beginObject();
     json.member("findings", startup.misleading);
     json.member("sentence", english(startup.consumersSentence));

@@ -92,6 +92,10 @@ bool isBorneOut(const Json& effect, qint64 offset, const QJsonObject& recording)
                             [offset](const QJsonValue& each) { return each[u"offset"].toInteger() == offset; });
     }
 
+    if (kind == "drops" || kind == "derails") { // whether they happen depends on where a response ends
+        return recording[u"faults"].toArray().last().toObject().value(u"kind").toString() == u"log-baseoffset";
+    }
+
     constexpr int kUncommitted = 0; // both with the default fetch size
     constexpr int kCommitted = 2;
     const QJsonValue read = recording[u"java"][kind == "stops" ? kUncommitted : kCommitted];
@@ -138,6 +142,7 @@ private Q_SLOTS:
     {
         QTest::addColumn<QString>("expected");
         QTest::newRow("4.4.0-seed84/053-txn-log-text") << "Consumers of case053-0 cannot get past offset 454.";
+        QTest::newRow("4.4.0-seed82/070-open-log-magic") << R"("failsWholePoll":true)";
         QTest::newRow("4.4.0-seed84/014-old-log-text") << "no batch. Consumers of case014-0 fail at offset 115.";
         QTest::newRow("4.4.0-seed84/018-oldgzip-log-baseoffset") << R"("resumesAt":1099511628324)";
         QTest::newRow("4.4.0-seed84/021-snappy-timeindex-offset+log-length") << R"("missed-by-time")";
@@ -148,6 +153,62 @@ private Q_SLOTS:
         QFETCH(const QString, expected);
         const std::string answer = checkOfSample(QTest::currentDataTag()).dump();
         QVERIFY2(test::mentions(answer, expected.toStdString()), answer.c_str());
+    }
+
+    void aWrongBaseOffsetNamesWhatCanBeMissed()
+    {
+        const std::string dir = test::fixture("fetches/high-base-offset") + "/high-base-offset/data";
+        const Json answer = runCli({"check", dir, "--json", "--config", "retention.ms=-1"}).json();
+        QVERIFY(titleOfIncident(answer).contains(u"skip offsets 175 to 339, or get stuck"));
+
+        // As recorded: one too high, and beyond the log end in a closed and in the active segment.
+        for (const auto& [name, missed] :
+             {std::pair("025-compacted-log-baseoffset", u"skip offset 82."),
+              std::pair("043-plain-index-foreign+log-baseoffset", u"skip offsets 294 to 379"),
+              std::pair("062-compacted-log-baseoffset", u" to 436, or get stuck")}) {
+            const QString title = titleOfIncident(checkOfSample(std::string("4.4.0-seed1/") + name));
+            QVERIFY2(title.contains(QStringView(missed)), qPrintable(title));
+        }
+    }
+
+    void theTitleOfAnIndexNamesAStop()
+    {
+        for (const char* const name : {"case038", "case052"}) {
+            const std::string dir = test::fixture("fetches/stopping-indexes") + "/stopping-indexes/" + name;
+            const QString title = titleOfIncident(runCli({"check", dir, "--json", "--config=retention.ms=-1"}).json());
+            QVERIFY2(title.contains(u"get stuck"), qPrintable(title));
+        }
+    }
+
+    void anIndexCanMisleadOnlySmallFetches()
+    {
+        // With fetches of 2 KiB the Java consumer missed offsets 252 to 257, and with 1 MiB none.
+        const test::Json answer = checkOfSample("4.4.0-seed1/013-txn-txnindex-last");
+        QVERIFY(titleOfIncident(answer).contains(u"can silently skip committed records"));
+        const Json effects = test::causeOf(answer["incidents"][0], answer).at("consumers").at("effects");
+        QVERIFY(std::any_of(effects.begin(), effects.end(), [](const Json& each) {
+            return each["kind"] == "hides-committed" && each["firstOffset"] <= 252 && each["lastOffset"] >= 257;
+        }));
+    }
+
+    void aLookupByTimeEndsAtTheHighWatermark()
+    {
+        const auto lookUp = [](const test::ScratchCopy& logDir, int highWatermark) {
+            logDir.write("replication-offset-checkpoint", "0\n1\norders 0 " + std::to_string(highWatermark) + '\n');
+            return runCli({"find", logDir.path + "/orders-0", "--timestamp", "1", "--json"}).json();
+        };
+        const test::ScratchCopy replica(test::fixture("drills/healthy") + "/kafka-1");
+        QCOMPARE(lookUp(replica, 1)["brokerOffset"], Json(0));
+        const Json withheld = lookUp(replica, 0);
+        QVERIFY(withheld["brokerOffset"].is_null() && withheld["offset"] == 0 && withheld["indexWrong"] == false);
+
+        // After a crash, the checkpoint is only a lower bound.
+        std::filesystem::remove(replica.path + "/.kafka_cleanshutdown");
+        const Json doubtful = lookUp(replica, 0);
+        QVERIFY(doubtful["brokerOffset"] == 0 && test::mentions(doubtful["notes"].dump(), "high watermark"));
+
+        const test::ScratchCopy onlyReplica(demoLogDir());
+        QCOMPARE(lookUp(onlyReplica, 0)["brokerOffset"], Json(0));
     }
 
     void whatWasNotSimulatedIsCalledUnknown()
