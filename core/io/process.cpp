@@ -18,7 +18,11 @@ sigset_t stopSignals()
     sigset_t signals;
     sigemptyset(&signals);
     for (const int signal : {SIGINT, SIGTERM, SIGHUP}) {
-        sigaddset(&signals, signal);
+        // Linux queues a blocked signal even if it is ignored, as SIGHUP is under nohup.
+        struct sigaction inherited = {};
+        if (::sigaction(signal, nullptr, &inherited) != 0 || inherited.sa_handler != SIG_IGN) {
+            sigaddset(&signals, signal);
+        }
     }
     return signals;
 }

@@ -23,7 +23,8 @@ std::size_t columnsOf(int stream);
 
 /// A closed pipe or a file that gets too large then makes the write fail, instead of ending the process.
 void ignoreWriteSignals();
-/// Blocks or unblocks SIGINT, SIGTERM and SIGHUP, for this thread and those that it starts later.
+/// Blocks or unblocks SIGINT, SIGTERM and SIGHUP, for this thread and those that it starts later. One that the process
+/// ignores stays ignored.
 void holdStopSignals(bool held);
 /// Waits for one of these signals, which must be held.
 bool waitForStopSignal();

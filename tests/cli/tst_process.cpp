@@ -79,6 +79,7 @@ private Q_SLOTS:
     void aPipeThatClosesEndsQuietly();
     void controlCStopsAtOnce_data();
     void controlCStopsAtOnce();
+    void anIgnoredSignalStaysIgnored();
     void outputThatCannotBeWritten();
     void oddFilesGiveOneSentence();
     void aForbiddenFileIsNoProblemOfTheData();
@@ -152,6 +153,15 @@ void TestProcess::controlCStopsAtOnce()
     QVERIFY(process.waitForFinished(10'000));
     QCOMPARE(process.exitStatus(), QProcess::NormalExit);
     QCOMPARE(process.exitCode(), 130);
+}
+
+void TestProcess::anIgnoredSignalStaysIgnored()
+{
+    // The full pipe keeps the program alive until the signals are sent, and far more than a pipe holds is read after.
+    const ProcessRun run = runShell("trap '' HUP INT; exec < <(exec " + kProgram + " dump --print-data-log " + big_ +
+                                    "/00000000000000000000.log); read; kill -HUP $!; kill -INT $!; "
+                                    "head -c 5000000 | wc -c");
+    QCOMPARE(run.out.trimmed(), QByteArray("5000000"));
 }
 
 void TestProcess::outputThatCannotBeWritten()
