@@ -90,7 +90,7 @@ std::optional<FileSystem> fileSystemOnThisHost(const Case& subject, const std::s
     const std::optional<DiskSpace> space = spaceAt(path);
     const std::optional<PathStatus> status = statusOf(path);
     const std::optional<std::uint64_t> used = usedBytesAt(path);
-    if (!space || !status || !used) {
+    if (!space || !space->tellsFreeSpace || !status || !used) {
         return std::nullopt;
     }
     FileSystem fileSystem{.id = std::to_string(status->device),
@@ -153,13 +153,8 @@ std::optional<FileSystem> fileSystemForStartup(const Case& subject, std::size_t 
         return fileSystemInManifest(*manifest, subject.logDirs()[logDir]);
     }
 
-    // A mounted image has no free blocks, which says nothing about the broker.
     const std::optional<std::string> path = subject.logDirs()[logDir].directory->diskPath();
-    const std::optional<DiskSpace> space = path ? spaceAt(*path) : std::nullopt;
-    if (!space || space->readOnly) {
-        return std::nullopt;
-    }
-    return fileSystemOnThisHost(subject, *path);
+    return path ? fileSystemOnThisHost(subject, *path) : std::nullopt;
 }
 
 std::uint64_t bytesNeededToStart(const FileSystem& fileSystem)

@@ -9,7 +9,7 @@ namespace core {
 std::optional<FileSystem> fileSystemOf(const Case& subject, std::size_t logDir);
 
 /// Returns the file system on which a broker would start with these files: the one that the collector has recorded, or
-/// else the one that they lie on, even if they are a copy. Nothing for an archive or a read-only mount.
+/// else the one that they lie on, even if they are a copy. Nothing for an archive or a mounted image.
 std::optional<FileSystem> fileSystemForStartup(const Case& subject, std::size_t logDir);
 
 /// Returns the free space below which a file system counts as full.

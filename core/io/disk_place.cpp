@@ -12,12 +12,13 @@ namespace core {
 Result<DiskPlace> diskPlaceOf(const std::string& path)
 {
     const std::optional<PathStatus> status = statusOf(path);
-    const std::optional<std::uint64_t> room = status ? freeBytesAt(path) : std::nullopt;
+    const std::optional<DiskSpace> room = status ? spaceAt(path) : std::nullopt;
     if (!room) {
         return ioError("access", path, errno);
     }
     constexpr std::uint32_t kPermissions = 0777;
-    return DiskPlace{status->uid, status->mode & kPermissions, *room};
+    const std::uint64_t freeBytes = room->tellsFreeSpace ? room->freeBytes : DiskPlace().freeBytes;
+    return DiskPlace{status->uid, status->mode & kPermissions, freeBytes};
 }
 
 std::optional<DiskPlace> placeOf(const Directory& logDir)

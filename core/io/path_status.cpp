@@ -30,6 +30,20 @@ constexpr OddSystem kOddSystems[] = {
     {0x482b, "hfsplus"}, {0x786f4256, "vboxsf"},   {0xbacbacbc, "vmhgfs"}, {0x15013346, "udf"},
 };
 
+/// An overlay that is read-only has the figures of an image below it.
+constexpr OddSystem kImageSystems[] = {
+    {0x73717368, "squashfs"}, {0xe0f5e1e2, "erofs"}, {0x9660, "iso9660"},     {0x15013346, "udf"},
+    {0x28cd3d45, "cramfs"},   {0x7275, "romfs"},     {0x794c7630, "overlay"},
+};
+
+/// For a read-only mount. FUSE and the network hide what they serve, but a full disk usually has inodes left.
+bool isMountedImage(const std::string& path, const struct statvfs& status)
+{
+    const std::uint32_t magic = fileSystemAt(path).value_or(0);
+    const bool servesImage = withoutAtomicRename(magic) != nullptr && status.f_bfree == 0 && status.f_ffree == 0;
+    return servesImage || std::ranges::count(kImageSystems, magic, &OddSystem::magic) > 0;
+}
+
 PathStatus statusFrom(const struct stat& status)
 {
     const auto ms = [](const timespec& time) { return std::int64_t{time.tv_sec} * 1000 + time.tv_nsec / 1'000'000; };
@@ -115,8 +129,12 @@ std::optional<DiskSpace> spaceAt(const std::string& path)
     if (::statvfs(path.c_str(), &status) != 0) {
         return std::nullopt;
     }
-    return DiskSpace{std::uint64_t{status.f_bavail} * status.f_frsize, std::uint64_t{status.f_blocks} * status.f_frsize,
-                     (status.f_flag & ST_RDONLY) != 0};
+    const bool readOnly = (status.f_flag & ST_RDONLY) != 0;
+    return DiskSpace{.freeBytes = std::uint64_t{status.f_bavail} * status.f_frsize,
+                     .capacityBytes = std::uint64_t{status.f_blocks} * status.f_frsize,
+                     .readOnly = readOnly,
+                     .tellsFreeSpace = status.f_blocks > 0 && !(readOnly && isMountedImage(path, status)),
+                     .freeInodes = status.f_files > 0 ? std::optional<std::uint64_t>(status.f_favail) : std::nullopt};
 }
 
 std::optional<std::uint64_t> freeBytesAt(const std::string& path)

@@ -43,6 +43,10 @@ struct DiskSpace {
     std::uint64_t freeBytes = 0; // that a user without privileges can still write
     std::uint64_t capacityBytes = 0;
     bool readOnly = false;
+    /// False for a mounted image, which is always full, and for a file system that states no size. A read-only mount
+    /// of a real disk has that disk's figures.
+    bool tellsFreeSpace = true;
+    std::optional<std::uint64_t> freeInodes = {}; // nothing if they are allocated on demand, as by Btrfs
 };
 /// Of the file system of `path`.
 std::optional<DiskSpace> spaceAt(const std::string& path);

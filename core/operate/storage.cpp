@@ -180,7 +180,7 @@ StorageDir storageDirOf(const std::shared_ptr<const Directory>& directory, const
     // partitions in the same folder share this StorageDir.
     if (const std::optional<std::string> path = directory->diskPath()) {
         dir.directory = diskDirectory(*path, directory->hasRootFiles()); // a lone partition hides its siblings
-        if (const std::optional<DiskSpace> space = spaceAt(*path)) {
+        if (const std::optional<DiskSpace> space = spaceAt(*path); space && space->tellsFreeSpace) {
             dir.freeBytes = static_cast<std::int64_t>(space->freeBytes);
             dir.capacityBytes = static_cast<std::int64_t>(space->capacityBytes);
             dir.device = statusOf(*path).value_or(PathStatus{}).device;

@@ -57,7 +57,7 @@ public:
         if (identity_.openError && mayUse(kMetaPropertiesFile, Access::Read)) {
             throw Error(*identity_.openError);
         }
-        if (context_.options.place) {
+        if (context_.options.place && context_.options.place->freeBytes != DiskPlace().freeBytes) { // else unknown
             context_.freeBytes = context_.options.place->freeBytes;
         }
         checkIdentity();
