@@ -24,7 +24,8 @@ set(SEGLENS_UNSANITIZED_TESTS ui.* bench.* simulator.* cli.* root.cli.*)
 set(SEGLENS_ROOT_TESTS
   "cli.collector rootRecordsTheOwnerOfTheFiles"
   "cli.full_disk aRemovedReplicaIsNotAskedBack aRestoreIsOnlyOfferedIfItFits serverLogsGoBeforeAnyReplica
-    aLoggedFullDiskIsHistoryOnceTheBrokersOwnDiskHasRoom"
+    aLoggedFullDiskIsHistoryOnceTheBrokersOwnDiskHasRoom aReadOnlyMountShowsAFullDisk aFileSystemWithoutFiguresIsNotFull
+    anUndoBeginsOnlyIfItFits"
   "cli.origin_steps filesAreNotGivenBackToRoot"
   "cli.owners everyDeploymentGetsTheSameRepair aSegmentThatRootWroteIsFoundAndReturned
     aStickyDirectoryIsRefusedBeforeAnyChange aPodUndoesARenameOfAFileWhoseTimeItCannotRestore

@@ -9,6 +9,7 @@
 #include "core/change/change_store.h"
 #include "core/change/executor.h"
 #include "core/change/preflight.h"
+#include "core/change/undo_room.h"
 #include "core/io/path.h"
 
 namespace core {
@@ -87,9 +88,12 @@ Result<ChangeRecord> undo(const std::string& pathOrJournal, const std::string& b
     std::vector<GroupMember>& all = members.value();
     std::ranges::reverse(all);
     std::stable_partition(all.begin(), all.end(), [&](const GroupMember& each) { return each.path != path.value(); });
-    auto changes = verifiedChanges(std::move(all), State::Undone, objectionToUndo, locks, context);
+    auto changes = verifiedChanges(all, State::Undone, objectionToUndo, locks, context);
     if (!changes) {
         return changes.error();
+    }
+    if (const std::optional<Text> noRoom = whyNoRoomForUndo(all)) {
+        return refusalOf(*noRoom);
     }
     for (OpenChange& change : changes.value()) {
         if (change.journal.state != State::Undone) {
@@ -149,6 +153,8 @@ Result<ChangeOutlook> outlookOf(const std::string& journalPath, const RunContext
     Result<ChangeOutlook> outlook = outlookByFiles(members, context);
     if (outlook && locked) {
         outlook.value().undo = locked;
+    } else if (outlook && !outlook.value().undo) {
+        outlook.value().undo = whyNoRoomForUndo(members);
     }
     return outlook;
 }

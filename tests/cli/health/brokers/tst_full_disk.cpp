@@ -25,12 +25,12 @@ bool canMount = false;
 /// Moves a folder onto a file system of its own.
 class SmallDisk {
 public:
-    explicit SmallDisk(const std::string& folder)
+    explicit SmallDisk(const std::string& folder, const char* type = "tmpfs")
         : path_(fs::absolute(folder))
     {
         fs::rename(path_, "before");
         fs::create_directory(path_);
-        isMounted_ = ::mount("tmpfs", path_.c_str(), "tmpfs", 0, "size=256m") == 0;
+        isMounted_ = ::mount(type, path_.c_str(), type, 0, "size=256m") == 0;
         if (isMounted_) {
             isMounted_ = std::system(fmt::format("cp -R --sparse=always before/. '{}'", path_).c_str()) == 0;
         }
@@ -191,6 +191,53 @@ private Q_SLOTS:
                                                   fs::canonical("case/kafka-1").string());
         QCOMPARE(std::system(toOwnPath.c_str()), 0);
         QVERIFY(!reportsFailure());
+    }
+
+    void aReadOnlyMountShowsAFullDisk()
+    {
+        if (!canMount) {
+            QSKIP("no mount namespace here");
+        }
+        const RecordedCase bench("disk-full");
+        const SmallDisk disk("case/kafka-1");
+        QVERIFY(disk.leaveFree(0));
+        QCOMPARE(::mount(nullptr, "case/kafka-1", nullptr, MS_REMOUNT | MS_BIND | MS_RDONLY, nullptr), 0);
+        QCOMPARE(fullDiskIn(checked("case/kafka-1")).at("freeBytes"), Json(0));
+    }
+
+    /// Like a mounted image, ramfs never has a free block.
+    void aFileSystemWithoutFiguresIsNotFull()
+    {
+        if (!canMount) {
+            QSKIP("no mount namespace here");
+        }
+        const RecordedCase bench("disk-full");
+        const SmallDisk disk("case/kafka-1", "ramfs");
+        const Json answer = checked("case/kafka-1");
+        QVERIFY(fullDiskIn(answer).is_null());
+        QCOMPARE(answer.at("verdict").at("start").at("outcome"),
+                 checked("before").at("verdict").at("start").at("outcome"));
+    }
+
+    void anUndoBeginsOnlyIfItFits()
+    {
+        if (!canMount) {
+            QSKIP("no mount namespace here");
+        }
+        const RecordedCase bench("disk-full");
+        const SmallDisk disk("case/kafka-2");
+        const std::uint64_t usedBefore = *core::usedBytesAt("case/kafka-2");
+        QCOMPARE(RecordedCase::run("truncate case/kafka-2/orders-0 --to-offset 1500 --yes").exitCode, 0);
+        const std::uint64_t usedAfter = *core::usedBytesAt("case/kafka-2");
+
+        constexpr std::uint64_t kMargin = std::uint64_t{128} << 10;
+        QVERIFY(disk.leaveFree(usedBefore - usedAfter - kMargin));
+        QCOMPARE(RecordedCase::run("undo case/kafka-2/orders-0 --yes").exitCode, 4);
+        QCOMPARE(*core::usedBytesAt("case/kafka-2"), usedAfter);
+
+        QVERIFY(disk.leaveFree(usedBefore - usedAfter + kMargin));
+        QCOMPARE(RecordedCase::run("undo case/kafka-2/orders-0 --yes").exitCode, 0);
+        QCOMPARE(std::system("diff -r before case/kafka-2"), 0);
     }
 
     void theCollectorsFiguresShowAFullDisk()
