@@ -261,7 +261,6 @@ Result<bool> CaseRepair::restoreOneReplica(RestoreRequest request, DirSet& chang
         return lowered.error();
     }
 
-    // add() is false if the restore has changed no file, as when it only lists a loss.
     return work.add(dir.name, std::move(outcome).value());
 }
 

@@ -72,6 +72,16 @@ bool LogDirWork::add(const std::string& dir, RepairOutcome outcome, bool tentati
 {
     const bool changedFiles = !outcome.notes.empty();
 
+    // A restore that changes no file finds the same files in the next round, and may list their loss again.
+    if (!changedFiles) {
+        std::erase_if(outcome.lost, [this](const LostRange& range) {
+            return std::ranges::any_of(made_.lost, [&range](const LostRange& listed) {
+                return listed.dir == range.dir && listed.from <= range.from && range.to <= listed.to;
+            });
+        });
+    }
+    const bool listsLoss = !outcome.lost.empty();
+
     made_.after = std::move(outcome.after);
     made_.logChanged = made_.logChanged || outcome.logChanged;
     std::ranges::move(outcome.notes, std::back_inserter(made_.notes));
@@ -89,7 +99,7 @@ bool LogDirWork::add(const std::string& dir, RepairOutcome outcome, bool tentati
     if (!dir.empty() && !made_.after->isChanged(dir)) {
         made_.after->forget(dir);
     }
-    return changedFiles;
+    return changedFiles || listsLoss;
 }
 
 void LogDirWork::dropTentativeOmissions(const std::string& dir)

@@ -39,8 +39,9 @@ public:
     /// Returns the losses that the plan will announce, for the caller to add to or to withdraw from.
     std::vector<LostRange>& lost() { return made_.lost; }
 
-    /// Adds the outcome of a repair of `dir`, and returns whether it changed a file. Listing a loss alone does not
-    /// count. `tentative` is for omissions that a later round may make up for, such as those of a finding's repair.
+    /// Adds the outcome of a repair of `dir`, and returns whether a check can now answer differently: a file has
+    /// changed, or the journal accepts a further loss. `tentative` is for omissions that a later round may make up for,
+    /// such as those of a finding's repair.
     bool add(const std::string& dir, RepairOutcome outcome, bool tentative = false);
     /// Notes that `dir` stays unchanged because its repair failed. This replaces the tentative omissions of `dir`, and
     /// is tentative itself.

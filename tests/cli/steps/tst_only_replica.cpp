@@ -7,6 +7,7 @@
 
 #include "tests/cli/check_answer.h"
 #include "tests/cli/recorded_case.h"
+#include "tests/support/paths.h"
 
 using namespace test;
 
@@ -26,6 +27,16 @@ private Q_SLOTS:
         const CheckAnswer after(run("check --json case"));
         QVERIFY2(after.isAllClear(), after.steps().dump().c_str());
         QCOMPARE(after.loss().at("givenUp"), 2900 - 2500);
+    }
+
+    void aLossThatChangesNoFileNoLongerHoldsTheStart()
+    {
+        copyTree(sourceDir() + "/resources/demo", "lone");
+        QCOMPARE(std::system("rm lone/orders-0/*.log"), 0);
+
+        const Json repaired = run("repair lone --accept-loss --yes --json").json().at("startPermission");
+        QVERIFY2(!mentions(repaired.dump(), "unsafe"), repaired.dump().c_str());
+        QCOMPARE(repaired, run("preview lone --json").json().at("startPermission"));
     }
 };
 
