@@ -7,6 +7,7 @@
 
 #include "core/base/escape.h"
 #include "core/payload/cluster_settings.h"
+#include "core/segment/finished_swaps.h"
 
 namespace core {
 
@@ -116,7 +117,7 @@ std::map<std::string, std::string> LocalReplicas::topicNames() const
 Offset LocalReplicas::fetchableFrom(const PartitionDir& partition) const
 {
     const bool tiered = partition.name && isTiered(settingsOfTopic(given_, cluster_.get(), partition.name->topic));
-    return (tiered ? partition.logStartCheckpoint : partition.logStart()).value_or(Offset{0});
+    return (tiered ? partition.logStartCheckpoint : logStartAfterSwaps(partition)).value_or(Offset{0});
 }
 
 } // namespace core

@@ -8,7 +8,7 @@ namespace core {
 
 struct Beginning {
     Offset logStart = {};                  // the offsets below it were deleted
-    std::vector<AccountRange> ranges = {}; // from there to the first segment: in tiered storage, or missing
+    std::vector<AccountRange> ranges = {}; // from there to the first segment: tiered, missing, or in .swap files
     /// Where the leader epochs begin, if they or the high watermark suggest a loss and tiered storage is not the
     /// reason. The epochs can lag behind retention, so without a clean shutdown another replica must confirm the loss.
     std::optional<Offset> claimedStart = {};

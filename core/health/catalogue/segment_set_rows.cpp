@@ -66,6 +66,12 @@ CORE_TABLE CheckRow kSegmentSetRows[] = {
                    .fix = {.how = CORE_TEXT("core", "If these offsets matter, check the whole log directory.")},
                    .traits = Trait::Unsettled,
                    .consequence = {CORE_TEXT("core", "This copy of {dir} lacks its first segments.")}},
+                  {.variant = "behind-swap",
+                   .message = {CORE_TEXT("core", "Offsets {firstMissing} to {lastMissing} are missing between a "
+                                                 ".log.swap file and segment {firstBase}.")},
+                   .inService = CORE_TEXT("core", "This broker cannot serve them."),
+                   .consequence = {CORE_TEXT("core", "Offsets {firstMissing} to {lastMissing} of {dir} are missing, "
+                                                     "and consumers skip them without an error.")}},
                   {.variant = "not-uploaded", .message = kNotUploaded, .consequence = kNeitherLocalNorRemote},
                   {.variant = "not-uploaded-inferred",
                    .message = kNotUploaded,

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "core/base/release_rules.h"
+#include "core/segment/finished_swaps.h"
 
 namespace core {
 
@@ -48,7 +49,7 @@ void reportNegative(CheckContext& context, const std::vector<EpochEntry>& entrie
 void reportBelowStart(CheckContext& context, const EpochEntry& first)
 {
     const PartitionDir& partition = context.partition();
-    const std::optional<Offset> start = partition.logStart();
+    const std::optional<Offset> start = logStartAfterSwaps(partition);
     if (!start || first.startOffset >= *start) {
         return;
     }

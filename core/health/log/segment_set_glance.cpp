@@ -25,12 +25,21 @@ void reportStart(CheckContext& context)
         return;
     }
     const Segment& first = partition.segments.front();
-    const Beginning beginning = beginningOf(partition, context.gapCauses());
+    Beginning beginning = beginningOf(partition, context.gapCauses());
+    Offset firstBase = first.base;
+    const bool beginsWithSwap = !beginning.ranges.empty() && beginning.ranges.back().state == OffsetState::Present;
+    if (beginsWithSwap) {
+        firstBase = beginning.ranges.back().offsets.from;
+        beginning.ranges.pop_back();
+    }
+    if (firstBase <= Offset{0}) {
+        return;
+    }
     const AccountRange* const range = beginning.ranges.empty() ? nullptr : &beginning.ranges.back();
     const bool missing = range != nullptr && range->state == OffsetState::Missing;
     FindingDraft finding =
         context.draft("seg-first-missing", missing ? Severity::Loss : Severity::Info, &first, first.log.name);
-    finding.fact("firstBase", first.base);
+    finding.fact("firstBase", firstBase);
     // Kafka deletes the indexes with a segment, so those that are left show a deletion by hand.
     const Offset covered = coveredBySnapshot(partition);
     if (covered >= first.base && indexOfLostSegment(partition, Offset{0}, first.base) != nullptr) {
@@ -51,6 +60,8 @@ void reportStart(CheckContext& context)
         finding.fact("highWatermark", mark->offset);
     } else if (range->witness(Witness::Kind::LastUpload) != nullptr) {
         finding.variant(range->inferred ? "not-uploaded-inferred" : "not-uploaded");
+    } else if (range->witness(Witness::Kind::SegmentName) != nullptr) {
+        finding.variant("behind-swap");
     } else if (range->witness(Witness::Kind::OpenGap) != nullptr) {
         finding.variant("journal");
         if (range->inferred) {

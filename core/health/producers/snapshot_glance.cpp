@@ -6,6 +6,7 @@
 #include "core/format/index_layout.h"
 #include "core/health/producers/producer_replay.h"
 #include "core/health/producers/txn_index_glance.h"
+#include "core/segment/finished_swaps.h"
 
 namespace core {
 
@@ -174,7 +175,7 @@ void glanceSnapshots(CheckContext& context)
     }
     checkNames(context);
     const std::vector<SnapshotFile> files = snapshotsOf(context.partition());
-    const Offset logStart = context.partition().logStart().value_or(Offset{0});
+    const Offset logStart = logStartAfterSwaps(context.partition()).value_or(Offset{0});
     for (const SnapshotFile& file : files) {
         if (standsForTieredRecords(context, file.offset) ||
             !isNotNeeded(context, file, &file == &files.back(), logStart)) {

@@ -12,6 +12,7 @@
 #include "core/health/log/renamed_logs.h"
 #include "core/segment/cleanup_policy.h"
 #include "core/segment/file_roles.h"
+#include "core/segment/finished_swaps.h"
 
 namespace core {
 
@@ -53,32 +54,6 @@ void takeAsSegment(PartitionDir& partition, const std::string& name, Offset base
                               .timeIndex = liveFileOf(partition, base, FileKind::TimeIndex),
                               .txnIndex = liveFileOf(partition, base, FileKind::TxnIndex),
                               .snapshot = liveFileOf(partition, base, FileKind::ProducerSnapshot)});
-}
-
-/// Returns the .log.swap files that a startup would swap in, in order, as segments without indexes. From the first
-/// .cleaned file on, step 1 was incomplete, and the startup deletes the files instead.
-std::vector<Segment> finishedSwapsOf(const PartitionDir& partition)
-{
-    Offset firstCleaned{INT64_MAX};
-    for (const NamedFile& file : partition.files) {
-        if (file.name.state == FileState::Cleaned) {
-            firstCleaned = std::min(firstCleaned, file.name.base.value_or(firstCleaned));
-        }
-    }
-
-    std::map<Offset, DirEntry> logByBase;
-    for (const NamedFile& file : partition.files) {
-        if (isSwapFile(file) && file.name.kind == FileKind::Log && file.name.base && *file.name.base < firstCleaned) {
-            logByBase.emplace(*file.name.base, file.entry);
-        }
-    }
-
-    std::vector<Segment> swaps;
-    swaps.reserve(logByBase.size());
-    for (const auto& [base, log] : logByBase) {
-        swaps.push_back({.base = base, .log = log});
-    }
-    return swaps;
 }
 
 /// Puts the new segments in the place of the originals that are left. Returns false, and changes nothing, if a corrupt
