@@ -10,6 +10,7 @@
 #include "core/payload/cluster_changes.h"
 #include "core/payload/cluster_state.h"
 #include "core/payload/metadata_history.h"
+#include "core/payload/vendor_level.h"
 #include "core/segment/decode.h"
 #include "core/segment/walk.h"
 
@@ -129,7 +130,7 @@ private:
                     changes.apply(kBootstrapFile, pos, offset, record.value.value_or(Bytes()));
                 }
             });
-        if (done) {
+        if (done && !hasOnlyVendorsLevel(bootstrap.features)) {
             quorum.bootstrapLevel = bootstrap.features[kMetadataVersion];
         }
     }

@@ -14,6 +14,7 @@
 #include "core/format/batch.h"
 #include "core/format/file_name.h"
 #include "core/payload/cluster_state.h"
+#include "core/payload/vendor_level.h"
 #include "core/segment/setting_value.h"
 
 namespace core {
@@ -67,7 +68,8 @@ std::optional<NodeFault> replayedLevelFault(const ClusterState& cluster, const R
 /// registration states a supported level (newestLevel is 0), and no lost record could have held one.
 bool predatesLevels(const ClusterState& cluster)
 {
-    return !metadataLevelOf(cluster) && !cluster.lacksRecords() && !cluster.quorum.brokers.empty() &&
+    return !metadataLevelOf(cluster) && !hasOnlyVendorsLevel(cluster.features) && !cluster.lacksRecords() &&
+           !cluster.quorum.brokers.empty() &&
            std::ranges::all_of(cluster.quorum.brokers, [](const auto& each) { return each.second.newestLevel == 0; });
 }
 
