@@ -220,6 +220,8 @@ void EvidenceReader::addSettings()
     SettingsFile file{.source = source_, .text = asSingleBytes(heldText_), .named = origin_ != EvidenceOrigin::Found};
     if (kind_ == EvidenceKind::Deployment) {
         file.text = propertiesInDeployment(plainText(file.text));
+    } else if (kind_ == EvidenceKind::Properties) {
+        judgeEncoding(file, heldText_);
     }
 
     const std::vector<Error> unread = kind_ == EvidenceKind::DescribeOutput

@@ -1,8 +1,10 @@
 // The text is first reduced to the lines that hold data, without prompts, quote marks and fences. Those are tried as
-// base64, and then as hex. HexReader tells the form of each line by its first word:
+// base64, as what a program prints (byte_literals.h), and then as hex. HexReader tells the form of each line by its
+// first word:
 //   00000010: 0200 1c5a ...  ...Z          xxd
 //   0010   02 00 1c 5a ...   ...Z          Wireshark
 //   00000010  02 00 1c 5a ...  |...Z|      hexdump -C and od
+//   00000010  02 00 1C 5A ...  ...Z        HxD and PowerShell's Format-Hex
 //   0000010 0002 5a1c ...                  hexdump, which swaps the bytes of each word
 //   0x02, 0x00, 0x1c, 0x5a or 02001c5a     no address: a C array or plain hex
 
@@ -16,6 +18,8 @@
 #include "core/base/plain_text.h"
 #include "core/format/batch.h"
 #include "core/format/batch_layout.h"
+#include "core/input/byte_literals.h"
+#include "core/input/text_conversion.h"
 #include "core/io/syscalls.h"
 
 namespace core {
@@ -92,6 +96,35 @@ std::vector<std::string_view> pastedLines(std::string_view text)
     return lines;
 }
 
+/// Hex editors and Format-Hex put a heading with the numbers of the columns above the first address.
+std::span<const std::string_view> withoutColumnHeading(std::span<const std::string_view> lines)
+{
+    constexpr std::size_t kMostHeadingLines = 6;
+    bool hasHeading = false;
+    for (std::size_t i = 0; i < std::min(lines.size(), kMostHeadingLines); ++i) {
+        const std::string_view first = lines[i].substr(0, lines[i].find_first_of(" :"));
+        if (first.size() >= kLeastAddressDigits && isHexText(first)) {
+            return hasHeading ? lines.subspan(i) : lines;
+        }
+        hasHeading = hasHeading || lines[i].starts_with("Offset") || lines[i].starts_with("00 01 02 03 04 05 06 07");
+    }
+    return lines;
+}
+
+/// For a row of single bytes. One with more than 16, or with a typo, stays as it is, so that none is dropped unnoticed.
+std::string_view withoutTextColumn(std::string_view row)
+{
+    const std::string_view column = hexColumnOf(row, 2);
+    const std::string_view rest = withoutBlanks(row.substr(column.size()));
+    const bool isSetOff = row.substr(column.size()).starts_with("  ");
+    const bool isFull = column.size() >= 3 * kRowBytes - 1;
+
+    const auto isByte = [](std::string_view word) { return word.size() <= 2 && isHexText(word); };
+    const bool looksLikeBytes = std::ranges::all_of(piecesOf(rest.substr(0, kRowBytes), " "), isByte);
+    const bool isText = (isSetOff && rest.size() <= kRowBytes) || ((isSetOff || isFull) && !looksLikeBytes);
+    return isText ? column : row;
+}
+
 class HexReader {
 public:
     /// False if it is no hex.
@@ -122,7 +155,9 @@ public:
         // Plain hex can begin with a long word too. It is an address if earlier rows had one or short groups follow.
         if (mayBeAddress && (start_ || groupDigits == 2 || groupDigits == 4)) {
             // Without -C, hexdump prints words of two bytes in the order of the machine.
-            return moveTo(first) && addRow(rest.substr(0, rest.find_first_of("|>")), groupDigits == 4 || swapped_);
+            const std::string_view row = rest.substr(0, rest.find_first_of("|>"));
+            return moveTo(first) &&
+                   addRow(groupDigits == 2 ? withoutTextColumn(row) : row, groupDigits == 4 || swapped_);
         }
 
         // In a dump with addresses, any other line can only be an address that was cut off.
@@ -169,7 +204,7 @@ private:
     {
         rowStart_ = bytes_.size();
         swapped_ = swapped_ || swapped;
-        for (std::string_view group : piecesOf(row, " \t,:;{}\\")) {
+        for (std::string_view group : piecesOf(row, " \t,:;-{}[]\"\\")) {
             if (group.starts_with("0x")) {
                 group.remove_prefix(2);
             } else if (group.starts_with('x')) { // what is left of an escape in a string
@@ -271,24 +306,49 @@ std::vector<std::byte> pastedBytes(std::string_view text)
     if (text.size() > kMaxPastedBytes) {
         return {};
     }
-    const std::string plain = plainText(text);
+    const std::string plain = plainText(narrowedText(text));
     const std::vector<std::string_view> lines = pastedLines(plain);
 
     // Base64 comes first: the zeros that begin a batch are "AAAA" in it, which is hex too.
     if (PastedVector bytes = pastedBase64(lines); beginsLikeBatch(bytes)) {
         return bytes;
     }
+    std::string data;
+    for (const std::string_view line : lines) {
+        data.append(data.empty() ? "" : "\n").append(line);
+    }
+    if (PastedVector bytes = bytesOfDecimalList(data); beginsLikeBatch(bytes)) {
+        return bytes;
+    }
+    // A literal has the text of the records, which can look like a prompt.
+    if (PastedVector bytes = bytesOfPythonLiteral(plain); beginsLikeBatch(bytes)) {
+        return bytes;
+    }
+
     HexReader reader;
-    const bool isHex = std::ranges::all_of(lines, [&reader](std::string_view line) { return reader.read(line); });
+    const bool isHex = std::ranges::all_of(withoutColumnHeading(lines),
+                                           [&reader](std::string_view line) { return reader.read(line); });
     return isHex ? std::move(reader).finish() : PastedVector();
 }
 
 bool beginsLikePaste(std::string_view text)
 {
     constexpr std::size_t kHeadBytes = 1'024;
-    const std::string_view head = text.substr(0, kHeadBytes);
+    const std::string head = narrowedText(text.substr(0, 2 * kHeadBytes)).substr(0, kHeadBytes);
     // Without its last line, which may end anywhere.
     return beginsLikeBatch(pastedBytes(head)) || beginsLikeBatch(pastedBytes(head.substr(0, head.rfind('\n'))));
+}
+
+bool hasPastedBytes(std::string_view text)
+{
+    constexpr std::size_t kSearchedBytes = 1'024;
+    const std::string_view head = text.substr(0, kSearchedBytes);
+    for (std::size_t at = head.find_first_of("\n:="); at < head.size(); at = head.find_first_of("\n:=", at + 1)) {
+        if (beginsLikePaste(text.substr(at + 1))) {
+            return true;
+        }
+    }
+    return pastedBytes(head.substr(0, head.rfind('\n'))).size() >= kMinBatchBytesV2;
 }
 
 bool beginsLikeBatch(Bytes bytes)

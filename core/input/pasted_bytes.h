@@ -10,11 +10,14 @@ namespace core {
 
 inline constexpr std::size_t kMaxPastedBytes = std::size_t{16} << 20; // of the text, and of what it stands for
 
-/// The bytes of plain hex, a C array, the output of xxd, hexdump, od -Ax or Wireshark, or a batch in base64. Comments,
-/// prompts and Markdown fences are skipped, and the text may be cut off. Empty for anything else.
+/// The bytes of plain hex, a C array, the output of xxd, hexdump, od -Ax, Wireshark or a hex editor, or a batch in
+/// base64 or as a literal. Comments, prompts and Markdown fences are skipped, and the text may be cut off. Empty for
+/// anything else.
 std::vector<std::byte> pastedBytes(std::string_view text);
 /// The first lines of the text are the beginning of a batch in one of those forms.
 bool beginsLikePaste(std::string_view text);
+/// For a text that does not begin so: it has a batch behind other words, or hex that is no batch.
+bool hasPastedBytes(std::string_view text);
 
 /// The first fields are plausible for an entry of a .log file, of which the rest may be missing.
 bool beginsLikeBatch(Bytes bytes);

@@ -175,6 +175,22 @@ std::size_t bannerBytes(Bytes file)
     return archiveKind(textAsBytes(headText(file.subspan(end), kArchiveHeadBytes))) == ArchiveKind::None ? 0 : end;
 }
 
+std::string narrowedText(std::string_view content)
+{
+    const bool bigEndian = content.starts_with("\xfe\xff");
+    if (!bigEndian && !content.starts_with("\xff\xfe")) {
+        return std::string(content.substr(content.starts_with(kUtf8Mark) ? kUtf8Mark.size() : 0));
+    }
+
+    std::string text;
+    for (std::size_t i = 2; i + 1 < content.size(); i += 2) {
+        const char highByte = content[bigEndian ? i : i + 1];
+        const char lowByte = content[bigEndian ? i + 1 : i];
+        text += highByte == '\0' ? lowByte : '?';
+    }
+    return text;
+}
+
 Error conversionError(TextConversion conversion, const std::string& path)
 {
     return makeError(Errc::Io, conversionSentence(conversion), {arg::path(path)});

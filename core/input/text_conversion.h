@@ -28,6 +28,9 @@ std::optional<TextConversion> conversionOfArchive(Bytes archive);
 /// The size of the lines that kubectl, ssh or tar printed in front of an archive; 0 if it is no such file.
 std::size_t bannerBytes(Bytes file);
 
+/// Without a byte order mark. PowerShell redirects output as UTF-16, of which all beyond Latin-1 becomes "?".
+std::string narrowedText(std::string_view content);
+
 Error conversionError(TextConversion conversion, const std::string& path);
 
 } // namespace core

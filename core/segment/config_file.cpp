@@ -7,12 +7,13 @@
 
 #include <algorithm>
 
-#include "core/base/escape.h"
 #include "core/base/pieces.h"
 #include "core/base/plain_text.h"
 #include "core/base/typed_value.h"
 #include "core/format/java_text.h"
 #include "core/format/text_files.h"
+#include "core/input/text_conversion.h"
+#include "core/input/wrapped_lines.h"
 #include "core/io/read_failures.h"
 #include "core/segment/setting_value.h"
 
@@ -31,23 +32,6 @@ std::string plainSettingValue(std::string_view value)
     // plainDecimal() would take the dot of "1.000" for a thousands separator.
     const bool ratio = std::ranges::count(value, '.') == 1;
     return ratio ? std::string(value) : plainDecimal(value);
-}
-
-/// PowerShell redirects output as UTF-16. Names and values are ASCII, so other characters need no decoding.
-std::string narrowConfigText(std::string_view content)
-{
-    const bool bigEndian = content.starts_with("\xfe\xff");
-    if (!bigEndian && !content.starts_with("\xff\xfe")) {
-        return std::string(content.substr(content.starts_with(kUtf8Mark) ? kUtf8Mark.size() : 0));
-    }
-
-    std::string text;
-    for (std::size_t i = 2; i + 1 < content.size(); i += 2) {
-        const char highByte = content[bigEndian ? i : i + 1];
-        const char lowByte = content[bigEndian ? i + 1 : i];
-        text += highByte == '\0' ? lowByte : '?';
-    }
-    return text;
 }
 
 std::optional<std::string_view> textAfter(std::string_view line, std::string_view marker)
@@ -214,7 +198,7 @@ Result<std::size_t> readConfigFile(Settings& settings, std::string_view content)
 {
     constexpr std::size_t kMaxConfigBytes = std::size_t{64} << 20;
     const bool tooLarge = content.size() > kMaxConfigBytes;
-    const std::string text = plainText(narrowConfigText(tooLarge ? "" : content));
+    const std::string text = plainText(narrowedText(tooLarge ? "" : content));
     if (tooLarge || hasMoreLinesThan(1'000'000, text)) {
         return makeError(Errc::Malformed,
                          CORE_TEXT("core", "expected a text file of at most 64 MiB and 1 million lines"));
@@ -222,7 +206,7 @@ Result<std::size_t> readConfigFile(Settings& settings, std::string_view content)
     if (text.find('\0') != std::string::npos) {
         return makeError(Errc::Malformed, CORE_TEXT("core", "expected a text file, but it contains binary data"));
     }
-    return ConfigFileReader(settings).read(text);
+    return ConfigFileReader(settings).read(withToolLinesJoined(text));
 }
 
 Settings withDescribedTopic(Settings settings, const std::string& topic)

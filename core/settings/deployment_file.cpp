@@ -15,7 +15,7 @@
 #include <map>
 #include <vector>
 
-#include "core/base/pieces.h"
+#include "core/format/java_text.h"
 #include "core/settings/broker_settings.h"
 
 namespace core {
@@ -63,8 +63,11 @@ DeploymentLine splitDeploymentLine(std::string_view line)
     if (separator == std::string_view::npos) {
         return {.key = line, .value = {}};
     }
-    return {.key = withoutQuotes(line.substr(0, separator)),
-            .value = firstValueIn(withoutQuotes(line.substr(separator + 1)))};
+    std::string_view value = withoutQuotes(line.substr(separator + 1));
+    if (value.starts_with('&') || value.starts_with("!!")) { // an anchor or a tag of YAML
+        value = withoutQuotes(value.substr(firstValueIn(value).size()));
+    }
+    return {.key = withoutQuotes(line.substr(0, separator)), .value = firstValueIn(value)};
 }
 
 /// Returns the name of the setting that a key stands for. The result is empty unless Seglens uses that setting, or the
@@ -84,14 +87,48 @@ std::string settingOfKey(std::string_view key)
     return isUsedSetting(key) && hasDot ? std::string(key) : "";
 }
 
-/// Notes the value of a setting. An empty value means that the setting is left out. It becomes empty for good once
-/// another line gives a different value, or a placeholder.
+/// Stands for a value that is not in the file. addPropertiesFile() tells the user about it.
+constexpr std::string_view kValueFromElsewhere = "${}";
+
+/// Returns the 72 of ${HOURS:-72}, ${HOURS-72}, ${HOURS:=72} or ${A:-${B:-72}}. Any other value stays as it is.
+std::string_view defaultOfVariable(std::string_view value)
+{
+    while (value.starts_with("${") && value.ends_with('}')) {
+        const std::size_t sign = value.find_first_of("-=?+}");
+        if (value[sign] != '-' && value[sign] != '=') {
+            break;
+        }
+        value = value.substr(sign + 1, value.size() - sign - 2);
+    }
+    return value;
+}
+
+/// As with $NAME and {{ name }}, or with an alias or a block of YAML.
+bool isValueFromElsewhere(std::string_view value)
+{
+    return value.find_first_of("${}") != std::string_view::npos || value.find_first_of("*>|") == 0;
+}
+
+/// Returns the value that counts for a setting. An empty one means that the setting is left out.
+std::string_view deployedValue(const std::string& name, std::string_view written)
+{
+    if (!isValueFromElsewhere(written)) {
+        return written;
+    }
+    // IDs, roles, paths and addresses are variables because each node has its own, so their defaults prove nothing.
+    const bool isOfLogs = name.starts_with("log.") && !name.starts_with("log.dir");
+    if (!isOfLogs && name != "unclean.leader.election.enable" && name != "offsets.retention.minutes") {
+        return {};
+    }
+    const std::string_view value = defaultOfVariable(written);
+    return value.empty() || isValueFromElsewhere(value) ? kValueFromElsewhere : value;
+}
+
+/// A value becomes empty for good once another line gives a different one.
 void noteValue(std::map<std::string, std::string_view>& values, const std::string& name, std::string_view value)
 {
     const bool contradicts = values.contains(name) && values.at(name) != value;
-    // Either character is enough, as in $NAME and {{ name }}.
-    const bool hasPlaceholder = value.find_first_of("${") != std::string_view::npos;
-    values[name] = contradicts || hasPlaceholder ? std::string_view() : value;
+    values[name] = contradicts ? std::string_view() : value;
 }
 
 } // namespace
@@ -104,10 +141,12 @@ std::string propertiesInDeployment(std::string_view text)
     std::vector<std::string> settingByLine; // empty for a line without one
     std::map<std::string, std::string_view> values;
     std::string_view podVariable; // what the previous line has named
-    for (const std::string_view line : piecesOf(text.substr(0, kMostBytes), "\n")) {
-        const auto [key, value] = splitDeploymentLine(line);
-        const std::string& name = settingByLine.emplace_back(settingOfKey(key == "value" ? podVariable : key));
-        noteValue(values, name, value);
+    LineReader lines(text.substr(0, kMostBytes));
+    while (const std::optional<TextLine> line = lines.next()) {
+        const auto [key, value] = splitDeploymentLine(line->text);
+        const bool isOfPod = key == "value" || key == "valueFrom";
+        const std::string& name = settingByLine.emplace_back(settingOfKey(isOfPod ? podVariable : key));
+        noteValue(values, name, deployedValue(name, key == "valueFrom" ? kValueFromElsewhere : value));
         podVariable = key == "name" ? value : std::string_view();
     }
 

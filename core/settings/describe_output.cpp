@@ -14,6 +14,7 @@
 #include "core/format/file_name.h"
 #include "core/format/java_text.h"
 #include "core/format/text_files.h"
+#include "core/input/wrapped_lines.h"
 #include "core/segment/settings.h"
 #include "core/server_log/lines/log_lines.h"
 #include "core/server_log/lines/safe_quote.h"
@@ -174,7 +175,7 @@ bool isDescribeOutput(std::string_view text)
 std::vector<Error> addDescribeOutput(SettingsEvidence& evidence, SettingsFile file)
 {
     file.describesCluster = true;
-    file.text = bareToolOutput(file.text);
+    file.text = withToolLinesJoined(bareToolOutput(file.text));
 
     // The settings are applied to each broker later. They are tried here, so that a bad line is reported once.
     // readConfigFile() goes on after a bad line, and returns only the first error.

@@ -9,6 +9,7 @@
 
 #include <algorithm>
 
+#include "core/base/escape.h"
 #include "core/base/pieces.h"
 #include "core/base/plain_text.h"
 #include "core/format/java_text.h"
@@ -135,7 +136,49 @@ std::optional<std::int32_t> nodeIdInProperties(const std::string& text)
     return configuredNodeId(settings);
 }
 
+/// Whether Kafka exits without the setting `name`, if it has only the `others`.
+bool isRequiredSetting(const std::string& name, const MetaProperties& others)
+{
+    const auto has = [&others](const char* other) { return others.find(other) != nullptr; };
+    if (!has("process.roles")) {
+        return name == "process.roles" || name == "zookeeper.connect";
+    }
+    return name == "controller.listener.names" || (name == "node.id" && !has("broker.id")) ||
+           (name == "controller.quorum.voters" && !has("controller.quorum.bootstrap.servers"));
+}
+
 } // namespace
+
+void judgeEncoding(SettingsFile& file, std::string_view saved)
+{
+    // Under another name, such as settings.txt, it is a copy that no broker reads.
+    if (!file.source.ends_with(".properties") || hasMoreLinesThan(kMostPropertyLines, file.text)) {
+        return;
+    }
+    const std::string_view head = saved.substr(0, 8);
+    if (head.starts_with("\xff\xfe") || head.starts_with("\xfe\xff") || std::ranges::count(head, '\0') == 4) {
+        file.encoding = SettingsFile::Encoding::Utf16;
+    }
+    if (!head.starts_with(kUtf8Mark)) {
+        return;
+    }
+
+    // The mark does no harm before a comment, or before a setting that is repeated.
+    const std::string_view text = file.text;
+    const std::string_view firstLine = text.substr(0, text.find_first_of("\r\n"));
+    const MetaProperties others = readMetaProperties(bytesOf(text.substr(firstLine.size())));
+    for (const auto& [name, value] : readMetaProperties(bytesOf(firstLine)).properties) {
+        if (others.find(name) == nullptr) {
+            file.hiddenByMark = name;
+            file.encoding = isRequiredSetting(name, others) ? SettingsFile::Encoding::MarkHidesRequiredSetting
+                                                            : SettingsFile::Encoding::MarkHidesSetting;
+        }
+    }
+    // Such a broker runs with the default.
+    if (file.encoding == SettingsFile::Encoding::MarkHidesSetting) {
+        file.text.erase(0, firstLine.size());
+    }
+}
 
 std::vector<Error> addPropertiesFile(SettingsEvidence& evidence, SettingsFile file)
 {

@@ -32,6 +32,11 @@ struct SettingsFile {
     std::set<std::string> repeated = {};                // of those, the ones that are set to several values
     std::set<std::string> mistaken = {};                // names that the broker ignores, see settingMeantBy()
     std::map<std::string, InvalidSetting> invalid = {}; // by name
+
+    /// Kafka reads its settings as Latin-1, so a byte order mark becomes a part of the first name.
+    enum class Encoding : std::uint8_t { Readable, Utf16, MarkHidesSetting, MarkHidesRequiredSetting };
+    Encoding encoding = Encoding::Readable;
+    std::string hiddenByMark = {}; // the name of that setting
 };
 
 /// All settings files of a case.

@@ -359,6 +359,20 @@ void checkOwnSettings(std::vector<Finding>& found, const LogStory* story, const 
     }
 }
 
+Finding findingOfEncoding(const SettingsFile& file)
+{
+    FindingDraft finding = file.encoding == SettingsFile::Encoding::MarkHidesSetting
+                               ? FindingDraft("setting-ignored", Severity::Info)
+                               : FindingDraft("setting-invalid", Severity::Fatal);
+    finding.fact("source", escapeName(file.source));
+    if (file.encoding == SettingsFile::Encoding::Utf16) {
+        finding.variant("utf-16");
+    } else {
+        finding.variant("byte-order-mark").fact("name", escapeName(file.hiddenByMark));
+    }
+    return std::move(finding).finish();
+}
+
 } // namespace
 
 std::vector<Finding> checkBrokerSettings(const LogStory* story, const SettingsFile* file, bool hasData)
@@ -369,6 +383,9 @@ std::vector<Finding> checkBrokerSettings(const LogStory* story, const SettingsFi
 std::vector<Finding> checkInvalidSettings(const SettingsFile& file)
 {
     std::vector<Finding> found;
+    if (file.encoding != SettingsFile::Encoding::Readable) {
+        found.push_back(findingOfEncoding(file));
+    }
     for (const auto& [name, invalid] : file.invalid) {
         FindingDraft finding("setting-invalid", Severity::Fatal);
         finding.fact("source", escapeName(file.source)).fact("name", name).fact("value", invalid.value);

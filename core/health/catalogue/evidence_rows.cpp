@@ -25,6 +25,14 @@ CORE_TABLE std::initializer_list<FactSpec> kLoggedFacts = {
     {"fix", FactKind::Words},
 };
 
+constexpr const char* kMarkHidesSetting =
+    CORE_TEXT("core", "{source} begins with a byte order mark, so Kafka does not recognise {name} in its first line.");
+constexpr const char* kEncodingCause =
+    CORE_TEXT("core", "Notepad or PowerShell saved the file, or only this copy of it.");
+constexpr const char* kEncodingFix = CORE_TEXT("core", "Save {source} as UTF-8 without a byte order mark.");
+constexpr const char* kEncodingStopsKafka =
+    CORE_TEXT("core", "Kafka does not start with {source}, because of its encoding.");
+
 CORE_TABLE std::initializer_list<FactSpec> kSettingFacts = {
     {"source", FactKind::Name},       {"topic", FactKind::Name},        {"name", FactKind::Name},
     {"value", FactKind::Name},        {"other", FactKind::Name},        {"otherValue", FactKind::Name},
@@ -221,7 +229,18 @@ CORE_TABLE CheckRow kEvidenceRows[] = {
      .variants = {{.variant = "comment",
                    .cause = CORE_TEXT("core", "In a properties file, # starts a comment only at the start of a line."),
                    .fix = {RepairVerb::Propose, false,
-                           CORE_TEXT("core", "In {source}, move the comment after {name} to a line of its own.")}}}},
+                           CORE_TEXT("core", "In {source}, move the comment after {name} to a line of its own.")}},
+                  {.variant = "utf-16",
+                   .message = {CORE_TEXT("core",
+                                         "{source} is encoded in UTF-16, so Kafka recognises none of its settings.")},
+                   .cause = kEncodingCause,
+                   .fix = {RepairVerb::Propose, false, kEncodingFix},
+                   .consequence = {kEncodingStopsKafka}},
+                  {.variant = "byte-order-mark",
+                   .message = {kMarkHidesSetting},
+                   .cause = kEncodingCause,
+                   .fix = {RepairVerb::Propose, false, kEncodingFix},
+                   .consequence = {kEncodingStopsKafka}}}},
     {.info = {"setting-ignored", Depth::Glance, CORE_TEXT("core", "A setting has no effect"),
               CORE_TEXT("core",
                         "A broker silently ignores a setting that it does not know. If two settings have the same "
@@ -238,6 +257,7 @@ CORE_TABLE CheckRow kEvidenceRows[] = {
          {{.variant = "repeated",
            .message = {CORE_TEXT("core", "{source} sets {name} more than once, and only the last value counts.")},
            .fix = {.how = CORE_TEXT("core", "Remove the earlier lines; they have no effect.")}},
+          {.variant = "byte-order-mark", .message = {kMarkHidesSetting}, .fix = {.how = kEncodingFix}},
           {.variant = "overridden",
            .message = {CORE_TEXT("core",
                                  "{name}={value} has no effect, because {other}={otherValue} takes precedence.")},
