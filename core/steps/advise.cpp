@@ -10,6 +10,8 @@
 //   5. The problems that a copy of a running broker would explain become one question (source_question.h).
 //   6. The rescue of deleted segments that a broker still has open goes before all of that (rescue_steps.h).
 //   7. All other advice in the assessment is made to agree with the steps (follow_steps.h).
+//   8. The affected records get their states after the steps (affected_after_steps.h).
+// If a disk has read errors, the steps that leave it take the place of 1 to 4 (failing_disk_steps.h).
 //
 // Two lists are called incidents. `verdict.incidents` has each occurrence, such as a corrupt batch in orders-0 and one
 // in orders-1. `Assessment::incidents` has one entry for all like occurrences, and gets the steps.
@@ -31,10 +33,13 @@
 #include "core/health/permission/permission_of_case.h"
 #include "core/health/replicas/replica_survey.h"
 #include "core/health/verdict/source_question.h"
+#include "core/steps/affected_after_steps.h"
 #include "core/steps/cluster_hosts.h"
+#include "core/steps/failing_disks_of_case.h"
 #include "core/steps/file_moves.h"
 #include "core/steps/follow_steps.h"
 #include "core/steps/host_procedure.h"
+#include "core/steps/incomplete_copy.h"
 #include "core/steps/partial_repairs.h"
 #include "core/steps/rehearsal.h"
 #include "core/steps/replaced_disks_of_case.h"
@@ -335,9 +340,9 @@ bool fillInSteps(Assessment& assessment, const CaseFacts& facts, ChosenRepairs r
     return true;
 }
 
-/// Chooses the repairs and makes the steps. Returns what fillInSteps() does.
+/// Chooses the repairs and makes the steps. Returns what fillInSteps() does. `result` gets what the repairs leave.
 bool makeSteps(Assessment& assessment, const CaseFacts& facts, const AssessOptions& options,
-               const std::set<const Incident*>& unrecoverable)
+               const std::set<const Incident*>& unrecoverable, std::shared_ptr<const SimulatedFiles>& result)
 {
     std::vector<RepairCandidate> candidates = repairCandidatesOf(facts, unrecoverable);
     std::optional<ChosenRepairs> repairs = repairByMovingFiles(facts, candidates);
@@ -345,7 +350,31 @@ bool makeSteps(Assessment& assessment, const CaseFacts& facts, const AssessOptio
         repairs = rehearseRepairs(facts.subject(), assessment, options, std::move(candidates), facts.context());
         addRepairsOfPartialCopies(facts, *repairs);
     }
+    result = repairs->result;
     return fillInSteps(assessment, facts, std::move(*repairs), options);
+}
+
+/// Makes the steps for disks with read errors, and returns whether there are any.
+bool leaveFailingDisks(Assessment& assessment, const Case& subject, AssessOptions options)
+{
+    const auto failed =
+        std::ranges::find_if(assessment.findings, [](const Finding& each) { return each.has(Trait::ReadError); });
+    if (failed == assessment.findings.end()) {
+        return false;
+    }
+
+    // The disk that fails is the one at hand, wherever its files came from.
+    if (!isAtConfiguredPath(subject, failed->logDir)) {
+        options.stepsFor = StepsFor::FilesAtHand;
+    }
+    const CaseCommands commands(subject, options);
+    std::vector<Step> steps = procedureForFailingDisks(commands, assessment.findings, stepBrokersOf(subject, {}));
+    if (steps.empty()) {
+        return false;
+    }
+    replaceProcedure(assessment, std::move(steps));
+    assessment.stepsAreForOrigin = commands.isForOrigin();
+    return true;
 }
 
 /// Returns a warning if the steps change files at hand, although the broker has its own elsewhere.
@@ -436,33 +465,37 @@ void advise(const Case& subject, const AssessOptions& options, Assessment& asses
     const std::vector<Repeats> incidents = repeatsOf(assessment.verdict.incidents, assessment.findings);
     const std::set<const Incident*> unrecoverable = settleForRemovingCorruption(subject, assessment);
 
+    std::shared_ptr<const SimulatedFiles> simulated;
     const bool needsSteps =
         std::ranges::any_of(assessment.findings, isProblem) || awaitsProofOnHost(subject, assessment, options);
-    if (needsSteps && areStepsForOrigin(subject, options)) {
+    const bool leavesDisk = leaveFailingDisks(assessment, subject, options);
+    if (!leavesDisk && needsSteps && areStepsForOrigin(subject, options)) {
         std::vector<CaseIncident> withoutSteps = assessment.incidents;
         const CaseFacts facts(subject, options, assessment, incidents, context);
         if (std::optional<std::vector<Step>> procedure = procedureForReplacedDisks(facts)) {
             replaceProcedure(assessment, std::move(*procedure));
-        } else if (!makeSteps(assessment, facts, options, unrecoverable)) {
+        } else if (!makeSteps(assessment, facts, options, unrecoverable, simulated)) {
             assessment.incidents = std::move(withoutSteps);
         }
     }
-    if (!assessment.stepsAreForOrigin) {
+    if (!leavesDisk && !assessment.stepsAreForOrigin) {
         AssessOptions atHand = options;
         atHand.stepsFor = StepsFor::FilesAtHand;
         const CaseFacts facts(subject, atHand, assessment, incidents, context);
-        makeSteps(assessment, facts, atHand, unrecoverable);
+        makeSteps(assessment, facts, atHand, unrecoverable, simulated);
         suggestFurtherCheck(assessment, subject, facts.commands());
         assessment.onlyCopyNote = noteOnChangedCopy(subject, assessment);
     }
 
     assessment.startPermission = permissionWithSteps(assessment);
     mentionStoppedBrokers(assessment, subject);
+    askWhetherCopyIsComplete(assessment, subject);
     if (std::ranges::any_of(assessment.findings, &Finding::copyExplains)) {
         askForSource(assessment, brokerNamerOf(subject));
     }
     putRescuesFirst(assessment, rescuesOf(subject, options, assessment));
     followSteps(assessment);
+    completeAffected(assessment, subject, simulated.get(), context.withoutProgress());
 }
 
 Assessment assessAndAdvise(const Case& subject, const AssessOptions& options, const RunContext& context,

@@ -49,4 +49,12 @@ inline constexpr FindingSet kCutsOfLog{Trait::CorruptLog | Trait::CorruptHeader 
                                        "seg-active-missing seg-first-missing seg-empty-middle "
                                        "batch-overlaps-next-segment batch-offset-backwards"};
 
+/// What a copy that broke off leaves. Each sign alone has likelier causes. Missing indexes are none, because people
+/// delete those to get a broker to start.
+inline constexpr FindingSet kSignsOfIncompleteCopy[] = {
+    {.ids = "log-torn-tail"},                                // the file that was being copied
+    {.ids = "pmeta-missing lepoch-missing-or-empty"},        // the rest of its partition
+    {.ids = "replica-not-here replica-absent meta-missing"}, // the rest of the log dir
+};
+
 } // namespace core
