@@ -12,6 +12,7 @@
 #include "core/base/kafka_names.h"
 #include "core/format/content_kind.h"
 #include "core/format/text_files.h"
+#include "core/input/web_page.h"
 #include "core/io/read_failures.h"
 #include "core/io/syscalls.h"
 
@@ -37,21 +38,51 @@ std::size_t findBaseOffset(const std::string& name)
     return std::string::npos;
 }
 
-/// The partition in front of the base offset ("orders-0_0000..."), or else the folder's name.
+/// FAT, ISO 9660 and some upload forms turn names into upper case.
+std::string nameInLowerCase(std::string name)
+{
+    for (char& c : name) {
+        c = c >= 'A' && c <= 'Z' ? static_cast<char>(c - 'A' + 'a') : c;
+    }
+    return name;
+}
+
+/// The partition in front of the base offset ("orders-0_0000..."), or in the folder's name. A folder such as Downloads
+/// names none, so the answers then speak of the file.
 std::string partitionNameOf(const Directory& folder, const std::string& name)
 {
     const std::size_t at = findBaseOffset(name);
     if (at != std::string::npos && at > 0 && parsePartitionDirName(name.substr(0, at - 1))) {
         return name.substr(0, at - 1);
     }
+    const std::string ofFolder = partitionInNameOf(folder);
+    return ofFolder.empty() ? name : ofFolder;
+}
 
-    const std::string path = folder.displayPath("");
-    const std::string last = path.substr(path.rfind('/') + 1);
-    if (std::string stem = last.substr(0, last.find('.', last.rfind('-'))); // an archive: orders-0.tar.gz
-        !folder.diskPath() && parsePartitionDirName(stem)) {
-        return stem;
+RenamedFiles::Names namesOfLoneFile(const Directory& folder, const std::string& name, const std::string& kafkaName)
+{
+    const FileName parsed = parseFileName(kafkaName);
+    std::map<std::string, std::string> saved{{kafkaName, name}};
+    const auto entries = folder.names("");
+    if (!parsed.base || !entries) {
+        return {isRootFile(parsed.kind) ? "" : partitionNameOf(folder, name), saved};
     }
-    return last.empty() ? name : last;
+
+    // For the files of a segment, kindName() is the suffix, such as ".log".
+    const std::string own = nameInLowerCase(name);
+    const std::string_view ownSuffix = kindName(parsed.kind);
+    const std::size_t at = own.rfind(ownSuffix);
+    for (const DirEntry& entry : at == std::string::npos ? std::vector<DirEntry>() : entries.value()) {
+        const std::string other = nameInLowerCase(entry.name);
+        for (const char* const suffix : kLoneFileSuffixes) {
+            if (other == std::string(own).replace(at, ownSuffix.size(), suffix)) {
+                saved.emplace(segmentFileName(*parsed.base, suffix), entry.name);
+            }
+        }
+    }
+
+    const auto log = saved.find(segmentFileName(*parsed.base, ".log"));
+    return {partitionNameOf(folder, log == saved.end() ? name : log->second), saved};
 }
 
 /// The Kafka name for a file whose own name says nothing, or contradicts its content.
@@ -75,8 +106,9 @@ std::string nameByContent(FileKind kind, Bytes content)
 
 } // namespace
 
-std::string embeddedKafkaName(const std::string& name)
+std::string embeddedKafkaName(const std::string& savedName)
 {
+    const std::string name = nameInLowerCase(savedName);
     for (const char* const fixed : std::initializer_list<const char*>{
              kLeaderEpochFile, kPartitionMetadataFile, kQuorumStateFile, kRecoveryPointFile, kLogStartFile,
              kHighWatermarkFile, kCleanerPointFile, kMetaPropertiesFile}) {
@@ -114,41 +146,52 @@ std::string kafkaNameOf(const std::string& name, Bytes content)
     // BASE.log.txt is just as often the output of kafka-dump-log.sh. A name with "._" in front is metadata of macOS.
     // The content proves no kind, as for an index or a corrupt file, so the name decides.
     const Bytes head = content.first(std::min(content.size(), kTextProbeBytes));
-    const bool text = !head.empty() && std::ranges::count(head, std::byte{0}) == 0;
+    const bool text = !head.empty() && std::ranges::count(head, std::byte{0}) == 0 && !isWebPage(content);
     return (parsed.base && text) || name.starts_with("._") ? std::string() : embedded;
 }
 
-LoneFile::LoneFile(std::shared_ptr<const Directory> folder, const std::string& name, const std::string& kafkaName)
-    : folder_(std::move(folder))
+std::string withoutKafkaSuffix(const std::string& name)
 {
-    const FileName parsed = parseFileName(kafkaName);
-    if (!isRootFile(parsed.kind)) {
-        partitionDir_ = partitionNameOf(*folder_, name);
-    }
-    savedNames_[joinPath(partitionDir_, kafkaName)] = name;
-
-    // The other files of the segment have the same saved name but for the suffix.
-    // For the files of a segment, kindName() is the suffix, such as ".log".
-    const std::string_view ownSuffix = kindName(parsed.kind);
-    const std::size_t at = name.rfind(ownSuffix);
-    const auto entries = folder_->list("");
-    if (!parsed.base || at == std::string::npos || !entries) {
-        return;
-    }
-    for (const char* const suffix : kLoneFileSuffixes) {
-        const std::string sibling = std::string(name).replace(at, ownSuffix.size(), suffix);
-        if (std::ranges::count(entries.value(), sibling, &DirEntry::name) > 0) {
-            savedNames_[joinPath(partitionDir_, segmentFileName(*parsed.base, suffix))] = sibling;
+    std::string rest = nameInLowerCase(name);
+    for (const std::string_view suffix : kLoneFileSuffixes) {
+        if (const std::size_t at = rest.rfind(suffix); at != std::string::npos) {
+            return rest.erase(at, suffix.size());
         }
+    }
+    return rest;
+}
+
+std::string partitionInNameOf(const Directory& folder)
+{
+    const std::string last = lastName(folder.displayPath(""));
+    if (std::string stem = last.substr(0, last.find('.', last.rfind('-'))); // an archive: orders-0.tar.gz
+        !folder.diskPath() && parsePartitionDirName(stem)) {
+        return stem;
+    }
+    return parsePartitionDirName(last) ? last : "";
+}
+
+LoneFile::LoneFile(const std::shared_ptr<const Directory>& folder, const std::string& name,
+                   const std::string& kafkaName)
+    : RenamedFiles(folder, namesOfLoneFile(*folder, name, kafkaName))
+{
+}
+
+RenamedFiles::RenamedFiles(std::shared_ptr<const Directory> folder, const Names& names)
+    : folder_(std::move(folder))
+    , partitionDir_(names.partitionDir)
+{
+    for (const auto& [kafkaName, saved] : names.savedByKafkaName) {
+        savedNames_[joinPath(partitionDir_, kafkaName)] = saved;
     }
 }
 
-std::string LoneFile::identity() const
+std::string RenamedFiles::identity() const
 {
     return folder_->displayPath(savedNames_.begin()->second);
 }
 
-Result<std::vector<DirEntry>> LoneFile::list(const std::string& dir) const
+Result<std::vector<DirEntry>> RenamedFiles::list(const std::string& dir) const
 {
     std::vector<DirEntry> shown;
     if (dir != partitionDir_) { // then the root holds nothing but the partition
@@ -164,8 +207,7 @@ Result<std::vector<DirEntry>> LoneFile::list(const std::string& dir) const
         return entries.error();
     }
     for (const auto& [path, saved] : savedNames_) {
-        if (const auto entry = std::ranges::find(entries.value(), saved, &DirEntry::name);
-            entry != entries.value().end()) {
+        if (const DirEntry* const entry = entryNamed(entries.value(), saved)) {
             shown.push_back(*entry);
             shown.back().name = path.substr(path.rfind('/') + 1);
         }
@@ -173,7 +215,7 @@ Result<std::vector<DirEntry>> LoneFile::list(const std::string& dir) const
     return shown;
 }
 
-Result<FileContent> LoneFile::open(const std::string& path) const
+Result<FileContent> RenamedFiles::open(const std::string& path) const
 {
     const auto saved = savedNames_.find(path);
     if (saved == savedNames_.end()) {
@@ -182,7 +224,7 @@ Result<FileContent> LoneFile::open(const std::string& path) const
     return unlessOversizedText(folder_->open(saved->second), path, displayPath(path));
 }
 
-std::string LoneFile::displayPath(const std::string& path) const
+std::string RenamedFiles::displayPath(const std::string& path) const
 {
     if (const auto saved = savedNames_.find(path); saved != savedNames_.end()) {
         return folder_->displayPath(saved->second);

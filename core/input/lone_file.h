@@ -6,17 +6,26 @@
 namespace core {
 
 /// The Kafka file name inside a longer one, such as "orders-0_00000000000000001700 (1).log.txt"; empty if none.
-std::string embeddedKafkaName(const std::string& name);
+std::string embeddedKafkaName(const std::string& savedName);
 
 /// The name that a broker would give the file; empty if it is not Kafka's. Content decides. The name supplies the base
 /// offset, and the kind where content cannot prove one (indexes, corrupt files).
 std::string kafkaNameOf(const std::string& name, Bytes content);
 
-/// A read-only view of one file under its Kafka name, with the other files of its segment that were saved the same way.
-class LoneFile : public Directory {
+/// Equal for the files of one segment that were saved the same way, such as "BASE (1).log" and "BASE (1).index".
+std::string withoutKafkaSuffix(const std::string& name);
+
+/// The partition that a folder or an archive is named after; empty if none.
+std::string partitionInNameOf(const Directory& folder);
+
+/// A read-only view of files in the root of a folder, as one partition dir in which they have Kafka's names.
+class RenamedFiles : public Directory {
 public:
-    /// The file is `name` in the root of `folder`.
-    LoneFile(std::shared_ptr<const Directory> folder, const std::string& name, const std::string& kafkaName);
+    struct Names {
+        std::string partitionDir;
+        std::map<std::string, std::string> savedByKafkaName;
+    };
+    RenamedFiles(std::shared_ptr<const Directory> folder, const Names& names);
 
     /// Empty for a root file of a log dir.
     const std::string& partitionDir() const { return partitionDir_; }
@@ -37,6 +46,13 @@ private:
     std::shared_ptr<const Directory> folder_;
     std::string partitionDir_;
     std::map<std::string, std::string> savedNames_; // path in this view -> name in the folder
+};
+
+/// One file, with the other files of its segment that were saved the same way. What is absent was not sent.
+class LoneFile : public RenamedFiles {
+public:
+    /// The file is `name` in the root of `folder`.
+    LoneFile(const std::shared_ptr<const Directory>& folder, const std::string& name, const std::string& kafkaName);
 };
 
 } // namespace core

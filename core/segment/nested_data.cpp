@@ -12,6 +12,7 @@
 #include "core/base/kafka_names.h"
 #include "core/format/file_name.h"
 #include "core/input/empty_disk.h"
+#include "core/input/saved_folder.h"
 #include "core/io/path.h"
 
 namespace core {
@@ -33,7 +34,11 @@ bool inspectFiles(const std::string& dir, const std::vector<DirEntry>& entries, 
         }
         const FileName name = parseFileName(entry.name);
         rootFiles |= isRootFile(name.kind) && name.kind != FileKind::Lock && name.state == FileState::Live;
-        if (const ForeignLayout layout = foreignLayoutOf(entry.name); layout > found.layout) {
+        const ForeignLayout layout = foreignLayoutOf(entry.name);
+        if (layout == ForeignLayout::RenamedFile) {
+            found.withSavedFiles.insert(dir);
+        }
+        if (layout > found.layout) {
             found.layout = layout;
             found.layoutExample = joinPath(dir, entry.name);
         }
@@ -114,6 +119,14 @@ bool mayBeOfAnotherProgram(const std::string& dir, const std::vector<DirEntry>& 
            std::ranges::none_of(entries, isNamedByKafka);
 }
 
+/// Indexes that someone has saved in a folder of any name are no partition that has lost its .log files.
+bool hasOnlySavedIndexes(const std::string& dir, const std::vector<DirEntry>& entries)
+{
+    const auto isLog = [](const DirEntry& entry) { return parseFileName(entry.name).kind == FileKind::Log; };
+    return !parsePartitionDirName(lastName(dir)) && std::ranges::none_of(entries, isLog) &&
+           kindOfFolder(entries, /*isNamedLikePartition=*/false) == FolderKind::SavedFiles;
+}
+
 /// "kafka-3" beside "kafka-1" and "kafka-2" may point to a volume that is not mounted.
 void addDanglingLogDirs(const std::vector<std::string>& links, FoundData& found)
 {
@@ -176,9 +189,11 @@ FoundData findKafkaData(const ListOnce& list, const RunContext& context)
         queue[i].rootFiles = evidence.rootFiles;
         const bool isTop = i == 0;
         // The top was chosen by the user, and a parent with root files is a log dir. Only elsewhere is there doubt.
-        if (isPartitionEvidence(evidence) && !isTop && !parent.rootFiles &&
-            mayBeOfAnotherProgram(dir, entries.value())) {
+        const bool isInDoubt = isPartitionEvidence(evidence) && !isTop && !parent.rootFiles;
+        if (isInDoubt && mayBeOfAnotherProgram(dir, entries.value())) {
             doubtful[dir] = parent.dir;
+        } else if (isInDoubt && hasOnlySavedIndexes(dir, entries.value())) {
+            found.withSavedFiles.insert(dir);
         } else if (isPartitionEvidence(evidence)) {
             found.partitions.insert(dir);
             if (!isTop) {

@@ -16,7 +16,8 @@ struct FoundData {
     std::map<std::string, bool> logDirs; // path -> has root files; includes the parent of every partition
     ForeignLayout layout = ForeignLayout::None;
     std::string layoutExample;
-    std::vector<Error> unsearched; // why there may be more
+    std::vector<Error> unsearched;        // why there may be more
+    std::set<std::string> withSavedFiles; // folders with renamed files of Kafka's, or with nothing but indexes
 };
 
 /// Lists a directory. If links lead to the same directory again, it must return no entries, so that cycles end.

@@ -8,9 +8,11 @@
 
 #include "core/base/escape.h"
 #include "core/format/file_name.h"
+#include "core/input/saved_folder.h"
 #include "core/io/archive_reader.h"
 #include "core/segment/open_folder_archives.h"
 #include "core/segment/open_input.h"
+#include "core/segment/open_saved.h"
 
 namespace core {
 
@@ -121,9 +123,15 @@ public:
     {
     }
 
-    Result<Opened> choose() const
+    Result<Opened> choose(const RunContext& context) const
     {
         const std::vector<std::string> files = tree_->files();
+        if (files.size() > 1 || (files.size() == 1 && isNamedLikeCompressedFile(files.front()))) {
+            const auto folderAt = [this](const std::string& dir) { return archiveDirectory(tree_, dir, false); };
+            if (std::optional<Result<Opened>> saved = openSavedFiles(folderAt, found_, {}, context)) {
+                return std::move(*saved);
+            }
+        }
         if (found_.partitions.empty() && found_.logDirs.empty()) {
             return otherContent(files);
         }
@@ -182,7 +190,7 @@ private:
     {
         if (files.size() == 1) {
             if (const auto renamed =
-                    openRenamedFile(archiveDirectory(tree_, parentOf(files[0]), false), lastPart(files[0]))) {
+                    openSavedFile(archiveDirectory(tree_, parentOf(files[0]), false), lastPart(files[0]))) {
                 return *renamed;
             }
         }
@@ -217,13 +225,13 @@ private:
                 name};
     }
 
-    Opened oneFile(const std::string& path) const
+    Result<Opened> oneFile(const std::string& path) const
     {
         const std::string dir = parentOf(path);
         // As on disk, the files that were not packed along with a segment are not missing.
         if (const FileName name = parseFileName(lastPart(path));
             name.base && !name.epoch && name.state == FileState::Live) {
-            if (const auto lone = openRenamedFile(archiveDirectory(tree_, dir, false), lastPart(path))) {
+            if (const auto lone = openSavedFile(archiveDirectory(tree_, dir, false), lastPart(path))) {
                 return *lone;
             }
         }
@@ -263,6 +271,13 @@ Result<Opened> openTree(ArchiveTree tree, const RunContext& context)
     const int depth = tree.limits().depth;
     FoundData found = searchTree(tree);
     for (int level = 0; found.partitions.empty() && found.logDirs.empty(); ++level) {
+        // Files such as BASE.log.gz and BASE.index.gz belong together, and must not get a directory each.
+        const auto isSavedFile = [](const std::string& path) {
+            return isNamedLikeCompressedFile(path) && parseSavedName(lastPart(path)).kind != FileKind::Foreign;
+        };
+        if (!found.withSavedFiles.empty() && std::ranges::all_of(innerArchives(tree), isSavedFile)) {
+            break;
+        }
         if (level == depth && !innerArchives(tree).empty()) {
             return makeError(Errc::Unsupported, CORE_TEXT("core", "%1 contains archives nested deeper than %2"),
                              {arg::path(tree.name()), arg::count(static_cast<std::int64_t>(depth))});
@@ -283,7 +298,7 @@ Result<Opened> openTree(ArchiveTree tree, const RunContext& context)
     tree.recordDamage();
     const auto shared = std::make_shared<const ArchiveTree>(std::move(tree));
     const TreeChoice choice(shared, std::move(found));
-    Result<Opened> opened = choice.choose();
+    Result<Opened> opened = choice.choose(context);
     if (opened) {
         opened.value().archive = choice.facts();
         opened.value().surroundings = archiveDirectory(shared, "", false);

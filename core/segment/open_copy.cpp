@@ -15,8 +15,10 @@
 #include "core/format/file_name.h"
 #include "core/format/index.h"
 #include "core/input/log_dir_set.h"
+#include "core/input/lone_file.h"
 #include "core/input/placeholders.h"
 #include "core/input/text_conversion.h"
+#include "core/input/web_page.h"
 #include "core/io/pages_behind.h"
 
 namespace core {
@@ -32,6 +34,23 @@ std::optional<TextConversion> conversionOfFile(const Directory& logDir, const st
     const Result<FileContent> head = logDir.readPart(path, 0, kConversionHeadBytes);
     const Result<FileContent> log = head && mayBeConverted(head.value().bytes()) ? logDir.open(path) : Error{};
     return log ? conversionOfLog(log.value().bytes()) : std::nullopt;
+}
+
+/// Nobody downloads a log dir file by file. There, such text has overwritten the records, which is for the checks.
+bool isFailedDownload(const Directory& logDir, const std::string& path)
+{
+    const Result<FileContent> head = logDir.hasRootFiles() ? Error{} : logDir.readPart(path, 0, kWebPageHeadBytes);
+    return head && isWebPage(head.value().bytes());
+}
+
+void addFailedDownloads(std::vector<ReadFailure>& failures, const LoneFile& saved)
+{
+    const Result<std::vector<DirEntry>> entries = saved.names(saved.partitionDir());
+    for (const DirEntry& entry : entries ? entries.value() : std::vector<DirEntry>()) {
+        if (const std::string path = joinPath(saved.partitionDir(), entry.name); isFailedDownload(saved, path)) {
+            failures.push_back({saved.displayPath(path), failedDownloadError(saved.displayPath(path))});
+        }
+    }
 }
 
 /// Examines one partition directory for signs that it was altered when it was copied.
@@ -198,6 +217,9 @@ Opened withTransitDamage(Opened opened)
         addTransitDamage(failures, *member.directory, opened.partitionDir,
                          member.directory->displayPath(opened.partitionDir));
         std::ranges::move(placeholdersIn(*member.directory, opened.partitionDir), std::back_inserter(failures));
+        if (const auto* const saved = dynamic_cast<const LoneFile*>(member.directory.get())) {
+            addFailedDownloads(failures, *saved);
+        }
     }
     // The path only serves as the key under which the failures are registered.
     return withFailures(std::move(opened), "copy:" + path, std::move(failures));
@@ -207,8 +229,11 @@ void recordIfAlteredInTransit(const Directory& logDir, const std::string& segmen
 {
     const std::optional<TextConversion> conversion = conversionOfFile(logDir, segmentPath);
     const std::string path = logDir.displayPath(segmentPath);
-    const std::optional<Error> error =
+    std::optional<Error> error =
         conversion ? conversionError(*conversion, path) : placeholderErrorOf(logDir, segmentPath);
+    if (isFailedDownload(logDir, segmentPath)) {
+        error = failedDownloadError(path);
+    }
 
     // A new ReadFailures has only those of the open copies and archives, and so what withTransitDamage() has found.
     if (error && ReadFailures().affecting(path).empty()) {

@@ -13,6 +13,7 @@
 
 #include "core/base/kafka_names.h"
 #include "core/input/log_dir_set.h"
+#include "core/input/web_page.h"
 #include "core/io/archive_signature.h"
 #include "core/segment/open_archive.h"
 #include "core/segment/repeated_archives.h"
@@ -201,7 +202,10 @@ void addFolderArchive(FolderArchives& archives, const Directory& folder, const s
     // openPath() goes by content, and opens what is no archive as a plain file. A part of a split archive ends too
     // early, so for one of those the user is told about the parts and not about corruption.
     const OpenedArchive* const archive = opened.value().archive.get();
-    if (archive == nullptr) {
+    const Result<FileContent> other = archive == nullptr ? folder.open(path) : Error{};
+    if (other && isWebPage(other.value().bytes())) {
+        archives.unread.push_back(failedDownloadError(shownPath));
+    } else if (archive == nullptr) {
         archives.unread.push_back(makeError(
             Errc::Io, CORE_TEXT("core", "%1 has an archive extension but is not an archive, or its header is corrupt"),
             {arg::path(shownPath)}));

@@ -1,7 +1,7 @@
 // openPath() first takes the path literally, and its result is called `literal` here. findInput() goes on from there:
 //   - An archive has been searched already.
 //   - A file may be part of a partition, a saved or renamed segment file, or a paste (recogniseFile).
-//   - A log dir or a partition is taken as it is, unless it only holds the saved files of one segment.
+//   - A log dir or a partition is taken as it is, unless it only holds saved files (open_saved.h).
 //   - Any other folder is searched for log dirs and archives (searchFolder).
 // Last, the result is examined for damage that was done when it was copied (open_copy.h).
 
@@ -11,15 +11,18 @@
 #include <filesystem>
 
 #include "core/base/paragraph.h"
-#include "core/format/content_kind.h"
+#include "core/format/file_name.h"
 #include "core/input/brokers.h"
 #include "core/input/log_dir_set.h"
 #include "core/input/lone_file.h"
+#include "core/input/pasted_bytes.h"
+#include "core/input/saved_folder.h"
 #include "core/input/text_conversion.h"
+#include "core/input/web_page.h"
 #include "core/io/path_status.h"
 #include "core/segment/open_copy.h"
 #include "core/segment/open_folder_archives.h"
-#include "core/segment/open_paste.h"
+#include "core/segment/open_saved.h"
 #include "core/segment/partition.h"
 
 namespace core {
@@ -33,37 +36,13 @@ Opened withoutData(const std::string& path, Text why)
             .takenAs = std::move(why)};
 }
 
-Opened openLoneFile(const std::shared_ptr<const Directory>& folder, const std::string& name,
-                    const std::string& kafkaName)
-{
-    const auto view = std::make_shared<const LoneFile>(folder, name, kafkaName);
-    const bool renamed = name != kafkaName;
-    const char* const note =
-        renamed ? CORE_TEXT("core", "Reading %1 as %2, on its own. Checks that need other files are skipped.")
-                : CORE_TEXT("core", "Reading %1 on its own. Checks that need other files are skipped.");
-    return {.what = Opened::What::File,
-            .directory = view,
-            .partitionDir = view->partitionDir(),
-            .file = kafkaName,
-            .match = renamed ? Opened::Match::Renamed : Opened::Match::Exact,
-            .takenAs = sentence(note, {arg::path(name), arg::path(kafkaName)})};
-}
-
 /// Whether the folder around a segment file is a partition, as opposed to a place where the file was saved.
 bool isInPartition(const Opened& file)
 {
     const auto entries = file.directory->list(file.partitionDir);
-    if (!entries || file.directory->hasRootFiles() || evidenceOf(entries.value()).partitionFiles) {
-        return true;
-    }
-    const auto count = [&entries](FileKind kind) {
-        return std::ranges::count(entries.value(), kind,
-                                  [](const DirEntry& entry) { return parseFileName(entry.name).kind; });
-    };
-    const bool named = parsePartitionDirName(file.partitionDir).has_value(); // so is "ticket-4711"
-    const bool severalSegments = count(FileKind::Log) > 1;
-    // Unrelated files suggest a download folder, so then it takes both signs.
-    return count(FileKind::Foreign) == 0 ? named || severalSegments : named && severalSegments;
+    const bool isNamed = parsePartitionDirName(file.partitionDir).has_value();
+    return !entries || file.directory->hasRootFiles() ||
+           kindOfFolder(entries.value(), isNamed) == FolderKind::Partition;
 }
 
 /// Why a file with a name that is not Kafka's cannot be read, if its content tells.
@@ -74,6 +53,17 @@ std::optional<Error> whyUnusable(const Directory& folder, const std::string& nam
         return makeError(Errc::Unsupported,
                          CORE_TEXT("core", "%1 is empty. If it is supposed to be a server log, ask for it again. It "
                                            "may have been rotated, or the broker may log to standard output"),
+                         {arg::path(path)});
+    }
+    const bool isMeantAsPage = name.ends_with(".html") || name.ends_with(".xml") || name.ends_with(".svg") ||
+                               name.ends_with(".json") || name.ends_with(".txt");
+    if (content && !isMeantAsPage && isWebPage(content.value().bytes())) {
+        return failedDownloadError(path);
+    }
+    if (content && hasPastedBytes(textOf(content.value().bytes()))) {
+        return makeError(Errc::Unsupported,
+                         CORE_TEXT("core", "%1 contains bytes as text, but does not begin with a batch. Remove what "
+                                           "comes before the batch, or ask for the file itself"),
                          {arg::path(path)});
     }
     const bool suspect = content && mayBeConverted(content.value().bytes(0, kConversionHeadBytes));
@@ -92,18 +82,8 @@ Result<Opened> recogniseFile(const Opened& literal, const std::string& path)
         return literal;
     }
 
-    if (isForeign || name.kind == FileKind::Log) {
-        if (auto pasted = openPastedFile(*folder, literal.file)) {
-            return std::move(*pasted);
-        }
-    }
-    if (!isForeign) {
-        return openLoneFile(folder, literal.file, segmentFileName(*name.base, kindName(name.kind)));
-    }
-
-    // The name is not Kafka's, so the content decides.
-    if (std::optional<Opened> renamed = openRenamedFile(folder, literal.file)) {
-        return *renamed;
+    if (std::optional<Result<Opened>> saved = openSavedFile(folder, literal.file)) {
+        return std::move(*saved);
     }
 
     // From TieredStorage on, ForeignLayout has the segments that are not a broker's: remote objects and Redpanda's.
@@ -114,32 +94,14 @@ Result<Opened> recogniseFile(const Opened& literal, const std::string& path)
     return why ? Result<Opened>(*why) : literal;
 }
 
-/// A folder that is not named like a partition and has the files of one segment is where those files were saved. The
-/// files that are not there were not sent.
-std::optional<Result<Opened>> openSavedSegment(Opened literal, const std::string& path)
+/// Opens the saved files at and below the folder `literal`, if it has no other data.
+std::optional<Result<Opened>> openSavedOnDisk(const Opened& literal, const FoundData& found,
+                                              const std::vector<LogDirSet::Member>& packed, const RunContext& context)
 {
-    const auto entries = literal.directory->names(literal.partitionDir);
-    for (const DirEntry& entry : entries ? entries.value() : std::vector<DirEntry>()) {
-        if (const FileName name = parseFileName(entry.name); name.kind == FileKind::Log && name.base) {
-            literal.file = entry.name;
-        }
-    }
-
-    const auto isOfOtherSegment = [base = parseFileName(literal.file).base](const DirEntry& entry) {
-        const FileName name = parseFileName(entry.name);
-        return entry.kind != EntryKind::File || (name.base && (name.base != base || name.state != FileState::Live));
+    const auto folderAt = [top = literal.directory->displayPath(literal.partitionDir)](const std::string& dir) {
+        return diskDirectory(dir.empty() ? top : joinPath(top, dir), false);
     };
-    if (literal.file.empty() || isInPartition(literal) || std::ranges::any_of(entries.value(), isOfOtherSegment)) {
-        return std::nullopt;
-    }
-
-    Result<Opened> opened = recogniseFile(literal, path);
-    if (opened) {
-        opened.value().what = Opened::What::PartitionDir;
-        opened.value().file.clear();
-        opened.value().surroundings = literal.surroundings;
-    }
-    return opened;
+    return literal.directory->hasRootFiles() ? std::nullopt : openSavedFiles(folderAt, found, packed, context);
 }
 
 bool hasPartitionData(const Directory& directory, const std::string& dir)
@@ -313,10 +275,14 @@ Result<Opened> searchFolder(const Opened& literal, const std::string& path, cons
     found.unsearched.insert(found.unsearched.end(), unread.begin(), unread.end());
 
     std::vector<LogDirSet::Member> packed = membersOf(archives);
-    if (packed.empty() && found.logDirs.empty() && !unread.empty()) {
+    const std::optional<Result<Opened>> saved = openSavedOnDisk(literal, found, packed, context);
+    if (saved && !*saved) {
+        return saved->error();
+    }
+    if (!saved && packed.empty() && found.logDirs.empty() && !unread.empty()) {
         return unread.front(); // or else the logs beside it would be checked as if nothing else had been sent
     }
-    Opened opened = chooseInFolder(literal, path, found, std::move(packed));
+    Opened opened = saved ? saved->value() : chooseInFolder(literal, path, found, std::move(packed));
     opened.surroundings = withArchivesOpened(top, archives);
 
     if (!archives.extracted.empty()) {
@@ -393,10 +359,15 @@ Result<Opened> findInput(const std::string& path, const RunContext& context)
     // Some installations write server.log into the log dir.
     const bool inLogDir = literal.directory->hasRootFiles();
     literal.surroundings = diskDirectory(literal.directory->displayPath(inLogDir ? "" : literal.partitionDir), false);
-    if (!inLogDir && !parsePartitionDirName(literal.partitionDir)) {
-        if (std::optional<Result<Opened>> saved = openSavedSegment(literal, path)) {
-            return std::move(*saved);
+    FoundData itself;
+    itself.partitions.insert("");
+    if (std::optional<Result<Opened>> saved = openSavedOnDisk(literal, itself, {}, context)) {
+        if (*saved) {
+            saved->value().surroundings = literal.surroundings;
         }
+        return std::move(*saved);
+    }
+    if (!inLogDir && !parsePartitionDirName(literal.partitionDir)) {
         literal.takenAs = sentence(CORE_TEXT("core", "Reading %1 as a copy of a partition."), {arg::path(path)});
     }
     return literal;
@@ -448,18 +419,6 @@ Opened openLogDirs(std::shared_ptr<const Directory> top, std::vector<LogDirSet::
         std::make_shared<const LogDirSet>(std::move(top), std::move(members), std::move(unsearched), origin);
     return {
         .directory = set, .match = Opened::Match::Below, .takenAs = describeBrokers(set->brokers()), .logDirs = set};
-}
-
-std::optional<Opened> openRenamedFile(const std::shared_ptr<const Directory>& folder, const std::string& name)
-{
-    const Result<FileContent> content = folder->open(name);
-    // A compressed or encrypted remote segment must not be reported as corrupt.
-    if (!content ||
-        (foreignLayoutOf(name) >= ForeignLayout::TieredStorage && !kindOfContent(content.value().bytes()))) {
-        return std::nullopt;
-    }
-    const std::string kafkaName = kafkaNameOf(name, content.value().bytes());
-    return kafkaName.empty() ? std::nullopt : std::optional(openLoneFile(folder, name, kafkaName));
 }
 
 std::string selectedPartition(const Opened& opened)

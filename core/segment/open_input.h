@@ -17,9 +17,6 @@ Opened joinInputs(const std::vector<std::pair<std::string, Opened>>& inputs);
 Opened openLogDirs(std::shared_ptr<const Directory> top, std::vector<LogDirSet::Member> members,
                    std::vector<Error> unsearched = {}, LogDirOrigin origin = LogDirOrigin::Found);
 
-/// Opens a file in the root of `folder` whose name is not Kafka's; nothing if its content is not either.
-std::optional<Opened> openRenamedFile(const std::shared_ptr<const Directory>& folder, const std::string& name);
-
 /// The same input, narrowed to one of its partitions, or widened to all of it if `dir` is empty.
 Opened selectPartition(Opened opened, const std::string& dir);
 /// The inverse: the name of the open partition within the whole input.

@@ -30953,6 +30953,74 @@
         <source>Segment {segment} of {dir} is only partly deleted.</source>
         <translation>{dir} 的日志段 {segment} 只删除了一部分。</translation>
     </message>
+    <message>
+        <source>Possibly skipped</source>
+        <translation>可能被跳过</translation>
+    </message>
+    <message>
+        <source>Possibly read</source>
+        <translation>可能已被读取</translation>
+    </message>
+    <message>
+        <source>Leave out only what the disk fails to read, and repair nothing</source>
+        <translation>只略去磁盘无法读取的部分，不做任何修复</translation>
+    </message>
+    <message>
+        <source>As the files&apos; owner, copy all that is readable to %1, a new folder on another disk. This must print &quot;Written to&quot;. Read errors give exit code 3.</source>
+        <translation>以文件所有者的身份，把所有可读内容复制到另一块磁盘上的新文件夹 %1。此命令必须输出“已写入”（Written to）。有读取错误时退出码为 3。</translation>
+    </message>
+    <message>
+        <source>As root, mount the image at MOUNT_POINT, where the disk was. If you could make none, go on with the disk itself.</source>
+        <translation>以 root 身份把镜像挂载到该磁盘原来的位置 MOUNT_POINT。如果无法制作镜像，就直接用该磁盘继续。</translation>
+    </message>
+    <message>
+        <source>If you have copied deleted segments, put them into their partitions. This writes nothing to the failing disk.</source>
+        <translation>如果你复制了已删除的日志段，把它们放回各自的分区。这不会向故障磁盘写入任何内容。</translation>
+    </message>
+    <message>
+        <source>The disk fails to read %1 of %2.</source>
+        <translation>磁盘无法读取 %2 的 %1。</translation>
+    </message>
+    <message>
+        <source>The disk fails to read the end of the log, so the copy lacks any records from offset %1 on. They may have been acknowledged.</source>
+        <translation>磁盘无法读取日志末尾，因此拷贝中没有从偏移量 %1 起的消息。这些消息可能已被确认。</translation>
+    </message>
+    <message>
+        <source>Zeros replace those at the end, so that seglens check finds the loss in the copy.</source>
+        <translation>末尾的这些批次以零字节代替，以便 seglens check 在拷贝中发现丢失。</translation>
+    </message>
+    <message>
+        <source>Unreadable batches</source>
+        <translation>无法读取的批次</translation>
+    </message>
+    <message>
+        <source>A and B match where both can be read. Each has batches that cannot be read, first at offset %1.</source>
+        <translation>A 和 B 在两者都可读取的部分一致。两者都有无法读取的批次，首个位于偏移量 %1。</translation>
+    </message>
+    <message>
+        <source>A and B match where both can be read. %2 has batches that cannot be read, first at offset %1.</source>
+        <translation>A 和 B 在两者都可读取的部分一致。%2 有无法读取的批次，首个位于偏移量 %1。</translation>
+    </message>
+    <message>
+        <source>Keep both, and run seglens check on them.</source>
+        <translation>请保留两者，并对它们运行 seglens check。</translation>
+    </message>
+    <message>
+        <source>Read errors hide %2 of %1. What those bytes hold is unknown.</source>
+        <translation>%1 中有 %2 因读取错误而无法读取，其内容未知。</translation>
+    </message>
+    <message>
+        <source>A cannot be read there</source>
+        <translation>A 在该处无法读取</translation>
+    </message>
+    <message>
+        <source>B cannot be read there</source>
+        <translation>B 在该处无法读取</translation>
+    </message>
+    <message>
+        <source>neither can be read there</source>
+        <translation>两者在该处都无法读取</translation>
+    </message>
 </context>
 <context>
     <name>ui::AbsenceCover</name>

@@ -98,8 +98,27 @@ core::Result<Opened> openOnDisk(Session& session, const std::string& path, PathU
             return input;
         }
         session.note(opened.takenAs);
+        return core::openPath(path, session.context());
     }
-    return core::openPath(path, session.context());
+
+    core::Result<Opened> literal = core::openPath(path, session.context());
+    const bool hasSavedFiles = opened.what != Opened::What::File && !opened.directory->diskPath();
+    if (!literal || !hasSavedFiles) {
+        return literal;
+    }
+    if (use == PathUse::Describe) {
+        const bool isAsOnDisk =
+            opened.match == Opened::Match::Exact && literal.value().what == Opened::What::PartitionDir;
+        return isAsOnDisk ? literal : input;
+    }
+    const core::Result<core::LogDirListing> listing = core::listLogDir(*literal.value().directory);
+    if (listing && listing.value().partitionDirs.empty()) {
+        return core::makeError(core::Errc::Refused,
+                               CORE_TEXT("core", "%1 contains only saved files; pass the partition or log directory "
+                                                 "that you want to change"),
+                               {core::arg::path(path)});
+    }
+    return literal;
 }
 
 /// `check` has it in its answer. The output of other commands is data, so there it goes to standard error.

@@ -558,6 +558,13 @@ CORE_TABLE CheckRow kRootRows[] = {
                                         "If the .log files are also missing on the broker, keep it stopped and restore "
                                         "them from a backup, or from other replicas if there are any.")},
                              kCheckStep}},
+                  {.variant = "upper-case",
+                   .message = {CORE_TEXT("core", "The .log files have names in upper case, such as {example}. The "
+                                                 "broker does not read such files.")},
+                   .cause = CORE_TEXT("core", "A copy through another file system changed the names."),
+                   .fix = {RepairVerb::Propose, false,
+                           CORE_TEXT("core", "Before startup, change the names of the files back to lower case.")},
+                   .consequence = {CORE_TEXT("core", "The broker cannot read any record of {dir}.")}},
                   {.variant = "compressed",
                    .message = {CORE_TEXT("core", "All .log files were compressed, for example to {example}. The broker "
                                                  "does not read such files.")},

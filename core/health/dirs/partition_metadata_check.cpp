@@ -134,6 +134,12 @@ void reportIfEmpty(CheckContext& context)
     if (end > first) {
         finding.variant("lost").fact("firstMissing", first).fact("lastMissing", end + -1);
     }
+    const auto isUpperCaseLog = [](const NamedFile& file) {
+        return file.name.base && file.entry.name == segmentFileName(*file.name.base, ".LOG");
+    };
+    if (const auto log = std::ranges::find_if(partition.files, isUpperCaseLog); lost && log != partition.files.end()) {
+        finding.variant("upper-case").fact("example", log->entry.name);
+    }
     if (!compressed.empty()) {
         finding.variant("compressed").fact("example", compressed.front()).fact("files", std::ssize(compressed));
     }

@@ -10,6 +10,7 @@ struct AnswerLayout {
     std::function<FindingOrigin(const Finding&)> originOf;
     std::vector<std::string> read = {};         // the summary of what was read, then how the paths were taken
     std::vector<std::string> linesOfHosts = {}; // those of `read` that say which log dirs a folder or archive has
+    std::vector<std::string> renamings = {};    // those that say that a folder's files were read under other names
     std::size_t columns = 0;                    // of the terminal; 0: lines are not wrapped
     std::optional<std::uint64_t> limit = {};    // incidents to list; without it, as many as fit on a screen
     std::string loader = {};                    // who loads the files, as the start of a sentence; empty: it is running
