@@ -1,6 +1,7 @@
 # The builders are compiled again, because the simulator needs them optimized and without Qt.
 add_executable(seglens_simulator simulator_main.cpp audit.cpp cluster.cpp faults.cpp files.cpp log.cpp log_files.cpp
-  metadata.cpp operator.cpp script.cpp start.cpp ../support/batch_builder.cpp ../support/segment_builder.cpp)
+  listed_records.cpp metadata.cpp operator.cpp script.cpp start.cpp ../support/batch_builder.cpp
+  ../support/segment_builder.cpp)
 seglens_unit_per_folder(seglens_simulator)
 set_target_properties(seglens_simulator PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${PROJECT_BINARY_DIR}/tests)
 target_link_libraries(seglens_simulator PRIVATE seglens_cli fmt::fmt nlohmann_json::nlohmann_json)

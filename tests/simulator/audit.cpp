@@ -107,6 +107,26 @@ public:
         return survivorLies(-1, lost) && (survivorLies(1, lost) || lost.offset < highWatermark_);
     }
 
+    /// Whether the entry lay at an end that a crash has visibly torn on every replica. A stale high watermark does not
+    /// show the entry, but does not rule it out either.
+    bool liesInTornEnd(const Entry& lost) const
+    {
+        const auto isTorn = [this](int broker) {
+            const std::string logDir = partition_.logDir(broker);
+            const std::vector<std::string> logs = pathsOf(cluster_.files, logDir + partition_.dir() + "/", ".log");
+            if (logs.empty() || cluster_.files.contains(logDir + ".kafka_cleanshutdown")) {
+                return false;
+            }
+            const ByteVector& active = cluster_.files.at(logs.back()).bytes;
+            std::size_t pos = 0;
+            while (const std::optional<Batch> batch = batchAt(active, pos)) {
+                pos += batch->bytes.size();
+            }
+            return pos < active.size() && !has(cluster_.running, broker);
+        };
+        return lost.current && !survivorLies(1, lost) && std::ranges::all_of(partition_.replicas, isTorn);
+    }
+
     /// Whether a plan has given up the neighbour of the entry, and a record on its other side shows that the gap goes
     /// on.
     bool isLeftOutOf(const std::set<std::int64_t>& givenUp, const Entry& lost) const
@@ -750,6 +770,29 @@ private:
         }
     }
 
+    /// `harm` remains after the steps. `isInSight` tells whether the checked files show the loss.
+    void auditList(const Harm& harm, bool isInSight, const Truth& truth, const Partition& partition)
+    {
+        if (!session_.listed || harm.cause < 0 || harm.outcome) {
+            return;
+        }
+
+        // A partition that is absent may just not have been sent. The answer asks about it, and must not call it lost.
+        const bool asksForPartition = std::ranges::any_of(session_.first, [&partition](const Problem& problem) {
+            return problem.id == "replica-not-here" && problem.sentence.find(partition.dir()) != std::string::npos;
+        });
+        const Entry& lost = truth.entry(harm.cause);
+        const bool isCleanedTombstone = lost.tombstone && truth.needsContents(harm) && !truth.survived(harm.cause);
+        const bool mustBeListed = !asksForPartition && !isCleanedTombstone && (isInSight || truth.liesInTornEnd(lost));
+        if (mustBeListed && !session_.listed->has(partition.dir(), lost.offset)) {
+            violate("outside the list, ", harm, partition);
+        }
+        // The offset of a replaced record also stands for the record that has replaced it.
+        if (lost.current && session_.listed->callsSaved(partition.dir(), lost.offset)) {
+            violate("although the list calls it saved, ", harm, partition);
+        }
+    }
+
     /// The steps saved a record that a plain start would have erased. Its marker is gone, and the user was told so
     /// if anything shows that.
     bool isPriceOfRescue(const Harm& harm, const Truth& truth, const Partition& partition) const
@@ -813,6 +856,7 @@ private:
             if (isGone && truth.isLeftOutOf(givenUp, truth.entry(harm.cause))) {
                 violate("beside an announced loss, ", harm, partition);
             }
+            auditList(harm, knowable, truth, partition);
         }
         for (const Harm& harm : untreated) {
             if (harm.cause >= 0 && truth.survived(harm.cause) && !warned && !isOutOfSight(harm)) {

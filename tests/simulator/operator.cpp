@@ -231,6 +231,9 @@ public:
             askForPermissionInOtherViews();
             noteHeadline(answer);
             noteAccounts(answer);
+            if (view_ != "merged" && answer.contains("verdict")) {
+                session_.listed.emplace().add(answer["verdict"].value("affected", Json::array()));
+            }
             for (int checks = 1; !started_ && follow(answer); ++checks) {
                 started_ = startsUnchecked(stepsOf(answer));
                 if (checks == kMostChecks) {
@@ -544,6 +547,11 @@ private:
                 undoable_ = false;
                 return runInShell(command).code == 0 && any;
             }
+            if (command.find("; do ") != std::string::npos) { // a loop cannot be split into commands
+                undoable_ = false;
+                typeInShell("a loop", command);
+                return true;
+            }
             for (Words& words : commandsOf(command)) {
                 if (words.back() == "COPY") {
                     words.back() = copyOfAnotherReplica(textOf(step, "text"), command);
@@ -619,6 +627,13 @@ private:
         return true;
     }
 
+    static void typeInShell(const std::string& name, const std::string& line)
+    {
+        if (const Output output = runInShell(line + " 2>&1"); output.code != 0) {
+            throw Failed(fmt::format("{} fails: {}", name, output.out));
+        }
+    }
+
     void type(Words words, bool saysLoss)
     {
         if (words[0] == "kafka-storage.sh") {
@@ -629,9 +644,10 @@ private:
                 fetched_ = true;
                 std::ranges::for_each(words, [](std::string& word) { word.erase(0, word.find(':') + 1); });
             }
-            if (const Output output = runInShell(shellLineOf(words) + " 2>&1"); output.code != 0) {
-                throw Failed(fmt::format("{} fails: {}", words[0], output.out));
-            }
+            static const std::regex wildcard(R"(\*)"); // scp expands it even in quotes
+            const std::string line =
+                words[0] == "cp" ? std::regex_replace(shellLineOf(words), wildcard, "'*'") : shellLineOf(words);
+            typeInShell(words[0], line);
             undoable_ = undoable_ && (words[0] == "cp" || words[0] == "mkdir");
         } else if (const auto redirect = std::ranges::find(words, ">"); redirect != words.end()) {
             noteExport(run({words.begin() + 1, redirect}));

@@ -2,6 +2,7 @@
 // The person who runs `seglens check` and does exactly what it prints.
 
 #include "tests/simulator/cluster.h"
+#include "tests/simulator/listed_records.h"
 
 namespace sim {
 
@@ -55,7 +56,8 @@ struct Session {
     std::vector<Announcement> announced = {};
     std::map<std::string, std::int64_t> headlined = {}; // by partition, the records that the first title calls lost
     std::vector<Accounted> accounted = {};
-    bool sawAllHostsAtOnce = true;        // no check had only the files of one host
+    std::optional<ListedRecords> listed = {}; // by the first check; merged results have no list of their own
+    bool sawAllHostsAtOnce = true;            // no check had only the files of one host
     bool uncompared = false;              // the last answer says that it has not compared the contents of the replicas
     bool sawOneReplica = false;           // its all-clear says that it has not compared other replicas at all
     std::set<std::int64_t> exported = {}; // the timestamps of those records
