@@ -7,7 +7,9 @@ namespace core {
 OffsetSet::OffsetSet(std::vector<OffsetSpan> spans)
 {
     std::erase_if(spans, [](const OffsetSpan& span) { return span.empty(); });
-    std::ranges::sort(spans, {}, &OffsetSpan::from);
+    if (!std::ranges::is_sorted(spans, {}, &OffsetSpan::from)) {
+        std::ranges::sort(spans, {}, &OffsetSpan::from);
+    }
 
     for (const OffsetSpan& span : spans) {
         const bool touchesPrevious = !spans_.empty() && span.from <= spans_.back().to;
@@ -40,13 +42,20 @@ OffsetSet OffsetSet::below(Offset offset) const
 
 OffsetSet operator|(const OffsetSet& a, const OffsetSet& b)
 {
-    std::vector<OffsetSpan> all = a.spans_;
-    all.insert(all.end(), b.spans_.begin(), b.spans_.end());
+    if (a.empty() || b.empty()) {
+        return a.empty() ? b : a;
+    }
+    std::vector<OffsetSpan> all(a.spans_.size() + b.spans_.size());
+    std::ranges::merge(a.spans_, b.spans_, all.begin(), {}, &OffsetSpan::from, &OffsetSpan::from);
     return OffsetSet(std::move(all));
 }
 
 OffsetSet operator-(const OffsetSet& a, const OffsetSet& b)
 {
+    if (a.empty() || b.empty()) {
+        return a;
+    }
+
     // Each span of `b` that overlaps one of `a` leaves the piece before it. Pieces can be empty; the constructor drops
     // those.
     std::vector<OffsetSpan> rest;
@@ -63,7 +72,7 @@ OffsetSet operator-(const OffsetSet& a, const OffsetSet& b)
 
 OffsetSet commonOffsets(const OffsetSet& a, const OffsetSet& b)
 {
-    return a - (a - b);
+    return b.empty() ? b : a - (a - b);
 }
 
 } // namespace core
