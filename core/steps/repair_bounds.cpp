@@ -61,7 +61,8 @@ void boundRequest(RepairRequest& request, const RepairPlan& losses)
 {
     // Nobody reads or pastes hundreds of ranges, so they become one from the first offset to the last.
     constexpr std::size_t kMostRangesOfPartition = 20;
-    OffsetsByPartition lost = offsetsLostBy({&losses, 1});
+    const std::vector<LossBound> repeats = boundsAllowingRepeats({&losses, 1});
+    OffsetsByPartition lost = offsetsLostBy({&losses, 1}, repeats);
     for (auto& [partition, offsets] : lost) {
         if (offsets.spans().size() > kMostRangesOfPartition) {
             offsets = OffsetSet(std::vector{OffsetSpan{offsets.spans().front().from, offsets.spans().back().to}});
@@ -70,6 +71,9 @@ void boundRequest(RepairRequest& request, const RepairPlan& losses)
 
     // A range without a name would cover any partition that the command reaches.
     request.onlyOffsets = boundsAllowing(lost);
+    for (const LossBound& bound : repeats) {
+        request.onlyOffsets.push_back({.partition = lost.size() > 1 ? bound.partition : "", .repeats = bound.repeats});
+    }
     for (LossBound& bound : request.onlyOffsets) {
         if (bound.partition.empty() && request.partitions.size() != 1 && parsePartitionDirName(lost.begin()->first)) {
             bound.partition = lost.begin()->first;

@@ -64,7 +64,7 @@ bool staysWithinLossBounds(Session& session, const core::RepairRequest& request,
     if (request.onlyOffsets.empty()) {
         return true;
     }
-    const core::Status within = core::checkLossBounds(core::offsetsLostBy(plans), request.onlyOffsets);
+    const core::Status within = core::checkLossBounds(core::offsetsLostBy(plans, request.onlyOffsets), request.onlyOffsets);
     if (!within) {
         session.fail(within.error());
     }

@@ -85,7 +85,8 @@ std::string lossBoundsText(const std::vector<LossBound>& bounds)
     for (const LossBound& bound : bounds) {
         text += text.empty() ? "" : ",";
         text += bound.partition.empty() ? "" : bound.partition + ':';
-        text += std::to_string(bound.first.value) + '-' + std::to_string(bound.last.value);
+        text += bound.repeats > 0 ? std::string(LossBound::kRepeats) + std::to_string(bound.repeats)
+                                  : std::to_string(bound.first.value) + '-' + std::to_string(bound.last.value);
     }
     return text;
 }
@@ -152,6 +153,7 @@ std::string commandLineOf(const RepairRequest& request, const std::string& path)
         break;
     case RepairRequest::Verb::Salvage:
         words = request.records ? " --records" : "";
+        words += request.lossless ? " --keep-corrupt" : "";
         break;
     case RepairRequest::Verb::Clean:
         break;

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <charconv>
 #include <limits>
+#include <set>
 
 namespace core {
 
@@ -43,6 +44,12 @@ std::optional<LossBound> parseLossBound(std::string_view text)
         text.remove_prefix(colon + 1);
     }
 
+    if (text.starts_with(LossBound::kRepeats)) {
+        const std::int64_t count = parseEndOfBound(text.substr(LossBound::kRepeats.size())).value_or(Offset{}).value;
+        const LossBound bound{.partition = partition, .repeats = static_cast<std::uint64_t>(count)};
+        return count > 0 ? std::optional(bound) : std::nullopt;
+    }
+
     const std::size_t dash = text.find('-');
     if (dash == std::string_view::npos) {
         return std::nullopt;
@@ -59,7 +66,7 @@ OffsetSet offsetsAllowedIn(const std::string& partition, std::span<const LossBou
 {
     std::vector<OffsetSpan> allowed;
     for (const LossBound& bound : bounds) {
-        if (bound.partition == partition) {
+        if (bound.partition == partition && bound.repeats == 0) {
             allowed.push_back(offsetsThrough(bound.first, bound.last));
         }
     }
@@ -86,6 +93,35 @@ std::vector<LossBound> lossesBeyond(const OffsetsByPartition& lost, std::span<co
     return excess;
 }
 
+/// A plan for a single partition need not name it in each loss.
+std::string partitionOfLoss(const std::string& dir, const RepairPlan& plan)
+{
+    return dir.empty() ? lastName(plan.partitionPath) : dir;
+}
+
+/// How many more records the discarded batches have than they leave offsets without one.
+std::uint64_t repeatedRecordsIn(const LostRange& lost)
+{
+    const auto offsets = static_cast<std::uint64_t>(OffsetSpan{lost.from, lost.to}.size());
+    return lost.bytes > 0 && lost.records > offsets ? lost.records - offsets : 0;
+}
+
+std::set<std::string> partitionsWithAllowedRepeats(std::span<const RepairPlan> plans, std::span<const LossBound> bounds)
+{
+    const std::vector<LossBound> needed = boundsAllowingRepeats(plans);
+    std::set<std::string> partitions;
+    for (const LossBound& need : needed) {
+        const auto allows = [&](const LossBound& bound) {
+            return bound.repeats >= need.repeats &&
+                   (bound.partition.empty() ? needed.size() == 1 : bound.partition == need.partition);
+        };
+        if (std::ranges::any_of(bounds, allows)) {
+            partitions.insert(need.partition);
+        }
+    }
+    return partitions;
+}
+
 } // namespace
 
 std::optional<std::vector<LossBound>> parseLossBounds(std::string_view text)
@@ -103,16 +139,36 @@ std::optional<std::vector<LossBound>> parseLossBounds(std::string_view text)
     return bounds;
 }
 
-OffsetsByPartition offsetsLostBy(std::span<const RepairPlan> plans)
+std::vector<LossBound> boundsAllowingRepeats(std::span<const RepairPlan> plans)
 {
+    std::map<std::string, std::uint64_t> byPartition;
+    for (const RepairPlan& plan : plans) {
+        for (const LostRange& lost : plan.lost) {
+            byPartition[partitionOfLoss(lost.dir, plan)] += repeatedRecordsIn(lost);
+        }
+    }
+    std::vector<LossBound> bounds;
+    for (const auto& [partition, records] : byPartition) {
+        if (records > 0) {
+            bounds.push_back({.partition = partition, .repeats = records});
+        }
+    }
+    return bounds;
+}
+
+OffsetsByPartition offsetsLostBy(std::span<const RepairPlan> plans, std::span<const LossBound> allowed)
+{
+    const std::set<std::string> mayLoseRepeats = partitionsWithAllowedRepeats(plans, allowed);
     std::map<std::string, std::vector<OffsetSpan>> spans;
     for (const RepairPlan& plan : plans) {
-        // A plan for a single partition need not name it in each loss.
         const auto add = [&](const std::string& dir, OffsetSpan offsets) {
-            spans[dir.empty() ? lastName(plan.partitionPath) : dir].push_back(offsets);
+            spans[partitionOfLoss(dir, plan)].push_back(offsets);
         };
         const auto addLoss = [&](const LostRange& lost) {
             add(lost.dir, {lost.from, lost.to});
+            if (repeatedRecordsIn(lost) > 0 && mayLoseRepeats.contains(partitionOfLoss(lost.dir, plan))) {
+                return;
+            }
             // Diverged or repeated records, and bytes without a batch, leave no gap that the range would show.
             add(lost.dir, offsetsStartingAt(lost.from, std::max<std::uint64_t>(lost.records, 1)));
         };

@@ -12,12 +12,17 @@ namespace core {
 
 using OffsetsByPartition = std::map<std::string, OffsetSet>;
 
-/// Parses "FROM-TO" or "PARTITION:FROM-TO", or several of them with commas between. Returns nothing for other text.
+/// Parses "FROM-TO" or "repeats=N", perhaps after "PARTITION:", or several of them with commas between. Returns nothing
+/// for other text.
 std::optional<std::vector<LossBound>> parseLossBounds(std::string_view text);
 
 /// Returns the offsets at which the plans lose something. Bytes without a complete batch count at the offset where
-/// they lie, and a transaction whose outcome changes counts from its first record to its last.
-OffsetsByPartition offsetsLostBy(std::span<const RepairPlan> plans);
+/// they lie, and a transaction whose outcome changes counts from its first record to its last. Records in batches
+/// that repeat earlier offsets count as so many offsets from where they lie, unless `allowed` has a bound for them.
+OffsetsByPartition offsetsLostBy(std::span<const RepairPlan> plans, std::span<const LossBound> allowed = {});
+
+/// Returns a bound for each partition in which the plans discard batches that repeat earlier offsets.
+std::vector<LossBound> boundsAllowingRepeats(std::span<const RepairPlan> plans);
 
 /// Returns the narrowest bounds that allow these losses. They name their partitions if there are several.
 std::vector<LossBound> boundsAllowing(const OffsetsByPartition& lost);
