@@ -248,18 +248,15 @@ void ComparedPartition::warnOfDiscard(FindingDraft& draft, std::size_t replica, 
 {
     draft.severity = Severity::Loss;
 
-    // The checkpointed high watermarks lag, so records above them may have been acknowledged too. They are counted only
-    // if no record that was certainly acknowledged is at stake.
+    // The checkpointed high watermarks lag, so records above them may have been acknowledged too.
     const OffsetSet discarded = outcome_.intact.from(cut);
     const OffsetSet acknowledged = discarded.below(outcome_.acknowledged);
-    if (acknowledged.empty()) {
-        draft.variant("discard-unconfirmed").plural(recordsOfHistoryAt(discarded).count);
-    } else {
-        const RecordCount records = recordsOfHistoryAt(acknowledged);
-        draft.variant("discard").plural(records.count);
-        if (!records.isExact) {
-            draft.variant("discard-at-most");
-        }
+    const RecordCount records = recordsOfHistoryAt(discarded);
+    draft.variant(acknowledged.empty() ? "discard-unconfirmed" : "discard").plural(records.count);
+    if (!acknowledged.empty() && acknowledged != discarded) {
+        draft.variant(records.isExact ? "discard-mixed" : "discard-mixed-at-most");
+    } else if (!acknowledged.empty() && !records.isExact) {
+        draft.variant("discard-at-most");
     }
 
     // The callers have ruled out a replica that cannot be elected, so `electable` is either true or unknown. The

@@ -155,7 +155,7 @@ private Q_SLOTS:
             // election.
             const TwoBrokers unclean(files, newLeader.files(), "unclean.leader.election.enable=true");
             const CheckAnswer held = TwoBrokers::check();
-            QCOMPARE(held.loss().at("discarded").get<int>(), 100 - 30);
+            QCOMPARE(held.loss().at("discarded").get<int>(), 120 - 30);
             QVERIFY2(mentions(stepKinds(held.steps()), "export"), held.steps().dump().c_str());
             QVERIFY2(mentions(held.steps().dump(), "--accept-loss"), held.steps().dump().c_str());
             QCOMPARE(TwoBrokers::repair().exitCode, 4);
@@ -164,7 +164,7 @@ private Q_SLOTS:
         }
         const TwoBrokers electable(files, newLeader.files(), "unclean.leader.election.enable=true", /*isr=*/"2,1");
         const CheckAnswer answer = TwoBrokers::check();
-        QCOMPARE(answer.loss().at("discarded").get<int>(), 100 - 30);
+        QCOMPARE(answer.loss().at("discarded").get<int>(), 120 - 30);
         QVERIFY2(mentions(stepKinds(answer.steps()), "export"), "The ten records must be saved before they go.");
         QCOMPARE(TwoBrokers::repair().exitCode, 0);
         QCOMPARE(TwoBrokers::check().loss().at("discarded").get<int>(), 10);
