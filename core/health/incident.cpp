@@ -13,6 +13,7 @@
 #include <numeric>
 #include <tuple>
 
+#include "core/fetch/fetch_effect.h"
 #include "core/health/catalogue/finding_sets.h"
 #include "core/health/catalogue/manual_fixes.h"
 #include "core/health/catalogue/named_facts.h"
@@ -105,6 +106,7 @@ public:
                               incident.severity, cause.inferred, !isLikelyComplaint, isProblemOfRoot);
         });
         putInLogOrder(all);
+        putLargestSkipFirst(all);
         putHoldsBeforeOutages(all);
         return all;
     }
@@ -196,6 +198,23 @@ private:
             for (std::size_t i = 0; i < taken.size(); ++i) {
                 all[taken[i]] = std::move(own[i]);
             }
+        }
+    }
+
+    /// Of the wrong offset indexes that make consumers skip records, the one that skips most takes the first rank.
+    void putLargestSkipFirst(std::vector<Incident>& all) const
+    {
+        const auto skipped = [this](const Incident& incident) -> std::int64_t {
+            const Finding& cause = findings_[incident.cause];
+            if (incident.severity != Severity::Wrong || cause.consumers == nullptr || !cause.has(Trait::OffsetIndex)) {
+                return 0;
+            }
+            return cause.consumers->total(FetchEffect::Kind::Skips).value_or(FetchEffect()).records;
+        };
+        const auto first = std::ranges::find_if(all, [&skipped](const Incident& each) { return skipped(each) > 0; });
+        if (first != all.end()) {
+            const auto largest = std::ranges::max_element(first, all.end(), {}, skipped);
+            std::rotate(first, largest, largest + 1);
         }
     }
 
