@@ -7,6 +7,7 @@
 
 #include "core/base/stable_order.h"
 #include "core/health/recommendation.h"
+#include "core/offsets/affected_records.h"
 
 namespace core {
 
@@ -225,6 +226,12 @@ bool Coverage::coversItsFiles() const
     Coverage ofFiles = *this;
     ofFiles.filtered = !singleFiles || indexWithoutLog;
     return ofFiles.isComplete();
+}
+
+const AffectedRecords& Verdict::affected() const
+{
+    static const AffectedRecords none;
+    return affectedList != nullptr ? *affectedList : none;
 }
 
 Rating ratingOf(Severity severity)

@@ -12,6 +12,8 @@
 
 namespace core {
 
+struct AffectedRecords;
+
 /// How much of the data the findings cover.
 struct Coverage {
     enum class Progress : std::uint8_t { Done, Reading, Stopped };
@@ -118,7 +120,13 @@ struct Verdict {
     std::vector<Text> scope; // what an all-clear does not cover although every file was read
     bool complete = false;   // Coverage::isComplete(), and no question is open
     bool dependsOnSettings = false;
-    Loss loss = {}; // needs the accounts, so verdictOf() leaves it to lossOf()
+
+    // These need the accounts, so verdictOf() leaves them to listAffected().
+    std::shared_ptr<const AffectedRecords> affectedList = {};
+    Loss loss = {}; // the sums of that list
+
+    /// The affected records (core/offsets/affected_records.h). Empty until they are listed.
+    const AffectedRecords& affected() const;
 };
 
 Rating ratingOf(Severity severity);

@@ -18,12 +18,14 @@
 #include "core/case/origin_commands.h"
 #include "core/health/replicas/replica_phrases.h"
 #include "core/health/replicas/surveyed_partition.h"
+#include "core/health/verdict/crashed_end_words.h"
 #include "core/repair/planner/loss_bound.h"
 #include "core/repair/planner/readable_records.h"
 #include "core/steps/loss_text.h"
 #include "core/steps/repair_bounds.h"
 #include "core/steps/repair_candidate.h"
 #include "core/steps/segment_rebuilds.h"
+#include "core/steps/unverified_export.h"
 
 namespace core {
 
@@ -206,7 +208,7 @@ public:
         if (changes_.repairsRootFile) {
             const std::set<std::string> alongWithRoot = groups[CommandNeeds{}];
             groups.erase(CommandNeeds{});
-            appendExports(steps, alongWithRoot, context);
+            appendExports(steps, alongWithRoot, assessment, context);
             steps.push_back(repairStep({}, alongWithRoot, /*namesPartitions=*/false));
         }
         for (const auto& [needs, partitions] : groups) {
@@ -216,7 +218,7 @@ public:
                     steps.push_back(unpackStep(source));
                 }
             }
-            appendExports(steps, partitions, context);
+            appendExports(steps, partitions, assessment, context);
             appendRepairOrRebuilds(steps, repairStep(needs, partitions, /*namesPartitions=*/true), partitions);
         }
     }
@@ -376,15 +378,26 @@ private:
         return losses;
     }
 
-    void appendExports(std::vector<Step>& steps, const std::set<std::string>& partitions,
+    /// Even a lossless repair removes the end that a crash has destroyed.
+    OffsetsByPartition offsetsRemovedIn(const std::set<std::string>& partitions, const Assessment& assessment) const
+    {
+        const RepairPlan losses = tried_.step.repair->acceptLoss ? lossesIn(partitions) : RepairPlan();
+        OffsetsByPartition removed = offsetsLostBy({&losses, 1});
+        for (const std::string& dir : partitions) {
+            const AffectedPartition* const own = assessment.verdict.affected().find(dir);
+            if (own != nullptr && own->openEnd && changes_.withChangedLog.contains(dir) &&
+                !own->offsetsIn(RecordState::Unverified).empty()) {
+                removed[dir] = removed[dir] | destroyedOffsetsOf(*own);
+            }
+        }
+        return removed;
+    }
+
+    void appendExports(std::vector<Step>& steps, const std::set<std::string>& partitions, const Assessment& assessment,
                        const RunContext& context) const
     {
-        if (!tried_.step.repair->acceptLoss) {
-            return;
-        }
         const Case& files = tried_.before != nullptr ? tried_.before->current() : case_;
-        const RepairPlan losses = lossesIn(partitions);
-        for (const auto& [dir, offsets] : offsetsLostBy({&losses, 1})) {
+        for (const auto& [dir, offsets] : offsetsRemovedIn(partitions, assessment)) {
             const std::size_t logDir = changes_.partitions.at(dir);
             const ReadableRecords readable =
                 readableRecordsAmong(offsets, files.logDirs()[logDir].directory, dir, context);
@@ -392,18 +405,8 @@ private:
                 continue;
             }
 
-            const std::int64_t first = readable.offsets.from.value;
-            Command command("seglens records %1 --filter corrupt --from %2 --to %3 --payload base64 --jsonl",
-                            {word::path(joinPath(logDirOnHost(origin_, logDir), dir)), word::number(first),
-                             word::number(readable.offsets.to.value - 1)});
-            command.outputFile = fmt::format("{}-{}.jsonl", dir, first);
-            const Text text{
-                {CORE_TEXT_N("core", "Export the %n records that are readable, but unverified. A warning about corrupt "
-                                     "data is expected."),
-                 "Export the %n record that is readable, but unverified. A warning about corrupt data is expected."},
-                {},
-                readable.records};
-            steps.push_back(stepOn(index_, StepSpec::Export, text, command));
+            steps.push_back(stepOn(index_, StepSpec::Export, unverifiedExportText(readable.records),
+                                   unverifiedExportCommand(logDirOnHost(origin_, logDir), dir, readable.offsets)));
         }
     }
 

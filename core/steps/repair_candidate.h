@@ -26,11 +26,14 @@ struct RepairCandidate {
     std::optional<Error> refusal = {}; // why the planner refused the last repair that was tried for it
 };
 
+struct SimulatedFiles;
+
 /// The result of the rehearsal.
 struct ChosenRepairs {
     std::vector<Step> steps = {}; // the `seglens repair` commands, in the order in which they must run
     std::vector<RepairCandidate> candidates = {};
-    std::optional<StartPermission> permission = {}; // after these commands, if they were rehearsed
+    std::optional<StartPermission> permission = {};    // after these commands, if they were rehearsed
+    std::shared_ptr<const SimulatedFiles> result = {}; // likewise
 };
 
 /// Whether `seglens repair` can repair this finding without further input.

@@ -25,7 +25,7 @@ struct RepairEffect {
     /// The names of all partitions that have a problem, whether the command helps them or not. An empty name stands for
     /// the root files of a log directory.
     std::set<std::string> partitionsWithProblems = {};
-    bool leavesDestroyedEnd = false; // in one of its partitions (DestroyedEnd)
+    bool leavesDestroyedEnd = false; // in one of its partitions (crashed_end.h)
 };
 
 /// Sets the text and the partition of a step whose other members are set, and completes what it loses.

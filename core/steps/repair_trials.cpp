@@ -22,7 +22,9 @@
 
 #include "core/health/permission/permission_of_case.h"
 #include "core/health/replicas/outdated_log.h"
+#include "core/health/verdict/crashed_end_words.h"
 #include "core/repair/planner/case_dir.h"
+#include "core/steps/affected_after_steps.h"
 #include "core/steps/host_repairs.h"
 #include "core/steps/loss_text.h"
 #include "core/steps/repair_bounds.h"
@@ -218,8 +220,8 @@ void RepairTrials::offer(const RepairRequest& request, const CandidateGroup& gro
         }
     }
     effect.leavesDestroyedEnd = std::ranges::any_of(effect.helped, [this](const HelpedProblem& each) {
-        const std::vector<DestroyedEnd>& ends = assessment_.verdict.loss.destroyedEnds;
-        return std::ranges::count(ends, lastName(each.fix->partition()), &DestroyedEnd::partition) > 0;
+        const AffectedPartition* const own = assessment_.verdict.affected().find(lastName(each.fix->partition()));
+        return own != nullptr && !destroyedEndSentence(*own).empty();
     });
     describeRepairStep(step, effect);
     addStep(std::move(step), before, after);
@@ -379,6 +381,7 @@ ChosenRepairs RepairTrials::finish() &&
     if (isRehearsed() && !chosen.steps.empty()) {
         chosen.permission = permissionAfter(
             assessment_, {repaired_->current(), refsTo(repaired_->findings()), repaired_->surveys()}, context_);
+        chosen.result = std::make_shared<const SimulatedFiles>(simulatedFilesOf(*repaired_, assessment_));
     }
     return chosen;
 }

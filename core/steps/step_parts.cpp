@@ -16,6 +16,7 @@
 #include "core/health/catalogue/named_facts.h"
 #include "core/health/replicas/replica_findings.h"
 #include "core/health/replicas/replica_survey.h"
+#include "core/health/verdict/crashed_end_words.h"
 #include "core/steps/fix_advice.h"
 #include "core/steps/host_repairs.h"
 #include "core/steps/joint_stop.h"
@@ -23,6 +24,7 @@
 #include "core/steps/repair_bounds.h"
 #include "core/steps/step_limit.h"
 #include "core/steps/step_rules.h"
+#include "core/steps/unverified_export.h"
 
 namespace core {
 
@@ -448,12 +450,14 @@ std::vector<Step> give::startAfterChange(const IncidentFacts& /*incident*/)
 std::vector<Step> give::startToRepair(const IncidentFacts& incident)
 {
     // All such incidents share one start, and so its words.
-    const auto isProven = [](const DestroyedEnd& end) { return end.offsets.from < end.offsets.to; };
+    const auto isProven = [](const AffectedPartition& each) { return !destroyedOffsetsOf(each).empty(); };
     const Text text = sentence(
-        std::ranges::any_of(incident.ofCase().assessment().verdict.loss.destroyedEnds, isProven)
+        std::ranges::any_of(incident.ofCase().assessment().verdict.affected().partitions, isProven)
             ? CORE_TEXT("core", "Start the broker. It repairs the files itself, but the destroyed records stay lost.")
             : CORE_TEXT("core", "Start the broker. It repairs this problem itself."));
-    return {Step{.text = text, .loses = incident.fix().repair.loses, .kind = StepSpec::Start}};
+    std::vector<Step> steps = exportsOfDestroyedEnds(incident);
+    steps.push_back({.text = text, .loses = incident.fix().repair.loses, .kind = StepSpec::Start});
+    return steps;
 }
 
 Step instead::fetchCopy(const OccurrenceFacts& occurrence)

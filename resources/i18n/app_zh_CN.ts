@@ -31021,6 +31021,10 @@
         <source>neither can be read there</source>
         <translation>两者在该处都无法读取</translation>
     </message>
+    <message>
+        <source>Create the folder %1 on another disk.</source>
+        <translation>在另一块磁盘上创建文件夹 %1。</translation>
+    </message>
 </context>
 <context>
     <name>ui::AbsenceCover</name>

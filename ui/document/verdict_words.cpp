@@ -3,6 +3,7 @@
 #include <QRegularExpression>
 
 #include "core/health/model/loss_words.h"
+#include "core/health/verdict/unreadable_words.h"
 #include "ui/look/words.h"
 
 namespace ui {
@@ -51,7 +52,7 @@ VerdictWords wordVerdict(const core::Verdict& verdict, const core::Coverage& cov
     VerdictWords words;
     words.look = lookOf(verdict.problem.rating);
     words.headline = wordProblem(verdict.problem);
-    words.loss = localizedAll(core::lossSentences(verdict.loss));
+    words.loss = localizedAll(core::affectedSentences(verdict.loss, verdict.affected()));
     if (const core::Text givenUp = core::givenUpSentence(verdict.loss); !givenUp.empty() && !verdict.problem.severity) {
         words.givenUp = localized(givenUp);
         words.headline = withGivenUp(words.headline, words);

@@ -12,8 +12,10 @@
 #include "core/health/model/listed_steps.h"
 #include "core/health/permission/permission_words.h"
 #include "core/health/verdict/note_interest.h"
+#include "core/offsets/affected_records.h"
 #include "ui/document/document.h"
 #include "ui/document/offered_steps.h"
+#include "ui/document/shown_affected.h"
 #include "ui/document/verdict_words.h"
 #include "ui/look/fonts.h"
 #include "ui/look/icons.h"
@@ -23,6 +25,7 @@
 #include "ui/partitions/answer_section.h"
 #include "ui/partitions/caveat_list.h"
 #include "ui/partitions/deletion_section.h"
+#include "ui/partitions/follow_up_section.h"
 #include "ui/partitions/incident_card.h"
 #include "ui/partitions/log_events.h"
 #include "ui/partitions/preliminary_section.h"
@@ -46,7 +49,7 @@ bool showsThatNothingIsLost(const core::Assessment& assessment)
         return core::provesMissingRecords(each) || (core::isProblem(each) && each.has(core::Trait::DependsOnSettings));
     };
     return assessment.verdict.complete && assessment.verdict.loss.partitions.empty() &&
-           assessment.verdict.loss.destroyedEnds.empty() && assessment.deletions == nullptr &&
+           assessment.verdict.affected().partitions.empty() && assessment.deletions == nullptr &&
            std::ranges::all_of(assessment.incidents, isMild) &&
            std::ranges::none_of(assessment.findings, missesRecords);
 }
@@ -140,6 +143,9 @@ void IncidentList::refresh(bool aboveSizes)
     if (!problems.empty()) {
         addProblems(problems, notes);
     }
+    if (const auto& followUps = ShownAffected::of(document).followUps(); !followUps.empty()) {
+        column_->addWidget(new FollowUpSection(context_, followUps, content_));
+    }
     if (assessment_->deletions != nullptr) {
         column_->addWidget(new DeletionSection(context_, *assessment_->deletions, content_));
     }
@@ -226,7 +232,7 @@ void IncidentList::addProblems(const Incidents& problems, const Incidents& notes
     QString remark;
     if (question_ != nullptr) {
         remark = tr("with either answer");
-    } else if (showsThatNothingIsLost(*assessment_)) {
+    } else if (showsThatNothingIsLost(*assessment_) && ShownAffected::of(context_.document).followUps().empty()) {
         remark = tr("no records are lost");
     }
     const core::Text count{{CORE_TEXT_N("core", "%n incidents"), "%n incident"}, {}, std::ssize(problems)};

@@ -265,7 +265,11 @@ bool printStages(Session& session, const core::PlanSummary& summary, std::span<c
     for (const core::PlanAdvice& paragraph : advice) {
         printPlanAdvice(session, paragraph);
     }
-    if (!advice.empty()) {
+    const core::Text risk = core::remainingRiskSentence(summary);
+    if (!risk.empty()) {
+        printPlanLine(session, "", risk, core::Tone::Bad);
+    }
+    if (!advice.empty() || !risk.empty()) {
         session.document().line();
     }
     return !advice.empty();

@@ -25,8 +25,10 @@
 #include "core/health/permission/permission_words.h"
 #include "core/health/startup_reading.h"
 #include "core/health/verdict/source_question.h"
+#include "core/health/verdict/unreadable_words.h"
 #include "core/input/frozen_dir.h"
 #include "core/input/log_dir_set.h"
+#include "core/offsets/affected_json.h"
 #include "core/offsets/partial_copy.h"
 #include "core/report/sheets/info_sheet.h"
 #include "core/report/sheets/startup_sheet.h"
@@ -467,6 +469,9 @@ private:
         json.key("loss").beginObject();
         core::writeLoss(json, loss_.figures());
         json.member("logsRead", loss_.hasReadLogs());
+        if (!loss_.affected().partitions.empty()) {
+            json.key("affected").raw(core::affectedToJson(loss_.affected()));
+        }
         json.endObject();
         if (previews_.size() == 1) {
             return;
@@ -730,7 +735,7 @@ private:
 
     core::Sheet lossSheet() const
     {
-        core::Sheet sheet{.answer = core::lossSentences(loss_.figures()), .tone = core::SheetTone::Loss};
+        core::Sheet sheet{.answer = core::affectedSentences(loss_.figures(), loss_.affected()), .tone = core::SheetTone::Loss};
         if (loss_.assumesCrash() && !sheet.answer.empty()) {
             sheet.answer.front() = core::assumingCrash(sheet.answer.front());
             sheet.explanation.push_back(core::sentence(

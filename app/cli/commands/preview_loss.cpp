@@ -11,8 +11,8 @@
 #include <set>
 
 #include "core/case/case_evidence.h"
+#include "core/health/affected/list_affected.h"
 #include "core/health/assess/assess.h"
-#include "core/health/verdict/case_loss.h"
 #include "core/io/path.h"
 
 namespace app {
@@ -120,8 +120,10 @@ core::Status PreviewLoss::count(const core::Case& subject, bool isAsOnDisk, cons
     // In a cluster, the check knows which followers only fetch again what they truncate.
     if (!isCluster_ || !isAsOnDisk) {
         assessment.outlook.discards = std::move(discards_);
+        core::listAffected(assessment, subject, context.withoutProgress());
     }
-    figures_ = core::lossOf(assessment, subject);
+    figures_ = assessment.verdict.loss;
+    affected_ = assessment.verdict.affected();
     assumesCrash_ = copyExplainsLoss(assessment, figures_);
     findConcernedReplicas(assessment);
     return core::Done{};

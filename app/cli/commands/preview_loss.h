@@ -7,6 +7,7 @@
 #include <tuple>
 
 #include "core/health/assessment.h"
+#include "core/offsets/affected_records.h"
 
 namespace app {
 
@@ -34,6 +35,7 @@ public:
 
     const core::StartPermission& permission() const { return permission_; }
     const core::Loss& figures() const { return figures_; }
+    const core::AffectedRecords& affected() const { return affected_; }
     /// Whether the replica lacks records that the figures count as lost, or has records that an election discards.
     bool concerns(const PreviewedReplica& replica) const { return concerned_.contains(replica); }
     /// Whether the check has found a problem in the replica itself. An election also costs intact replicas records.
@@ -58,6 +60,7 @@ private:
     std::set<PreviewedReplica> unharmed_;
     core::StartPermission permission_;
     core::Loss figures_;
+    core::AffectedRecords affected_;
     std::set<PreviewedReplica> concerned_;
     std::set<PreviewedReplica> withProblem_;
     bool hasReadLogs_ = false;

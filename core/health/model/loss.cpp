@@ -4,6 +4,22 @@
 
 namespace core {
 
+bool PartitionLoss::discardsOnlyDestroyed() const
+{
+    return destroyed.count > 0 && intactDiscarded == 0 && (discarded.offsets - destroyed.offsets).empty();
+}
+
+Loss Loss::withoutDiscardOfDestroyed() const
+{
+    Loss told = *this;
+    for (PartitionLoss& each : told.partitions) {
+        if (each.discardsOnlyDestroyed()) {
+            each.discarded = {};
+        }
+    }
+    return told;
+}
+
 std::int64_t Loss::total(LossKind kind) const
 {
     std::int64_t sum = 0;
@@ -25,10 +41,11 @@ void Loss::restore(const std::string& partition, OffsetSpan offsets)
     if (found == partitions.end() || found->partition != partition) {
         return;
     }
-    LostRecords& missing = found->missing;
-    const OffsetSet restored = commonOffsets(missing.offsets, OffsetSet({offsets}));
-    missing.offsets = missing.offsets - restored;
-    missing.count -= std::clamp<std::int64_t>(restored.size(), 0, missing.count);
+    for (LostRecords* const lost : {&found->missing, &found->destroyed}) {
+        const OffsetSet restored = commonOffsets(lost->offsets, OffsetSet({offsets}));
+        lost->offsets = lost->offsets - restored;
+        lost->count -= std::clamp<std::int64_t>(restored.size(), 0, lost->count);
+    }
 }
 
 } // namespace core

@@ -1,7 +1,6 @@
 #pragma once
-// The one figure for a loss: which offsets of each partition are gone already, and which a start discards. The
-// headline, `preview`, the report, the JSON output and the window's banner all read it from here. loss_words.h has its
-// sentences, and case_loss.h computes it from the accounts, the outcomes of the replicas and the predicted startup.
+// The sums of the affected records (core/offsets/affected_records.h) that a headline or a banner states: what is gone
+// already, and what a start discards. list_affected.h adds them up, and loss_words.h has their sentences.
 
 #include <string>
 #include <vector>
@@ -32,6 +31,7 @@ struct PartitionLoss {
     LostRecords missing = {};   // corrupt or missing, and nothing in the case brings them back
     LostRecords suspected = {}; // likewise, but the files only suggest it
     LostRecords givenUp = {};   // the journal of a repair records their loss
+    LostRecords destroyed = {}; // by a crash, above the checkpointed high watermark; a lower bound
 
     /// In the logs now, and not after a start. Log recovery also removes the corrupt batch at which it truncates, so
     /// that batch counts here and in `missing`. The two figures are never added.
@@ -44,32 +44,22 @@ struct PartitionLoss {
     bool onlyRecords = false; // no offset was a transaction marker or compacted, so a count of offsets is exact
     bool isFinal = false;     // every replica was read, so only a backup can have what is `missing`
 
-    bool mayBeHeldOpen = false; // a running broker may still have it in deleted files
+    /// Whether all that a start discards is destroyed already, so that it is no figure of its own.
+    bool discardsOnlyDestroyed() const;
 };
 
-/// Records at the end of a replica that a crash has destroyed, beyond all that its checkpoints vouch for. Those are
-/// seconds old, so the records may have been acknowledged. No other replica in the case has them.
-struct DestroyedEnd {
-    std::size_t logDir = 0;
-    std::string partition = {};
-    /// Up to the furthest that any file shows. Empty if only unreadable bytes suggest that there were records.
-    OffsetSpan offsets = {};
-    std::int64_t readable = 0; // though unverified
-    bool hasCorruptBytes = false;
-    bool mayBeLiveCopy = false; // which would look the same
-};
-
-/// Selects one of the four figures, as in `&PartitionLoss::missing`.
+/// Selects one of the figures, as in `&PartitionLoss::missing`.
 using LossKind = LostRecords PartitionLoss::*;
 
 struct Loss {
-    std::vector<PartitionLoss> partitions = {};   // by name; only those with a figure
-    std::vector<DestroyedEnd> destroyedEnds = {}; // they are in no account, and so not among the missing records
+    std::vector<PartitionLoss> partitions = {}; // by name; only those with a figure
 
     /// The sum over all partitions. It stops at INT64_MAX.
     std::int64_t total(LossKind kind) const;
     /// Null if the partition has no figure.
     const PartitionLoss* find(const std::string& partition) const;
+    /// The figures for a text, which must not count a record both as destroyed and as discarded.
+    Loss withoutDiscardOfDestroyed() const;
     /// Takes these offsets out of what is missing, because a replica from outside the case has them.
     void restore(const std::string& partition, OffsetSpan offsets);
 };

@@ -1,6 +1,6 @@
-// A Loss has four counts of records for each partition, and a LossKind is a pointer to one of these members. `missing`
-// is gone already, `suspected` probably is, and `givenUp` was accepted as lost in an earlier repair. `discarded` is
-// still in the logs, but log recovery or a leader election removes it at the next start.
+// A Loss has several counts of records for each partition, and a LossKind is a pointer to one of these members.
+// `missing` is gone already, `suspected` probably is, and `givenUp` was accepted as lost in an earlier repair.
+// `discarded` is still in the logs, but log recovery or a leader election removes it at the next start.
 //
 // A Text is a translatable sentence. One with %n is built from its plural and singular, its arguments, and the count.
 
@@ -9,6 +9,7 @@
 #include <algorithm>
 
 #include "core/health/replicas/replica_phrases.h"
+#include "core/offsets/affected_names.h"
 
 namespace core {
 
@@ -122,10 +123,7 @@ Sentence recoveryDiscardPattern(PartitionLoss::Cause cause, bool isUpperBound)
 
 Text recordCountPhrase(std::int64_t count, bool isUpperBound)
 {
-    return {isUpperBound ? Sentence{CORE_TEXT_N("core", "up to %n records"), "up to %n record"}
-                         : Sentence{CORE_TEXT_N("core", "%n records"), "%n record"},
-            {},
-            count};
+    return boundedRecordsPhrase(count, isUpperBound ? CountBound::UpTo : CountBound::Exact);
 }
 
 Text discardedRecordsPhrase(const Loss& loss)
@@ -179,6 +177,25 @@ Text discardSentence(const Loss& loss)
             loss.total(kKind)};
 }
 
+Text destroyedSentence(const Loss& loss)
+{
+    constexpr LossKind kKind = &PartitionLoss::destroyed;
+    const std::vector<const PartitionLoss*> partitions = partitionsWithFigure(loss, kKind);
+    if (partitions.empty()) {
+        return {};
+    }
+
+    // Transaction markers have offsets too.
+    const Text amount =
+        std::ranges::all_of(partitions, &PartitionLoss::onlyRecords)
+            ? boundedRecordsPhrase(loss.total(kKind), CountBound::AtLeast)
+            : Text{{CORE_TEXT_N("core", "at least %n offsets"), "at least %n offset"}, {}, loss.total(kKind)};
+    return sentence(loss.total(&PartitionLoss::missing) > 0
+                        ? CORE_TEXT("core", "Above the high watermark, the crash has also destroyed %1 of %2.")
+                        : CORE_TEXT("core", "The crash has destroyed %1 of %2."),
+                    {arg::text(amount), arg::text(lossPlacePhrase(loss, kKind))});
+}
+
 Text givenUpSentence(const Loss& loss)
 {
     return sentenceAboutFigure(CORE_TEXT("core", "An earlier repair recorded the loss of %1 of %2."), loss,
@@ -205,12 +222,15 @@ Text lostForGoodSentence(const Loss& loss, LostWording wording)
 
 std::vector<Text> lossSentences(const Loss& loss)
 {
+    const Loss told = loss.withoutDiscardOfDestroyed();
     std::vector<Text> sentences{
-        discardSentence(loss), intactShareSentence(loss),
+        discardSentence(told),
+        intactShareSentence(told),
         sentenceAboutFigure(CORE_TEXT("core", "These files have already lost %1 of %2."), loss,
                             &PartitionLoss::missing),
         sentenceAboutFigure(CORE_TEXT("core", "The files suggest the loss of %1 of %2, but do not prove it."), loss,
                             &PartitionLoss::suspected),
+        destroyedSentence(loss),
         givenUpSentence(loss)};
     std::erase_if(sentences, [](const Text& each) { return each.empty(); });
     return sentences;

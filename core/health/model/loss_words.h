@@ -22,6 +22,8 @@ Text namedLossPlacesPhrase(const Loss& loss, LossKind kind);
 
 /// "The next startup discards 780 records of orders-1."
 Text discardSentence(const Loss& loss);
+/// "The crash has destroyed at least 120 records of orders-0."
+Text destroyedSentence(const Loss& loss);
 /// "An earlier repair recorded the loss of 1,667 records of orders-0."
 Text givenUpSentence(const Loss& loss);
 
@@ -33,7 +35,7 @@ enum class LostWording : std::uint8_t {
 };
 /// "60 records of orders-0 are lost unless you have a backup." `loss` has only partitions whose figure is final.
 Text lostForGoodSentence(const Loss& loss, LostWording wording);
-/// One sentence for each figure: what a start discards, and then what is missing, suspected and given up.
+/// One sentence for each figure: what a start discards, and then what is missing, suspected, destroyed and given up.
 std::vector<Text> lossSentences(const Loss& loss);
 
 } // namespace core

@@ -106,7 +106,7 @@ void TopicChecks::readSharedState(const PartitionDir& partition, const Partition
         groupsReadAt_ = systemTime();
         GroupTable groups = readGroups(*replicas_, {.maxBytes = kGroupLogBytes}, context);
         markOutdatedGroups(groups, *replicas_, options.cluster.get(), givenUpOf_, context);
-        groups_ = std::make_unique<const GroupTable>(std::move(groups));
+        groups_ = std::make_shared<const GroupTable>(std::move(groups));
         positions_ = positionsOf(*groups_);
         furthestBehind_ = furthestBehind(positions_, partition.root->highWatermarks);
     }

@@ -34,6 +34,8 @@ public:
 
     /// The escaped names of the groups that have committed at least this offset in a partition that was checked.
     std::vector<std::string> groupsFrom(const PartitionDir& partition, Offset offset) const;
+    /// Null until a partition has needed them.
+    const std::shared_ptr<const GroupTable>& groups() const { return groups_; }
 
 private:
     void readSharedState(const PartitionDir& partition, const PartitionKey& key, const CheckOptions& options,
@@ -46,7 +48,7 @@ private:
 
     // Read for the first partition that needs them.
     std::optional<LocalReplicas> replicas_;
-    std::unique_ptr<const GroupTable> groups_;
+    std::shared_ptr<const GroupTable> groups_;
     std::shared_ptr<const SchemaSet> schemas_;
     GroupPositions positions_;
     const GroupOffset* furthestBehind_ = nullptr;

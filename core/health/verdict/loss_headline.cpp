@@ -19,6 +19,7 @@
 #include "core/health/model/loss_words.h"
 #include "core/health/title_in_case.h"
 #include "core/health/verdict/loss_totals.h"
+#include "core/health/verdict/unreadable_words.h"
 
 namespace core {
 
@@ -161,6 +162,18 @@ std::optional<CountedTitle> jointElectionTitle(const Assessment& assessment, con
 /// `title` is the incident's title from incidentTitle().
 CountedTitle countedTitle(Text title, const Assessment& assessment, const CaseIncident& incident, const Loss& loss)
 {
+    if (titleCountsDestroyed(assessment, incident.first)) {
+        // The headline has the sum of all partitions, and a later title that of its own.
+        const std::set<std::string> names = partitionsOfIncident(assessment, incident);
+        Loss own;
+        for (const PartitionLoss& each : assessment.verdict.loss.partitions) {
+            if (incident.index == 0 || names.contains(each.partition)) {
+                own.partitions.push_back(
+                    {.partition = each.partition, .destroyed = each.destroyed, .onlyRecords = each.onlyRecords});
+            }
+        }
+        return {destroyedSentence(own)};
+    }
     return jointElectionTitle(assessment, incident, loss)
         .value_or(CountedTitle{.text = std::move(title),
                                .discarded = discardInTitle(findingsOf(assessment), incident.first)});
@@ -243,6 +256,20 @@ Text withLostForGood(Text title, const Finding& cause, const Loss& lostForGood, 
                          lostForGoodSentence(lostForGood, isOwn ? LostWording::SamePartition : LostWording::WithPlace));
 }
 
+/// Ends the headline with the sums that it does not have yet.
+Text withFurtherTotals(Text title, const Assessment& assessment, const Loss& loss)
+{
+    const Incident& first = assessment.incidents.front().first;
+    const bool namesDestroyed =
+        !titleCountsDestroyed(assessment, first) && !assessment.findings[first.cause].copyExplains;
+    for (const Text& total :
+         {unreadableRecordsSentence(assessment.verdict.affected()), namesDestroyed ? destroyedSentence(loss) : Text(),
+          misindexedTotalSentence(assessment, first)}) {
+        title = total.empty() ? title : extendedTitle(title, total);
+    }
+    return title;
+}
+
 /// Which incidents name the two figures.
 struct LossPlacement {
     std::optional<std::size_t> discard;
@@ -288,7 +315,8 @@ void nameLossInHeadline(Assessment& assessment)
     if (assessment.incidents.empty()) {
         return;
     }
-    const Loss& loss = assessment.verdict.loss;
+    const Loss loss =
+        withoutUnreadable(assessment.verdict.loss.withoutDiscardOfDestroyed(), assessment.verdict.affected());
     const Loss lostForGood = finalPartOf(loss);
     const LossPlacement alone{.discard = incidentToNameDiscard(assessment),
                               .lostForGood = incidentToNameMissing(assessment, lostForGood)};
@@ -298,7 +326,7 @@ void nameLossInHeadline(Assessment& assessment)
     for (CaseIncident& incident : assessment.incidents) {
         const Finding& cause = causeIn(assessment, incident);
         const CountedTitle own = countedTitle(incident.title, assessment, incident, loss);
-        if (own.text != incident.title) {
+        if (own.text != incident.title && loss.partitions.size() > 1) {
             namePartitionInReasons(incident, cause);
         }
 
@@ -316,6 +344,12 @@ void nameLossInHeadline(Assessment& assessment)
             incident.titleInList = std::move(listed);
         }
     }
+
+    CaseIncident& first = assessment.incidents.front();
+    first.title = withFurtherTotals(first.title, assessment, loss);
+    if (!first.titleInList.empty()) {
+        first.titleInList = withFurtherTotals(first.titleInList, assessment, loss);
+    }
 }
 
 Text headlineWithLoss(const Assessment& assessment, const Loss& loss)
@@ -328,11 +362,13 @@ Text headlineWithLoss(const Assessment& assessment, const Loss& loss)
 
     const Text ofFindings = incidentTitleInCase(findingsOf(assessment), repeats.front(), loss);
     const CountedTitle own = countedTitle(ofFindings, assessment, first, loss);
-    const Text title = incidentToNameDiscard(assessment) == std::size_t{0} ? withDiscard(own, loss) : own.text;
+    const Text title = incidentToNameDiscard(assessment) == std::size_t{0}
+                           ? withDiscard(own, loss.withoutDiscardOfDestroyed())
+                           : own.text;
     if (const Text total = leadingTotal(assessment, loss); !total.empty()) {
-        return extendedTitle(total, title);
+        return withFurtherTotals(extendedTitle(total, title), assessment, loss);
     }
-    return withLostForGood(title, causeIn(assessment, first), finalPartOf(loss));
+    return withFurtherTotals(withLostForGood(title, causeIn(assessment, first), finalPartOf(loss)), assessment, loss);
 }
 
 bool headlineNamesDiscard(const Assessment& assessment)

@@ -1,10 +1,11 @@
 #include "core/health/verdict/loss_totals.h"
 
 #include <algorithm>
-#include <map>
 
+#include "core/health/affected/finding_offsets.h"
 #include "core/health/incident_text.h"
 #include "core/health/model/loss_words.h"
+#include "core/health/verdict/unreadable_words.h"
 #include "core/io/path.h"
 
 namespace core {
@@ -56,45 +57,32 @@ Text lostTotalSentence(const Loss& loss, std::span<const ReplicaAccount> account
             total};
 }
 
-OffsetSet offsetsLackedBy(const Account& account)
-{
-    return offsetsWhere(account, [](const AccountRange& range) {
-        const bool isProven = !range.inferred && range.unless == AccountRange::Unless::Nothing;
-        return isDamage(range.state) && isProven && !range.correctable;
-    });
-}
-
 Loss lackedByReplicas(const Assessment& assessment)
 {
-    // A stray or deleted partition has an account too, but its gaps are no problem.
-    std::map<std::string, PartitionLoss> byName;
-    for (const Finding& finding : assessment.findings) {
-        if (isProblem(finding)) {
-            byName[lastName(finding.partition())].onlyRecords = true;
-        }
-    }
-    for (const ReplicaAccount& replica : assessment.accounts) {
-        if (const auto found = byName.find(lastName(replica.name)); found != byName.end()) {
-            PartitionLoss& own = found->second;
-            const bool canTell = replica.account.count(OffsetState::Readable) > 0;
-            own.missing.offsets = own.missing.offsets | offsetsLackedBy(replica.account);
-            own.onlyRecords = own.onlyRecords && (replica.account.onlyRecords || !canTell);
-        }
-    }
+    return sumsOfState(assessment.verdict.affected(), RecordState::Lacked);
+}
 
-    Loss lacked;
-    for (auto& [name, own] : byName) {
-        if (const PartitionLoss* const lost = assessment.verdict.loss.find(name)) {
-            own.missing.offsets =
-                own.missing.offsets - lost->missing.offsets - lost->suspected.offsets - lost->discarded.offsets;
-        }
-        own.partition = name;
-        own.missing.count = own.missing.offsets.size();
-        if (own.missing.count > 0) {
-            lacked.partitions.push_back(std::move(own));
-        }
+Text misindexedTotalSentence(const Assessment& assessment, const Incident& incident)
+{
+    const Finding& cause = assessment.findings[incident.cause];
+    const auto skips = isMisleadingIndex(cause) && cause.consumers != nullptr
+                           ? cause.consumers->total(FetchEffect::Kind::Skips)
+                           : std::nullopt;
+    const Loss all = skips ? sumsOfState(assessment.verdict.affected(), RecordState::Misindexed) : Loss();
+    if (!skips || all.total(&PartitionLoss::missing) <= skips->records) {
+        return {};
     }
-    return lacked;
+    return sentence(CORE_TEXT("core", "In total, wrong indexes put %1 of %2 at risk."),
+                    {arg::text(lostRecordsPhrase(all, &PartitionLoss::missing)),
+                     arg::text(lossPlacePhrase(all, &PartitionLoss::missing))});
+}
+
+bool titleCountsDestroyed(const Assessment& assessment, const Incident& incident)
+{
+    const FindingAt at = [&assessment](std::size_t i) -> const Finding& { return assessment.findings[i]; };
+    const PartitionLoss* const own = assessment.verdict.loss.find(lastName(at(incident.cause).partition()));
+    return own != nullptr && own->discardsOnlyDestroyed() && own->missing.count == 0 &&
+           discardInTitle(at, incident) > 0;
 }
 
 Text lackedTotalSentence(const Loss& lacked)

@@ -10,15 +10,18 @@ namespace core {
 /// accounts tell corrupt records from missing ones. Empty if nothing is lost.
 Text lostTotalSentence(const Loss& loss, std::span<const ReplicaAccount> accounts);
 
-/// The offsets that this replica is proven to lack, and that its own files cannot correct.
-OffsetSet offsetsLackedBy(const Account& account);
-
 /// For each partition with a problem, the records that some replica lacks although they are not lost. They are
 /// returned as PartitionLoss::missing.
 Loss lackedByReplicas(const Assessment& assessment);
 /// "4,040 records of 2 partitions are missing or corrupt on a replica." Empty if there are none.
 Text lackedTotalSentence(const Loss& lacked);
 
+/// "In total, wrong indexes put up to 26,039 records of orders-0 at risk." Empty unless the title of the incident
+/// counts skipped records, and there are more.
+Text misindexedTotalSentence(const Assessment& assessment, const Incident& incident);
+
+/// Whether the incident's own title would only count a discard of records that a crash has destroyed.
+bool titleCountsDestroyed(const Assessment& assessment, const Incident& incident);
 /// Whether the incident's own title counts the missing or corrupt records of its partition.
 bool titleCountsDamage(const Assessment& assessment, const Incident& incident);
 

@@ -69,6 +69,7 @@ public:
     const std::vector<Finding>& findings() const { return findings_; }
     /// The partitions whose replicas differ after the requests so far, or were repaired.
     const std::vector<SurveyedPartition>& surveys() const { return surveys_; }
+    const AccountIndex& accounts() const { return accounts_; }
     /// The case with the changes so far.
     const Case& current() const { return current_; }
     /// The changes so far, by log dir.

@@ -129,9 +129,7 @@ void PlanNotes::take(const Assessment& assessment, const std::set<std::string>& 
     std::ranges::copy_if(
         assessment.verdict.loss.partitions, std::back_inserter(loss.partitions),
         [&partitions](const PartitionLoss& each) { return partitions.empty() || partitions.contains(each.partition); });
-    std::ranges::copy_if(
-        assessment.verdict.loss.destroyedEnds, std::back_inserter(loss.destroyedEnds),
-        [&partitions](const DestroyedEnd& each) { return partitions.empty() || partitions.contains(each.partition); });
+    affected = assessment.verdict.affected();
     leading = leadingProblemOf(assessment, partitions);
     checked = true;
 }

@@ -4,6 +4,7 @@
 // notes listen to it instead of reading the logs a second time.
 
 #include "core/health/assessment.h"
+#include "core/offsets/affected_records.h"
 #include "core/repair/planner/plan_repair.h"
 
 namespace core {
@@ -42,6 +43,7 @@ struct PlanNotes {
     std::vector<ReplicaAccount> accounts = {};  // before the plan, of the partitions with findings
     std::vector<CopiedBatches> copies = {};     // what the restores take from other replicas
     Loss loss = {};                             // before the plan, of the requested partitions
+    AffectedRecords affected = {};              // before the plan, of all partitions that were checked
     std::optional<LeadingProblem> leading = {}; // before the plan, among the requested partitions
 
     /// Keeps the problems of the check before the repair, and the accounts of the partitions that have findings.

@@ -7,6 +7,7 @@
 #include <map>
 
 #include "core/change/plan.h"
+#include "core/offsets/affected_records.h"
 #include "core/report/plan/damaged_records.h"
 #include "core/report/plan/plan_notes.h"
 
@@ -56,6 +57,7 @@ struct PlanSummary {
     };
 
     std::vector<Replica> replicas = {}; // those that recover records come first
+    AffectedRecords affected = {};      // filled by checkAndSummarize(), or else by the caller (affected_by_plans.h)
 
     // What the plans correct.
     std::vector<Correction> corrections = {};

@@ -6,8 +6,9 @@
 #include <algorithm>
 
 #include "core/health/model/loss_words.h"
-#include "core/health/verdict/destroyed_ends.h"
+#include "core/health/verdict/crashed_end_words.h"
 #include "core/io/path.h"
+#include "core/offsets/affected_names.h"
 #include "core/report/plan/damage_phrases.h"
 #include "core/report/plan/plan_lines.h"
 
@@ -115,27 +116,38 @@ std::vector<Text> forcedRecoveryWarningsOf(std::span<const RepairPlan> plans)
 std::vector<Text> destroyedEndSentences(const PlanSummary& summary)
 {
     std::vector<Text> sentences;
-    for (DestroyedEnd end : summary.lossWithoutRepair.destroyedEnds) {
-        // The check before the plans has not seen the copies of --replica.
-        bool isRestored = false;
-        for (const CopiedBatches& copy : summary.copies) {
-            if (copy.partition == end.partition && copy.offsets.to > end.offsets.from) {
-                isRestored = copy.offsets.to >= end.offsets.to;
-                end.offsets.from = copy.offsets.to;
-                end.readable = 0;
+    for (const AffectedPartition& partition : summary.affected.partitions) {
+        sentences.push_back(destroyedEndSentence(partition));
+    }
+    std::erase(sentences, Text());
+    return sentences;
+}
+
+Text remainingRiskSentence(const PlanSummary& summary)
+{
+    std::set<const AffectedPartition*> shown;
+    for (const PlanSummary::Replica& replica : summary.replicas) {
+        shown.insert(summary.affected.find(replica.partition()));
+    }
+    shown.erase(nullptr);
+
+    AffectedTotal total;
+    for (const AffectedPartition* const partition : shown) {
+        for (const AffectedEntry& entry : partition->entries) {
+            if (entry.state == RecordState::Misindexed && entry.after == StateAfter::Unchanged) {
+                total.add(entry);
             }
         }
-        if (!isRestored) {
-            sentences.push_back(destroyedEndSentence(end));
-        }
     }
-    return sentences;
+    return total.count == 0 ? Text()
+                            : sentence(CORE_TEXT("core", "After this plan, a wrong index still puts %1 at risk."),
+                                       {arg::text(boundedRecordsPhrase(total.count, total.bound))});
 }
 
 Text startupLossSentence(const PlanSummary& summary)
 {
     const Loss& loss = summary.lossWithoutRepair;
-    if (loss.total(kDiscardedAtStartup) == 0) {
+    if (loss.withoutDiscardOfDestroyed().total(kDiscardedAtStartup) == 0) {
         return {};
     }
     return sentenceAboutDiscard(isDiscardCertain(loss)

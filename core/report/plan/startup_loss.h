@@ -27,4 +27,8 @@ Text startupLossOutcomeSentence(const PlanSummary& summary);
 /// Says what a crash has destroyed, and the plans do not bring back.
 std::vector<Text> destroyedEndSentences(const PlanSummary& summary);
 
+/// "After this plan, a wrong index still puts 20 records at risk." It counts the partitions of PlanSummary::replicas,
+/// whose offsets would otherwise look sound. Empty if there are none.
+Text remainingRiskSentence(const PlanSummary& summary);
+
 } // namespace core

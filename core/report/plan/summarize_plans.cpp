@@ -42,6 +42,8 @@
 #include "core/health/replicas/uncompared_sources.h"
 #include "core/io/path.h"
 #include "core/repair/repair_findings.h"
+#include "core/report/plan/affected_by_plans.h"
+#include "core/report/plan/changed_partitions.h"
 #include "core/report/plan/journaled_account.h"
 #include "core/report/plan/other_fixes.h"
 #include "core/report/plan/plan_losses.h"
@@ -557,38 +559,6 @@ private:
     PlanSummary summary_;
 };
 
-/// Narrows the view of the case to the partitions whose records the plans change and to `others`, with all their
-/// replicas.
-Case viewingChangedPartitions(const Case& subject, std::span<const RepairPlan> plans, std::set<std::string> others = {})
-{
-    std::set<std::string> wantedDirs = std::move(others);
-    std::map<std::size_t, std::set<std::string>> changedByLogDir;
-    for (const RepairPlan& plan : plans) {
-        const std::set<std::string> dirs = dirsWithChangedRecords(plan);
-        wantedDirs.insert(dirs.begin(), dirs.end());
-        const std::size_t logDir = subject.indexOf(diskDirectory(plan.rootPath, /*hasRootFiles=*/false).get());
-        changedByLogDir[logDir].insert(dirs.begin(), dirs.end());
-    }
-
-    std::map<std::size_t, std::optional<std::vector<std::string>>> dirsByLogDir;
-    for (std::size_t logDir = 0; logDir < subject.logDirs().size(); ++logDir) {
-        std::vector<std::string> dirsInView;
-        for (const std::string& dir : wantedDirs) {
-            // Not every log dir has a replica of each partition, and the check of a directory that does not exist
-            // fails. A directory that the plan of this log dir creates exists by then.
-            const auto entry = subject.logDirs()[logDir].directory->find(dir);
-            const bool hasReplica = (entry && entry.value()) || changedByLogDir[logDir].contains(dir);
-            if (hasReplica && subject.logDirs()[logDir].viewOf(dir) != nullptr) {
-                dirsInView.push_back(dir);
-            }
-        }
-        if (!dirsInView.empty()) {
-            dirsByLogDir[logDir] = std::move(dirsInView);
-        }
-    }
-    return subject.viewing(dirsByLogDir);
-}
-
 /// Predicts what a startup still discards after the plans, or returns nothing if that cannot be told. `outcome` is the
 /// check of the partitions whose records change, or null if there are none.
 std::optional<Loss> predictLossAfterPlans(std::span<const RepairPlan> plans, const Case& subject,
@@ -644,6 +614,7 @@ Result<PlanSummary> checkAndSummarize(std::span<const RepairPlan> plans, const C
     const bool predictsLoss = lossAfterRepair == LossAfterRepair::Predict;
     if (!changesRecords(plans)) {
         PlanSummary summary = summarize(plans, subject, notes, /*after=*/nullptr);
+        summary.affected = affectedByPlans(plans, subject, notes, /*after=*/nullptr, context);
         if (predictsLoss) {
             summary.lossAfterRepair = predictLossAfterPlans(plans, subject, notes, /*outcome=*/nullptr, context);
         }
@@ -671,6 +642,7 @@ Result<PlanSummary> checkAndSummarize(std::span<const RepairPlan> plans, const C
     }
     PlanSummary summary = summarize(plans, subject, withOwnCheck ? *withOwnCheck : notes, &after.value());
     addReadableLosses(summary, subject, context);
+    summary.affected = affectedByPlans(plans, subject, withOwnCheck ? *withOwnCheck : notes, &after.value(), context);
     if (predictsLoss && notes.checked) {
         summary.lossAfterRepair = predictLossAfterPlans(plans, subject, notes, &after.value(), context);
     }

@@ -1,14 +1,10 @@
 #pragma once
 // The committed offsets of consumer groups in a partition, as marks for the pictures of reports and of the window.
 
-#include "core/case/case.h"
-#include "core/insight/group_table.h"
+#include "core/health/affected/known_groups.h"
 #include "core/report/ticket/report_timeline.h"
 
 namespace core {
-
-/// Reads the groups from the newest records of __consumer_offsets that this broker and its peers have.
-GroupTable groupsKnownTo(const Case& subject, const Broker& broker, const RunContext& context);
 
 /// A mark for each group in the partition with this directory name, the lowest committed offset first.
 std::vector<GroupMark> committedOffsetsOf(const GroupPositions& positions, const std::string& partition);

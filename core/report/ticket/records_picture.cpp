@@ -1,5 +1,5 @@
 // Each bar is painted from its replica's account, in layers: the offsets that are on disk, those that are absent for a
-// reason, the replica's own damage, and on top the fates of the table. So an offset looks readable only if the account
+// reason, the replica's own damage, and on top the states of the table. So an offset looks readable only if the account
 // says so. Offsets are to scale, except that every range stays wide enough to be seen.
 
 #include "core/report/ticket/records_picture.h"
@@ -8,63 +8,68 @@
 #include <array>
 #include <fmt/format.h>
 
+#include "core/offsets/affected_names.h"
 #include "core/report/ticket/svg_parts.h"
 
 namespace core {
 
 namespace {
 
-struct FateLook {
+struct RecordsLook {
     enum class Fill : std::uint8_t { Solid, Outlined, Dashed, Hatched };
 
-    const char* id;
-    SeverityColours colours;
     Fill fill;
     const char* label; // takes the number of offsets
 };
 
-// In the order of RecordFate.
-constexpr auto kFateLooks = std::to_array<FateLook>({
-    {"gone", coloursOf(Severity::Loss), FateLook::Fill::Solid, CORE_TEXT("core", "%1 gone")},
-    {"corrupt", coloursOf(Severity::Wrong), FateLook::Fill::Solid, CORE_TEXT("core", "%1 corrupt")},
-    {"unverified", coloursOf(Severity::Wrong), FateLook::Fill::Outlined, CORE_TEXT("core", "%1 unverified")},
-    {"unproven", coloursOf(Severity::Loss), FateLook::Fill::Outlined, CORE_TEXT("core", "%1 missing")},
-    {"given-up", coloursOf(Severity::Loss), FateLook::Fill::Solid, CORE_TEXT("core", "%1 lost")},
-    {"discardable", coloursOf(Severity::Loss), FateLook::Fill::Hatched, CORE_TEXT("core", "%1 at risk")},
-    {"lacked", coloursOf(Severity::Loss), FateLook::Fill::Dashed, CORE_TEXT("core", "%1 missing")},
-    {"correctable", kHealthyColours, FateLook::Fill::Outlined, CORE_TEXT("core", "%1 correctable")},
-    {"diverged", coloursOf(Severity::Wrong), FateLook::Fill::Dashed, CORE_TEXT("core", "diverged offsets: %1")},
-    {"blocked", coloursOf(Severity::Degraded), FateLook::Fill::Outlined, CORE_TEXT("core", "%1 blocked")},
-    {"misindexed", kHealthyColours, FateLook::Fill::Solid, CORE_TEXT("core", "%1 at risk")},
+// In the order of RecordState.
+constexpr auto kRecordsLooks = std::to_array<RecordsLook>({
+    {RecordsLook::Fill::Solid, CORE_TEXT("core", "%1 gone")},
+    {RecordsLook::Fill::Solid, CORE_TEXT("core", "%1 unreadable")},
+    {RecordsLook::Fill::Solid, CORE_TEXT("core", "%1 corrupt")},
+    {RecordsLook::Fill::Outlined, CORE_TEXT("core", "%1 unverified")},
+    {RecordsLook::Fill::Outlined, CORE_TEXT("core", "%1 missing")},
+    {RecordsLook::Fill::Solid, CORE_TEXT("core", "%1 lost")},
+    {RecordsLook::Fill::Hatched, CORE_TEXT("core", "%1 at risk")},
+    {RecordsLook::Fill::Dashed, CORE_TEXT("core", "%1 missing")},
+    {RecordsLook::Fill::Dashed, CORE_TEXT("core", "%1 correctable")},
+    {RecordsLook::Fill::Dashed, CORE_TEXT("core", "diverged offsets: %1")},
+    {RecordsLook::Fill::Outlined, CORE_TEXT("core", "%1 blocked")},
+    {RecordsLook::Fill::Hatched, CORE_TEXT("core", "%1 at risk")},
+    {RecordsLook::Fill::Hatched, CORE_TEXT("core", "%1 at risk")},
+    {RecordsLook::Fill::Solid, CORE_TEXT("core", "%1 corrupt")},
+    {RecordsLook::Fill::Outlined, CORE_TEXT("core", "%1 at risk")},
 });
+static_assert(kRecordsLooks.size() == static_cast<std::size_t>(RecordState::Intact) + 1);
 
-const FateLook& lookOfFate(RecordFate fate)
+const RecordsLook& lookOfRecords(RecordState state)
 {
-    return kFateLooks.at(static_cast<std::size_t>(fate));
+    return kRecordsLooks.at(static_cast<std::size_t>(state));
 }
 
-std::string fateBox(RecordFate fate, Extent box, double top, double height)
+std::string recordsBox(RecordState state, Extent box, double top, double height)
 {
-    const FateLook& look = lookOfFate(fate);
-    const std::string stroke = fmt::format(R"( stroke="#{:06X}")", look.colours.foreground.light);
+    const RecordsLook& look = lookOfRecords(state);
+    const SeverityColours colours = coloursOf(namesOf(state).colours);
+    const std::string stroke = fmt::format(R"( stroke="#{:06X}")", colours.foreground.light);
     switch (look.fill) {
-    case FateLook::Fill::Solid:
-        return svgBox(box, top, height, look.colours.foreground.light);
-    case FateLook::Fill::Outlined:
-        return svgBox(box, top, height, look.colours.background.light, stroke);
-    case FateLook::Fill::Dashed:
+    case RecordsLook::Fill::Solid:
+        return svgBox(box, top, height, colours.foreground.light);
+    case RecordsLook::Fill::Outlined:
+        return svgBox(box, top, height, colours.background.light, stroke);
+    case RecordsLook::Fill::Dashed:
         return svgBox(box, top, height, kPaper.light, stroke + R"( stroke-dasharray="3 2")");
-    case FateLook::Fill::Hatched:
+    case RecordsLook::Fill::Hatched:
         break;
     }
-    return hatchedBox("/", Severity::Loss, box, top, height);
+    return hatchedBox("/", namesOf(state).colours, box, top, height);
 }
 
 struct PaintedRange {
-    RecordFate fate = RecordFate::Gone;
+    RecordState state = RecordState::Gone;
     OffsetSpan offsets = {};
     const char* label = "";
-    bool isExact = true; // each offset is a record with this fate
+    bool isExact = true; // each offset is a record with this state
 
     TextArg count() const { return arg::text(sentence(isExact ? "%1" : "≤%1", {arg::count(offsets.size())})); }
 };
@@ -74,28 +79,30 @@ std::vector<PaintedRange> paintedRangesOf(const PartitionRecords& records, const
 {
     std::vector<PaintedRange> ranges;
     OffsetSet painted;
-    const auto add = [&](RecordFate fate, const OffsetSet& offsets, const char* label, bool isExact) {
+    const auto add = [&](RecordState state, const OffsetSet& offsets, const char* label, bool isExact) {
         for (const OffsetSet fresh = offsets - painted; const OffsetSpan& span : fresh.spans()) {
-            ranges.push_back({fate, span, label, isExact});
+            ranges.push_back({state, span, label, isExact});
         }
         painted = painted | offsets;
     };
-    for (const FatedRecords& each : records.fates) {
-        if (each.fate != RecordFate::Lacked) {
-            add(each.fate, offsetsOnLane(each, lane), lookOfFate(each.fate).label,
-                each.isExact && each.count >= each.offsets.size());
+    for (const AffectedEntry& each : records.entries) {
+        if (each.state != RecordState::Lacked) {
+            add(each.state, offsetsOnLane(each, lane), lookOfRecords(each.state).label,
+                each.bound != CountBound::UpTo && each.count >= each.offsets.size());
         }
     }
 
-    // What this replica lacks is painted even if the table has those offsets under a worse fate on another one.
+    // What this replica lacks is painted even if the table has those offsets under a worse state on another one.
     const bool isExact = std::ranges::all_of(records.lanes, [](const ReplicaLane& each) {
         return each.account.onlyRecords ||
                (each.account.count(OffsetState::Readable) == 0 && each.account.count(OffsetState::Present) == 0);
     });
     const OffsetSet damaged = damagedOffsets(lane.account);
-    add(RecordFate::Lacked, commonOffsets(damaged, offsetsIn(lane.account, OffsetState::Corrupt)),
-        lookOfFate(RecordFate::Corrupt).label, isExact);
-    add(RecordFate::Lacked, damaged, lookOfFate(RecordFate::Lacked).label, isExact);
+    add(RecordState::Lacked, commonOffsets(damaged, offsetsIn(lane.account, OffsetState::Corrupt)),
+        lookOfRecords(RecordState::Corrupt).label, isExact);
+    add(RecordState::Lacked, offsetsIn(lane.account, OffsetState::Unreadable),
+        lookOfRecords(RecordState::Unreadable).label, isExact);
+    add(RecordState::Lacked, damaged, lookOfRecords(RecordState::Lacked).label, isExact);
     return ranges;
 }
 
@@ -251,7 +258,7 @@ private:
         top_ += 3;
     }
 
-    /// Null for a state that needs no word, or gets one from its fate.
+    /// Null for a state that needs no word, or gets one from its state.
     static const char* labelOfAbsent(OffsetState state)
     {
         switch (state) {
@@ -296,7 +303,8 @@ private:
     {
         for (auto range = ranges.rbegin(); range != ranges.rend(); ++range) {
             taken_.push_back(scale.extentOf(range->offsets));
-            addRange(lookOfFate(range->fate).id, range->offsets, fateBox(range->fate, taken_.back(), top_, barHeight_));
+            addRange(namesOf(range->state).id, range->offsets,
+                     recordsBox(range->state, taken_.back(), top_, barHeight_));
         }
     }
 
@@ -307,7 +315,8 @@ private:
 
     bool labelInside(const PaintedRange& range, const OffsetScale& scale)
     {
-        const FateLook& look = lookOfFate(range.fate);
+        const RecordsLook& look = lookOfRecords(range.state);
+        const SeverityColours colours = coloursOf(namesOf(range.state).colours);
         const std::string words = said(range.label, range.count());
         const Extent box = scale.extentOf(range.offsets);
         const double middle = (box.left + box.right) / 2;
@@ -315,11 +324,11 @@ private:
         if (middle - half < box.left) {
             return false;
         }
-        if (look.fill == FateLook::Fill::Hatched) {
-            out_ += svgBox({middle - half, middle + half}, baseline() - fontSize_, fontSize_ + 3,
-                           look.colours.background.light);
+        if (look.fill == RecordsLook::Fill::Hatched) {
+            out_ +=
+                svgBox({middle - half, middle + half}, baseline() - fontSize_, fontSize_ + 3, colours.background.light);
         }
-        labelAt(middle, words, look.fill == FateLook::Fill::Solid ? kPaper.light : look.colours.foreground.light);
+        labelAt(middle, words, look.fill == RecordsLook::Fill::Solid ? kPaper.light : colours.foreground.light);
         return true;
     }
 
@@ -360,7 +369,8 @@ private:
         OffsetSpan best;
         for (const OffsetSet lost = records_.worstOffsets(); const OffsetSpan& span : lost.spans()) {
             const bool hasParts = std::ranges::any_of(ranges, [span](const PaintedRange& each) {
-                return each.fate == RecordFate::Unverified && span.contains(each.offsets.from) && each.offsets != span;
+                return each.state == RecordState::Unverified && span.contains(each.offsets.from) &&
+                       each.offsets != span;
             });
             const bool isNarrow = scale_.x(span.to) - scale_.x(span.from) < kPictureWidth / 3;
             if (hasParts && isNarrow && span.size() > best.size()) {
@@ -386,7 +396,7 @@ private:
         paintRanges(ranges, near);
         for (const PaintedRange& range : ranges) {
             if (!labelInside(range, near)) {
-                labelInside({range.fate, range.offsets, "%1", range.isExact}, near);
+                labelInside({range.state, range.offsets, "%1", range.isExact}, near);
             }
         }
         top_ += barHeight_;
@@ -411,9 +421,9 @@ std::string recordsSvg(const PartitionRecords& records, bool isOneOfSeveral, con
     return RecordsPainter(records, isOneOfSeveral, language).paint();
 }
 
-std::string swatchSvg(RecordFate fate)
+std::string swatchSvg(RecordState state)
 {
-    return svgSwatch(fateBox(fate, {0.5, 17.5}, 1, 12));
+    return svgSwatch(recordsBox(state, {0.5, 17.5}, 1, 12));
 }
 
 } // namespace core

@@ -3,10 +3,12 @@
 #include <algorithm>
 #include <array>
 #include <map>
+#include <set>
 
 #include "core/base/whole_name.h"
-#include "core/health/model/loss_words.h"
 #include "core/health/replicas/replica_phrases.h"
+#include "core/health/verdict/crashed_end_words.h"
+#include "core/offsets/affected_names.h"
 #include "core/report/plan/damage_phrases.h"
 #include "core/report/sheets/sheet.h"
 #include "core/report/ticket/records_picture.h"
@@ -16,42 +18,9 @@ namespace core {
 
 namespace {
 
-// In the order of RecordFate.
-constexpr std::array kFateTitles{
-    CORE_TEXT("core", "Gone"),
-    CORE_TEXT("core", "Corrupt"),
-    CORE_TEXT("core", "Readable, but unverified"),
-    CORE_TEXT("core", "Probably missing"),
-    CORE_TEXT("core", "Accepted as lost"),
-    CORE_TEXT("core", "At risk at the next startup"),
-    CORE_TEXT("core", "Missing or corrupt on a replica"),
-    CORE_TEXT("core", "Unreadable, but correctable"),
-    CORE_TEXT("core", "Different between replicas"),
-    CORE_TEXT("core", "Blocked by an open transaction"),
-    CORE_TEXT("core", "At risk from a wrong index"),
-};
-
-// In the order of StepsOutcome.
-constexpr std::array kOutcomeTitles{
-    CORE_TEXT("core", "Not simulated"),
-    CORE_TEXT("core", "Saved by the repair"),
-    CORE_TEXT("core", "Fetched again after startup"),
-    CORE_TEXT("core", "Partly lost"),
-    CORE_TEXT("core", "Removed by the repair"),
-    CORE_TEXT("core", "Can only be exported"),
-    CORE_TEXT("core", "Removed, but can be exported"),
-    CORE_TEXT("core", "Lost, unless you have a backup"),
-    CORE_TEXT("core", "Lost, unless another replica or a backup has them"),
-    CORE_TEXT("core", "Rescued if the broker still has their files open"),
-    CORE_TEXT("core", "Saved by the repair, but groups may have skipped some"),
-    CORE_TEXT("core", "Intact, but groups may have to read them again"),
-    CORE_TEXT("core", "Hidden again, but groups may have read them"),
-};
-
-Text titleOfFate(RecordFate fate)
-{
-    return sentence(kFateTitles.at(static_cast<std::size_t>(fate)));
-}
+// In the order of CountBound.
+constexpr std::array<const char*, 3> kBoundedCounts{"%1", CORE_TEXT("core", "up to %1"),
+                                                    CORE_TEXT("core", "at least %1")};
 
 Text spanCell(OffsetSpan span)
 {
@@ -59,12 +28,12 @@ Text spanCell(OffsetSpan span)
 }
 
 /// Whether a wrong index may concern more records than those whose offsets were simulated.
-bool hasUnsimulatedOffsets(const FatedRecords& records)
+bool hasUnsimulatedOffsets(const AffectedEntry& records)
 {
-    return records.fate == RecordFate::Misindexed && records.count > records.offsets.size();
+    return records.state == RecordState::Misindexed && records.hasUnknownOffsets();
 }
 
-Text offsetsCell(const FatedRecords& records)
+Text offsetsCell(const AffectedEntry& records)
 {
     const std::span<const OffsetSpan> spans = records.offsets.spans();
     Text list;
@@ -82,13 +51,13 @@ Text offsetsCell(const FatedRecords& records)
                                           : list;
 }
 
-/// The records of all partitions that have one fate and one outcome.
-struct FateTotal {
-    RecordCount count;
+/// The records of all partitions that have the same states now and afterwards.
+struct RowTotal {
+    AffectedTotal sum;
     std::vector<Text> places; // the offsets in each partition, worst first
 };
 
-std::string placesCell(const FateTotal& total, std::size_t mostNamed, const ReportLanguage& language)
+std::string placesCell(const RowTotal& total, std::size_t mostNamed, const ReportLanguage& language)
 {
     std::string lines;
     for (const Text& place : std::span(total.places).first(std::min(total.places.size(), mostNamed))) {
@@ -101,15 +70,20 @@ std::string placesCell(const FateTotal& total, std::size_t mostNamed, const Repo
     return lines;
 }
 
-ReportBlock fatesTable(std::span<const PartitionRecords> partitions, bool namesPartitions,
-                       const ReportLanguage& language)
+ReportBlock affectedTable(std::span<const PartitionRecords> partitions, bool namesPartitions,
+                          const ReportLanguage& language)
 {
-    std::map<std::pair<RecordFate, StepsOutcome>, FateTotal> totals;
+    std::map<std::pair<RecordState, StateAfter>, RowTotal> totals;
     for (const PartitionRecords& partition : partitions) {
-        for (const FatedRecords& each : partition.fates) {
-            FateTotal& total = totals[{each.fate, each.outcome}];
-            total.count.offsets += std::min(each.count, INT64_MAX - total.count.offsets);
-            total.count.onlyRecords = total.count.onlyRecords && each.isExact;
+        // A row has the records on both sides of the high watermark.
+        AffectedPartition joined;
+        for (AffectedEntry each : partition.entries) {
+            each.isAboveWatermark = false;
+            joined.add(std::move(each));
+        }
+        for (const AffectedEntry& each : joined.entries) {
+            RowTotal& total = totals[{each.state, each.after}];
+            total.sum.add(each);
             const Text offsets = offsetsCell(each);
             total.places.push_back(
                 namesPartitions ? sentence(CORE_TEXT("core", "%1: %2"), {arg::path(partition.name), arg::text(offsets)})
@@ -121,7 +95,7 @@ ReportBlock fatesTable(std::span<const PartitionRecords> partitions, bool namesP
         return language.text(sentence(pattern, std::move(args)));
     };
     // The report that closes a ticket has only an accepted loss, which no step changes.
-    const bool isSettled = totals.size() == 1 && totals.contains({RecordFate::GivenUp, StepsOutcome::NeedsBackup});
+    const bool isSettled = totals.size() == 1 && totals.contains({RecordState::GivenUp, StateAfter::NeedsBackup});
     ReportBlock table{.kind = ReportBlock::Kind::Records};
     table.records.push_back(
         {.count = said(CORE_TEXT("core", "Records")),
@@ -129,28 +103,38 @@ ReportBlock fatesTable(std::span<const PartitionRecords> partitions, bool namesP
          .outcome = said(isSettled ? CORE_TEXT("core", "Result") : CORE_TEXT("core", "After the steps below"))});
     const std::size_t mostNamed = partitions.size() > kMostDrawnPartitions ? 1 : kMostDrawnPartitions;
     for (const auto& [key, total] : totals) {
-        const auto [fate, outcome] = key;
-        table.records.push_back({.swatch = swatchSvg(fate),
-                                 .fate = language.text(titleOfFate(fate)),
-                                 .count = said(total.count.onlyRecords ? "%1" : CORE_TEXT("core", "up to %1"),
-                                               {arg::count(total.count.offsets)}),
-                                 .offsets = placesCell(total, mostNamed, language),
-                                 .outcome = said(kOutcomeTitles.at(static_cast<std::size_t>(outcome))),
-                                 .isSaved = outcome == StepsOutcome::Saved || outcome == StepsOutcome::Refetched});
+        const auto [state, outcome] = key;
+        table.records.push_back(
+            {.swatch = swatchSvg(state),
+             .fate = language.text(sentence(namesOf(state).title)),
+             .count = said(kBoundedCounts.at(static_cast<std::size_t>(total.sum.bound)), {arg::count(total.sum.count)}),
+             .offsets = placesCell(total, mostNamed, language),
+             .outcome = said(namesOf(outcome).title),
+             .isSaved = outcome == StateAfter::Saved || outcome == StateAfter::Refetched});
     }
     return table;
 }
 
 /// The headline counts the records of corrupt batches together, and the table divides them.
-Text sumOfFates(const PartitionRecords& partition)
+Text sumOfRows(const PartitionRecords& partition)
 {
-    const auto gone = std::ranges::find(partition.fates, RecordFate::Gone, &FatedRecords::fate);
-    const auto unverified = std::ranges::find(partition.fates, RecordFate::Unverified, &FatedRecords::fate);
+    AffectedTotal sum;
+    std::set<RecordState> states;
+    for (const AffectedEntry& each : partition.entries) {
+        if (each.state == RecordState::Gone || each.state == RecordState::Unverified) {
+            sum.add(each);
+            states.insert(each.state);
+        }
+    }
+
     std::vector<Text> sentences;
-    if (gone != partition.fates.end() && unverified != partition.fates.end()) {
-        const std::int64_t sum = gone->count + std::min(unverified->count, INT64_MAX - gone->count);
+    if (states.size() > 1) {
         sentences.push_back(sentence(CORE_TEXT("core", "Together, %1 are gone or unverified."),
-                                     {arg::text(recordCountPhrase(sum, !gone->isExact))}));
+                                     {arg::text(boundedRecordsPhrase(sum.count, sum.bound))}));
+    }
+    if (partition.openEnd && destroyedEndSentence(partition).empty()) {
+        sentences.push_back(sentence(CORE_TEXT("core", "After a crash, records from offset %1 on may be lost too."),
+                                     {arg::offset(partition.openEnd->value)}));
     }
     if (const std::int64_t intact = partition.intact.value_or(0); intact > 0) {
         sentences.push_back(
@@ -162,8 +146,17 @@ Text sumOfFates(const PartitionRecords& partition)
 /// Empty unless each range has a time, since the reader may send the records of these times again.
 Text writeTimesSentence(const PartitionRecords& partition)
 {
+    std::vector<DatedSpan> ranges;
+    for (const AffectedEntry& each : partition.entries) {
+        if (partition.isAmongWorst(each)) {
+            std::ranges::copy(each.written, std::back_inserter(ranges));
+        }
+    }
+    std::ranges::stable_sort(ranges, {}, [](const DatedSpan& each) { return each.offsets.from; });
+
     std::vector<Text> times;
-    for (const DamagedRecords& range : partition.dated) {
+    for (const DatedSpan& dated : ranges) {
+        const DamagedRecords range{.writtenAfter = dated.first, .writtenBefore = dated.last};
         if (Text time = writtenPhrase(range); std::ranges::count(times, time) == 0) {
             times.push_back(std::move(time));
         }
@@ -172,21 +165,29 @@ Text writeTimesSentence(const PartitionRecords& partition)
         return {};
     }
 
-    const FatedRecords& worst = partition.fates.front();
+    const AffectedEntry& worst = partition.entries.front();
     const char* pattern = CORE_TEXT("core", "The affected records were %1.");
-    if (isLost(worst.fate)) {
+    if (isLost(worst.state)) {
         pattern = CORE_TEXT("core", "The lost records were %1.");
-    } else if (partition.fates.size() > 1 || hasUnsimulatedOffsets(worst)) {
-        pattern = CORE_TEXT("core", "The records at offsets %2 were %1.");
+    } else if (partition.entries.size() > 1 || hasUnsimulatedOffsets(worst)) {
+        pattern = partition.worstOffsets().size() == 1 ? CORE_TEXT("core", "The record at offset %2 was %1.")
+                                                       : CORE_TEXT("core", "The records at offsets %2 were %1.");
     }
-    return sentence(pattern, {arg::text(listPhrase(times)), arg::text(offsetsCell({.offsets = worst.offsets}))});
+    return sentence(pattern,
+                    {arg::text(listPhrase(times)), arg::text(offsetsCell({.offsets = partition.worstOffsets()}))});
 }
 
 Text waitingGroupsSentence(const PartitionRecords& partition)
 {
     constexpr std::size_t kMostNamed = 2;
-    std::vector<Text> names(partition.groups.size());
-    std::ranges::transform(partition.groups, names.begin(),
+    std::set<std::string> groups;
+    for (const AffectedEntry& each : partition.entries) {
+        if (partition.isAmongWorst(each)) {
+            groups.insert(each.groupsBefore.begin(), each.groupsBefore.end());
+        }
+    }
+    std::vector<Text> names(groups.size());
+    std::ranges::transform(groups, names.begin(),
                            [](const std::string& each) { return cell::asText(arg::name(each)); });
     if (names.empty()) {
         return {};
@@ -216,17 +217,18 @@ std::vector<ReportBlock> recordsBlocks(std::span<const PartitionRecords> partiti
             blocks.push_back({ReportBlock::Kind::Picture, std::move(svg)});
         }
     }
-    if (partitions.empty() || partitions.front().fates.empty()) {
+    if (partitions.empty() || partitions.front().entries.empty()) {
         return blocks;
     }
 
     const PartitionRecords& worst = partitions.front();
-    blocks.push_back(fatesTable(partitions, areSeveral || !hasWholeName(headline, worst.name), language));
+    blocks.push_back(affectedTable(partitions, areSeveral || !hasWholeName(headline, worst.name), language));
     if (!areSeveral) {
-        blocks.back().text = language.text(sumOfFates(worst));
+        blocks.back().text = language.text(sumOfRows(worst));
     }
 
-    for (const PartitionRecords& partition : partitions.first(std::min(partitions.size(), kMostDrawnPartitions))) {
+    for (const PartitionRecords& partition :
+         partitions.first(partitions.size() > kMostDrawnPartitions ? 1 : partitions.size())) {
         if (const Text times = writeTimesSentence(partition); !times.empty()) {
             const Text note = sentencesAsOneText({times, waitingGroupsSentence(partition)});
             const Text named = sentence(CORE_TEXT("core", "%1: %2"), {arg::path(partition.name), arg::text(note)});
@@ -249,12 +251,13 @@ ReportBlock allRangesTable(std::span<const PartitionRecords> partitions, std::sp
     bool isAllOnFrontPage = partitions.size() <= kMostDrawnPartitions;
     std::size_t ranges = 0;
     for (const PartitionRecords& partition : partitions) {
-        for (const FatedRecords& each : partition.fates) {
+        for (const AffectedEntry& each : partition.entries) {
             isAllOnFrontPage = isAllOnFrontPage && each.offsets.spans().size() <= kMostListedRanges;
             for (const OffsetSpan& span : each.offsets.spans()) {
                 if (++ranges <= mostRows) {
                     table.rows.push_back({language.text(cell::asText(arg::path(partition.name))),
-                                          language.text(titleOfFate(each.fate)), language.text(spanCell(span)),
+                                          language.text(sentence(namesOf(each.state).title)),
+                                          language.text(spanCell(span)),
                                           language.text(timeCell(dated, partition.name, span))});
                 }
             }

@@ -1,7 +1,7 @@
 #pragma once
 // "The records" on page 1: the pictures, one table that adds up all partitions, and when the records were written.
 
-#include "core/report/ticket/record_fates.h"
+#include "core/report/ticket/partition_records.h"
 #include "core/report/ticket/report_blocks.h"
 
 namespace core {

@@ -5,6 +5,7 @@
 #include "core/health/verdict/loss_headline.h"
 #include "core/health/verdict/loss_totals.h"
 #include "core/health/verdict/source_question.h"
+#include "core/health/verdict/unreadable_words.h"
 
 namespace core {
 
@@ -13,10 +14,11 @@ namespace {
 /// The first title without the totals that `check` adds. If it counts discarded records itself, it keeps their total.
 Text titleWithoutTotals(const Assessment& assessment, bool countsDiscard)
 {
-    Loss kept = countsDiscard ? assessment.verdict.loss : Loss();
+    Loss kept = countsDiscard ? assessment.verdict.loss.withoutDiscardOfDestroyed() : Loss();
     for (PartitionLoss& partition : kept.partitions) {
         partition.missing = {};
         partition.suspected = {};
+        partition.destroyed = {};
     }
     return headlineWithLoss(assessment, kept);
 }
@@ -34,7 +36,8 @@ void addHeadlineOfProblem(FrontPage& page, const Assessment& assessment)
 {
     const CaseIncident& first = assessment.incidents.front();
     const FindingAt at = [&assessment](std::size_t i) -> const Finding& { return assessment.findings[i]; };
-    const bool countsDiscard = !first.asksForSource() && discardInTitle(at, first.first) > 0;
+    const bool countsDestroyed = !first.asksForSource() && titleCountsDestroyed(assessment, first.first);
+    const bool countsDiscard = !first.asksForSource() && !countsDestroyed && discardInTitle(at, first.first) > 0;
     const bool countsDamage = !first.asksForSource() && titleCountsDamage(assessment, first.first);
     page.headline = titleWithoutTotals(assessment, countsDiscard);
 
@@ -43,7 +46,8 @@ void addHeadlineOfProblem(FrontPage& page, const Assessment& assessment)
         return;
     }
 
-    const Loss& loss = assessment.verdict.loss;
+    const Loss loss =
+        withoutUnreadable(assessment.verdict.loss.withoutDiscardOfDestroyed(), assessment.verdict.affected());
     const Loss lacked = lackedByReplicas(assessment);
     const Text lost = lostTotalSentence(loss, assessment.accounts);
 
@@ -56,6 +60,10 @@ void addHeadlineOfProblem(FrontPage& page, const Assessment& assessment)
     Text figure = discardLeads ? discard : lost;
     if (const Text& other = discardLeads ? lost : discard; !other.empty()) {
         page.outlook.push_back(other);
+    }
+
+    if (const Text destroyed = countsDestroyed ? Text() : destroyedSentence(loss); !destroyed.empty()) {
+        (figure.empty() ? figure : page.outlook.emplace_back()) = destroyed;
     }
 
     // A title about one partition counts its records better than the account, which has the offsets of a compacted log.

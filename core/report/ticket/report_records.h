@@ -2,7 +2,7 @@
 // Reads what page 1 needs from the files. It does not depend on the length of the report, so that every length and the
 // dialog's preview have the same first page.
 
-#include "core/report/ticket/record_fates.h"
+#include "core/report/ticket/partition_records.h"
 #include "core/report/ticket/report_parts.h"
 
 namespace core {

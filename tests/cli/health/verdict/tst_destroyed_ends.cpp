@@ -65,7 +65,39 @@ private Q_SLOTS:
                 QVERIFY2(!mentions(text, promise), promise);
             }
         }
-        QVERIFY2(mentions(report, hasReadable ? "Gone: 117" : "Gone: 120"), report.c_str());
+        QVERIFY2(mentions(report, hasReadable ? "Gone: at least 117" : "Gone: at least 120"), report.c_str());
+    }
+
+    void theHeadlineCountsThem()
+    {
+        const StepBench bench;
+        const std::string files = fixture("outages/zero-tail-saved") + "/zero-tail-saved";
+        copyNodes(files, ".", {"orders-0"});
+        fs::copy(files + "/server.properties", ".");
+
+        const std::string paths = " data/orders-0 server.properties --source crashed";
+        const std::string report = StepBench::run("report -o -" + paths).out;
+        for (const std::string& text :
+             {StepBench::run("check" + paths).out, StepBench::run("preview" + paths).out, report}) {
+            QVERIFY2(mentions(text, "The crash has destroyed at least 120 records of orders-0."), text.c_str());
+            QVERIFY2(!mentions(text, "startup discards 20"), text.c_str());
+        }
+        QVERIFY2(report.find("--filter corrupt --from 6880 --to 6882") < report.find("Start the broker"),
+                 report.c_str());
+    }
+
+    void anUnreadableEndIsListedButNotDestroyed()
+    {
+        const PowerFailure bench(kFlushedBytes, kFlushedBytes);
+        const FailingPages bad("data/orders-0/00000000000000006060.log",
+                               {(kFlushedBytes - 1) / core::systemPageBytes()});
+        const std::string answer = PowerFailure::check();
+        const Json entry = Json::parse(answer).at("verdict").at("affected").at(0).at("entries").at(0);
+        QCOMPARE(entry.at("state"), "unreadable");
+        QCOMPARE(entry.at("ranges").at(0).at("to"), 7000);
+        QVERIFY2(mentions(answer, entry.at("count").dump() + " records of orders-0") &&
+                     !mentions(answer, " destroyed "),
+                 answer.c_str());
     }
 
     void withoutIndexEntries_data()
@@ -75,7 +107,7 @@ private Q_SLOTS:
         QTest::addColumn<QByteArray>("words");
         QTest::newRow("header") << kFlushedBytes << kWrittenBytes << QByteArray("6880 to at least 6899");
         QTest::newRow("only zeros") << kValidBytes << kWrittenBytes << QByteArray("may have destroyed");
-        QTest::newRow("unfinished write") << kFlushedBytes << kFlushedBytes << QByteArray();
+        QTest::newRow("unfinished write") << kFlushedBytes << kFlushedBytes << QByteArray("may have destroyed");
     }
 
     void withoutIndexEntries()
@@ -88,10 +120,25 @@ private Q_SLOTS:
         PowerFailure::resize(".timeindex", 0);
 
         const std::string answer = PowerFailure::check();
-        QCOMPARE(mentions(answer, "destroyed"), !words.isEmpty());
+        QCOMPARE(mentions(answer, "has destroyed"), !words.startsWith("may"));
         QVERIFY(mentions(answer, words.constData()));
+    }
+
+    void anIncompleteBatchOnlyOpensTheEnd()
+    {
+        const PowerFailure bench(kFlushedBytes, kFlushedBytes);
+        PowerFailure::resize(".index", 0);
+        PowerFailure::resize(".timeindex", 0);
+
+        const std::string answer = PowerFailure::check();
+        const Json listed = Json::parse(answer).at("verdict").at("affected").at(0);
+        QCOMPARE(listed.at("openEnd"), 6880);
+        QVERIFY2(listed.at("entries").empty(), answer.c_str());
+        QVERIFY2(!mentions(answer, "Nothing is lost") && !mentions(answer, "No data is lost"), answer.c_str());
+        QVERIFY(!mentions(StepBench::run("check data/orders-0 --source live-copy --json").out, "openEnd"));
     }
 };
 
 QTEST_GUILESS_MAIN(TestDestroyedEnds)
+#include "tests/support/failing_pages.h"
 #include "tst_destroyed_ends.moc"

@@ -4,7 +4,7 @@
 //   2. The bytes between those parts are named by what stands before and after them.
 //   3. The zeros get the offsets that are missing around them.
 
-#include "core/bytes/corrupt_parts.h"
+#include "core/segment/corrupt_parts.h"
 
 #include <algorithm>
 

@@ -1,0 +1,322 @@
+// Each partition gets its entries from the worst state to the mildest, and an entry leaves out the offsets of those
+// before it:
+//   1. what no replica has (lost_entries.h), also above the high watermark (crashed_end.h),
+//   2. what a start can discard (start_discard.h),
+//   3. what only some replicas lack, or have differently,
+//   4. what is intact, but kept from consumers (finding_offsets.h),
+//   5. the rest of a replica that startup sets aside as stray.
+
+#include "core/health/affected/list_affected.h"
+
+#include <algorithm>
+
+#include "core/health/affected/corrupt_content.h"
+#include "core/health/affected/crashed_end.h"
+#include "core/health/affected/finding_offsets.h"
+#include "core/health/affected/lost_entries.h"
+#include "core/health/affected/start_discard.h"
+#include "core/health/replicas/surveyed_partition.h"
+#include "core/io/path.h"
+
+namespace core {
+
+namespace {
+
+bool isDamageBeyondDoubt(const AccountRange& range)
+{
+    return isDamage(range.state) && !range.inferred && range.unless == AccountRange::Unless::Nothing;
+}
+
+class AffectedLister {
+public:
+    AffectedLister(const PartitionEvidence& evidence, const Case& subject)
+        : evidence_(evidence)
+        , case_(subject)
+        , bound_(evidence.hasOnlyRecords() ? CountBound::Exact : CountBound::UpTo)
+        , listed_{.name = evidence.name}
+    {
+    }
+
+    void addLost(std::vector<AffectedEntry> entries)
+    {
+        for (AffectedEntry& entry : entries) {
+            entry.bound = entry.state == RecordState::Unproven ? CountBound::UpTo : bound_;
+            add(std::move(entry));
+        }
+    }
+
+    void addCrashedEnd(CrashedEnd end)
+    {
+        listed_.openEnd = end.openFrom;
+        listed_.assumesCrash = end.mayBeLiveCopy;
+        add(end.destroyed.within(end.destroyed.offsets - taken_));
+    }
+
+    /// Log recovery also discards the corrupt batch at which it truncates, and that has an entry already.
+    void addDiscardable(const DiscardAtStart& discard)
+    {
+        const OffsetSet& all = discard.records.offsets;
+        const auto lost = std::clamp<std::int64_t>(commonOffsets(all, taken_).size(), 0, discard.records.count);
+        const OffsetSet offsets = all - taken_;
+        const std::int64_t rest = offsets.empty() && lost > 0 ? 0 : discard.records.count - lost;
+        add({.state = RecordState::Discardable,
+             .offsets = offsets,
+             .count = std::max(discard.intact, rest),
+             .bound = discard.isUpperBound ? CountBound::UpTo : CountBound::Exact,
+             .isOfDivergedLog = discard.isDiverged});
+    }
+
+    /// A stray or deleted partition has an account too, but its gaps are no problem.
+    void addWhatProblemsCause()
+    {
+        if (evidence_.problems.empty()) {
+            return;
+        }
+        add(entryFor(RecordState::Lacked));
+        add(entryFor(RecordState::Diverged, /*except=*/entryFor(RecordState::Correctable).offsets));
+        const OffsetSet unsimulated = segmentsWithUnsimulatedIndex();
+        for (const RecordState state : {RecordState::Correctable, RecordState::Blocked, RecordState::Skipped}) {
+            add(entryFor(state));
+        }
+
+        // An index that was not simulated in full has its whole segment counted, but only simulated offsets are named.
+        AffectedEntry misindexed = entryFor(RecordState::Misindexed);
+        const std::int64_t unnamed = (unsimulated - taken_ - misindexed.offsets).size();
+        misindexed.count =
+            unnamed > 0 ? misindexed.count + unnamed : misindexedRecordsAmong(misindexed.offsets, evidence_.problems);
+        misindexed.bound = unnamed > 0 ? CountBound::UpTo : bound_;
+        add(std::move(misindexed));
+    }
+
+    /// They come last, because they would take all offsets from the entries that the headline counts.
+    void addStrayReplicas()
+    {
+        const AffectedEntry all = recordsOfStrayReplicas(evidence_);
+        add(all.within(all.offsets - taken_));
+    }
+
+    AffectedPartition finish() &&
+    {
+        if (!listed_.entries.empty() && canCountIntact()) {
+            listed_.intact = (evidence_.onAnyReplica(OffsetState::Readable) - taken_).size();
+        }
+        return std::move(listed_);
+    }
+
+private:
+    /// The offsets of the replica that can belong to such an entry.
+    OffsetSet candidatesOn(const ReplicaAccount& replica, const AffectedEntry& entry) const
+    {
+        const Account& account = replica.account;
+        if (isLost(entry.state)) {
+            return entry.offsets - offsetsWhere(account, [](const AccountRange& range) {
+                       return !isDamage(range.state) && range.state != OffsetState::GivenUp;
+                   });
+        }
+        if (entry.state == RecordState::Lacked || entry.state == RecordState::Correctable) {
+            return offsetsWhere(account, [&entry](const AccountRange& range) {
+                return isDamageBeyondDoubt(range) && range.correctable == (entry.state == RecordState::Correctable);
+            });
+        }
+
+        OffsetSet onDisk = offsetsWhere(account, isInLogFile);
+        if (entry.isOfDivergedLog) {
+            return evidence_.hasProblem(Trait::Replicas) ? commonOffsets(onDisk, evidence_.divergedIn(replica.logDir))
+                                                         : OffsetSet();
+        }
+        if (concernsOnlyConsumers(entry.state)) {
+            return commonOffsets(onDisk, offsetsPutInto(entry.state, problemsOn(replica)));
+        }
+        return evidence_.replicas.size() == 1 && evidence_.compared == nullptr ? entry.offsets : onDisk;
+    }
+
+    std::vector<const Finding*> problemsOn(const ReplicaAccount& replica) const
+    {
+        std::vector<const Finding*> own = evidence_.problems;
+        std::erase_if(own, [&replica](const Finding* each) { return each->logDir != replica.logDir; });
+        return own;
+    }
+
+    AffectedEntry entryFor(RecordState state, const OffsetSet& except = {}) const
+    {
+        AffectedEntry entry{.state = state, .bound = bound_, .isOfDivergedLog = state == RecordState::Diverged};
+        for (const ReplicaAccount* const replica : evidence_.replicas) {
+            entry.offsets = entry.offsets | candidatesOn(*replica, entry);
+        }
+        entry.offsets = entry.offsets - taken_ - except;
+        entry.count = entry.offsets.size();
+        return entry;
+    }
+
+    void add(AffectedEntry entry)
+    {
+        if (entry.count <= 0) {
+            return;
+        }
+        // No account has the offsets of a crashed end, so that entry brings its replicas along.
+        const std::size_t toAsk = entry.replicas.empty() ? evidence_.replicas.size() : 0;
+        for (const ReplicaAccount* const replica : std::span(evidence_.replicas).first(toAsk)) {
+            OffsetSet own = commonOffsets(entry.offsets, candidatesOn(*replica, entry));
+            if (!own.empty() || (entry.offsets.empty() && !problemsOn(*replica).empty())) {
+                entry.replicas.push_back({replica->logDir, std::move(own)});
+            }
+        }
+        taken_ = taken_ | entry.offsets;
+        listed_.add(std::move(entry));
+    }
+
+    /// Where records of the segment are harmed, its wrong index is only a consequence, and the segment is left out. A
+    /// partial simulation proves that the index does harm of its own.
+    OffsetSet segmentsWithUnsimulatedIndex() const
+    {
+        std::map<std::size_t, std::set<Offset>> basesByLogDir;
+        std::set<Offset> proven;
+        for (const Finding* const problem : evidence_.problems) {
+            if (hasUnsimulatedEffects(*problem)) {
+                basesByLogDir[problem->logDir].insert(*problem->segment);
+                if (problem->consumers != nullptr) {
+                    proven.insert(*problem->segment);
+                }
+            }
+        }
+        if (basesByLogDir.empty() || evidence_.isDecidedByReplicas()) {
+            return {};
+        }
+        for (const Finding* const problem : evidence_.problems) {
+            if (problem->segment && !proven.contains(*problem->segment) &&
+                problem->has(Trait::CorruptLog | Trait::WrongCrc)) {
+                basesByLogDir[problem->logDir].erase(*problem->segment);
+            }
+        }
+
+        std::vector<OffsetSpan> spans;
+        for (const auto& [logDir, bases] : basesByLogDir) {
+            const Result<PartitionDir> files = bases.empty() ? Error{} : evidence_.filesIn(case_, logDir);
+            for (const Segment& segment : files ? files.value().segments : std::span<const Segment>()) {
+                const OffsetSpan span{segment.base, segment.nextBase.value_or(Offset{INT64_MAX})};
+                if (bases.contains(segment.base) &&
+                    (proven.contains(segment.base) || commonOffsets(OffsetSet({span}), taken_).empty())) {
+                    spans.push_back(span);
+                }
+            }
+        }
+        return commonOffsets(OffsetSet(std::move(spans)), evidence_.onAnyReplica(isInLogFile));
+    }
+
+    bool canCountIntact() const
+    {
+        const auto isUncounted = [](const AccountRange& range) {
+            return range.state == OffsetState::Present || range.state == OffsetState::NotSent ||
+                   range.state == OffsetState::Tiered || range.holes > 0;
+        };
+        const auto isAmongReadable = [](const AffectedEntry& entry) {
+            return entry.state == RecordState::Misindexed && entry.hasUnknownOffsets();
+        };
+        const bool areAllReplicasInView =
+            !evidence_.isDecidedByReplicas() || evidence_.compared->files.size() <= evidence_.replicas.size();
+        return bound_ == CountBound::Exact && areAllReplicasInView && evidence_.onAnyReplica(isUncounted).empty() &&
+               std::ranges::none_of(listed_.entries, isAmongReadable);
+    }
+
+    const PartitionEvidence& evidence_;
+    const Case& case_;
+    CountBound bound_; // of a count of offsets
+    AffectedPartition listed_;
+    OffsetSet taken_; // the offsets of the entries so far
+};
+
+/// The sum that the entry is a part of, or null.
+LossKind sumOfEntry(const AffectedEntry& entry, bool isDestructionCertain)
+{
+    if (entry.isAboveWatermark) {
+        return isDestructionCertain ? &PartitionLoss::destroyed : nullptr;
+    }
+    if (entry.state == RecordState::Unproven) {
+        return &PartitionLoss::suspected;
+    }
+    if (entry.state == RecordState::GivenUp) {
+        return &PartitionLoss::givenUp;
+    }
+    return isLost(entry.state) ? &PartitionLoss::missing : nullptr;
+}
+
+/// Nothing if all of them are 0.
+std::optional<PartitionLoss> sumsOfPartition(const AffectedPartition& listed, const DiscardAtStart& discard,
+                                             const PartitionEvidence& evidence)
+{
+    PartitionLoss sums{.partition = listed.name,
+                       .discarded = discard.records,
+                       .intactDiscarded = discard.intact,
+                       .discardsAtMost = discard.isUpperBound,
+                       .cause = discard.cause,
+                       .isAcknowledged = discard.isAcknowledged,
+                       .onlyRecords = evidence.hasOnlyRecords()};
+    bool hasFigure = discard.records.count > 0;
+    const bool isDestructionCertain = listed.openEnd && !listed.assumesCrash && !evidence.hasProblem(Trait::Refetched);
+    for (const AffectedEntry& entry : listed.entries) {
+        if (const LossKind kind = sumOfEntry(entry, isDestructionCertain)) {
+            LostRecords& sum = sums.*kind;
+            sum = {sum.offsets | entry.offsets, sum.count + std::min(entry.count, INT64_MAX - sum.count)};
+            sums.isFinal = sums.isFinal || (kind == &PartitionLoss::missing && entry.after == StateAfter::NeedsBackup);
+            hasFigure = true;
+        }
+    }
+    return hasFigure ? std::optional(std::move(sums)) : std::nullopt;
+}
+
+EvidenceByPartition evidenceOfAssessment(const Assessment& assessment)
+{
+    EvidenceByPartition all = evidenceByPartition(assessment.findings, assessment.accounts);
+    for (const StartupDiscard& discard : assessment.outlook.discards) {
+        all[lastName(discard.dir)].name = lastName(discard.dir);
+    }
+    for (const SurveyedPartition& surveyed : assessment.replicas) {
+        if (all.contains(surveyed.partition.name) && !surveyed.comparison.needs.empty()) {
+            all[surveyed.partition.name].compared = &surveyed;
+        }
+    }
+    return all;
+}
+
+} // namespace
+
+void listAffected(Assessment& assessment, const Case& subject, const RunContext& context)
+{
+    const DiscardFinder discards(assessment, subject, context);
+    CrashedEndFinder ends(assessment, subject, context);
+    CorruptContentReader content(subject, context);
+
+    AffectedRecords list;
+    Loss loss;
+    for (const auto& [name, evidence] : evidenceOfAssessment(assessment)) {
+        const DiscardAtStart discard = discards.discardIn(evidence);
+        std::vector<AffectedEntry> lost = lostEntriesOf(evidence, assessment, subject);
+        if (evidence.problems.empty() && lost.empty() && discard.records.count == 0) {
+            continue;
+        }
+
+        AffectedLister lister(evidence, subject);
+        CrashedEnd end = ends.endOf(evidence, lost);
+        const bool hasCorruptEnd = end.destroyed.state == RecordState::Corrupt;
+        lister.addLost(std::move(lost));
+        lister.addCrashedEnd(std::move(end));
+        lister.addDiscardable(discard);
+        lister.addWhatProblemsCause();
+        lister.addStrayReplicas();
+        AffectedPartition listed = std::move(lister).finish();
+
+        if (std::optional<PartitionLoss> sums = sumsOfPartition(listed, discard, evidence)) {
+            loss.partitions.push_back(std::move(*sums));
+        }
+        if (hasCorruptEnd) { // its incident says how much of it can be exported
+            content.divideCorruptEntries(listed, evidence);
+        }
+        if (!listed.entries.empty() || listed.openEnd) {
+            list.partitions.push_back(std::move(listed));
+        }
+    }
+    assessment.verdict.affectedList = std::make_shared<const AffectedRecords>(std::move(list));
+    assessment.verdict.loss = std::move(loss);
+}
+
+} // namespace core

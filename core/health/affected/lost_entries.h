@@ -1,0 +1,14 @@
+#pragma once
+// The entries for the records that no replica in the case has.
+
+#include "core/health/affected/partition_evidence.h"
+#include "core/health/assessment.h"
+#include "core/offsets/affected_records.h"
+
+namespace core {
+
+/// Some may have a count of 0. It reads no file, and leaves `bound` and `replicas` to the caller.
+std::vector<AffectedEntry> lostEntriesOf(const PartitionEvidence& evidence, const Assessment& assessment,
+                                         const Case& subject);
+
+} // namespace core

@@ -1,0 +1,48 @@
+#pragma once
+// Which records of a partition a start of the brokers can discard.
+
+#include "core/health/affected/partition_evidence.h"
+#include "core/health/assessment.h"
+#include "core/offsets/affected_records.h"
+
+namespace core {
+
+struct DiscardAtStart {
+    LostRecords records = {}; // with the corrupt batch at which log recovery truncates
+    std::int64_t intact = 0;
+    PartitionLoss::Cause cause = PartitionLoss::Cause::Recovery;
+    bool isUpperBound = false;
+    bool isAcknowledged = false; // all of them, for certain
+    bool isDiverged = false;     // they are the diverged end of a replica
+};
+
+class DiscardFinder {
+public:
+    /// The first two must outlive this object.
+    DiscardFinder(const Assessment& assessment, const Case& subject, const RunContext& context);
+
+    DiscardAtStart discardIn(const PartitionEvidence& evidence) const;
+
+private:
+    /// A broker with an empty disk, which is the last in-sync replica of some partition in the case.
+    struct EmptyNode {
+        std::int32_t id = 0;
+        std::string clusterId = {};
+        /// The newest copy, since a broker that stopped earlier still lists itself in the ISR. Null with ZooKeeper.
+        std::shared_ptr<const ClusterState> metadata = {};
+    };
+
+    bool erases(const EmptyNode& node, const PartitionEvidence& evidence) const;
+
+    const Case& case_;
+    std::vector<EmptyNode> emptyNodes_;
+    std::map<std::string, const StartupDiscard*> worstRecoveries_; // by partition
+};
+
+/// Whether startup sets the replica aside because of this problem, so that it starts empty.
+bool makesReplicaStray(const Finding& problem);
+
+/// The records of such replicas. They are in no sum of Loss, which counts what is truncated.
+AffectedEntry recordsOfStrayReplicas(const PartitionEvidence& evidence);
+
+} // namespace core

@@ -1,0 +1,106 @@
+// The list of affected records, and the answers that show it.
+
+#include <QTest>
+
+#include "core/offsets/affected_json.h"
+#include "tests/cli/case_steps.h"
+
+class TestAffectedRecords : public QObject {
+    Q_OBJECT
+
+    using Json = test::Json;
+    using StepBench = test::StepBench;
+
+    static Json listOf(const std::string& path)
+    {
+        return test::runCli({"check", path, "--json"}).json().at("verdict").at("affected");
+    }
+
+    static void copyLogDir(const std::string& name)
+    {
+        test::copyTree(test::fixture("affected/" + name) + '/' + name + "/data", "data");
+    }
+
+private Q_SLOTS:
+    /// The record after them was written on the next day.
+    void skippedRecordsHaveTheirOwnTimes()
+    {
+        const StepBench bench;
+        const Json list = listOf(test::sourceDir() + "/resources/demo");
+        const Json& entry = list.at(0).at("entries").at(0);
+        QCOMPARE(entry.at("ranges").dump(), R"([{"from":1981,"to":2295}])");
+        QCOMPARE(entry.at("after"), "may-need-rereading");
+        QCOMPARE(entry.at("written").at(0).at("lastTimestamp").get<std::int64_t>() / 1000, 1'741'106'255); // 16:37:35
+        QCOMPARE(entry.at("groupsPast").size(), 2U);
+        QCOMPARE(Json::parse(core::affectedToJson(core::affectedFromJson(list.dump()))), list);
+    }
+
+    /// Broker 3 ends at 1000, broker 2 at the high watermark of 1500, and broker 1 at 4500.
+    void anElectionAlsoDiscardsAboveTheHighWatermark()
+    {
+        const StepBench bench;
+        const Json list = listOf(test::fixture("affected/unclean-on-controller") + "/unclean-on-controller");
+        QCOMPARE(list.at(0).at("entries").at(0).at("count"), 3500);
+        QCOMPARE(list.at(0).at("intact"), 1000);
+    }
+
+    /// The batch of 60 records at offset 664 claims 920, so a consumer ignores all further offsets below 980.
+    void recordsThatAConsumerDropsAreListed()
+    {
+        const StepBench bench;
+        test::copyTree(test::sourceDir() + "/resources/demo", "data");
+        const std::string log = "data/orders-0/00000000000000000554.log";
+        std::vector<std::byte> bytes = test::readFile(log);
+        bytes.at(8580 + 6) ^= std::byte{1};
+        test::writeFile(log, bytes);
+
+        const core::AffectedRecords list = core::affectedFromJson(listOf("data").dump());
+        QVERIFY(list.partitions.at(0).offsetsIn(core::RecordState::Skipped).size() == 980 - 724);
+    }
+
+    void aPlanSaysWhatItLeavesAtRisk()
+    {
+        const StepBench bench;
+        copyLogDir("plan-hides-index");
+        QCOMPARE(listOf("data").at(0).at("entries").back().at("after"), "saved"); // a fetch that stalls skips nothing
+        const std::string risk = "a wrong index still puts 20 records at risk";
+        QVERIFY(test::mentions(StepBench::run("repair data --lossless --restore-bits --dry-run").out, risk));
+        QVERIFY(!test::mentions(StepBench::run("repair data --accept-loss --restore-bits --dry-run").out, risk));
+    }
+
+    /// The compressed messages that follow the two bad ones carry their last offsets, 210 and 451.
+    void aLossEndsAtTheFirstRecordThatIsKept()
+    {
+        const StepBench bench;
+        copyLogDir("double-compressed");
+        QVERIFY(test::mentions(StepBench::run("check data").out, "--only-offsets 200-200,441-441"));
+        QCOMPARE(listOf("data").at(0).at("entries").at(0).at("state"), "undecodable");
+    }
+
+    /// Seven batches have offset 3, and none has a higher one.
+    void repeatedBatchesAreBoundedByTheirRecords()
+    {
+        const StepBench bench;
+        copyLogDir("index-write-fault");
+        QVERIFY(test::mentions(StepBench::run("check data").out, "--only-offsets repeats=6"));
+
+        const std::string repair = "repair data --accept-loss --dry-run --only-offsets ";
+        QCOMPARE(StepBench::run(repair + "repeats=6").exitCode, 0);
+        QCOMPARE(StepBench::run(repair + "4-9").exitCode, 0); // as version 0.7.0 prints it
+        QCOMPARE(StepBench::run(repair + "repeats=5").exitCode, 4);
+        QCOMPARE(StepBench::run(repair + "other-0:repeats=6").exitCode, 4);
+        QCOMPARE(StepBench::run(repair + "repeats=0").exitCode, 2);
+    }
+
+    void malformedJsonGivesNoEntries()
+    {
+        for (const char* const text :
+             {"", "[", "{}", "[1, null]", "[{\"partition\": \"a-0\", \"entries\": [7, {}]}]"}) {
+            QVERIFY2(core::affectedFromJson(text).partitions.empty(), text);
+        }
+    }
+};
+
+QTEST_GUILESS_MAIN(TestAffectedRecords)
+#include "tests/support/paths.h"
+#include "tst_affected_records.moc"
