@@ -8,6 +8,7 @@
 //   4. Nothing is called lost, or accepted as lost, that one of the given replicas has intact.
 //   5. A printed step accepts only the loss of records that no broker has, given or not.
 //   6. A copy of the undamaged replica restores what is still missing, even after its loss was accepted.
+//   7. No record is lost outside the list of affected records, and the printed steps save all that it calls saved.
 //
 // SEGLENS_SEED is the first seed, and SEGLENS_ROUNDS their number. SEGLENS_PROGRAM tests another build of the program,
 // and SEGLENS_KEEP names a folder that gets the damaged files of each failing seed.
@@ -97,6 +98,8 @@ struct Observation { // NOLINT(bugprone-exception-escape): the destructor of Jso
     OffsetsByName calledMissing; // by partition: no given replica has them, and no correction brings them back
     OffsetsByName shownAsLost;   // by partition: those, and the suspected ones
     OffsetsByName shownAsDamage; // by given replica
+    OffsetsByName listed;        // by partition: the affected records
+    OffsetsByName calledSaved;   // by partition: those of them that the steps are to save
     OffsetsByName served;        // by given replica, and for all of them by partition
     OffsetsByName intact;        // by partition: also in renamed files of the given replicas
 };
@@ -107,6 +110,7 @@ struct Tally {
     int acceptedLosses = 0;
     int printedLosses = 0;
     int restoresFromCopies = 0;
+    int promises = 0;
 };
 
 class SeedTrial {
@@ -151,6 +155,7 @@ public:
         tryChange({"clean", isOnlyPartitionGiven ? replica : replica.parent_path()});
 
         tryPrintedSteps();
+        tryWhatIsCalledSaved();
         return violations_;
     }
 
@@ -203,6 +208,16 @@ private:
             const std::string name = loss.at("partition");
             seen.calledMissing[name] = offsetsOfRanges(loss.at("missing").at("ranges"));
             seen.shownAsLost[name] = seen.calledMissing[name] | offsetsOfRanges(loss.at("suspected").at("ranges"));
+        }
+        for (const Json& affected : seen.answer.at("verdict").value("affected", Json::array())) {
+            const std::string name = affected.at("partition");
+            for (const Json& entry : affected.at("entries")) {
+                seen.listed[name] |= offsetsOfRanges(entry.at("ranges"));
+                if (hasWord({"saved", "saved-after-skip", "may-need-rereading", "may-have-been-read"},
+                            entry.at("after"))) {
+                    seen.calledSaved[name] |= offsetsOfRanges(entry.at("ranges"));
+                }
+            }
         }
 
         for (const auto& [name, replicas] : givenReplicas_) {
@@ -269,6 +284,29 @@ private:
         }
     }
 
+    /// Rule 7, for all printed repairs in their order.
+    void tryWhatIsCalledSaved()
+    {
+        if (before_.calledSaved.empty()) {
+            return;
+        }
+        resetFiles();
+        areFilesChanged_ = true;
+        ++tally_.promises;
+        command_ = Words{"check"} + cluster_.paths();
+        const std::string failures = StepBench::followRepairs(before_.answer.at("steps"));
+
+        for (const auto& [name, replicas] : givenReplicas_) {
+            RecordOffsets served;
+            for (const std::string& replica : replicas) {
+                served |= partition(name).recorded.intactIn(replica, LogFiles::Served);
+            }
+            forbid(before_.calledSaved[name] & ~served, name, "are called saved, but are not. " + failures);
+            forbid(before_.served[name] & ~served & ~before_.listed[name], name,
+                   "are lost by the steps, but not listed");
+        }
+    }
+
     /// Runs a command on the damaged files and judges the result. Returns what it has accepted as lost.
     OffsetsByName tryChange(const Words& command)
     {
@@ -311,7 +349,7 @@ private:
         }
     }
 
-    /// Rules 1, 2, 4 and 6.
+    /// Rules 1, 2, 4, 6 and 7.
     void judgeChange(OffsetsByName accepted)
     {
         ++tally_.changes;
@@ -324,6 +362,7 @@ private:
         for (const auto& [name, replicas] : givenReplicas_) {
             forbid(before_.intact[name] & ~after.intact[name] & ~accepted[name], name, "have vanished");
             forbid(before_.intact[name] & accepted[name], name, "are accepted as lost, but were intact");
+            forbid(accepted[name] & ~before_.listed[name], name, "are accepted as lost, but were not listed");
 
             RecordOffsets accountedFor = after.served[name] | after.shownAsLost[name] | accepted[name];
             for (const std::string& replica : replicas) {
@@ -440,6 +479,7 @@ private Q_SLOTS:
         }
         qInfo("%d changes, %d with a loss, %d of them printed, %d restores from a copy", tally_.changes,
               tally_.acceptedLosses, tally_.printedLosses, tally_.restoresFromCopies);
+        QVERIFY(tally_.promises >= seedsTried_ / 20);
         QVERIFY(tally_.changes >= seedsTried_);
         QVERIFY(tally_.acceptedLosses >= seedsTried_ / 4);
         QVERIFY(tally_.printedLosses >= seedsTried_ / 20);
