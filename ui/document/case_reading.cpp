@@ -18,6 +18,7 @@
 #include "core/health/verdict/sound_partitions.h"
 #include "core/health/verdict/source_question.h"
 #include "core/io/path.h"
+#include "core/offsets/affected_records.h"
 #include "core/repair/planner/case_dir.h"
 
 namespace ui {
@@ -292,6 +293,9 @@ core::Assessment partOf(const core::Case& subject, const core::Assessment& whole
     });
     part.verdict = core::verdictOf(part.findings, part.outlook, part.coverage);
     core::nameSoundPartitions(part);
+    part.verdict.affectedList = std::make_shared<const core::AffectedRecords>(
+        whole.verdict.affected().onReplica(core::lastName(dir), share.logDir));
+    part.followUps = whole.followUps;
     if (const core::PartitionLoss* const loss = whole.verdict.loss.find(core::lastName(dir))) {
         part.verdict.loss.partitions = {*loss};
     }

@@ -15,6 +15,7 @@
 #include "core/segment/unverified_records.h"
 #include "ui/document/file_marks.h"
 #include "ui/document/names.h"
+#include "ui/document/shown_affected.h"
 #include "ui/document/shown_bookmarks.h"
 #include "ui/document/shown_topic.h"
 #include "ui/document/step_changes.h"
@@ -124,7 +125,7 @@ std::optional<Look> lookOfRow(const ListRow& row)
         return std::nullopt;
     }
     if (row.isCorrupt()) {
-        return lookOf(core::Harm::Corrupt);
+        return lookOf(row.hasReadError ? core::Harm::Unreadable : core::Harm::Corrupt);
     }
     if (row.kind == ListRow::Kind::Unreadable) {
         return lookOf(core::Harm::Missing);
@@ -152,6 +153,16 @@ bool isBookmarked(const ListRow& row, std::span<const Selection> bookmarks)
                return each.file == row.selection.file && each.offset >= first &&
                       each.offset <= row.lastOffset.value_or(*first);
            });
+}
+
+std::optional<ShownAffected::Mark> affectedMarkOf(const ListRow& row, Document& document)
+{
+    const std::optional<core::Offset> first = row.selection.offset;
+    if (!first || row.absent || !row.isBatch()) {
+        return std::nullopt;
+    }
+    return ShownAffected::of(document).markOf(row.partition.toStdString(),
+                                              {*first, row.lastOffset.value_or(*first) + 1});
 }
 
 bool isAborted(const ListRow& row)
@@ -310,7 +321,7 @@ QString RecordListModel::offsetText(const ListRow& row) const
     // No batch follows corrupt bytes at the end of the log, so only the account knows how far they reach.
     if (row.isCorrupt() && !row.lastOffset && row.kind != ListRow::Kind::Record && account_.account()) {
         if (const auto* range = account_.account()->at(*offset);
-            range && range->offsets.from == *offset && range->state == core::OffsetState::Corrupt) {
+            range && range->offsets.from == *offset && core::harmOfBytes(range->state)) {
             return firstToLast(offset->value, range->offsets.to.value - 1);
         }
     }
@@ -417,6 +428,9 @@ QVariant RecordListModel::background(const ListRow& row) const
     if (const std::optional<Look> look = wrongHeaderOf(row) ? lookOf(core::Harm::Corrupt) : lookOfRow(row)) {
         return Tints::current().background(*look);
     }
+    if (const auto mark = affectedMarkOf(row, document_)) {
+        return Tints::current().background(mark->look);
+    }
     return isAborted(row) || row.absent ? Tints::current().color(Tint::Window) : QVariant();
 }
 
@@ -459,6 +473,9 @@ QVariant RecordListModel::data(const QModelIndex& index, int role) const
     case Qt::ToolTipRole:
         if (column == Partition) {
             return literalToolTip(replicaName(row));
+        }
+        if (const auto mark = column == LogOffset ? affectedMarkOf(row, document_) : std::nullopt) {
+            return literalToolTip(localized(mark->state));
         }
         return mayBeShortened(column) ? literalToolTip(text(index.row(), column)) : QVariant();
     default:

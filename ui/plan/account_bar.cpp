@@ -11,6 +11,9 @@
 #include <algorithm>
 
 #include "core/offsets/account_text.h"
+#include "core/offsets/affected_names.h"
+#include "ui/look/elided_label.h"
+#include "ui/look/fonts.h"
 #include "ui/look/icons.h"
 #include "ui/look/style_paint.h"
 #include "ui/look/widgets.h"
@@ -54,13 +57,16 @@ public:
     }
 
     /// `bases` divide what is readable into segments.
-    void paint(const core::Account& account, const std::vector<std::int64_t>& bases)
+    void paint(const core::Account& account, const std::vector<std::int64_t>& bases,
+               std::span<const AffectedRange> affected)
     {
         for (const core::AccountRange& range : account.ranges) {
             if (isKept(range)) {
                 paintKept(range, bases);
             }
         }
+
+        paintAffected(affected);
 
         struct PaintedRange {
             QRectF box;
@@ -108,6 +114,21 @@ private:
     {
         return range.state == core::OffsetState::Readable || range.state == core::OffsetState::Present ||
                range.state == core::OffsetState::Compacted;
+    }
+
+    /// The line below the bar names them.
+    void paintAffected(std::span<const AffectedRange> ranges)
+    {
+        double paintedTo = 0;
+        for (const AffectedRange& range : ranges) {
+            const QRectF box = boxOf(range.offsets, scaled(kNarrowestDamage));
+            if (!box.isNull() && box.right() >= paintedTo + kSamePlaceWithin) {
+                const Tints tints = Tints::current();
+                drawPanel(&painter_, box.toRect(), tints.background(range.look), tints.foreground(range.look), 2);
+                paintedTo = box.right();
+                taken_.push_back(box);
+            }
+        }
     }
 
     double widthOf(const QString& text) const { return QFontMetricsF(font_).horizontalAdvance(text) + 2; }
@@ -243,10 +264,12 @@ private:
 AccountBar::AccountBar(QWidget* parent)
     : QWidget(parent)
     , sum_(new AccountLegend(this))
+    , affected_(new ElidedLabel(this))
 {
     sum_->setObjectName(QStringLiteral("plan.sum"));
     sum_->setEnabled(false); // its ranges do not exist yet
-    layColumn(this, {sum_});
+    affected_->setObjectName(QStringLiteral("plan.affected"));
+    layColumn(this, {sum_, layRow(nullptr, {affected_}, {TimelinePainter::gutter(), 0, 8, 0})});
     setSizePolicy(QSizePolicy::Preferred, QSizePolicy::Fixed);
     onRestyle(this, [this] { setContent(content_); });
 }
@@ -256,6 +279,23 @@ void AccountBar::setContent(Content content)
     content_ = std::move(content);
     layout()->setContentsMargins(0, barTop() + scaled(kAccountBarHeight + kGapAboveSum), 0, 3);
     sum_->setAccount(&content_.account);
+
+    // The sum calls these records readable, so without this line a log with a wrong index would look sound.
+    intactButAffected_ = affectedRanges(content_.affected, isIntactButAffected);
+    QStringList parts;
+    Look worst = Look::Info;
+    for (const core::AffectedEntry& entry : content_.affected.entries) {
+        if (isIntactButAffected(entry.state)) {
+            parts << tr("%1: %2").arg(localizedSource(core::namesOf(entry.state).title),
+                                      localized(core::boundedRecordsPhrase(entry.count, entry.bound)));
+            worst = std::min(worst, lookOf(entry.state));
+        }
+    }
+    affected_->setText(parts.join(u" · "));
+    affected_->setFont(secondaryFont());
+    setInk(affected_, Tints::current().foreground(worst));
+    affected_->setVisible(!parts.isEmpty());
+
     setAccessibleName(content_.caption + QStringLiteral(": ") + localized(core::sumPhrase(content_.account)));
     update();
 }
@@ -308,7 +348,7 @@ void AccountBar::paintEvent(QPaintEvent*)
                   {core::OffsetState::Deleted});
     }
     BarPainter bar(painter, QRectF(scale.left(), top, scale.width(), height), pixelOf);
-    bar.paint(content_.account, bases);
+    bar.paint(content_.account, bases, intactButAffected_);
     for (const core::OffsetSpan& span : content_.recovered.spans()) {
         bar.markRecovered(
             span, localized(core::sentence(CORE_TEXT("core", "%1 recovered"), {core::arg::count(span.size())})));

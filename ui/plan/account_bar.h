@@ -6,10 +6,12 @@
 
 #include "core/offsets/account.h"
 #include "ui/chart/timeline_scale.h"
+#include "ui/document/shown_affected.h"
 
 namespace ui {
 
 class AccountLegend;
+class ElidedLabel;
 class TimelineCanvas;
 
 class AccountBar : public QWidget {
@@ -21,6 +23,7 @@ public:
         core::OffsetSet recovered = {};
         ValueRange offsets = {}; // of the axis, unless it follows a timeline
         QString title = {};      // above the bar
+        core::AffectedPartition affected = {};
     };
     explicit AccountBar(QWidget* parent);
 
@@ -38,7 +41,9 @@ private:
 
     Content content_;
     QPointer<TimelineCanvas> timeline_;
+    std::vector<AffectedRange> intactButAffected_;
     AccountLegend* sum_;
+    ElidedLabel* affected_;
 };
 
 } // namespace ui

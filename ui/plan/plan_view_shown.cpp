@@ -498,11 +498,21 @@ void PlanView::refreshBars()
     const ValueRange offsets{from, std::max({before.end().value, shown.after.end().value, from + 1})};
     auto* const timeline = open != replicas.end() && !belowReplicas_ ? window()->findChild<TimelineCanvas*>() : nullptr;
     now_->setVisible(timeline == nullptr);
-    now_->setContent({tr("Now"), before, {}, offsets, escapedName(shown.before.name)});
+    const auto ownPartOf = [&shown](const core::AffectedRecords& all) {
+        const core::AffectedRecords own = all.onReplica(shown.partition(), shown.before.logDir);
+        return own.partitions.empty() ? core::AffectedPartition() : own.partitions.front();
+    };
+    now_->setContent({tr("Now"), before, {}, offsets, escapedName(shown.before.name), ownPartOf(summary_->affected)});
     after_->setVisible(state_ != State::Ready || hasWork());
     bars_->setVisible(!now_->isHidden() || !after_->isHidden());
     after_->follow(timeline);
-    after_->setContent({tr("After"), shown.after, shown.recovered, offsets});
+    const bool isSimulated = outcome_ && *outcome_;
+    after_->setContent(
+        {.caption = tr("After"),
+         .account = shown.after,
+         .recovered = shown.recovered,
+         .offsets = offsets,
+         .affected = ownPartOf(isSimulated ? outcome_->value().verdict.affected() : summary_->affected)});
 }
 
 void PlanView::retranslate()

@@ -99,6 +99,12 @@ void TimelineCanvas::setHarms(core::TimelineRow log, std::shared_ptr<const core:
     refresh();
 }
 
+void TimelineCanvas::setMissable(std::vector<AffectedRange> ranges)
+{
+    data_.missable = std::move(ranges);
+    update();
+}
+
 void TimelineCanvas::setRolls(std::span<const core::SegmentRoll> rolls)
 {
     for (const core::SegmentRoll& roll : rolls) {
@@ -721,7 +727,11 @@ QString TimelineCanvas::lineAt(const QPointF& place) const
         return harmText(*harm);
     }
     if (const auto item = itemAt(place)) {
-        return itemText(*item);
+        const core::Offset offset{axis_.offsetAt(scale(), place.x())};
+        const auto range = std::ranges::find_if(
+            data_.missable, [offset](const AffectedRange& each) { return each.offsets.contains(offset); });
+        return itemText(*item) +
+               (range != data_.missable.end() ? QStringLiteral(" · ") + affectedText(*range) : QString());
     }
     const TimelineScale now = scale();
     if (data_.segments.empty() || place.x() < now.left() || place.x() > now.right()) {

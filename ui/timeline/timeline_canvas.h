@@ -23,6 +23,7 @@ public:
                      const std::set<std::size_t>& witnesses = {});
     /// What the next start would discard; null: not known.
     void setStart(const core::StartLoss* loss);
+    void setMissable(std::vector<AffectedRange> ranges);
     void setHarms(core::TimelineRow log, std::shared_ptr<const core::Account> account = {});
     /// Once after setData().
     void setTransactions(std::vector<core::TransactionSpan> spans);

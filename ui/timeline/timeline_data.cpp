@@ -75,15 +75,15 @@ void takeCorruption(std::vector<core::HarmedRange>& harms, const core::Account& 
 {
     const auto isCorrupt = [&account](std::int64_t offset) {
         const core::AccountRange* const range = account.at(core::Offset{offset});
-        return range != nullptr && range->state == core::OffsetState::Corrupt;
+        return range != nullptr && core::harmOfBytes(range->state);
     };
     const bool read = account.count(core::OffsetState::Present) == 0;
     std::erase_if(harms, [&](const core::HarmedRange& range) {
         return range.harm == core::Harm::Corrupt ? read && isCorrupt(range.from) : range.harm == core::Harm::Missing;
     });
     for (const core::AccountRange& range : account.ranges) {
-        if (range.state == core::OffsetState::Corrupt) {
-            harms.push_back({core::Harm::Corrupt, range.offsets.from.value, range.offsets.to.value});
+        if (const std::optional<core::Harm> harm = core::harmOfBytes(range.state)) {
+            harms.push_back({*harm, range.offsets.from.value, range.offsets.to.value});
         }
     }
     harms = core::joinedRanges(std::move(harms));
@@ -274,7 +274,6 @@ void addFindings(TimelineData& data, std::span<const core::Finding> findings, co
     for (TimelineSegment& segment : data.segments) {
         segment.worst.reset();
         segment.indexFinding.reset();
-        segment.skips.reset();
         for (IndexState& index : segment.indexes) {
             if (index.form == IndexState::Form::Broken) {
                 index.form = IndexState::Form::Fine;
@@ -294,14 +293,12 @@ void addFindings(TimelineData& data, std::span<const core::Finding> findings, co
             segment != nullptr && file ? &segment->indexes.at(static_cast<std::size_t>(*file)) : nullptr;
         if (segment != nullptr && look < Look::Ok) {
             segment->worst = std::min(segment->worst.value_or(look), look);
-            if (finding.has(core::Trait::OffsetIndex) && finding.consumers != nullptr) {
-                segment->skips = finding.consumers->total(core::FetchEffect::Kind::Skips);
-            }
             if (index != nullptr && !segment->indexFinding) {
                 segment->indexFinding = i;
             }
             if (index != nullptr && index->form == IndexState::Form::Fine) {
                 index->form = IndexState::Form::Broken;
+                index->isUnreadable = finding.has(core::Trait::ReadError);
             }
         }
         const std::optional<core::Offset> named =

@@ -11,7 +11,6 @@
 #include <string>
 #include <vector>
 
-#include "core/fetch/fetch_effect.h"
 #include "core/health/catalogue/finding.h"
 #include "core/insight/segment_roll.h"
 #include "core/query/close_up.h"
@@ -21,6 +20,7 @@
 #include "core/start/start_loss.h"
 #include "ui/chart/timeline_scale.h"
 #include "ui/document/shown_account.h"
+#include "ui/document/shown_affected.h"
 #include "ui/look/tints.h"
 
 namespace ui {
@@ -34,6 +34,7 @@ struct IndexState {
     enum class Form { Absent, Fine, Broken };
     Form form = Form::Absent;
     double hollow = 0; // part of the file that is a zero tail
+    bool isUnreadable = false; // why it is Broken
     friend bool operator==(const IndexState&, const IndexState&) = default;
 };
 
@@ -52,7 +53,6 @@ struct TimelineSegment {
     std::optional<std::size_t> indexFinding = {}; // the worst about one of its indexes
     std::optional<core::SegmentRoll> roll = {};
     std::optional<std::int64_t> wrongName = {};
-    std::optional<core::FetchEffect> skips = {}; // all that its offset index causes
 
     std::int64_t name() const { return wrongName.value_or(base); }
 };
@@ -113,6 +113,7 @@ struct TimelineData {
     std::optional<std::int64_t> firstTime = {};
     std::optional<std::int64_t> lastTime = {};
     SegmentStarts starts = {};
+    std::vector<AffectedRange> missable = {}; // see ShownAffected
 
     /// Segment whose range holds the offset; the last one for its end.
     std::optional<std::size_t> segmentAt(std::int64_t offset) const;

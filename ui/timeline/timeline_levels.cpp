@@ -62,12 +62,6 @@ bool isProblemLook(Look look)
     return look < Look::Ok;
 }
 
-/// With any other harm, the records are still in the log.
-bool hasLostRecords(core::Harm harm)
-{
-    return harm == core::Harm::Missing || harm == core::Harm::Corrupt;
-}
-
 struct ShownRate {
     QString unit;
     double value = 0;
@@ -144,6 +138,15 @@ void avoidDamage(SegmentLabelRoom& room, const QRectF& damage, double labelWidth
     }
 }
 
+std::span<const AffectedRange> missableIn(const TimelineData& data, const TimelineSegment& segment)
+{
+    const auto first = std::ranges::partition_point(
+        data.missable, [&](const AffectedRange& each) { return each.offsets.to.value <= segment.base; });
+    return {first, std::partition_point(first, data.missable.end(), [&](const AffectedRange& each) {
+                return each.offsets.from.value < segment.end;
+            })};
+}
+
 } // namespace
 
 /// A corrupt region is drawn wider than it is, and wins over the batches that it covers.
@@ -203,6 +206,7 @@ void TimelinePainter::partition()
 
     rates(rateBars(scene_.data, scene_.axis, scene_.scale), band);
     holes(band);
+    missableStrips(band);
     harms({band.bottom() - scaled(kHarmStrip), scaled(kHarmStrip)});
     for (const MergedMark& mark : scene_.marks) {
         if (isProblemLook(mark.worst)) {
@@ -292,7 +296,7 @@ void TimelinePainter::harms(const TimelineBand& band)
                             scene_.pixelOf(range.from) < scene_.scale.right() + (showsBatches ? -0.5 : 1);
         QRectF box = inView ? scene_.boxOf(range, band) : QRectF();
         // brick() draws the corrupt batches. Corrupt data that begins at the log end offset has no batch.
-        const bool isDrawnByBricks = showsBatches && range.harm == core::Harm::Corrupt && range.from < scene_.data.to;
+        const bool isDrawnByBricks = showsBatches && isInBytes(range.harm) && range.from < scene_.data.to;
         // Ranges that fall on nearly the same pixels are drawn once.
         const bool repeatsLast =
             std::abs(box.left() - last.left()) + std::abs(box.right() - last.right()) < kMergePixels;
@@ -303,7 +307,7 @@ void TimelinePainter::harms(const TimelineBand& band)
 
         // Records that are still there stay in sight under a thin strip. Batches have no room for it beside their
         // labels, so there it lies above them.
-        if (!hasLostRecords(range.harm)) {
+        if (!core::takesRecords(range.harm)) {
             box.setHeight(scaled(kHarmStrip));
             box.translate(0, showsBatches ? -box.height() : 0);
         }
@@ -323,7 +327,7 @@ void TimelinePainter::segments()
     std::vector<QRectF> boxes;
     for (std::size_t row = rows.first; row < rows.last; ++row) {
         boxes.push_back(segmentBox(row, band));
-        skippable(scene_.data.segments[row], boxes.back());
+        missable(scene_.data.segments[row], boxes.back());
     }
     holes(band);
     harms(band);
@@ -368,39 +372,69 @@ QRectF TimelinePainter::segmentBox(std::size_t row, const TimelineBand& band)
     return box;
 }
 
-/// Tints the records that a wrong offset index can hide. Its words make way for the segment's own.
-void TimelinePainter::skippable(const TimelineSegment& segment, const QRectF& box)
+/// Tints the intact records of a segment that consumers can miss, or may have missed.
+void TimelinePainter::missable(const TimelineSegment& segment, const QRectF& box)
 {
-    if (!segment.skips) {
-        return;
+    double paintedTo = box.left() - 1;
+    for (const AffectedRange& range : missableIn(scene_.data, segment)) {
+        QRectF part = box;
+        part.setLeft(std::max(box.left(), scene_.pixelOf(range.offsets.from.value)));
+        part.setRight(std::min(box.right(), scene_.pixelOf(range.offsets.to.value)));
+        if (part.width() <= 0 || part.right() < paintedTo + 1) {
+            continue;
+        }
+        paintedTo = part.right();
+        painter_.fillRect(part.adjusted(0, 1, part.width() > 2 ? -1 : 0, -1), tints_.background(range.look));
+        missableWords(range, segment, box, part);
     }
-    QRectF part = box;
-    part.setLeft(std::max(box.left(), scene_.pixelOf(segment.skips->from.value)));
-    part.setRight(std::min(box.right(), scene_.pixelOf(segment.skips->resumesAt.value)));
-    if (part.width() <= 0) {
-        return;
-    }
-    const QColor ink = tints_.foreground(Look::Wrong);
-    painter_.fillRect(part.adjusted(0, 1, -1, -1), tints_.background(Look::Wrong));
+}
 
+/// They make way for the segment's own. A range over several segments has them in its first.
+void TimelinePainter::missableWords(const AffectedRange& range, const TimelineSegment& segment, const QRectF& box,
+                                    QRectF part)
+{
+    const QColor ink = tints_.foreground(range.look);
     const QString size =
         segment.active ? tr("%1 · active").arg(formatBytes(segment.bytes)) : formatBytes(segment.bytes);
-    const double ownEnd = std::max(box.left(), scene_.scale.left()) + 6 +
+    double ownStart = std::max(box.left(), scene_.scale.left());
+    const bool followsDamage = std::ranges::any_of(scene_.data.harms, [&](const core::HarmedRange& each) {
+        return core::takesRecords(each.harm) && each.to > segment.base && each.from < range.offsets.to.value;
+    });
+    if (followsDamage) { // which can push the segment's words into this range
+        ownStart = std::max(ownStart, part.left()) + scaled(kGlyph);
+    }
+    const double ownEnd = ownStart + 6 +
                           std::max(QFontMetricsF(boldFont_).horizontalAdvance(formatSegment(segment.name())),
                                    QFontMetricsF(font_).horizontalAdvance(size));
-    if (part.left() > ownEnd) {
+    if (part.left() > ownEnd || followsDamage) {
         painter_.fillRect(QRectF(part.left(), part.top(), 1, part.height()), ink);
     }
-    const double left = std::max(part.left(), ownEnd) + 6;
-    const QRectF second(left, box.center().y(), part.right() - left - 3, scaled(16));
-    const QRectF first = second.translated(0, -scaled(14)).adjusted(0, 0, -scaled(kGlyph) - 4, 0);
-    const QString count = tr("up to %1").arg(formatCount(segment.skips->records));
-    const bool coversDamage = std::ranges::any_of(scene_.data.harms, [&](const core::HarmedRange& each) {
-        return hasLostRecords(each.harm) && each.to > segment.base && each.from < segment.skips->resumesAt.value;
-    });
-    if (!coversDamage && QFontMetricsF(boldFont_).horizontalAdvance(count) <= first.width() &&
-        write(second, tr("can be skipped"), font_, ink)) {
+
+    part.setLeft(std::max(part.left(), ownEnd) + 6);
+    const QRectF second(part.left(), box.center().y(), part.width() - 3, scaled(16));
+    const int glyphRoom = segment.indexFinding ? scaled(kGlyph) + 4 : 0;
+    const QRectF first = second.translated(0, -scaled(14)).adjusted(0, 0, -glyphRoom, 0);
+    const QString count = localized(range.count);
+    if (range.offsets.from.value >= segment.base &&
+        QFontMetricsF(boldFont_).horizontalAdvance(count) <= first.width() &&
+        write(second, localized(range.effect.empty() ? range.state : range.effect), font_, ink)) {
         write(first, count, boldFont_, ink);
+    }
+}
+
+/// The same ranges where the lane has no boxes of segments.
+void TimelinePainter::missableStrips(const TimelineBand& band)
+{
+    const double side = scaled(3);
+    double paintedTo = scene_.scale.left();
+    for (const AffectedRange& range : scene_.data.missable) {
+        const double left = std::max(scene_.pixelOf(range.offsets.from.value), scene_.scale.left());
+        const double right = std::min(scene_.pixelOf(range.offsets.to.value), scene_.scale.right());
+        if (right > std::max(left, paintedTo)) {
+            paintedTo = std::max(right, left + side);
+            painter_.fillRect(QRectF(left, band.bottom() - side, paintedTo - left, side),
+                              tints_.foreground(range.look));
+        }
     }
 }
 
@@ -434,7 +468,7 @@ void TimelinePainter::segmentLabels(std::size_t row, QRectF box)
         }
     };
     for (const core::HarmedRange& harm : scene_.data.harms) {
-        if (hasLostRecords(harm.harm)) {
+        if (core::takesRecords(harm.harm)) {
             avoid(harm);
         }
     }
@@ -462,7 +496,8 @@ void TimelinePainter::segmentLabels(std::size_t row, QRectF box)
     }
 
     // A low lane has no row for the reason of the roll, so it follows the size.
-    if (segment.roll && !roomy && !segment.worst && segment.roll->reason != core::RollReason::Unknown) {
+    const bool isPlain = !segment.worst && missableIn(scene_.data, segment).empty();
+    if (segment.roll && !roomy && isPlain && segment.roll->reason != core::RollReason::Unknown) {
         room.second.setLeft(room.second.left() + QFontMetricsF(font_).horizontalAdvance(bytes) + 6);
         roll(*segment.roll, room.second.adjusted(0, 0, -2, 0));
     }
@@ -543,6 +578,7 @@ void TimelinePainter::batches()
     }
     if (!single) {
         holes(band);
+        missableStrips(band);
         harms(band);
     }
 
@@ -571,17 +607,17 @@ void TimelinePainter::brick(const core::Brick& brick, const QRectF& box)
             return harm.harm == core::Harm::Corrupt && harm.endKnown && harm.from <= brick.from && brick.to <= harm.to;
         });
     if (corrupt) {
-        paintHarm(painter_, box, core::Harm::Corrupt);
+        const core::Harm harm = brick.damage ? harmOfDamage(*brick.damage) : core::Harm::Corrupt;
+        paintHarm(painter_, box, harm);
 
         // The label is the first of these that fits.
-        for (const QString& words :
-             {brick.damage ? localized(core::damageTitle(*brick.damage)) : harmName(core::Harm::Corrupt),
-              formatBytes(brick.batch.header.size)}) {
+        for (const QString& words : {brick.damage ? localized(core::damageTitle(*brick.damage)) : harmName(harm),
+                                     formatBytes(brick.batch.header.size)}) {
             const double width = QFontMetricsF(boldFont_).horizontalAdvance(words) + 10;
             if (width + 4 < box.width()) {
                 const QRectF label(box.center().x() - width / 2, box.center().y() - scaled(8), width, scaled(16));
                 drawRounded(&painter_, label, Qt::NoPen, tints_.color(Tint::Base), 3);
-                write(label, words, boldFont_, tints_.foreground(lookOf(core::Harm::Corrupt)), Qt::AlignHCenter);
+                write(label, words, boldFont_, tints_.foreground(lookOf(harm)), Qt::AlignHCenter);
                 break;
             }
         }

@@ -101,7 +101,9 @@ private:
     void rates(std::span<const RateBar> bars, const TimelineBand& band);
     void segments();
     QRectF segmentBox(std::size_t row, const TimelineBand& band);
-    void skippable(const TimelineSegment& segment, const QRectF& box);
+    void missable(const TimelineSegment& segment, const QRectF& box);
+    void missableWords(const AffectedRange& range, const TimelineSegment& segment, const QRectF& box, QRectF part);
+    void missableStrips(const TimelineBand& band);
     void segmentLabels(std::size_t row, QRectF box);
     void roll(const core::SegmentRoll& roll, const QRectF& room);
     void harms(const TimelineBand& band);

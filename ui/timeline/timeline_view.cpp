@@ -431,6 +431,7 @@ void TimelineView::showMenu(const QPoint& globalPos, qint64 offset, const QStrin
 void TimelineView::takeHarms()
 {
     const std::shared_ptr<const core::Account>& account = account_.account();
+    canvas_->setMissable(ShownAffected::of(context_.document).missable());
     canvas_->setHarms(paintedLog(context_.document), account);
     std::vector<core::HarmedRange> painted = canvas_->data().harms;
     const bool summed = isInWorkspace() && account != nullptr &&
