@@ -8,10 +8,9 @@
 #include "core/format/file_name.h"
 #include "core/offsets/offset_set.h"
 #include "core/offsets/witnesses.h"
+#include "core/repair/corrected_log.h"
 #include "core/repair/repair_steps.h"
 #include "core/segment/batch_row.h"
-#include "core/segment/bit_flip.h"
-#include "core/segment/decode.h"
 #include "core/segment/file_roles.h"
 #include "core/segment/lookup.h"
 #include "core/segment/walk.h"
@@ -119,26 +118,6 @@ bool filesShowLostEnd(const RepairWork& work, const PartitionDir& partition, con
     };
     return showsLoss(indexedEnd(partition, partition.segments.back())) ||
            std::ranges::any_of(partition.files, isSnapshotOfLoss);
-}
-
-std::optional<HeaderPatch> bitRestoration(Bytes log, const WalkedBatch& batch)
-{
-    const std::optional<BitFlip> flip = findBitFlip(batch);
-    if (!flip) {
-        return std::nullopt;
-    }
-    const auto pos = static_cast<std::uint64_t>(batch.header.pos.value);
-    const Bytes stored = log.subspan(pos, batch.header.size);
-    std::vector<std::byte> restored(stored.begin(), stored.end());
-    std::byte& changed = restored[flip->byte - pos];
-    changed ^= std::byte{1} << flip->bit;
-    const std::optional<BatchHeader> header = readBatchHeader(restored, 0);
-    if (!header || BatchDecoder().decode(restored, *header, [](const Record&) { return true; }).state !=
-                       DecodeOutcome::State::Whole) {
-        return std::nullopt;
-    }
-    return HeaderPatch{flip->byte, 1, std::to_integer<std::int64_t>(log[flip->byte]),
-                       std::to_integer<std::int64_t>(changed)};
 }
 
 } // namespace

@@ -17,6 +17,7 @@
 #include "core/case/case_schemas.h"
 #include "core/health/replicas/replica_survey.h"
 #include "core/payload/topic_names.h"
+#include "core/repair/corrected_log.h"
 #include "ui/document/document.h"
 #include "ui/document/names.h"
 
@@ -132,6 +133,7 @@ ScopeRecords::ScopeRecords(Document& document)
     // settingsReady() also announces that the case is known, and with it the cluster metadata and the schemas. Records
     // that were decoded without them must be decoded again.
     connect(&document, &Document::settingsReady, this, &ScopeRecords::decodingChanged);
+    connect(&document, &Document::findingsChanged, this, [this] { corrected_.reset(); });
     compared_ = document.caseAssessment();
 
     // The list was made before the check knew which replicas differ, so it may read the worse one of a partition.
@@ -171,8 +173,32 @@ const std::shared_ptr<const core::RecordList>& ScopeRecords::list()
         place_ = document_.place();
         const PartitionOpener opener(document_, schemas());
         list_ = std::make_shared<const core::RecordList>(opener.names(), opener);
+        corrected_.reset();
     }
     return list_;
+}
+
+std::shared_ptr<const core::RecordList> ScopeRecords::correctedList()
+{
+    const std::shared_ptr<const core::RecordList> stored = list();
+    if (corrected_ != nullptr) {
+        return corrected_;
+    }
+
+    std::vector<core::Finding> findings;
+    std::ranges::copy_if(document_.findings(), std::back_inserter(findings), core::knowsCorrection);
+    const auto open = [stored, findings](std::size_t number,
+                                         const core::RunContext& context) -> core::Result<core::RecordList::Shared> {
+        const auto listed = stored->open(number, context);
+        const auto files = listed ? core::correctedPartition(listed.value()->dir, findings, context) : listed.error();
+        if (!files) {
+            return files.error();
+        }
+        return std::make_shared<const core::ListedPartition>(listed.value()->path, files.value(),
+                                                             listed.value()->decoder);
+    };
+    corrected_ = std::make_shared<const core::RecordList>(stored->names(), open);
+    return corrected_;
 }
 
 const std::shared_ptr<const core::CaseSchemas>& ScopeRecords::schemas()

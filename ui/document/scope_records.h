@@ -22,6 +22,11 @@ public:
 
     /// Never null. Its names are those of the partitions; of each, ScopeReader chooses the replica.
     const std::shared_ptr<const core::RecordList>& list();
+    /// Of an open replica: list(), with the correctable batches as they will be after a repair.
+    std::shared_ptr<const core::RecordList> correctedList();
+    /// The one of these two that the Records page lists. Fields and bytes are always those of the files.
+    std::shared_ptr<const core::RecordList> shownList() { return showsCorrected_ ? correctedList() : list(); }
+    void setShowsCorrected(bool corrected) { showsCorrected_ = corrected; }
     /// The number in list() of the partition with this directory, as in Selection::dir.
     std::optional<std::size_t> partitionOf(const QString& dir);
     /// Of the case and of the user's files; null until the case is known.
@@ -39,6 +44,8 @@ private:
 
     Document& document_;
     std::shared_ptr<const core::RecordList> list_;
+    std::shared_ptr<const core::RecordList> corrected_; // made of list_ when it is first needed
+    bool showsCorrected_ = false;
     std::shared_ptr<const void> glance_; // what list_ was made of
     std::shared_ptr<const void> listSchemas_;
     QString place_;

@@ -76,7 +76,7 @@ void ShownMatches::start(bool showsProgress)
     state_ = State::Counting;
     document_.run<core::MatchCount>(
         this, QStringLiteral("count"), isWanted && !isSmall ? tr("Counting matches") : QString(),
-        [list = ScopeRecords::of(document_).list(), query = query_, options,
+        [list = ScopeRecords::of(document_).shownList(), query = query_, options,
          isWanted](const core::RunContext& context) -> core::Result<core::MatchCount> {
             return isWanted ? core::countMatches(*list, query, options, context) : core::MatchCount();
         },

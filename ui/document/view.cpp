@@ -1,6 +1,7 @@
 #include "ui/document/view.h"
 
 #include "ui/document/export_file.h"
+#include "ui/document/record_choice.h"
 
 namespace ui {
 
@@ -55,6 +56,12 @@ void Pages::filterLog(const QString& filter)
 {
     show(QStringLiteral("log"));
     emit filterRequested(filter);
+}
+
+void Pages::showRecords(const RecordChoice& records)
+{
+    show(QStringLiteral("log"));
+    emit recordsRequested(records.filter(), records.offsets.first().value, records.isCorrected);
 }
 
 void Pages::useAsFilter(const core::RecordField& field, const std::string& content)

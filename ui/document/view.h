@@ -23,6 +23,7 @@ namespace ui {
 class Document;
 class Preferences;
 class SelectionModel;
+struct RecordChoice;
 
 /// File positions of search matches, by the base offset of their segment.
 using HitPositions = std::map<std::int64_t, std::vector<std::uint64_t>>;
@@ -65,6 +66,8 @@ public:
     void find(const QString& query);
     /// Opens the Records page with this filter.
     void filterLog(const QString& filter);
+    /// Opens the Records page on exactly these records.
+    void showRecords(const RecordChoice& records);
     /// Narrows the filter of the Records page to the records whose field has this content, or to all others.
     void useAsFilter(const core::RecordField& field, const std::string& content);
     void exclude(const core::RecordField& field, const std::string& content);
@@ -78,6 +81,7 @@ public:
 signals:
     void findRequested(const QString& query);
     void filterRequested(const QString& filter);
+    void recordsRequested(const QString& filter, qint64 firstOffset, bool corrected);
     void columnRequested(const core::RecordField& field);
     void appliedFilterChanged();
     void followToggled();

@@ -20,6 +20,7 @@
 #include "ui/document/health_words.h"
 #include "ui/document/names.h"
 #include "ui/document/navigator.h"
+#include "ui/document/offered_steps.h"
 #include "ui/document/range_cause.h"
 #include "ui/document/selection.h"
 #include "ui/document/shown_account.h"
@@ -35,6 +36,7 @@
 #include "ui/look/panel_header.h"
 #include "ui/look/widgets.h"
 #include "ui/look/words.h"
+#include "ui/partitions/step_list.h"
 
 namespace ui {
 
@@ -109,6 +111,7 @@ FindingDetail::FindingDetail(const ViewContext& context, QWidget* parent)
     , command_(newButton(this, "health.command", [this] { copyText(commandOf(*finding_)); }))
     , replica_(newButton(this, "health.replica", [this] { askForReplica(context_); }))
     , records_(newButton(this, "health.records", [this] { emit recordsWanted(); }))
+    , export_(newButton(this, "health.export", [this] { emit exportWanted(); }))
     , bytes_(newButton(this, "health.bytes", [this] { emit bytesWanted(); }))
     , explain_(newButton(this, "health.explain", [this] { showHelp(this, helpTopicOf(this)); }))
     , picture_(new PlacePicture(this))
@@ -121,6 +124,8 @@ FindingDetail::FindingDetail(const ViewContext& context, QWidget* parent)
     setObjectName(QStringLiteral("health.detail"));
     header_->add(where_, 1);
     header_->add(stepper_);
+    header_->add(records_);
+    header_->add(export_);
     header_->add(details_);
     header_->add(copy_);
     details_->setCheckable(true);
@@ -128,7 +133,7 @@ FindingDetail::FindingDetail(const ViewContext& context, QWidget* parent)
     side_->addWidget(picture_);
     side_->addWidget(factsPage_);
     auto* const words = new QWidget(this);
-    buttons_ = layRow(nullptr, {rebuild_, plan_, command_, replica_, records_, bytes_, explain_, boxStretch()},
+    buttons_ = layRow(nullptr, {rebuild_, plan_, command_, replica_, bytes_, explain_, boxStretch()},
                       {scaled(kDetailMargin), scaled(10), scaled(8), scaled(12)}, 8);
     sentences_ = scrolledColumn(this, {headline_, sentence_, effects_, fix_}, 0);
     words_ = layColumn(words, {{sentences_, 1}, buttons_}, {0, 0, 1, 1});
@@ -155,7 +160,10 @@ FindingDetail::FindingDetail(const ViewContext& context, QWidget* parent)
         context_.pages.show(QStringLiteral("bytes"));
     });
     refresh();
-    onRestyle(this, [this] { refresh(); });
+    onRestyle(this, [this] {
+        listedIncident_.reset();
+        refresh();
+    });
     onEvent(this, {QEvent::Resize}, [this] { refresh(); });
     setGround(this, Tint::Base);
 }
@@ -186,7 +194,8 @@ void FindingDetail::setFinding(const FindingModel& model, const QModelIndex& ind
 
 void FindingDetail::readPlace()
 {
-    reading_ = finding_ != nullptr && place_ < finding_->places.size() && context_.document.hasGlance();
+    reading_ = finding_ != nullptr && place_ < finding_->places.size() && !finding_->has(core::Trait::ReadError) &&
+               context_.document.hasGlance();
     if (reading_) {
         context_.document.run<core::MarkedPlace>(
             this, QStringLiteral("place"), QString(),
@@ -238,6 +247,36 @@ QWidget* FindingDetail::rowsAt(const core::Finding& finding, const core::Account
     return rows_;
 }
 
+/// Unreadable bytes have no picture, and no plan that would lead through their steps. So those stand beside the words.
+/// Null for any other finding, and until the steps are known.
+QWidget* FindingDetail::stepsOf(const core::Finding& finding)
+{
+    const SharedAssessment checked = context_.document.assessment();
+    if (checked == nullptr || !finding.has(core::Trait::ReadError)) {
+        return nullptr;
+    }
+    const auto isIt = [&](std::size_t i) {
+        return checked->findings[i].id == finding.id && checked->findings[i].file == finding.file;
+    };
+    const auto incident = std::ranges::find_if(
+        checked->incidents, [&](const core::CaseIncident& each) { return std::ranges::any_of(each.findings, isIt); });
+    if (incident == checked->incidents.end() || incident->steps.empty()) {
+        return nullptr;
+    }
+
+    if (listedIncident_.lock().get() != &*incident) {
+        listedIncident_ = std::shared_ptr<const core::CaseIncident>(checked, &*incident);
+        if (stepsPage_ != nullptr) {
+            stepsPage_->deleteLater(); // one of its buttons may have led here
+        }
+        auto* const list = new StepList(context_, checked, stepsToOffer(*checked, *incident), &*incident, this);
+        stepsPage_ = scrolledColumn(this, {list}, scaled(10));
+        stepsPage_->setObjectName(QStringLiteral("health.steps"));
+        side_->addWidget(stepsPage_);
+    }
+    return stepsPage_;
+}
+
 /// The rows need the whole width, so the words then stand above them, and take at most a third of the height.
 void FindingDetail::arrangeWords(bool areAbove)
 {
@@ -263,7 +302,7 @@ void FindingDetail::arrangeWords(bool areAbove)
 
 void FindingDetail::enter()
 {
-    for (QPushButton* button : {plan_, command_, replica_, records_, bytes_, explain_, details_}) {
+    for (QPushButton* button : {plan_, command_, replica_, bytes_, explain_, records_, details_}) {
         if (button->isVisible() && button->isEnabled()) {
             window()->setAttribute(Qt::WA_KeyboardFocusChange); // or the style would draw no focus
             button->setFocus(Qt::TabFocusReason);
@@ -275,7 +314,8 @@ void FindingDetail::enter()
 QString FindingDetail::fixOf(const core::Finding& finding) const
 {
     const bool another = incident_.fix != nullptr && !incident_.fix->repair.how.empty();
-    return steps_.isEmpty() ? localized((another ? *incident_.fix : finding).repair.how) : steps_;
+    const bool isGeneral = steps_.isEmpty() || finding.has(core::Trait::ReadError); // see stepsOf()
+    return isGeneral ? localized((another ? *incident_.fix : finding).repair.how) : steps_;
 }
 
 FactList::Facts FindingDetail::factsOf(const core::Finding& finding) const
@@ -378,8 +418,11 @@ void FindingDetail::showButtons(const core::Finding& finding, const core::Accoun
     const bool isLoss = needsReplica(finding) || (incident_.fix != nullptr && needsReplica(*incident_.fix));
     offerButton(replica_,
                 range != nullptr && needsReplica(*range) && isLoss ? addCopyLabel(context_.document) : QString());
-    offerButton(records_, hasRecords && !offers_.plan && !showsRows() ? tr("Show records") : QString());
-    offerButton(bytes_, showsRows() ? tr("Show in Bytes") : QString());
+    const bool hasBytes = showsRows() || (hasRecords && finding.has(core::Trait::ReadError));
+    offerButton(records_, offers_.records || hasRecords || range != nullptr ? tr("Show records") : QString());
+    offerButton(export_, offers_.records ? tr("Export…") : QString());
+    export_->setIcon(icon(QStringLiteral("export")));
+    offerButton(bytes_, hasBytes ? tr("Show in Bytes") : QString());
     copy_->setText(tr("Copy picture"));
     copy_->setIcon(icon(QStringLiteral("copy")));
     explain_->setText(tr("Explain"));
@@ -402,7 +445,7 @@ void FindingDetail::refresh()
     const core::MarkedPlace& place = picture_->place();
     const core::AccountRange* const range =
         harmedRange(finding, place_, ShownAccount::of(context_.document).account().get());
-    const bool isAbsent = range != nullptr && range->state != core::OffsetState::Corrupt &&
+    const bool isAbsent = range != nullptr && !core::harmOfBytes(range->state) &&
                           !finding.has(core::Trait::CorruptLog | core::Trait::CorruptHeader);
     const bool hasRows = showsRows();
     const bool isPictured = !isAbsent && (hasRows || reading_ || !place.cells.empty());
@@ -428,9 +471,11 @@ void FindingDetail::refresh()
         where_->setText(place.cells.empty() ? file : tr("%1 · position %2").arg(file, formatCount(place.pos)));
     }
     setQuiet(where_, bodyFont());
-    offerButton(details_, isAbsent || isPictured ? tr("All facts") : QString());
+    QWidget* const steps = stepsOf(finding);
+    offerButton(details_, isAbsent || isPictured || steps != nullptr ? tr("All facts") : QString());
     QWidget* const pictured = hasRows ? rowsAt(finding, range) : picture_;
-    side_->setCurrentWidget(isPictured && !details_->isChecked() ? pictured : factsPage_);
+    QWidget* const beside = isPictured ? pictured : steps;
+    side_->setCurrentWidget(beside != nullptr && !details_->isChecked() ? beside : factsPage_);
     body_->setCurrentIndex(isAbsent && !details_->isChecked() ? 1 : 0);
     //: the detail of a finding, as a screen reader speaks it
     setAccessibleName(tr("Detail: %1").arg(headline(finding)));

@@ -31,6 +31,7 @@ public:
     struct Offers {
         bool rebuild = false;  // without a plan
         bool plan = false;     // where the verdict bar does not offer it
+        bool records = false;  // some of its records can be read
         QString obstacle = {}; // why these files can't be repaired
         friend bool operator==(const Offers&, const Offers&) = default;
     };
@@ -48,6 +49,7 @@ signals:
     void planWanted();
     void rebuildWanted();
     void recordsWanted();
+    void exportWanted();
     void bytesWanted();
     void placeWanted(int step);
     void loadedChanged();
@@ -57,6 +59,7 @@ private:
     void refresh();
     bool showsRows() const;
     QWidget* rowsAt(const core::Finding& finding, const core::AccountRange* range);
+    QWidget* stepsOf(const core::Finding& finding);
     void arrangeWords(bool areAbove);
     void showWords(const core::Finding& finding, const core::AccountRange* range);
     void showButtons(const core::Finding& finding, const core::AccountRange* range);
@@ -84,6 +87,7 @@ private:
     QPushButton* command_;
     QPushButton* replica_;
     QPushButton* records_;
+    QPushButton* export_;
     QPushButton* bytes_;
     QPushButton* explain_;
     PlacePicture* picture_;
@@ -91,6 +95,8 @@ private:
     QPushButton* lesson_;
     QWidget* factsPage_ = nullptr;
     ByteRowsPage* rows_ = nullptr; // made when it is first needed
+    QWidget* stepsPage_ = nullptr;
+    std::weak_ptr<const core::CaseIncident> listedIncident_; // whose steps that page has
     QScrollArea* sentences_ = nullptr;
     QBoxLayout* buttons_ = nullptr;
     QBoxLayout* words_ = nullptr; // the sentences and the buttons

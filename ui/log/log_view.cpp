@@ -99,6 +99,7 @@ LogView::LogView(const ViewContext& context, QWidget* parent)
     , exportButton_(newButton(filterBar_, "log.export", [this] { showExportMenu(); }))
     , followBar_(new FollowBar(context, this))
     , consumerWarning_(new ConsumerWarning(context.document, this))
+    , correction_(new Banner(this))
     , recordActions_(new RecordActions(context, this))
 {
     setObjectName(QStringLiteral("log"));
@@ -121,6 +122,8 @@ LogView::LogView(const ViewContext& context, QWidget* parent)
         applyListing(true);
     });
     connect(&context.pages, &Pages::findRequested, this, &LogView::find);
+    connect(&context.pages, &Pages::recordsRequested, this, &LogView::showChosen);
+    connect(correction_, &Banner::changed, this, &LogView::endUnannouncedCorrection, Qt::QueuedConnection);
     connect(rows_, &ChoiceButtons::chose, this, &LogView::chooseMode);
     connect(bytes_, &View::loadedChanged, this, &View::loadedChanged);
     connect(bytes_, &ByteRowsPage::exportWanted, recordActions_, &RecordActions::exportReadable);
@@ -202,8 +205,9 @@ void LogView::layOut()
     layColumn(bar_, {countRow_, adviceRow}, {10, 3, 10, 3}, 4);
     setGround(bar_, Tint::Base, Qt::BottomEdge);
     layRow(list_, {{table_, 1}, table_->listScrollBar()});
-    layColumn(this, {filterBar_, bar_, consumerWarning_, followBar_, {list_, 1}, {bytes_, 1}});
+    layColumn(this, {filterBar_, bar_, consumerWarning_, correction_, followBar_, {list_, 1}, {bytes_, 1}});
     bytes_->hide();
+    correction_->setObjectName(QStringLiteral("log.correction"));
     rows_->setObjectName(QStringLiteral("log.mode"));
     setTabOrder(exportButton_, otherReadingButton_);
     setTabOrder(otherReadingButton_, table_);
@@ -406,6 +410,43 @@ void LogView::find(const QString& query)
     filter_->selectAll();
 }
 
+void LogView::showChosen(const QString& filter, qint64 firstOffset, bool corrected)
+{
+    correctedSearch_ = corrected ? filter.toStdString() : std::string();
+    filter_->setText(filter);
+    rows_->setChosen(static_cast<int>(ListRows::Records));
+    // The list then starts at that place, and need not search the log up to it.
+    context_.selection.replace({.dir = context_.selection.current().dir, .offset = core::Offset{firstOffset}});
+    applyListing(true);
+}
+
+void LogView::applyCorrection()
+{
+    if (search_ != correctedSearch_ || rows_->chosen() != static_cast<int>(ListRows::Records)) {
+        correctedSearch_.clear();
+    }
+    const bool isCorrected = !correctedSearch_.empty();
+    ScopeRecords::of(context_.document).setShowsCorrected(isCorrected);
+    const QString notice = tr("The list shows these records as they will be after the repair. Fields and Bytes show "
+                              "the file as it is.");
+    correction_->replace(
+        {.text = isCorrected ? notice : QString(), .button = tr("Show as stored"), .press = [] {}, .warning = false});
+}
+
+/// Corrected records must not pass for stored ones, so they end with their banner, and when the page is left.
+void LogView::endUnannouncedCorrection()
+{
+    if (!correctedSearch_.empty() && !correction_->isVisible()) {
+        correctedSearch_.clear();
+        applyListing(true);
+    }
+}
+
+void LogView::hideEvent(QHideEvent* /*event*/)
+{
+    QTimer::singleShot(0, this, &LogView::endUnannouncedCorrection);
+}
+
 void LogView::stepMatch(int direction)
 {
     const int row = table_->currentIndex().row();
@@ -438,6 +479,7 @@ void LogView::restart()
         setFields(storedFieldColumns(topic));
     }
     dropFilterOfOtherTopic();
+    correctedSearch_.clear();
     if (context_.document.isLogDir() && rows_->chosen() == kBytesMode) {
         rows_->setChosen(static_cast<int>(ListRows::Records));
     }
@@ -519,6 +561,7 @@ void LogView::applyListing(bool keepSelection)
     filter_->setState(parsed.fault ? FilterField::State::Faulty : FilterField::State::Empty);
     context_.pages.setAppliedFilter(parsed.fault ? std::string() : search_);
 
+    applyCorrection();
     bytes_->setFilter(parsed.filter);
     showMode();
 

@@ -17,6 +17,7 @@ class QPushButton;
 
 namespace ui {
 
+class Banner;
 class ByteRowsPage;
 class ChoiceButtons;
 class ConsumerWarning;
@@ -67,6 +68,9 @@ public:
 signals:
     void modeChanged();
 
+protected:
+    void hideEvent(QHideEvent* event) override;
+
 private:
     /// What is done once the rows of a jump have arrived.
     enum class Arrival : std::uint8_t { Scroll, ShowSelection, ShowSelectionOrStart, ChooseFirst, ChooseLast };
@@ -90,6 +94,9 @@ private:
     void sortByTimeIfAsked(bool isAsked);
     void useSearch(const QString& search);
     void find(const QString& query);
+    void showChosen(const QString& filter, qint64 firstOffset, bool corrected);
+    void applyCorrection();
+    void endUnannouncedCorrection();
     void stepMatch(int direction);
     void setFields(std::vector<core::RecordField> fields);
     void addField(const core::RecordField& field);
@@ -148,6 +155,8 @@ private:
     QPushButton* exportButton_;
     FollowBar* followBar_;
     ConsumerWarning* consumerWarning_;
+    Banner* correction_;
+    std::string correctedSearch_; // while this is the filter, correctable batches are listed as they will be
     RecordActions* recordActions_;
     QTimer typing_;
     QTimer later_;

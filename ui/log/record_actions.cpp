@@ -151,6 +151,12 @@ std::optional<core::SearchScope> searchScopeOf(const ExportScope& scope, std::si
 
 bool isInScope(const ExportScope& scope, std::size_t partition, const core::SearchHit& hit)
 {
+    if (scope.choice) {
+        const std::vector<core::OffsetSpan>& spans = scope.choice->offsets.spans();
+        const auto next = std::ranges::upper_bound(spans, hit.place.offset, {}, &core::OffsetSpan::to);
+        return next != spans.end() && next->contains(hit.place.offset);
+    }
+
     const core::FilePos listedAt = hit.inRangeAt.value_or(hit.place.batch.pos);
     const auto has = [&](std::int64_t index) {
         return scope.places->contains(
@@ -212,6 +218,9 @@ core::Result<Exported> writeRecords(const Glance& glance, const core::RecordList
         }
     }
 
+    if (scope.choice && done.records >= scope.choice->offsets.size()) {
+        done.gaps = {}; // they lie elsewhere
+    }
     if (!file.commit()) {
         return core::Error{core::Errc::Io, file.errorString().toStdString()};
     }
@@ -309,7 +318,7 @@ void RecordActions::read(const RecordAddress& record, const Format& format,
     ScopeRecords& records = ScopeRecords::of(context_.document);
     context_.document.run<QString>(
         this, QStringLiteral("record"), QString(),
-        [list = records.list(), record, format](const core::RunContext& context) {
+        [list = records.shownList(), record, format](const core::RunContext& context) {
             return formatRecord(*list, record, format, context);
         },
         [this, use](const core::Result<QString>& text) {
@@ -354,6 +363,16 @@ void RecordActions::exportReadable(const core::ListPlace& unit)
     menu->setActiveAction(all);
 }
 
+void RecordActions::exportChoice(const RecordChoice& choice)
+{
+    const QString name = QStringLiteral("%1-offsets-%2-%3%4")
+                             .arg(context_.document.title(), QString::number(choice.offsets.first().value),
+                                  QString::number(choice.offsets.spans().back().to.value - 1),
+                                  choice.isCorrected ? QStringLiteral("-corrected") : QString());
+    const ExportScope scope{.filter = core::parseBatchFilter(choice.filter().toStdString()).filter, .choice = choice};
+    askForExportFile(owner_, tr("Export records"), name, [this, scope](const QString& file) { exportTo(file, scope); });
+}
+
 void RecordActions::askAndExport(const ExportScope& scope)
 {
     askForExportFile(owner_, tr("Export records"), context_.document.title(),
@@ -363,11 +382,16 @@ void RecordActions::askAndExport(const ExportScope& scope)
 void RecordActions::exportTo(const QString& file, const ExportScope& scope)
 {
     Document& document = context_.document;
+    ScopeRecords& records = ScopeRecords::of(document);
+    std::shared_ptr<const core::RecordList> list = records.shownList();
+    if (scope.choice) {
+        list = scope.choice->isCorrected ? records.correctedList() : records.list();
+    }
+
     // Closing the page must not cancel the export.
     document.run<Exported>(
-        &context_.pages, {QStringLiteral("export %1").arg(qHash(file)), JobSlot::Lasting}, tr("Exporting records"),
-        [glance = document.sharedGlance(), list = ScopeRecords::of(document).list(), scope,
-         columns = storedFieldColumns(topicInView(document)),
+        &context_.pages, {QStringLiteral("export %1").arg(qHash(file)), JobSlot::Exporting}, tr("Exporting records"),
+        [glance = document.sharedGlance(), list, scope, columns = storedFieldColumns(topicInView(document)),
          file](const core::RunContext& context) { return writeRecords(*glance, *list, scope, columns, file, context); },
         [pages = &context_.pages, file](const core::Result<Exported>& result) {
             pages->tellWritten(file, result ? core::Status(core::Done{}) : result.error());

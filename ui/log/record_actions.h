@@ -9,6 +9,7 @@
 
 #include "core/query/record_list.h"
 #include "core/query/search.h"
+#include "ui/document/record_choice.h"
 #include "ui/document/view.h"
 
 class QMenu;
@@ -27,6 +28,7 @@ struct ExportScope {
     std::optional<core::Offset> segment = {};
     bool readCommitted = false;
     std::shared_ptr<const std::set<core::ListPlace>> places = {}; // only these records or whole batches
+    std::optional<RecordChoice> choice = {};                      // only these, whatever the Records page shows
 };
 
 class RecordActions : public QObject {
@@ -40,6 +42,8 @@ public:
     QAction* addExport(QMenu& menu, const QString& title, const ExportScope& scope);
     /// Asks for a file, and writes the readable records of a corrupt batch or range to it.
     void exportReadable(const core::ListPlace& unit);
+    /// Asks for a file, and writes exactly these records to it. There must be some.
+    void exportChoice(const RecordChoice& choice);
 
 private:
     /// Empty if everything was read.

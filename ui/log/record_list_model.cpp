@@ -235,7 +235,7 @@ RecordListModel::RecordListModel(Document& document, QObject* parent)
 void RecordListModel::reset(Listing listing)
 {
     beginResetModel();
-    list_ = ScopeRecords::of(document_).list();
+    list_ = ScopeRecords::of(document_).shownList();
     listing_ = std::move(listing);
     topic_ = topicInView(document_);
     rows_.clear();
@@ -250,7 +250,7 @@ void RecordListModel::run(const QString& title, const std::function<void(Reader&
                           const std::function<void(const ReadRows&)>& use)
 {
     reading_ = true;
-    list_ = ScopeRecords::of(document_).list();
+    list_ = ScopeRecords::of(document_).shownList();
     document_.run<ReadRows>(
         this, QStringLiteral("rows"), title,
         [list = list_, listing = listing_, work](const core::RunContext& context) -> core::Result<ReadRows> {

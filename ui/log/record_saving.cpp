@@ -72,8 +72,8 @@ void addSaveEntries(QMenu& menu, const ViewContext& context, QWidget* parent, co
     }
 
     const auto add = [&](const QString& title, SavedPart part, const QString& name) {
-        const FileSource source = [list = records.list(), partition, address, part](const FileWriter& write,
-                                                                                    const core::RunContext& run) {
+        const FileSource source = [list = records.shownList(), partition, address, part](const FileWriter& write,
+                                                                                         const core::RunContext& run) {
             if (part != nullptr) {
                 return useRecord(*list, address, run,
                                  [&](const core::ListEntry& entry) { return savePart(*entry.record, part, write); });
