@@ -8,6 +8,7 @@
 #include "ui/health/health_detail.h"
 #include "ui/health/health_filter.h"
 #include "ui/health/health_list.h"
+#include "ui/health/health_summary.h"
 #include "ui/health/health_view.h"
 #include "ui/look/banner.h"
 #include "ui/look/state_page.h"
@@ -368,9 +369,7 @@ void TestHealthView::soundPartition()
         QVERIFY2(finding.severity == Severity::Info, finding.id.c_str());
     }
     QVERIFY(view->strip().text().isEmpty());
-    if (view->model().allCount() == 0) {
-        QVERIFY(stateOf(*view).startsWith(u"No findings. "_s));
-    }
+    QVERIFY(view->findChild<ui::HealthSummary*>()->listsVerified());
 }
 
 void TestHealthView::speaks()

@@ -1,17 +1,20 @@
 #include "ui/document/document.h"
 
+#include <QCoreApplication>
 #include <QFileInfo>
+#include <QPointer>
 
 #include <algorithm>
 #include <chrono>
 
 #include "core/base/parallel.h"
 #include "core/case/open_case.h"
+#include "core/case/read_evidence.h"
 #include "core/health/check_cache.h"
 #include "core/io/path.h"
-#include "core/io/shared_listings.h"
-#include "core/case/read_evidence.h"
 #include "core/io/path_status.h"
+#include "core/io/shared_listings.h"
+#include "core/io/unreadable_pages.h"
 #include "core/segment/open_input.h"
 #include "ui/document/change_work.h"
 #include "ui/document/demo.h"
@@ -165,7 +168,7 @@ std::uint64_t identityOfFilesIn(const std::vector<core::DirEntry>& entries)
     return identity;
 }
 
-/// Asks only about the files: there may be thousands of partitions beside them, and closing waits for the answer.
+/// Asks only about the files: there may be thousands of partitions beside them.
 bool hasRootChanged(const core::Directory& logDir, const core::RootState& root)
 {
     auto entries = logDir.names({});
@@ -221,9 +224,8 @@ Document::Document(LogDirAfter after, QString title, QObject* parent)
 
 void Document::begin()
 {
+    core::forgetUnreadablePages(); // the mount may be back since the path was last open
     checkCache_ = std::make_shared<core::CheckCache>();
-    // A long check must never keep a page of bytes waiting.
-    pool_.setMaxThreadCount(std::max(4, QThread::idealThreadCount() + 2));
     connect(starts_, &Starts::predicted, this, &Document::refreshVerdict);
     findingTimer_.setInterval(kFindingIntervalMs);
     connect(&findingTimer_, &QTimer::timeout, this, &Document::takeFindings);
@@ -235,13 +237,7 @@ void Document::begin()
     startGlance();
 }
 
-Document::~Document()
-{
-    stopAll();
-    // The jobs use the pool and this object: they end before its members go.
-    const QList<JobHandle*> running = findChildren<JobHandle*>(QString(), Qt::FindDirectChildrenOnly);
-    qDeleteAll(running);
-}
+Document::~Document() = default;
 
 QString Document::title() const
 {
@@ -275,6 +271,14 @@ bool Document::isWriting() const
     return std::ranges::any_of(slots_, [](const auto& slot) { return slot.second == JobSlot::Writing; });
 }
 
+bool Document::hasUnstopped(JobSlot::Life life) const
+{
+    return std::ranges::any_of(slots_, [life](const auto& slot) {
+        const auto& [job, itsLife] = slot;
+        return itsLife == life && !job->isStopping();
+    });
+}
+
 std::shared_ptr<core::SegmentSummaries> Document::summaries() const
 {
     return checkCache_->summaries();
@@ -283,6 +287,7 @@ std::shared_ptr<core::SegmentSummaries> Document::summaries() const
 void Document::reload()
 {
     checkCache_->clear();
+    core::forgetUnreadablePages();
     reloadAfterChange({});
 }
 
@@ -309,6 +314,14 @@ void Document::reloadAfterChange(const std::vector<std::string>& dirs)
 
     ++generation_;
     written_ = written_ || !dirs.empty();
+    forgetCase();
+    startGlance();
+}
+
+void Document::reloadJournals()
+{
+    unchangedProblems_ = caseProblems();
+    ++generation_;
     forgetCase();
     startGlance();
 }
@@ -340,10 +353,10 @@ std::optional<core::Opened> Document::openedArchive() const
     return inArchive ? std::optional(glance_->opened) : std::nullopt;
 }
 
-void Document::stopWhatIsShown()
+void Document::stop(JobSlot::Life life)
 {
-    for (const auto& [job, life] : std::as_const(slots_)) {
-        if (life == JobSlot::WhileShown) {
+    for (const auto& [job, itsLife] : std::as_const(slots_)) {
+        if (itsLife == life) {
             job->stop();
         }
     }
@@ -351,7 +364,7 @@ void Document::stopWhatIsShown()
 
 void Document::startGlance(std::optional<core::Opened> known)
 {
-    stopWhatIsShown();
+    stop(JobSlot::WhileShown);
     changeTimer_.stop();
     findingTimer_.stop();
     own_.inbox.reset();
@@ -578,10 +591,13 @@ void Document::adopt(QObject* receiver, const JobSlot& slot, JobHandle* job)
 {
     const QString key = slotKey(receiver, slot.name);
     if (JobHandle* older = slots_.value(key).first) {
-        older->stop();
+        older->abandon();
         older->disconnect(receiver);
     }
     slots_.insert(key, {job, slot.life});
+    if (slot.life == JobSlot::WhileShown || slot.life == JobSlot::Lasting) {
+        job->allowGivingUp();
+    }
     connect(receiver, &QObject::destroyed, job, &JobHandle::stop);
     connect(job, &JobHandle::finished, job, [this, job, key] {
         if (slots_.value(key).first == job) {
@@ -607,9 +623,8 @@ void Document::forget(JobHandle* job)
 
 void Document::stopAll()
 {
-    const QList<JobHandle*> running = findChildren<JobHandle*>(QString(), Qt::FindDirectChildrenOnly);
-    for (JobHandle* job : running) {
-        job->stop();
+    for (const JobSlot::Life life : {JobSlot::WhileShown, JobSlot::Lasting, JobSlot::Exporting}) {
+        stop(life);
     }
 }
 
@@ -626,10 +641,11 @@ std::shared_ptr<const BatchIndex> Document::batchIndex(core::Offset segment)
         return nullptr; // on its way
     }
     const std::shared_ptr<const Glance> glance = glance_;
-    const auto deliver = [this, glance, segment](std::shared_ptr<const BatchIndex> part) {
-        QMetaObject::invokeMethod(this, [this, glance, segment, part = std::move(part)] {
-            if (glance == glance_) {
-                keepBatchIndex(segment.value, part);
+    const auto deliver = [self = QPointer<Document>(this), glance, segment](std::shared_ptr<const BatchIndex> part) {
+        // Posted to the application: the document may go while the job still runs.
+        QMetaObject::invokeMethod(qApp, [self, glance, segment, part = std::move(part)] {
+            if (self != nullptr && glance == self->glance_) {
+                self->keepBatchIndex(segment.value, part);
             }
         });
     };
@@ -696,8 +712,12 @@ void Document::lookForChanges()
     if (!hasGlance() || following_ || changeReported_ || isWriting()) {
         return;
     }
+    const QString slot = QStringLiteral("changes");
+    if (slots_.contains(slotKey(this, slot))) {
+        return; // on a disk that hangs, each further look would cost another thread
+    }
     run<bool>(
-        this, QStringLiteral("changes"), QString(),
+        this, slot, QString(),
         [glance = glance_](const core::RunContext&) -> core::Result<bool> {
             return glance->partition != nullptr ? hasChanged(*glance->partition)
                                                 : hasRootChanged(*glance->opened.directory, *glance->root);

@@ -9,7 +9,6 @@
 #include <QSet>
 #include <QString>
 #include <QStringList>
-#include <QThreadPool>
 #include <QTimer>
 
 #include <functional>
@@ -62,7 +61,8 @@ struct BatchIndex {
 struct JobSlot {
     enum Life : std::uint8_t {
         WhileShown, // it stops when the document shows something else or reloads
-        Lasting,    // an export, or the check of the whole log dir
+        Lasting,    // such as the check of the whole log dir
+        Exporting,  // it lasts, and writes a file that the user asked for
         Writing     // a repair, undo or resume; it lasts too
     };
     JobSlot(QString slotName, Life slotLife = WhileShown)
@@ -188,10 +188,14 @@ public:
     quint64 generation() const { return generation_; }
     /// A repair, undo or resume is running.
     bool isWriting() const;
+    /// Such a job runs, and was not asked to stop.
+    bool hasUnstopped(JobSlot::Life life) const;
     /// Forgets all that was read, since rot shows in no identity, and reads it again.
     void reload();
     /// Reads what has changed after a repair, undo or resume of these partition dirs.
     void reloadAfterChange(const std::vector<std::string>& dirs);
+    /// After a follow-up was marked as done. No file of the case has changed, so its problems stay known.
+    void reloadJournals();
     /// As reload(), but segments that nothing has written to are not read again.
     void reloadChangedFiles();
     bool hasWritten() const { return written_; }
@@ -208,7 +212,7 @@ public:
 
     /// Runs `work` on the pool and calls `done` on the GUI thread. The result is dropped when `receiver` is gone, or
     /// when it started another task with the same `slot` meanwhile (that one stops the older). An empty title: not
-    /// listed among the jobs.
+    /// listed among the jobs. `work` can outlive the receiver and the document.
     template <class T>
     void run(QObject* receiver, const JobSlot& slot, const QString& title,
              std::function<core::Result<T>(const core::RunContext&)> work,
@@ -235,7 +239,9 @@ public:
     bool isStale() const { return changeReported_; }
 
     const std::vector<JobHandle*>& jobs() const { return jobs_; }
+    /// All jobs but those that are Writing, which take a decision of their own.
     void stopAll();
+    void stop(JobSlot::Life life);
 
 signals:
     void stageChanged();
@@ -283,7 +289,6 @@ private:
     void begin();
     std::optional<core::Opened> openedArchive() const; // to go on with: nothing is unpacked again
     void startGlance(std::optional<core::Opened> known = {});
-    void stopWhatIsShown();
     void fitScope();
     void adoptGlance(std::shared_ptr<const Glance> glance);
     void recogniseCase();
@@ -339,7 +344,6 @@ private:
     std::optional<core::Error> error_; // why opening or checking ended early
     bool following_ = false;
     bool changeReported_ = false;
-    QThreadPool pool_;
     std::vector<JobHandle*> jobs_;
     QHash<QString, std::pair<JobHandle*, JobSlot::Life>> slots_;
     QCache<qint64, std::shared_ptr<const BatchIndex>> batchIndexes_; // costs in KiB
@@ -356,7 +360,7 @@ void Document::run(QObject* receiver, const JobSlot& slot, const QString& title,
         context.summaries = summaries;
         return work(context);
     };
-    auto* job = new Job<T>(title, &pool_, std::move(withSummaries), this);
+    auto* job = new Job<T>(title, std::move(withSummaries), this);
     adopt(receiver, slot, job);
     QObject::connect(job, &JobHandle::finished, receiver, [job, done = std::move(done)] { done(job->outcome()); });
 }

@@ -63,13 +63,20 @@ void FindingList::showRow(const QModelIndex& index)
     scrollTo(index.row() == 0 && index.parent().row() == 0 ? index.parent() : index);
 }
 
+void FindingList::setNotesFolded(bool folded)
+{
+    if (std::exchange(notesFolded_, folded) != folded) {
+        openGroups();
+    }
+}
+
 void FindingList::openGroups()
 {
     const QSignalBlocker notByTheUser(this);
     for (int group = 0; group < model_.rowCount(); ++group) {
         const QModelIndex at = model_.index(group, 0);
-        // The notes are folded only to leave room for the picture of a problem.
-        const bool atFirst = model_.isNotes(at) ? !model_.hasProblem() : model_.finding(at) == nullptr;
+        // The notes are folded only to leave room for the picture of a problem, or for a follow-up.
+        const bool atFirst = model_.isNotes(at) ? !model_.hasProblem() && !notesFolded_ : model_.finding(at) == nullptr;
         setExpanded(at, open_.value(at.data(FindingModel::kKey).toString(), atFirst));
     }
 }

@@ -15,6 +15,8 @@ public:
 
     /// Makes it current, opens its group, scrolls it in.
     void showRow(const QModelIndex& index);
+    /// Leaves the room to something above the list, unless the user has opened the notes.
+    void setNotesFolded(bool folded);
     /// In the order of the list.
     std::vector<std::shared_ptr<const core::Finding>> selectedFindings() const;
     /// Keys name rows across a reset of the model.
@@ -48,6 +50,7 @@ private:
     void openGroups();
 
     FindingModel& model_;
+    bool notesFolded_ = false;
     QHash<QString, bool> open_;     // by group key: how the user left it
     QPersistentModelIndex pressed_; // a group, between press and release
 };

@@ -15,6 +15,7 @@
 #include "ui/document/change_work.h"
 #include "ui/document/document.h"
 #include "ui/document/extract.h"
+#include "ui/document/failing_disk.h"
 #include "ui/document/names.h"
 #include "ui/document/navigator.h"
 #include "ui/document/offered_steps.h"
@@ -27,6 +28,8 @@
 #include "ui/health/health_detail.h"
 #include "ui/health/health_filter.h"
 #include "ui/health/health_list.h"
+#include "ui/health/health_summary.h"
+#include "ui/log/record_actions.h"
 #include "ui/look/banner.h"
 #include "ui/look/fonts.h"
 #include "ui/look/help_topic.h"
@@ -83,6 +86,8 @@ HealthView::HealthView(const ViewContext& context, QWidget* parent)
     , stack_(new QStackedWidget(this))
     , split_(new QSplitter(Qt::Vertical, this))
     , formats_(new FormatLine(context, this))
+    , exports_(new RecordActions(context, this))
+    , summary_(new HealthSummary(context, *exports_, split_))
 {
     setObjectName(QStringLiteral("health"));
     layColumn(rows_, {new FindingCaptions(rows_), {list_, 1}});
@@ -90,10 +95,11 @@ HealthView::HealthView(const ViewContext& context, QWidget* parent)
     stack_->addWidget(detail_);
     stack_->addWidget(state_);
     stack_->setMinimumHeight(scaled(60));
+    split_->addWidget(summary_);
     split_->addWidget(rows_);
     split_->addWidget(stack_);
     split_->setChildrenCollapsible(false);
-    split_->setStretchFactor(1, 1);
+    split_->setStretchFactor(split_->indexOf(stack_), 1);
     layColumn(this, {changed_, strip_, filter_, {split_, 1}, formats_});
     connect(formats_, &FormatLine::loadedChanged, this, &View::loadedChanged);
     connect(split_, &QSplitter::splitterMoved, this, [this] { splitByUser_ = true; });
@@ -146,25 +152,20 @@ HealthView::HealthView(const ViewContext& context, QWidget* parent)
             rebuild_->start({finding->id});
         }
     });
-    connect(rebuild_, &QuickRebuild::changed, this, [this] {
-        changed_->replace({.text = rebuild_->outcome(),
-                           .button = rebuild_->canUndo() ? tr("Undo") : QString(),
-                           .press = [this] { rebuild_->undo(); },
-                           .stays = true,
-                           .warning = rebuild_->hasFailed()});
-    });
+    connect(rebuild_, &QuickRebuild::changed, this, &HealthView::refreshOutcome);
+    connect(summary_, &HealthSummary::loadedChanged, this, &View::loadedChanged);
+    connect(summary_, &HealthSummary::changed, this, &HealthView::makeRoomForSummary);
     connect(list_, &FindingList::flightWanted, this, &HealthView::fly);
     connect(list_, &FindingList::placeWanted, this, &HealthView::goToPlace);
     connect(detail_, &FindingDetail::loadedChanged, this, &View::loadedChanged);
-    connect(detail_, &FindingDetail::recordsWanted, this, [this] {
-        choose(list_->currentIndex());
-        context_.pages.show(QStringLiteral("log"));
-    });
+    connect(detail_, &FindingDetail::recordsWanted, this, &HealthView::showRecords);
+    connect(detail_, &FindingDetail::exportWanted, this, [this] { exports_->exportChoice(records_); });
     connect(detail_, &FindingDetail::placeWanted, list_, &FindingList::stepPlace);
     connectActions();
     list_->setAccessibleName(tr("Findings"));
     applyFilter();
     refreshFindings();
+    makeRoomForSummary();
     onEvent(this, {QEvent::LanguageChange}, [this] {
         list_->setAccessibleName(tr("Findings"));
         refreshState();
@@ -193,7 +194,7 @@ void HealthView::connectActions()
 bool HealthView::isLoaded() const
 {
     const Document::Stage stage = context_.document.stage();
-    return (stage == Document::Stage::Ready && detail_->isLoaded() && formats_->isLoaded()) ||
+    return (stage == Document::Stage::Ready && detail_->isLoaded() && formats_->isLoaded() && summary_->isLoaded()) ||
            stage == Document::Stage::Failed;
 }
 
@@ -253,7 +254,7 @@ void HealthView::followSelection(const Selection& current, QObject* origin)
         if (target != list_->currentIndex()) {
             list_->showRow(target);
         }
-    } else if (!list_->currentIndex().isValid()) {
+    } else if (!list_->currentIndex().isValid() && !followUpLeads()) {
         list_->showRow(model_->firstProblem());
     }
     updating_ = false;
@@ -319,19 +320,73 @@ void HealthView::fitList()
 {
     constexpr int kPlaceHeight = 300;
     constexpr int kNoteHeight = 230;
-    const int leastRows = split_->height() < scaled(kPlaceHeight) ? 1 : 2;
+    const bool hasDetail = stack_->currentWidget() == detail_;
+    const bool summaryLeads = !summary_->isHidden() && !model_->hasProblem();
+    stack_->setHidden(summaryLeads && !hasDetail && filter_->isHidden());
+
+    // Beside a problem, the summary has only a line for each follow-up.
+    const int brief = summaryLeads ? 0 : std::min(summary_->contentHeight(), split_->height() / 5);
+    const int total = split_->height() - (brief > 0 ? brief + split_->handleWidth() : 0);
+    const int leastRows = total < scaled(kPlaceHeight) ? 1 : 2;
     const auto* const above = rows_->findChild<FindingCaptions*>();
     const int captions = above->isHidden() ? 0 : above->height();
-    int room = split_->height() - stack_->minimumHeight();
+    int room = total - stack_->minimumHeight();
     if (model_->hasProblem()) {
-        room = std::min(split_->height() / 2, split_->height() - scaled(kPlaceHeight));
-    } else if (stack_->currentWidget() == detail_) {
-        room = split_->height() - scaled(kNoteHeight);
+        room = std::min(total / 2, total - scaled(kPlaceHeight));
+    } else if (hasDetail || summaryLeads) {
+        room = total - scaled(kNoteHeight);
     }
     const int most = std::max(leastRows * FindingDelegate::rowHeight(), room - captions);
     const int height = captions + std::min(most, list_->contentHeight(most));
-    if (!splitByUser_) {
-        split_->setSizes({height, std::max(1, split_->height() - height - split_->handleWidth())});
+    if (splitByUser_) {
+        return;
+    }
+
+    const int rest = std::max(1, total - height - split_->handleWidth());
+    if (summaryLeads) {
+        const int below = hasDetail ? std::min(scaled(kNoteHeight), rest - summary_->minimumHeight()) : 0;
+        split_->setSizes({rest - below - (hasDetail ? split_->handleWidth() : 0), height, below});
+    } else {
+        split_->setSizes({brief, height, rest});
+    }
+}
+
+bool HealthView::followUpLeads() const
+{
+    return summary_->hasFollowUps() && !model_->hasProblem();
+}
+
+/// The notes that a repair leaves say less than its follow-up, so none is shown until the user chooses it.
+void HealthView::makeRoomForSummary()
+{
+    list_->setNotesFolded(summary_->hasFollowUps());
+    if (followUpLeads()) {
+        list_->selectionModel()->clear();
+        refreshDetail();
+    }
+    refreshOutcome();
+    refreshState();
+    fitList();
+}
+
+void HealthView::refreshOutcome()
+{
+    const bool isOnCard = !rebuild_->hasFailed() && summary_->offersUndoOf(rebuild_->journal());
+    changed_->replace({.text = isOnCard ? QString() : rebuild_->outcome(),
+                       .button = rebuild_->canUndo() ? tr("Undo") : QString(),
+                       .press = [this] { rebuild_->undo(); },
+                       .stays = true,
+                       .warning = rebuild_->hasFailed()});
+}
+
+/// A problem without readable records of its own leads to its place among the others.
+void HealthView::showRecords()
+{
+    choose(list_->currentIndex());
+    if (const RecordChoice records = records_; !records.offsets.empty()) {
+        context_.pages.showRecords(records);
+    } else {
+        context_.pages.filterLog({});
     }
 }
 
@@ -342,7 +397,7 @@ QString HealthView::reasonAgainstPlan() const
                    ? archiveRefusalText(context_.document.glance().opened)
                    : tr("Open the partition directory to repair it.");
     }
-    return {};
+    return isOnFailingDisk(context_.document) ? failingDiskText() : QString();
 }
 
 void HealthView::plan()
@@ -403,6 +458,8 @@ void HealthView::refreshDetail()
     if (finding != nullptr && checked != nullptr && awaitsAnswer(*checked, *finding)) {
         offers = {};
     }
+    records_ = finding != nullptr && checked != nullptr ? recordsOfProblem(*checked, *finding) : RecordChoice();
+    offers.records = !records_.offsets.empty();
     detail_->setFinding(*model_, current,
                         finding != nullptr && checked != nullptr ? wordSteps(*checked, *finding) : QString(), offers);
     setHelpTopic(this, finding == nullptr ? QString() : QString::fromStdString(finding->id));
@@ -448,6 +505,10 @@ void HealthView::refreshState()
         document.stage() == Document::Stage::Ready && !failed && document.depth() != core::Depth::Decode;
     Banner::Message unknown{.stays = true, .warning = failed};
     unknown.press = [&opened = context_.document, checking, failed] {
+        if (failed && isOnFailingDisk(opened)) {
+            opened.reload(); // a check alone would not try the failed pages again
+            return;
+        }
         checking ? opened.stopAll() : opened.check(failed ? opened.depth() : core::Depth::Decode);
     };
     if (checking && late_) {
@@ -471,7 +532,7 @@ void HealthView::refreshState()
     QString sentence;
     if (model_->shownCount() == 0 && !filter_->isHidden() && model_->allCount() > 0) {
         sentence = tr("No finding matches the filter.");
-    } else if (checked != nullptr && !failed && !checked->verdict.problem.severity) {
+    } else if (checked != nullptr && !failed && !checked->verdict.problem.severity && !summary_->listsVerified()) {
         const core::CheckScanned& scanned = checked->scanned;
         sentence = scanned.records > 0
                        ? tr("%Ln segment(s), %1 records read.", nullptr, segments).arg(formatCount(scanned.records))

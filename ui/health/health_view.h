@@ -4,6 +4,7 @@
 #include <QTimer>
 
 #include "core/change/executor.h"
+#include "ui/document/record_choice.h"
 #include "ui/document/selection.h"
 #include "ui/document/view.h"
 
@@ -19,6 +20,8 @@ class FindingList;
 class FindingModel;
 class FormatLine;
 class HealthFilter;
+class HealthSummary;
+class RecordActions;
 class StatePage;
 
 class HealthView : public View {
@@ -41,6 +44,9 @@ private:
     void refreshFindings();
     void refreshState();
     void refreshDetail();
+    void refreshOutcome();
+    void makeRoomForSummary();
+    bool followUpLeads() const;
     void fitList();
     void fly();
     void goToPlace();
@@ -51,6 +57,7 @@ private:
     void stepProblem(int step);
     void plan();
     void showBytes();
+    void showRecords();
     void chooseExport();
     /// Empty: these files can be repaired.
     QString reasonAgainstPlan() const;
@@ -67,6 +74,9 @@ private:
     QStackedWidget* stack_; // the detail, or why there is none
     QSplitter* split_;
     FormatLine* formats_;
+    RecordActions* exports_;
+    HealthSummary* summary_;
+    RecordChoice records_; // of the chosen problem
     QuickRebuild* rebuild_ = nullptr;
     QTimer progress_;   // while the document is checked
     bool late_ = false; // the check takes long enough to tell how far it is

@@ -27,6 +27,7 @@
 #include "core/io/path.h"
 #include "core/segment/open_paste.h"
 #include "ui/document/extract.h"
+#include "ui/document/failing_disk.h"
 #include "ui/document/names.h"
 #include "ui/document/preferences.h"
 #include "ui/document/recent.h"
@@ -54,7 +55,9 @@
 #include "ui/window/start_page.h"
 #include "ui/window/start_selectors.h"
 #include "ui/window/status_line.h"
+#include "ui/window/stop_questions.h"
 #include "ui/window/verdict_bar.h"
+#include "ui/window/verdict_follow_up.h"
 #include "ui/window/verdict_permission.h"
 #include "ui/window/verdict_question.h"
 #include "ui/window/whereabouts.h"
@@ -376,9 +379,12 @@ void MainWindow::open(const QString& path)
 
 void MainWindow::reopen(const QString& path)
 {
+    if (!mayCloseDocument([this, path] { reopen(path); })) {
+        return;
+    }
     const QPointer<Workspace> before = workspace_;
     open(path);
-    if (before == nullptr && workspace_ != nullptr) { // the user may have kept the other one open
+    if (before == nullptr && workspace_ != nullptr) { // a lesson leaves the other one open
         returnTo(*workspace_, recent_.whereabouts(workspace_->document().path()));
     }
 }
@@ -396,7 +402,7 @@ void MainWindow::openAll(const QStringList& paths)
         openLesson({paths.front()});
         return;
     }
-    if (paths.isEmpty() || !mayCloseDocument()) {
+    if (paths.isEmpty() || !mayCloseDocument([this, paths] { openAll(paths); })) {
         return;
     }
     QStringList absolute;
@@ -415,17 +421,17 @@ void MainWindow::addPaths(const QStringList& paths)
     if (workspace_ == nullptr || paths.isEmpty()) {
         return;
     }
-    const QPointer<Workspace> before = workspace_;
-    const core::Settings given = workspace_->document().givenSettings();
-    const QString pasted = pastedLogOf(workspace_->document());
-    openAll(workspace_->document().paths() + paths);
-    if (before != nullptr) { // the user has kept the document open
-        return;
-    }
-
-    workspace_->document().setGivenSettings(given);
-    if (!pasted.isEmpty()) {
-        keepPastedLog(workspace_->document(), pasted);
+    const auto openTogether = [this, all = workspace_->document().paths() + paths,
+                               given = workspace_->document().givenSettings(),
+                               pasted = pastedLogOf(workspace_->document())] {
+        openAll(all);
+        workspace_->document().setGivenSettings(given);
+        if (!pasted.isEmpty()) {
+            keepPastedLog(workspace_->document(), pasted);
+        }
+    };
+    if (mayCloseDocument(openTogether)) {
+        openTogether();
     }
 }
 
@@ -463,7 +469,7 @@ void MainWindow::openPaste()
                   "output of xxd or hexdump."));
     } else if (!*opened) {
         refuse(localized(opened->error().message()));
-    } else if (mayCloseDocument()) {
+    } else if (mayCloseDocument([this] { openPaste(); })) {
         adoptWorkspace(new Workspace(std::make_unique<Document>(QStringList{file->fileName()}), *actions_, preferences_,
                                      central_));
         file.release()->setParent(workspace_);
@@ -474,15 +480,14 @@ void MainWindow::openPaste()
 void MainWindow::openDemo(Demo demo)
 {
     const QString source = demoSource(demo);
-    if (source.isEmpty() || !mayCloseDocument()) {
+    if (source.isEmpty() || !mayCloseDocument([this, demo] { openDemo(demo); })) {
         return;
     }
-    // The previous copy is about to be deleted, so nothing may be reading or writing it.
+    // The previous copy is about to be deleted, so it must not stay open.
     demo_.reset();
     adoptWorkspace(nullptr);
     demo_ = std::make_unique<Job<QString>>(
-        tr("Copying the demo"), QThreadPool::globalInstance(),
-        [source](const core::RunContext& context) { return prepareDemo(source, context); });
+        tr("Copying the demo"), [source](const core::RunContext& context) { return prepareDemo(source, context); });
     connect(demo_.get(), &JobHandle::finished, this, [this] {
         const core::Result<QString> made = demo_->outcome();
         if (made) {
@@ -497,9 +502,20 @@ void MainWindow::openDemo(Demo demo)
 
 void MainWindow::closePath()
 {
-    if (mayCloseDocument()) {
+    if (mayCloseDocument([] {})) {
         adoptWorkspace(nullptr);
     }
+}
+
+void MainWindow::quit()
+{
+    for (QWidget* const widget : QApplication::topLevelWidgets()) {
+        auto* const window = qobject_cast<MainWindow*>(widget);
+        if (window != nullptr && !window->mayCloseDocument(quit)) {
+            return;
+        }
+    }
+    QApplication::closeAllWindows();
 }
 
 void MainWindow::refreshLock()
@@ -550,22 +566,13 @@ void MainWindow::tellOfArchive()
     }
 }
 
-bool MainWindow::mayCloseDocument()
+bool MainWindow::mayCloseDocument(const std::function<void()>& retry)
 {
-    if (workspace_ == nullptr || !workspace_->document().isWriting()) {
-        return true;
-    }
-    QMessageBox* question =
-        askOnce(this, QStringLiteral("writing.question"), tr("Files are still being written. Stop now?"),
-                tr("The window stays open and shows the result. If files were already changed, it offers Undo."),
-                tr("Stop"), [this](bool stop) {
-                    if (stop && workspace_ != nullptr && workspace_->document().isWriting()) {
-                        workspace_->document().stopAll();
-                    }
-                });
-    question->button(QMessageBox::Cancel)->setText(tr("Keep running"));
-    question->setDefaultButton(QMessageBox::Cancel);
-    return false;
+    const auto closeAndRetry = [this, retry] {
+        adoptWorkspace(nullptr);
+        retry();
+    };
+    return workspace_ == nullptr || mayCloseOrAsk(workspace_->document(), this, closeAndRetry);
 }
 
 void MainWindow::adoptWorkspace(Workspace* workspace)
@@ -749,6 +756,9 @@ void MainWindow::refreshVerdict()
         !partitionsNeedingReplica(*result).empty()) {
         words.button = Button::Plan; // no step repairs yet, but the plan takes a replica
     }
+    if (isOnFailingDisk(document) && words.button == Button::Plan) {
+        words.button = Button::ShowFix;
+    }
     BarPlace place{.reports = !document.isPrediction(),
                    .previews = document.partition() != nullptr && page != u"startup",
                    .assumed = document.starts().isChanged()};
@@ -784,6 +794,7 @@ void MainWindow::refreshVerdict()
         more > 0 && document.partition() != nullptr && result != nullptr && !document.isLive()) {
         words.adviceText = tr("%Ln more problem(s).", nullptr, static_cast<int>(more));
     }
+    addFollowUps(workspace_->document(), words, place);
     addSourceQuestion(document, place.adds && overview()->showsCheck(), words, place);
     verdict_->setWords(words, place);
     fitBars();
@@ -965,7 +976,7 @@ void MainWindow::writeReport(const ReportRequest& request)
 {
     Document& document = workspace_->document();
     document.run<core::Done>(
-        this, {QString::fromLatin1("report"), JobSlot::Lasting}, tr("Writing the report"),
+        this, {QString::fromLatin1("report"), JobSlot::Exporting}, tr("Writing the report"),
         [source = reportSourceOf(document, request), request](const core::RunContext& context) {
             return ui::writeReport(source, request, context);
         },
@@ -1041,7 +1052,7 @@ void MainWindow::resizeEvent(QResizeEvent* event)
 
 void MainWindow::closeEvent(QCloseEvent* event)
 {
-    if (!mayCloseDocument()) {
+    if (!mayCloseDocument([this] { close(); })) {
         event->ignore();
         return;
     }

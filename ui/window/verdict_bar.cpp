@@ -31,6 +31,7 @@ VerdictBar::VerdictBar(QWidget* parent)
     : QWidget(parent)
     , glyph_(new QLabel(this))
     , headline_(new ElidedLabel(this))
+    , followUp_(new ElidedLabel(this))
     , aside_(new ElidedLabel(this))
     , startup_(new LinkButton(this))
     , settings_(new LinkButton(this))
@@ -43,7 +44,9 @@ VerdictBar::VerdictBar(QWidget* parent)
     , report_(new QPushButton(this))
 {
     setObjectName(QStringLiteral("verdict"));
-    auto* row = layRow(this, {glyph_, headline_, aside_, boxStretch()}, {kBarMargin, 0, kBarMargin, 1}, kBarSpacing);
+    auto* row =
+        layRow(this, {glyph_, headline_, followUp_, aside_, boxStretch()}, {kBarMargin, 0, kBarMargin, 1}, kBarSpacing);
+    followUp_->setObjectName(QStringLiteral("verdict.followUp"));
     row->setSizeConstraint(QLayout::SetNoConstraint);
     for (const auto& [button, name] :
          std::initializer_list<std::pair<QAbstractButton*, const char*>>{{startup_, "verdict.preview"},
@@ -136,6 +139,10 @@ void VerdictBar::refresh()
     glyph_->setVisible(counted.isEmpty());
     headline_->setFont(bold(bodyFont()));
     headline_->setText(!counted.isEmpty() ? counted : !place_.title.isEmpty() ? place_.title : words_.headline);
+    followUp_->setFont(bold(bodyFont()));
+    followUp_->setText(place_.followUp);
+    followUp_->setFixedWidth(followUp_->sizeHint().width());
+    setInk(followUp_, Tints::current().foreground(place_.followUpLook));
     aside_->setPalette(Tints::current().quietPalette());
     aside_->setText(!counted.isEmpty()                                ? read
                     : words_.look == Look::Info && !words_.hasFinding ? words_.details.value(0)
@@ -159,7 +166,7 @@ void VerdictBar::refresh()
     report_->setIcon(icon(QStringLiteral("report")));
 
     QStringList known = words_.details;
-    known << words_.loss << words_.adviceText << words_.steps
+    known << words_.loss << place_.followUp << words_.adviceText << words_.steps
           << (words_.start.headline.isEmpty() ? QString() : startupText()) << words_.start.details
           << words_.notChecked.mid(0, kMostGapsShown);
     known.removeDuplicates();
@@ -206,6 +213,7 @@ void VerdictBar::fit()
     if (needsAside) {
         offerAside();
     }
+    offerRoom(followUp_, !place_.followUp.isEmpty());
     if (!reportsFirst) {
         offerRoom(report_, place_.reports);
     }

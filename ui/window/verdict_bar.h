@@ -36,6 +36,8 @@ struct BarPlace {
     SourceQuestion question = SourceQuestion::None;
     QString yes = {}; // the answers to an open question
     QString no = {};
+    QString followUp = {}; // follows the headline
+    Look followUpLook = Look::Wrong;
 
     bool asks() const { return question == SourceQuestion::Open || question == SourceQuestion::AskedByPage; }
 };
@@ -82,6 +84,7 @@ private:
 
     QLabel* glyph_;
     ElidedLabel* headline_;
+    ElidedLabel* followUp_;
     ElidedLabel* aside_;
     LinkButton* startup_;
     LinkButton* settings_;

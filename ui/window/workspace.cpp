@@ -15,6 +15,7 @@
 #include "ui/bytes/fields_panel.h"
 #include "ui/document/change_work.h"
 #include "ui/document/names.h"
+#include "ui/document/shown_affected.h"
 #include "ui/document/shown_topic.h"
 #include "ui/log/log_view.h"
 #include "ui/log/record_actions.h"
@@ -79,8 +80,11 @@ bool isLoneIndex(const Document& document)
 }
 
 /// A healthy partition opens on its records. A large one does so before its check has ended, which takes a while.
-QString openingPageOf(const Document& document)
+QString openingPageOf(Document& document)
 {
+    if (!ShownAffected::of(document).followUps().empty()) {
+        return QStringLiteral("health");
+    }
     constexpr std::uint64_t kQuicklyCheckedBytes = std::uint64_t{64} << 20;
     const core::Verdict& verdict = document.verdict();
     const bool isAllClear = document.stage() == Document::Stage::Ready && verdict.complete;

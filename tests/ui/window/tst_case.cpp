@@ -489,7 +489,8 @@ private Q_SLOTS:
         QCOMPARE(work(), (QList<std::size_t>{1, 3})); // the batches, the records, and the rehearsal on its overlay
         click(u"health.rebuild"_s);
         QTRY_VERIFY(window().isLoaded() && !bench_->document().verdict().problem.severity);
-        QCOMPARE(work(), (QList<std::size_t>{1, 2})); // the plan on its overlay, and the files as they are now
+        // The plan on its overlay, the rebuilt segment for the follow-up, and the files as they are now.
+        QCOMPARE(work(), (QList<std::size_t>{1, 3}));
         QVERIFY(texts().contains(u"Files changed"_s) && !texts().contains(u"Read-only"_s));
     }
 

@@ -1,0 +1,351 @@
+// From a problem to its records, and from the repair to the follow-up and the report. The figures of the demo are those
+// of kafka-dump-log.
+#include <QFileDialog>
+#include <QJsonDocument>
+#include <QLineEdit>
+#include <QMessageBox>
+
+#include "tests/support/bytes.h"
+#include "tests/support/partition_builder.h"
+#include "tests/ui/window/clipped_text.h"
+#include "tests/ui/window_bench.h"
+#include "ui/log/log_view.h"
+#include "ui/log/record_table.h"
+#include "ui/look/banner.h"
+#include "ui/plan/account_bar.h"
+#include "ui/plan/plan_view.h"
+#include "ui/report/report_dialog.h"
+#include "ui/timeline/timeline_canvas.h"
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+class AffectedWindow : public test::WindowBench {
+public:
+    AffectedWindow() { program().preferences().setBackupFolder(demo() + u"-backups"_s); }
+
+    void idle()
+    {
+        int quiet = 0; // painting asks for more rows
+        QVERIFY(QTest::qWaitFor(
+            [&] { return (quiet = window().isLoaded() && document().jobs().empty() ? quiet + 1 : 0) > 3; }, 60'000));
+    }
+
+    /// Null if none is visible.
+    QWidget* shown(const QString& name)
+    {
+        const QList<QWidget*> all = window().findChildren<QWidget*>(name);
+        const auto found = std::ranges::find_if(all, &QWidget::isVisible);
+        return found != all.end() ? *found : nullptr;
+    }
+
+    void click(const QString& name)
+    {
+        idle();
+        QVERIFY2(shown(name) != nullptr && shown(name)->isEnabled(), qPrintable(name));
+        QTest::mouseClick(shown(name), Qt::LeftButton);
+        idle();
+    }
+
+    QString textOf(const QString& name)
+    {
+        QWidget* const part = shown(name);
+        QStringList texts;
+        for (const QWidget* each : part != nullptr ? part->findChildren<QWidget*>() << part : QList<QWidget*>()) {
+            const auto* const elided = qobject_cast<const ui::ElidedLabel*>(each);
+            if (each->isVisible()) {
+                texts << (elided != nullptr ? elided->text() : each->property("text").toString());
+            }
+        }
+        texts.removeAll(QString());
+        return texts.join(u' ');
+    }
+
+    void expect(const QString& name, const QStringList& phrases)
+    {
+        for (const QString& phrase : phrases) {
+            QVERIFY2(textOf(name).contains(phrase), qPrintable(phrase + u" is not in: "_s + textOf(name)));
+        }
+    }
+
+    const ui::RecordListModel& rows() { return window().findChild<ui::LogView*>()->model(); }
+
+    QList<qint64> listedOffsets(const std::optional<ui::Look>& tinted = {})
+    {
+        QList<qint64> offsets;
+        for (int row = 0; row < rows().rowCount(); ++row) {
+            const auto ground = rows().index(row, 0).data(Qt::BackgroundRole).value<QColor>();
+            if (!tinted || ground == ui::Tints::current().background(*tinted)) {
+                offsets << core::valueOf(rows().at(row).selection.offset).value_or(-1);
+            }
+        }
+        return offsets;
+    }
+
+    /// One member of each record that the button exports.
+    QVariantList exported(const QString& button, const QString& member)
+    {
+        QFile file(demo() + u'-' + button + u".jsonl"_s);
+        click(button);
+        const QList<QFileDialog*> dialogs = window().findChildren<QFileDialog*>();
+        if (dialogs.isEmpty()) {
+            return {};
+        }
+        auto* const name = dialogs.last()->findChild<QLineEdit*>(u"fileNameEdit"_s);
+        name->setText(file.fileName());
+        QTest::keyClick(name, Qt::Key_Return);
+        idle();
+        QApplication::setActiveWindow(&window());
+
+        QVariantList values;
+        for (file.open(QIODevice::ReadOnly); !file.atEnd();) {
+            values << QJsonDocument::fromJson(file.readLine())[member].toVariant();
+        }
+        return values;
+    }
+
+    QString reportedBy(const QString& button)
+    {
+        QFile file(demo() + u"-report.md"_s);
+        QTimer filling;
+        filling.callOnTimeout([&] {
+            if (auto* const dialog = qobject_cast<ui::ReportDialog*>(QApplication::activeModalWidget())) {
+                ui::ReportRequest request = dialog->request();
+                request.form = ui::ReportForm::Markdown;
+                request.file = file.fileName();
+                dialog->setRequest(request);
+                filling.stop();
+                dialog->accept();
+            }
+        });
+        filling.start(10);
+        click(button);
+        QApplication::setActiveWindow(&window());
+        return file.open(QIODevice::ReadOnly) ? QString::fromUtf8(file.readAll()) : QString();
+    }
+};
+
+template <class List = QList<qint64>>
+List offsetsFromTo(qint64 first, qint64 last)
+{
+    List offsets;
+    for (qint64 offset = first; offset <= last; ++offset) {
+        offsets << offset;
+    }
+    return offsets;
+}
+
+void overwriteInFile(const QString& path, qint64 pos, const QByteArray& bytes)
+{
+    QFile file(path);
+    QVERIFY(file.open(QIODevice::ReadWrite) && file.seek(pos) && file.write(bytes) == bytes.size());
+}
+
+QStringList namesAndTimesBelow(const QString& dir)
+{
+    QStringList files;
+    for (QDirIterator all(dir, QDir::Files | QDir::Hidden, QDirIterator::Subdirectories); all.hasNext();) {
+        const QFileInfo file(all.next());
+        files << file.filePath() + file.lastModified().toString(Qt::ISODateWithMs);
+    }
+    files.sort();
+    return files;
+}
+
+} // namespace
+
+class TestAffectedRecords : public QObject {
+    Q_OBJECT
+private Q_SLOTS:
+    void theDemoLeadsThroughRebuildAndRestartToTheReport()
+    {
+        AffectedWindow w;
+        w.open(w.orders());
+        QCOMPARE(w.exported(u"health.export"_s, u"offset"_s), offsetsFromTo<QVariantList>(1981, 2294));
+        w.click(u"health.records"_s);
+        QCOMPARE(w.listedOffsets(), offsetsFromTo(1981, 2294));
+        w.workspace().pages().filterLog(u"offset = 1970..2300"_s);
+        w.idle();
+        QCOMPARE(w.listedOffsets(ui::Look::Wrong), offsetsFromTo(1981, 2294));
+
+        w.workspace().showPage(u"health"_s);
+        w.click(u"health.rebuild"_s);
+        for (const bool isRestarted : {false, true}) {
+            if (isRestarted) {
+                w.open(w.orders());
+                w.idle();
+            }
+            w.expect(u"verdict"_s, {u"The files are repaired. 314 records need a follow-up."_s});
+            QVERIFY(!w.textOf(u"verdict"_s).contains(u"Nothing to do") && w.shown(u"health.changed"_s) == nullptr);
+            w.expect(u"followUp"_s, {u"up to 314 records"_s, u"1,981 to 2,294"_s, u"16:14:24"_s, u"16:37:35"_s,
+                                     u"invoices and warehouse"_s, u"292 ordinary or committed, 15 aborted and 7 "_s});
+            const auto& painted = w.window().findChild<ui::TimelineCanvas*>()->data().missable;
+            QVERIFY(painted.size() == 1 && painted.front().offsets == core::OffsetSpan({{1981}, {2295}}));
+        }
+        w.expect(u"health.verified"_s, {u"Batches 276 "_s, u"3,369 from 0 to 3,368"_s, u"46 entries in 6 files match"_s,
+                                        u"51 entries in 6 files match"_s, u"18 entries"_s, u"6 epochs"_s});
+        w.expect(u"health.unchecked"_s, {u"other 4 partitions"_s, u"The server log"_s});
+
+        const QString report = w.reportedBy(u"followUp.report"_s).remove(u',');
+        for (const QString& fact :
+             {u"1981 to 2294"_s, u"2025-03-04 between 16:14 and 16:38"_s, u"invoices"_s, u"warehouse"_s}) {
+            QVERIFY2(report.contains(fact), qPrintable(fact + u" is not in: "_s + report));
+        }
+        QCOMPARE(w.exported(u"followUp.export"_s, u"offset"_s), offsetsFromTo<QVariantList>(1981, 2294));
+        w.window().resize(900, 520);
+        w.idle();
+        QCOMPARE(test::clippedTexts(*w.shown(u"health"_s)), QStringList());
+        w.click(u"followUp.records"_s);
+        QCOMPARE(w.listedOffsets(ui::Look::Wrong), offsetsFromTo(1981, 2294));
+    }
+
+    void undoAndMarkAsDoneEndTheFollowUp()
+    {
+        AffectedWindow w;
+        w.open(w.orders());
+        w.click(u"health.rebuild"_s);
+        w.open(w.demo());
+        w.expect(u"overview.followUps"_s, {u"314 records"_s});
+        w.click(u"overview.followUp"_s);
+
+        w.click(u"followUp.undo"_s);
+        const auto* const question = w.window().findChild<QMessageBox*>();
+        QVERIFY(question != nullptr);
+        const QList<QAbstractButton*> answers = question->buttons();
+        (*std::ranges::find(answers, u"Undo"_s, &QAbstractButton::text))->click();
+        w.idle();
+        QVERIFY(w.document().verdict().problem.severity && w.shown(u"followUp"_s) == nullptr);
+
+        w.click(u"health.rebuild"_s);
+        const QStringList files = namesAndTimesBelow(w.demo());
+        w.click(u"followUp.done"_s);
+        QVERIFY(w.shown(u"followUp"_s) == nullptr && w.shown(u"health.verified"_s) != nullptr);
+        QCOMPARE(namesAndTimesBelow(w.demo()), files);
+        w.open(w.orders());
+        QVERIFY(w.shown(u"verdict.followUp"_s) == nullptr);
+    }
+
+    void aFollowUpStaysWithItsBroker()
+    {
+        AffectedWindow w;
+        const QString cluster = w.demo() + u"-two"_s;
+        QDir().mkpath(cluster);
+        for (const QString& broker : {u"/a"_s, u"/b"_s}) {
+            test::copyTree(w.demo().toStdString(), (cluster + broker).toStdString());
+        }
+        const auto visit = [&w](const QString& replica) {
+            w.workspace().selection().visit(replica, {}, u"health"_s);
+            w.idle();
+        };
+
+        w.open(cluster);
+        visit(u"b/orders-0"_s);
+        QVERIFY(w.shown(u"health.export"_s) != nullptr);
+        w.click(u"health.rebuild"_s);
+        w.expect(u"followUp"_s, {u"1,981 to 2,294"_s});
+        visit(u"a/orders-0"_s);
+        QVERIFY(w.shown(u"followUp"_s) == nullptr);
+    }
+
+    void aFreshCopyOfTheDemoInheritsNoFollowUp()
+    {
+        AffectedWindow w;
+        w.open(w.orders());
+        w.click(u"health.rebuild"_s);
+        QVERIFY(QDir(w.demo()).removeRecursively());
+        test::copyTree(test::sourceDir() + "/resources/demo", w.demo().toStdString());
+
+        w.open(w.orders());
+        QVERIFY(w.shown(u"followUp"_s) == nullptr);
+        w.click(u"health.rebuild"_s);
+        w.expect(u"verdict"_s, {u" 314 records"_s});
+    }
+
+    void aCorrectableBatchShowsTheRecordsThatItWillHave_data()
+    {
+        QTest::addColumn<int>("byte");
+        QTest::newRow("base offset") << 5;
+        QTest::newRow("length") << 9;
+        QTest::newRow("compressed records") << 62;
+    }
+
+    void aCorrectableBatchShowsTheRecordsThatItWillHave()
+    {
+        QFETCH(int, byte);
+        const auto batchOf = [](const std::string& key) {
+            test::BuiltBatch batch{.codec = core::CodecId::Lz4};
+            batch.records.push_back({key + "0", "value", 1'700'000'000'000});
+            batch.records.push_back({key + "1", "value", 1'700'000'000'000});
+            return batch;
+        };
+        test::SegmentBuilder segment;
+        const std::size_t second = segment.batch(batchOf("a")).log().size();
+        test::ByteVector log = segment.batch(batchOf("b")).batch(batchOf("c")).batch(batchOf("d")).log();
+        log.at(second + static_cast<std::size_t>(byte)) ^= std::byte{4};
+
+        AffectedWindow w;
+        const QString dir = w.demo() + u"-alone/t-0"_s;
+        QDir().mkpath(dir);
+        test::writeFile(dir.toStdString() + "/00000000000000000000.log", log);
+        test::writeFile(dir.toStdString() + "/00000000000000000000.index", test::ByteVector());
+        w.open(dir);
+        QCOMPARE(w.exported(u"health.export"_s, u"key"_s).mid(0, 2), (QVariantList{u"b0"_s, u"b1"_s}));
+
+        w.click(u"health.records"_s);
+        QCOMPARE(w.listedOffsets().mid(0, 2), offsetsFromTo(2, 3));
+        QCOMPARE(w.rows().index(1, ui::RecordListModel::Key).data().toString(), u"b1"_s);
+        auto* const banner = qobject_cast<ui::Banner*>(w.shown(u"log.correction"_s));
+        QVERIFY(banner != nullptr && !w.rows().at(0).isCorrupt());
+        ui::RecordTable* const table = w.window().findChild<ui::LogView*>()->table();
+        QTest::mouseClick(table->viewport(), Qt::LeftButton, {},
+                          table->visualRect(w.rows().index(1, ui::RecordListModel::Key)).center());
+        w.idle();
+        QCOMPARE(table->currentIndex().row(), 1);
+
+        banner->button()->click();
+        w.idle();
+        QVERIFY(w.listedOffsets().value(0) != 2 || w.rows().at(0).isCorrupt());
+    }
+
+    /// An index is not rebuilt while its segment has corrupt bytes.
+    void thePlanShowsTheWrongIndexThatItLeaves()
+    {
+        AffectedWindow w;
+        overwriteInFile(w.orders() + u"/00000000000000001700.log"_s, 100, "overwritten");
+        overwriteInFile(w.orders() + u"/00000000000000000554.log"_s, 9, "\x04");
+        w.open(w.orders());
+        w.workspace().pages().planFix();
+        w.idle();
+
+        const core::AffectedPartition& left = w.window().findChild<ui::PlanView*>()->afterBar().content().affected;
+        QVERIFY(left.at(core::Offset{554}) == nullptr);
+        QVERIFY(left.offsetsIn(core::RecordState::Misindexed) == core::OffsetSet({{{1981}, {2295}}}));
+        w.expect(u"plan.affected"_s, {u"314 records"_s});
+    }
+
+    void whatWasNotReadIsNotCalledVerified()
+    {
+        AffectedWindow w;
+        const QString alone = w.demo() + u"-alone/prices-0"_s;
+        QDir().mkpath(w.demo() + u"-alone"_s);
+        QVERIFY(QDir().rename(w.demo() + u"/prices-0"_s, alone));
+        w.open(alone);
+        w.workspace().showPage(u"health"_s);
+        w.idle();
+        w.expect(u"health.unchecked"_s, {u"checkpoints"_s});
+        w.expect(u"health.verified"_s, {u"Every CRC is valid"_s});
+        QVERIFY(!w.textOf(u"health.verified"_s).contains(u"Transaction indexes"));
+
+        const QString index = w.demo() + u"-index/00000000000000000554.index"_s;
+        QDir().mkpath(w.demo() + u"-index"_s);
+        QVERIFY(QFile::copy(w.orders() + u"/00000000000000000554.index"_s, index));
+        w.open(index);
+        w.workspace().showPage(u"health"_s);
+        w.idle();
+        QVERIFY(w.shown(u"health.verified"_s) == nullptr);
+    }
+};
+
+QTEST_MAIN(TestAffectedRecords)
+#include "tst_affected_records.moc"
