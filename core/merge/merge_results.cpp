@@ -25,6 +25,7 @@
 #include "core/merge/compare_gathered.h"
 #include "core/merge/forgotten_elections.h"
 #include "core/merge/lost_quorum.h"
+#include "core/merge/merged_affected.h"
 #include "core/merge/merged_failing_disks.h"
 #include "core/merge/merged_follow_ups.h"
 #include "core/merge/merged_permission.h"
@@ -221,6 +222,7 @@ public:
         withdrawQuestionIfCrashed(result);
         rescues_.add(result.incidents, host);
         std::ranges::move(result.deletions, std::back_inserter(deletions_));
+        affected_.addHost(std::move(result.affected));
         followUps_.addHost(std::move(result.followUps), host, summary.name);
 
         for (PackedLogDir& packed : result.logDirs) {
@@ -274,6 +276,7 @@ public:
         report_.assessment.startPermission = permission.judge();
         std::move(causes).finish();
         report_.assessment.deletions = mergedDeletions(std::move(deletions_));
+        report_.assessment.verdict.affectedList = std::move(affected_).finish();
         report_.assessment.followUps = std::move(followUps_).finish();
         addVerdict(report_);
         if (failingDisks_.empty()) {
@@ -296,6 +299,7 @@ private:
             if (comparison) {
                 findings = reportPartition(partition, *comparison, logDirs_, localIncidents_, causes, report_);
             }
+            affected_.addPartition(partition);
             followUps_.addPartition(partition);
             permission.addPartition(cluster, partition, comparison ? &*comparison : nullptr, findings);
         });
@@ -305,6 +309,7 @@ private:
     HostedLogDirs logDirs_;
     LocalIncidents localIncidents_{logDirs_};
     MergedRescues rescues_;
+    MergedAffected affected_;
     MergedFollowUps followUps_{logDirs_};
     std::vector<FailingDisk> failingDisks_;
     std::vector<RecentDeletion> deletions_;

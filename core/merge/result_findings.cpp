@@ -150,6 +150,15 @@ void ResultFindings::add(const JsonNode& json, Severity severity)
             {TextArg{.kind = TextArg::Kind::Name, .text = std::move(id), .key = "voterDirectoryId"}});
     }
 
+    // The steps for a failing disk depend on how much of it fails.
+    if (finding.has(Trait::ReadError)) {
+        for (const char* const key : {"readErrors", "bytes"}) {
+            if (const std::optional<std::int64_t> number = naturalOf(json["evidence"][key])) {
+                finding.evidence.append({TextArg{.kind = TextArg::Kind::Number, .number = *number, .key = key}});
+            }
+        }
+    }
+
     // The message tells what its advice does (fix_advice.h).
     if (finding.has(Trait::Logged)) {
         finding.facts = {

@@ -23,6 +23,7 @@
 #include "core/health/brokers/held_segments.h"
 #include "core/io/lock.h"
 #include "core/steps/case_commands.h"
+#include "core/steps/failing_disk_steps.h"
 
 namespace core {
 
@@ -124,6 +125,19 @@ constexpr const char* kPutBackScript =
     R"sh(if [ ! -e "$to" ] || cmp -sn $(stat -c %s "$to") $f "$to"; then cp -p $f "$to"; sync "$to" "$d"; )sh"
     R"sh(else echo "Not replaced, because it has other data: $to" >&2; rc=1; fi; done; exit $rc)sh";
 
+/// The further arguments are pairs of a log dir on a failing disk and its copy, which gets the segments instead.
+constexpr const char* kMoveHomesScript =
+    R"sh((r=$2; shift 2; while [ $# -gt 0 ]; do n=$(realpath -e -- "${2:?}"); for l in "$r"/home/*; do )sh"
+    R"sh(d=$(readlink "$l"); if [ "${d%/*}" -ef "$1" ]; then ln -sfn "$n/${l##*/}" "$l"; fi; done; shift 2; done); )sh";
+
+std::string putBackScript()
+{
+    return kResolvePathsScript + needsLastCopyScript() + kFindLockScript + kPutBackScript;
+}
+
+/// What follows the last copy. If a disk fails, the steps that leave it do the rest.
+enum class RescueEnding : std::uint8_t { RestoreAndStart, LeaveDisk };
+
 /// Writes the steps for one broker.
 class RescueWriter {
 public:
@@ -144,12 +158,12 @@ public:
     }
 
     /// Has the user look, and skip the rescue if there is nothing to rescue.
-    void rescueIfListed()
+    void rescueIfListed(RescueEnding ending)
     {
         std::vector<Step> ifListed;
         RescueWriter rescue(rescue_, ifListed);
         rescue.holdAndCopy();
-        rescue.restoreAndStart();
+        rescue.stopAndEnd(ending);
 
         sayWhereToWork();
         add("", script(findDeletedScript() + kListDeletedScript)).text =
@@ -167,7 +181,7 @@ public:
         add(CORE_TEXT("core", "Copy them at once. Producers can go on writing."), script(firstCopyScript()));
     }
 
-    void restoreAndStart()
+    void stopAndEnd(RescueEnding ending)
     {
         Step& stop = add(CORE_TEXT("core", "If both commands succeeded, stop the broker, but not its host, and turn "
                                            "off its automatic restart."));
@@ -176,8 +190,32 @@ public:
 
         add(CORE_TEXT("core", "Copy the segments again, to get the records that were written since."),
             script(lastCopyScript()));
-        add(CORE_TEXT("core", "Put the copies back into their partitions."),
-            script(kResolvePathsScript + needsLastCopyScript() + kFindLockScript + kPutBackScript));
+        if (ending == RescueEnding::RestoreAndStart) {
+            restoreAndStart();
+        }
+    }
+
+    /// `procedure` leaves the failing disks.
+    void putBackAfterMove(std::span<const Step> procedure)
+    {
+        Command command = script(kMoveHomesScript + putBackScript());
+        for (const Step& step : procedure) {
+            const bool movesOwnLogDir = copiesOffFailingDisk(step) && step.brokers == std::vector{rescue_.broker};
+            for (const CommandWord& each : commandOfStep(step).words) {
+                if (movesOwnLogDir && each.kind == CommandWord::Kind::Path) {
+                    command.add("%1", {word::path(each.text)});
+                }
+            }
+        }
+        add(CORE_TEXT("core", "If you have copied deleted segments, put them into their partitions. This writes "
+                              "nothing to the failing disk."),
+            command);
+    }
+
+private:
+    void restoreAndStart()
+    {
+        add(CORE_TEXT("core", "Put the copies back into their partitions."), script(putBackScript()));
 
         if (rescue_.isForOrigin) {
             add("").text = bringProgramText(rescue_.origin);
@@ -202,7 +240,6 @@ public:
             .needsCluster = true;
     }
 
-private:
     Step& add(const char* text, Command command = {})
     {
         Step step{.text = sentence(text), .host = rescue_.host};
@@ -239,7 +276,7 @@ Step lookIfBrokerRuns()
 }
 
 /// All files are made safe before the first broker stops.
-std::vector<Step> stepsOfCertainRescues(std::span<const Rescue> rescues)
+std::vector<Step> stepsOfCertainRescues(std::span<const Rescue> rescues, RescueEnding ending)
 {
     std::vector<Step> steps;
     std::vector<Step> turns;
@@ -248,14 +285,14 @@ std::vector<Step> stepsOfCertainRescues(std::span<const Rescue> rescues)
             RescueWriter atOnce(rescue, steps);
             atOnce.sayWhereToWork();
             atOnce.holdAndCopy();
-            RescueWriter(rescue, turns).restoreAndStart();
+            RescueWriter(rescue, turns).stopAndEnd(ending);
         }
     }
     std::ranges::move(turns, std::back_inserter(steps));
     return steps;
 }
 
-std::vector<Step> stepsOfRescues(std::span<const Rescue> rescues)
+std::vector<Step> stepsOfRescues(std::span<const Rescue> rescues, RescueEnding ending)
 {
     const auto has = [rescues](RescueCertainty certainty) {
         return std::ranges::count(rescues, certainty, &Rescue::certainty) > 0;
@@ -271,15 +308,30 @@ std::vector<Step> stepsOfRescues(std::span<const Rescue> rescues)
             : CORE_TEXT("core", "Do not stop the broker yet, and let nothing delete more files. It may still have the "
                                 "missing segments open, and they vanish when it ends.");
     std::vector<Step> steps{{.text = sentence(warning), .host = rescues.size() == 1 ? rescues.front().host : ""}};
-    std::ranges::move(stepsOfCertainRescues(rescues), std::back_inserter(steps));
+    std::ranges::move(stepsOfCertainRescues(rescues, ending), std::back_inserter(steps));
     for (const Rescue& rescue : rescues) {
         if (rescue.certainty == RescueCertainty::BrokerRuns) {
-            RescueWriter(rescue, steps).rescueIfListed();
+            RescueWriter(rescue, steps).rescueIfListed(ending);
         }
     }
     if (has(RescueCertainty::BrokerMayRun)) {
         steps.push_back(lookIfBrokerRuns());
     }
+    return steps;
+}
+
+/// Returns the rescues together with `move`, the steps that leave the failing disks.
+std::vector<Step> rescuesAroundMove(std::span<const Rescue> rescues, std::span<const Step> move)
+{
+    const auto afterCopies = std::find_if(move.rbegin(), move.rend(), copiesOffFailingDisk).base();
+    std::vector<Step> steps = stepsOfRescues(rescues, RescueEnding::LeaveDisk);
+    steps.insert(steps.end(), move.begin(), afterCopies);
+    for (const Rescue& rescue : rescues) {
+        if (rescue.certainty != RescueCertainty::BrokerMayRun) {
+            RescueWriter(rescue, steps).putBackAfterMove(move);
+        }
+    }
+    steps.insert(steps.end(), afterCopies, move.end());
     return steps;
 }
 
@@ -369,8 +421,11 @@ void putRescuesFirst(Assessment& assessment, std::span<const Rescue> rescues)
         return;
     }
     const bool isCertain = std::ranges::count(rescues, RescueCertainty::Seen, &Rescue::certainty) > 0;
-    std::vector<Step> steps = stepsOfRescues(rescues);
-    if (!isCertain && steps.size() > 1 && !assessment.steps.empty()) {
+    const bool leavesDisk = std::ranges::any_of(assessment.steps, copiesOffFailingDisk);
+    const bool replacesOthers = isCertain || leavesDisk;
+    std::vector<Step> steps = leavesDisk ? rescuesAroundMove(rescues, assessment.steps)
+                                         : stepsOfRescues(rescues, RescueEnding::RestoreAndStart);
+    if (!replacesOthers && steps.size() > 1 && !assessment.steps.empty()) {
         steps.push_back({.text = sentence(CORE_TEXT("core", "Go on only if no deleted segment was listed.")),
                          .host = steps.front().host});
     }
@@ -392,7 +447,7 @@ void putRescuesFirst(Assessment& assessment, std::span<const Rescue> rescues)
     }
 
     const auto putInto = [&](std::vector<Step>& others) {
-        if (isCertain) {
+        if (replacesOthers) {
             others.clear();
         }
         others.insert(others.begin(), steps.begin(), steps.end());

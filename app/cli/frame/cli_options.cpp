@@ -508,6 +508,9 @@ CommandSpec salvageSpec()
         {.name = "records",
          .target = &Arguments::brokenRecords,
          .help = CORE_TEXT("core", "Also keep decodable records from batches with a checksum mismatch")},
+        {.name = "keep-corrupt",
+         .target = &Arguments::lossless,
+         .help = CORE_TEXT("core", "Leave out only what the disk fails to read, and repair nothing")},
     };
     return {.name = "salvage",
             .help = CORE_TEXT("core", "Copy the valid batches of a corrupt log to another directory"),

@@ -4,6 +4,7 @@
 #include <system_error>
 
 #include "core/base/escape.h"
+#include "core/change/failing_disk_guard.h"
 #include "core/io/spool.h"
 #include "core/report/sheets/sheet_text.h"
 #include "core/segment/segment_summaries.h"
@@ -226,6 +227,11 @@ void Session::tellReadFailures()
 {
     for (const core::ReadFailure& failure : readFailures_.all()) {
         fail(failure.error);
+    }
+    const std::set<std::string_view> repairs = {"repair", "rebuild", "truncate", "recover", "clean", "place"};
+    if (repairs.contains(arguments_.command) &&
+        std::ranges::any_of(readFailures_.all(), &core::ReadFailure::isOfDisk)) {
+        fail(core::makeError(core::Errc::Io, core::kNoRepairOnFailingDisk));
     }
     const std::set<std::string_view> tellThemselves = {"batches", "records", "check", "follow"};
     for (const std::string& file : readFailures_.shrunkFiles()) {

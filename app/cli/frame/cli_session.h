@@ -84,6 +84,7 @@ public:
     void setChanging(bool now);
     /// Something has failed, so that what was not found may be there all the same.
     bool failed() const { return failed_ != kExitDone; }
+    const core::ReadFailures& readFailures() const { return readFailures_; }
     /// The command's own result, where nothing has failed.
     void setResult(int exitCode) { result_ = exitCode; }
 

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "core/change/failing_disk_guard.h"
 #include "core/health/assess/assess.h"
 #include "core/io/read_failures.h"
 
@@ -30,6 +31,9 @@ std::optional<Error> errorThatHidesReplicas(const Case& files, const Assessment&
 
 std::optional<Error> unreadReplicas(const Case& files, const Assessment& assessment)
 {
+    if (std::ranges::any_of(assessment.findings, [](const Finding& each) { return each.has(Trait::ReadError); })) {
+        return makeError(Errc::Io, kNoRepairOnFailingDisk);
+    }
     const std::optional<Error> cause = errorThatHidesReplicas(files, assessment);
     if (!cause) {
         return std::nullopt;

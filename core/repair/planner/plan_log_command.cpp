@@ -88,8 +88,12 @@ private:
     Verb verb() const { return job_.request.verb; }
 
     /// The copy of a whole log dir from a failing disk may be the last one. So it keeps all that is readable, and
-    /// repairs are left for the new disk.
-    bool leavesFailingDisk() const { return job_.isForWholeLogDir() && !unreadable_.empty(); }
+    /// repairs are left for the new disk. A weak sector may be readable this time, so --keep-corrupt asks for the same.
+    bool leavesFailingDisk() const
+    {
+        const bool keepsCorrupt = verb() == Verb::Salvage && job_.request.lossless;
+        return keepsCorrupt || (job_.isForWholeLogDir() && !unreadable_.empty());
+    }
 
     /// Returns the startup that `recover` simulates.
     StartOptions startOptions() const
@@ -135,7 +139,7 @@ private:
         if (verb() == Verb::Salvage) {
             unreadable_ = findUnreadableFiles(*job_.target.logDir, dirs.value(), job_.context);
         }
-        if (leavesFailingDisk()) {
+        if (leavesFailingDisk() && job_.isForWholeLogDir()) {
             addOutcome(kWholeTarget,
                        leaveOutUnreadable(work_.stage(), "", unreadable_, BrokenBatches::Drop, {}, job_.context));
         }

@@ -10,6 +10,7 @@
 #include <utility>
 
 #include "core/base/release_rules.h"
+#include "core/change/failing_disk_guard.h"
 #include "core/input/placeholders.h"
 #include "core/offsets/partial_copy.h"
 #include "core/repair/place.h"
@@ -144,6 +145,20 @@ Result<RequestedPlan> planPlacingOfCopy(const TargetedRequest& job)
     return job.resultOf(std::move(plan).value(), /*after=*/nullptr);
 }
 
+Result<RequestedPlan> planByVerb(TargetedRequest job)
+{
+    switch (job.request.verb) {
+    case RepairRequest::Verb::Rebuild:
+        return planIndexRebuild(job);
+    case RepairRequest::Verb::Place:
+        return planPlacingOfCopy(job);
+    case RepairRequest::Verb::Findings:
+        return planFindingRepairs(std::move(job));
+    default:
+        return planLogCommand(job);
+    }
+}
+
 } // namespace
 
 Status checkDowngrade(const StartOptions& start)
@@ -193,16 +208,15 @@ Result<RequestedPlan> planRepair(const Case& subject, RepairTarget target, const
         return makeError(Errc::Unsupported, CORE_TEXT("core", "this repair cannot be planned for these directories"));
     }
 
-    switch (request.verb) {
-    case RepairRequest::Verb::Rebuild:
-        return planIndexRebuild(job);
-    case RepairRequest::Verb::Place:
-        return planPlacingOfCopy(job);
-    case RepairRequest::Verb::Findings:
-        return planFindingRepairs(std::move(job));
-    default:
-        return planLogCommand(job);
+    ReadFailures failures;
+    failures.adopt(subject.readFailures());
+    Result<RequestedPlan> planned = planByVerb(std::move(job));
+    const bool writesInPlace =
+        request.verb == RepairRequest::Verb::Place || (request.output.empty() && !request.isCopy());
+    if (planned && writesInPlace && hasDiskFailed(failures, *rootPath)) {
+        return makeError(Errc::Io, kNoRepairOnFailingDisk);
     }
+    return planned;
 }
 
 } // namespace core

@@ -15,6 +15,7 @@
 #include "core/io/lock.h"
 #include "tests/cli/case_steps.h"
 #include "tests/cli/check_answer.h"
+#include "tests/support/failing_pages.h"
 #include "tests/support/paths.h"
 
 namespace {
@@ -131,6 +132,32 @@ class TestRescue : public QObject {
     Q_OBJECT
 
 private Q_SLOTS:
+    void onAFailingDiskTheSegmentsGoIntoTheCopy()
+    {
+        const RescueBench bench;
+        const std::string segment = "/prices-0/00000000000000000000.log";
+        const auto original = test::readFile("data" + segment);
+        BrokerWithOpenFiles broker("data");
+        std::filesystem::remove("data" + segment);
+        const test::FailingPages bad("data/orders-0/00000000000000000554.log", {3});
+
+        const test::CheckAnswer answer = RescueBench::check();
+        for (const test::Json& step : answer.steps()) {
+            QString command = QString::fromStdString(step.at("command").is_null() ? "" : step.at("command"));
+            command.replace(QRegularExpression(QStringLiteral(" /var/tmp/seglens-rescue-\\w+")),
+                            QStringLiteral(" saved"));
+            if (step.at("kind") == "stop") {
+                broker.stop();
+            } else if (command.startsWith(u"seglens salvage")) {
+                RescueBench::run(command.section(u' ', 1).toStdString());
+            } else if (command.startsWith(u"bash")) {
+                QCOMPARE(std::system((command.toStdString() + " >/dev/null").c_str()), 0);
+            }
+        }
+        QVERIFY(!std::filesystem::exists("data" + segment));
+        QVERIFY(test::readFile("NEW_DIR" + segment) == original);
+    }
+
     void onlyDeletionsByOthersAreReported_data()
     {
         QTest::addColumn<QString>("deletion");

@@ -1,0 +1,12 @@
+#pragma once
+// Gathers from the hosts' results the facts for core/steps/failing_disk_steps.h.
+
+#include "core/merge/hosted_log_dirs.h"
+#include "core/steps/failing_disk_steps.h"
+
+namespace core {
+
+/// Returns one for each broker of one host that has a read error in a log dir.
+std::vector<FailingDisk> failingDisksIn(std::span<const HostIncident> incidents, std::span<const HostedLogDir> logDirs);
+
+} // namespace core

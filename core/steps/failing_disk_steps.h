@@ -1,0 +1,45 @@
+#pragma once
+// The steps that move a broker off a disk with read errors. They replace those of all other problems.
+
+#include "core/health/catalogue/finding.h"
+#include "core/steps/host_frame.h"
+
+namespace core {
+
+/// A directory that must leave the disk.
+struct DirToCopy {
+    std::string from = {};
+    std::string to = {};         // begins with a placeholder
+    std::int64_t readErrors = 0; // 0 if it only shares the disk with one that has some
+    std::int64_t unreadableBytes = 0;
+    bool hasUnlistedDir = false; // then the file system itself is damaged
+
+    /// Counts a finding with Trait::ReadError.
+    void count(const Finding& finding);
+};
+
+/// The command of such a step has two paths: the original, and then its copy.
+bool copiesOffFailingDisk(const Step& step);
+
+/// Returns the placeholder for the copy with this index, of `count` in all.
+std::string newDirPlaceholder(std::size_t index, std::size_t count);
+
+/// What one broker has on failing disks.
+struct FailingDisk {
+    std::vector<DirToCopy> dirs = {};
+    StepHost host = {};       // if `isForOrigin`, the paths are that host's, and its origin has all log dirs
+    bool isForOrigin = false; // the commands are for an administrator of that host
+    std::size_t broker = 0;   // as in Step::brokers
+    std::optional<std::int32_t> node = {};
+    bool isOfBroker = true; // false for files on which no broker starts, such as a fetched partition
+    bool isRunning = false;
+    Text stopWarning = {};
+};
+
+/// For files at hand. `paths` and `options` are those of the case, with the copies in place of the originals.
+std::vector<Step> stepsOffFailingDisks(std::span<const FailingDisk> disks, const std::vector<std::string>& paths,
+                                       const std::string& options);
+/// For the brokers' hosts. With `isOfCluster`, they end with results to merge.
+std::vector<Step> stepsOffFailingDisksOnHosts(std::span<const FailingDisk> disks, bool isOfCluster);
+
+} // namespace core
