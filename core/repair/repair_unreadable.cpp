@@ -28,30 +28,54 @@ void removeUnreadableFile(RepairWork& work, const std::string& file)
                 sentence(CORE_TEXT("core", "The disk fails to read it.")));
 }
 
-/// If nothing is left of the segment, its indexes stay, and show that it is missing.
-void keepReadableBatches(RepairWork& work, const PartitionDir& partition, const Segment& segment, BrokenBatches broken)
+void announceUnreadable(RepairWork& work, const DamagedRange& range, const PartitionDir& partition,
+                        const Segment& segment)
 {
-    const auto lose = [&](const DamagedRange& range) {
-        const OffsetSpan offsets = offsetsOfUnreadable(range, partition, segment);
+    const OffsetSpan offsets = offsetsOfUnreadable(range, partition, segment);
+    const bool isOpenEnded = !range.nextGood && hasUncheckpointedEnd(partition, segment);
+    if (offsets.size() > 0 || !isOpenEnded) { // a loss without offsets would claim that the bytes hold no batch
         work.lose({offsets.from, offsets.to, range.bytes});
-    };
+    }
+    if (isOpenEnded) {
+        work.omit(segment.base, segment.log.name,
+                  sentence(CORE_TEXT("core", "The disk fails to read the end of the log, so the copy lacks any records "
+                                             "from offset %1 on. They may have been acknowledged."),
+                           {arg::offset(offsets.from.value)}));
+    }
+}
+
+void appendZerosTo(GrowingContent& content, std::uint64_t count, const RepairWork& work)
+{
+    const std::vector<std::byte> zeros(systemPageBytes());
+    for (std::uint64_t done = 0; done < count; done += zeros.size()) {
+        work.stopIfAsked();
+        orThrow(content.append(Bytes(zeros).first(std::min<std::uint64_t>(zeros.size(), count - done))));
+    }
+}
+
+/// If nothing is left of the segment, its indexes stay, and show that it is missing.
+void keepReadableBatches(RepairWork& work, const PartitionDir& partition, const Segment& segment, BrokenBatches broken,
+                         bool marksLostEnd)
+{
     const Result<FileContent> log = openFile(partition, segment.log.name);
     if (!log) {
         DamagedRange whole;
         whole.bytes = segment.log.size;
-        lose(whole);
+        announceUnreadable(work, whole, partition, segment);
         removeUnreadableFile(work, segment.log.name);
         return;
     }
 
     std::vector<ByteSpan> readable{{0, log.value().size()}};
+    std::uint64_t zerosAtEnd = 0;
     orThrow(walkLog(log.value(), {}, work.run(), [&](const WalkBlock& block) {
         for (const DamagedRange& range : block.damage) {
             if (range.kind == DamageKind::Unreadable) {
-                lose(range);
+                announceUnreadable(work, range, partition, segment);
+                zerosAtEnd = marksLostEnd && range.atEnd ? range.bytes : 0;
+                const bool keepsParts = broken == BrokenBatches::Keep && zerosAtEnd == 0;
                 const ByteSpan batches{static_cast<std::uint64_t>(range.from.value), range.end()};
-                for (const ByteSpan& cut :
-                     broken == BrokenBatches::Keep ? log.value().unreadableIn(batches) : std::vector{batches}) {
+                for (const ByteSpan& cut : keepsParts ? log.value().unreadableIn(batches) : std::vector{batches}) {
                     readable.back().to = cut.from;
                     readable.push_back({cut.to, log.value().size()});
                 }
@@ -68,16 +92,21 @@ void keepReadableBatches(RepairWork& work, const PartitionDir& partition, const 
             throw ioError("read", partition.directory->displayPath(work.in(segment.log.name)), EIO);
         }
     }
-    if (kept.empty()) {
+    if (kept.empty() && zerosAtEnd == 0) {
         removeUnreadableFile(work, segment.log.name);
         return;
     }
+
+    const char* why = CORE_TEXT("core", "The other batches keep their offsets.");
+    if (zerosAtEnd > 0) {
+        appendZerosTo(kept, zerosAtEnd, work);
+        why = CORE_TEXT("core", "Zeros replace those at the end, so that seglens check finds the loss in the copy.");
+    } else if (broken == BrokenBatches::Keep) {
+        why = CORE_TEXT("core", "Their readable parts stay, since a gap would look like compaction. "
+                                "Run seglens check on the copy to repair that.");
+    }
     work.write(work.in(segment.log.name), orThrow(kept.finish()),
-               sentence(CORE_TEXT("core", "Leave out the batches that the disk fails to read")),
-               sentence(broken == BrokenBatches::Keep
-                            ? CORE_TEXT("core", "Their readable parts stay, since a gap would look like compaction. "
-                                                "Run seglens check on the copy to repair that.")
-                            : CORE_TEXT("core", "The other batches keep their offsets.")));
+               sentence(CORE_TEXT("core", "Leave out the batches that the disk fails to read")), sentence(why));
 }
 
 } // namespace
@@ -112,7 +141,7 @@ std::set<std::string> findUnreadableFiles(const Directory& logDir, std::span<con
 }
 
 std::optional<Offset> leaveOutUnreadableStep(RepairWork& work, const std::set<std::string>& unreadable,
-                                             BrokenBatches broken)
+                                             BrokenBatches broken, EndWitnesses witnesses)
 {
     if (unreadable.empty()) {
         return std::nullopt;
@@ -128,13 +157,15 @@ std::optional<Offset> leaveOutUnreadableStep(RepairWork& work, const std::set<st
         const FileName name = parseFileName(file.name);
         const Segment* const segment = name.base ? partition.segment(*name.base) : nullptr;
         const bool isIndex = liveBase(name, FileKind::OffsetIndex) || liveBase(name, FileKind::TimeIndex);
+        const bool keepsWitnesses =
+            witnesses == EndWitnesses::Keep && segment != nullptr && hasUncheckpointedEnd(partition, *segment);
         if (segment != nullptr && segment->log.name == file.name) {
             firstChanged = firstChanged.value_or(segment->base);
-            keepReadableBatches(work, partition, *segment, broken);
-            if (broken == BrokenBatches::Drop) {
+            keepReadableBatches(work, partition, *segment, broken, keepsWitnesses);
+            if (broken == BrokenBatches::Drop && !keepsWitnesses) {
                 indexes.segments.insert(segment->base);
             }
-        } else if (segment != nullptr && isIndex) {
+        } else if (segment != nullptr && isIndex && !keepsWitnesses) {
             work.unlink(work.in(file.name), sentence(CORE_TEXT("core", "Rebuild the index from the log")),
                         sentence(CORE_TEXT("core", "The disk fails to read it.")));
             indexes.segments.insert(segment->base);
@@ -156,7 +187,9 @@ Result<RepairOutcome> leaveOutUnreadable(const RepairStage& logDir, const std::s
                                          const std::set<std::string>& unreadable, BrokenBatches broken,
                                          const Settings& settings, const RunContext& context)
 {
-    const auto leaveOut = [&](RepairWork& work) { leaveOutUnreadableStep(work, unreadable, broken); };
+    const auto leaveOut = [&](RepairWork& work) {
+        leaveOutUnreadableStep(work, unreadable, broken, EndWitnesses::Keep);
+    };
     return makeRepair(logDir, dir, settings, context, leaveOut, unreadable);
 }
 

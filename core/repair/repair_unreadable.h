@@ -18,13 +18,20 @@ enum class BrokenBatches : std::uint8_t {
     Keep // where a clean gap would pass for the cleaner's work, so that nobody would restore it from a replica
 };
 
+/// What becomes of the signs of how far a log had reached beyond its checkpoints.
+enum class EndWitnesses : std::uint8_t {
+    Replace,
+    Keep // the active segment keeps its indexes, and an unreadable end becomes zeros, as after a power failure
+};
+
 /// Works on the `unreadable` files of the work's directory. A segment loses the batches that touch an unreadable page,
 /// an offset or time index is rebuilt, and any other file is left out. Checkpoints and corrupt batches stay as they
 /// are, so that a check of the copy finds what is lost. Returns the first segment that has lost bytes.
 std::optional<Offset> leaveOutUnreadableStep(RepairWork& work, const std::set<std::string>& unreadable,
-                                             BrokenBatches broken = BrokenBatches::Drop);
+                                             BrokenBatches broken = BrokenBatches::Drop,
+                                             EndWitnesses witnesses = EndWitnesses::Replace);
 
-/// That step alone. An empty `dir` is the root.
+/// That step alone, with EndWitnesses::Keep. An empty `dir` is the root.
 Result<RepairOutcome> leaveOutUnreadable(const RepairStage& logDir, const std::string& dir,
                                          const std::set<std::string>& unreadable, BrokenBatches broken,
                                          const Settings& settings, const RunContext& context);

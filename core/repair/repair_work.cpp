@@ -62,7 +62,8 @@ void RepairWork::note(const std::string& path, Text what, Text why)
 
 void RepairWork::write(const std::string& path, FileContent content, Text what, Text why)
 {
-    if (exists(path) && haveSameBytes(open(path), content)) {
+    // Unreadable pages only look like zeros.
+    if (exists(path) && haveSameBytes(open(path), content) && !open(path).hasUnreadable()) {
         return;
     }
     orThrow(overlay()->write(path, std::move(content)));
