@@ -131,6 +131,7 @@ public:
     void end()
     {
         facts_.damagedBytes = cursor_.damagedBytes();
+        facts_.unreadableBytes = cursor_.unreadableBytes();
         facts_.outOfOrder = cursor_.outOfOrder();
     }
 

@@ -75,6 +75,7 @@ struct ComparedCopy {
     std::uint64_t batches = 0;
     std::uint64_t unsound = 0;           // batches with a wrong checksum, or a magic that does not exist
     std::uint64_t damagedBytes = 0;      // that hold no batch
+    std::uint64_t unreadableBytes = 0;   // of batches and files with a read error
     std::uint64_t outOfOrder = 0;        // batches whose offsets step back; left out
     std::optional<Offset> logStart = {}; // of the partition; of a single file its number
     std::optional<Offset> logEnd = {};   // after the last batch

@@ -206,11 +206,20 @@ private:
             {nameOf(otherOf(poorer))});
     }
 
+    bool hasReadErrors(CopySide side) const { return of_.copy(side).unreadableBytes > 0; }
+
     void judgeDamage()
     {
         of_.outcome = Outcome::Damaged;
         const bool a = batchesIn(RangeState::DamagedInA) > 0;
         const bool b = batchesIn(RangeState::DamagedInB) > 0;
+        if (a == b && (hasReadErrors(CopySide::A) || hasReadErrors(CopySide::B))) {
+            of_.sentence = sentence(CORE_TEXT("core", "A and B match where both can be read. Each has batches that "
+                                                      "cannot be read, first at offset %1."),
+                                    {arg::offset(of_.first->offset.value)});
+            say({CORE_TEXT("core", "Keep both, and run seglens check on them.")}, {});
+            return;
+        }
         if (a == b) {
             of_.sentence = {{CORE_TEXT("core", "A and B match except for corrupt data in both, first at offset %1.")},
                             {arg::offset(of_.first->offset.value)},
@@ -242,7 +251,11 @@ private:
         const Offset from = damageIn(bad);
         const bool goesOn = goesFurther(bad);
         const bool behindEnd = of_.copy(good).logEnd && from >= *of_.copy(good).logEnd;
-        if (!behindEnd) {
+        if (hasReadErrors(bad)) {
+            of_.sentence = sentence(CORE_TEXT("core", "A and B match where both can be read. %2 has batches that "
+                                                      "cannot be read, first at offset %1."),
+                                    {arg::offset(from.value), nameOf(bad)});
+        } else if (!behindEnd) {
             of_.sentence = {
                 {CORE_TEXT(
                     "core",
@@ -268,7 +281,7 @@ private:
             return;
         }
         of_.keep = good;
-        if (behindEnd) {
+        if (behindEnd || hasReadErrors(bad)) {
             say({CORE_TEXT("core", "Keep %1: it has everything that is intact in %2.")}, {nameOf(good), nameOf(bad)});
         } else {
             say({CORE_TEXT("core", "Keep %1: it has the records that %2 has lost.")}, {nameOf(good), nameOf(bad)});
@@ -413,6 +426,10 @@ private:
     {
         for (const CopySide side : {CopySide::A, CopySide::B}) {
             const ComparedCopy& copy = of_.copy(side);
+            if (hasReadErrors(side)) {
+                say({CORE_TEXT("core", "Read errors hide %2 of %1. What those bytes hold is unknown.")},
+                    {nameOf(side), arg::fileSize(copy.unreadableBytes)});
+            }
             if (copy.damagedBytes + copy.unsound + copy.outOfOrder > 0) {
                 say({CORE_TEXT("core", "%1 is corrupt. Bytes outside any batch: %2; checksum mismatches: %3; batches "
                                        "out of order: %4.")},

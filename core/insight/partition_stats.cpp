@@ -208,6 +208,7 @@ void PartitionStats::merge(const PartitionStats& other)
     segments += other.segments;
     logBytes += other.logBytes;
     damagedBytes += other.damagedBytes;
+    unreadableBytes += other.unreadableBytes;
     batches += other.batches;
     badCrc += other.badCrc;
     emptyBatches += other.emptyBatches;
@@ -265,7 +266,7 @@ Result<PartitionStats> partitionStats(const PartitionDir& partition, std::span<c
         Collector collector(log.value().bytes(), stats);
         const Result<WalkSummary> walked = walkLog(log.value(), {}, inSegment, [&](const WalkBlock& block) {
             for (const DamagedRange& range : block.damage) {
-                stats.damagedBytes += range.bytes;
+                (range.kind == DamageKind::Unreadable ? stats.unreadableBytes : stats.damagedBytes) += range.bytes;
             }
             if (serial) {
                 collector.add(block.batches, context);

@@ -75,6 +75,7 @@ struct PartitionStats {
     std::uint64_t segments = 0;
     std::uint64_t logBytes = 0;
     std::uint64_t damagedBytes = 0;
+    std::uint64_t unreadableBytes = 0; // of the batches that touch a page with a read error
     std::uint64_t batches = 0;
     std::uint64_t badCrc = 0;
     std::uint64_t emptyBatches = 0;

@@ -142,7 +142,7 @@ void addPlaceLoss(PlaceLoss& loss, const PartitionDir& original, const Compariso
     const ComparedCopy& counts = compared.copy(kSideOfOriginal);
     // `damagedBytes` are in no batch, and `unsound` counts batches with a wrong CRC or magic. The offsets are listed
     // even if the copy has restored them, because a later check only asks the journal about gaps that it finds.
-    const bool isCorrupt = counts.damagedBytes > 0 || counts.unsound > 0;
+    const bool isCorrupt = counts.damagedBytes > 0 || counts.unreadableBytes > 0 || counts.unsound > 0;
     if (isCorrupt) {
         std::vector<LostRange> corrupt;
         for (const Segment& segment : original.segments) {

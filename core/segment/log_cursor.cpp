@@ -74,6 +74,7 @@ void LogCursor::openNext()
     Result<FileContent> log = openFile(partition_, segments_[number].log.name);
     if (!log) {
         failed_(log.error());
+        unreadableBytes_ += segments_[number].log.size;
         pendingDamage_ = true;
         return;
     }
@@ -119,7 +120,7 @@ void LogCursor::take(const WalkBlock& block)
     auto damage = block.damage.begin();
     const auto passDamage = [&](std::uint64_t before) {
         for (; damage != block.damage.end() && damage->end() <= before; ++damage) {
-            damagedBytes_ += damage->bytes;
+            (damage->kind == DamageKind::Unreadable ? unreadableBytes_ : damagedBytes_) += damage->bytes;
             pendingDamage_ = true;
         }
     };

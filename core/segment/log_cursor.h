@@ -39,6 +39,7 @@ public:
 
     bool damageAtEnd() const { return pendingDamage_; } // meaningful at the end
     std::uint64_t damagedBytes() const { return damagedBytes_; }
+    std::uint64_t unreadableBytes() const { return unreadableBytes_; }
     std::uint64_t outOfOrder() const { return outOfOrder_; }
     std::uint64_t bytesWalked() const { return bytesWalked_; }
 
@@ -71,6 +72,7 @@ private:
     bool pendingDamage_ = false;
     bool stopped_ = false;
     std::uint64_t damagedBytes_ = 0;
+    std::uint64_t unreadableBytes_ = 0;
     std::uint64_t outOfOrder_ = 0;
     std::uint64_t bytesWalked_ = 0;
 };

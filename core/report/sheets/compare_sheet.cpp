@@ -346,6 +346,23 @@ private:
         .fixedPitch = true};
 };
 
+/// A range does not say which kind of damage it has. So for a replica with read errors, the words fit both kinds.
+const char* comparedRangeWords(RangeState state, const Comparison& comparison)
+{
+    const bool failsInA = comparison.copy(CopySide::A).unreadableBytes > 0;
+    const bool failsInB = comparison.copy(CopySide::B).unreadableBytes > 0;
+    if (state == RangeState::DamagedInA && failsInA) {
+        return CORE_TEXT("core", "A cannot be read there");
+    }
+    if (state == RangeState::DamagedInB && failsInB) {
+        return CORE_TEXT("core", "B cannot be read there");
+    }
+    if (state == RangeState::DamagedInBoth && (failsInA || failsInB)) {
+        return CORE_TEXT("core", "neither can be read there");
+    }
+    return differenceWords(state);
+}
+
 /// Draws a range on the strip of each replica that has it. Damage has its colour only on the damaged replica's strip.
 void addRangeToStrips(Sheet& sheet, const ComparedRange& range, const Text& label)
 {
@@ -370,7 +387,7 @@ void addComparedRanges(Sheet& sheet, const Comparison& comparison)
     for (const ComparedRange& range : comparison.ranges) {
         const Text label =
             sentence(range.state == RangeState::SameRecords ? CORE_TEXT("core", "same records in different batches")
-                                                            : differenceWords(range.state));
+                                                            : comparedRangeWords(range.state, comparison));
         table.add({{cell::offset(range.from), cell::offset(range.to), label, cell::count(range.batches[0]),
                     cell::count(range.batches[1]), cell::count(range.bytes[0]), cell::count(range.bytes[1])},
                    range.state == RangeState::OnlyInB ? std::nullopt : std::optional(SheetPlace{range.from}),
@@ -406,11 +423,12 @@ Text spotText(const LogSpot& spot)
     return cell::list(parts);
 }
 
-void addDifferenceFacts(Sheet& sheet, const char* title, const CompareDifference& difference)
+void addDifferenceFacts(Sheet& sheet, const Comparison& comparison, const char* title,
+                        const CompareDifference& difference)
 {
     sheet.facts.push_back(
         cell::fact(title, cell::list({sentence(CORE_TEXT("core", "offset %1"), {cell::offset(difference.offset)}),
-                                      sentence(differenceWords(difference.state))})));
+                                      sentence(comparedRangeWords(difference.state, comparison))})));
     for (const std::size_t side : {0U, 1U}) {
         if (difference.at[side]) {
             sheet.facts.push_back(cell::fact(side == 0 ? CORE_TEXT("core", "At that offset in A")
@@ -533,10 +551,10 @@ Sheet compareAnswer(const Comparison& comparison)
     // `first` is a difference of any kind, such as offsets that only one replica has. `divergence` is where the records
     // or leader epochs conflict, which can be the same place or a later one.
     if (const std::optional<CompareDifference>& first = comparison.first) {
-        addDifferenceFacts(sheet, CORE_TEXT("core", "First difference"), *first);
+        addDifferenceFacts(sheet, comparison, CORE_TEXT("core", "First difference"), *first);
         if (const auto& later = comparison.divergence;
             later && (later->offset != first->offset || later->state != first->state)) {
-            addDifferenceFacts(sheet, CORE_TEXT("core", "Divergence"), *later);
+            addDifferenceFacts(sheet, comparison, CORE_TEXT("core", "Divergence"), *later);
         }
     }
     addComparedRanges(sheet, comparison);

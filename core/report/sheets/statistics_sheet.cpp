@@ -76,6 +76,9 @@ std::vector<SheetFact> statisticsFacts(const PartitionDir& partition, const Part
             CORE_TEXT("core", "%1 with a CRC mismatch, %2 undecodable, %3 outside batches"),
             {cell::count(stats.badCrc), cell::count(stats.undecodableBatches), arg::fileSize(stats.damagedBytes)});
     }
+    if (stats.unreadableBytes > 0) {
+        add(CORE_TEXT("core", "Unreadable batches"), "%1", {arg::fileSize(stats.unreadableBytes)});
+    }
     if (stats.firstOffset) {
         add(CORE_TEXT("core", "Offsets"), CORE_TEXT("core", "%1 to %2"),
             {cell::offset(*stats.firstOffset), cell::offset(*stats.nextOffset + -1)});
@@ -298,7 +301,7 @@ Sheet statisticsAnswer(const PartitionDir& partition, const PartitionStats& stat
                                      stats.logBytes, top)};
         addOutliers(sheet, outliersOf(stats.shapes), std::max(top, kOutlierRows));
     }
-    if (stats.damagedBytes + stats.badCrc + stats.undecodableBatches > 0) {
+    if (stats.damagedBytes + stats.unreadableBytes + stats.badCrc + stats.undecodableBatches > 0) {
         sheet.markIncomplete();
     }
     return sheet;

@@ -55,6 +55,7 @@ void StatisticsSummary::add(const std::string& topic, const PartitionStats& stat
     sum.payloadBytes += stats.payloadBytes;
     // `damagedBytes` are bytes that hold no batch. The other two count batches.
     sum.isCorrupt = sum.isCorrupt || stats.damagedBytes + stats.badCrc + stats.undecodableBatches > 0;
+    sum.hasReadErrors = sum.hasReadErrors || stats.unreadableBytes > 0;
 
     for (std::size_t id = 0; id < stats.byCodec.size(); ++id) {
         // Transaction markers are never compressed, and would make every transactional topic look mixed.
@@ -68,10 +69,18 @@ SheetRow StatisticsSummary::rowOf(const std::string& name, const Topic& topic)
     const SheetCell average =
         topic.records > 0 ? SheetCell(arg::fileSize(topic.payloadBytes / topic.records)) : SheetCell();
     const SheetCell codecs = topic.records > 0 ? SheetCell(codecsInUse(topic.byCodec)) : SheetCell();
-    const SheetCell state = topic.isCorrupt ? SheetCell(sentence(CORE_TEXT("core", "corrupt"))) : SheetCell();
+
+    std::vector<Text> faults;
+    if (topic.isCorrupt) {
+        faults.push_back(sentence(CORE_TEXT("core", "corrupt")));
+    }
+    if (topic.hasReadErrors) {
+        faults.push_back(sentence(CORE_TEXT("core", "unreadable")));
+    }
+    const SheetCell state = !faults.empty() ? SheetCell(cell::list(faults)) : SheetCell();
     return {.cells = {arg::path(name), cell::count(topic.partitions), arg::fileSize(topic.logBytes),
                       cell::count(topic.records), average, cell::ratio(topic.records, topic.batches), codecs, state},
-            .tone = topic.isCorrupt ? SheetTone::Degraded : SheetTone::Plain};
+            .tone = !faults.empty() ? SheetTone::Degraded : SheetTone::Plain};
 }
 
 Sheet StatisticsSummary::answer() const
@@ -83,6 +92,7 @@ Sheet StatisticsSummary::answer() const
         all.logBytes += topic.logBytes;
         all.records += topic.records;
         all.isCorrupt = all.isCorrupt || topic.isCorrupt;
+        all.hasReadErrors = all.hasReadErrors || topic.hasReadErrors;
     }
     std::ranges::stable_sort(names, std::greater<>(),
                              [this](const std::string& name) { return topics_.at(name).logBytes; });
@@ -102,7 +112,7 @@ Sheet StatisticsSummary::answer() const
             all.records, {arg::fileSize(all.logBytes)})},
         .explanation = {sentence(CORE_TEXT("core", "To see the details of one partition, pass its directory."))},
         .tables = {std::move(table)}};
-    if (all.isCorrupt) {
+    if (all.isCorrupt || all.hasReadErrors) {
         sheet.markIncomplete();
     }
     return sheet;

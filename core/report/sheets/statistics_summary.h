@@ -26,6 +26,7 @@ private:
         std::uint64_t payloadBytes = 0;
         decltype(PartitionStats::byCodec) byCodec = {};
         bool isCorrupt = false;
+        bool hasReadErrors = false;
     };
 
     static SheetRow rowOf(const std::string& name, const Topic& topic);

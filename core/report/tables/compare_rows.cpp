@@ -59,6 +59,9 @@ void writeCopy(JsonWriter& json, const Comparison& comparison, const ComparedCop
     json.member("batches", copy.batches);
     json.member("unsound", copy.unsound);
     json.member("damagedBytes", copy.damagedBytes);
+    if (copy.unreadableBytes > 0) {
+        json.member("unreadableBytes", copy.unreadableBytes);
+    }
     json.member("outOfOrder", copy.outOfOrder);
     json.member("logStart", valueOf(copy.logStart));
     json.member("logEnd", valueOf(copy.logEnd));

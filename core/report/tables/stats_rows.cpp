@@ -135,6 +135,9 @@ void writeStats(JsonWriter& json, const PartitionStats& stats, const PartitionDi
     json.member("logBytes", stats.logBytes);
     json.member("indexBytes", indexBytes(partition));
     json.member("damagedBytes", stats.damagedBytes);
+    if (stats.unreadableBytes > 0) {
+        json.member("unreadableBytes", stats.unreadableBytes);
+    }
     json.member("batches", stats.batches);
     json.member("badCrc", stats.badCrc);
     json.member("emptyBatches", stats.emptyBatches);

@@ -251,6 +251,79 @@ private Q_SLOTS:
         QVERIFY(test::CheckAnswer(test::runCli({"check", disk.copy, "--json"})).has("batch-crc-mismatch"));
     }
 
+    void aLostEndAboveTheWatermarkShowsInTheCopy_data()
+    {
+        QTest::addColumn<int>("firstPage");
+        QTest::addColumn<bool>("hasIndexes");
+        QTest::addColumn<QString>("policy");
+        QTest::newRow("indexed") << 5 << true << "delete";
+        QTest::newRow("compacted") << 5 << true << "compact";
+        QTest::newRow("whole segment") << 0 << true << "delete";
+        QTest::newRow("not indexed") << 5 << false << "delete";
+    }
+
+    void aLostEndAboveTheWatermarkShowsInTheCopy()
+    {
+        QFETCH(int, firstPage);
+        QFETCH(bool, hasIndexes);
+        QFETCH(QString, policy);
+        const std::string config = "--config=cleanup.policy=" + policy.toStdString();
+        SectorBench disk;
+        disk.partition.cleanMarker(false).recoveryPoint(3).highWatermark(3).segment().records(3);
+        test::SegmentBuilder& segment = disk.partition.segment();
+        for (int i = 0; i < 5; ++i) {
+            segment.records(2, core::systemPageBytes());
+        }
+        disk.write();
+        if (!hasIndexes) {
+            test::writeFile(disk.file(3, ".index"), {});
+            test::writeFile(disk.file(3, ".timeindex"), {});
+        }
+
+        const PageNumbers pages = pagesBetween(static_cast<std::uint64_t>(firstPage), 11);
+        const test::FailingPages failing(disk.file(3, ".log"), pages);
+        const OffsetNumbers lost = ReadableRest(segment, pages).lost;
+        const std::string said = test::runCli({"salvage", disk.root, "-o", disk.copy, config, "--yes"}).out;
+        QVERIFY2(said.find("from offset " + std::to_string(*lost.begin())) != std::string::npos, said.c_str());
+        QCOMPARE(said.find("no complete batch"), std::string::npos);
+
+        const test::Json ofCopy = test::runCli({"check", disk.copy, config, "--json"}).json();
+        const test::Json& affected = ofCopy.at("verdict").at("affected").at(0);
+        QVERIFY2(affected.at("openEnd") == *lost.begin(), affected.dump().c_str());
+        if (hasIndexes) {
+            QVERIFY(disk.check().evidence("file-read-error").at("lostOffsets") == lost.size());
+            QVERIFY2(affected.at("entries").at(0).at("count") == lost.size(), affected.dump().c_str());
+        }
+    }
+
+    void compareAndStatsCallNothingCorrupt()
+    {
+        SectorBench disk;
+        const auto& segment = disk.partition.segment().records(1).records(1, 3 * core::systemPageBytes()).records(1);
+        disk.write();
+        test::writeFiles(disk.copy, disk.partition.files());
+        const std::string sick = disk.root + "/orders-0";
+        const std::string other = disk.copy + "/orders-0";
+        const auto verify = [&segment](std::vector<std::string> command) {
+            const test::CliRun run = test::runCli(command);
+            QCOMPARE(run.exitCode, kExitOfReadError);
+            const QByteArray text = QByteArray::fromStdString(run.out).toLower().replace("corrupt or could not", "");
+            QVERIFY2(!text.contains("corrupt") && !text.contains("lost"), run.out.c_str());
+
+            command.emplace_back("--json");
+            const std::string member = R"("unreadableBytes":)" + std::to_string(segment.batches().at(1).size);
+            QVERIFY(test::runCli(command).out.find(member) != std::string::npos);
+        };
+
+        const test::FailingPages failing(disk.file(0, ".log"), {1});
+        verify({"stats", sick});
+        verify({"stats", sick, other});
+        verify({"compare", sick, other});
+        verify({"compare", other, sick});
+        const test::FailingPages failingToo(disk.copy + '/' + disk.partition.path(0, ".log"), {1});
+        verify({"compare", sick, other});
+    }
+
     void otherFilesAreRebuiltOrLeftOut()
     {
         SectorBench disk;
