@@ -15,7 +15,8 @@ namespace core {
 
 namespace {
 
-/// Only the partitions whose replicas differ have the timeline that shows their records.
+/// Only the partitions whose replicas differ have the timeline that shows their records. For the others, the hosts'
+/// own lists count, unless the merge has refuted all problems.
 void addRecordsAtRisk(FrontPage& page, const ClusterReport& report)
 {
     std::set<std::string> added;
@@ -24,6 +25,11 @@ void addRecordsAtRisk(FrontPage& page, const ClusterReport& report)
         if (isProblem(finding) && finding.has(Trait::Replicas) && rows != report.timelines.end() &&
             added.insert(finding.dir).second) {
             page.records.push_back(recordsOfComparedRows(finding.dir, rows->second));
+        }
+    }
+    for (const AffectedPartition& ofHost : report.assessment.verdict.affected().partitions) {
+        if (!page.incidents.empty() && !added.contains(ofHost.name)) {
+            page.records.push_back({ofHost});
         }
     }
     std::erase_if(page.records, [](const PartitionRecords& each) { return each.entries.empty(); });

@@ -64,6 +64,7 @@ struct HostResult {
     std::vector<PackedLogDir> logDirs = {};
     std::vector<RecentDeletion> deletions = {};
     FollowUps followUps = {};
+    AffectedRecords affected = {}; // by the host's own files
 };
 
 } // namespace core

@@ -19,6 +19,7 @@
 #include "core/merge/log_dirs_reader.h"
 #include "core/merge/result_findings.h"
 #include "core/merge/stored_follow_ups.h"
+#include "core/offsets/affected_json.h"
 
 namespace core {
 
@@ -278,6 +279,9 @@ private:
         sawVerdict_ = true;
         verdictIsComplete_ = isTrue(verdict["complete"]);
         worstFindingId_ = textOf(verdict["worstFinding"]);
+        if (simdjson::dom::element affected; verdict["affected"].get(affected) == simdjson::SUCCESS) {
+            result_.affected = affectedFromJson(simdjson::minify(affected));
+        }
 
         HostSummary& summary = result_.summary;
         summary.severity = parseSeverity(textOf(verdict["severity"]));
