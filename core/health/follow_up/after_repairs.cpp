@@ -69,6 +69,29 @@ std::vector<JournaledReplica> replicasByGaps(const KnownChange& change, std::siz
     return replicas;
 }
 
+/// The gaps are what the change has really given up, so they count even where its list lacks them.
+std::vector<JournaledReplica> replicasOfChange(const KnownChange& change, std::size_t logDir, ReplicasNow& replicasNow)
+{
+    std::vector<JournaledReplica> byGaps = replicasByGaps(change, logDir, replicasNow);
+    if (change.memory == nullptr) {
+        return byGaps;
+    }
+
+    std::vector<JournaledReplica> replicas = replicasByMemory(change);
+    const std::size_t remembered = replicas.size();
+    const auto nameOf = [](const JournaledReplica& each) -> const std::string& { return each.records.name; };
+    for (JournaledReplica& ofGaps : byGaps) {
+        const auto same = std::ranges::equal_range(std::span(replicas).first(remembered), nameOf(ofGaps), {}, nameOf);
+        if (same.empty()) {
+            replicas.push_back(std::move(ofGaps));
+        } else {
+            const AffectedEntry& gaps = ofGaps.records.entries.front();
+            same.front().records.add(gaps.within(gaps.offsets - same.front().records.offsets()));
+        }
+    }
+    return replicas;
+}
+
 /// The later journal knows better what became of the records that both name.
 void supersedeEntries(JournaledReplica& earlier, JournaledReplica& later)
 {
@@ -155,8 +178,7 @@ JournaledFollowUps followUpsOfRepairs(const Case& subject, std::size_t logDir, R
         if (change.state != KnownChange::State::Finished || isOnlyPlanned) {
             continue;
         }
-        std::vector<JournaledReplica> journaled =
-            change.memory != nullptr ? replicasByMemory(change) : replicasByGaps(change, logDir, replicas);
+        std::vector<JournaledReplica> journaled = replicasOfChange(change, logDir, replicas);
         PastRepair repair = pastRepairOf(change, journaled);
         doneBy[&change] = repair.done;
         if (!changed.onlyDirs() || std::ranges::any_of(change.dirs, isInView)) {

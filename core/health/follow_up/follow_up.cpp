@@ -59,7 +59,7 @@ Aftermath aftermathOf(const AffectedEntry& entry)
         return Aftermath::MaybeReadThoughAborted;
     case StateAfter::Removed:
     case StateAfter::RemovedButExportable:
-        return loss;
+        return Aftermath::Lost;
     case StateAfter::NeedsReplicaOrBackup:
         return loss == Aftermath::Lost ? Aftermath::LostOnThisReplica : loss;
     default:

@@ -45,12 +45,17 @@ OffsetSet returnedOffsets(const ReplicaNow& now, const std::optional<LogCut>& cu
     return present.below(cut->at) | OffsetSet({{cut->at, endOfReturnedRecords(now, *cut)}});
 }
 
-/// A lost beginning lies below the log start offset at once, so retention must have gone beyond it.
+/// A lost beginning ends at the log start offset at once, so retention must have gone beyond it. Unlike a gap, it had
+/// no record before it, whose time the entry would have.
 OffsetSet expiredOffsets(const AffectedEntry& entry, Offset logStart)
 {
+    const auto isDatedByEarlierRecord = [](const DatedSpan& dated) { return dated.first && !dated.isOwn; };
+    const bool mayBeLostBeginning =
+        !endsIntact(entry.after) && (entry.written.empty() || !isDatedByEarlierRecord(entry.written.front()));
+
     std::vector<OffsetSpan> spans;
     std::ranges::copy_if(entry.offsets.spans(), std::back_inserter(spans), [&](const OffsetSpan& span) {
-        return endsIntact(entry.after) ? span.to <= logStart : span.to < logStart;
+        return mayBeLostBeginning ? span.to < logStart : span.to <= logStart;
     });
     return OffsetSet(std::move(spans));
 }

@@ -17,9 +17,23 @@ namespace {
 constexpr std::size_t kMostFollowUpsOnFront = 4;
 constexpr std::size_t kMostFollowUpRangesOnFront = 4;
 
+/// Lost and intact records are told apart, since each have their own times, groups and advice.
 std::vector<FollowUp> followUpsIn(const Assessment& assessment)
 {
-    return assessment.followUps != nullptr ? countedOnce(assessment.followUps->open) : std::vector<FollowUp>();
+    if (assessment.followUps == nullptr) {
+        return {};
+    }
+    std::vector<FollowUp> parts;
+    for (FollowUp& lost : countedOnce(assessment.followUps->open)) {
+        FollowUp intact = lost;
+        intact.records.openEnd.reset();
+        std::erase_if(intact.records.entries, [](const AffectedEntry& each) { return !endsIntact(each.after); });
+        std::erase_if(lost.records.entries, [](const AffectedEntry& each) { return endsIntact(each.after); });
+        parts.push_back(std::move(lost));
+        parts.push_back(std::move(intact));
+    }
+    std::erase_if(parts, [](const FollowUp& each) { return each.records.entries.empty() && !each.records.openEnd; });
+    return parts;
 }
 
 /// One span of time for all entries. A side stays open unless each entry has it.

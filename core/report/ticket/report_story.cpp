@@ -63,7 +63,7 @@ public:
         // `beforeRepair` is the verdict on the files before the last repair, and has a severity if they had a problem.
         // It shows the repairs that change no records, such as a rebuilt index.
         // Of a repair on another host there is only the journal.
-        const bool wasRepairedElsewhere = files_ > 0 && !report_.input->diskPath();
+        const bool wasRepairedElsewhere = !files_.empty() && !report_.input->diskPath();
         const bool repaired = isOfCopy_ || !replicas_.empty() || wasRepairedElsewhere || remembersProblem_ ||
                               (report_.beforeRepair && report_.beforeRepair->severity);
         addRecords();
@@ -138,7 +138,9 @@ private:
         if (logDir == report_.logDirs.end()) {
             return;
         }
-        files_ += repair.steps.size();
+        for (const JournalStep& step : repair.steps) {
+            files_.insert(joinPath(repair.rootPath, step.path));
+        }
         remembersProblem_ = remembersProblem_ || (repair.memory != nullptr && !repair.memory->problems.empty());
         for (const JournalDir& dir : repair.dirs) {
             if (repair.memory != nullptr && repair.memory->find(dir.path) != nullptr) {
@@ -473,11 +475,10 @@ private:
 
         // A repair that neither recovered nor gave up records, such as a rebuilt index, is told by its files.
         if (page_.done.empty()) {
-            page_.done.push_back({OffsetState::Readable,
-                                  {{CORE_TEXT_N("core", "%n files were repaired."), "%n file was repaired."},
-                                   {},
-                                   static_cast<std::int64_t>(files_)},
-                                  sentence(CORE_TEXT("core", "The originals are in the backup."))});
+            page_.done.push_back(
+                {OffsetState::Readable,
+                 {{CORE_TEXT_N("core", "%n files were repaired."), "%n file was repaired."}, {}, std::ssize(files_)},
+                 sentence(CORE_TEXT("core", "The originals are in the backup."))});
         }
         if (report_.verdict.problem.rating == Rating::Healthy) {
             page_.done.push_back({OffsetState::Readable, sentence(CORE_TEXT("core", "The files were checked again.")),
@@ -586,7 +587,7 @@ private:
     std::vector<DamagedRecords> damaged_ = damagedRanges(report_.assessment->accounts);
     std::map<Key, RepairedReplica> replicas_;
     std::vector<DamagedRecords> givenUp_; // and still lost
-    std::size_t files_ = 0;               // that the repairs changed
+    std::set<std::string> files_;         // that the repairs changed
     bool remembersProblem_ = false;       // a journal names the findings that it was made for
     std::set<std::string> remembered_;    // the changed partitions that had affected records
 };

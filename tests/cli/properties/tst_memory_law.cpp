@@ -1,4 +1,4 @@
-// After the printed repairs, the report still names the offsets that it called lost, or at risk from a wrong index.
+// After the printed repairs, the report still names the offsets that it called lost, skipped or misindexed.
 // This reads prose, so each case must also break the law once its journals are taken away.
 
 #include <QTest>
@@ -31,7 +31,7 @@ core::OffsetSet offsetsToRemember(const QString& report)
     static const QRegularExpression row(
         QStringLiteral("\n- \\*\\*([^\n]+)\n  - Offsets:(.*?)\n  - (?:After|Result)([^\n]*)"),
         QRegularExpression::DotMatchesEverythingOption);
-    static const QRegularExpression lost(QStringLiteral("[Ll]ost|Removed|exported"));
+    static const QRegularExpression lost(QStringLiteral("[Ll]ost|Removed|exported|skipped"));
     core::OffsetSet offsets;
     for (const QRegularExpressionMatch& match : row.globalMatch(report)) {
         if (match.captured(1).contains(u"wrong index") || match.captured(3).contains(lost)) {
@@ -56,7 +56,7 @@ private Q_SLOTS:
         QTest::addColumn<QString>("name");
         Sample sample(2);
         for (const char* const name :
-             {"account/index-faults", "ticket/repair-exits-zero", "outages/zero-tail-saved", "ticket/zero-page"}) {
+             {"account/index-faults", "account/base-offset", "outages/zero-tail-saved", "ticket/zero-page"}) {
             if (!sample.skips()) {
                 QTest::newRow(name) << name;
             }

@@ -86,7 +86,7 @@ void writeLogWithoutSecondSegment(int segments, const std::string& topicId = "p6
     PartitionBuilder log;
     log.topicId(topicId);
     for (int i = 0; i < segments; ++i) {
-        log.segment().records(50, 100).records(50, 100);
+        log.segment().timestamps(1'700'000'000'000 + std::int64_t{i} * 100, 1).records(50, 100).records(50, 100);
     }
     FileMap files = log.files();
     files.erase(log.path(100, ".log"));
@@ -147,6 +147,15 @@ private Q_SLOTS:
         QCOMPARE(followUpsOf("check data/orders-0"), "");
     }
 
+    void retentionEndsThatOfALostSegment()
+    {
+        const StepBench bench;
+        writeLogWithoutSecondSegment(3);
+        journalOfRun("repair data --accept-loss");
+        writeFile("data/log-start-offset-checkpoint", ofText("0\n1\norders 0 200\n"));
+        QCOMPARE(followUpsOf("check data"), "");
+    }
+
     void theSameFaultCountsOnce()
     {
         const RebuiltDemo demo;
@@ -168,6 +177,15 @@ private Q_SLOTS:
         QCOMPARE(collectData("-j state/seglens"), 0);
         QCOMPARE(followUpsOf("check sent.tgz"), "");
         QCOMPARE(StepBench::run("undo --yes " + demo.journal).exitCode, 0);
+    }
+
+    void mergedResultsListTheRecordsBeforeARepair()
+    {
+        const StepBench bench;
+        copyTree(sourceDir() + "/resources/demo", "data");
+        writeFile("kafka-1.jsonl", ofText(StepBench::run("check data --jsonl").out));
+        StepBench::run("report --from kafka-1.jsonl -o merged.md");
+        QVERIFY(mentions(asText(readFile("merged.md")), "1981–2294"));
     }
 
     void mergedResultsSayWhatWasRepaired()
