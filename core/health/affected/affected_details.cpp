@@ -67,7 +67,7 @@ private:
     DatedSpan timesOf(OffsetSpan span, const AffectedEntry& entry)
     {
         DatedSpan dated{span};
-        if (entry.state != RecordState::GivenUp && entry.state != RecordState::Undecodable) {
+        if (!isLost(entry.state) && entry.state != RecordState::Undecodable) {
             dated.first = timeFrom(span.from, entry);
             dated.last = timeOfLastIn(span, entry);
             dated.isOwn = dated.first && dated.last;
@@ -82,6 +82,7 @@ private:
         }
         dated.first = dated.first ? dated.first : timeOfLastIn({Offset{}, span.from}, entry);
         dated.last = dated.last ? dated.last : timeFrom(span.to, entry);
+        dated.last = dated.last ? dated.last : timeOfLastIn(span, entry);
         return dated;
     }
 

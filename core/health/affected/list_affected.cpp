@@ -15,6 +15,7 @@
 #include "core/health/affected/finding_offsets.h"
 #include "core/health/affected/lost_entries.h"
 #include "core/health/affected/start_discard.h"
+#include "core/health/catalogue/named_facts.h"
 #include "core/health/replicas/surveyed_partition.h"
 #include "core/io/path.h"
 
@@ -184,7 +185,7 @@ private:
         }
         for (const Finding* const problem : evidence_.problems) {
             if (problem->segment && !proven.contains(*problem->segment) &&
-                problem->has(Trait::CorruptLog | Trait::WrongCrc)) {
+                (problem->has(Trait::CorruptLog | Trait::WrongCrc) || endBeforeRepeatedOffsets(*problem))) {
                 basesByLogDir[problem->logDir].erase(*problem->segment);
             }
         }

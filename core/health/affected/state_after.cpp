@@ -41,12 +41,18 @@ StateAfter stateAfterRebuild(const AffectedEntry& entry, const PartitionEvidence
     return anyIndex(FetchEffect::Kind::ShowsAborted) ? StateAfter::MayHaveBeenRead : StateAfter::Saved;
 }
 
-OffsetSet offsetsThatFetchesSkip(const PartitionEvidence& evidence)
+bool goesUnnoticed(const FetchEffect& effect)
+{
+    return effect.missesRecords() || effect.kind == FetchEffect::Kind::MissedByTime ||
+           effect.kind == FetchEffect::Kind::ShowsAborted;
+}
+
+OffsetSet offsetsOfEffects(const PartitionEvidence& evidence, const std::function<bool(const FetchEffect&)>& counts)
 {
     std::vector<OffsetSpan> spans;
     for (const Finding* const problem : evidence.problems) {
         for (const FetchEffect& effect : simulatedEffectsOf(*problem)) {
-            if (effect.missesRecords()) {
+            if (counts(effect)) {
                 spans.push_back({effect.from, effect.endOfRecords()});
             }
         }
@@ -65,14 +71,24 @@ public:
     {
         std::vector<OffsetSpan> lost;
         std::vector<OffsetSpan> replaced;
+        std::vector<OffsetSpan> removedEverywhere;
+        std::map<std::pair<Offset, Offset>, std::size_t> announcements;
         for (const LostRange& range : after.announced) {
             lost.push_back({range.from, range.to});
-            removesRepeats_ = removesRepeats_ || (range.records > 0 && range.bytes > 0);
+            const std::size_t replicas = ++announcements[{range.from, range.to}];
+            if (range.bytes > 0 && checked_ != nullptr && replicas == checked_->replicas.size()) {
+                removedEverywhere.push_back(lost.back());
+            }
+            if (range.bytes > 0 && replicas == 1 && std::cmp_greater(range.records, lost.back().size())) {
+                repeats_.add({.count = static_cast<std::int64_t>(range.records) - lost.back().size()});
+            }
             // A restore replaces the whole end of a diverged log, and counts its records instead of their offsets.
             if (range.records > 0 && range.bytes == 0) {
                 replaced.push_back({range.from, Offset{INT64_MAX}});
             }
         }
+        // An account shows no gap inside a compacted log, or between compressed messages that were not decoded.
+        held_ = held_ - OffsetSet(std::move(removedEverywhere));
         announced_ = OffsetSet(std::move(lost));
         replaced_ = OffsetSet(std::move(replaced));
     }
@@ -88,6 +104,7 @@ public:
             }
         }
         addRemovedRecords(unlisted);
+        add({.state = RecordState::Intact, .count = repeats_.count}, StateAfter::Removed);
 
         // A copy that reaches further than any file had shown has the end that the crash destroyed.
         const auto staysDestroyed = [](const AffectedEntry& each) {
@@ -103,7 +120,8 @@ private:
     void add(AffectedEntry entry, StateAfter after)
     {
         const bool wasSkipped =
-            after == StateAfter::Saved && !commonOffsets(entry.offsets, offsetsThatFetchesSkip(before_)).empty();
+            after == StateAfter::Saved &&
+            !commonOffsets(entry.offsets, offsetsOfEffects(before_, &FetchEffect::missesRecords)).empty();
         entry.after = wasSkipped ? StateAfter::SavedAfterSkip : after;
         partition_.add(std::move(entry));
     }
@@ -124,10 +142,11 @@ private:
     void divide(AffectedEntry entry)
     {
         // Records beyond the number of offsets are those of batches that repeat earlier offsets.
-        if (entry.state == RecordState::Discardable && entry.hasUnknownOffsets() && removesRepeats_) {
+        if (entry.state == RecordState::Discardable && entry.hasUnknownOffsets() && repeats_.count > 0) {
             const std::int64_t offsets = std::max<std::int64_t>(entry.offsets.size(), 0);
             add({.state = entry.state, .count = entry.count - offsets, .bound = entry.bound}, StateAfter::Removed);
             entry.count = offsets;
+            repeats_ = {};
         }
         add(entry.take(entry.isOfDivergedLog ? announced_ | replaced_ : announced_ - held_), StateAfter::Removed);
         if (!after_.isRepaired(entry.state) || (checked_ != nullptr && staysAsAWhole(entry))) {
@@ -139,6 +158,10 @@ private:
             const AffectedEntry staying = entry.take(offsetsThatStay(entry));
             add(staying, after_.otherwise(staying));
             add(entry.take(entry.offsets - checked_->onAnyReplica(isAccountedFor)), StateAfter::Removed);
+        }
+        // A fetch that fails or stalls has passed over nothing.
+        if (entry.state == RecordState::Misindexed && entry.count == entry.offsets.size()) {
+            add(entry.take(entry.offsets - offsetsOfEffects(before_, goesUnnoticed)), StateAfter::Saved);
         }
         add(entry, entry.state == RecordState::Misindexed ? stateAfterRebuild(entry, before_) : StateAfter::Saved);
     }
@@ -241,7 +264,7 @@ private:
     OffsetSet held_; // by some replica afterwards
     OffsetSet announced_;
     OffsetSet replaced_;
-    bool removesRepeats_ = false;
+    AffectedTotal repeats_; // the removed records that repeat earlier offsets, until an entry has them
 };
 
 } // namespace

@@ -75,6 +75,9 @@ private Q_SLOTS:
         copyLogDir("double-compressed");
         QVERIFY(test::mentions(StepBench::run("check data").out, "--only-offsets 200-200,441-441"));
         QCOMPARE(listOf("data").at(0).at("entries").at(0).at("state"), "undecodable");
+
+        QCOMPARE(StepBench::run("repair data --accept-loss --yes").exitCode, 0);
+        QVERIFY(test::mentions(StepBench::run("check data --now 2027-01-03").out, "FOLLOW-UP"));
     }
 
     /// Seven batches have offset 3, and none has a higher one.
@@ -83,6 +86,7 @@ private Q_SLOTS:
         const StepBench bench;
         copyLogDir("index-write-fault");
         QVERIFY(test::mentions(StepBench::run("check data").out, "--only-offsets repeats=6"));
+        QCOMPARE(listOf("data").at(0).at("entries").at(0).at("count"), 6);
 
         const std::string repair = "repair data --accept-loss --dry-run --only-offsets ";
         QCOMPARE(StepBench::run(repair + "repeats=6").exitCode, 0);
