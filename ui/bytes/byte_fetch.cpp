@@ -4,6 +4,7 @@
 
 #include <algorithm>
 
+#include "core/io/unreadable_pages.h"
 #include "core/segment/damage_parts.h"
 #include "ui/look/words.h"
 
@@ -49,6 +50,9 @@ void addDamage(std::vector<FoundRange>& found, const BatchIndex& index)
         if (range.isText) { // a named range is folded, but text is there to be read
             continue;
         }
+        if (range.kind == core::DamageKind::Unreadable) { // the file tells which of its bytes are
+            continue;
+        }
         for (const core::DamagePart& part : core::damageParts(range)) {
             if (part.kind == core::DamagePart::Kind::Broken && part.length > kShortestRun) {
                 // The header stays in sight: it tells what the batch was.
@@ -64,7 +68,18 @@ void addDamage(std::vector<FoundRange>& found, const BatchIndex& index)
                                    [words = part.words](const QString&) { return localized(words); }));
         }
     }
-    std::ranges::sort(found, {}, [](const FoundRange& each) { return each.range.from; });
+}
+
+void addUnreadable(std::vector<FoundRange>& found, const core::FileContent& file)
+{
+    // A page can have failed since the batches were listed.
+    std::erase_if(found,
+                  [&file](const FoundRange& each) { return file.hasUnreadable({each.range.from, each.range.end()}); });
+    for (const core::ByteSpan span : file.unreadableIn({0, file.size()})) {
+        found.push_back(placed({span.from, span.size(), HexRangeKind::Unreadable}, [](const QString& bytes) {
+            return ByteRangeWords::tr("%1 bytes that the disk fails to read").arg(bytes);
+        }));
+    }
 }
 
 /// Puts runs between the ranges that are there.
@@ -104,6 +119,16 @@ core::Bytes ByteSource::bytes() const
     return file != nullptr ? file->content.bytes() : core::Bytes{};
 }
 
+core::Result<core::Bytes> ByteSource::read(const ByteSpan& span) const
+{
+    const core::Bytes rest = bytes().subspan(std::min<std::uint64_t>(span.from, bytes().size()));
+    const core::Bytes part = rest.first(std::min<std::uint64_t>(span.length, rest.size()));
+    if (!isStream() && file != nullptr && core::failsToRead(file->content, {span.from, span.from + part.size()})) {
+        return core::makeError(core::Errc::Io, CORE_TEXT("core", "the disk fails to read some of these bytes"), {});
+    }
+    return part;
+}
+
 core::Result<std::vector<BytePage>> readPages(const ByteSource& source, std::shared_ptr<const BatchIndex> index,
                                               const std::vector<std::uint64_t>& numbers,
                                               const core::RunContext& context)
@@ -130,6 +155,7 @@ core::Result<std::vector<BytePage>> readPages(const ByteSource& source, std::sha
                 return leaves.error();
             }
             page.leaves = std::move(leaves).value();
+            page.unreadable = source.file->content.unreadableIn({page.from, to});
         }
         pages.push_back(std::move(page));
     }
@@ -148,6 +174,10 @@ core::Result<std::vector<FoundRange>> findRanges(const ByteSource& source, std::
     if (!runs) {
         return runs.error();
     }
+    if (!source.isStream()) { // the search for runs has touched every page
+        addUnreadable(found, source.file->content);
+    }
+    std::ranges::sort(found, {}, [](const FoundRange& each) { return each.range.from; });
     addRuns(found, runs.value(), source);
     return found;
 }

@@ -22,6 +22,8 @@ struct ByteSource {
     std::shared_ptr<const core::RecordStream> stream; // not null: its decompressed bytes
     bool isStream() const { return stream != nullptr; }
     core::Bytes bytes() const;
+    /// For a job. It fails if the disk cannot read all of them, so that nobody gets zeros in their place.
+    core::Result<core::Bytes> read(const ByteSpan& span) const;
     friend bool operator==(const ByteSource&, const ByteSource&) = default;
 };
 
@@ -34,7 +36,7 @@ struct FoundRange {
     std::function<QString()> title; // for the GUI thread, which knows the language
 };
 
-/// Damaged ranges and long runs of equal bytes: in order, not overlapping.
+/// Damaged or unreadable ranges and long runs of equal bytes: in order, not overlapping.
 core::Result<std::vector<FoundRange>> findRanges(const ByteSource& source, std::shared_ptr<const BatchIndex> index,
                                                  const core::RunContext& context);
 

@@ -284,8 +284,8 @@ void ByteRowsPage::copy(CopyForm form)
     const Unit& unit = unit_.unit();
     const Selection& place = unit.place;
     if (unit.file != nullptr && (!place.decompressed || unit.stream != nullptr)) {
-        copyBytes(context_.document, this, {unit.file, place.decompressed ? unit.stream : nullptr},
-                  {place.pos, place.length}, form);
+        copyBytes(context_, this, {unit.file, place.decompressed ? unit.stream : nullptr}, {place.pos, place.length},
+                  form);
     }
 }
 

@@ -89,6 +89,11 @@ Look lookOfCorruption()
     return lookOf(core::Harm::Corrupt);
 }
 
+Look lookOfFault(const core::ByteBlock& block)
+{
+    return block.isInReadError ? lookOf(core::Harm::Unreadable) : lookOfCorruption();
+}
+
 bool isHeading(const core::ByteBlock& block)
 {
     return block.id.kind == BlockKind::Fault || block.id.kind == BlockKind::Segment;
@@ -252,6 +257,8 @@ void ByteRowsPainter::paint(QPainter& painter, const ByteLine& line, int top, co
 
     if (block.id.kind == BlockKind::Run) {
         paintFoldedRun(painter, line, row);
+    } else if (block.id.kind == BlockKind::Unreadable) {
+        paintHarm(painter, cellsRect(0, shape_.bytes, row), core::Harm::Unreadable);
     } else {
         paintBytes(painter, line, row, marks);
     }
@@ -264,7 +271,7 @@ void ByteRowsPainter::paintGround(QPainter& painter, const ByteLine& line, const
 {
     const core::ByteBlock& block = *line.block;
     if (block.id.kind == BlockKind::Fault) {
-        painter.fillRect(row, tints_.background(lookOfCorruption()));
+        painter.fillRect(row, tints_.background(lookOfFault(block)));
     } else if (marks.isCurrent) {
         painter.fillRect(row, tints_.color(Tint::Hover));
     } else if (block.id.kind == BlockKind::Batch || block.id.kind == BlockKind::Segment) {
@@ -275,7 +282,7 @@ void ByteRowsPainter::paintGround(QPainter& painter, const ByteLine& line, const
     }
 
     if (marks.isCurrent || block.isInFault) {
-        const QColor bar = marks.isCurrent ? tints_.color(Tint::Accent) : tints_.foreground(lookOfCorruption());
+        const QColor bar = marks.isCurrent ? tints_.color(Tint::Accent) : tints_.foreground(lookOfFault(block));
         painter.fillRect(QRect(0, row.top(), scaled(kFaultBarWidth), row.height()), bar);
     }
 }
@@ -288,7 +295,7 @@ void ByteRowsPainter::paintHeading(QPainter& painter, const ByteLine& line, cons
     if (block.id.kind == BlockKind::Fault) {
         const int size = scaled(16);
         painter.drawPixmap(words.left(), row.center().y() - size / 2 + 1,
-                           glyph(lookOfCorruption(), size, painter.device()->devicePixelRatioF()));
+                           glyph(lookOfFault(block), size, painter.device()->devicePixelRatioF()));
         words.setLeft(words.left() + size + scaled(10));
     }
     words = drawWords(painter, words, localized(block.title) + localized(block.headline), bold(bodyFont()),
@@ -459,8 +466,10 @@ void ByteRowsPainter::paintTitle(QPainter& painter, const ByteLine& line, const 
         return;
     }
 
-    drawChevron(&painter, QPointF(titleLeft_ - scaled(11), row.center().y() + 1),
-                block.isOpen ? Qt::DownArrow : Qt::RightArrow, tints_.color(Tint::Text2), scaled(3));
+    if (block.id.kind != BlockKind::Unreadable) {
+        drawChevron(&painter, QPointF(titleLeft_ - scaled(11), row.center().y() + 1),
+                    block.isOpen ? Qt::DownArrow : Qt::RightArrow, tints_.color(Tint::Text2), scaled(3));
+    }
     if (block.isMatch) {
         fillBlunted(painter,
                     QRect(area.left() - 3, row.top() + 3, std::min(titleWidth, area.width()) + 6, row.height() - 6),
@@ -515,7 +524,7 @@ void ByteRowsPainter::paintDecoded(QPainter& painter, const ByteLine& line, cons
 
     if (line.isLast()) {
         rest =
-            drawWords(painter, rest, localized(block.headline), bold(textFont_), tints_.foreground(lookOfCorruption()));
+            drawWords(painter, rest, localized(block.headline), bold(textFont_), tints_.foreground(lookOfFault(block)));
         rest = drawWords(painter, rest, localized(block.loss), textFont_, tints_.foreground(Look::Loss));
         drawWords(painter, rest, localized(block.note), textFont_, tints_.color(Tint::Text2));
     }

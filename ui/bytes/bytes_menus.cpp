@@ -75,7 +75,8 @@ bool canCopy(const ByteSource& source, ByteSpan span)
 void addSaveBytes(QMenu& menu, const ViewContext& context, QWidget* panel, const ByteSource& source, ByteSpan span)
 {
     const FileSource bytes = [source, span](const FileWriter& write, const core::RunContext&) {
-        return write(source.bytes().subspan(span.from, span.length));
+        const core::Result<core::Bytes> read = source.read(span);
+        return read ? write(read.value()) : read.error();
     };
     QAction* const action = menu.addAction(BytesPanel::tr("Save These Bytes…"), panel, [=] {
         askToSaveBytes(context, panel, QStringLiteral("bytes-%1.bin").arg(span.from), bytes);
@@ -103,8 +104,8 @@ void BytesPanel::showMenu(const QPoint& position)
     menu->addSeparator();
     // In a search, the prefix "x:" means that hex digits follow.
     QAction* const search = menu->addAction(tr("Find These Bytes in Records"), this, [this, source = source_, span] {
-        context_.pages.find(QStringLiteral("x:") +
-                            copiedBytes(source.bytes().subspan(span.from, span.length), CopyForm::Hex).simplified());
+        useBytes(context_, this, source, span, CopyForm::Hex,
+                 [this](const QString& hex) { context_.pages.find(QStringLiteral("x:") + hex.simplified()); });
     });
     search->setEnabled(span.length <= kMaxSearchedBytes && context_.document.partition() != nullptr);
 
@@ -159,9 +160,8 @@ void FieldsPanel::fillMenu(QMenu* menu, const QModelIndex& index)
     const ByteSource source = sourceOfRow(unit_.unit(), row);
     for (const auto& [title, form] :
          {std::pair(tr("Copy as Hex"), CopyForm::Hex), std::pair(tr("Copy as Text"), CopyForm::Text)}) {
-        QAction* const action = menu->addAction(title, this, [this, source, span = row.span, as = form] {
-            copyBytes(context_.document, this, source, span, as);
-        });
+        QAction* const action = menu->addAction(
+            title, this, [this, source, span = row.span, as = form] { copyBytes(context_, this, source, span, as); });
         action->setEnabled(canCopy(source, row.span));
     }
     addSaveBytes(*menu, context_, this, source, row.span);
@@ -195,7 +195,7 @@ void FieldsPanel::copy()
     }
     const ByteSource source = sourceOfRow(unit_.unit(), *row);
     if ((row->content != nullptr || row->payload != nullptr) && canCopy(source, row->span)) {
-        copyBytes(context_.document, this, source, row->span, CopyForm::Text);
+        copyBytes(context_, this, source, row->span, CopyForm::Text);
         return;
     }
     copyText(current.siblingAtColumn(FieldTreeModel::Value).data().toString());

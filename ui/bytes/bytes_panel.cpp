@@ -599,7 +599,7 @@ const HexRange* BytesPanel::unparsed(int direction) const
 
 void BytesPanel::copy(CopyForm form)
 {
-    copyBytes(context_.document, this, source_, hex_->marks().selected, form);
+    copyBytes(context_, this, source_, hex_->marks().selected, form);
     if (hex_->marks().selected.length > kMostCopied) {
         fetchFailure_ = tr("Only the first %1 were copied.").arg(formatBytes(kMostCopied));
         showNote();

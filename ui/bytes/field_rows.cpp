@@ -179,7 +179,10 @@ std::optional<Look> faultOfStored(const Unit& unit, const Document& document)
     if (const FileMark* const marked = markAt(marks, root.pos, root.length)) {
         return marked->look;
     }
-    const bool isBroken = unit.damage || root.damaged || std::ranges::any_of(root.children, &core::Field::damaged);
+    if (unit.damage) {
+        return lookOf(harmOfDamage(*unit.damage));
+    }
+    const bool isBroken = root.damaged || std::ranges::any_of(root.children, &core::Field::damaged);
     return isBroken ? std::optional(lookOf(core::Harm::Corrupt)) : std::nullopt;
 }
 
@@ -226,7 +229,11 @@ FieldRow batchRow(const Unit& unit, const core::BatchHeader& batch, const Docume
 /// The row of a unit that is no batch, but for example an index entry or corrupt data.
 FieldRow otherUnitRow(const Unit& unit, const Document& document)
 {
-    FieldRow root = rowOfField(*unit.stored, unit.stored->pos);
+    // The root of a damaged range says that it holds no batch, which nobody knows of unreadable bytes.
+    const bool isUnreadable = unit.damage && unit.damage->kind == core::DamageKind::Unreadable;
+    const core::Field& top =
+        isUnreadable && unit.stored->children.size() == 1 ? unit.stored->children.front() : *unit.stored;
+    FieldRow root = rowOfField(top, top.pos);
     root.isOpenAtFirst = unit.content == nullptr;
     if (unit.damage) {
         root.look = faultOfStored(unit, document);

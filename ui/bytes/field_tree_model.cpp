@@ -6,6 +6,7 @@
 #include <QPixmap>
 
 #include "core/schema/value_tree.h"
+#include "core/segment/damage_parts.h"
 #include "ui/document/record_content.h"
 #include "ui/look/elided_label.h"
 #include "ui/look/field_text.h"
@@ -297,7 +298,9 @@ QVariant FieldTreeModel::valueColour(const FieldRow& row) const
 {
     const Tints tints = Tints::current();
     if ((row.field != nullptr && row.field->damaged) || (row.children.empty() && !row.look && faultOf(row))) {
-        return tints.foreground(lookOf(core::Harm::Corrupt));
+        const bool isUnreadable =
+            row.field != nullptr && row.field->spec == &core::partSpec(core::DamagePart::Kind::Unreadable);
+        return tints.foreground(lookOf(isUnreadable ? core::Harm::Unreadable : core::Harm::Corrupt));
     }
     if (row.content != nullptr && row.content->kind == core::ValueField::Kind::String) {
         return tints.foreground(Look::Ok);

@@ -21,6 +21,13 @@ std::optional<std::byte> HexCache::byteAt(std::uint64_t pos)
     return found->bytes[pos - found->from];
 }
 
+bool HexCache::isUnreadable(std::uint64_t pos)
+{
+    const BytePage* const found = page(pos);
+    const auto holdsIt = [pos](core::ByteSpan span) { return span.overlaps({pos, pos + 1}); };
+    return found != nullptr && std::ranges::any_of(found->unreadable, holdsIt);
+}
+
 const core::FieldLeaf* HexCache::leafAt(std::uint64_t pos)
 {
     const BytePage* const found = page(pos);

@@ -27,6 +27,7 @@ struct BytePage {
     std::uint64_t from = 0; // a multiple of HexCache::kPageBytes
     std::vector<std::byte> bytes;
     std::vector<core::FieldLeaf> leaves; // those that touch the page, in order
+    std::vector<core::ByteSpan> unreadable = {}; // their `bytes` mean nothing
 };
 
 class HexCache : public QObject {
@@ -44,6 +45,7 @@ public:
     /// Null while the page is not here. Nothing is asked for.
     const BytePage* page(std::uint64_t pos) { return pages_.object(pos / kPageBytes); }
     std::optional<std::byte> byteAt(std::uint64_t pos);
+    bool isUnreadable(std::uint64_t pos);
     /// The innermost field that holds the byte, when its page is here.
     const core::FieldLeaf* leafAt(std::uint64_t pos);
 

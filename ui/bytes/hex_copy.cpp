@@ -5,6 +5,7 @@
 
 #include "ui/look/payload_text.h"
 #include "ui/look/widgets.h"
+#include "ui/look/words.h"
 
 namespace ui {
 
@@ -27,17 +28,30 @@ QString copiedBytes(core::Bytes bytes, CopyForm form)
                                        .arg(lines.join(u""));
 }
 
-void copyBytes(Document& document, QObject* owner, const ByteSource& source, const ByteSpan& span, CopyForm form)
+void copyBytes(const ViewContext& context, QObject* owner, const ByteSource& source, const ByteSpan& span,
+               CopyForm form)
 {
-    document.run<QString>(
+    useBytes(context, owner, source, span, form, copyText);
+}
+
+void useBytes(const ViewContext& context, QObject* owner, const ByteSource& source, const ByteSpan& span, CopyForm form,
+              const std::function<void(const QString&)>& use)
+{
+    context.document.run<QString>(
         owner, QStringLiteral("copy"), QCoreApplication::translate("ui::BytesPanel", "Copying bytes"),
-        [source, span, form](const core::RunContext&) {
-            const core::Bytes rest = source.bytes().subspan(std::min<std::uint64_t>(span.from, source.bytes().size()));
-            return copiedBytes(rest.first(std::min<std::uint64_t>({span.length, kMostCopied, rest.size()})), form);
+        [source, span, form](const core::RunContext&) -> core::Result<QString> {
+            const core::Result<core::Bytes> bytes = source.read({span.from, std::min(span.length, kMostCopied)});
+            if (!bytes) {
+                return bytes.error();
+            }
+            return copiedBytes(bytes.value(), form);
         },
-        [](const core::Result<QString>& text) {
+        [pages = &context.pages, use](const core::Result<QString>& text) {
             if (text) {
-                copyText(text.value());
+                use(text.value());
+            } else {
+                emit pages->notified(QCoreApplication::translate("ui::BytesPanel", "Nothing was copied: %1.")
+                                         .arg(localized(text.error().message())));
             }
         });
 }

@@ -12,7 +12,7 @@
 
 namespace ui {
 
-enum class HexRangeKind : std::uint8_t { Damaged, Unparsed, Equal };
+enum class HexRangeKind : std::uint8_t { Damaged, Unparsed, Equal, Unreadable };
 
 /// Bytes that belong together and have a name: a damaged range, a run of equal bytes.
 struct HexRange {

@@ -7,6 +7,7 @@
 #include <algorithm>
 #include <cmath>
 
+#include "core/segment/damage_parts.h"
 #include "ui/document/step_changes.h"
 #include "ui/look/fonts.h"
 #include "ui/look/harm_paint.h"
@@ -188,8 +189,16 @@ void HexPainter::fillSpan(QPainter& painter, const Line& line, const ByteSpan& s
 void HexPainter::paintBytes(QPainter& painter, const Line& line, HexCache& cache, const HexMarks& marks)
 {
     for (std::uint64_t pos = line.row.from; pos < line.row.from + line.row.length;) {
+        if (cache.isUnreadable(pos)) {
+            fillSpan(painter, line, {pos++, 1}, tints_.background(lookOf(core::Harm::Unreadable)), false);
+            continue;
+        }
         const core::FieldLeaf* const leaf = cache.leafAt(pos);
         const bool damaged = leaf != nullptr && leaf->kind() == core::FieldKind::Damaged;
+        if (damaged && leaf->spec == &core::partSpec(core::DamagePart::Kind::Unreadable)) {
+            ++pos; // a readable byte of such a batch is not known to be wrong
+            continue;
+        }
         if (leaf != nullptr && (colored_ || damaged)) {
             fillSpan(painter, line, {leaf->pos, leaf->length}, tints_.field(leaf->kind()),
                      damaged && leaf->spec->kind != core::FieldKind::Crc);
@@ -227,9 +236,10 @@ void HexPainter::paintBytes(QPainter& painter, const Line& line, HexCache& cache
     for (int column = 0; column < static_cast<int>(line.row.length); ++column) {
         const auto byte = cache.byteAt(line.row.from + static_cast<std::uint64_t>(column));
         const double x = geometry_.byteX(column);
-        if (!byte) { // on its way
-            addGlyph(QLatin1Char('.'), x, y, Faint);
-            addGlyph(QLatin1Char('.'), x + geometry_.charWidth, y, Faint);
+        if (!byte || cache.isUnreadable(line.row.from + static_cast<std::uint64_t>(column))) {
+            const QLatin1Char sign(byte ? '?' : '.'); // a byte that is not here is on its way
+            addGlyph(sign, x, y, Faint);
+            addGlyph(sign, x + geometry_.charWidth, y, Faint);
             continue;
         }
         const auto value = static_cast<unsigned char>(*byte);
@@ -255,11 +265,16 @@ void HexPainter::paintTitle(QPainter& painter, const Line& line, const HexLayout
     const std::size_t index = *line.row.range;
     const HexRange& range = layout.ranges()[index];
     const bool damaged = range.kind == HexRangeKind::Damaged;
-    const QColor ink = damaged ? tints_.foreground(lookOf(core::Harm::Corrupt)) : tints_.color(Tint::Text2);
+    QColor ink = damaged ? tints_.foreground(lookOf(core::Harm::Corrupt)) : tints_.color(Tint::Text2);
+    QColor ground = tints_.field(damaged ? core::FieldKind::Damaged : core::FieldKind::Unparsed);
+    if (range.kind == HexRangeKind::Unreadable) {
+        ink = tints_.foreground(lookOf(core::Harm::Unreadable));
+        ground = tints_.background(lookOf(core::Harm::Unreadable));
+    }
     const double x = geometry_.byteX(0) - geometry_.pad();
     const QRectF box(x, line.y + 0.5, geometry_.width() - geometry_.charWidth + geometry_.pad() - x,
                      rowHeight_ - 1.0);
-    painter.fillRect(box, tints_.field(damaged ? core::FieldKind::Damaged : core::FieldKind::Unparsed));
+    painter.fillRect(box, ground);
     if (damaged) {
         painter.drawTiledPixmap(box, hatch_, box.topLeft());
     }

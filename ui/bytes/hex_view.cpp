@@ -11,6 +11,7 @@
 #include <cmath>
 
 #include "ui/look/fonts.h"
+#include "ui/look/harm_paint.h"
 #include "ui/look/widgets.h"
 #include "ui/look/words.h"
 
@@ -178,7 +179,10 @@ QString HexView::spokenValue() const
         return message_;
     }
     const auto byte = cache_.byteAt(caret_);
-    const QString digits = byte ? formatHex(static_cast<unsigned>(*byte), 2) : QString();
+    QString digits = byte ? formatHex(static_cast<unsigned>(*byte), 2) : QString();
+    if (cache_.isUnreadable(caret_)) {
+        digits = harmName(core::Harm::Unreadable);
+    }
     const QString place = formatCount(caret_);
     //: %1 place of a byte, %2 the byte in hexadecimal, %3 the field that it belongs to
     return spoken_.isEmpty() ? tr("Position %1: %2").arg(place, digits)

@@ -16,6 +16,7 @@
 #include "core/offsets/account_text.h"
 #include "core/steps/rescue_steps.h"
 #include "ui/document/document.h"
+#include "ui/document/failing_disk.h"
 #include "ui/document/health_words.h"
 #include "ui/document/names.h"
 #include "ui/document/offered_steps.h"
@@ -231,7 +232,8 @@ void askForReplica(const ViewContext& context)
 {
     const Document& document = context.document;
     const SharedAssessment checked = document.assessment();
-    if (document.isOnDisk() && !document.isLive() && checked && !partitionsNeedingReplica(*checked).empty()) {
+    const bool isWritable = document.isOnDisk() && !document.isLive() && !isOnFailingDisk(document);
+    if (isWritable && checked && !partitionsNeedingReplica(*checked).empty()) {
         context.pages.planFix();
     } else {
         context.actions.action(QStringLiteral("file.addFolder"))->trigger();

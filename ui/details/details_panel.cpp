@@ -106,8 +106,16 @@ void DetailsPanel::inspect()
             }
             const core::Bytes bytes =
                 unit.place.decompressed && unit.stream != nullptr ? unit.stream->bytes() : unit.file->content.bytes();
-            return core::interpretBytes(bytes.subspan(std::min<std::size_t>(unit.place.pos, bytes.size())),
-                                        unit.place.length);
+            const std::uint64_t pos = std::min<std::uint64_t>(unit.place.pos, bytes.size());
+            Values values = core::interpretBytes(bytes.subspan(pos), unit.place.length);
+
+            // Unreadable bytes are zeros in memory, so the values must end before them.
+            const std::vector<core::ByteSpan> unreadable = unit.file->content.unreadableIn({pos, bytes.size()});
+            if (!unit.place.decompressed && !unreadable.empty()) {
+                const std::uint64_t readable = unreadable.front().from - pos;
+                values = core::interpretBytes(bytes.subspan(pos, readable), std::min(unit.place.length, readable));
+            }
+            return values;
         },
         [this, place](const core::Result<Values>& values) {
             const QString title = place.decompressed ? tr("At decompressed byte %1") : tr("At position %1");

@@ -97,9 +97,15 @@ std::set<std::string> partitionsNeedingReplica(const core::Assessment& assessmen
             lacking.insert(core::lastName(replica.name));
         }
     }
+    std::set<std::size_t> failingLogDirs; // no plan writes to them
+    for (const core::Finding& finding : assessment.findings) {
+        if (finding.has(core::Trait::ReadError)) {
+            failingLogDirs.insert(finding.logDir);
+        }
+    }
     std::set<std::string> names;
     for (auto each = assessment.findings.begin(); each != assessment.findings.end() && !lacking.empty(); ++each) {
-        if (needsReplica(*each)) {
+        if (needsReplica(*each) && !failingLogDirs.contains(each->logDir)) {
             names.insert(lacking.extract(core::lastName(each->partition())));
         }
     }

@@ -258,6 +258,20 @@ core::Status completeBatch(Unit& unit, const Request& request, const core::Field
     return core::Done{};
 }
 
+/// The decoders of indexes and other files without batches take unreadable bytes for zeros.
+void dropUnreadableValues(core::Field& field, const core::FileContent& file)
+{
+    if (!file.hasUnreadable({field.pos, field.end()})) {
+        return;
+    }
+    field.value = {};
+    field.damaged = false;
+    field.note = core::sentence(CORE_TEXT("core", "read error"));
+    for (core::Field& child : field.children) {
+        dropUnreadableValues(child, file);
+    }
+}
+
 core::Result<Unit> loadUnit(Request request, const core::RunContext& context)
 {
     Unit unit;
@@ -295,6 +309,9 @@ core::Result<Unit> loadUnit(Request request, const core::RunContext& context)
     auto tree = core::fieldsAt(of, at, {}, context);
     if (!tree) {
         return tree.error();
+    }
+    if (!unit.file->isLog()) {
+        dropUnreadableValues(tree.value(), unit.file->content);
     }
     unit.stored = std::make_shared<const core::Field>(std::move(tree).value());
     return unit;

@@ -183,7 +183,7 @@ FixWords fixText(const core::Finding& finding, const core::AccountRange* range, 
     // explain them, such as compaction.
     const bool needsRecords = range != nullptr && core::isProblem(finding) && !finding.repair.automatic &&
                               range->isUnexplained() && range->unless == core::AccountRange::Unless::Nothing;
-    if (!needsRecords) {
+    if (!needsRecords || finding.has(core::Trait::ReadError)) {
         // A corrupt end may have held records.
         const bool lossless = finding.repair.automatic && finding.repair.loses.empty() && core::isProblem(finding) &&
                               !finding.has(core::Trait::CorruptTail);

@@ -15,6 +15,7 @@
 
 #include "ui/document/change_work.h"
 #include "ui/document/document.h"
+#include "ui/document/failing_disk.h"
 #include "ui/indexes/gaps_panel.h"
 #include "ui/indexes/index_advice.h"
 #include "ui/indexes/indexes_table.h"
@@ -364,7 +365,8 @@ void IndexHealthPanel::refreshTable()
 bool IndexHealthPanel::canPlan() const
 {
     const Document& document = context_.document;
-    return health_->faulty > 0 && document.stage() == Document::Stage::Ready && !pathOnDisk(document).empty();
+    return health_->faulty > 0 && document.stage() == Document::Stage::Ready && !pathOnDisk(document).empty() &&
+           !isOnFailingDisk(document);
 }
 
 bool IndexHealthPanel::isBusy() const
@@ -408,6 +410,9 @@ QString IndexHealthPanel::rebuildHint(std::size_t quickFiles) const
     }
     if (quickFiles > 0) {
         return tr("No records are changed. This can be undone.");
+    }
+    if (isOnFailingDisk(document)) {
+        return failingDiskText();
     }
     if (document.isLive()) {
         return tr("Stop the broker before rebuilding.");

@@ -224,6 +224,7 @@ ListRow listRow(const core::RecordList& list, const core::ListEntry& entry, cons
         // Corrupt bytes stand for the offsets up to the next intact batch, or up to the next segment if no such batch
         // follows in this file.
         const std::optional<core::Offset> next = entry.damage->atEnd ? entry.segment->nextBase : entry.damage->nextGood;
+        row.hasReadError = entry.damage->kind == core::DamageKind::Unreadable;
         row.lastOffset = next ? std::optional(*next + -1) : std::nullopt;
     }
 

@@ -36,8 +36,9 @@ struct ListRow {
     MarkedText headers = {};
     std::vector<MarkedText> fields = {}; // as RowContent::fields; empty without a record
     bool hasRecord = false;
-    bool hasFlip = false;  // the flipped bit that explains a CRC mismatch is in this record
-    bool mismatch = false; // the value does not fit its schema
+    bool hasFlip = false;      // the flipped bit that explains a CRC mismatch is in this record
+    bool hasReadError = false; // the disk fails to read its bytes
+    bool mismatch = false;     // the value does not fit its schema
     core::Text problem = {};
     core::Text meaning = {}; // of a record of an internal topic, or why a value is not decoded
     /// The row stands for offsets without bytes. Its place is that of the row after it.

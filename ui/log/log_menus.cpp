@@ -40,7 +40,7 @@ QString filterOfCell(const ListRow& row, int column)
 {
     const core::BatchHeader& batch = row.batch.header;
     if (!row.isBatch() || core::isStandIn(batch)) {
-        return row.isCorrupt() ? QStringLiteral("corrupt") : QString();
+        return row.isCorrupt() && !row.hasReadError ? QStringLiteral("corrupt") : QString();
     }
 
     switch (column) {

@@ -31,6 +31,7 @@ constexpr std::size_t kRawBytes = 64;
     QT_TRANSLATE_NOOP("ui::FieldName", "offset index"),
     QT_TRANSLATE_NOOP("ui::FieldName", "padding"),
     QT_TRANSLATE_NOOP("ui::FieldName", "producer snapshot"),
+    QT_TRANSLATE_NOOP("ui::FieldName", "read error"),
     QT_TRANSLATE_NOOP("ui::FieldName", "record"),
     QT_TRANSLATE_NOOP("ui::FieldName", "skipped"),
     QT_TRANSLATE_NOOP("ui::FieldName", "surplus"),

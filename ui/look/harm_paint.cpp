@@ -64,6 +64,16 @@ double pillWidth(const QString& text)
 
 } // namespace
 
+core::Harm harmOfDamage(const core::DamagedRange& range)
+{
+    return range.kind == core::DamageKind::Unreadable ? core::Harm::Unreadable : core::Harm::Corrupt;
+}
+
+bool isInBytes(core::Harm harm)
+{
+    return harm == core::Harm::Corrupt || harm == core::Harm::Unreadable;
+}
+
 Look lookOf(core::Harm harm)
 {
     return lookOf(core::harmLook(harm).colours);
@@ -201,7 +211,7 @@ void HarmLane::labelRange(QPainter& painter, const ShownRange& own, std::span<co
     }
 
     // No later label may hide lost records, or a box that is too small for a label of its own.
-    const bool isLoss = range.harm == core::Harm::Missing || range.harm == core::Harm::Corrupt;
+    const bool isLoss = core::takesRecords(range.harm);
     if (isLoss || !fits) {
         taken_.push_back(box);
     }

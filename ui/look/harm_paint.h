@@ -9,10 +9,14 @@
 #include <vector>
 
 #include "core/report/ticket/report_timeline.h"
+#include "core/segment/walk.h"
 #include "ui/look/tints.h"
 
 namespace ui {
 
+core::Harm harmOfDamage(const core::DamagedRange& range);
+/// The harm takes up bytes of a segment, unlike missing offsets.
+bool isInBytes(core::Harm harm);
 Look lookOf(core::Harm harm);
 QString harmName(core::Harm harm);
 /// "Offsets 1,417 to 1,422: corrupt"

@@ -266,7 +266,9 @@ QPushButton* StepList::planButton(const core::Step& step, const QString& text)
 /// The button for a step that is no repair. Null unless the window can help with the step.
 QPushButton* StepList::helperButton(const core::Step& step)
 {
-    if (assessment_->stepsAreForOrigin) {
+    // After a read error the steps go on with a copy, and the buttons would act on the failing disk.
+    const auto isReadError = [](const core::Finding& finding) { return finding.has(core::Trait::ReadError); };
+    if (assessment_->stepsAreForOrigin || std::ranges::any_of(assessment_->findings, isReadError)) {
         return nullptr;
     }
 

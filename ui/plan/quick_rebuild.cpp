@@ -14,6 +14,7 @@
 #include "core/change/preflight.h"
 #include "ui/document/change_work.h"
 #include "ui/document/document.h"
+#include "ui/document/failing_disk.h"
 #include "ui/document/shown_account.h"
 #include "ui/look/error_words.h"
 #include "ui/look/words.h"
@@ -108,7 +109,7 @@ bool QuickRebuild::allows(const core::Finding& finding) const
     }
     // Live: a broker holds the lock. The lab's files are not on disk, but the lab rebuilds them itself.
     const bool isWritable = !document.isLive() && (!pathOnDisk(document).empty() || redirected_);
-    if (!isWritable || !hasLossless({&finding, 1})) {
+    if (!isWritable || !hasLossless({&finding, 1}) || isOnFailingDisk(document)) {
         return false;
     }
     if (namesLostOffset(finding, ShownAccount::of(context_.document).account().get())) {

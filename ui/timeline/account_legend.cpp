@@ -34,10 +34,7 @@ std::optional<core::Harm> harmOfFate(const Fate& fate)
     if (fate.isLoss()) {
         return core::Harm::Missing;
     }
-    if (fate.state == core::OffsetState::Corrupt) {
-        return core::Harm::Corrupt;
-    }
-    return std::nullopt;
+    return core::harmOfBytes(fate.state);
 }
 
 bool isInLocalSegments(core::OffsetState state)

@@ -7,6 +7,7 @@
 #include <algorithm>
 #include <cmath>
 
+#include "ui/look/harm_paint.h"
 #include "ui/timeline/timeline_canvas.h"
 
 namespace ui {
@@ -55,7 +56,7 @@ std::pair<QLineF, double> TimelineCanvas::flightTarget() const
         return {between(hole->from, hole->to), now.width() * kRangeShare};
     }
     for (const core::HarmedRange& harm : data_.harms) {
-        if (harm.harm == core::Harm::Corrupt && harm.endKnown && harm.from >= data_.to && choice_.offset == harm.from) {
+        if (isInBytes(harm.harm) && harm.endKnown && harm.from >= data_.to && choice_.offset == harm.from) {
             return {between(harm.from, harm.to), now.width() * kRangeShare};
         }
     }
@@ -126,7 +127,7 @@ std::optional<double> TimelineCanvas::damageNear(double pixel) const
     };
 
     for (const core::HarmedRange& harm : data_.harms) {
-        if (harm.harm == core::Harm::Missing || harm.harm == core::Harm::Corrupt) {
+        if (core::takesRecords(harm.harm)) {
             offer(axis_.pixelOf(now, harm.from), axis_.pixelOf(now, harm.to, true));
         }
     }

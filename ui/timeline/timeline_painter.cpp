@@ -455,18 +455,19 @@ void TimelinePainter::findings()
         const core::Offset offset{scene_.data.marks[mark.mark].offset};
         const core::AccountRange* const range =
             scene_.data.account != nullptr ? scene_.data.account->at(offset) : nullptr;
-        const bool isCorrupt =
-            range != nullptr && range->state == core::OffsetState::Corrupt && !scene_.data.marks[mark.mark].ofIndex;
+        const bool isCounted = !full && range != nullptr && !scene_.data.marks[mark.mark].ofIndex;
+        const std::optional<core::Harm> counted = isCounted ? core::harmOfBytes(range->state) : std::nullopt;
         const AbsentRange* const hole = absentAt(scene_.data.holes, offset.value);
         if (!full && hole != nullptr && mark.count == 1 &&
             scene_.boxOf(*hole, band).width() > scaled(kLeastTickPixels)) {
             continue; // it has its own label
         }
-        const QString title = isCorrupt && !full ? tr("%1 corrupt").arg(formatCount(range->offsets.size()))
+        const QString title = counted ? localizedSource(core::harmLook(*counted).counted)
+                                            .arg(formatCount(range->offsets.size()))
                               : finding < scene_.titles.size() ? localized(scene_.titles[finding])
                                                                : timelineWords::lookName(mark.worst);
         const QString more = mark.count > 1 ? u'+' + formatCount(mark.count - 1) : QString();
-        const QColor ink = tints_.foreground(isCorrupt && !full ? lookOf(core::Harm::Corrupt) : mark.worst);
+        const QColor ink = tints_.foreground(counted ? lookOf(*counted) : mark.worst);
         double end = mark.pixel + size / 2.0;
         const auto label = [&](const QString& words, bool after) {
             const double width = QFontMetricsF(boldFont_).horizontalAdvance(words);

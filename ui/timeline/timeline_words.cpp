@@ -209,7 +209,8 @@ QString index(const TimelineSegment& segment, std::size_t kind)
                          .arg(name, base)
                    : TimelineViewWords::tr("%1 of segment %2: absent").arg(name, base);
     case IndexState::Form::Broken:
-        return TimelineViewWords::tr("%1 of segment %2: corrupt").arg(name, base);
+        return state.isUnreadable ? TimelineViewWords::tr("%1 of segment %2: unreadable").arg(name, base)
+                                  : TimelineViewWords::tr("%1 of segment %2: corrupt").arg(name, base);
     case IndexState::Form::Fine:
         break;
     }

@@ -34,6 +34,7 @@ constexpr auto kHarmLooks = std::to_array<HarmLook>({
     {Severity::Loss, "/", CORE_TEXT("core", "at risk"), CORE_TEXT("core", "%1 at risk")},
     {Severity::Loss, "", CORE_TEXT("core", "missing"), CORE_TEXT("core", "%1 missing")},
     {Severity::Wrong, "/\\", CORE_TEXT("core", "corrupt"), CORE_TEXT("core", "%1 corrupt")},
+    {Severity::Loss, "-|", CORE_TEXT("core", "unreadable"), CORE_TEXT("core", "%1 unreadable")},
 });
 
 std::string harmBox(Harm harm, Extent box, double top, double height)
@@ -46,6 +47,7 @@ std::uint32_t inkOf(OffsetState state)
     switch (state) {
     case OffsetState::Corrupt:
         return coloursOf(Severity::Wrong).foreground.light;
+    case OffsetState::Unreadable:
     case OffsetState::Missing:
     case OffsetState::GivenUp:
         return coloursOf(Severity::Loss).foreground.light;
@@ -59,6 +61,8 @@ std::string stateBox(OffsetState state, Extent box, double top, double height)
     switch (state) {
     case OffsetState::Corrupt:
         return harmBox(Harm::Corrupt, box, top, height);
+    case OffsetState::Unreadable:
+        return harmBox(Harm::Unreadable, box, top, height);
     case OffsetState::Missing:
         return harmBox(Harm::Missing, box, top, height);
     case OffsetState::GivenUp:
@@ -367,6 +371,18 @@ private:
 };
 
 } // namespace
+
+std::optional<Harm> harmOfBytes(OffsetState state)
+{
+    switch (state) {
+    case OffsetState::Corrupt:
+        return Harm::Corrupt;
+    case OffsetState::Unreadable:
+        return Harm::Unreadable;
+    default:
+        return std::nullopt;
+    }
+}
 
 const HarmLook& harmLook(Harm harm)
 {

@@ -1,6 +1,7 @@
 #pragma once
 // The replicas of a partition as parallel rows on one axis of offsets, with their damage painted in.
 
+#include <optional>
 #include <span>
 #include <string>
 #include <vector>
@@ -13,7 +14,15 @@
 namespace core {
 
 /// Each has one colour and one pattern. Later ones are painted over earlier ones.
-enum class Harm : std::uint8_t { BadIndex, Blocked, Diverged, AtRisk, Missing, Corrupt };
+enum class Harm : std::uint8_t { BadIndex, Blocked, Diverged, AtRisk, Missing, Corrupt, Unreadable };
+
+/// Of offsets whose bytes are in a segment, but give no valid batch. Nothing for any other state.
+std::optional<Harm> harmOfBytes(OffsetState state);
+/// The log does not deliver these records to anybody.
+constexpr bool takesRecords(Harm harm)
+{
+    return harm == Harm::Missing || harm == Harm::Corrupt || harm == Harm::Unreadable;
+}
 
 struct HarmLook {
     Severity colours;

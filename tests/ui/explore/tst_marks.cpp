@@ -155,7 +155,12 @@ private Q_SLOTS:
             const core::MarkedPlace& place = w.picture().place();
             QVERIFY2(w.health().list().currentIndex().data(ui::FindingModel::kLook) == static_cast<int>(look),
                      check.id);
-            QVERIFY2(place.mark.pos == mark.pos && place.mark.length == mark.length && !place.cells.empty(), check.id);
+            if (finding.has(core::Trait::ReadError)) { // a picture would show zeros
+                QVERIFY(place.cells.empty());
+            } else {
+                QVERIFY2(place.mark.pos == mark.pos && place.mark.length == mark.length, check.id);
+                QVERIFY2(!place.cells.empty(), check.id);
+            }
             const core::Field* const field = w.fields().field(w.fields().indexOf(mark.pos, mark.length));
             QVERIFY2(field != nullptr && w.fields().lookOfField(*field) == look, check.id);
             QVERIFY2(field->pos == mark.pos && field->length == mark.length, check.id);
