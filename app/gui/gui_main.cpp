@@ -9,6 +9,7 @@
 #include <algorithm>
 #include <clocale>
 #include <cstdio>
+#include <cstdlib>
 #include <optional>
 #include <string_view>
 
@@ -220,6 +221,17 @@ bool choosesDisplay(std::string_view argument)
     return argument.ends_with("-platform") || argument.ends_with("-display");
 }
 
+/// Returns the exit code, or exits with it if a read hangs.
+int runUntilQuit(ui::Program& program, QTemporaryDir& scratch)
+{
+    const int code = QApplication::exec();
+    if (!program.shutDown()) {
+        scratch.remove();
+        std::_Exit(code);
+    }
+    return code;
+}
+
 } // namespace
 
 int main(int argc, char** argv)
@@ -294,7 +306,7 @@ int main(int argc, char** argv)
         return complain(options.failure, kUsage);
     }
     // A picture shows the program as it is at first, and leaves no trace in the user's settings.
-    const QTemporaryDir settings;
+    QTemporaryDir settings;
     if (!options.screenshot.file.isEmpty()) {
         QSettings::setPath(QSettings::NativeFormat, QSettings::UserScope, settings.path());
     }
@@ -325,7 +337,7 @@ int main(int argc, char** argv)
         }
         ui::selectWhenLoaded(options.screenshot, *first);
         first->show();
-        return QApplication::exec();
+        return runUntilQuit(program, settings);
     }
     ui::Screenshot screenshot(options.screenshot, *first);
     int code = 0;
@@ -333,5 +345,5 @@ int main(int argc, char** argv)
         code = failure.isEmpty() ? 0 : complain(failure, kFailed);
         QApplication::exit(code);
     });
-    return QApplication::exec();
+    return runUntilQuit(program, settings);
 }

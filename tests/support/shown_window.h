@@ -57,6 +57,12 @@ public:
         window->show();
         QApplication::setActiveWindow(window.get());
     }
+    /// The jobs must not read on while the test changes or removes their files.
+    ~ShownWindow()
+    {
+        window.reset();
+        ui::waitForJobs();
+    }
 
     ui::Workspace& workspace() const { return *window->workspace(); }
     ui::Document& document() const { return workspace().document(); }

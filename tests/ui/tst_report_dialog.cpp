@@ -6,6 +6,7 @@
 #include <QJsonDocument>
 #include <QJsonObject>
 #include <QProcess>
+#include <QLineEdit>
 #include <QPushButton>
 #include <QRegularExpression>
 #include <QTableView>
@@ -317,10 +318,10 @@ void TestReportDialog::filesOfThePartitionAreRefused()
     ReportDialog dialog(bench_->document(), u"en"_s, {}, &bench_->window());
     const QString inside = bench_->orders() + u"/../orders-0/report.html"_s;
     dialog.setRequest({ReportForm::Html, u"en"_s, false, inside});
-    QVERIFY(!dialog.refusal().isEmpty());
+    QTRY_VERIFY(!dialog.refusal().isEmpty());
     QVERIFY(!dialog.writeButton()->isEnabled());
     dialog.setRequest({ReportForm::Html, u"en"_s, false, place(u"report.html"_s)});
-    QVERIFY(dialog.refusal().isEmpty());
+    QTRY_VERIFY(dialog.refusal().isEmpty());
     QVERIFY(dialog.writeButton()->isEnabled());
     dialog.setRequest({ReportForm::Html, u"en"_s, false, {}});
     QVERIFY(!dialog.writeButton()->isEnabled());

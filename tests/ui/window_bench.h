@@ -39,6 +39,7 @@ public:
     void open(const QString& path)
     {
         delete window_;
+        ui::waitForJobs();
         window_ = program_->openWindow(path);
         window_->setAttribute(Qt::WA_DeleteOnClose, false);
         window_->resize(1440, 900);

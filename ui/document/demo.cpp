@@ -6,6 +6,7 @@
 #include <QDirIterator>
 #include <QFile>
 #include <QFileInfo>
+#include <QMutex>
 #include <QStandardPaths>
 
 namespace ui {
@@ -43,6 +44,14 @@ QString demoSource(Demo demo)
 
 core::Result<QString> prepareDemo(const QString& source, const core::RunContext& context)
 {
+    // A stopped job may still be writing the same folder, and must not delete the copy of its successor.
+    static QMutex copying;
+    const QMutexLocker lock(&copying);
+    const core::Error cancelled{core::Errc::Cancelled, "cancelled while copying the demo"};
+    if (context.stopRequested()) {
+        return cancelled;
+    }
+
     const QString target = demoCopyPath(QFileInfo(source).fileName());
     QDir(target).removeRecursively();
     if (!QDir().mkpath(target)) {
@@ -55,7 +64,7 @@ core::Result<QString> prepareDemo(const QString& source, const core::RunContext&
     while (entries.hasNext()) {
         const QString from = entries.next();
         if (context.stopRequested()) {
-            return core::Error{core::Errc::Cancelled, "cancelled while copying the demo"};
+            return cancelled;
         }
         const QString to = QDir(target).filePath(QDir(source).relativeFilePath(from));
         const bool ok = entries.fileInfo().isDir()

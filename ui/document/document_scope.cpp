@@ -113,7 +113,7 @@ void Document::setScope(Scope scope)
         startGlance(openedArchive());
         return;
     }
-    stopWhatIsShown(); // the case has been read, so only the pages start anew
+    stop(JobSlot::WhileShown); // the case has been read, so only the pages start anew
     fitScope();
     emit glanceReady();
     emit settingsReady();

@@ -13,7 +13,7 @@ void exportFile(const ViewContext& context, const QString& file, const QString& 
                 const QString& caveat)
 {
     context.document.run<core::Done>(
-        &context.pages, {QStringLiteral("export %1").arg(qHash(file)), JobSlot::Lasting}, title,
+        &context.pages, {QStringLiteral("export %1").arg(qHash(file)), JobSlot::Exporting}, title,
         [path = encodedName(file), source,
          glance = context.document.sharedGlance()](const core::RunContext& run) -> core::Status {
             if (core::liesIn(path, glance->opened)) {

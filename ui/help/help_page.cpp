@@ -210,8 +210,7 @@ void HelpPage::load()
     // Only an absolute path that names nothing in the manual is left.
     status_ = tr("Reading the log file…");
     scan_ = std::make_unique<Job<std::vector<core::LogMatch>>>(
-        status_, QThreadPool::globalInstance(),
-        [what](const core::RunContext& context) { return core::scanLogFile(what, context); });
+        status_, [what](const core::RunContext& context) { return core::scanLogFile(what, context); });
     connect(scan_.get(), &JobHandle::finished, this, [this] {
         const auto& scanned = scan_->outcome();
         if (scanned) {

@@ -2,8 +2,11 @@
 
 #include <QCoreApplication>
 #include <QPromise>
+#include <QThreadPool>
 #include <QtConcurrentRun>
 
+#include <algorithm>
+#include <atomic>
 #include <utility>
 
 #include "core/base/stop_scope.h"
@@ -13,42 +16,114 @@ namespace ui {
 
 namespace {
 
+constexpr std::chrono::milliseconds kWatchdogInterval(500);
+constexpr int kChecksUntilGivingUp = 4; // core stops within 200 ms, unless a read hangs
+
+/// Never destroyed, because that would wait for its threads.
+QThreadPool& jobPool()
+{
+    static QThreadPool* const pool = [] {
+        auto* const made = new QThreadPool;
+        // A long check must never keep a page of bytes waiting.
+        made->setMaxThreadCount(std::max(4, QThread::idealThreadCount() + 2));
+        qAddPostRoutine([] { waitForJobs(); }); // work may use the application
+        return made;
+    }();
+    return *pool;
+}
+
 /// With more jobs than cores, the UI thread would otherwise wait for its turn.
 void yieldToUiThread()
 {
     thread_local bool lowered = false;
-    // A job that is waited for before it has started runs on the waiting thread.
-    if (QThread::currentThread() != QCoreApplication::instance()->thread() && !std::exchange(lowered, true)) {
+    if (!std::exchange(lowered, true)) {
         core::sys::lowerThreadPriority();
     }
 }
 
 } // namespace
 
+bool waitForJobs(std::optional<std::chrono::milliseconds> limit)
+{
+    return jobPool().waitForDone(limit ? static_cast<int>(limit->count()) : -1);
+}
+
+/// A job's use of a thread, shared by the handle and the work. Work that takes long steps aside: it goes on, but no
+/// longer counts against the pool's limit. Otherwise a few hanging reads would keep all other jobs from starting.
+class JobHandle::Turn {
+public:
+    /// False if the work was skipped.
+    bool begin() { return advance(State::Queued, State::Running); }
+    void skipUnlessBegun() { advance(State::Queued, State::Skipped); }
+    void stepAside()
+    {
+        if (advance(State::Running, State::Aside)) {
+            jobPool().releaseThread();
+        }
+    }
+    void end()
+    {
+        if (state_.exchange(State::Ended) == State::Aside) {
+            jobPool().reserveThread();
+        }
+    }
+    bool hasEnded() const { return state_ == State::Ended; }
+
+private:
+    enum class State { Queued, Skipped, Running, Aside, Ended };
+    bool advance(State from, State to) { return state_.compare_exchange_strong(from, to); }
+
+    std::atomic<State> state_ = State::Queued;
+};
+
 JobHandle::JobHandle(QString title, QObject* parent)
     : QObject(parent)
     , title_(std::move(title))
+    , turn_(std::make_shared<Turn>())
 {
+    connect(&watchdog_, &QTimer::timeout, this, &JobHandle::checkOnWork);
+    connect(this, &JobHandle::finished, &watchdog_, &QTimer::stop);
     connect(&watcher_, &QFutureWatcherBase::progressValueChanged, this, &JobHandle::progressed);
     connect(&watcher_, &QFutureWatcherBase::finished, this, &JobHandle::finished);
 }
 
 JobHandle::~JobHandle()
 {
-    stop();
+    abandon();
+    turn_->stepAside();
     watcher_.disconnect();
-    wait();
 }
 
-void JobHandle::wait() const
+void JobHandle::abandon()
 {
-    watcher_.future().waitForFinished();
+    stop();
+    turn_->skipUnlessBegun();
 }
 
-void JobHandle::start(QThreadPool* pool, std::function<void(const core::RunContext&)> work)
+bool JobHandle::hasResult() const
 {
-    watcher_.setFuture(
-        QtConcurrent::run(pool, [work = std::move(work), token = stop_.get_token()](QPromise<void>& promise) {
+    return !gaveUp_ && turn_->hasEnded();
+}
+
+void JobHandle::checkOnWork()
+{
+    turn_->stepAside();
+    if (mayGiveUp_ && isStopping() && ++checksSinceStop_ == kChecksUntilGivingUp) {
+        abandon();
+        gaveUp_ = true;
+        watcher_.disconnect();
+        emit finished();
+    }
+}
+
+void JobHandle::start(std::function<void(const core::RunContext&)> work)
+{
+    watchdog_.start(kWatchdogInterval);
+    watcher_.setFuture(QtConcurrent::run(
+        &jobPool(), [work = std::move(work), token = stop_.get_token(), turn = turn_](QPromise<void>& promise) {
+            if (!turn->begin()) {
+                return;
+            }
             yieldToUiThread();
             promise.setProgressRange(0, 1000); // per mille: a byte count does not fit an int
             core::RunContext context;
@@ -58,6 +133,7 @@ void JobHandle::start(QThreadPool* pool, std::function<void(const core::RunConte
             };
             const core::StopScope scope(context.stop);
             work(context);
+            turn->end();
         }));
 }
 

@@ -1,12 +1,14 @@
 #pragma once
 // The only bridge between the GUI thread and work in core. A job runs on the pool, can be stopped, tells how far it is
-// and delivers one result on the GUI thread. Destroying it stops the work and waits for it (core stops within 200 ms).
+// and delivers one result on the GUI thread. A read from a failing disk or a lost mount may never return, so nothing
+// waits for a job: destroying it only asks the work to stop. The work must therefore own all that it uses.
 
 #include <QFutureWatcher>
 #include <QObject>
-#include <QThreadPool>
+#include <QTimer>
 #include <QtConcurrent>
 
+#include <chrono>
 #include <exception>
 #include <functional>
 #include <memory>
@@ -19,6 +21,9 @@
 
 namespace ui {
 
+/// For the end of the program: waits for the work of all jobs, also of destroyed ones. False if the time ran out.
+bool waitForJobs(std::optional<std::chrono::milliseconds> limit = {});
+
 /// What the Jobs panel and the status bar show of a job, whatever its result type.
 class JobHandle : public QObject {
     Q_OBJECT
@@ -27,8 +32,13 @@ public:
 
     QString title() const { return title_; }
     int perMille() const { return watcher_.progressValue(); } // 0..1000
-    bool isRunning() const { return watcher_.isRunning(); }
+    bool isRunning() const { return !gaveUp_ && watcher_.isRunning(); }
     void stop() { stop_.request_stop(); }
+    bool isStopping() const { return stop_.stop_requested(); }
+    /// Stops a job whose result nobody wants, so that its work need not even begin.
+    void abandon();
+    /// Lets the job finish as cancelled if its work ignores a stop. Not for work that writes, which may yet do so.
+    void allowGivingUp() { mayGiveUp_ = true; }
 
 signals:
     void progressed(int perMille);
@@ -37,13 +47,21 @@ signals:
 protected:
     JobHandle(QString title, QObject* parent);
     /// No template, because Qt's futures take most of a second to compile for each result type.
-    void start(QThreadPool* pool, std::function<void(const core::RunContext&)> work);
-    void wait() const;
+    void start(std::function<void(const core::RunContext&)> work);
+    bool hasResult() const;
 
 private:
+    class Turn;
+    void checkOnWork();
+
     QString title_;
     std::stop_source stop_;
     QFutureWatcher<void> watcher_;
+    std::shared_ptr<Turn> turn_;
+    QTimer watchdog_;
+    int checksSinceStop_ = 0;
+    bool mayGiveUp_ = false;
+    bool gaveUp_ = false;
 };
 
 template <class T>
@@ -52,10 +70,10 @@ public:
     using Outcome = core::Result<T>;
     using Work = std::function<Outcome(const core::RunContext&)>;
 
-    Job(QString title, QThreadPool* pool, Work work, QObject* parent = nullptr)
+    Job(QString title, Work work, QObject* parent = nullptr)
         : JobHandle(std::move(title), parent)
     {
-        start(pool, [work = std::move(work), outcome = outcome_](const core::RunContext& context) {
+        start([work = std::move(work), outcome = outcome_](const core::RunContext& context) {
             try {
                 outcome->emplace(work(context));
             } catch (const core::Error& error) {
@@ -67,11 +85,10 @@ public:
     }
 
     /// Valid once finished() was emitted.
-    const Outcome& outcome() const { return *sharedOutcome(); }
-    std::shared_ptr<Outcome> sharedOutcome() const
+    const Outcome& outcome() const
     {
-        wait();
-        return {outcome_, &**outcome_};
+        static const Outcome cancelled = core::Error{core::Errc::Cancelled, "stopped"};
+        return hasResult() ? **outcome_ : cancelled;
     }
 
 private:

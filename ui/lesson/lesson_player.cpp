@@ -87,17 +87,17 @@ core::Result<LessonPlayer::Run> LessonPlayer::load(const LessonRequest& request,
 void LessonPlayer::start(Job<Run>::Work work, const std::function<void(const Run&)>& done, const QString& commands)
 {
     busy_ = true;
-    job_ = std::make_unique<Job<Run>>(QString(), QThreadPool::globalInstance(), std::move(work));
+    job_ = std::make_unique<Job<Run>>(QString(), std::move(work));
     connect(job_.get(), &JobHandle::progressed, this, &LessonPlayer::busyChanged);
     connect(job_.get(), &JobHandle::finished, this, [this, done, commands] {
-        const auto result = job_->sharedOutcome();
+        const core::Result<Run> result = job_->outcome();
         job_.release()->deleteLater();
         busy_ = false;
-        if (*result) {
-            done(result->value());
-        } else if (result->error().code != core::Errc::Cancelled) {
+        if (result) {
+            done(result.value());
+        } else if (result.error().code != core::Errc::Cancelled) {
             waiting_.clear();
-            emit failed(localized(result->error().message()), commands);
+            emit failed(localized(result.error().message()), commands);
         }
         while (!busy_ && !waiting_.isEmpty()) {
             enter(waiting_.takeFirst());

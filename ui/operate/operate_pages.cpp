@@ -114,7 +114,7 @@ void MoveView::save(const QString& file)
         return;
     }
     context_.document.run<core::Done>(
-        this, QStringLiteral("save"), {},
+        this, {QStringLiteral("save"), JobSlot::Exporting}, {},
         [plan = plan_, path = encodedName(file)](const core::RunContext&) {
             return core::saveReassignment(*plan, path);
         },

@@ -91,7 +91,7 @@ void ScrubDialog::start()
         [this](JobHandle* job) { connect(job, &JobHandle::progressed, progress_, &QProgressBar::setValue); },
         Qt::SingleShotConnection);
     document_.run<core::ScrubResult>(
-        this, {QStringLiteral("scrub"), JobSlot::Lasting}, tr("Scrubbing"),
+        this, {QStringLiteral("scrub"), JobSlot::Exporting}, tr("Scrubbing"),
         std::bind_front(core::scrub, document_.glance().opened, encodedName(folder_->text())),
         [this](const core::Result<core::ScrubResult>& result) {
             if (result) {

@@ -224,19 +224,43 @@ void ReportDialog::changeSuffix()
     refresh();
 }
 
+void ReportDialog::lookAtTarget(const QString& file)
+{
+    const auto look = [file, glance = document_.sharedGlance()](const core::RunContext&) {
+        const QFileInfo found(file);
+        if (found.isDir()) {
+            return Target::Folder;
+        }
+        if (core::liesIn(QFile::encodeName(file).toStdString(), glance->opened)) {
+            return Target::InsideOpened;
+        }
+        return found.exists() ? Target::File : Target::Free;
+    };
+    const auto show = [this](const core::Result<Target>& target) {
+        if (target && target.value() != target_) {
+            target_ = target.value();
+            refresh();
+        }
+    };
+    targetFile_ = file;
+    document_.run<Target>(this, {QStringLiteral("target"), JobSlot::Lasting}, {}, look, show);
+}
+
 void ReportDialog::refresh()
 {
     const ReportRequest wanted = request();
-    const QFileInfo file(wanted.file);
+    if (wanted.file != targetFile_) {
+        lookAtTarget(wanted.file);
+    }
     QString note;
     refusal_.clear();
     if (wanted.file.isEmpty()) {
         refusal_ = tr("Enter a file name for the report.");
-    } else if (file.isDir()) {
+    } else if (target_ == Target::Folder) {
         refusal_ = tr("This is a folder.");
-    } else if (core::liesIn(QFile::encodeName(wanted.file).toStdString(), document_.glance().opened)) {
+    } else if (target_ == Target::InsideOpened) {
         refusal_ = tr("This file would be inside the directory being reported on. Choose another folder.");
-    } else if (file.exists()) {
+    } else if (target_ == Target::File) {
         note = tr("This file already exists and will be replaced.");
     } else if (wanted.payloads) {
         note = tr("The report includes record data around each finding.");

@@ -32,11 +32,15 @@ protected:
     void showEvent(QShowEvent* event) override;
 
 private:
+    /// What is on disk under the name of the report.
+    enum class Target { Free, File, Folder, InsideOpened };
+
+    void lookAtTarget(const QString& file);
     void chooseFile();
     void changeSuffix();
     void refresh();
 
-    const Document& document_;
+    Document& document_;
     std::vector<std::string> chosen_;
     QComboBox* about_;
     QComboBox* form_;
@@ -53,6 +57,8 @@ private:
     QPushButton* write_;
     ReportPreview* preview_;
     QString refusal_;
+    QString targetFile_;
+    Target target_ = Target::Free;
     std::string backupRoot_;
 };
 

@@ -756,7 +756,7 @@ void MainWindow::refreshVerdict()
         !partitionsNeedingReplica(*result).empty()) {
         words.button = Button::Plan; // no step repairs yet, but the plan takes a replica
     }
-    if (isOnFailingDisk(document) && words.button == Button::Plan) {
+    if (isOnFailingDisk(document) && (words.button == Button::Plan || document.verdict().problem.severity)) {
         words.button = Button::ShowFix;
     }
     BarPlace place{.reports = !document.isPrediction(),

@@ -62,6 +62,8 @@ public:
     void openLesson(const LessonRequest& request);
     LessonView* lesson() const { return lesson_; }
     void closePath(); // leads to the start page
+    /// Closes all windows, each of which may ask first.
+    static void quit();
     Workspace* workspace() const { return workspace_; }
     PartitionsView* overview() const; // while a log dir is looked at
     ActionRegistry& actions() { return *actions_; }
@@ -117,8 +119,9 @@ private:
     void tellWritten(const QString& file, const core::Status& written);
     void connectPageRequests();
     void closeLesson();
-    /// False while a repair is writing; the user is then asked whether to stop it.
-    bool mayCloseDocument();
+    /// False while files are being written; the user is then asked. If they choose to close the document, that is done,
+    /// and `retry` is called.
+    bool mayCloseDocument(const std::function<void()>& retry);
 
     Preferences& preferences_;
     Recent& recent_;

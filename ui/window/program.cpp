@@ -19,11 +19,19 @@ Program::Program()
 
 Program::~Program()
 {
-    // A window stops its jobs and waits for them. A job that outlived main() would use static objects as they end.
+    shutDown();
+    waitForJobs(); // one that outlived main() would use static objects as they end
+}
+
+bool Program::shutDown()
+{
+    constexpr std::chrono::seconds kTimeToStop(3); // a stopped export removes what it has written
     for (const QPointer<MainWindow>& window : windows_) {
         delete window;
     }
+    const bool haveJobsEnded = waitForJobs(kTimeToStop);
     QThreadPool::globalInstance()->waitForDone();
+    return haveJobsEnded;
 }
 
 void Program::applyPreferences()

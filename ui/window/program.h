@@ -19,6 +19,10 @@ public:
     /// Ends all windows that are still open, and waits for every worker.
     ~Program() override;
 
+    /// Ends all windows, saves the settings, and gives the jobs a moment to stop. False if one hangs: the process must
+    /// then exit without running destructors, which would wait for it.
+    bool shutDown();
+
     Preferences& preferences() { return preferences_; }
     Recent& recent() { return recent_; }
     /// A new window; an empty path: its start page.

@@ -56,7 +56,7 @@ void RecentModel::lookForMissing()
         paths.push_back(entry.path);
     }
     missing_ = std::make_unique<Job<std::vector<bool>>>(
-        QString(), &pool_, [paths](const core::RunContext& context) -> core::Result<std::vector<bool>> {
+        QString(), [paths](const core::RunContext& context) -> core::Result<std::vector<bool>> {
             std::vector<bool> missing;
             for (const QString& path : paths) {
                 if (context.stopRequested()) {

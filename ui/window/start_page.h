@@ -2,7 +2,6 @@
 // What the window shows while nothing is open: open something, try the demo, go on with something recent.
 
 #include <QAbstractListModel>
-#include <QThreadPool>
 #include <QWidget>
 
 #include <memory>
@@ -35,8 +34,7 @@ private:
 
     Recent& recent_;
     QList<RecentEntry> entries_;
-    QThreadPool pool_;
-    std::unique_ptr<Job<std::vector<bool>>> missing_; // destroyed before the pool
+    std::unique_ptr<Job<std::vector<bool>>> missing_;
 };
 
 class StartPage : public QWidget {

@@ -12,6 +12,7 @@
 #include "ui/look/fonts.h"
 #include "ui/look/widgets.h"
 #include "ui/look/words.h"
+#include "ui/window/stop_questions.h"
 
 namespace ui {
 
@@ -48,7 +49,7 @@ StatusLine::StatusLine(QWidget* parent)
     connect(&jobTimer_, &QTimer::timeout, this, &StatusLine::showJob);
     connect(stop_, &QPushButton::clicked, this, [this] {
         if (document_ != nullptr) {
-            document_->stopAll();
+            stopOrAsk(*document_, window());
         }
     });
     restyle();

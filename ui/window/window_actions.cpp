@@ -33,6 +33,7 @@
 #include "ui/window/shortcuts_dialog.h"
 #include "ui/window/start_page.h"
 #include "ui/window/verdict_bar.h"
+#include "ui/window/stop_questions.h"
 
 namespace ui {
 
@@ -127,7 +128,7 @@ void WindowActions::onChoice(const QString& id, T (Preferences::*get)() const, v
 void WindowActions::connectAnalyseActions()
 {
     onOpen(
-        u"analyse.stop"_s, [](Workspace& open) { open.document().stopAll(); },
+        u"analyse.stop"_s, [this](Workspace& open) { stopOrAsk(open.document(), &window_); },
         [](Workspace& open) { return !open.document().jobs().empty(); });
     for (std::size_t line = 0; line < core::releaseLines().size(); ++line) {
         const QString id = u"analyse.release."_s + QString::fromStdString(core::releaseLines()[line]);
@@ -180,8 +181,15 @@ void WindowActions::connectFileActions()
     checks_.emplace_back(u"file.pin"_s, isPinned);
     checks_.emplace_back(u"file.follow"_s, [this] { return workspace() && workspace()->document().isFollowing(); });
     onOpen(u"file.showInFolder"_s, [](Workspace& open) {
-        const QFileInfo place(open.document().path());
-        QDesktopServices::openUrl(QUrl::fromLocalFile(place.isDir() ? place.filePath() : place.path()));
+        const auto findFolder = [path = open.document().path()](const core::RunContext&) {
+            const QFileInfo place(path);
+            return place.isDir() ? place.filePath() : place.path();
+        };
+        open.document().run<QString>(&open, u"folder"_s, {}, findFolder, [](const core::Result<QString>& folder) {
+            if (folder) {
+                QDesktopServices::openUrl(QUrl::fromLocalFile(folder.value()));
+            }
+        });
     });
     onOpen(
         u"file.report"_s, [this](Workspace&) { report(); },
@@ -189,7 +197,7 @@ void WindowActions::connectFileActions()
     onOpen(
         u"file.scrub"_s, [this](Workspace& open) { (new ScrubDialog(open.document(), &window_))->open(); }, isReal);
     onOpen(u"file.close"_s, [this](Workspace&) { window_.closePath(); });
-    on(u"file.quit"_s, [] { QApplication::closeAllWindows(); });
+    on(u"file.quit"_s, MainWindow::quit);
     connect(menus_.submenu(u"file.recent"_s), &QMenu::aboutToShow, this, &WindowActions::fillRecentMenu);
 }
 

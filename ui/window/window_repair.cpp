@@ -12,6 +12,7 @@
 #include "core/base/typed_value.h"
 #include "core/case/known_copies.h"
 #include "ui/document/extract.h"
+#include "ui/document/failing_disk.h"
 #include "ui/document/names.h"
 #include "ui/document/selection.h"
 #include "ui/indexes/index_health_panel.h"
@@ -49,7 +50,8 @@ RepairActions::RepairActions(MainWindow& window, Preferences& preferences)
     , actions_(window.actions())
     , preferences_(preferences)
 {
-    const auto onDisk = [this] { return workspace() != nullptr && !workspace()->document().isPrediction(); };
+    const auto isReal = [this] { return workspace() != nullptr && !workspace()->document().isPrediction(); };
+    const auto onDisk = [this, isReal] { return isReal() && !isOnFailingDisk(workspace()->document()); };
     const auto plan = [this](RepairRequest request) { workspace()->pages().planRepair(std::move(request)); };
     actions_.handle(
         QString::fromLatin1("repair.plan"), &window_,
@@ -76,11 +78,12 @@ RepairActions::RepairActions(MainWindow& window, Preferences& preferences)
         },
         onDisk);
     for (const auto& [action, verb] :
-         {std::pair{"repair.other.recover", Verb::Recover}, std::pair{"repair.other.salvage", Verb::Salvage},
-          std::pair{"repair.other.clean", Verb::Clean}}) {
+         {std::pair{"repair.other.recover", Verb::Recover}, std::pair{"repair.other.clean", Verb::Clean}}) {
         actions_.handle(
             QString::fromLatin1(action), &window_, [plan, verb] { plan({.verb = verb}); }, onDisk);
     }
+    actions_.handle( // it writes only its copy
+        QStringLiteral("repair.other.salvage"), &window_, [plan] { plan({.verb = Verb::Salvage}); }, isReal);
     actions_.handle(
         QString::fromLatin1("repair.other.snapshots"), &window_,
         [plan] {
@@ -230,7 +233,7 @@ void RepairActions::askToExtract()
         paths.removeAll(archive);
         paths.prepend(to);
 
-        document.run<core::Done>(workspace(), {QStringLiteral("extract"), JobSlot::Lasting},
+        document.run<core::Done>(workspace(), {QStringLiteral("extract"), JobSlot::Exporting},
                                  MainWindow::tr("Extracting"),
                                  std::bind_front(extractArchive, document.glance().opened, encodedName(to)),
                                  [this, to, paths](const core::Status& done) {

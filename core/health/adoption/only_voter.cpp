@@ -84,10 +84,10 @@ bool knowsAllPartitionDirs(const ClusterState& metadata, const Directory& logDir
 
 /// A forgotten partition becomes a stray, an older retention setting deletes records, and a producer whose ID is given
 /// out twice has its batches dropped as duplicates.
-bool keepsRecordsIfTruncated(const Case& kafkaCase, std::size_t logDir, Offset end)
+bool keepsRecordsIfTruncated(const Case& kafkaCase, std::size_t logDir, Offset end, const RunContext& context)
 {
     const Result<std::optional<ClusterState>> read =
-        readClusterState(*kafkaCase.logDirs()[logDir].directory, RunContext(), end);
+        readClusterState(*kafkaCase.logDirs()[logDir].directory, context, end);
     if (!read || !read.value()) {
         return false;
     }
@@ -119,7 +119,7 @@ std::optional<Offset> firstDamagedOffset(const QuorumFacts& quorum)
 
 } // namespace
 
-void adviseOnlyVoter(Finding& finding, const Case& kafkaCase, const std::string& workingDir)
+void adviseOnlyVoter(Finding& finding, const Case& kafkaCase, const std::string& workingDir, const RunContext& context)
 {
     // With several nodes in the case, the comparison of their copies gives the advice.
     const bool losesTopics = kTopicsVanish.contains(finding.id) && finding.fixVariant == 0;
@@ -142,7 +142,7 @@ void adviseOnlyVoter(Finding& finding, const Case& kafkaCase, const std::string&
         draft.advise(kTakeMetadataFromBrokers);
     } else if (draft.count == 1 && draft.evidence.find("flippedBit")) {
         draft.advise(kRestoreBitOfOnlyVoter);
-    } else if (!losesTopics && damagedAt && keepsRecordsIfTruncated(kafkaCase, draft.logDir, *damagedAt)) {
+    } else if (!losesTopics && damagedAt && keepsRecordsIfTruncated(kafkaCase, draft.logDir, *damagedAt, context)) {
         draft.advise(kTruncateLogOfOnlyVoter);
         addFactOfStep(draft, "damagedAt", arg::offset(damagedAt->value));
     } else {

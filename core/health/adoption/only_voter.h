@@ -7,6 +7,6 @@
 namespace core {
 
 /// Replaces the catalogue's advice, which is to take the log from another voter. Leaves any other finding as it is.
-void adviseOnlyVoter(Finding& finding, const Case& kafkaCase, const std::string& workingDir);
+void adviseOnlyVoter(Finding& finding, const Case& kafkaCase, const std::string& workingDir, const RunContext& context);
 
 } // namespace core

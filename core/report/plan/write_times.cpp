@@ -1,5 +1,6 @@
 #include "core/report/plan/write_times.h"
 
+#include "core/base/stop_scope.h"
 #include "core/insight/record_range.h"
 
 namespace core {
@@ -26,7 +27,7 @@ std::optional<TimestampMs> timestampUpTo(const PartitionDir& partition, Offset l
 
 void readWriteTimes(DamagedRecords& range, const std::shared_ptr<const Directory>& logDir)
 {
-    if (range.writtenAfter || range.writtenBefore) {
+    if (range.writtenAfter || range.writtenBefore || StopScope::stopRequested()) {
         return;
     }
 

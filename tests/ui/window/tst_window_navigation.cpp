@@ -182,6 +182,41 @@ private Q_SLOTS:
         QVERIFY(broken.shown->window->close());
     }
 
+    void escapeDuringARepairAsks()
+    {
+        const test::Case broken("both-zerotail-16k-older-clean");
+        broken.trigger(u"repair.rebuild"_s);
+        QTRY_VERIFY(broken.isIn(ui::PlanView::State::Ready));
+        test::HoldAt hold(2);
+        broken.execute();
+        QTRY_VERIFY(hold.reached);
+        broken.shown->window->actions().action(u"analyse.stop"_s)->trigger();
+        auto* question = broken.shown->window->findChild<QMessageBox*>(u"writing.question"_s);
+        QVERIFY(question != nullptr);
+        QTest::keyClick(question, Qt::Key_Escape);
+        hold.release();
+        QTRY_VERIFY(broken.isIn(ui::PlanView::State::Done));
+    }
+
+    void aRepairThatCannotStopIsLeftOnlyAfterAnotherQuestion()
+    {
+        const test::Case broken("both-zerotail-16k-older-clean");
+        broken.trigger(u"repair.rebuild"_s);
+        QTRY_VERIFY(broken.isIn(ui::PlanView::State::Ready));
+        test::HoldAt hold(2);
+        broken.execute();
+        QTRY_VERIFY(hold.reached);
+        ui::MainWindow& window = *broken.shown->window;
+        broken.shown->document().stop(ui::JobSlot::Writing);
+        QVERIFY(!window.close());
+        const auto buttons = window.findChild<QMessageBox*>(u"stopping.question"_s)->buttons();
+        (*std::ranges::find(buttons, u"Close anyway"_s, &QAbstractButton::text))->click();
+        QTRY_VERIFY(!window.isVisible());
+        hold.release();
+        ui::waitForJobs();
+        QVERIFY(broken.now() == broken.before);
+    }
+
     void stoppingARepairTakesItBack()
     {
         const test::Case broken("both-zerotail-16k-older-clean");
