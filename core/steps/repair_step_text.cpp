@@ -276,7 +276,7 @@ Text withAssurance(const Text& action, const Step& step, const RepairEffect& eff
         return sentence(CORE_TEXT("core", "%1 This can be undone."), {arg::text(action)});
     }
     if (effect.leavesDestroyedEnd) {
-        return sentence(CORE_TEXT("core", "%1 Records that a crash has destroyed stay lost. This can be undone."),
+        return sentence(CORE_TEXT("core", "%1 Any records that a crash has destroyed stay lost. This can be undone."),
                         {arg::text(action)});
     }
     const auto isTiered = [](const HelpedProblem& problem) { return reliesOnTieredStorage(*problem.fix); };

@@ -31025,6 +31025,10 @@
         <source>Create the folder %1 on another disk.</source>
         <translation>在另一块磁盘上创建文件夹 %1。</translation>
     </message>
+    <message>
+        <source>%1 Any records that a crash has destroyed stay lost. This can be undone.</source>
+        <translation>%1如有消息被崩溃破坏，它们不会恢复。此操作可以撤销。</translation>
+    </message>
 </context>
 <context>
     <name>ui::AbsenceCover</name>
