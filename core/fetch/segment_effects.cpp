@@ -159,6 +159,7 @@ private:
         }
         judgeBelow(header.nextOffset(), &header);
         hasServedBatch_ = header.lastOffset >= log_.bounds().start;
+        isBeyondLogEnd_ = header.baseOffset >= logEnd();
         return canGoOn();
     }
 
@@ -206,6 +207,10 @@ private:
         const Reception reception = checkedReception(files_.log.bytes(), position);
         effects.stopsAtCrc = effects.stopsAtCrc || reception == Reception::BadCrc;
 
+        // The startup has set the log end before intact batches, so consumers end there and never meet these bytes.
+        if (isBeyondLogEnd_) {
+            return;
+        }
         if (hasServedBatch_ && reception != Reception::Accepted && reception != Reception::Incomplete) {
             effects.add({.kind = FetchEffect::Kind::Stops, .from = next_, .to = next_ + 1});
             effects.failsWholePoll = effects.failsWholePoll || failsWholePollAt(files_.log.bytes(), position);
@@ -375,6 +380,7 @@ private:
     // What the walk has seen.
     std::uint64_t walkedTo_ = 0;
     bool hasServedBatch_ = false;
+    bool isBeyondLogEnd_ = false; // the latest intact batch
     bool isInCorruptBytes_ = false;
     std::optional<std::uint64_t> corruptAt_;        // the latest corrupt bytes
     Offset corruptBelow_;                           // a bound for their offsets

@@ -171,6 +171,16 @@ private Q_SLOTS:
         }
     }
 
+    /// If the last index entry points beyond the file, a real broker ends the log at the segment's base offset.
+    void nobodyStallsBeyondTheLogEnd()
+    {
+        const test::ScratchCopy logDir(demoLogDir());
+        std::filesystem::resize_file(logDir.path + "/orders-0/00000000000000002793.log", 25'000);
+        const test::CliRun run = runCli({"check", logDir.path, "--json", "--config=retention.ms=-1"});
+        QVERIFY(titleOfIncident(run.json()).startsWith(u"The next startup discards"));
+        QVERIFY(!test::mentions(run.out, R"("stalls")"));
+    }
+
     void theTitleOfAnIndexNamesAStop()
     {
         for (const char* const name : {"case038", "case052"}) {
