@@ -321,11 +321,13 @@ void TestShellDocument::newerTaskReplacesTheOlder()
     Document document(killed_);
     settle(document);
     QObject receiver;
+    std::atomic<bool> begun = false;
     std::atomic<bool> stopped = false;
     int heard = 0;
     document.run<int>(
         &receiver, u"slot"_s, u"older"_s,
-        [&stopped](const core::RunContext& context) -> core::Result<int> {
+        [&begun, &stopped](const core::RunContext& context) -> core::Result<int> {
+            begun = true;
             while (!context.stopRequested()) {
                 std::this_thread::yield();
             }
@@ -333,6 +335,7 @@ void TestShellDocument::newerTaskReplacesTheOlder()
             return 1;
         },
         [&](const core::Result<int>&) { heard = 1; });
+    QTRY_VERIFY(begun); // or it would be skipped
     QCOMPARE(document.jobs().size(), 1U);
     document.run<int>(
         &receiver, u"slot"_s, u"newer"_s, [](const core::RunContext&) -> core::Result<int> { return 2; },
@@ -395,6 +398,7 @@ void TestShellDocument::destroyingStopsTheWork()
     }
     QTRY_VERIFY(running > 0);
     document.reset();
+    QVERIFY(ui::waitForJobs());
     QCOMPARE(running.load(), 0);
     QTest::qWait(0); // nothing arrives for what is gone
 }
