@@ -44,15 +44,6 @@ void announceUnreadable(RepairWork& work, const DamagedRange& range, const Parti
     }
 }
 
-void appendZerosTo(GrowingContent& content, std::uint64_t count, const RepairWork& work)
-{
-    const std::vector<std::byte> zeros(systemPageBytes());
-    for (std::uint64_t done = 0; done < count; done += zeros.size()) {
-        work.stopIfAsked();
-        orThrow(content.append(Bytes(zeros).first(std::min<std::uint64_t>(zeros.size(), count - done))));
-    }
-}
-
 /// If nothing is left of the segment, its indexes stay, and show that it is missing.
 void keepReadableBatches(RepairWork& work, const PartitionDir& partition, const Segment& segment, BrokenBatches broken,
                          bool marksLostEnd)
@@ -67,15 +58,19 @@ void keepReadableBatches(RepairWork& work, const PartitionDir& partition, const 
     }
 
     std::vector<ByteSpan> readable{{0, log.value().size()}};
-    std::uint64_t zerosAtEnd = 0;
+    bool endsInBrokenBatch = false;
     orThrow(walkLog(log.value(), {}, work.run(), [&](const WalkBlock& block) {
         for (const DamagedRange& range : block.damage) {
             if (range.kind == DamageKind::Unreadable) {
                 announceUnreadable(work, range, partition, segment);
-                zerosAtEnd = marksLostEnd && range.atEnd ? range.bytes : 0;
-                const bool keepsParts = broken == BrokenBatches::Keep && zerosAtEnd == 0;
                 const ByteSpan batches{static_cast<std::uint64_t>(range.from.value), range.end()};
-                for (const ByteSpan& cut : keepsParts ? log.value().unreadableIn(batches) : std::vector{batches}) {
+                const std::vector<ByteSpan> pages = log.value().unreadableIn(batches);
+                std::vector<ByteSpan> cuts = broken == BrokenBatches::Keep ? pages : std::vector{batches};
+                if (marksLostEnd && range.atEnd && !pages.empty()) {
+                    cuts = {{pages.front().from, batches.to}};
+                    endsInBrokenBatch = pages.front().from > batches.from;
+                }
+                for (const ByteSpan& cut : cuts) {
                     readable.back().to = cut.from;
                     readable.push_back({cut.to, log.value().size()});
                 }
@@ -92,15 +87,14 @@ void keepReadableBatches(RepairWork& work, const PartitionDir& partition, const 
             throw ioError("read", partition.directory->displayPath(work.in(segment.log.name)), EIO);
         }
     }
-    if (kept.empty() && zerosAtEnd == 0) {
+    if (kept.empty()) {
         removeUnreadableFile(work, segment.log.name);
         return;
     }
 
     const char* why = CORE_TEXT("core", "The other batches keep their offsets.");
-    if (zerosAtEnd > 0) {
-        appendZerosTo(kept, zerosAtEnd, work);
-        why = CORE_TEXT("core", "Zeros replace those at the end, so that seglens check finds the loss in the copy.");
+    if (endsInBrokenBatch) {
+        why = CORE_TEXT("core", "The copy ends in an incomplete batch, so that seglens check finds the loss there.");
     } else if (broken == BrokenBatches::Keep) {
         why = CORE_TEXT("core", "Their readable parts stay, since a gap would look like compaction. "
                                 "Run seglens check on the copy to repair that.");

@@ -21,7 +21,7 @@ enum class BrokenBatches : std::uint8_t {
 /// What becomes of the signs of how far a log had reached beyond its checkpoints.
 enum class EndWitnesses : std::uint8_t {
     Replace,
-    Keep // the active segment keeps its indexes, and an unreadable end becomes zeros, as after a power failure
+    Keep // the active segment keeps its indexes, and is cut at its first unreadable byte, as by a power failure
 };
 
 /// Works on the `unreadable` files of the work's directory. A segment loses the batches that touch an unreadable page,

@@ -163,8 +163,9 @@ CrashedEnd CrashedEndFinder::endOf(const PartitionEvidence& evidence, std::span<
                                  .after = lostEnd != lost.end() ? lostEnd->after : StateAfter::NeedsReplicaOrBackup,
                                  .isAboveWatermark = true}};
     for (const ReplicaAccount* const replica : evidence.replicas) {
-        if (case_.brokerOf(replica->logDir).wasRunning() || !wasReadToItsEnd(replica->account) ||
-            context_.stopRequested()) {
+        const bool isBeingWritten =
+            case_.brokerOf(replica->logDir).wasRunning() && !evidence.hasProblem(Trait::ReadError);
+        if (isBeingWritten || !wasReadToItsEnd(replica->account) || context_.stopRequested()) {
             continue;
         }
         addEndOfReplica(end, *replica, evidence);

@@ -20,7 +20,7 @@ namespace core {
 namespace {
 
 /// Also what Kafka has removed by right, and what the broker has although this copy does not.
-bool isAccountedFor(const AccountRange& range)
+bool hasSettledState(const AccountRange& range)
 {
     return !isDamage(range.state) && range.state != OffsetState::GivenUp;
 }
@@ -157,7 +157,7 @@ private:
         if (checked_ != nullptr) {
             const AffectedEntry staying = entry.take(offsetsThatStay(entry));
             add(staying, after_.otherwise(staying));
-            add(entry.take(entry.offsets - checked_->onAnyReplica(isAccountedFor)), StateAfter::Removed);
+            add(entry.take(entry.offsets - checked_->onAnyReplica(hasSettledState)), StateAfter::Removed);
         }
         // A fetch that fails or stalls has passed over nothing.
         if (entry.state == RecordState::Misindexed && entry.count == entry.offsets.size()) {
@@ -201,7 +201,7 @@ private:
         if (entry.state == RecordState::Lacked || entry.state == RecordState::Correctable) {
             for (const ReplicaOffsets& replica : entry.replicas) {
                 const Account* const own = checked_->accountIn(replica.logDir);
-                staying = staying | (replica.offsets - (own ? offsetsWhere(*own, isAccountedFor) : OffsetSet()));
+                staying = staying | (replica.offsets - (own ? offsetsWhere(*own, hasSettledState) : OffsetSet()));
             }
         }
         return staying;
