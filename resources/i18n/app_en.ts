@@ -2,6 +2,16 @@
 <!DOCTYPE TS>
 <TS version="2.1" language="en" sourcelanguage="en">
 <context>
+    <name>core</name>
+    <message numerus="yes">
+        <source>%n incidents</source>
+        <translation type="unfinished">
+            <numerusform></numerusform>
+            <numerusform></numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>ui::AbsencePanel</name>
     <message numerus="yes">
         <source>Retention deletes the oldest segment first, and %Ln older segment(s) remain.</source>
@@ -100,6 +110,30 @@
         <translation>
             <numerusform>%Ln file</numerusform>
             <numerusform>%Ln files</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>ui::GapPlot</name>
+    <message numerus="yes">
+        <source>%Ln gap(s) of up to %1</source>
+        <translation>
+            <numerusform>%Ln gap of up to %1</numerusform>
+            <numerusform>%Ln gaps of up to %1</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln gap(s) from %1 to below %2</source>
+        <translation>
+            <numerusform>%Ln gap from %1 to below %2</numerusform>
+            <numerusform>%Ln gaps from %1 to below %2</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln gap(s)</source>
+        <translation>
+            <numerusform>%Ln gap</numerusform>
+            <numerusform>%Ln gaps</numerusform>
         </translation>
     </message>
 </context>
@@ -639,30 +673,6 @@
         <translation>
             <numerusform>%Ln record</numerusform>
             <numerusform>%Ln records</numerusform>
-        </translation>
-    </message>
-</context>
-<context>
-    <name>ui::GapPlot</name>
-    <message numerus="yes">
-        <source>%Ln gap(s) of up to %1</source>
-        <translation>
-            <numerusform>%Ln gap of up to %1</numerusform>
-            <numerusform>%Ln gaps of up to %1</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln gap(s) from %1 to below %2</source>
-        <translation>
-            <numerusform>%Ln gap from %1 to below %2</numerusform>
-            <numerusform>%Ln gaps from %1 to below %2</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln gap(s)</source>
-        <translation>
-            <numerusform>%Ln gap</numerusform>
-            <numerusform>%Ln gaps</numerusform>
         </translation>
     </message>
 </context>

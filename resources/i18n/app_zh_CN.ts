@@ -22610,10 +22610,6 @@
         <translation>%1 和 %2 是同一 broker 的归档。读取较新的 %1，并补上只存在于 %2 中的日志段。</translation>
     </message>
     <message>
-        <source>%2 is left out, because %1 is a later archive of the same broker.</source>
-        <translation>已跳过 %2，因为 %1 是同一 broker 更晚的归档。</translation>
-    </message>
-    <message>
         <source>The record is not in the format that the consumer expects, or it is corrupt (old clients use the same error for a CRC mismatch). The consumer stops at this record on every attempt.</source>
         <translation>该消息不是消费者期望的格式，或者已损坏：旧版客户端用同样的文字报告 CRC 不匹配。消费者每次都会停在这条消息上。</translation>
     </message>
@@ -27886,10 +27882,6 @@
         <translation>启动后重新拉取</translation>
     </message>
     <message>
-        <source>Partly lost</source>
-        <translation>部分丢失</translation>
-    </message>
-    <message>
         <source>Removed by the repair</source>
         <translation>被修复移除</translation>
     </message>
@@ -28872,10 +28864,6 @@
     <message>
         <source>Groups %1 may have to read these records again.</source>
         <translation>消费者组 %1 可能需要重新读取这些消息。</translation>
-    </message>
-    <message>
-        <source>A consumer that reads through the segment with the default fetch size gets the right records. Other fetches were not simulated.</source>
-        <translation>以默认拉取大小顺序读完该日志段的消费者会收到正确的消息。其他拉取方式未做模拟。</translation>
     </message>
     <message>
         <source>The log of %1 is corrupt.</source>
@@ -30044,10 +30032,6 @@
         <translation>还有更多副本受到同样的影响。</translation>
     </message>
     <message>
-        <source>%1 Records that a crash has destroyed stay lost. This can be undone.</source>
-        <translation>%1被崩溃破坏的消息无法找回。此操作可以撤销。</translation>
-    </message>
-    <message>
         <source>This plan does not save the records in the bytes that it discards.</source>
         <translation>此方案无法挽回它所丢弃的字节中的消息。</translation>
     </message>
@@ -30114,10 +30098,6 @@
     <message>
         <source>Start the broker if the preview says that it can be started. Where its only doubt is replicas that were not compared, it is enough that other brokers lead those partitions.</source>
         <translation>如果预览表明可以启动，请启动 broker。若唯一的疑虑是有副本未经比较，则只要这些分区正由其他 broker 担任 leader 即可。</translation>
-    </message>
-    <message>
-        <source>This assumes that the leaders in the --describe output are running now. Otherwise a start can discard records of %1.</source>
-        <translation>前提是 --describe 输出中的 leader 此刻正在运行，否则启动可能丢弃 %1 的消息。</translation>
     </message>
     <message>
         <source>If not, or if a repair failed or was declined, leave out the start, but not the steps after that.</source>
@@ -30356,22 +30336,6 @@
     <message>
         <source>The disk has many read errors, and may soon fail completely. As root, unmount its DEVICE and rescue it into the file IMAGE on another disk.</source>
         <translation>该磁盘有很多读取错误，可能很快彻底损坏。以 root 身份卸载其设备 DEVICE，并把它抢救到另一块磁盘上的文件 IMAGE 中。</translation>
-    </message>
-    <message>
-        <source>As root, mount the image at MOUNT_POINT, where the disk was.</source>
-        <translation>以 root 身份把镜像挂载到该磁盘原来的位置 MOUNT_POINT。</translation>
-    </message>
-    <message>
-        <source>As the files&apos; owner, copy them to %1, a new folder on another disk.</source>
-        <translation>以文件所有者的身份，把它们复制到另一块磁盘上的新文件夹 %1。</translation>
-    </message>
-    <message>
-        <source>Only if you cannot make an image, use this command in place of the previous one. It must print &quot;Written to&quot;, and exits with 3.</source>
-        <translation>仅当无法制作镜像时，才用此命令代替上一条。它必须输出“已写入”（Written to），退出码为 3。</translation>
-    </message>
-    <message>
-        <source>As the files&apos; owner, copy all that is readable to %1, a new folder on another disk. This must print &quot;Written to&quot;, and exits with 3.</source>
-        <translation>以文件所有者的身份，把所有可读内容复制到另一块磁盘上的新文件夹 %1。此命令必须输出“已写入”（Written to），退出码为 3。</translation>
     </message>
     <message>
         <source>Check the copy, and follow the steps of that check. They restore what other replicas have.</source>
@@ -30732,10 +30696,6 @@
         <translation>%1 的归档表明，有已确认的消息现已不存在。</translation>
     </message>
     <message>
-        <source>Truncated at the startup of %1.</source>
-        <translation>在 %1 启动时被截断。</translation>
-    </message>
-    <message>
         <source>The only replica is on a broker whose files of %1 lack its last writes, as after a restore from a snapshot or a power failure.</source>
         <translation>唯一副本所在 broker 的文件（%1）缺少它最后的写入，例如从快照恢复或断电之后。</translation>
     </message>
@@ -30870,18 +30830,6 @@
         <translation>%2 中因索引错误而有风险的消息合计：%1。</translation>
     </message>
     <message numerus="yes">
-        <source>%n records of %1 cannot be read.</source>
-        <translation>
-            <numerusform>%1 有 %n 条消息无法读取。</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>Up to %n records of %1 cannot be read.</source>
-        <translation>
-            <numerusform>%1 最多有 %n 条消息无法读取。</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
         <source>Starting the cluster now can discard %n records of {dir}, including acknowledged ones.</source>
         <translation>
             <numerusform>现在启动集群可能丢弃 {dir} 的 %n 条消息，其中包括已确认的消息。</numerusform>
@@ -30928,14 +30876,6 @@
     <message>
         <source>%1 is a later archive of the same broker, so %2 is only compared.</source>
         <translation>%1 是同一 broker 较晚的归档，因此 %2 只用于比较。</translation>
-    </message>
-    <message>
-        <source>If the image is mounted, copy the files as their owner to %1, a new folder on another disk.</source>
-        <translation>如果镜像已挂载，以文件所有者的身份把文件复制到另一块磁盘上的新文件夹 %1。</translation>
-    </message>
-    <message>
-        <source>If you could make no image, copy all that is readable from the disk itself. This must print &quot;Written to&quot;, and exits with 3.</source>
-        <translation>如果无法制作镜像，就直接从该磁盘复制所有可读内容。此命令必须输出“已写入”（Written to），退出码为 3。</translation>
     </message>
     <message>
         <source>The record at offset %2 was %1.</source>
@@ -30986,10 +30926,6 @@
         <translation>磁盘无法读取日志末尾，因此拷贝中没有从偏移量 %1 起的消息。这些消息可能已被确认。</translation>
     </message>
     <message>
-        <source>Zeros replace those at the end, so that seglens check finds the loss in the copy.</source>
-        <translation>末尾的这些批次以零字节代替，以便 seglens check 在拷贝中发现丢失。</translation>
-    </message>
-    <message>
         <source>Unreadable batches</source>
         <translation>无法读取的批次</translation>
     </message>
@@ -31028,6 +30964,10 @@
     <message>
         <source>%1 Any records that a crash has destroyed stay lost. This can be undone.</source>
         <translation>%1如有消息被崩溃破坏，它们不会恢复。此操作可以撤销。</translation>
+    </message>
+    <message>
+        <source>The copy ends in an incomplete batch, so that seglens check finds the loss there.</source>
+        <translation>拷贝以不完整的批次结尾，以便 seglens check 在其中发现这次丢失。</translation>
     </message>
 </context>
 <context>
@@ -31280,6 +31220,13 @@
     <message>
         <source>One of its indexes points past the end of its .log file.</source>
         <translation>它的某个索引指向了 .log 文件末尾之后。</translation>
+    </message>
+</context>
+<context>
+    <name>ui::AccountBar</name>
+    <message>
+        <source>%1: %2</source>
+        <translation>%1：%2</translation>
     </message>
 </context>
 <context>
@@ -33344,6 +33291,52 @@ should be %3.</source>
     </message>
 </context>
 <context>
+    <name>ui::FollowUpCard</name>
+    <message>
+        <source>Undo</source>
+        <translation>撤销</translation>
+    </message>
+    <message>
+        <source>Show records</source>
+        <translation>显示消息</translation>
+    </message>
+    <message>
+        <source>Export…</source>
+        <translation>导出…</translation>
+    </message>
+    <message>
+        <source>Show the place</source>
+        <translation>显示所在位置</translation>
+    </message>
+    <message>
+        <source>Report…</source>
+        <translation>报告…</translation>
+    </message>
+    <message>
+        <source>Mark as done</source>
+        <translation>标记为已完成</translation>
+    </message>
+    <message>
+        <source>Later checks and reports no longer show this follow-up. No file of Kafka is changed.</source>
+        <translation>之后的检查和报告不再显示此跟进事项。不会更改 Kafka 的任何文件。</translation>
+    </message>
+    <message>
+        <source>Only the last change of these files can be undone.</source>
+        <translation>只能撤销对这些文件的最近一次更改。</translation>
+    </message>
+    <message>
+        <source>Can&apos;t mark the follow-up as done: %1.</source>
+        <translation>无法将跟进事项标记为已完成：%1。</translation>
+    </message>
+</context>
+<context>
+    <name>ui::FollowUpSection</name>
+    <message>
+        <source>Follow-up</source>
+        <translation>跟进事项</translation>
+    </message>
+</context>
+<context>
     <name>ui::FormatLine</name>
     <message>
         <source>Show the first of them</source>
@@ -33543,6 +33536,13 @@ should be %3.</source>
     <message>
         <source>Grouping</source>
         <translation>分组方式</translation>
+    </message>
+</context>
+<context>
+    <name>ui::HealthSummary</name>
+    <message>
+        <source>Follow-ups and verified files</source>
+        <translation>跟进事项和已验证的文件</translation>
     </message>
 </context>
 <context>
@@ -37265,6 +37265,13 @@ Uses Qt %1.</source>
     </message>
 </context>
 <context>
+    <name>ui::ShownAffected</name>
+    <message>
+        <source>Offsets %1: %2</source>
+        <translation>偏移量 %1：%2</translation>
+    </message>
+</context>
+<context>
     <name>ui::ShownMatches</name>
     <message>
         <source>Counting matches</source>
@@ -38584,10 +38591,6 @@ Uses Qt %1.</source>
         <translation>分层存储</translation>
     </message>
     <message>
-        <source>%1 corrupt</source>
-        <translation>%1 条损坏</translation>
-    </message>
-    <message>
         <source>The segments were not sent.</source>
         <translation>日志段未发送。</translation>
     </message>
@@ -38598,14 +38601,6 @@ Uses Qt %1.</source>
     <message>
         <source>local log start offset</source>
         <translation>本地日志起始偏移量</translation>
-    </message>
-    <message>
-        <source>up to %1</source>
-        <translation>最多 %1 条</translation>
-    </message>
-    <message>
-        <source>can be skipped</source>
-        <translation>可能被跳过</translation>
     </message>
     <message>
         <source>%1 of segment %2: unreadable</source>
@@ -38948,6 +38943,29 @@ Uses Qt %1.</source>
     </message>
 </context>
 <context>
+    <name>ui::VerifiedPanel</name>
+    <message>
+        <source>Verified after the repair</source>
+        <translation>修复后已验证</translation>
+    </message>
+    <message>
+        <source>Verified</source>
+        <translation>已验证</translation>
+    </message>
+    <message>
+        <source>Not checked</source>
+        <translation>未检查</translation>
+    </message>
+    <message>
+        <source>Check them</source>
+        <translation>检查它们</translation>
+    </message>
+    <message>
+        <source>Add…</source>
+        <translation>添加…</translation>
+    </message>
+</context>
+<context>
     <name>ui::View</name>
     <message>
         <source>Timeline</source>
@@ -39158,96 +39176,6 @@ Uses Qt %1.</source>
     <message>
         <source>%1, offsets %2 to %3</source>
         <translation>%1，偏移量 %2 至 %3</translation>
-    </message>
-</context>
-<context>
-    <name>ui::AccountBar</name>
-    <message>
-        <source>%1: %2</source>
-        <translation>%1：%2</translation>
-    </message>
-</context>
-<context>
-    <name>ui::FollowUpCard</name>
-    <message>
-        <source>Undo</source>
-        <translation>撤销</translation>
-    </message>
-    <message>
-        <source>Show records</source>
-        <translation>显示消息</translation>
-    </message>
-    <message>
-        <source>Export…</source>
-        <translation>导出…</translation>
-    </message>
-    <message>
-        <source>Show the place</source>
-        <translation>显示所在位置</translation>
-    </message>
-    <message>
-        <source>Report…</source>
-        <translation>报告…</translation>
-    </message>
-    <message>
-        <source>Mark as done</source>
-        <translation>标记为已完成</translation>
-    </message>
-    <message>
-        <source>Later checks and reports no longer show this follow-up. No file of Kafka is changed.</source>
-        <translation>之后的检查和报告不再显示此跟进事项。不会更改 Kafka 的任何文件。</translation>
-    </message>
-    <message>
-        <source>Only the last change of these files can be undone.</source>
-        <translation>只能撤销对这些文件的最近一次更改。</translation>
-    </message>
-    <message>
-        <source>Can&apos;t mark the follow-up as done: %1.</source>
-        <translation>无法将跟进事项标记为已完成：%1。</translation>
-    </message>
-</context>
-<context>
-    <name>ui::FollowUpSection</name>
-    <message>
-        <source>Follow-up</source>
-        <translation>跟进事项</translation>
-    </message>
-</context>
-<context>
-    <name>ui::HealthSummary</name>
-    <message>
-        <source>Follow-ups and verified files</source>
-        <translation>跟进事项和已验证的文件</translation>
-    </message>
-</context>
-<context>
-    <name>ui::ShownAffected</name>
-    <message>
-        <source>Offsets %1: %2</source>
-        <translation>偏移量 %1：%2</translation>
-    </message>
-</context>
-<context>
-    <name>ui::VerifiedPanel</name>
-    <message>
-        <source>Verified after the repair</source>
-        <translation>修复后已验证</translation>
-    </message>
-    <message>
-        <source>Verified</source>
-        <translation>已验证</translation>
-    </message>
-    <message>
-        <source>Not checked</source>
-        <translation>未检查</translation>
-    </message>
-    <message>
-        <source>Check them</source>
-        <translation>检查它们</translation>
-    </message>
-    <message>
-        <source>Add…</source>
-        <translation>添加…</translation>
     </message>
 </context>
 </TS>
