@@ -524,6 +524,7 @@ private:
         if (earlier_ != nullptr) {
             const auto only = earlier_->checked.find({broker_.logDirs[logDir], dir});
             own.segments = only != earlier_->checked.end() ? &only->second : nullptr;
+            own.alwaysReadsActiveSegment = earlier_->checksActiveSegment;
         }
         std::optional<CachedReads> cached(std::in_place, partition.value(), context_);
         const FindingSink found = [&](Finding finding) {

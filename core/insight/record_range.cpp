@@ -24,24 +24,31 @@ std::uint64_t indexedPosition(const PartitionDir& partition, const Segment& segm
 
     // Binary search for the last entry at or below the offset. The zeros of a preallocated index count as above it.
     const OffsetIndexView index(file.value().bytes(), segment.base);
-    std::uint64_t pos = 0;
-    for (std::size_t low = 0, high = index.slots(); low < high;) {
+    std::size_t low = 0;
+    for (std::size_t high = index.slots(); low < high;) {
         const std::size_t middle = low + (high - low) / 2;
         const OffsetEntry entry = index.at(middle);
         if (entry.position > 0 && entry.offset <= offset) {
-            pos = static_cast<std::uint64_t>(entry.position);
             low = middle + 1;
         } else {
             high = middle;
         }
     }
 
-    // The index may be corrupt, so the log must confirm the entry.
-    if (pos >= log.size() || frameAt(log, pos).state != Frame::State::Whole) {
-        return 0;
+    // The index may be corrupt, so the log must confirm the entry. One that points into a damaged page is no reason to
+    // read the segment from its start.
+    constexpr std::size_t kMostEntriesTried = 8;
+    for (std::size_t back = 1; back <= std::min(low, kMostEntriesTried); ++back) {
+        const auto pos = static_cast<std::uint64_t>(index.at(low - back).position);
+        if (pos >= log.size() || frameAt(log, pos).state != Frame::State::Whole) {
+            continue;
+        }
+        const std::optional<BatchHeader> header = readBatchHeader(log, pos);
+        if (header && header->baseOffset >= segment.base && header->baseOffset <= offset) {
+            return pos;
+        }
     }
-    const std::optional<BatchHeader> header = readBatchHeader(log, pos);
-    return header && header->baseOffset >= segment.base && header->baseOffset <= offset ? pos : 0;
+    return 0;
 }
 
 /// The tail of a log is read by skipping the bytes before it, and any other range by counting down the bytes left.

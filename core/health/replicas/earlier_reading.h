@@ -53,8 +53,9 @@ struct EarlierReading {
     bool onlyCopied = false;
     /// For each replica, the base offsets of the segments of which the repair has changed a file.
     std::map<ReplicaKey, std::set<Offset>> changed = {};
-    /// Of a replica with an entry here, the checks read only these segments and the active one. Of any other, all.
+    /// Of a replica with an entry here, the checks read only these segments. Of any other, all.
     std::map<ReplicaKey, std::set<Offset>> checked = {};
+    bool checksActiveSegment = true; // even if `checked` omits it
 };
 
 } // namespace core

@@ -53,7 +53,7 @@ public:
             return notes;
         }
 
-        const EarlierReading limits = limitsOfCheck({});
+        const EarlierReading limits = limitsOfCheck({}, RebuiltSegments::Read);
         Assessment before = assess(viewingChangedPartitions(case_, plans_, changed_), optionsWith(limits), context_);
         if (!before.error) {
             notes.take(before, /*partitions=*/{});
@@ -101,6 +101,9 @@ public:
     }
 
 private:
+    /// After the plan, a rebuilt index needs no check, since it was just made from its log.
+    enum class RebuiltSegments : std::uint8_t { Read, Skip };
+
     static AssessOptions optionsWith(const EarlierReading& limits)
     {
         AssessOptions options = AssessOptions::atDepth(Depth::Walk);
@@ -110,10 +113,11 @@ private:
 
     /// Of a replica whose plan only writes offset and time indexes, it is enough to read their segments and those with
     /// problems. So the rebuild of one index does not take a pass over the whole log.
-    EarlierReading limitsOfCheck(std::span<const Finding> problems) const
+    EarlierReading limitsOfCheck(std::span<const Finding> problems, RebuiltSegments rebuilt) const
     {
-        EarlierReading limits;
+        EarlierReading limits{.checksActiveSegment = false};
         std::set<ReplicaKey> unlimited;
+        std::map<ReplicaKey, std::set<std::string>> skippedIndexes;
         const auto include = [&](const ReplicaKey& replica, std::optional<Offset> onlySegment) {
             if (onlySegment) {
                 limits.checked[replica].insert(*onlySegment);
@@ -124,12 +128,21 @@ private:
         for (const RepairPlan& plan : plans_) {
             const std::size_t logDir = case_.indexOf(diskDirectory(plan.rootPath, /*hasRootFiles=*/false).get());
             for (const PlanStep& step : plan.steps) {
-                include({logDir, step.dir}, isOfLookupIndex(step) ? step.segment : std::nullopt);
+                const ReplicaKey replica{logDir, step.dir};
+                if (isOfLookupIndex(step) && rebuilt == RebuiltSegments::Skip) {
+                    limits.checked.try_emplace(replica);
+                    skippedIndexes[replica].insert(step.file);
+                } else {
+                    include(replica, isOfLookupIndex(step) ? step.segment : std::nullopt);
+                }
             }
         }
         for (const Finding& problem : problems) {
             const bool isOfOneSegment = problem.has(Trait::OffsetIndex | Trait::TimeIndex);
-            include({problem.logDir, lastName(problem.partition())}, isOfOneSegment ? problem.segment : std::nullopt);
+            const ReplicaKey replica{problem.logDir, lastName(problem.partition())};
+            if (!skippedIndexes[replica].contains(problem.file)) {
+                include(replica, isOfOneSegment ? problem.segment : std::nullopt);
+            }
         }
         std::erase_if(limits.checked, [&unlimited](const auto& each) { return unlimited.contains(each.first); });
         return limits;
@@ -149,7 +162,7 @@ private:
             return std::nullopt;
         }
 
-        const EarlierReading limits = limitsOfCheck(notes.problems);
+        const EarlierReading limits = limitsOfCheck(notes.problems, RebuiltSegments::Skip);
         Result<PlanOutcome> outcome =
             planOutcome(plans_, viewingChangedPartitions(case_, plans_, needed), optionsWith(limits), context_);
         return outcome ? std::optional(std::move(outcome).value()) : std::nullopt;
