@@ -36,6 +36,18 @@ constexpr OddSystem kImageSystems[] = {
     {0x28cd3d45, "cramfs"},   {0x7275, "romfs"},     {0x794c7630, "overlay"},
 };
 
+/// Memory without a limit, FUSE and the network can take files although they have no blocks.
+bool statesNoSize(const std::string& path, const struct statvfs& status)
+{
+    constexpr std::uint32_t kRamfs = 0x858458f6;
+    constexpr std::uint32_t kTmpfs = 0x01021994;
+    if (status.f_blocks > 0) {
+        return false;
+    }
+    const std::uint32_t magic = fileSystemAt(path).value_or(0);
+    return magic == kRamfs || magic == kTmpfs || withoutAtomicRename(magic) != nullptr;
+}
+
 /// For a read-only mount. FUSE and the network hide what they serve, but a full disk usually has inodes left.
 bool isMountedImage(const std::string& path, const struct statvfs& status)
 {
@@ -133,7 +145,7 @@ std::optional<DiskSpace> spaceAt(const std::string& path)
     return DiskSpace{.freeBytes = std::uint64_t{status.f_bavail} * status.f_frsize,
                      .capacityBytes = std::uint64_t{status.f_blocks} * status.f_frsize,
                      .readOnly = readOnly,
-                     .tellsFreeSpace = status.f_blocks > 0 && !(readOnly && isMountedImage(path, status)),
+                     .tellsFreeSpace = !statesNoSize(path, status) && !(readOnly && isMountedImage(path, status)),
                      .freeInodes = status.f_files > 0 ? std::optional<std::uint64_t>(status.f_favail) : std::nullopt};
 }
 
