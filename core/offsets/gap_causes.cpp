@@ -1,6 +1,6 @@
 // Collects the possible causes of gaps from four sources: the settings and the log dir (gapCausesOf), the uploads in
-// __remote_log_metadata (addUploads), the journals of earlier repairs (given_up.cpp), and the way in which the files were
-// copied (segmentsWereNotSent). gapCausesIn() combines them. No segment of the partition is read here.
+// __remote_log_metadata (addUploads), the journals of earlier repairs (given_up.cpp), and the way in which the files
+// were copied (segmentsWereNotSent). gapCausesIn() combines them. No segment of the partition is read here.
 //
 // `root->known` means that the root files of the log dir were given, which a copy of a partition dir alone lacks.
 // `policy.known` means that cleanup.policy is certain, and not just inferred from cleaner-offset-checkpoint.

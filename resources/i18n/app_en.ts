@@ -2,16 +2,6 @@
 <!DOCTYPE TS>
 <TS version="2.1" language="en" sourcelanguage="en">
 <context>
-    <name>core</name>
-    <message numerus="yes">
-        <source>%n incidents</source>
-        <translation type="unfinished">
-            <numerusform></numerusform>
-            <numerusform></numerusform>
-        </translation>
-    </message>
-</context>
-<context>
     <name>ui::AbsencePanel</name>
     <message numerus="yes">
         <source>Retention deletes the oldest segment first, and %Ln older segment(s) remain.</source>

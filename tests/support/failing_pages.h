@@ -3,6 +3,7 @@
 // mapped from beyond the end of the file, so that the kernel raises a real SIGBUS.
 
 #include <atomic>
+#include <cstdlib>
 #include <set>
 #include <string>
 #include <sys/mman.h>
@@ -55,8 +56,11 @@ public:
         }
         for (const std::uint64_t page : pages_) {
             if (const std::uint64_t pos = page * pageBytes_; pos < mapping.size()) {
-                ::mmap(&mapping[pos], pageBytes_, PROT_READ, MAP_SHARED | MAP_FIXED, fd,
-                       static_cast<off_t>(kBeyondAnyEnd + pos));
+                const void* const failing = ::mmap(&mapping[pos], pageBytes_, PROT_READ, MAP_SHARED | MAP_FIXED, fd,
+                                                   static_cast<off_t>(kBeyondAnyEnd + pos));
+                if (failing == MAP_FAILED) {
+                    std::abort();
+                }
             }
         }
     }

@@ -84,7 +84,13 @@ void stopOrAsk(Document& document, QWidget* window)
 bool mayCloseOrAsk(Document& document, QWidget* window, const std::function<void()>& close)
 {
     // The question must be gone first, since a window cannot close beneath it.
-    const auto closeSoon = [window, close] { QTimer::singleShot(0, window, close); };
+    const auto closeSoon = [window, close] {
+        auto* const timer = new QTimer(window);
+        timer->setSingleShot(true);
+        QObject::connect(timer, &QTimer::timeout, timer, &QObject::deleteLater);
+        QObject::connect(timer, &QTimer::timeout, window, close);
+        timer->start(0);
+    };
     if (document.hasUnstopped(JobSlot::Writing)) {
         askToStopChange(document, window);
     } else if (document.isWriting()) {

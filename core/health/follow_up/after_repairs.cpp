@@ -81,12 +81,13 @@ std::vector<JournaledReplica> replicasOfChange(const KnownChange& change, std::s
     const std::size_t remembered = replicas.size();
     const auto nameOf = [](const JournaledReplica& each) -> const std::string& { return each.records.name; };
     for (JournaledReplica& ofGaps : byGaps) {
-        const auto same = std::ranges::equal_range(std::span(replicas).first(remembered), nameOf(ofGaps), {}, nameOf);
-        if (same.empty()) {
+        const std::span sorted = std::span(replicas).first(remembered);
+        const auto same = std::ranges::lower_bound(sorted, nameOf(ofGaps), {}, nameOf);
+        if (same == sorted.end() || nameOf(*same) != nameOf(ofGaps)) {
             replicas.push_back(std::move(ofGaps));
         } else {
             const AffectedEntry& gaps = ofGaps.records.entries.front();
-            same.front().records.add(gaps.within(gaps.offsets - same.front().records.offsets()));
+            same->records.add(gaps.within(gaps.offsets - same->records.offsets()));
         }
     }
     return replicas;

@@ -289,7 +289,9 @@ private Q_SLOTS:
 
         const test::Json ofCopy = test::runCli({"check", disk.copy, config, "--json"}).json();
         const test::Json& affected = ofCopy.at("verdict").at("affected").at(0);
-        QVERIFY2(affected.at("openEnd") == *lost.begin(), affected.dump().c_str());
+        // Of a segment that is gone as a whole, the indexes prove the offsets, and the open end follows those.
+        QVERIFY2(affected.at("openEnd") == (firstPage == 0 ? *lost.rbegin() + 1 : *lost.begin()),
+                 affected.dump().c_str());
         if (hasIndexes) {
             QVERIFY(disk.check().evidence("file-read-error").at("lostOffsets") == lost.size());
             QVERIFY2(affected.at("entries").at(0).at("count") == lost.size(), affected.dump().c_str());

@@ -111,7 +111,7 @@ void TestReportPages::aWrongIndexEntryConcernsAllThatAFetchSkips()
     const core::Case demo = core::openCase({test::sourceDir() + "/resources/demo/orders-0"}, {}, {});
     const QString page =
         markdown(core::makeReport(demo, {.length = core::ReportLength::Short, .forPages = true}, {}).value());
-    QVERIFY2(page.contains(u"Offsets: 1981–2294") && page.contains(u"written between 2025-03-04 ") &&
+    QVERIFY2(page.contains(u"Offsets: 1981–2294") && page.contains(u"written on 2025-03-04 between 16:14 and 16:38") &&
                  page.contains(u"may have to read them again") && !page.contains(u"Saved by the repair"),
              qPrintable(page));
 }
@@ -136,7 +136,7 @@ void TestReportPages::theStartIsPredicted()
     const Json json = jsonOf(report);
     QCOMPARE(json["partitions"][0]["start"]["result"]["logEndOffset"], 49);
     QVERIFY(html(report).contains(QStringLiteral("<svg")));
-    QVERIFY(html(report).contains(u">128 at risk<") && html(report).contains(u">4 corrupt<"));
+    QVERIFY(html(report).contains(u">132 at risk<") && html(report).contains(u"128 of the discarded records are intact"));
 }
 
 void TestReportPages::payloadsStayOut()

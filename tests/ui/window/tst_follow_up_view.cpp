@@ -155,7 +155,7 @@ QStringList namesAndTimesBelow(const QString& dir)
 
 } // namespace
 
-class TestAffectedRecords : public QObject {
+class TestFollowUpView : public QObject {
     Q_OBJECT
 private Q_SLOTS:
     void theDemoLeadsThroughRebuildAndRestartToTheReport()
@@ -347,5 +347,5 @@ private Q_SLOTS:
     }
 };
 
-QTEST_MAIN(TestAffectedRecords)
-#include "tst_affected_records.moc"
+QTEST_MAIN(TestFollowUpView)
+#include "tst_follow_up_view.moc"
