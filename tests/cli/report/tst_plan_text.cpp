@@ -231,7 +231,11 @@ private Q_SLOTS:
             }
         }
         QCOMPARE(damage, "5366 corrupt corrected;7812 missing ;11710 corrupt ;");
-        QVERIFY(core::parseJournal(test::ofText(core::journalText(journal))) == journal);
+
+        core::Journal again = core::parseJournal(test::ofText(core::journalText(journal))).value();
+        QVERIFY(again.memory != nullptr && core::journalText(again) == core::journalText(journal));
+        again.memory = journal.memory; // == compares the pointers
+        QVERIFY(again == journal);
     }
 
     void aRebuildKeepsOpenTheLossWhoseEvidenceItReplaces()
