@@ -446,7 +446,8 @@ private:
         }
         one.firstMinutes.timedOutTransactions = std::uint64_t{
             std::ranges::any_of(findings, [](const Finding& each) { return each.has(Trait::AbortedByCoordinator); })};
-        if (options_.depth != Depth::Glance) {
+        const bool mayReadActiveSegment = earlier_ == nullptr || earlier_->checksActiveSegment;
+        if (options_.depth != Depth::Glance && mayReadActiveSegment) {
             const TimestampMs now = forecastTimeOf(broker_, one.files, context_);
             addRetention(one.firstMinutes, one.files, one.settings, now, options_.uploads.get(), context_);
         }

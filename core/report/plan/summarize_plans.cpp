@@ -641,8 +641,8 @@ Result<PlanSummary> checkAndSummarize(std::span<const RepairPlan> plans, const C
         return after.error();
     }
     PlanSummary summary = summarize(plans, subject, withOwnCheck ? *withOwnCheck : notes, &after.value());
-    addReadableLosses(summary, subject, context);
     summary.affected = affectedByPlans(plans, subject, withOwnCheck ? *withOwnCheck : notes, &after.value(), context);
+    addReadableLosses(summary, subject, context);
     if (predictsLoss && notes.checked) {
         summary.lossAfterRepair = predictLossAfterPlans(plans, subject, notes, &after.value(), context);
     }

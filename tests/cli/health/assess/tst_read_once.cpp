@@ -74,14 +74,19 @@ private Q_SLOTS:
                  QString());
     }
 
-    void aRebuildReadsItsSegmentOnce()
+    void aRebuildReadsOnlyItsSegment()
     {
         test::FaultyBroker broker(BrokerFault::CorruptIndex);
+        test::runCli(
+            {"rebuild", broker.logDir() + "/orders-0", "--segment", std::to_string(broker.damagedBase), "--dry-run"});
+        QCOMPARE(excessOf(broker.passes(), {.damaged = 1}), QString());
+
+        // For the journal, a second pass simulates the fetches through the old index.
         const test::CliRun rebuild =
             test::runCli({"rebuild", broker.logDir() + "/orders-0", "--segment", std::to_string(broker.damagedBase),
                           "--yes", "--backup", broker.path("backups")});
         QCOMPARE(rebuild.exitCode, 0);
-        QCOMPARE(excessOf(broker.passes(), {.damaged = 1}), QString());
+        QCOMPARE(excessOf(broker.passes(), {.damaged = 2}), QString());
         QCOMPARE(test::runCli({"check", broker.logDir()}).exitCode, 0);
     }
 };
