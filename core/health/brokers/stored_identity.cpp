@@ -57,10 +57,10 @@ Text fixWithStoredClusterId(std::string_view line)
     if (isFromServer || !isAboutClusterId || stored.size() != kClusterIdLength) {
         return {};
     }
-    return sentence(
-        CORE_TEXT("core", "This volume has cluster ID %1. Set that ID in %2. Do not edit or delete meta.properties: a "
-                          "broker can delete partitions that are unknown to its cluster."),
-        {arg::name(std::string(stored)), arg::text(placeOfClusterId(line))});
+    return sentence(CORE_TEXT("core",
+                              "Set this volume's cluster ID %1 in %2. Do not edit or delete meta.properties: a broker "
+                              "can delete partitions that are unknown to its cluster."),
+                    {arg::name(std::string(stored)), arg::text(placeOfClusterId(line))});
 }
 
 /// The words differ by Kafka version.

@@ -119,7 +119,9 @@ CORE_TABLE CheckRow kAdoptionRows[] = {
      .text = {.message = {CORE_TEXT("core", "The new cluster is prepared, and {partition} is still empty in it.")},
               .cause = kCopiedFromOldCluster,
               .effect = BrokerEffect::LeavesIt,
-              .fix = {RepairVerb::Propose, false, CORE_TEXT("core", "Copy the old files with seglens place --adopt.")},
+              .fix = {RepairVerb::Propose, false,
+                      CORE_TEXT("core", "Copy the old files into the new cluster, as "
+                                        "seglens explain adoption describes.")},
               .consequence = {CORE_TEXT("core", "The new cluster does not have the old records yet.")}},
      .variants =
          {{.variant = "corrupt",
@@ -192,7 +194,8 @@ CORE_TABLE CheckRow kAdoptionRows[] = {
               .cause = kCopiedFromOldCluster,
               .effect = BrokerEffect::LeavesIt,
               .fix = {RepairVerb::Propose, false,
-                      CORE_TEXT("core", "Carry over the old log start offsets with seglens place --adopt.")},
+                      CORE_TEXT("core", "Carry over the old log start offsets, as seglens explain adoption "
+                                        "describes.")},
               .consequence = {CORE_TEXT("core",
                                         "Deleted records of {partition} would return, up to offset {logStart}.")},
               .steps = {kStopNewCluster,

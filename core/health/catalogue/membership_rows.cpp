@@ -10,9 +10,8 @@ namespace core {
 namespace {
 
 constexpr StepSpec kHoldNodeWithWrongId{
-    .text =
-        CORE_TEXT("core", "Stop {nodes} if still running, and do not start any node yet. With the right cluster ID, a "
-                          "node that lacks its records can be elected and erase them on the other replicas."),
+    .text = CORE_TEXT("core", "Stop {nodes} if still running, and do not start any node yet. With the right cluster "
+                              "ID, a node that lacks its records can be elected and erase them everywhere."),
     .kind = StepSpec::Hold};
 // A step that names {placeholders} is only given for log dirs in archives.
 constexpr StepSpec kFillInPathsOnHost{CORE_TEXT(
@@ -39,14 +38,14 @@ constexpr StepSpec kHoldOutdatedVoters{
 constexpr const char* kReplaceMetadataLogs = CORE_TEXT(
     "core", "Move the metadata log of {nodes} into a backup, and put a copy of that of node {otherNode} in its place.");
 constexpr const char* kReplaceInTheseFolders =
-    CORE_TEXT("core", "Move the metadata log of {nodes} into a backup, and put a copy of that of node {otherNode} in "
-                      "its place. The command changes the folders that it names, so run it where all of them are.");
+    CORE_TEXT("core", "Move the metadata log of {nodes} into a backup, and replace it with a copy from node "
+                      "{otherNode}. Run this where all the named folders are.");
 constexpr StepSpec kFillInUnpackedPaths{CORE_TEXT(
     "core", "Unpack the archives, and use the unpacked folders in all further commands. In those, {placeholders}.")};
 constexpr StepSpec kReturnMetadataLogs = replacingLogDir({CORE_TEXT(
     "core",
-    "If those folders are copies, move __cluster_metadata-0 out of the log directory on the host of each of these "
-    "controllers, and put the new one there. In any case, the user that runs the controller must own the new files.")});
+    "If those folders are copies, move __cluster_metadata-0 out of the log directory on each of these "
+    "controllers' hosts, and put the new one there. Either way, the controller's user must own the new files.")});
 constexpr StepSpec kCheckRestoredVoters{
     .text = CORE_TEXT("core", "Check again. When seglens preview allows the startup, the controllers go first."),
     .command = "seglens check {inputs}",

@@ -74,11 +74,9 @@ CORE_TABLE CheckRow kPredictionRows[] = {
 
 const FindingText kCorruptMetadataLog = {
     .fix = {RepairVerb::Propose, false,
-            CORE_TEXT(
-                "core",
-                "Never salvage a metadata log, because a gap in the log stops the node. If a majority of the voters "
-                "are intact, they must run before this node, which then fetches the log from them. Otherwise, copy the "
-                "segments from an intact voter over the corrupt ones before any node starts.")},
+            CORE_TEXT("core",
+                      "If a majority of voters are intact, they must run before this node. Otherwise copy an intact "
+                      "voter's segments over the corrupt ones before any node starts. Never salvage a metadata log.")},
     .traits = Trait::HealedByQuorum};
 
 const FindingText kGapInMetadataLog = {.cause = kMetadataGapCause,

@@ -135,7 +135,8 @@ CORE_TABLE CheckRow kProducerRows[] = {
      .facts = {kPidOffset,
                kPidProducerId,
                kPidProducerEpoch,
-               {"producerEpochBefore", FactKind::Number, CORE_TEXT("core", "Previous producer epoch")}},
+               {"producerEpochBefore", FactKind::Number, CORE_TEXT("core", "Previous producer epoch")},
+               {"fixedIn", FactKind::Name, CORE_TEXT("core", "Loads since Kafka version")}},
      .text = {.message = {CORE_TEXT_N("core", "The epoch of producer {producerId} decreases from {producerEpochBefore} "
                                               "to {producerEpoch} at offset {offset} (%n batches affected)."),
                           "The epoch of producer {producerId} decreases from {producerEpochBefore} to {producerEpoch} "
@@ -146,7 +147,13 @@ CORE_TABLE CheckRow kProducerRows[] = {
               .fix = {RepairVerb::Propose, false,
                       CORE_TEXT("core", "Nothing to do on Kafka 2.5 or later. Upgrade an older broker before starting "
                                         "it, because its log recovery can fail here.")}},
-     .variants = {kPidRecovered}},
+     .variants = {kPidRecovered,
+                  {.variant = "needs-upgrade",
+                   .fix = {RepairVerb::Propose, false,
+                           CORE_TEXT("core", "Upgrade the broker to Kafka {fixedIn} or later, and keep it stopped. If "
+                                             "you choose a later version, give that to --release.")},
+                   .consequence = {CORE_TEXT("core", "The broker will not start, because its Kafka version rejects a "
+                                                     "transaction marker in {dir}.")}}}},
     {.info = {"pid-without-sequence", Depth::Walk, CORE_TEXT("core", "Missing sequence number"),
               CORE_TEXT("core", "Except for transaction markers and offset commits, every batch with a producer ID "
                                 "should have a sequence number. Without one, the broker cannot deduplicate retries."),
@@ -265,10 +272,10 @@ CORE_TABLE CheckRow kProducerRows[] = {
               CORE_TEXT("core", "A lost transaction marker, or a batch that arrived after its transaction had ended."),
           .effect = BrokerEffect::LeavesIt,
           .fix = {RepairVerb::Propose, false,
-                  CORE_TEXT(
-                      "core",
-                      "Abort the transaction only if kafka-transactions.sh find-hanging (with --topic) lists it on the "
-                      "running cluster. Aborting discards its records, even if the producer committed them.")},
+                  CORE_TEXT("core",
+                            "Abort the transaction only if kafka-transactions.sh find-hanging (with --topic) lists it "
+                            "on the running cluster. Aborting discards its records, even those that the producer "
+                            "committed.")},
           .consequence = {CORE_TEXT(
               "core", "read_committed consumers of {dir} have been blocked at offset {lastStableOffset} for {age}.")},
           .steps =
@@ -283,8 +290,8 @@ CORE_TABLE CheckRow kProducerRows[] = {
            .fix = {RepairVerb::Propose, false,
                    CORE_TEXT("core",
                              "Abort the transaction only if it is also open on the running leader and "
-                             "__transaction_state no longer tracks it. Use kafka-transactions.sh from Kafka 3.0 or "
-                             "later. Aborting discards its records, even if the producer committed them.")}},
+                             "__transaction_state no longer tracks it. Use kafka-transactions.sh from Kafka 3.0 "
+                             "or later. Aborting discards its records, even committed ones.")}},
           {.variant = "in-progress",
            .message = {CORE_TEXT("core", "Producer {producerId} (epoch {producerEpoch}) has an open transaction from "
                                          "offset {firstOffset}; read_committed consumers wait until it ends.")},

@@ -122,13 +122,12 @@ CORE_TABLE CheckRow kSnapshotRows[] = {
                             "Rebuild the snapshot at the log end offset, or force log recovery at the next startup.")}},
      .variants =
          {{.variant = "markers-may-be-lost",
-           .fix =
-               {RepairVerb::Propose, false,
-                CORE_TEXT(
-                    "core",
-                    "Restore the missing end of the log first, because it may hold the markers of the open "
-                    "transactions. Without those markers, a rebuilt snapshot blocks read_committed consumers. Without "
-                    "a snapshot, these consumers get the records even if the transactions were aborted.")}}}},
+           .fix = {RepairVerb::Propose, false,
+                   CORE_TEXT(
+                       "core",
+                       "Restore the missing end of the log first: it may hold the markers of the open transactions. "
+                       "Without them, a rebuilt snapshot blocks read_committed consumers. Without a snapshot, those "
+                       "can get aborted records.")}}}},
     {.info = {"psnap-content-mismatch", Depth::Walk, CORE_TEXT("core", "Producer snapshot does not match the log"),
               CORE_TEXT("core", "The broker loads a snapshot without comparing it with the log. Wrong producer state "
                                 "breaks the checks of sequence numbers and epochs."),

@@ -18,7 +18,7 @@ namespace {
 constexpr const char* kNodeSection = "health checks 10";
 constexpr const char* kReplaceBootstrap =
     CORE_TEXT("core", "Restore bootstrap.checkpoint, or move it out of the log directory if the metadata log has "
-                      "records. The file is used only if the metadata log is empty.");
+                      "records. Only an empty metadata log needs the file.");
 
 constexpr FixSpec kRaiseMetadataVersion{
     RepairVerb::Propose, false,
@@ -64,8 +64,8 @@ constexpr const char* kRestoreVoterFirst =
     CORE_TEXT("core", "Do not edit meta.properties yet. Once the metadata logs are restored, the next answer for all "
                       "nodes has the commands for the old directory IDs.");
 constexpr const char* kGiveVoterItsId =
-    CORE_TEXT("core", "On controller {node}, the log directory with the metadata log must get the voter's old "
-                      "directory.id, and no other may have it. seglens check --json on that host names the ID.");
+    CORE_TEXT("core", "On controller {node}, give the voter's old directory.id to the log directory with the "
+                      "metadata log, and to no other. The JSON of a check on that host names the ID.");
 
 CORE_TABLE CheckRow kStartupRows[] = {
     {.info = {"kraft-metadata-version", Depth::Glance, CORE_TEXT("core", "Unsupported metadata.version"),
@@ -146,9 +146,9 @@ CORE_TABLE CheckRow kStartupRows[] = {
               .effect = BrokerEffect::WillNotStart,
               .fix = {RepairVerb::Propose, false,
                       CORE_TEXT("core",
-                                "Back up all nodes. Find a controller whose metadata log has only one ID for {topic}, "
-                                "and check that this ID matches partition.metadata. Keep that controller's metadata "
-                                "log, and let the other nodes fetch it. Never wipe all copies.")},
+                                "Back up all nodes. Keep the metadata log of a controller whose only ID for "
+                                "{topic} matches partition.metadata, and let the other nodes fetch it. Never wipe "
+                                "all copies.")},
               .consequence = {CORE_TEXT(
                   "core", "The node will not start, because its metadata log creates topic {topic} twice.")}},
      .variants =
@@ -160,10 +160,10 @@ CORE_TABLE CheckRow kStartupRows[] = {
           // Added to "two-leaders" if this node has partitions with only one of the two topic IDs.
           {.variant = "side-known",
            .fix = {RepairVerb::Propose, false,
-                   CORE_TEXT("core", "This node's partitions match the metadata of controller {keep}. Back up all "
-                                     "nodes. Restore a metadata log that only the quorum of controller {keep} wrote. "
-                                     "Then wipe the metadata log of controller {wipe}, and every copy that both "
-                                     "quorums wrote. Topics created only under controller {wipe} are lost.")}}}},
+                   CORE_TEXT("core", "Back up all nodes. Restore a metadata log written only by controller "
+                                     "{keep}'s quorum, which matches these partitions. Then wipe controller "
+                                     "{wipe}'s, and every mixed copy. Topics created only under controller {wipe} "
+                                     "are lost.")}}}},
     {.info = {"kraft-file-corrupt", Depth::Glance, CORE_TEXT("core", "Corrupt KRaft file"),
               CORE_TEXT("core", "A KRaft node reads its newest snapshot, quorum-state and bootstrap.checkpoint before "
                                 "it loads any partition. It does not fall back to an older snapshot."),
@@ -251,8 +251,9 @@ CORE_TABLE CheckRow kStartupRows[] = {
                          "seglens explain adoption"}}},
      .variants = {{.variant = "flipped-bit",
                    .fix = {RepairVerb::Propose, false,
-                           CORE_TEXT("core", "Do not start any node. A single flipped bit explains the corruption, and "
-                                             "seglens repair with --restore-bits flips it back.")},
+                           CORE_TEXT("core", "Do not start any node. A single flipped bit explains the "
+                                             "corruption, and a repair with the option --restore-bits flips it "
+                                             "back.")},
                    .steps = {kHoldAllNodes,
                              {CORE_TEXT("core", "A single flipped bit explains the corruption. Flip it back."),
                               "seglens repair {dirPath} --restore-bits"},
@@ -302,9 +303,9 @@ CORE_TABLE CheckRow kStartupRows[] = {
                                          "It stops serving their partitions, and can delete them."),
           .fix = orIfAlone(
               {RepairVerb::Propose, false,
-               CORE_TEXT("core", "Confirm that the .log files are missing on the node too, and not only in your "
-                                 "copy. Then restore them from a backup. Without one, this node may start only "
-                                 "while other controllers that have the metadata are running.")},
+               CORE_TEXT("core", "If the .log files are missing on the node too, restore them from a backup. "
+                                 "Without one, this node may start only while other controllers that have the "
+                                 "metadata are running.")},
               CORE_TEXT("core", "This node is the only voter. Restore the old __cluster_metadata-0 before it starts.")),
           .consequence = {CORE_TEXT("core", "The files of the metadata log are missing, so this node no longer "
                                             "knows its topics.")}},
@@ -318,10 +319,9 @@ CORE_TABLE CheckRow kStartupRows[] = {
                    .fix = orIfAlone(
                        {RepairVerb::Propose, false,
                         CORE_TEXT("core",
-                                  "Confirm that the .log files are missing on the node too, and not only in your "
-                                  "copy. Then restore them from a backup. Without one, this node must not start "
-                                  "before the other controllers. "
-                                  "Keep the snapshot, and never empty or reformat a single controller.")},
+                                  "If the node itself lacks the .log files, restore them from a backup. Without "
+                                  "one, it must not start before the other controllers. Keep the snapshot, and "
+                                  "never empty or reformat a single controller.")},
                        CORE_TEXT("core", "Keep the snapshot, and never empty or reformat this controller, which is the "
                                          "only voter. Restore the missing segments from a backup if you have one.")),
                    .traits = Trait::MissingRecords,
@@ -381,11 +381,10 @@ CORE_TABLE CheckRow kStartupRows[] = {
           {.variant = "set-aside",
            .fix = fixByRemoval(
                {RepairVerb::Propose, false,
-                CORE_TEXT(
-                    "core",
-                    "Keep the -stray directories. With the broker stopped, restore the old __cluster_metadata-0 and "
-                    "its meta.properties. Move any new directory of the same partition out of the log directory. "
-                    "Only then rename the -stray directories back to TOPIC-PARTITION.")})},
+                CORE_TEXT("core",
+                          "With the broker stopped, restore the old __cluster_metadata-0 and its meta.properties. Keep "
+                          "the -stray directories: move new directories of their partitions out of the log directory, "
+                          "and only then rename them back to TOPIC-PARTITION.")})},
           {.variant = "controllers-empty",
            .title = CORE_TEXT("core", "The controllers have lost the metadata"),
            .message = {CORE_TEXT("core", "The controllers started a new metadata log at {created}. Only the brokers' "
@@ -418,8 +417,8 @@ CORE_TABLE CheckRow kStartupRows[] = {
                    CORE_TEXT(
                        "core",
                        "Stop all nodes, and keep every partition directory, including -stray directories. Check "
-                       "again with a backup of a controller, or with a broker that has stayed down. If you have "
-                       "neither, a new cluster can adopt the records: see seglens explain adoption.")},
+                       "again with a controller's backup, or with a broker that has stayed down. If you have "
+                       "neither, see seglens explain adoption.")},
            .consequence = {CORE_TEXT(
                "core", "All topics are gone from the metadata, so the brokers stop serving their partitions.")}},
           // The next startup would rename the partitions to -stray.
@@ -610,17 +609,19 @@ CORE_TABLE CheckRow kStartupRows[] = {
            .cause = CORE_TEXT("core", "A full disk or a power failure while the file was being written."),
            .fix = {RepairVerb::Propose, false,
                    CORE_TEXT("core",
-                             "In KRaft mode, write version=1, this node's node.id and the cluster.id that the other "
-                             "nodes have into the file. In ZooKeeper mode, set broker.id to the broker's old ID and "
-                             "delete the file. An ID above 1000 also needs broker.id.generation.enable=false. Never "
-                             "reformat a log directory that contains data.")}},
+                             "For KRaft, write version=1, this node's node.id and the other nodes' cluster.id "
+                             "into the file. For ZooKeeper, delete it, and set the old broker.id and "
+                             "broker.id.generation.enable=false. Never reformat a log directory that contains "
+                             "data.")}},
           // Added to "empty" in ZooKeeper mode, for the Kafka versions that rewrite a blank file.
           {.variant = "rewritten",
            .effect = BrokerEffect::Repairs,
            .inService = CORE_TEXT("core", "In ZooKeeper mode the broker rewrites the file at startup."),
-           .fix = {.how = CORE_TEXT("core", "Make sure that broker.id is set to the broker's old ID. With a newly "
-                                            "generated ID, the broker would not serve these partitions. An ID above "
-                                            "1000 also needs broker.id.generation.enable=false.")}}}},
+           .fix = {.how = CORE_TEXT(
+                       "core",
+                       "Make sure that broker.id is set to the broker's old ID. With a newly "
+                       "generated ID, the broker would not serve these partitions. An ID above "
+                       "1000 also needs broker.id.generation.enable=false.")}}}},
     {.info = {"dir-left-behind", Depth::Glance, CORE_TEXT("core", "Log directory of an earlier setup"),
               CORE_TEXT("core", "A broker reads only the directories in log.dirs. When that setting changes, the "
                                 "broker starts with no data, and its earlier data stays on the disk unused."),

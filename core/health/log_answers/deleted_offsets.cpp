@@ -115,9 +115,10 @@ Text rescueOfEarlyDeletion(const LoggedLine& line, const Case& subject)
     if (dirs.empty()) {
         return {};
     }
-    return sentence(CORE_TEXT("core", "First copy the .log.deleted files of %1 out of the log directory. They still "
-                                      "have deleted records, and the broker removes them after "
-                                      "file.delete.delay.ms (60 seconds by default) or at its next startup."),
+    return sentence(CORE_TEXT("core", "First copy the .log.deleted files of %1 elsewhere: the broker removes "
+                                      "their records after file.delete.delay.ms (60 seconds) or at startup. Then "
+                                      "correct the producer's timestamps, or set "
+                                      "message.timestamp.type=LogAppendTime."),
                     {arg::text(partitionDirsPhrase(dirs))});
 }
 

@@ -43,7 +43,7 @@ CORE_TABLE LogMessage kClientMessages[] = {
      .meaning = CORE_TEXT(
          "core", "The record is not in the format that the consumer expects, or it is corrupt (old clients use the "
                  "same error for a CRC mismatch). The consumer stops at this record on every attempt."),
-     .fix = CORE_TEXT("core", "Look at the record with seglens find --offset. If it is intact, correct the "
+     .fix = CORE_TEXT("core", "Look up that offset with seglens find. If the record is intact, correct the "
                               "deserializer, or move the group past that offset, which skips the record."),
      .impact = Impact::Reads},
 
@@ -162,11 +162,10 @@ CORE_TABLE LogMessage kClientMessages[] = {
      .meaning = CORE_TEXT("core", "The __consumer_offsets or __transaction_state partition for the group or "
                                   "transaction has no reachable leader, or loads slowly because it is not compacted. "
                                   "It is also possible that the topic cannot be created with 3 replicas."),
-     .fix =
-         CORE_TEXT("core", "Describe that topic with kafka-topics. If it is missing in a cluster of one or two "
-                           "brokers, lower offsets.topic.replication.factor, transaction.state.log.replication.factor "
-                           "and transaction.state.log.min.isr. Otherwise check that its leaders are running and "
-                           "reachable, and that the topic is being compacted."),
+     .fix = CORE_TEXT("core", "Check that this internal topic has running, reachable leaders and is being compacted. "
+                              "If it is missing in a cluster of one or two brokers, lower "
+                              "offsets.topic.replication.factor, transaction.state.log.replication.factor and "
+                              "transaction.state.log.min.isr."),
      .impact = Impact::Problem,
      .runEffect = RunEffect::Transient},
 
@@ -231,7 +230,7 @@ CORE_TABLE LogMessage kClientMessages[] = {
      .meaning = CORE_TEXT(
          "core", "The consumer or follower retries the same offset and makes no progress. A segment or its index "
                  "may be corrupt."),
-     .fix = CORE_TEXT("core", "Run seglens check --depth decode on the leader's files."),
+     .fix = CORE_TEXT("core", "Check the leader's files with the option --depth decode."),
      .impact = Impact::Wrapper},
 
     {.id = "broker-internal-error",

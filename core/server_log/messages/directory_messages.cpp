@@ -171,10 +171,9 @@ CORE_TABLE LogMessage kDirectoryMessages[] = {
      .findings = {.traits = Trait::PartitionMetadata},
      .title = CORE_TEXT("core", "partition.metadata cannot be read"),
      .meaning = CORE_TEXT("core", "The file does not contain a valid topic ID. The log directory goes offline or, "
-                                  "before Kafka 3.2.1, startup fails."),
-     .fix = CORE_TEXT("core",
-                      "Stop the broker and run seglens repair --topic-id with the ID from kafka-topics --describe. Do "
-                      "not delete the file on a KRaft broker."),
+                                  "before Kafka 3.2.1, startup fails. kafka-topics --describe shows the right ID."),
+     .fix = CORE_TEXT("core", "Stop the broker and repair the partition, giving the topic's current ID with the option "
+                              "--topic-id. Do not delete the file on a KRaft broker."),
      .impact = Impact::Problem},
 
     {.id = "malformed-checkpoint",
@@ -222,9 +221,9 @@ CORE_TABLE LogMessage kDirectoryMessages[] = {
      .title = CORE_TEXT("core", "The log directory contains an unexpected directory"),
      .meaning = CORE_TEXT("core", "Every subdirectory of a log directory must be named TOPIC-PARTITION. Any other "
                                   "directory, such as lost+found or a backup, makes startup fail."),
-     .fix = CORE_TEXT("core", "If the directory contains the partitions, point log.dirs at it. If it is lost+found or "
-                              "belongs to another program, move the log directory into a subdirectory of the volume. "
-                              "Otherwise move the directory out of the log directory."),
+     .fix = CORE_TEXT("core", "If the directory contains the partitions, point log.dirs at it. Otherwise move it "
+                              "out of the log directory. For lost+found or another program's directory, move "
+                              "Kafka's data into a subdirectory instead."),
      .fixEffect = FixEffect::ChangesLogDir,
      .impact = Impact::Problem},
 
@@ -263,14 +262,14 @@ CORE_TABLE LogMessage kDirectoryMessages[] = {
      .versions = "2.4–3.9",
      .file = "meta.properties",
      .title = CORE_TEXT("core", "ZooKeeper and the log directory have different cluster IDs"),
-     .meaning =
-         CORE_TEXT("core", "ZooKeeper lost its data and generated a new ID, or zookeeper.connect points to another "
-                           "ensemble or chroot. Either way, ZooKeeper has none of the topics in these files."),
-     .fix = CORE_TEXT("core",
-                      "Correct zookeeper.connect, or restore ZooKeeper's dataDir and dataLogDir and keep both on a "
-                      "persistent volume. Do not edit meta.properties or create the topics again. Without a backup, "
-                      "give seglens check this log and the complete log directories of all stopped brokers to get the "
-                      "commands that rebuild ZooKeeper's data, or see seglens explain adoption."),
+     .meaning = CORE_TEXT("core", "ZooKeeper lost its data and generated a new ID, or zookeeper.connect points to "
+                                  "another ensemble or chroot. Either way, ZooKeeper has none of the topics in these "
+                                  "files. With this log and all stopped brokers' complete log directories, a check has "
+                                  "the commands that rebuild its data."),
+     .fix =
+         CORE_TEXT("core", "Correct zookeeper.connect, or restore ZooKeeper's dataDir and dataLogDir and keep both on "
+                           "a persistent volume. Do not edit meta.properties or create the topics again. Without a "
+                           "backup, see seglens explain adoption."),
      .impact = Impact::Problem},
 
     {.id = "broker-id-changed",
@@ -298,10 +297,9 @@ CORE_TABLE LogMessage kDirectoryMessages[] = {
          CORE_TEXT("core", "The IDs in meta.properties differ from the configuration, the cluster or another log "
                            "directory. The wrong volume is mounted, or the cluster's metadata was recreated. After a "
                            "downgrade, directory.id lines can also cause this."),
-     .fix =
-         CORE_TEXT("core", "Check the volume, the node ID and the ZooKeeper or controller address. If a variable or a "
-                           "Helm secret sets the cluster ID, set it to the stored one. Back up the data before you "
-                           "edit meta.properties: a broker can delete partitions that are unknown to its cluster."),
+     .fix = CORE_TEXT("core", "Check the volume, node ID, cluster ID (variable or Helm secret), and ZooKeeper or "
+                              "controller address. Back up the data before you edit meta.properties: a broker can "
+                              "delete partitions unknown to its cluster."),
      .impact = Impact::Problem},
 
     // This row must come before malformed-meta-properties.
@@ -332,10 +330,9 @@ CORE_TABLE LogMessage kDirectoryMessages[] = {
      .meaning = CORE_TEXT("core",
                           "The file is empty or incomplete, typically after a full disk, or it was copied from another "
                           "log directory with that directory's ID."),
-     .fix = CORE_TEXT("core",
-                      "Copy the file from another node, put this node's own ID into it, and remove directory.id. "
-                      "Kafka 3.7 and later may then serve the partitions only after a second start. Never format a "
-                      "log directory that contains data."),
+     .fix = CORE_TEXT("core", "Copy another node's file, put in this node's ID, and remove directory.id. Kafka 3.7 and "
+                              "later may serve the partitions only after a second start. Never format a log directory "
+                              "that contains data."),
      .fixEffect = FixEffect::ChangesLogDir,
      .impact = Impact::Problem},
 
@@ -361,10 +358,9 @@ CORE_TABLE LogMessage kDirectoryMessages[] = {
      .meaning = CORE_TEXT(
          "core", "The cluster metadata does not assign its topic ID to this broker. Kafka 3.7 and later rename "
                  "such a partition to -stray and keep it. Earlier versions delete it."),
-     .fix = CORE_TEXT("core",
-                      "Compare the topic ID with kafka-topics --describe, and remove the directory only if the topic "
-                      "was deleted or reassigned on purpose. If many topics are gone, the controllers lost their "
-                      "metadata: keep the directories and run seglens check on them."),
+     .fix = CORE_TEXT("core", "Keep the directories and check them: many missing topics mean that the controllers "
+                              "lost their metadata. Remove one only if its topic ID was deleted or reassigned on "
+                              "purpose."),
      .fixEffect = FixEffect::ChangesLogDir,
      .impact = Impact::Problem,
      .runEffect = RunEffect::Lasting,
@@ -382,9 +378,9 @@ CORE_TABLE LogMessage kDirectoryMessages[] = {
          "core",
          "The ID in partition.metadata is not the one in the request. Either the topic was recreated, or ZooKeeper "
          "lost the ID, as after a change with an old tool, or the directory is from another cluster."),
-     .fix = CORE_TEXT("core", "Find out whether the topic was deleted on purpose. If not, move only partition.metadata "
-                              "aside on every stopped replica, but never with KRaft or during a migration. If it was, "
-                              "move the directory out of the log directory."),
+     .fix = CORE_TEXT("core", "Unless the topic was deleted on purpose, move only partition.metadata aside on "
+                              "every stopped replica, but never with KRaft or during a migration. Move a "
+                              "deliberately deleted topic's directory out of the log directory."),
      .fixEffect = FixEffect::ChangesLogDir,
      .impact = Impact::Problem,
      .runEffect = RunEffect::Lasting,
@@ -450,8 +446,9 @@ CORE_TABLE LogMessage kDirectoryMessages[] = {
      .meaning = CORE_TEXT(
          "core", "The offset in cleaner-offset-checkpoint is outside the log, so log compaction starts again at "
                  "the log start offset."),
-     .fix = CORE_TEXT(
-         "core", "No action is needed unless the message repeats. If it does, stop the broker and run seglens repair."),
+     .fix =
+         CORE_TEXT("core", "No action is needed for a single message. If it repeats, stop the broker and run seglens "
+                           "repair."),
      .impact = Impact::Note},
 
     {.id = "uncleanable-partition",
@@ -464,8 +461,8 @@ CORE_TABLE LogMessage kDirectoryMessages[] = {
      .meaning = CORE_TEXT(
          "core", "The log cleaner failed and skips this partition from now on, so the partition keeps growing."),
      .fix = CORE_TEXT(
-         "core",
-         "Find the cause with seglens check --depth decode and in log-cleaner.log. Fix it and restart the broker."),
+         "core", "Find the cause in log-cleaner.log, and by a check with the option --depth decode. Fix it and restart "
+                 "the broker."),
      .fixEffect = FixEffect::StartsBroker,
      .impact = Impact::Compaction,
      .endedBy = EndedBy::SoundBytes},

@@ -77,9 +77,9 @@ CORE_TABLE LogMessage kLeaderMessages[] = {
                            "stops instead of discarding records, and may have the only remaining copy."),
      .fix = CORE_TEXT(
          "core",
-         "Back up the follower's partition directory. To keep the records, stop the leader and run seglens check on "
-         "both brokers' log directories, which prints the repair command. Deleting the partition directory or enabling "
-         "unclean.leader.election.enable lets the follower start, but discards the records."),
+         "Back up the follower's partition directory, stop the leader, and check both brokers' log directories "
+         "together to get the repair. Deleting the directory or enabling unclean.leader.election.enable lets the "
+         "follower start, but discards the records."),
      .impact = Impact::Replication,
      .detail = recordsAheadOfLeader},
 
@@ -114,11 +114,12 @@ CORE_TABLE LogMessage kLeaderMessages[] = {
                   "No assigned replica is alive"},
      .versions = "0.8+",
      .title = CORE_TEXT("core", "A partition has no leader"),
-     .meaning = CORE_TEXT("core", "No in-sync replica is running, so nobody can read from or write to the partition."),
-     .fix = CORE_TEXT("core", "Start a broker that kafka-topics --describe lists under Isr, or in Kafka 4 under Elr, "
-                              "but only with its old ID and data. With an empty or outdated disk it erases the other "
-                              "replicas, so check the files of all brokers and that output together first. An unclean "
-                              "election is the last resort: it discards the records that the new leader lacks."),
+     .meaning = CORE_TEXT("core", "No in-sync replica is running, so nobody can read from or write to the "
+                                  "partition. kafka-topics --describe lists those that can be elected under Isr "
+                                  "and, in Kafka 4, under Elr. Add that output to the check."),
+     .fix = CORE_TEXT("core", "Check all brokers' files together first: an empty or outdated leader erases the "
+                              "other replicas. Start a broker of the ISR or ELR, with its old ID and data. An "
+                              "unclean election discards records."),
      .fixEffect = FixEffect::StartsBroker,
      .impact = Impact::Unavailable,
      .runEffect = RunEffect::Lasting},

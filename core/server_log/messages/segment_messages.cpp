@@ -76,15 +76,14 @@ CORE_TABLE LogMessage kSegmentMessages[] = {
      .findings = {.ids = "idx-zero-tail-active idx-zero-tail-inactive idx-all-zero idx-size-not-multiple "
                          "idx-last-offset-below-base idx-last-offset-not-above-base"},
      .title = CORE_TEXT("core", "An offset index failed its sanity check"),
-     .meaning = CORE_TEXT("core", "Usually the broker was killed, so its preallocated index still ends in zeros. Kafka "
-                                  "mistakes these zeros for an entry at the base offset. The message says nothing "
-                                  "about the records, and Kafka 2.3 and later no longer make this check."),
+     .meaning = CORE_TEXT("core", "Usually the broker was killed, so its preallocated index still ends in zeros. "
+                                  "Kafka mistakes these zeros for an entry at the base offset. The message says "
+                                  "nothing about the records, and Kafka 2.3 and later no longer make this check. "
+                                  "Only Kafka 0.8, or a closed segment for which kafka-dump-log reports this, "
+                                  "needs a rebuild."),
      .fix = CORE_TEXT(
-         "core",
-         "Kafka 0.9 to 2.2 rebuild the index automatically, so let startup finish. With Kafka 0.8, or if "
-         "kafka-dump-log reports this error for a closed segment, stop the broker and run seglens rebuild. Do not "
-         "delete the index files, although many articles advise it (find -name '*.index' | xargs rm). Deleting them "
-         "forces log recovery, which discards the rest of each segment that has a corrupt batch."),
+         "core", "Let startup finish: Kafka 0.9 to 2.2 rebuild the index. Otherwise stop the broker and use seglens "
+                 "rebuild. Do not delete the index files: that forces log recovery, which truncates corrupt segments."),
      .impact = Impact::Note,
      .endedBy = EndedBy::Rebuild,
      .whenOver =
@@ -117,8 +116,9 @@ CORE_TABLE LogMessage kSegmentMessages[] = {
      .meaning =
          CORE_TEXT("core", "An entry of the .txnindex file is invalid. An offset below the base offset triggers log "
                            "recovery of the segment. An unknown version stops startup."),
-     .fix = CORE_TEXT("core", "Stop the broker and run seglens rebuild --only txnindex. Do not just delete the file: "
-                              "read_committed consumers would see aborted records."),
+     .fix = CORE_TEXT("core", "Stop the broker and rebuild the transaction index, with the option --only "
+                              "txnindex. Do not just delete the file: read_committed consumers would see aborted "
+                              "records."),
      .impact = Impact::Problem,
      .endedBy = EndedBy::Rebuild,
      .whenOver = kIndexWasRebuilt},
@@ -176,9 +176,8 @@ CORE_TABLE LogMessage kSegmentMessages[] = {
      .meaning = CORE_TEXT(
          "core", "A new index entry is lower than the last one. Either offsets go backwards in the log, or the "
                  "index is ahead of the log. Startup or the append fails."),
-     .fix = CORE_TEXT("core",
-                      "Give seglens check the partition's directory. Rebuild the index if only the index is wrong. If "
-                      "offsets go backwards, copy the partition from a replica that has all its offsets intact."),
+     .fix = CORE_TEXT("core", "Check the partition's directory. If offsets go backwards, copy the partition from a "
+                              "replica that has all its offsets intact. Otherwise rebuild the index."),
      .impact = Impact::Problem,
      .endedBy = EndedBy::SoundBytes},
 
@@ -204,8 +203,9 @@ CORE_TABLE LogMessage kSegmentMessages[] = {
      .meaning = CORE_TEXT("core",
                           "The active segment is empty but its index counts as full. Kafka 1.1.0 to 2.1.0 reject every "
                           "append. Later versions log a warning and recreate the segment."),
-     .fix = CORE_TEXT(
-         "core", "Upgrade to Kafka 2.1.1 or later, or run seglens repair with --release set to the broker's version."),
+     .fix = CORE_TEXT("core",
+                      "Upgrade to Kafka 2.1.1 or later, or repair the partition with the option --release set to the "
+                      "broker's version."),
      .impact = Impact::Writes},
 
     // --- Log recovery, and batches that cannot be read ---
@@ -308,7 +308,7 @@ CORE_TABLE LogMessage kSegmentMessages[] = {
      .title = CORE_TEXT("core", "A producer's batch cannot be decoded"),
      .meaning = CORE_TEXT("core", "The producer or the network corrupted the batch, or the broker's own compression "
                                   "library is faulty. Nothing was written."),
-     .fix = CORE_TEXT("core", "If only one producer is affected, update its client library. If all are, update the "
+     .fix = CORE_TEXT("core", "If only one producer is affected, update its client library. Otherwise update the "
                               "broker's library for that codec. Until then, try another compression.type."),
      .impact = Impact::Writes},
 
@@ -354,8 +354,9 @@ CORE_TABLE LogMessage kSegmentMessages[] = {
      .meaning = CORE_TEXT(
          "core", "The records do not match the batch header or cannot be decompressed. If the CRC is valid, the "
                  "batch was written this way and every replica has it."),
-     .fix = CORE_TEXT("core",
-                      "Find the batch with seglens check --depth decode, and move the consumer past its last offset."),
+     .fix =
+         CORE_TEXT("core", "Find the batch by a check with the option --depth decode, and move the consumer past its "
+                           "last offset."),
      .impact = Impact::Reads},
 
     {.id = "corrupt-fetch",

@@ -48,9 +48,9 @@ CORE_TABLE LogMessage kWriteMessages[] = {
      .meaning = CORE_TEXT(
          "core", "The leader rejects writes with acks=all. Followers are down or behind, or the topic has fewer "
                  "replicas than the setting requires."),
-     .fix = CORE_TEXT("core", "Compare Replicas and Isr in kafka-topics --describe, and start or check the brokers "
-                              "that are missing from Isr. If the topic has too few replicas, add some or lower its "
-                              "min.insync.replicas. A lower value makes acknowledged writes less durable."),
+     .fix = CORE_TEXT("core", "Start or check the brokers that are missing from the partition's ISR. If the topic "
+                              "has too few replicas, add some or lower its min.insync.replicas, which makes "
+                              "acknowledged writes less durable."),
      .fixEffect = FixEffect::StartsBroker,
      .impact = Impact::Writes,
      .detail = requiredReplicas},
@@ -248,8 +248,8 @@ CORE_TABLE LogMessage kWriteMessages[] = {
      .versions = "0.8+",
      .title = CORE_TEXT("core", "The leader rejected a write"),
      .meaning = CORE_TEXT("core", "The producer got an error for this batch. The exception names the reason."),
-     .fix = CORE_TEXT("core", "If only one producer is affected, check its client library and compression. If only one "
-                              "partition is, run seglens check on it."),
+     .fix = CORE_TEXT("core", "If only one producer is affected, check its client library and compression. "
+                              "Otherwise check the files of the affected partition."),
      .impact = Impact::Wrapper},
 };
 
