@@ -140,6 +140,18 @@ private:
         return isDown(id) && (unchangedMs(id) >= kLastingMs || std::ranges::any_of(brokers, cameUpLater));
     }
 
+    /// Kafka 3.9.2 and 4.4.0 elect no replica that is assigned to a former disk, and hold no further election when the
+    /// broker reports the new one.
+    bool wasPassedOver(const ClusterPartition& partition) const
+    {
+        const auto isReady = [&](std::int32_t id) {
+            return !isDown(id) &&
+                   std::ranges::count(metadata_->quorum.brokers.at(id).logDirs, partition.directoryOf(id)) > 0;
+        };
+        const bool hasCandidate = !partition.isr.empty() || !partition.elr.empty() || partition.replicas.size() == 1;
+        return metadata_ != nullptr && hasCandidate && std::ranges::all_of(neededBrokers(partition), isReady);
+    }
+
     bool isStoppedHere(std::int32_t id) const
     {
         return isDown(id) && std::ranges::any_of(case_.brokers(), [&](const Broker& each) {
@@ -245,6 +257,8 @@ private:
             draftOf("described-unavailable", severityOfState(state), example, neededBrokers(partition));
         if (state != NoLeader) {
             finding.variant("under-min-isr");
+        } else if (wasPassedOver(partition)) {
+            finding.variant("not-elected").severity = broker_.wasRunning() ? Severity::Offline : Severity::Info;
         } else if (partition.replicas.size() == 1) {
             finding.variant("only-replica");
         }

@@ -52,6 +52,12 @@ CORE_TABLE CheckRow kClusterRows[] = {
            .fix = fixByStart(
                {.how = CORE_TEXT("core", "Start broker {needed} with its data, because no other broker has a "
                                          "replica. Before you remove a broker, reassign its partitions.")})},
+          // The partition has no leader, although its broker is up and has the replica on a working disk.
+          {.variant = "not-elected",
+           .cause = CORE_TEXT("core",
+                              "The controller held its elections before it learned that the replica is on a new disk."),
+           .fix = fixByStart({.how = CORE_TEXT("core", "Restart broker {needed} once more. It came up with the replica "
+                                                       "on a new disk, and is elected at its next startup.")})},
           // The partition without a leader belongs to __consumer_offsets.
           {.variant = "groups",
            .consequence = {CORE_TEXT("core", "Some groups cannot join or commit, because {partition} has no leader.")}},

@@ -56,6 +56,10 @@ constexpr const char* kAllRecordsMissing = CORE_TEXT("core", "All records of {di
 constexpr FixSpec kPutItBack{
     .how = CORE_TEXT("core", "Put the directory back, or restore it from a backup, before the broker starts.")};
 
+constexpr FixSpec kPutOnNewDisk{
+    .how = CORE_TEXT("core", "Put the directory back, or restore it from a backup, before the broker starts. With "
+                             "KRaft, it may get its leader only at the second startup.")};
+
 /// The replica can be elected, and the others would then discard acknowledged records.
 constexpr FindingText kDiscardVariant{
     .variant = "discard",
@@ -120,11 +124,10 @@ constexpr FindingText kQuorumVariant{
 /// Records seem lost, but some assigned replicas were not given.
 constexpr FindingText kAskOthersVariant{
     .variant = "ask-others",
-    .fix = {
-        RepairVerb::Propose, false,
-        CORE_TEXT("core",
-                  "Do not start any broker yet. The records at {lost} may be on {others}, so add that log directory "
-                  "and check again. Run seglens repair with --accept-loss only if that directory is gone.")}};
+    .fix = {RepairVerb::Propose, false,
+            CORE_TEXT("core",
+                      "Do not start any broker yet. Check again with the log directory of {others}, which may have "
+                      "{lost}. Repair with --accept-loss only if it is gone.")}};
 
 constexpr StepSpec kExportTail{
     .text = CORE_TEXT("core", "Export the records that only {broker} has, starting at offset {offset}."),
@@ -462,9 +465,10 @@ CORE_TABLE CheckRow kReplicaRows[] = {
                        "core", "The only replica was on a disk of {broker} that has been replaced or reformatted.")},
                    .cause = "",
                    .inService = kStartsEmpty,
-                   .fix = {.how = CORE_TEXT("core",
-                                            "Before the broker starts, copy the directory from the old disk or a "
-                                            "backup. If you have neither, the partition starts with an empty log.")},
+                   .fix = {.how =
+                               CORE_TEXT("core", "Before the broker starts, copy the directory from the old disk or a "
+                                                 "backup. If you have neither, the partition starts with an empty log. "
+                                                 "Getting a leader may take a second startup.")},
                    .consequence = {CORE_TEXT("core", "All records of {dir} are lost.")}},
                   // Added if the only replica went with its disk, and the server log shows its end offset.
                   {.variant = "logged-at-most",
@@ -507,7 +511,7 @@ CORE_TABLE CheckRow kReplicaRows[] = {
                            "%n partition that was on a replaced disk of {broker} is on none of these hosts."},
                       .cause = "",
                       .inService = kStartsEmpty,
-                      .fix = kPutItBack,
+                      .fix = kPutOnNewDisk,
                       .consequence = {CORE_TEXT(
                           "core", "Partitions of {broker} were lost with its disk, unless another host has them.")}},
                   {.variant = "server-log",
@@ -515,7 +519,7 @@ CORE_TABLE CheckRow kReplicaRows[] = {
                                                  "{broker}, and one of them was formatted since.")},
                    .cause = "",
                    .inService = kStartsEmpty,
-                   .fix = kPutItBack,
+                   .fix = kPutOnNewDisk,
                    .consequence = {CORE_TEXT(
                        "core", "Partitions of {broker} were lost with its disk, unless another host has them.")}},
                   {.variant = "earlier-archive",
@@ -524,7 +528,7 @@ CORE_TABLE CheckRow kReplicaRows[] = {
                                          "been replaced or reformatted. Its high watermark was {highWatermark}.")},
                    .cause = "",
                    .inService = kStartsEmpty,
-                   .fix = kPutItBack,
+                   .fix = kPutOnNewDisk,
                    .consequence = {kAllRecordsMissing}},
                   // No given broker has the partition, but one that was not given may have it.
                   {.variant = "alone",
@@ -532,10 +536,10 @@ CORE_TABLE CheckRow kReplicaRows[] = {
                                          "The directory is missing, although the partition is assigned to {broker} and "
                                          "its high watermark there is {highWatermark}.")},
                    .inService = kIfElected,
-                   .fix = {.how = CORE_TEXT("core",
-                                            "This broker may start only if the leader of {dir} is running on {others}, "
-                                            "and then fetches the partition. Otherwise check the log directories of "
-                                            "all these brokers together before you start any of them.")},
+                   .fix = {.how =
+                               CORE_TEXT("core", "This broker may start only if the leader of {dir} is running on "
+                                                 "{others}. Otherwise check the log directories of all these brokers "
+                                                 "together before you start any of them.")},
                    .consequence = {CORE_TEXT("core", "Starting {broker} can empty {dir} on all replicas.")},
                    .confirm = kConfirmAbsence}}},
     {.info = {"replica-not-here", Depth::Walk, CORE_TEXT("core", "Replicas are lost or were not copied"),
@@ -553,7 +557,10 @@ CORE_TABLE CheckRow kReplicaRows[] = {
                           "%n partition of {broker} was not found: {partitions}. Confirm that it exists in the "
                           "cluster. Otherwise its records are lost."},
               .effect = BrokerEffect::LeavesIt,
-              .fix = {.how = CORE_TEXT("core", "Find or restore the missing partitions before the broker starts.")}},
+              .fix = {.how = CORE_TEXT(
+                          "core",
+                          "Find or restore the missing partitions before the broker starts. If no broker or backup has "
+                          "them, a start is your decision: they begin empty, and their groups need a reset.")}},
      .variants = {{.variant = "checkpointed",
                    .message =
                        {CORE_TEXT_N("core",
@@ -563,7 +570,8 @@ CORE_TABLE CheckRow kReplicaRows[] = {
                         "deleted, moved or left out of this copy, it is lost."},
                    .fix = {.how = CORE_TEXT("core",
                                             "Add the output of kafka-topics.sh --describe to the check, and look for "
-                                            "the missing partitions on the broker.")}},
+                                            "the missing partitions on the broker. If they exist nowhere, a start is "
+                                            "your decision: they begin empty.")}},
                   // The replicas may be in a log directory of this broker that was not given.
                   {.variant = "other-disk",
                    .message =
@@ -747,9 +755,9 @@ CORE_TABLE CheckRow kReplicaRows[] = {
           // The ISR is unknown, but a running replica has continued this log in a later leader epoch.
           {.variant = "left-behind",
            .inService = CORE_TEXT("core", "As a follower, it fetches the missing records from the leader."),
-           .fix = {.how = CORE_TEXT("core", "This is normal during a rolling restart: a running replica has continued "
-                                            "in a later leader epoch, so this one has most likely left the ISR. To be "
-                                            "sure, add the output of kafka-topics.sh --describe to the check.")},
+           .fix = {.how = CORE_TEXT("core", "This is normal during a rolling restart: a running replica has a "
+                                            "later leader epoch, so this one has probably left the ISR. To be "
+                                            "sure, add the output of kafka-topics.sh --describe.")},
            .traits = Trait::Routine},
           // The replica lacks no record that is known or likely to have been acknowledged.
           {.variant = "uncommitted",
@@ -765,9 +773,9 @@ CORE_TABLE CheckRow kReplicaRows[] = {
           // The broker crashed, and may have lost acknowledged records that were not flushed.
           {.variant = "power-loss",
            .cause = kUncleanEnd,
-           .confirm = {CORE_TEXT("core", "Confirm that these are the files that the brokers will use. Ignore this "
-                                         "warning if you copied them from brokers that are still running, or if only "
-                                         "the processes were killed and all producers use acks=all.")}},
+           .confirm = {CORE_TEXT("core", "Confirm that these are the files that the brokers will use, and not "
+                                         "copies from brokers that still run. Ignore this warning if only the "
+                                         "processes were killed and all producers use acks=all.")}},
           // The replica is a copy of the metadata log.
           {.variant = "metadata-log",
            .inService = CORE_TEXT("core", "As a follower, it fetches the missing records from the leader."),
@@ -913,9 +921,9 @@ CORE_TABLE CheckRow kReplicaRows[] = {
           {.variant = "uncommitted",
            .cause = CORE_TEXT("core", "The leader changed before these records were replicated."),
            .inService = CORE_TEXT("core", "This replica will truncate to offset {offset} as a follower."),
-           .fix = {.how = CORE_TEXT("core", "These records are above this replica's high watermark, so only producers "
-                                            "with acks=1 could have received an acknowledgement. To keep the records, "
-                                            "export them with seglens records --from {offset}.")},
+           .fix = {.how = CORE_TEXT("core", "To keep the records, export them from offset {offset} on with "
+                                            "seglens records. They are above this replica's high watermark, so "
+                                            "only producers with acks=1 could have received an acknowledgement.")},
            .traits = Trait::Routine},
           {.variant = "topic-id",
            .message = {CORE_TEXT("core", "This replica and {other} have different topic IDs.")},
@@ -925,9 +933,9 @@ CORE_TABLE CheckRow kReplicaRows[] = {
           // Added to "disputed-keys" if there is no further replica to ask for.
           {.variant = "disputed-keys-all-compared",
            .fix = {RepairVerb::Propose, false,
-                   CORE_TEXT("core", "Back up the replicas, and ask the topic's owner whether these keys were deleted. "
-                                     "If so, produce their tombstones again. If not, export them from this replica "
-                                     "with seglens records --from {offset}, and produce them again.")}},
+                   CORE_TEXT("core", "Back up the replicas. If the topic's owner says that these keys were "
+                                     "deleted, produce their tombstones again. Otherwise export them from this "
+                                     "replica, starting at offset {offset}, and produce them again.")}},
           // Added to "only-copy-unconfirmed" if only producers with acks=1 can lose records.
           {.variant = "acks-one",
            .cause = kWrittenWithAcksOne,

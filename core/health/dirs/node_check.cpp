@@ -113,11 +113,14 @@ public:
         for (const LogDirFacts& logDir : logDirs_) {
             const RootState& root = *logDir.root;
             const std::string* const id = root.meta ? root.meta->find("directory.id") : nullptr;
-            if (id == nullptr || root.cleanMarker || root.lock == LockState::Held) {
+            if (id == nullptr || root.lock == LockState::Held) {
                 return;
             }
             usable.insert(*id);
-            std::ranges::transform(logDir.partitions, std::inserter(present, present.end()), &PartitionFacts::dir);
+            // The broker has run on a disk that it shut down cleanly, but another of its disks may be new.
+            if (!root.cleanMarker) {
+                std::ranges::transform(logDir.partitions, std::inserter(present, present.end()), &PartitionFacts::dir);
+            }
         }
 
         const std::int32_t node = identity.nodeId.value_or(-1);

@@ -10,6 +10,7 @@
 #include "core/base/escape.h"
 #include "core/case/broker_disks.h"
 #include "core/case/case_evidence.h"
+#include "core/case/origin.h"
 #include "core/format/file_name.h"
 #include "core/health/replicas/empty_log_dir.h"
 #include "core/health/replicas/replica_phrases.h"
@@ -84,9 +85,11 @@ Finding findingOfEmptyFolder(const Case& openedCase, const Broker& member, const
         return withEmptyStart(std::move(finding), empty.node, metadata);
     }
 
-    // Only the user knows where the folders of an archive belong.
+    // Only the node's settings tell where the folder of an archive belongs.
+    const std::vector<std::string> configured = originOfNode(openedCase, empty.node).logDirs;
+    const std::string onHost = configured.size() == 1 ? configured.front() : "LOG_DIR";
     const auto isOnDisk = [](const CaseLogDir& logDir) { return logDir.directory->diskPath().has_value(); };
-    const std::string path = std::ranges::all_of(openedCase.logDirs(), isOnDisk) ? empty.folder : "LOG_DIR";
+    const std::string path = std::ranges::all_of(openedCase.logDirs(), isOnDisk) ? empty.folder : onHost;
     return withEmptyZooKeeperStart(emptyLogDirFinding(empty.node, folder, /*clusterId=*/"", empty.replicas),
                                    {.node = empty.node, .clusterId = member.clusterId, .path = path},
                                    describedAssignments(openedCase));
