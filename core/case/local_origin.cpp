@@ -7,6 +7,7 @@
 #include "core/base/escape.h"
 #include "core/base/pieces.h"
 #include "core/case/case_evidence.h"
+#include "core/case/origin_commands.h"
 #include "core/io/disk_file.h"
 #include "core/io/path.h"
 #include "core/io/path_status.h"
@@ -63,6 +64,7 @@ bool addFactsOfThisHost(Origin& origin, const Case& subject, const std::string& 
     }
     takeOwnerOfLocalLogDir(origin, path);
     origin.inContainer = isThisHostContainer();
+    origin.hasProgram = statusOf(joinPath(workFolderOnHost(origin), "seglens")).has_value();
 
     const CaseEvidence& evidence = subject.evidence();
     const bool isAlone = subject.brokers().size() == 1;

@@ -26,6 +26,21 @@ constexpr Placeholder kPlaceholdersOfOrigin[] = {
     {"HOST:PORT", CORE_TEXT("core", "HOST:PORT is the address of a running broker.")},
 };
 
+constexpr Placeholder kPlaceholdersOfAccess[] = {
+    {kClientPropertiesPlaceholder,
+     CORE_TEXT("core", "CLIENT_PROPERTIES is a file with an administrator's SASL or TLS settings.")},
+    {kZooKeeperPlaceholder, CORE_TEXT("core", "ZOOKEEPER_CONNECT is the value of zookeeper.connect.")},
+};
+
+void explainPlaceholders(std::vector<Text>& notes, const Command& command, std::span<const Placeholder> known)
+{
+    for (const Placeholder& placeholder : known) {
+        if (command.leavesOpen(placeholder.name)) {
+            notes.push_back(sentence(placeholder.meaning));
+        }
+    }
+}
+
 std::string backupFolderOnHost(const Origin& origin)
 {
     return joinPath(workFolderOnHost(origin), "backup");
@@ -60,12 +75,13 @@ Command atOrigin(const Origin& origin, Command command)
                      .user = userOnHost(origin),
                      .group = origin.group,
                      .program = joinPath(workFolderOnHost(origin), "seglens"),
-                     .backupFolder = backupFolderOnHost(origin)};
+                     .backupFolder = backupFolderOnHost(origin),
+                     .hasProgram = origin.hasProgram};
     if (!origin.kafkaTopicsTool.empty()) {
         command.place.kafkaToolsFolder = parentPath(origin.kafkaTopicsTool);
         command.place.kafkaToolsSuffix = origin.kafkaTopicsTool.ends_with(".sh") ? ".sh" : "";
     }
-    return command;
+    return withAccess(std::move(command), origin.access);
 }
 
 std::string logDirOnHost(const Origin& origin, std::size_t logDir)
@@ -98,10 +114,16 @@ std::string workFolderOnHost(const Origin& origin)
     return "/var/tmp/seglens";
 }
 
-Text bringProgramText(const Origin& origin)
+bool needsProgramBrought(const Command& command)
 {
-    const TextArgs folderAndUser{arg::path(workFolderOnHost(origin)), arg::path(userOnHost(origin))};
-    if (origin.inContainer) {
+    const bool isOnBareHost = command.place.kind != CommandPlace::Kind::ThisMachine && !command.place.hasProgram;
+    return isOnBareHost && std::ranges::count(command.links(), Command::Tool::Seglens, &Command::tool) > 0;
+}
+
+Text bringProgramText(const CommandPlace& place)
+{
+    const TextArgs folderAndUser{arg::path(parentPath(place.program)), arg::path(place.user)};
+    if (place.kind == CommandPlace::Kind::Container) {
         return sentence(CORE_TEXT("core", "Copy the static program seglens into a lasting folder that user %2 owns, "
                                           "and make it executable. That folder becomes %1 in the commands."),
                         folderAndUser);
@@ -137,43 +159,33 @@ Command collectorCommand(const Origin& origin, const CollectorManifest* manifest
                                                                                      : command;
 }
 
-std::vector<Text> PlaceholderLegend::notesOnPlace(const Command& command)
+std::vector<Text> notesOnCommand(const Command& command)
 {
     const CommandPlace& place = command.place;
     std::vector<Text> notes;
-    if (place.kind == CommandPlace::Kind::Container && explained_.insert("container").second) {
+    if (place.kind == CommandPlace::Kind::Container) {
         notes.push_back(sentence(
             CORE_TEXT("core", "Run all commands in a helper container with the image, volumes and user of the broker's "
                               "container, and with its settings and server logs at the same paths. Mount a lasting "
                               "folder at %1 and work in it, so that backups and results outlive the helper."),
             {arg::path(kWorkFolderInContainer)}));
     }
-    if (place.kind == CommandPlace::Kind::Container && command.user == Command::User::Root) {
-        notes.push_back(sentence(CORE_TEXT("core", "For this command only, run the helper container as root.")));
-    }
 
     const bool usesKafkaTool = std::ranges::count(command.words, CommandWord::Kind::KafkaTool, &CommandWord::kind) > 0;
-    if (usesKafkaTool && place.kafkaToolsFolder.empty() && explained_.insert("tools").second) {
+    if (usesKafkaTool && place.kafkaToolsFolder.empty()) {
         notes.push_back(
             sentence(CORE_TEXT("core", "Kafka's bin folder must be on the PATH. Confluent's tools have no .sh.")));
     }
+    explainPlaceholders(notes, command, kPlaceholdersOfOrigin);
+    explainPlaceholders(notes, command, kPlaceholdersOfAccess);
     return notes;
 }
 
-Text PlaceholderLegend::explained(const Text& text, const Command& command)
+std::vector<Text> notesOnAccess(const Command& command)
 {
-    std::vector<Text> notes = notesOnPlace(command);
-    for (const Placeholder& placeholder : kPlaceholdersOfOrigin) {
-        if (command.leavesOpen(placeholder.name) && explained_.insert(placeholder.name).second) {
-            notes.push_back(sentence(placeholder.meaning));
-        }
-    }
-
-    Text whole = text;
-    for (const Text& note : notes) {
-        whole = sentence(CORE_TEXT("core", "%1 %2"), {arg::text(whole), arg::text(note)});
-    }
-    return whole;
+    std::vector<Text> notes;
+    explainPlaceholders(notes, command, kPlaceholdersOfAccess);
+    return notes;
 }
 
 } // namespace core

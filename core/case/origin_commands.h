@@ -23,8 +23,10 @@ std::string settingsOnHost(const Origin& origin);
 /// Returns the folder for the program and its backups, not quoted. It lies outside every log dir.
 std::string workFolderOnHost(const Origin& origin);
 
+/// Whether the command runs Seglens on a host that does not have it yet.
+bool needsProgramBrought(const Command& command);
 /// Tells the user to put the program into that folder.
-Text bringProgramText(const Origin& origin);
+Text bringProgramText(const CommandPlace& place);
 
 struct CollectorCall {
     std::vector<std::string> names = {}; // of partitions and segments, not quoted
@@ -37,16 +39,9 @@ struct CollectorCall {
 /// `manifest` is that of the broker's last archive, or null. Once an archive has had journals, all later ones get them.
 Command collectorCommand(const Origin& origin, const CollectorManifest* manifest, const CollectorCall& call);
 
-/// Explains each placeholder once, in the first step that has it, and likewise a container and Kafka's tools.
-class PlaceholderLegend {
-public:
-    /// Returns the text of a step, followed by what the new placeholders in its command stand for.
-    Text explained(const Text& text, const Command& command);
-
-private:
-    std::vector<Text> notesOnPlace(const Command& command);
-
-    std::set<std::string_view> explained_;
-};
+/// Says what the placeholders of a command stand for, and how to use a container and Kafka's tools.
+std::vector<Text> notesOnCommand(const Command& command);
+/// The same only for the placeholders that withAccess() adds.
+std::vector<Text> notesOnAccess(const Command& command);
 
 } // namespace core

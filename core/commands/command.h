@@ -61,6 +61,7 @@ struct CommandPlace {
     std::string backupFolder = {};        // empty: the program's default
     std::string kafkaToolsFolder = {};    // empty: unknown, so they must be on the PATH
     std::string kafkaToolsSuffix = ".sh"; // Confluent's have none
+    bool hasProgram = false;              // so that nobody must bring it there
 };
 
 struct Command {
@@ -105,6 +106,7 @@ struct Command {
     std::string outputFile = {};    // gets the standard output, and is opened by whoever types the command
     std::vector<Command> then = {}; // the rest of a chain, which runs as this command's user and in its place
     bool beginsAction = false;
+    bool namesOutputAfterHost = false; // the shell puts its host's name before `outputFile`
     CommandPlace place = {};
 };
 

@@ -134,6 +134,8 @@ void TestSourceRules::aBrokenRuleIsSeen_data()
     row("the window's own case", "ui/log/a.cpp", QStringLiteral("    std::make_shared<core::Case>(inputs, given);\n"));
     row("a case of one log dir", "app/cli/a.cpp", QStringLiteral("    return core::caseOf(directory);\n"));
     row("journals read apart", "ui/log/a.cpp", QStringLiteral("    subject.readChanges(backups, context);\n"));
+    row("a reworded step", "core/merge/a.cpp", QStringLiteral("for (Step& each : all) {\n    each.text = more;\n}\n"));
+    row("a reworded last step", "core/steps/a.cpp", QStringLiteral("assessment.steps.back().text = more;\n"));
     row("header without guard", "core/base/a.h", QStringLiteral("int a;\n"));
 }
 

@@ -52,6 +52,7 @@ const std::vector<std::vector<std::string_view>> kLayers = {
     {"core/repair", "core/operate", "core/size", "core/scrub"},
     {"core/repair/adopt", "core/repair/restore"},
     {"core/repair/planner"},
+    {"core/steps/procedure"},
     {"core/steps", "core/report/plan"},
     {"core/report/text"},
     {"core/report/dump", "core/report/indexes", "core/report/tables", "core/bytes"},
@@ -234,6 +235,7 @@ private:
         checkTypeNames(file);
         checkIdentities(file);
         checkCases(file);
+        checkStepTexts(file);
         for (const std::string& include : includesOf(file)) {
             checkForm(file, include);
             checkBans(file, include);
@@ -295,6 +297,30 @@ private:
             const bool asksPart = has({"finding.id.", "finding->id."}) && has({"_with(", "id.find("});
             if (asks || asksPart || (ids > 0 && !allowed)) {
                 broken.push_back(fmt::format("{} knows a finding by its id; give it a trait: {}", file.path, line));
+            }
+        }
+    }
+
+    /// A step is worded once. Code that changes its words afterwards lacks a caveat or an action of its own.
+    void checkStepTexts(const SourceFile& file)
+    {
+        static const std::regex declares(R"(\bStep(?:[&*>]| const)* (\w+)|auto& (\w+) : \S*steps\b)");
+        static const std::regex assigns(R"((\w+)(?:\[.*\]|\.\w+\(\))?(?:\.|->)(?:text|note) =(?: |$))");
+        if (!moduleOf(file.path) || file.path == "core/steps/procedure/render.cpp") {
+            return;
+        }
+
+        std::set<std::string> names{"steps", "requests", "further"};
+        std::istringstream lines(file.text);
+        for (std::string line; std::getline(lines, line);) {
+            const auto has = [&line](std::string_view part) { return line.find(part) != std::string::npos; };
+            std::smatch match;
+            if ((has("Step") || has("steps")) && std::regex_search(line, match, declares)) {
+                names.insert(match.str(1) + match.str(2));
+            }
+            if ((has("text =") || has("note =")) && std::regex_search(line, match, assigns) &&
+                names.contains(match.str(1))) {
+                broken.push_back(fmt::format("{} words a step outside the renderer: {}", file.path, line));
             }
         }
     }

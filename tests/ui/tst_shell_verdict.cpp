@@ -170,9 +170,9 @@ void TestShellVerdict::rebuildCountsFiles()
 void TestShellVerdict::theButtonFollowsTheSteps()
 {
     const std::vector findings{rebuildable("a.index")};
-    const core::Step stop{.text = core::sentence("Keep the broker stopped."), .kind = core::StepSpec::Stop};
-    const core::Step repair{.kind = core::StepSpec::Repair, .repair = std::make_shared<core::RepairRequest>()};
-    const core::Step hold{.text = core::sentence("Check everything. Then decide."), .kind = core::StepSpec::Hold};
+    const core::Step stop({.advice = core::sentence("Keep the broker stopped."), .kind = core::StepSpec::Stop});
+    const core::Step repair({.kind = core::StepSpec::Repair, .repair = std::make_shared<core::RepairRequest>()});
+    const core::Step hold({.advice = core::sentence("Check everything. Then decide."), .kind = core::StepSpec::Hold});
     QCOMPARE(words(findings, false, false, {stop, repair}).button, Button::Plan);
     QCOMPARE(words(findings, false, false, {stop, repair}).adviceText, QString());
     QCOMPARE(words(findings, true, false, {stop, repair}).button, Button::None);

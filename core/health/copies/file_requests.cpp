@@ -202,14 +202,19 @@ public:
     std::vector<Step> steps() const
     {
         std::vector<Step> all;
-        PlaceholderLegend legend;
+        std::vector<Text> explained;
         for (const SharedRequest& request : sharedRequests()) {
-            const Text text = legend.explained(requestSentence(request.hosts, *request.wanted), request.command);
-            all.push_back(withCommand({.text = withSize(text, request),
-                                       .kind = StepSpec::Fetch,
-                                       .host = request.hostLabels,
-                                       .hostOfBroker = request.firstBroker},
-                                      request.command));
+            Text text = requestSentence(request.hosts, *request.wanted);
+            for (const Text& note : notesOnCommand(request.command)) {
+                if (std::ranges::count(explained, note) == 0) {
+                    text = followedBy(text, explained.emplace_back(note));
+                }
+            }
+            all.emplace_back(withCommand({.advice = withSize(text, request),
+                                          .kind = StepSpec::Fetch,
+                                          .host = request.hostLabels,
+                                          .hostOfBroker = request.firstBroker},
+                                         request.command));
         }
         return all;
     }
@@ -389,6 +394,31 @@ std::vector<Step> requestsFor(const Case& subject, std::span<const UnsentPlace> 
         // Placeholders and altered files are on the broker as they should be, and their own error says what to do.
         if (lacksSegments(subject, place.logDir, place.dir)) {
             requests.add(place);
+        }
+    }
+    return requests.steps();
+}
+
+std::vector<Step> requestsForStartup(const Case& subject)
+{
+    FileRequests requests(subject);
+    std::size_t partitions = 0;
+    for (std::size_t logDir = 0; logDir < subject.logDirs().size(); ++logDir) {
+        const Broker& broker = subject.brokerOf(logDir);
+        const Result<LogDirListing> listing = listLogDir(*subject.logDirs()[logDir].directory);
+        for (const std::string& dir : listing ? listing.value().partitionDirs : std::vector<std::string>()) {
+            if (!lacksSegments(subject, logDir, dir)) {
+                continue;
+            }
+            if (++partitions > kMostRequestedPartitions || !mayAskForWholePartition(subject, logDir, dir)) {
+                return {};
+            }
+            requests.add(UnsentPlace{.logDir = logDir, .dir = dir});
+        }
+
+        // Even if it was sent before, so that the new archive is a proof by itself.
+        if (isMetadataLogNotSent(subject, broker) || (broker.kraft && partitions > 0)) {
+            requests.add(UnsentPlace{.logDir = logDir, .dir = kClusterMetadataDir});
         }
     }
     return requests.steps();

@@ -256,8 +256,8 @@ std::optional<Step> requestToAnyBroker(const std::vector<std::string>& partition
     const Text text = sentence(
         CORE_TEXT("core", "On each broker that has a replica, run seglens report with the static program, or else "
                           "this. SETTINGS is its server.properties and LOGS is the folder with its server.log."));
-    return withCommand({.text = text, .kind = StepSpec::Fetch},
-                       Command("seglens-collect SETTINGS LOGS %1", {word::values(partitions)}));
+    return Step(withCommand({.advice = text, .kind = StepSpec::Fetch},
+                            Command("seglens-collect SETTINGS LOGS %1", {word::values(partitions)})));
 }
 
 /// The pasted lines come first, but leave the last place on the screen to a loss that was not asked about.

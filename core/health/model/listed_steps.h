@@ -21,6 +21,21 @@ inline Text titleOfSteps(std::span<const Step> steps)
     return sentence(CORE_TEXT("core", "What to do on %1"), {arg::path(steps.front().host)});
 }
 
+/// Returns what is said once above these steps.
+inline Text setUpOf(std::span<const Step> steps)
+{
+    std::vector<Text> notes;
+    Text all;
+    for (const Step& step : steps) {
+        for (const Text& note : step.setUp) {
+            if (std::ranges::count(notes, note) == 0) {
+                all = followedBy(all, notes.emplace_back(note));
+            }
+        }
+    }
+    return all;
+}
+
 /// Returns the heading above the step with this index. Empty unless the host changes there.
 inline Text hostHeadingAt(std::span<const Step> steps, std::size_t index)
 {

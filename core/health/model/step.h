@@ -1,10 +1,12 @@
 #pragma once
-// One thing to do about a case. core/steps makes the steps. Commands, buttons and report text are made from them, and
-// nothing parses those back.
+// One thing to do about a case. core/steps puts actions into a procedure, and its renderer words them as steps.
+// Commands, buttons and report text are made from the steps, and nothing parses those back.
 
 #include <memory>
 
+#include "core/base/paragraph.h"
 #include "core/health/catalogue/check_row.h"
+#include "core/health/model/meaning.h"
 #include "core/start/lost_range.h"
 
 namespace core {
@@ -13,8 +15,11 @@ struct Command;
 struct RepairRequest;
 enum class StepRole : std::uint8_t; // step_role.h
 
-struct Step {
-    Text text = {};
+struct Action {
+    Meaning what = {};
+    Text advice = {};                  // in the place of `what`: the sentence of a table's row, quoted as it is
+    std::vector<Meaning> caveats = {}; // what the user must know besides, the most important first
+
     std::string command = {}; // runs as printed; empty if there is none
     Text loses = {};          // what the command loses; empty if nothing
     StepSpec::Kind kind = StepSpec::Own;
@@ -26,6 +31,7 @@ struct Step {
     bool startsBroker = false;  // it asks to start or restart a broker, perhaps among other things or on a condition
     bool changesLogDir = false; // it has the user format a log directory, or move or edit its contents
     bool fromServerLog = false; // it is the advice for a logged message, which knows nothing of the rest of the case
+    bool quotesFix = false;     // its advice is the sentence on how to fix its finding
     bool leads = false;         // a Hold that opens its finding's steps, and so opens the whole procedure
 
     std::shared_ptr<const RepairRequest> repair = {}; // what its `seglens repair` asks for; null for other steps
@@ -58,19 +64,34 @@ struct Step {
     }
 };
 
+using Actions = std::vector<Action>;
+
+/// An action with its words.
+struct Step : Action {
+    Step() = default;
+    /// For a piece of advice outside any procedure, such as a request for files.
+    explicit Step(Action action)
+        : Action(std::move(action))
+        , text(advice)
+    {
+    }
+
+    Text text;               // one instruction
+    Text note;               // the caveats that would make it too long; shown below it
+    std::vector<Text> setUp; // what its command needs; a list says each once, above its steps (listed_steps.h)
+};
+
 /// Makes a sentence of what a step or a repair loses, such as "The incomplete batch."
 inline Text lossSentence(const Text& loses)
 {
     return sentence(CORE_TEXT("core", "You lose %1"), {arg::afterComma(loses)});
 }
 
-/// Returns the step's text, followed by what its command loses.
+/// Returns the step's text and note, followed by what its command loses.
 inline Text sentenceOf(const Step& step)
 {
-    if (step.command.empty() || step.loses.empty()) {
-        return step.text;
-    }
-    return sentence(CORE_TEXT("core", "%1 %2"), {arg::text(step.text), arg::text(lossSentence(step.loses))});
+    const bool namesLoss = !step.command.empty() && !step.loses.empty();
+    return followedBy(followedBy(step.text, step.note), namesLoss ? lossSentence(step.loses) : Text());
 }
 
 } // namespace core

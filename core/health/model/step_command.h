@@ -1,5 +1,6 @@
 #pragma once
-// A step has its command twice: Step::runs for the code, and Step::command for the reader. These keep the two alike.
+// A step has its command twice: Action::runs for the code, and Action::command for the reader. These keep the two
+// alike.
 
 #include "core/commands/command.h"
 #include "core/health/model/step.h"
@@ -8,20 +9,20 @@
 namespace core {
 
 /// An empty command leaves the step without one.
-inline void setCommand(Step& step, Command command)
+inline void setCommand(Action& step, Command command)
 {
     step.command = render(command);
     step.runs = command.empty() ? nullptr : std::make_shared<const Command>(std::move(command));
 }
 
-inline Step withCommand(Step step, Command command)
+inline Action withCommand(Action step, Command command)
 {
     setCommand(step, std::move(command));
     return step;
 }
 
 /// Returns an empty command if the step has none.
-inline const Command& commandOfStep(const Step& step)
+inline const Command& commandOfStep(const Action& step)
 {
     static const Command none;
     return step.runs != nullptr ? *step.runs : none;

@@ -9,6 +9,7 @@ enum class StepRole : std::uint8_t {
     None,
     Preview,             // `seglens preview`, as the gate of the start after it
     PlainStart,          // a start without further advice, whose words follow from its proof
+    ConditionOfStart,    // other brokers must lead before the start after it
     OwnDecision,         // says what a start costs that is not safe, and leaves it to the user
     Extraction,          // extract the archive to get the repair commands
     WithheldAdvice,      // stands for the advice that a hold has left to a later check

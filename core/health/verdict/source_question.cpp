@@ -275,7 +275,7 @@ private:
 bool mustWaitForAnswer(const Step& step)
 {
     return step.startsBroker || step.kind == StepSpec::Start || !step.loses.empty() ||
-           step.role == StepRole::OffersLoss;
+           step.role == StepRole::OffersLoss || step.role == StepRole::ConditionOfStart;
 }
 
 } // namespace
@@ -413,9 +413,10 @@ std::vector<Step> stepsBeforeAnswer(const Assessment& assessment)
     // The check with the answer takes the place of the closing one.
     if (!waiting.empty()) {
         std::erase_if(shown, [](const Step& step) { return step.kind == StepSpec::Check; });
-        shown.push_back({.text = sentence(CORE_TEXT("core", "Answer the question to get the remaining steps.")),
-                         .kind = StepSpec::Check,
-                         .incidents = {waiting.begin(), waiting.end()}});
+        shown.emplace_back(
+            Action{.advice = sentence(CORE_TEXT("core", "Answer the question to get the remaining steps.")),
+                   .kind = StepSpec::Check,
+                   .incidents = {waiting.begin(), waiting.end()}});
     }
     return shown;
 }

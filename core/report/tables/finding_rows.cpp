@@ -259,6 +259,8 @@ static void writeStep(JsonWriter& json, const Step& step)
                                 "advice", "advice", "fetch",  "hold",  "start"};
     json.beginObject();
     json.member("text", english(step.text));
+    json.member("note", englishOrNothing(step.note));
+    writeSentences(json, "setUp", step.setUp);
     json.member("command", step.command.empty() ? std::nullopt : std::optional(step.command));
     json.member("loses", englishOrNothing(step.loses));
     json.member("kind", std::string_view(kKinds.at(step.kind)));
@@ -287,7 +289,8 @@ void writeIncidentSteps(JsonWriter& json, const CaseIncident& incident)
     for (const Step& step : incident.steps) {
         // Whoever runs the steps of one incident after another must not run a repair twice.
         const bool done = step.kind == StepSpec::Repair && incident.index > step.incidents.front();
-        writeStep(json, done ? Step{sentence(CORE_TEXT("core", "The repair of an earlier incident resolves this too."))}
+        writeStep(json, done ? Step(Action{.advice = sentence(CORE_TEXT(
+                                               "core", "The repair of an earlier incident resolves this too."))})
                              : step);
     }
     json.endArray();

@@ -24,6 +24,8 @@
 #include "core/report/ticket/report_records.h"
 #include "core/report/ticket/report_story.h"
 #include "core/server_log/quote_text.h"
+#include "core/steps/procedure/render.h"
+#include "core/steps/procedure/request_words.h"
 
 namespace core {
 
@@ -154,17 +156,16 @@ void addProblemsOfCase(FrontPage& page, const Report& report)
 }
 
 /// `check` tells its user what to ask for, but the reader of a report is the one who is asked.
-std::vector<Step> addressedToReader(std::vector<Step> requests)
+std::vector<Step> addressedToReader(const std::vector<Step>& requests)
 {
-    PlaceholderLegend legend;
-    for (Step& request : requests) {
-        Text text = sentence(CORE_TEXT("core", "Run the collector, and send us its archive."));
+    Procedure procedure{.isForOrigin = true, .closing = {requests.begin(), requests.end()}};
+    for (Action& request : procedure.closing) {
+        request.what = act::RunCollector{};
         if (commandOfStep(request).has("-m")) {
-            text = sentencesAsOneText({text, sentence(CORE_TEXT("core", "With -m, it can contain credentials."))});
+            request.caveats.emplace_back(caveat::AboutRequest::HasCredentials);
         }
-        request.text = legend.explained(text, commandOfStep(request));
     }
-    return requests;
+    return renderSteps(procedure, Addressee::Customer);
 }
 
 void addStepsOfCase(FrontPage& page, const Report& report)

@@ -32,7 +32,7 @@ std::vector<ReportBlock> headingsOfSteps(const FrontPage& page, std::span<const 
 
 ReportBlock blockOfStep(const Step& step, const FrontPage& page, const ReportLanguage& language)
 {
-    const std::string text = language.text(step.text);
+    const std::string text = language.text(followedBy(step.text, step.note));
 
     // Chinese is the only translation. With --lang, the command answers in the language of the report.
     const bool isVerbatim = language.code == "en" || page.stepsAreForOrigin;
@@ -75,6 +75,10 @@ std::vector<ReportBlock> stepsBlocks(const FrontPage& page, const ReportLanguage
     std::vector<ReportBlock> blocks = headingsOfSteps(page, steps, language);
     if (!page.onlyCopyNote.empty()) {
         blocks.push_back({Kind::Paragraph, language.text(page.onlyCopyNote)});
+    }
+
+    if (const Text setUp = setUpOf(steps); !setUp.empty()) {
+        blocks.push_back({Kind::Paragraph, language.text(setUp)});
     }
 
     for (std::size_t i = 0; i < steps.size(); ++i) {

@@ -273,7 +273,7 @@ void TestReportPages::oneCorruptBatchAmongBillionsIsVisible()
 void TestReportPages::stepsOfSeveralIncidentsAreOneSafeList()
 {
     const auto step = [](const char* text, core::StepSpec::Kind kind, std::size_t incident) {
-        return core::Step{.text = core::sentence(text), .kind = kind, .partition = "a-0", .incidents = {incident}};
+        return core::Step({.advice = core::sentence(text), .kind = kind, .partition = "a-0", .incidents = {incident}});
     };
     core::FrontPage page{.steps = {step("stop", core::StepSpec::Stop, 0), step("one", core::StepSpec::Own, 0),
                                    step("unlisted", core::StepSpec::Own, 4), step("two", core::StepSpec::Repair, 4),

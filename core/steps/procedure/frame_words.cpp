@@ -1,0 +1,130 @@
+#include "core/steps/procedure/frame_words.h"
+
+#include <algorithm>
+
+namespace core {
+
+Text act::wordsOf(const Stop& /*stop*/, const Wording& wording)
+{
+    const BrokerIndexes& brokers = wording.action.brokers;
+    if (std::ranges::any_of(brokers, [&wording](std::size_t i) { return wording.places[i].running; })) {
+        return sentence(CORE_TEXT("core", "Stop %1."), {wording.names(brokers)});
+    }
+
+    const auto isSafe = [&wording](std::size_t i) { return wording.places[i].proof.isSafeAlready; };
+    const TextArg names = isWholeClusterDown(wording.places) ? arg::text(sentence(CORE_TEXT("core", "the brokers")))
+                                                             : wording.names(brokers);
+    return sentence(std::ranges::all_of(brokers, isSafe) ? CORE_TEXT("core", "Keep %1 stopped during the repair.")
+                                                         : CORE_TEXT("core", "Keep %1 stopped."),
+                    {names});
+}
+
+Text act::wordsOf(const StopTogether& stop, const Wording& wording)
+{
+    BrokerIndexes first;
+    BrokerIndexes later;
+    BrokerIndexes down;
+    for (const std::size_t broker : wording.action.brokers) {
+        if (!wording.places[broker].running) {
+            down.push_back(broker);
+        } else if (std::ranges::count(stop.damaged, broker) > 0) {
+            first.push_back(broker);
+        } else {
+            later.push_back(broker);
+        }
+    }
+
+    const Text keep = down.empty() ? Text() : sentence(CORE_TEXT("core", "Keep %1 stopped."), {wording.names(down)});
+    if (first.empty() || later.empty()) {
+        return followedBy(keep,
+                          sentence(CORE_TEXT("core", "Stop %1 now."), {wording.names(first.empty() ? later : first)}));
+    }
+    return followedBy(keep, sentence(CORE_TEXT("core", "Stop %1 now, and %2 right afterwards."),
+                                     {wording.names(first), wording.names(later)}));
+}
+
+Text act::wordsOf(const CheckAgain& /*action*/, const Wording& wording)
+{
+    return sentence(wording.action.needsCluster ? CORE_TEXT("core", "Check again after startup.")
+                                                : CORE_TEXT("core", "Check again."));
+}
+
+Text act::wordsOf(const Preview& /*action*/, const Wording& /*wording*/)
+{
+    return sentence(CORE_TEXT("core", "Preview the startup."));
+}
+
+Text act::wordsOf(const ConfirmCopy& /*action*/, const Wording& /*wording*/)
+{
+    return sentence(
+        CORE_TEXT("core", "If this is a copy, first confirm that it is complete: files are missing despite a clean "
+                          "shutdown. Compare the names and sizes with the broker's, and copy again what differs."));
+}
+
+Text act::wordsOf(const CheckIfChanged& /*action*/, const Wording& /*wording*/)
+{
+    return sentence(
+        CORE_TEXT("core", "If you have restored or changed any file, repeat this check and follow its steps instead."));
+}
+
+Text act::wordsOf(const CheckForWithheldAdvice& /*action*/, const Wording& /*wording*/)
+{
+    return sentence(CORE_TEXT("core", "Once the brokers run again, repeat the check with their current files to see "
+                                      "whether further steps are needed."));
+}
+
+Text act::wordsOf(const LeaveStartsToMerge& /*action*/, const Wording& /*wording*/)
+{
+    return sentence(CORE_TEXT("core", "Leave every start to the merge of new results."));
+}
+
+Text act::wordsOf(const CheckWholeHost& /*action*/, const Wording& wording)
+{
+    return sentence(
+        wording.isForCustomer()
+            ? CORE_TEXT("core", "Check all files. Send us the file that this command writes. It has no records.")
+            : CORE_TEXT("core", "Check all files. The file that this command writes has the result, and no records."));
+}
+
+Text caveat::wordsOf(const OutageOfStop& /*caveat*/, const Wording& wording)
+{
+    if (wording.action.what.is<act::StopTogether>()) {
+        return sentence(
+            CORE_TEXT("core", "Their partitions go offline, but a broker left running can delete its copy of the "
+                              "missing records at its next retention check (every 5 minutes by default)."));
+    }
+
+    Text outage;
+    for (const std::size_t broker : wording.action.brokers) {
+        outage = followedBy(outage, wording.places[broker].warning);
+    }
+    return outage;
+}
+
+Text caveat::wordsOf(const NeedsRunningBroker& caveat, const Wording& /*wording*/)
+{
+    return sentence(
+        caveat.isStartSafe
+            ? CORE_TEXT("core", "If no broker is running, start one first.")
+            : CORE_TEXT("core", "This needs a running broker. If there is none, preview its startup first."));
+}
+
+Text caveat::wordsOf(const OnlyStoppedBrokers& /*caveat*/, const Wording& wording)
+{
+    return sentence(CORE_TEXT("core", "This run is for %1 only, since a repair skips running brokers."),
+                    {wording.names(wording.action.brokers)});
+}
+
+Text caveat::wordsOf(const IfProblemRemains& /*caveat*/, const Wording& /*wording*/)
+{
+    return sentence(CORE_TEXT("core", "This is only for a problem that remains after the startup."));
+}
+
+Text caveat::wordsOf(const CheckByCollector& /*caveat*/, const Wording& wording)
+{
+    return sentence(wording.isForCustomer()
+                        ? CORE_TEXT("core", "For a check, send us the collector's archive of each broker.")
+                        : CORE_TEXT("core", "A check needs the collector's archive of each broker."));
+}
+
+} // namespace core

@@ -1,0 +1,167 @@
+// A step's text is the wordsOf() of its action, or the advice that the action quotes. The caveats follow in the same
+// text while that stays plain, and otherwise in the step's note. A start becomes the actions that state its condition
+// (start_words.h). What the commands need is no step, and is said once above them.
+
+#include "core/steps/procedure/render.h"
+
+#include <algorithm>
+#include <fmt/format.h>
+#include <map>
+#include <set>
+
+#include "core/base/pieces.h"
+#include "core/case/origin_commands.h"
+#include "core/health/assessment.h"
+#include "core/health/model/step_command.h"
+#include "core/steps/procedure/frame_words.h"
+#include "core/steps/procedure/start_words.h"
+
+namespace core {
+
+namespace {
+
+/// The English words decide, so that a step is divided alike in all languages.
+bool isPlainInstruction(const Text& text)
+{
+    constexpr std::size_t kMostWords = 35;
+    const std::string all = english(text);
+    const auto words = piecesOf(all, " ");
+    const auto beginsCondition = [](std::string_view word) {
+        return word == "if" || word == "If" || word == "unless" || word == "Unless";
+    };
+    return words.size() <= kMostWords && std::ranges::count_if(words, beginsCondition) <= 1;
+}
+
+void addCaveatTo(Step& step, const Text& caveat)
+{
+    if (Text joined = followedBy(step.text, caveat); step.note.empty() && isPlainInstruction(joined)) {
+        step.text = std::move(joined);
+    } else {
+        step.note = followedBy(step.note, caveat);
+    }
+}
+
+class StepRenderer {
+public:
+    StepRenderer(const Procedure& procedure, Addressee addressee)
+        : procedure_(procedure)
+        , addressee_(addressee)
+    {
+        const auto add = [this](const Action& action) { actions_.push_back(action); };
+        walkProcedure(procedure, add,
+                      [&](const Start& start) { std::ranges::for_each(spelledOut(start, procedure.places), add); });
+
+        for (const Action& action : actions_) {
+            const Command& command = commandOfStep(action);
+            hasSeveralHosts_ = hasSeveralHosts_ || action.host != actions_.front().host;
+            looksAtProcesses_ = looksAtProcesses_ || (!procedure.rescues.empty() && command.verb == "bash");
+            if (needsProgramBrought(command)) {
+                for (const std::string_view host : piecesOf(action.host, ",")) {
+                    hostsOfProgram_[{command.place.program, command.place.user}].emplace(
+                        host.substr(host.starts_with(' ') ? 1 : 0));
+                }
+            }
+        }
+    }
+
+    std::vector<Step> steps() const
+    {
+        std::vector<Step> all;
+        all.reserve(actions_.size());
+        for (const Action& action : actions_) {
+            all.push_back(stepOf(action));
+        }
+        return all;
+    }
+
+private:
+    Step stepOf(const Action& action) const
+    {
+        const Wording wording{action, procedure_.places, addressee_};
+        Step step(action);
+        if (!action.what.empty()) {
+            step.text = action.what.words(wording);
+        }
+        if (action.what.is<act::Stop>() || action.what.is<act::StopTogether>()) {
+            addCaveatTo(step, wordsOf(caveat::OutageOfStop{}, wording));
+        }
+        for (const Meaning& caveat : action.caveats) {
+            addCaveatTo(step, caveat.words(wording));
+        }
+
+        const Command& command = commandOfStep(action);
+        if (command.place.kind == CommandPlace::Kind::Container && command.user == Command::User::Root) {
+            addCaveatTo(step, sentence(CORE_TEXT("core", "For this command only, run the helper container as root.")));
+        }
+        // The command of a stored result is only a string.
+        if (render(command) == action.command) {
+            setCommand(step, withAccess(command, procedure_.access));
+        }
+        step.setUp = setUpFor(commandOfStep(step));
+        return step;
+    }
+
+    std::vector<Text> setUpFor(const Command& command) const
+    {
+        const bool isForHost = procedure_.isForOrigin || command.place.kind != CommandPlace::Kind::ThisMachine;
+        if (!isForHost) {
+            return notesOnAccess(command);
+        }
+
+        // A helper container, to which the notes would send the user, cannot see the broker's process.
+        const bool staysOutside = looksAtProcesses_ && command.place.kind == CommandPlace::Kind::Container;
+        std::vector<Text> notes = staysOutside ? std::vector<Text>() : notesOnCommand(command);
+        if (needsProgramBrought(command)) {
+            notes.insert(notes.begin(), programNote(command.place));
+        }
+        return notes;
+    }
+
+    Text programNote(const CommandPlace& place) const
+    {
+        const auto hosts = hostsOfProgram_.find({place.program, place.user});
+        if (!hasSeveralHosts_ || hosts == hostsOfProgram_.end()) {
+            return bringProgramText(place);
+        }
+        return sentence(CORE_TEXT("core", "On %1: %2"), {arg::path(fmt::format("{}", fmt::join(hosts->second, ", "))),
+                                                         arg::text(bringProgramText(place))});
+    }
+
+    const Procedure& procedure_;
+    Addressee addressee_;
+    Actions actions_;
+    std::map<std::pair<std::string, std::string>, std::set<std::string>> hostsOfProgram_; // by its path and user
+    bool hasSeveralHosts_ = false;
+    bool looksAtProcesses_ = false;
+};
+
+} // namespace
+
+std::vector<Step> renderSteps(const Procedure& procedure, Addressee addressee)
+{
+    return StepRenderer(procedure, addressee).steps();
+}
+
+void setSteps(Assessment& assessment, const Procedure& procedure, Addressee addressee)
+{
+    std::vector<std::size_t> problems;
+    for (CaseIncident& incident : assessment.incidents) {
+        if (incident.first.kind == Incident::Kind::Problem) {
+            incident.steps.clear();
+            problems.push_back(incident.index);
+        }
+    }
+
+    assessment.steps = renderSteps(procedure, addressee);
+    assessment.stepsAreForOrigin = procedure.isForOrigin;
+    for (Step& step : assessment.steps) {
+        if (step.incidents.empty()) {
+            step.incidents = problems;
+        }
+        for (const std::size_t incident : step.incidents) {
+            assessment.incidents[incident].steps.push_back(step);
+        }
+    }
+}
+
+} // namespace core

@@ -1,0 +1,268 @@
+// A plain start has its condition in its own sentence. A start with other words, such as a table's advice to fix a
+// setting and restart, may have a condition already, so the step before it says when to go on.
+
+#include "core/steps/procedure/start_words.h"
+
+#include <algorithm>
+
+#include "core/health/model/step_command.h"
+#include "core/health/permission/permission_words.h"
+
+namespace core {
+
+namespace {
+
+/// A node with an empty disk is no place, so the start of a whole cluster lists no IDs.
+TextArg namesOfStarted(const Wording& wording)
+{
+    const BrokerIndexes& started = wording.action.brokers;
+    const bool isWholeCluster = started.size() > 1 && started.size() == wording.places.size();
+    return isWholeCluster ? arg::text(sentence(CORE_TEXT("core", "the brokers"))) : wording.names(started);
+}
+
+/// Returns "Brokers 1 and 2 can be started." Empty if a node ID is unknown.
+Text awaitedSentence(const BrokerIndexes& started, std::span<const StepBroker> places)
+{
+    StartPermission awaited;
+    for (const std::size_t i : started) {
+        if (i >= places.size() || !places[i].node) {
+            return {};
+        }
+        awaited.brokers.push_back({.node = places[i].node,
+                                   .isController = places[i].proof.afterSteps.isController,
+                                   .ownStartup = {StartState::Safe},
+                                   .peers = {StartState::Safe}});
+    }
+    return permissionHeadline(awaited);
+}
+
+/// Has one function for each basis.
+class StartSpeller {
+public:
+    StartSpeller(const Start& start, std::span<const StepBroker> places)
+        : start_(start.action())
+        , wording_{start_, places}
+        , actions_(start.gates().begin(), start.gates().end())
+    {
+    }
+
+    Actions take() && { return std::move(actions_); }
+
+    void operator()(const ShownSafe& /*basis*/) { addStart(); }
+
+    void operator()(const UsersDecision& /*basis*/) { actions_.push_back(start_); }
+
+    void operator()(const AwaitedPermission& basis)
+    {
+        if (basis.gates.empty()) {
+            addCondition(sentence(CORE_TEXT("core", "The next step includes a start. Take it only when Seglens has "
+                                                    "previewed the broker's files and allows it.")));
+            addStart();
+        } else if (isPlain()) {
+            addStartSaying(startIfPermitted());
+        } else {
+            putConditionOnGates(CORE_TEXT("core", "Go on only if it says \"can be started\" of each stopped broker."));
+            addStart();
+        }
+    }
+
+    void operator()(const AwaitedOwnStartup& /*basis*/)
+    {
+        awaitOwnStartup();
+        addStart();
+    }
+
+    void operator()(const OthersLead& basis)
+    {
+        awaitOwnStartup();
+
+        BrokerIndexes waiting = start_.brokers;
+        std::erase_if(waiting, [&basis](std::size_t i) { return std::ranges::count(basis.free, i) > 0; });
+        const bool mayBeAlone =
+            waiting.empty() || wording_.places.empty() || !wording_.places[waiting.front()].hasPeers;
+        if (!isPlain()) {
+            addConditionOnLeaders(waiting, mayBeAlone);
+            addWayWithoutLeaders(basis);
+            addStart();
+            return;
+        }
+
+        if (!basis.free.empty()) {
+            addStartSaying(sentence(CORE_TEXT("core", "Start %1."), {wording_.names(basis.free)})).brokers = basis.free;
+        }
+        const char* const words =
+            mayBeAlone
+                ? CORE_TEXT("core", "Start %1 if it is the only one, or kafka-topics shows other brokers leading all "
+                                    "its replicated partitions.")
+                : CORE_TEXT("core",
+                            "Start %1 only if kafka-topics shows another broker leading each replicated partition.");
+        addStartSaying(sentence(words, {wording_.names(waiting)})).brokers = waiting;
+        addWayWithoutLeaders(basis);
+    }
+
+private:
+    bool isPlain() const { return start_.role == StepRole::PlainStart; }
+
+    static void addFirstCaveat(Action& action, const char* words)
+    {
+        action.caveats.insert(action.caveats.begin(), caveat::Quoted{sentence(words)});
+    }
+
+    Action& addStartSaying(Text words)
+    {
+        Action& added = actions_.emplace_back(start_);
+        added.advice = std::move(words);
+        return added;
+    }
+
+    void addStart()
+    {
+        const auto runs = [](const StepBroker& place) { return place.running; };
+        if (!isPlain()) {
+            actions_.push_back(start_);
+        } else if (start_.brokers.empty() && std::ranges::any_of(wording_.places, runs)) {
+            addStartSaying(sentence(CORE_TEXT("core", "Restart the broker.")));
+        } else {
+            addStartSaying(sentence(CORE_TEXT("core", "Start %1."), {namesOfStarted(wording_)}));
+        }
+    }
+
+    /// The preview of several brokers can also name nodes that the steps have only just formatted.
+    Text startIfPermitted() const
+    {
+        const bool isOne = start_.brokers.size() <= 1;
+        const bool followsPreview = commandOfStep(actions_.back()).isSeglens("preview");
+        const Text awaited = isOne || !followsPreview ? awaitedSentence(start_.brokers, wording_.places) : Text();
+        if (awaited.empty()) {
+            return sentence(
+                isOne ? CORE_TEXT("core", "If that says \"can be started\", start the broker.")
+                      : CORE_TEXT("core", "If that says \"can be started\" of all stopped brokers, start them."));
+        }
+        return sentence(isOne ? CORE_TEXT("core", "If that says \"%1\", start it.")
+                              : CORE_TEXT("core", "If that says \"%1\", start them."),
+                        {arg::clause(awaited)});
+    }
+
+    /// A gate that only prepares the last one, as by saving a file, says nothing to wait for.
+    void putConditionOnGates(const char* condition)
+    {
+        for (Action& gate : actions_) {
+            if (commandOfStep(gate).isSeglens("preview") || &gate == &actions_.back()) {
+                addFirstCaveat(gate, condition);
+            }
+        }
+    }
+
+    /// It quotes permission_words.cpp, since a host alone can prove no more than that.
+    void awaitOwnStartup()
+    {
+        putConditionOnGates(CORE_TEXT("core", "Go on only if it allows the start or says \"own files will load\"."));
+    }
+
+    void addConditionOnLeaders(const BrokerIndexes& waiting, bool mayBeAlone)
+    {
+        const char* const words =
+            mayBeAlone ? CORE_TEXT("core", "The next step includes a start. Take it only if %1 is the only one, or "
+                                           "kafka-topics shows other brokers leading all its replicated partitions.")
+                       : CORE_TEXT("core", "The next step includes a start. Take it only if kafka-topics shows another "
+                                           "broker leading each replicated partition of %1.");
+        addCondition(sentence(words, {wording_.names(waiting)}));
+    }
+
+    void addCondition(Text words)
+    {
+        actions_.push_back({.advice = std::move(words),
+                            .needsCluster = start_.needsCluster,
+                            .incidents = start_.incidents,
+                            .host = start_.host,
+                            .hostOfBroker = start_.hostOfBroker,
+                            .role = StepRole::ConditionOfStart});
+    }
+
+    /// A leader that came from an unclean election makes the broker truncate its log.
+    void addWayWithoutLeaders(const OthersLead& basis)
+    {
+        Action& condition = actions_.back();
+        const std::span<const StepBroker> places = wording_.places;
+        const bool areHostsMerged = places.size() > 1 && !places.front().host.empty();
+        if (!areHostsMerged) {
+            addFirstCaveat(
+                condition,
+                CORE_TEXT("core", "In other cases, and after an unclean election, first check all brokers together."));
+        }
+        if (areHostsMerged || (isWholeClusterDown(places) && basis.free.empty())) {
+            condition.caveats.emplace_back(caveat::StartWithoutProof{});
+        }
+    }
+
+    const Action& start_;
+    Wording wording_;
+    Actions actions_;
+};
+
+} // namespace
+
+Actions spelledOut(const Start& start, std::span<const StepBroker> places)
+{
+    StartSpeller speller(start, places);
+    std::visit(speller, start.basis());
+    return std::move(speller).take();
+}
+
+Text act::wordsOf(const CheckAndStart& /*start*/, const Wording& wording)
+{
+    if (isWholeClusterDown(wording.places)) {
+        return sentence(CORE_TEXT("core", "Check again, then start the brokers."));
+    }
+    return sentence(CORE_TEXT("core", "Check again, then start %1."), {wording.names(wording.action.brokers)});
+}
+
+Text act::wordsOf(const StartAndAwaitIsr& /*start*/, const Wording& wording)
+{
+    return sentence(CORE_TEXT("core", "Start %1, and wait until this command lists no partitions."),
+                    {wording.names(wording.action.brokers)});
+}
+
+Text act::wordsOf(const LeaveStartToUser& /*start*/, const Wording& wording)
+{
+    return sentence(CORE_TEXT("core", "These steps do not make it safe to start %1. If nothing more can be saved, the "
+                                      "start is your decision. Copy the affected partitions elsewhere first."),
+                    {wording.names(wording.action.brokers)});
+}
+
+Text act::wordsOf(const StartWithoutDirs& /*start*/, const Wording& wording)
+{
+    const TextArg names = isWholeClusterDown(wording.places) ? arg::text(sentence(CORE_TEXT("core", "the brokers")))
+                                                             : wording.names(wording.action.brokers);
+    return sentence(
+        CORE_TEXT("core", "Start %1 without the missing directories only when you are sure that no copy is left. "
+                          "Checks report the loss until then. If you have restored any directory, check again first."),
+        {names});
+}
+
+Text caveat::wordsOf(const StartWithoutProof& /*caveat*/, const Wording& wording)
+{
+    Text risk = sentence(CORE_TEXT("core", "If that cannot be done, a start is your decision. It can truncate logs, so "
+                                           "copy the log directories aside first."));
+    for (std::size_t i = 0; i < wording.places.size(); ++i) {
+        if (wording.places[i].proof.isBestToStart && wording.places[i].hasPeers) {
+            return followedBy(risk,
+                              sentence(CORE_TEXT("core", "The best one to begin with is %1."), {wording.names({i})}));
+        }
+    }
+    return risk;
+}
+
+Text caveat::wordsOf(const LoggedFailureStays& /*caveat*/, const Wording& /*wording*/)
+{
+    return sentence(CORE_TEXT("core", "The answer \"Only a start can show that it is over\" also allows the start."));
+}
+
+Text caveat::wordsOf(const SkipOnlyStart& caveat, const Wording& /*wording*/)
+{
+    return sentence(caveat.needsRepairs
+                        ? CORE_TEXT("core", "Without that, or after a failed or declined repair, skip only the start.")
+                        : CORE_TEXT("core", "Otherwise skip only the start."));
+}
+
+} // namespace core

@@ -1,0 +1,37 @@
+#pragma once
+// What the wordsOf() of an action or a caveat may know besides its own struct (core/health/model/meaning.h).
+//
+// An action is worded as one instruction of at most 35 words, with at most one condition and no command in its prose.
+
+#include "core/steps/procedure/places.h"
+
+namespace core {
+
+/// Only a report speaks to the customer, as in "Send us the file".
+enum class Addressee : std::uint8_t { User, Customer };
+
+struct Wording {
+    const Action& action;
+    std::span<const StepBroker> places;
+    Addressee addressee = Addressee::User;
+
+    bool isForCustomer() const { return addressee == Addressee::Customer; }
+    /// "broker 2", "the brokers on kafka-1 and kafka-2" or "the broker".
+    TextArg names(const BrokerIndexes& brokers) const { return arg::text(namesOfBrokers(brokers, places)); }
+};
+
+namespace caveat {
+
+/// A sentence of a table's row, of a finding or of the planner.
+struct Quoted {
+    Text text;
+    bool operator==(const Quoted&) const = default;
+};
+inline Text wordsOf(const Quoted& quoted, const Wording& /*wording*/)
+{
+    return quoted.text;
+}
+
+} // namespace caveat
+
+} // namespace core
