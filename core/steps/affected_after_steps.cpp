@@ -15,7 +15,7 @@ namespace {
 bool isRepairedInSimulation(std::span<const Step> steps, std::size_t incident)
 {
     bool isRepaired = false;
-    for (const Step& step : steps) {
+    for (const Action& step : steps) {
         // What follows the start, such as the reset of a group, removes no records from the files.
         if (step.needsCluster || std::ranges::count(step.incidents, incident) == 0) {
             continue;
@@ -99,7 +99,7 @@ void completeAffected(Assessment& assessment, const Case& subject, const Simulat
                       const RunContext& context)
 {
     LossesByPartition losses;
-    for (const Step& step : assessment.steps) {
+    for (const Action& step : assessment.steps) {
         for (const LostRange& range : step.lost) {
             losses[lastName(range.dir)].push_back(range);
         }

@@ -146,7 +146,7 @@ std::string rawName(std::string_view escaped)
     return raw;
 }
 
-std::optional<Step> stepOfRow(const StepSpec& spec, const Finding& finding, const RowPaths& paths)
+std::optional<Action> stepOfRow(const StepSpec& spec, const Finding& finding, const RowPaths& paths)
 {
     const std::optional<Text> text = spec.text != nullptr ? boundText({spec.text}, finding) : std::nullopt;
     // A Recheck must repeat the options of this check too, which the catalogue's command does not know.
@@ -160,8 +160,8 @@ std::optional<Step> stepOfRow(const StepSpec& spec, const Finding& finding, cons
 
     // A row can list its fix as one of its steps, as that of a logged failure does.
     const bool isFixItself = *text == finding.repair.how;
-    Step step = isFixItself ? adviceOfFix(finding) : Step{};
-    step.text = *text;
+    Action step = isFixItself ? adviceOfFix(finding) : Action{};
+    step.advice = *text;
     setCommand(step, *command);
     step.loses = *loses;
     step.kind = spec.kind;
@@ -188,14 +188,28 @@ bool areStepsForOrigin(const Case& subject, const AssessOptions& options)
     });
 }
 
-CaseCommands::CaseCommands(const Case& subject, const AssessOptions& options)
+CaseCommands::CaseCommands(const Case& subject, const AssessOptions& options, std::span<const Finding> findings)
     : case_(subject)
     , options_(options)
 {
+    for (const Finding& finding : findings) {
+        if (const auto fixedIn = isProblem(finding) ? finding.evidence.find("fixedIn") : std::nullopt) {
+            upgrade_ = parseRelease(fixedIn->text);
+        }
+    }
     if (areStepsForOrigin(subject, options)) {
         origins_ = originsOf(subject);
         assumeNewLogDirs(origins_, subject, strandings());
     }
+}
+
+Settings CaseCommands::afterUpgrade(Settings settings) const
+{
+    if (upgrade_) {
+        settings.release = *upgrade_;
+        settings.releaseSource = SettingSource::Given;
+    }
+    return settings;
 }
 
 const Strandings& CaseCommands::strandings() const
@@ -254,7 +268,7 @@ Command CaseCommands::checkOf(const std::set<std::string>& partitions) const
     // checkingWords() writes --depth and --start. `given.kind` is the kind of startup that the user has asked to
     // assume.
     return command.addOptions(checkingWords(request().depth, given.kind) + sourceWords(given.source) +
-                              optionWords("now", now) + settingWords(given.settings) + backupWords());
+                              optionWords("now", now) + settingWords(afterUpgrade(given.settings)) + backupWords());
 }
 
 Command CaseCommands::preview() const
@@ -283,7 +297,7 @@ Command CaseCommands::preview() const
     const StartOptions& given = case_.given();
     return Command("seglens preview %1", {word::paths(all)})
         .addOptions(optionWords("now", given.now ? std::to_string(given.now->value) : "") +
-                    settingWords(given.settings) + backupWords());
+                    settingWords(afterUpgrade(given.settings)) + backupWords());
 }
 
 RepairRequest CaseCommands::request() const
@@ -354,7 +368,7 @@ std::string CaseCommands::pathOfLogDir(std::size_t logDir) const
     return onDisk ? relativeToWorkingDir(*onDisk) : "LOG_DIR";
 }
 
-std::optional<Step> CaseCommands::fromRow(const StepSpec& spec, const Finding& finding) const
+std::optional<Action> CaseCommands::fromRow(const StepSpec& spec, const Finding& finding) const
 {
     const bool explainsPlaceholders =
         spec.text != nullptr && std::string_view(spec.text).find("{placeholders}") != std::string_view::npos;

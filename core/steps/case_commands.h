@@ -19,7 +19,7 @@ struct RowPaths {
 
 /// Fills in the placeholders of a step from the catalogue. Returns nothing for a mark (Stop, Repair or Check), which
 /// has no text, or if the finding lacks a fact that the step names.
-std::optional<Step> stepOfRow(const StepSpec& spec, const Finding& finding, const RowPaths& paths);
+std::optional<Action> stepOfRow(const StepSpec& spec, const Finding& finding, const RowPaths& paths);
 
 /// Adds `--lang language` after the verb if `command` begins with `seglens` and has arguments, so that it answers in
 /// the same language when it is pasted.
@@ -35,13 +35,17 @@ bool areStepsForOrigin(const Case& subject, const AssessOptions& options);
 class CaseCommands {
 public:
     /// Both must outlive this object.
-    CaseCommands(const Case& subject, const AssessOptions& options);
+    /// `findings` tell whether the steps upgrade Kafka.
+    CaseCommands(const Case& subject, const AssessOptions& options, std::span<const Finding> findings = {});
 
     const Case& subject() const { return case_; }
     /// Whether the steps are for the brokers' hosts. host_procedure.h then puts their paths into these commands.
     bool isForOrigin() const { return !origins_.empty(); }
     /// By broker. Empty unless isForOrigin().
     const std::vector<Origin>& origins() const { return origins_; }
+
+    /// Returns these settings with the Kafka version to which the steps upgrade, if they do.
+    Settings afterUpgrade(Settings settings) const;
 
     /// Returns the `seglens check` that repeats this one.
     Command check() const { return checkOf(options_.partitions); }
@@ -59,7 +63,7 @@ public:
     /// Returns the path of a log dir as a command names it, but not yet quoted.
     std::string pathOfLogDir(std::size_t logDir) const;
     /// Calls stepOfRow() with the paths of the case.
-    std::optional<Step> fromRow(const StepSpec& spec, const Finding& finding) const;
+    std::optional<Action> fromRow(const StepSpec& spec, const Finding& finding) const;
     std::string backupWords() const;
 
     /// The steps for stranded records change log.dirs, and with it the paths in commands.
@@ -73,6 +77,7 @@ private:
     mutable Strandings strandings_; // read at first use, since most commands need none
     const AssessOptions& options_;
     std::vector<Origin> origins_;
+    std::optional<Release> upgrade_;
 };
 
 } // namespace core

@@ -21,29 +21,31 @@ FixEffect effectOfLoggedFix(const Finding& finding)
     return FixEffect::StartsBroker;
 }
 
-Step adviceFromServerLog(const Text& text, FixEffect effect)
+Action adviceFromServerLog(const Text& text, FixEffect effect)
 {
-    return {.text = text,
+    return {.advice = text,
             .startsBroker = effect == FixEffect::StartsBroker,
             .changesLogDir = effect == FixEffect::ChangesLogDir,
-            .fromServerLog = true};
+            .fromServerLog = true,
+            .quotesFix = true};
 }
 
 } // namespace
 
-Step adviceOfFix(const Finding& finding)
+Action adviceOfFix(const Finding& finding)
 {
     if (!finding.has(Trait::Logged)) {
         const FindingText* const text = textWithFixOf(finding);
         const bool offersLoss = text != nullptr && text->variant == std::string_view("ask-others");
-        return {.text = finding.repair.how,
+        return {.advice = finding.repair.how,
                 .startsBroker = text != nullptr && text->fix.startsBroker,
+                .quotesFix = true,
                 .role = offersLoss ? StepRole::OffersLoss : StepRole::None};
     }
     return adviceFromServerLog(finding.repair.how, effectOfLoggedFix(finding));
 }
 
-Step adviceOfFix(const LogMessage& message)
+Action adviceOfFix(const LogMessage& message)
 {
     return adviceFromServerLog(sentence(message.fix), message.fixEffect);
 }

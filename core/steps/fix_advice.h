@@ -9,8 +9,8 @@ struct LogMessage;
 
 /// Returns that sentence as plain advice, marked with what following it does (start_gate.h). The marks come from the
 /// finding's row in the catalogue, or for a logged finding from the row of its message.
-Step adviceOfFix(const Finding& finding);
+Action adviceOfFix(const Finding& finding);
 /// The same for the general fix of a known message.
-Step adviceOfFix(const LogMessage& message);
+Action adviceOfFix(const LogMessage& message);
 
 } // namespace core

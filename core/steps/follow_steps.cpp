@@ -83,13 +83,13 @@ AdviceGate gateOf(const Assessment& assessment)
     return needsNoProof ? AdviceGate::Open : AdviceGate::Conditional;
 }
 
-bool isGated(const Step& advice)
+bool isGated(const Action& advice)
 {
     // A server log's advice to format could wipe replicas that the steps restore.
     return advice.startsBroker || (advice.changesLogDir && advice.fromServerLog);
 }
 
-Text adviceBehind(AdviceGate gate, const Step& advice)
+Text adviceBehind(AdviceGate gate, const Action& advice)
 {
     if (gate == AdviceGate::Closed && isGated(advice)) {
         return sentence(CORE_TEXT("core", "The usual fix is not safe in this case. Follow the steps of the check."));
@@ -97,16 +97,16 @@ Text adviceBehind(AdviceGate gate, const Step& advice)
     if (gate == AdviceGate::Conditional && advice.startsBroker) {
         return sentence(
             CORE_TEXT("core", "A stopped broker must stay down until Seglens says that it can be started. %1"),
-            {arg::text(advice.text)});
+            {arg::text(advice.advice)});
     }
-    return advice.text;
+    return advice.advice;
 }
 
 void applyGate(AdviceGate gate, LogAnswer& answer)
 {
     if (!answer.advice.empty()) {
-        Step advice = adviceOfFix(logMessage(answer.message));
-        advice.text = answer.advice;
+        Action advice = adviceOfFix(logMessage(answer.message));
+        advice.advice = answer.advice;
         answer.explanation = sentencesAsOneText({answer.beforeAdvice, adviceBehind(gate, advice)});
     }
 }

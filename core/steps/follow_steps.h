@@ -19,9 +19,9 @@ enum class AdviceGate : std::uint8_t {
 AdviceGate gateOf(const Assessment& assessment);
 
 /// Whether a gate can change this advice (fix_advice.h).
-bool isGated(const Step& advice);
+bool isGated(const Action& advice);
 /// Returns the words that may be shown for it.
-Text adviceBehind(AdviceGate gate, const Step& advice);
+Text adviceBehind(AdviceGate gate, const Action& advice);
 /// Applies the gate to the advice with which the answer ends, if it has any.
 void applyGate(AdviceGate gate, LogAnswer& answer);
 

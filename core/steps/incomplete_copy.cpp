@@ -6,6 +6,7 @@
 #include "core/case/configured_path.h"
 #include "core/case/unsent_files.h"
 #include "core/health/catalogue/copy_rows.h"
+#include "core/steps/procedure/frame_words.h"
 
 namespace core {
 
@@ -28,9 +29,9 @@ bool mayBeIncompleteCopy(const Assessment& assessment, const Case& subject, std:
 
 } // namespace
 
-void askWhetherCopyIsComplete(Assessment& assessment, const Case& subject)
+void askWhetherCopyIsComplete(Procedure& procedure, const Assessment& assessment, const Case& subject)
 {
-    if (assessment.steps.empty()) {
+    if (actionsOf(procedure).empty()) {
         return;
     }
     std::set<std::size_t> doubtful;
@@ -40,26 +41,15 @@ void askWhetherCopyIsComplete(Assessment& assessment, const Case& subject)
         }
     }
 
-    Step step{.text = sentence(CORE_TEXT(
-                  "core", "If this is a copy, first confirm that it is complete: files are missing despite a clean "
-                          "shutdown. Compare the names and sizes with the broker's, and copy again what differs."))};
+    Action step{.what = act::ConfirmCopy{}};
     for (const CaseIncident& incident : assessment.incidents) {
         const bool isInDoubt = doubtful.contains(assessment.findings[incident.first.cause].logDir);
         if (incident.first.kind == Incident::Kind::Problem && isInDoubt) {
             step.incidents.push_back(incident.index);
         }
     }
-    if (step.incidents.empty()) {
-        return;
-    }
-
-    // A hold that opens the steps keeps its place.
-    const auto putInto = [&step](std::vector<Step>& steps) {
-        steps.insert(std::ranges::find_if_not(steps, &Step::leads), step);
-    };
-    putInto(assessment.steps);
-    for (const std::size_t problem : step.incidents) {
-        putInto(assessment.incidents[problem].steps);
+    if (!step.incidents.empty()) {
+        procedure.confirmations.insert(procedure.confirmations.begin(), step);
     }
 }
 

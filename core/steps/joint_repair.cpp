@@ -12,7 +12,7 @@ namespace {
 OffsetsByPartition recordsLostBy(const ChosenRepairs& repairs)
 {
     RepairPlan losses;
-    for (const Step& step : repairs.steps) {
+    for (const Action& step : repairs.steps) {
         std::ranges::copy_if(step.lost, std::back_inserter(losses.lost),
                              [](const LostRange& range) { return range.from < range.to || range.records > 0; });
     }
@@ -21,7 +21,7 @@ OffsetsByPartition recordsLostBy(const ChosenRepairs& repairs)
 
 std::ptrdiff_t countRepairCommands(const ChosenRepairs& repairs)
 {
-    return std::ranges::count(repairs.steps, StepSpec::Repair, &Step::kind);
+    return std::ranges::count(repairs.steps, StepSpec::Repair, &Action::kind);
 }
 
 } // namespace
@@ -29,7 +29,7 @@ std::ptrdiff_t countRepairCommands(const ChosenRepairs& repairs)
 std::optional<RepairRequest> jointRequestFor(const ChosenRepairs& separate, RepairRequest ofCase)
 {
     std::size_t commands = 0;
-    for (const Step& step : separate.steps) {
+    for (const Action& step : separate.steps) {
         if (!step.hostOfBroker || step.hostOfBroker != separate.steps.front().hostOfBroker) {
             return std::nullopt;
         }

@@ -11,6 +11,7 @@
 #include "core/health/replicas/stranded_records.h"
 #include "core/health/replicas/unique_records.h"
 #include "core/server_log/log_story.h"
+#include "core/steps/procedure/wording.h"
 
 namespace core {
 
@@ -77,7 +78,7 @@ std::set<std::string> formerNamesOfStrays(const Directory& logDir)
 }
 
 /// For a log dir that was left behind, it is the successor that makes way.
-std::vector<Step::Removal> partitionDirsOfNodes(const IncidentFacts& incident, MovedOut which)
+std::vector<Action::Removal> partitionDirsOfNodes(const IncidentFacts& incident, MovedOut which)
 {
     const Case& subject = incident.ofCase().subject();
     std::set<std::size_t> logDirs;
@@ -87,7 +88,7 @@ std::vector<Step::Removal> partitionDirsOfNodes(const IncidentFacts& incident, M
         logDirs.insert(node.logDirs.begin(), node.logDirs.end());
     }
 
-    std::vector<Step::Removal> dirs;
+    std::vector<Action::Removal> dirs;
     for (const std::size_t logDir : logDirs) {
         const Directory& directory = *subject.logDirs()[logDir].directory;
         const std::set<std::string> strays = formerNamesOfStrays(directory);
@@ -101,7 +102,7 @@ std::vector<Step::Removal> partitionDirsOfNodes(const IncidentFacts& incident, M
 }
 
 /// `uncompared` are further partitions of which the files do not tell.
-Text warningAboutRemoval(const std::vector<Step::Removal>& removed, const Case& subject,
+Text warningAboutRemoval(const std::vector<Action::Removal>& removed, const Case& subject,
                          std::set<std::string> uncompared = {})
 {
     UniqueRecordsFinder finder(subject);
@@ -136,7 +137,7 @@ Text warningAboutRemoval(const std::vector<Step::Removal>& removed, const Case& 
 }
 
 /// Of two directories of one partition the longer stays, which costs nothing if it has all records of the other.
-Text warningAboutDuplicates(std::vector<Step::Removal> duplicates, const Case& subject)
+Text warningAboutDuplicates(std::vector<Action::Removal> duplicates, const Case& subject)
 {
     UniqueRecordsFinder finder(subject);
     std::set<std::string> contained;
@@ -148,7 +149,7 @@ Text warningAboutDuplicates(std::vector<Step::Removal> duplicates, const Case& s
     }
 
     std::erase_if(uncompared, [&contained](const std::string& dir) { return contained.contains(dir); });
-    std::erase_if(duplicates, [&](const Step::Removal& each) {
+    std::erase_if(duplicates, [&](const Action::Removal& each) {
         return contained.contains(each.dir) || uncompared.contains(each.dir);
     });
     return warningAboutRemoval(duplicates, subject, std::move(uncompared));
@@ -161,7 +162,7 @@ Text warningAboutAdvice(const IncidentFacts& incident)
         return warningAboutRemoval(partitionDirsOfNodes(incident, MovedOut::AllOfNode), subject);
     }
 
-    const std::vector<Step::Removal> removed = partitionDirsOf(incident);
+    const std::vector<Action::Removal> removed = partitionDirsOf(incident);
     // The files are not here, or the user chooses the segment or the partitions.
     if (removed.empty() || incident.fix().segment || removed.front().dir == kClusterMetadataDir) {
         return sentence(CORE_TEXT("core", "Consumers lose any record that only those files have."));
@@ -171,7 +172,7 @@ Text warningAboutAdvice(const IncidentFacts& incident)
 }
 
 /// Empty if the step takes no records away.
-Text warningAboutStep(const Step& step, const IncidentFacts& incident)
+Text warningAboutStep(const Action& step, const IncidentFacts& incident)
 {
     const Case& subject = incident.ofCase().subject();
     if (step.movesOut == MovedOut::ForAdoption) { // all replicas move, so there is nothing to compare
@@ -184,16 +185,16 @@ Text warningAboutStep(const Step& step, const IncidentFacts& incident)
     if (!step.removes.empty()) {
         return warningAboutRemoval(step.removes, subject);
     }
-    const bool quotesRemoval = step.text == incident.fix().repair.how && isRemovalAdvised(incident.fix());
+    const bool quotesRemoval = step.quotesFix && isRemovalAdvised(incident.fix());
     return quotesRemoval ? warningAboutAdvice(incident) : Text();
 }
 
 } // namespace
 
-std::vector<Step::Removal> partitionDirsOf(const IncidentFacts& incident)
+std::vector<Action::Removal> partitionDirsOf(const IncidentFacts& incident)
 {
     const Case& subject = incident.ofCase().subject();
-    std::vector<Step::Removal> dirs;
+    std::vector<Action::Removal> dirs;
     for (const Incident* const occurrence : incident.occurrences()) {
         const Finding& fix = incident.ofCase().finding(occurrence->fix);
         for (const std::string& dir : partitionsOfFix(fix, subject)) {
@@ -207,11 +208,11 @@ std::vector<Step::Removal> partitionDirsOf(const IncidentFacts& incident)
     return dirs;
 }
 
-void adjust::warnOfOnlyCopies(const IncidentFacts& incident, std::vector<Step>& steps)
+void adjust::warnOfOnlyCopies(const IncidentFacts& incident, Actions& steps)
 {
-    for (Step& step : steps) {
+    for (Action& step : steps) {
         if (const Text warning = warningAboutStep(step, incident); !warning.empty()) {
-            step.text = followedBy(step.text, warning);
+            step.caveats.insert(step.caveats.begin(), caveat::Quoted{warning});
         }
     }
 }

@@ -3,7 +3,7 @@
 //   repair_attempts.cpp    which commands are tried, and in which order
 //   repair_trials.cpp      what one command achieves and loses
 //   open_problems.cpp      which problems the commands so far have left
-//   repair_step_text.cpp   what the step of a command says
+//   repair_effect.cpp      what the step of a command says
 
 #include "core/steps/rehearsal.h"
 

@@ -30,7 +30,7 @@ struct SimulatedFiles;
 
 /// The result of the rehearsal.
 struct ChosenRepairs {
-    std::vector<Step> steps = {}; // the `seglens repair` commands, in the order in which they must run
+    Actions steps = {}; // the `seglens repair` commands, in the order in which they must run
     std::vector<RepairCandidate> candidates = {};
     std::optional<StartPermission> permission = {};    // after these commands, if they were rehearsed
     std::shared_ptr<const SimulatedFiles> result = {}; // likewise

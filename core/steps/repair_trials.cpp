@@ -28,7 +28,7 @@
 #include "core/steps/host_repairs.h"
 #include "core/steps/loss_text.h"
 #include "core/steps/repair_bounds.h"
-#include "core/steps/repair_step_text.h"
+#include "core/steps/repair_effect.h"
 
 namespace core {
 
@@ -207,7 +207,7 @@ void RepairTrials::offer(const RepairRequest& request, const CandidateGroup& gro
     if (after) {
         effect.ended = creditEndedCandidates(before, incidents);
     }
-    Step step{.loses = std::move(loss),
+    Action step{.loses = std::move(loss),
               .kind = StepSpec::Repair,
               .rehearsed = isRehearsed(),
               .repair = std::make_shared<const RepairRequest>(request),
@@ -231,7 +231,7 @@ void RepairTrials::offer(const RepairRequest& request, const CandidateGroup& gro
 }
 
 /// `before` are the problems before the step's command, and `after` is the state after its rehearsal, if it had one.
-void RepairTrials::addStep(Step step, const std::set<ProblemKey>& before, const std::optional<CaseRepair>& after)
+void RepairTrials::addStep(Action step, const std::set<ProblemKey>& before, const std::optional<CaseRepair>& after)
 {
     step.endsOutage = after && std::ranges::any_of(repaired_->findings(), causesOutage) &&
                       std::ranges::none_of(after->findings(), causesOutage);
@@ -255,7 +255,7 @@ void RepairTrials::addStep(Step step, const std::set<ProblemKey>& before, const 
         return;
     }
 
-    // The window plans Step::repair and shows what it loses, so only the command needs the bound.
+    // The window plans Action::repair and shows what it loses, so only the command needs the bound.
     RepairRequest bounded = *step.repair;
     if (!bounded.lossless) {
         RepairPlan losses = after ? lossesBetween(*repaired_, *after) : RepairPlan();
@@ -300,7 +300,7 @@ void RepairTrials::assumeRepaired(const CandidateGroup& group)
 }
 
 /// Without a rehearsal, only the catalogue says what is lost, and its sentence is about a single finding. Like that
-/// sentence, the result names only what is lost. It becomes Step::loses, which is shown after a label.
+/// sentence, the result names only what is lost. It becomes Action::loses, which is shown after a label.
 Text RepairTrials::assumedLoss(const RepairRequest& request, const CandidateGroup& group) const
 {
     if (!request.acceptLoss) {

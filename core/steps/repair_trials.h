@@ -59,7 +59,7 @@ private:
     std::vector<std::size_t> brokersOf(std::span<const Member> members) const;
     std::vector<const Finding*> creditEndedCandidates(const std::set<ProblemKey>& before,
                                                       std::set<std::size_t>& incidents);
-    void addStep(Step step, const std::set<ProblemKey>& before, const std::optional<CaseRepair>& after);
+    void addStep(Action step, const std::set<ProblemKey>& before, const std::optional<CaseRepair>& after);
 
     const Case& case_;
     const Assessment& assessment_;
@@ -71,7 +71,7 @@ private:
     std::optional<CaseRepair> repaired_; // the case after the steps so far; nothing if they are not rehearsed
     RunContext context_;                 // of the rehearsal
     Text whyNotRehearsed_;
-    std::vector<Step> steps_;
+    Actions steps_;
 };
 
 } // namespace core

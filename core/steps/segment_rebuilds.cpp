@@ -72,7 +72,7 @@ Command rebuildCommandFor(const std::string& path, const std::set<Offset>& segme
 
 } // namespace
 
-std::vector<Step> segmentRebuildsFor(const Step& repair, std::span<const Finding* const> problems, const Case& subject,
+Actions segmentRebuildsFor(const Action& repair, std::span<const Finding* const> problems, const Case& subject,
                                      const std::function<std::string(std::size_t logDir)>& pathOfLogDir)
 {
     if (repair.repair == nullptr || !repair.repair->replicas.empty()) {
@@ -93,20 +93,20 @@ std::vector<Step> segmentRebuildsFor(const Step& repair, std::span<const Finding
         }
     }
 
-    std::vector<Step> steps;
+    Actions steps;
     std::uint64_t logBytes = 0;
     for (const auto& [replica, segments] : segmentsByReplica) {
         const Settings settings =
             subject.brokerOf(replica.logDir).settingsOf(parsePartitionDirName(replica.dir)->topic);
         const std::string path = joinPath(pathOfLogDir(replica.logDir), replica.dir);
-        Step& step = steps.emplace_back(withCommand(repair, rebuildCommandFor(path, segments, settings)));
+        Action& step = steps.emplace_back(withCommand(repair, rebuildCommandFor(path, segments, settings)));
 
         RepairRequest request = *repair.repair;
         request.partitions = {replica.dir};
         step.repair = std::make_shared<const RepairRequest>(std::move(request));
         logBytes += logBytesOnBroker(replica, subject);
     }
-    return logBytes > kMostRehearsedRebuildBytes ? steps : std::vector<Step>();
+    return logBytes > kMostRehearsedRebuildBytes ? steps : Actions();
 }
 
 } // namespace core

@@ -11,77 +11,73 @@
 #include <algorithm>
 
 #include "core/health/model/step_role.h"
+#include "core/steps/procedure/frame_words.h"
 
 namespace core {
 
 namespace {
 
-bool hasStepThatForbidsStart(const std::vector<Step>& steps)
+bool hasStepThatForbidsStart(const Actions& steps)
 {
     return std::ranges::any_of(steps, forbidsStart);
 }
 
-bool keepsBrokerStopped(const std::vector<Step>& steps)
+bool keepsBrokerStopped(const Actions& steps)
 {
-    return hasStepThatForbidsStart(steps) || std::ranges::count(steps, StepSpec::Stop, &Step::kind) > 0;
+    return hasStepThatForbidsStart(steps) || std::ranges::count(steps, StepSpec::Stop, &Action::kind) > 0;
 }
 
-bool isUnsafeAdvice(const Step& step)
+bool isUnsafeAdvice(const Action& step)
 {
     return step.kind != StepSpec::Start && (step.startsBroker || (step.changesLogDir && step.fromServerLog));
 }
 
 /// Removes the first unsafe advice of the list, and the advice after it, which builds on it. Marks, holds and what
 /// saves records stay.
-void withholdUnsafeAdvice(std::vector<Step>& steps)
+void withholdUnsafeAdvice(Actions& steps)
 {
     const auto firstUnsafe = std::ranges::find_if(steps, isUnsafeAdvice);
     if (firstUnsafe == steps.end()) {
         return;
     }
 
-    const auto isAdvice = [](const Step& step) {
+    const auto isAdvice = [](const Action& step) {
         return step.kind == StepSpec::Own || step.kind == StepSpec::OnCluster || step.kind == StepSpec::Recheck;
     };
     steps.erase(std::remove_if(firstUnsafe, steps.end(), isAdvice), steps.end());
 
-    const Text text =
-        sentence(CORE_TEXT("core", "Once the brokers run again, repeat the check with their current files "
-                                   "to see whether further steps are needed."));
-    steps.push_back({.text = text, .needsCluster = true, .role = StepRole::WithheldAdvice});
+    steps.push_back({.what = act::CheckForWithheldAdvice{}, .needsCluster = true, .role = StepRole::WithheldAdvice});
 }
 
 } // namespace
 
-bool forbidsStart(const Step& step)
+bool forbidsStart(const Action& step)
 {
     return step.kind == StepSpec::Hold || (step.changesLogDir && !step.fromServerLog);
 }
 
-std::vector<std::vector<Step>> withoutForbiddenStarts(std::span<const std::vector<Step>> byIncident)
+std::vector<Actions> withoutForbiddenStarts(std::span<const Actions> byIncident)
 {
-    std::vector<std::vector<Step>> allowed(byIncident.begin(), byIncident.end());
+    std::vector<Actions> allowed(byIncident.begin(), byIncident.end());
     if (std::ranges::any_of(byIncident, hasStepThatForbidsStart)) {
         std::ranges::for_each(allowed, withholdUnsafeAdvice);
     }
     return allowed;
 }
 
-void reconcileWithNotes(std::vector<std::vector<Step>>& ofProblems, std::span<std::vector<Step>> ofNotes)
+void reconcileWithNotes(std::vector<Actions>& ofProblems, std::span<Actions> ofNotes)
 {
     const bool isHeldByProblem = std::ranges::any_of(ofProblems, keepsBrokerStopped);
     const bool isHeldByNote = std::ranges::any_of(ofNotes, hasStepThatForbidsStart);
 
     // Problems that end by themselves have no steps, and get none here.
-    if (!std::ranges::all_of(ofProblems, [](const std::vector<Step>& steps) { return steps.empty(); })) {
-        const auto opensWithHold = [](const std::vector<Step>& note) {
-            return std::ranges::any_of(note, &Step::leads);
-        };
+    if (!std::ranges::all_of(ofProblems, [](const Actions& steps) { return steps.empty(); })) {
+        const auto opensWithHold = [](const Actions& note) { return std::ranges::any_of(note, &Action::leads); };
         std::ranges::copy_if(ofNotes, std::back_inserter(ofProblems), opensWithHold);
     }
 
-    for (std::vector<Step>& note : ofNotes) {
-        // orderSteps() deals with a note's own hold.
+    for (Actions& note : ofNotes) {
+        // sortIntoSlots() deals with a note's own hold.
         if (isHeldByProblem || (isHeldByNote && !hasStepThatForbidsStart(note))) {
             withholdUnsafeAdvice(note);
         }

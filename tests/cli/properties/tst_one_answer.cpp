@@ -413,7 +413,8 @@ private Q_SLOTS:
                     QVERIFY2(run.exitCode == 0, (command + '\n' + run.out + run.err).c_str());
                 }
             }
-            const std::vector<Json> steps = incident->at("steps");
+            std::vector<Json> steps = incident->at("steps");
+            std::erase_if(steps, [](const Json& step) { return step.at("kind") == "start"; });
             const std::size_t previews = steps.back().at("command") == "seglens preview logs" ? 1 : 0;
             QCOMPARE(steps.at(steps.size() - 1 - previews).at("command").get<std::string>(), "seglens check logs");
             result = runCli({"check", "logs", "--json"}).json();

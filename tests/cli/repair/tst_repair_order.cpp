@@ -8,7 +8,6 @@
 #include "core/base/checksum.h"
 #include "core/format/batch.h"
 #include "core/format/file_name.h"
-#include "core/steps/start_steps.h"
 #include "tests/cli/check_answer.h"
 #include "tests/cli/recorded_case.h"
 #include "tests/support/paths.h"
@@ -475,13 +474,12 @@ private Q_SLOTS:
     {
         using Kind = core::StepSpec::Kind;
         const std::vector<core::StepBroker> brokers{{1, false, true}, {2, true, true}};
-        const std::vector<core::Step> incident{
+        const core::Actions incident{
             {.kind = Kind::Stop, .brokers = {0, 1}}, {.kind = Kind::Repair}, {.kind = Kind::Check}};
-        const core::Step repair{.command = "seglens repair a b", .kind = Kind::Repair, .brokers = {0, 1}};
+        const core::Action repair{.command = "seglens repair a b", .kind = Kind::Repair, .brokers = {0, 1}};
         std::vector<std::size_t> stopped;
         int repairs = 0;
-        for (const core::Step& step :
-             core::orderSteps({&incident, 1}, {repair}, brokers, core::Command("seglens check a b"))) {
+        for (const core::Action& step : core::actionsOf(core::procedureOf({&incident, 1}, {repair}, brokers, {}))) {
             stopped = step.kind == Kind::Stop ? step.brokers : stopped;
             repairs += step.kind == Kind::Repair ? 1 : 0;
             QVERIFY(step.kind != Kind::Repair || step.brokers == stopped);
@@ -495,25 +493,24 @@ private Q_SLOTS:
         const core::StartCondition safe{core::StartState::Safe};
         const core::StartProof proof{.afterSteps = {.ownStartup = safe, .peers = safe}};
         const std::vector<core::StepBroker> brokers{{1, false, true, {}, {}, proof}, {2, true, true, {}, {}, proof}};
-        std::vector<std::vector<core::Step>> incidents{
-            {{.text = core::sentence("Start it."), .kind = Kind::Start}},
+        std::vector<core::Actions> incidents{
+            {{.advice = core::sentence("Start it."), .kind = Kind::Start}},
             {{.kind = Kind::Stop, .brokers = {0, 1}}, {.kind = Kind::Repair}, {.kind = Kind::Check}}};
         const auto texts = [&] {
-            const core::Step repair{
-                .text = core::sentence("Repair."), .kind = Kind::Repair, .rehearsed = true, .brokers = {1}};
+            const core::Action repair{
+                .advice = core::sentence("Repair."), .kind = Kind::Repair, .rehearsed = true, .brokers = {1}};
             std::string all;
-            auto steps = core::orderSteps(incidents, {repair}, brokers, core::Command("seglens check a b"));
-            core::proveStarts(steps, brokers);
-            for (const core::Step& step : steps) {
+            const auto procedure =
+                core::procedureOf(incidents, {repair}, brokers, {.check = {.what = core::act::CheckAgain{}}});
+            for (const core::Step& step : core::renderSteps(procedure, core::Addressee::User)) {
                 all += core::english(step.text) + '|';
             }
             return all;
         };
         QVERIFY2(texts().ends_with("|Repair.|Check again.|Start it.|"), texts().c_str());
-        incidents.push_back({{.text = core::sentence("Start nothing."), .kind = Kind::Hold}});
-        // Each start is now behind a condition, so no step begins with one.
-        const std::string beginsStep = "|";
-        QVERIFY2(!mentions(texts(), beginsStep + "Start it") && !mentions(texts(), beginsStep + "Start broker 1"),
+        incidents.push_back({{.advice = core::sentence("Start nothing."), .kind = Kind::Hold}});
+        // Each start is now behind a condition.
+        QVERIFY2(mentions(texts(), "allows it.|Start it") && mentions(texts(), "allows it.|Start broker 1"),
                  texts().c_str());
     }
 
@@ -555,8 +552,8 @@ private Q_SLOTS:
         fs::create_directory("case/kafka-1/d2/lost+found");
 
         const Json move = RecordedCase::steps();
-        QCOMPARE(stepKinds(move), "stop hold advice advice check check");
-        QCOMPARE(move.back().value("command", ""), "seglens preview case"); // the start depends on that
+        QCOMPARE(stepKinds(move), "stop hold advice advice check check start");
+        QCOMPARE(move.at(5).value("command", ""), "seglens preview case"); // the start depends on that
         QCOMPARE(move.at(4).value("command", ""), "seglens check case");
         QCOMPARE(RecordedCase::follow({{"steps", Json::array({move.at(2)})}}), "");
 
@@ -597,7 +594,7 @@ private Q_SLOTS:
             const DemoCase bench;
             fs::create_directory("case/lost+found");
             const Json steps = RecordedCase::steps(input);
-            QCOMPARE(stepKinds(steps), "stop hold advice advice check check");
+            QCOMPARE(stepKinds(steps), "stop hold advice advice check check start");
             QCOMPARE(RecordedCase::follow({{"steps", Json::array({steps.at(2)})}}), "");
 
             // The demo has a corrupt index, whose repair had to wait.
@@ -634,4 +631,7 @@ private Q_SLOTS:
 };
 
 QTEST_GUILESS_MAIN(TestRepairOrder)
+#include "core/steps/fill_slots.h"
+#include "core/steps/procedure/frame_words.h"
+#include "core/steps/procedure/render.h"
 #include "tst_repair_order.moc"

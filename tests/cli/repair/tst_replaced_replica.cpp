@@ -75,7 +75,7 @@ private Q_SLOTS:
 
         const std::vector<Json> problems = StepBench::problems("case");
         QCOMPARE(problems.size(), std::size_t{1});
-        QCOMPARE(stepKinds(problems.front().at("steps")), "stop repair check check");
+        QCOMPARE(stepKinds(problems.front().at("steps")), "stop repair check check start");
         QVERIFY(mentions(problems.front().at("steps").at(1).value("command", ""), "--lossless"));
 
         QCOMPARE(StepBench::followRepairs(problems.front().at("steps")), std::string());

@@ -8,7 +8,6 @@
 
 #include <fmt/format.h>
 
-#include "core/steps/step_limit.h"
 #include "tests/cli/recorded_case.h"
 #include "tests/support/log_dirs.h"
 #include "tests/support/paths.h"
@@ -111,25 +110,52 @@ private Q_SLOTS:
         QCOMPARE(steps[check + 1].at("kind"), "repair");
     }
 
-    void adviceIsJoinedUntilFiveStepsAreLeft()
+    void aCaveatWithASecondConditionBecomesANote()
     {
-        using core::sentence;
-        using core::StepSpec;
-        std::vector<core::Step> steps{{.text = sentence("Confirm.")},
-                                      {.text = sentence("Stop."), .kind = StepSpec::Stop},
-                                      {.text = sentence("Export."), .command = "export", .kind = StepSpec::Export},
-                                      {.text = sentence("Repair."), .command = "repair", .kind = StepSpec::Repair},
-                                      {.text = sentence("Check."), .command = "check", .kind = StepSpec::Check},
-                                      {.text = sentence("Reset."), .command = "reset", .needsCluster = true},
-                                      {.text = sentence("Verify."), .needsCluster = true}};
-        core::joinAdviceToFit(steps);
+        const auto caveat = [](const char* words) { return core::caveat::Quoted{core::sentence(words)}; };
+        const core::Procedure procedure{
+            .confirmations = {{.advice = core::sentence("If it is full, enlarge it."),
+                               .caveats = {caveat("One."), caveat("If not, two."), caveat("Three.")}}}};
+        const core::Step step = core::renderSteps(procedure, core::Addressee::User).at(0);
+        QCOMPARE(core::english(step.text), "If it is full, enlarge it. One.");
+        QCOMPARE(core::english(step.note), "If not, two. Three.");
+    }
 
-        std::string listed;
-        for (const core::Step& step : steps) {
-            listed += core::english(step.text) + '[' + step.command + ']';
-        }
-        QCOMPARE(listed, "Confirm. Stop.[]Export.[export]Repair.[repair]Check.[check]Reset. Verify.[reset]");
-        QCOMPARE(steps.front().kind, StepSpec::Stop);
+    void aStartGetsTheBasisThatItsProofAllows()
+    {
+        using State = core::StartState;
+        const auto start = [](State own, State peers, bool previewSeesPeers) {
+            const core::StartProof proof{.afterSteps = {.ownStartup = {own}, .peers = {peers}},
+                                         .preview = core::withCommand({}, core::Command("seglens preview a")),
+                                         .previewSeesPeers = previewSeesPeers};
+            return core::provenStart({.places = {{.node = 2, .proof = proof}}}, {});
+        };
+        QVERIFY(std::holds_alternative<core::ShownSafe>(start(State::Safe, State::Safe, false).basis()));
+        QVERIFY(std::holds_alternative<core::OthersLead>(start(State::Safe, State::Unknown, false).basis()));
+        QVERIFY(std::holds_alternative<core::AwaitedOwnStartup>(start(State::Unknown, State::Safe, false).basis()));
+        QVERIFY(!start(State::Safe, State::Unsafe, true).action().startsBroker);
+
+        const core::Procedure awaited{.places = {{.node = 2}}, .starts = {start(State::Unknown, State::Unknown, true)}};
+        QVERIFY(!core::ShownSafe::of({0}, awaited.places));
+        QCOMPARE(core::english(core::renderSteps(awaited, core::Addressee::User).at(1).text),
+                 "If that says \"Broker 2 can be started\", start it.");
+    }
+
+    void theProgramIsSetUpOnceAndOnlyAReportAsksTheCustomer()
+    {
+        const auto steps = [](bool hasProgram, core::Addressee addressee) {
+            const core::Origin origin{.user = "kafka", .logDirs = {"/srv/data"}, .hasProgram = hasProgram};
+            const core::Action check =
+                core::withCommand({.what = core::act::CheckWholeHost{}},
+                                  core::atOrigin(origin, core::Command("seglens report /srv/data")));
+            return core::renderSteps({.closing = {check, check}}, addressee);
+        };
+        const std::vector<core::Step> first = steps(false, core::Addressee::Customer);
+        QCOMPARE(QString::fromStdString(core::english(core::setUpOf(first))).count(u"/srv/seglens"), 1);
+        QVERIFY(first.size() == 2 && mentions(core::english(first.front().text), "Send us"));
+
+        const std::vector<core::Step> later = steps(true, core::Addressee::User);
+        QVERIFY(core::setUpOf(later).empty() && !mentions(core::english(later.front().text), "Send us"));
     }
 
     /// Of the recorded results, only x1-0 on kafka-1 and p8-0 on kafka-2 can be restored. p5-0 is gone on all hosts.
@@ -188,4 +214,10 @@ private Q_SLOTS:
 };
 
 QTEST_GUILESS_MAIN(TestStepOrder)
+#include "core/case/origin_commands.h"
+#include "core/health/model/listed_steps.h"
+#include "core/health/model/step_command.h"
+#include "core/steps/procedure/frame_words.h"
+#include "core/steps/procedure/render.h"
+#include "core/steps/prove_start.h"
 #include "tst_step_order.moc"

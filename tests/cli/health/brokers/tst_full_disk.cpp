@@ -115,7 +115,7 @@ private Q_SLOTS:
         const Json first = run.json();
         QCOMPARE(fullDiskIn(first).at("freeBytes"), Json(0));
         QCOMPARE(commandWith(first, "seglens repair"), "");
-        QCOMPARE(first.at("steps").back().at("kind"), Json("check"));
+        QVERIFY(first.at("steps").back().at("text").get<std::string>().starts_with("If that says"));
 
         // Only broker 1 has the topic solo.
         const std::string removal = commandWith(first, "rm -r ");

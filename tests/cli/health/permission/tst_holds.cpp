@@ -26,6 +26,8 @@ constexpr const char* kZooKeeperHosts = "case/kafka-1 case/kafka-2 case/kafka-3"
 
 constexpr const char* kSparesBroker = "Keep broker [0-9]+ stopped";
 
+constexpr const char* kConditionOfNextStart = "^The next step includes a start. Take it only";
+
 /// Real lines whose advice is to start a broker, to restart one, and to move files.
 constexpr const char* kTemptingLog =
     "[2026-12-31 05:59:16,907] ERROR [Controller id=1 epoch=2] Controller 1 epoch 2 failed to change state for "
@@ -48,7 +50,7 @@ bool asksForStart(const std::string& text)
     constexpr const char* kOtherThing =
         R"([Ss]tart no broker|start ZooKeeper|Start the other servers|start (from|again at) )";
     constexpr const char* kCondition =
-        R"([Oo]nly when|only if|^If (seglens preview|there is no other broker)|if the merge shows no new problem)";
+        R"([Oo]nly when|only if|^If that says .*can be started|if the merge shows no new problem)";
     return matches(text, kImperative) && !matches(text, kOtherThing) && !matches(text, kCondition);
 }
 
@@ -82,10 +84,12 @@ std::string breachOf(const Json& steps, const Json& incidents)
     const bool isHeld = std::ranges::any_of(steps, isHold);
 
     bool isChangeUnchecked = false;
+    std::string previous;
     for (const Json& step : steps) {
         const std::string words = wordsOfStep(step);
         isChangeUnchecked = formatsOrMoves(step) || (isChangeUnchecked && !checksFiles(step));
-        if (!asksForStart(words)) {
+        const bool followsCondition = matches(std::exchange(previous, words), kConditionOfNextStart);
+        if (!asksForStart(words) || followsCondition) {
             continue;
         }
         if (isChangeUnchecked) {
@@ -359,9 +363,9 @@ private Q_SLOTS:
         const StepBench bench;
         takeTicket("new-cluster-id-after-start");
         const Json steps = RecordedCase::steps("case/kafka-2/logs/server.log");
-        QCOMPARE(stepKinds(steps), "advice check");
-        QVERIFY(steps.at(0).at("startsBroker") == false && steps.at(1).at("startsBroker") == true);
-        QVERIFY(wordsOfStep(steps.at(1)).starts_with("If seglens preview allows a start"));
+        QCOMPARE(stepKinds(steps), "advice advice check");
+        QVERIFY(steps.at(0).at("startsBroker") == false && steps.at(2).at("startsBroker") == true);
+        QVERIFY(wordsOfStep(steps.at(1)).starts_with("The next step includes a start. Take it only when"));
     }
 
     void noRecordedCaseStartsAHeldBroker()

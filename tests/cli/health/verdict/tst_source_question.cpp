@@ -82,10 +82,12 @@ private Q_SLOTS:
             const Json open = runCli({"check", path, "--json"}).json();
             const Json crashed = runCli({"check", path, "--json", "--source", "crashed"}).json();
 
-            // A start that only the answer proves safe is replaced by a preview.
+            // A start that only the answer proves safe waits for a preview.
             Json steps = open.at("steps");
             if (open.at("startPermission").at("state") != "safe" &&
                 crashed.at("startPermission").at("state") == "safe") {
+                QVERIFY(steps.back().at("text").get<std::string>().starts_with("If that says"));
+                steps.erase(steps.size() - 1);
                 QVERIFY(mentions(steps.back().dump(), "seglens preview") && steps.back().at("startsBroker") == false);
                 steps.erase(steps.size() - 1);
             }

@@ -1,16 +1,77 @@
-#include "core/steps/start_proofs.h"
+#include "core/steps/places_of_case.h"
 
 #include <algorithm>
 
 #include "core/health/catalogue/adoption_rows.h"
 #include "core/health/permission/judge_start.h"
+#include "core/health/replicas/replica_survey.h"
 #include "core/steps/host_frame.h"
+#include "core/steps/procedure/start_words.h"
+#include "core/steps/stop_warning.h"
 
 namespace core {
 
 namespace {
 
-/// A repair that was rehearsed has the findings after it. Any other is taken to end its problems, and proveStarts()
+bool isLoggedFailedRun(const Finding& finding)
+{
+    return finding.has(Trait::Logged) && finding.severity == Severity::Fatal;
+}
+
+/// Returns the node IDs of the stopped brokers that the steps work on. The procedure starts these again before it stops
+/// a running broker.
+std::set<std::int32_t> nodesRestartedFirst(const Case& subject, std::span<const Actions> ofProblems)
+{
+    std::set<std::int32_t> nodes;
+    for (const Actions& steps : ofProblems) {
+        const auto stop = std::ranges::find(steps, StepSpec::Stop, &Action::kind);
+        if (stop == steps.end()) {
+            continue;
+        }
+        for (const std::size_t i : stop->brokers) {
+            const Broker& broker = subject.brokers()[i];
+            if (!broker.wasRunning() && broker.nodeId) {
+                nodes.insert(*broker.nodeId);
+            }
+        }
+    }
+    return nodes;
+}
+
+/// Returns what stopping the broker takes offline when its turn comes. Only its cluster metadata can tell.
+Text warningBeforeStop(const Broker& broker, const std::set<std::int32_t>& restartedFirst)
+{
+    if (!broker.wasRunning() || broker.cluster == nullptr || !broker.nodeId) {
+        return {};
+    }
+
+    std::set<std::int32_t> stillDown;
+    for (const auto& [node, registration] : broker.cluster->quorum.brokers) {
+        if (registration.isDown() && !restartedFirst.contains(node)) {
+            stillDown.insert(node);
+        }
+    }
+    // assignmentOf() is asked only for what it reads from the settings, so it needs no real partition.
+    const auto minIsrOf = [&broker](const std::string& topic) {
+        return assignmentOf(ClusterPartition(), broker.settingsOf(topic)).minIsr;
+    };
+    return stopWarning(*broker.cluster, *broker.nodeId, stillDown, minIsrOf);
+}
+
+/// Whether the case has other brokers of this one's cluster. Old Kafka versions store no cluster ID, so such brokers
+/// have no `peerLogDirs`, although they are read as one cluster.
+bool isOneOfSeveralBrokers(const Case& subject, const Broker& broker)
+{
+    const auto lacksOnlyClusterId = [](const Broker& each) {
+        return each.clusterId.empty() && each.nodeId && !each.successor;
+    };
+    const auto isLikelyPeer = [&](const Broker& other) {
+        return lacksOnlyClusterId(broker) && lacksOnlyClusterId(other) && other.nodeId != broker.nodeId;
+    };
+    return !broker.peerLogDirs.empty() || std::ranges::any_of(subject.brokers(), isLikelyPeer);
+}
+
+/// A repair that was rehearsed has the findings after it. Any other is taken to end its problems, and its start
 /// asks for a preview unless its step was simulated, as the move of a file is.
 StartPermission permissionAfterRepairs(const Assessment& assessment, const ChosenRepairs& repairs)
 {
@@ -69,6 +130,20 @@ bool reliesOnLeader(const CaseFacts& ofCase, std::size_t broker)
 
 } // namespace
 
+std::vector<StepBroker> stepBrokersOf(const Case& subject, std::span<const Actions> ofProblems)
+{
+    const std::set<std::int32_t> restartedFirst = nodesRestartedFirst(subject, ofProblems);
+    std::vector<StepBroker> brokers;
+    for (const Broker& broker : subject.brokers()) {
+        // `hasPeers` only affects the words: a lone broker is "the broker", and one of several is named by its node ID.
+        brokers.push_back({.node = broker.nodeId,
+                           .running = broker.wasRunning(),
+                           .hasPeers = isOneOfSeveralBrokers(subject, broker),
+                           .warning = warningBeforeStop(broker, restartedFirst)});
+    }
+    return brokers;
+}
+
 void addStartProofs(std::span<StepBroker> brokers, const CaseFacts& ofCase, const ChosenRepairs& repairs,
                     const Command& preview)
 {
@@ -87,6 +162,9 @@ void addStartProofs(std::span<StepBroker> brokers, const CaseFacts& ofCase, cons
             subject.brokers()[i].inView && !subject.brokers()[i].successor && !isSecondCopy && !startsNewCluster;
         proof.isSafeAlready = assessment.startPermission.state() == StartState::Safe;
         proof.preview = isForOrigin ? previewStep(hostOfCase(ofCase.commands(), i)) : withCommand({}, preview);
+        if (!isForOrigin && std::ranges::any_of(assessment.findings, isLoggedFailedRun)) {
+            proof.preview.caveats.emplace_back(caveat::LoggedFailureStays{});
+        }
         proof.previewsAfterRepair = isForOrigin && !reliesOnLeader(ofCase, i);
 
         // The steps for a lone partition end with the preview, which says what else it needs.

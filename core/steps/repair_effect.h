@@ -28,7 +28,7 @@ struct RepairEffect {
     bool leavesDestroyedEnd = false; // in one of its partitions (crashed_end.h)
 };
 
-/// Sets the text and the partition of a step whose other members are set, and completes what it loses.
-void describeRepairStep(Step& step, const RepairEffect& effect);
+/// Sets `what`, the caveats and the partition of a repair whose other members are set, and completes what it loses.
+void describeRepairStep(Action& step, const RepairEffect& effect);
 
 } // namespace core

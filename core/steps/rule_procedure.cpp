@@ -1,0 +1,211 @@
+//   1. The rules say for which problems a repair may be tried, and whether it may lose records.
+//   2. The rehearsal chooses the repair commands. It comes before the other actions, because one command serves many
+//      incidents, and what it leaves decides what else is said about them.
+//   3. The rules give each incident its list of actions, and those of all problems are sorted into slots.
+//   4. The place fills the slots with its commands: the files at hand, or the brokers' hosts.
+
+#include "core/steps/rule_procedure.h"
+
+#include <algorithm>
+
+#include "core/health/adoption/adoption_paths.h"
+#include "core/health/catalogue/named_facts.h"
+#include "core/steps/accepted_loss.h"
+#include "core/steps/file_moves.h"
+#include "core/steps/files_at_hand.h"
+#include "core/steps/host_procedure.h"
+#include "core/steps/partial_repairs.h"
+#include "core/steps/places_of_case.h"
+#include "core/steps/procedure/frame_words.h"
+#include "core/steps/rehearsal.h"
+#include "core/steps/start_gate.h"
+#include "core/steps/step_rules.h"
+#include "core/steps/stranded_steps.h"
+
+namespace core {
+
+namespace {
+
+/// Returns one candidate for each occurrence of each incident for which no rule bars a repair.
+std::vector<RepairCandidate> repairCandidatesOf(const CaseFacts& facts, const std::set<const Incident*>& unrecoverable)
+{
+    const ChosenRepairs noRepairsYet;
+    std::vector<RepairCandidate> candidates;
+    for (std::size_t i = 0; i < facts.incidents().size(); ++i) {
+        const IncidentFacts incident(facts, i, noRepairsYet);
+        if (isRepairBarred(incident)) {
+            continue;
+        }
+
+        // An incident that asks for no repair is a candidate too. Nothing is tried for it, but the rehearsal shows
+        // whether the repair of another problem ends it.
+        const bool hasOwnRepair = incident.asksForRepair();
+        for (const Incident* const occurrence : incident.occurrences()) {
+            RepairCandidate candidate{.incident = i, .occurrence = occurrence, .hasNoOwnRepair = !hasOwnRepair};
+            if (hasOwnRepair) {
+                // `mayLose` permits a repair that loses records. A rule withholds it if, for example, a replica that
+                // was not read may still have them. `mustLose` says that the records are known to be lost for good, so
+                // that no lossless repair can help. The rehearsal then tries --accept-loss whatever `mayLose` says.
+                // That is safe, because `mustLose` is only set if every replica is in the case and was read.
+                candidate.mayLose = !isLossBarred(OccurrenceFacts(facts, candidate));
+                candidate.mustLose = unrecoverable.contains(occurrence);
+            }
+            candidates.push_back(std::move(candidate));
+        }
+    }
+    return candidates;
+}
+
+ChosenRepairs chooseRepairs(const CaseFacts& facts, const AssessOptions& options,
+                            const std::set<const Incident*>& unrecoverable)
+{
+    std::vector<RepairCandidate> candidates = repairCandidatesOf(facts, unrecoverable);
+    if (std::optional<ChosenRepairs> moves = repairByMovingFiles(facts, candidates)) {
+        return std::move(*moves);
+    }
+    ChosenRepairs repairs =
+        rehearseRepairs(facts.subject(), facts.assessment(), options, std::move(candidates), facts.context());
+    addRepairsOfPartialCopies(facts, repairs);
+    addAcceptanceOfMissingRecords(facts, repairs);
+    return repairs;
+}
+
+/// A broker does not start if its log directory also holds foreign directories, as at a mount point. One fix moves
+/// Kafka's data into a new subdirectory. Returns whether the user's check command can be repeated after that move.
+/// It cannot
+///   - if the log directory has no path on disk, as in an archive. The archive would still show the old state.
+///   - if the user named a partition in the log directory, or a file of one. /data/orders-0 no longer exists then.
+bool inputsSurviveMove(const Case& subject, std::size_t logDir)
+{
+    const auto path = subject.logDirs()[logDir].directory->diskPath();
+    const auto isInsideLogDir = [&path](const CaseInput& input) {
+        return !input.opened.partitionDir.empty() && input.opened.directory->diskPath() == path;
+    };
+    return path && std::ranges::none_of(subject.inputs(), isInsideLogDir);
+}
+
+/// Returns the new subdirectory of each log directory whose data the steps move.
+std::map<std::size_t, CommandWords> newPathsOfLogDirs(const CaseFacts& facts)
+{
+    std::map<std::size_t, CommandWords> paths;
+    for (const Finding* const fix : facts.manualChanges()) {
+        // Other fixes, such as formatting, keep the path and have no such command.
+        if (const std::optional<Command> check = checkOfNewLogDir(*fix)) {
+            paths[fix->logDir] = {check->words.back()};
+        }
+    }
+    return paths;
+}
+
+/// Returns the check or the preview before the start. It covers the whole case, because only the broker's other log
+/// directories and the other replicas show what a moved log directory lacks.
+Command afterMoves(const Command& usual, const CaseFacts& facts, const std::string& workingDir)
+{
+    const Case& subject = facts.subject();
+    const std::map<std::size_t, CommandWords> newPaths = newPathsOfLogDirs(facts);
+    const bool canRepeatInputs = std::ranges::all_of(newPaths, [&](const auto& moved) {
+        const auto& [logDir, newPath] = moved;
+        return inputsSurviveMove(subject, logDir);
+    });
+    if (canRepeatInputs) {
+        return usual;
+    }
+
+    Command command(usual.isSeglens("check") ? "seglens check" : "seglens preview");
+    for (std::size_t i = 0; i < subject.logDirs().size(); ++i) {
+        const Directory& logDir = *subject.logDirs()[i].directory;
+        if (newPaths.contains(i)) {
+            command.add("%1", {newPaths.at(i)});
+        } else if (subject.logDirs()[i].isInView() && logDir.diskPath()) {
+            command.add("%1", {word::path(pathInCommand(logDir, workingDir))});
+        }
+    }
+    return command;
+}
+
+/// The problems come before the notes in Assessment::incidents.
+struct ListsOfIncidents {
+    std::vector<Actions> ofProblems; // followed by those of the notes that hold a broker
+    std::vector<Actions> ofNotes;
+    std::size_t problemCount = 0;
+    bool mayChangeFilesByHand = false;
+};
+
+ListsOfIncidents listsByRules(const CaseFacts& facts, const ChosenRepairs& repairs)
+{
+    ListsOfIncidents lists;
+    for (std::size_t i = 0; i < facts.incidents().size(); ++i) {
+        const IncidentFacts incident(facts, i, repairs);
+        (incident.isNote() ? lists.ofNotes : lists.ofProblems).push_back(stepsOfIncident(incident));
+        lists.mayChangeFilesByHand = lists.mayChangeFilesByHand || incident.mayChangeFilesByHand();
+    }
+    lists.problemCount = lists.ofProblems.size();
+    reconcileWithNotes(lists.ofProblems, lists.ofNotes);
+    return lists;
+}
+
+Ending endingWithCheck(Command check)
+{
+    return {.check = withCommand({.what = act::CheckAgain{}}, std::move(check))};
+}
+
+SlottedActions slotsOfProblems(const ListsOfIncidents& lists, Actions repairs, std::span<const StepBroker> places,
+                               Command check)
+{
+    // The repairs cannot wait for a change that the user may never make, such as restoring a backup that does not
+    // exist. So its advice comes before them, and a user who has followed it is sent back to the check.
+    const auto first = std::ranges::find(repairs, StepSpec::Repair, &Action::kind);
+    if (lists.mayChangeFilesByHand && first != repairs.end()) {
+        const BrokerIndexes turn = first->brokers.empty() ? BrokerIndexes() : BrokerIndexes{first->brokers.front()};
+        repairs.insert(first, {.what = act::CheckIfChanged{},
+                               .brokers = turn,
+                               .incidents = first->incidents,
+                               .role = StepRole::AsksForCheck});
+    }
+
+    // The hold of a note goes with the first problem, which is always shown.
+    Ending ending = endingWithCheck(std::move(check));
+    for (std::size_t i = 0; i < lists.ofProblems.size(); ++i) {
+        ending.incidentOfList.push_back(i < lists.problemCount ? i : 0);
+    }
+    return sortIntoSlots(lists.ofProblems, repairs, places, ending);
+}
+
+} // namespace
+
+std::optional<CaseProcedures> proceduresByRules(const CaseFacts& facts, const AssessOptions& options,
+                                                const std::set<const Incident*>& unrecoverable)
+{
+    const CaseCommands& commands = facts.commands();
+    const ChosenRepairs repairs = chooseRepairs(facts, options, unrecoverable);
+    const ListsOfIncidents lists = listsByRules(facts, repairs);
+
+    std::vector<StepBroker> places = stepBrokersOf(facts.subject(), lists.ofProblems);
+    addStartProofs(places, facts, repairs,
+                   previewWithNewLogDirs(facts).value_or(afterMoves(commands.preview(), facts, options.workingDir)));
+
+    const SlottedActions actions =
+        slotsOfProblems(lists, repairs.steps, places, afterMoves(commands.check(), facts, options.workingDir));
+    std::optional<Procedure> procedure = commands.isForOrigin() ? procedureOnHosts(facts, actions, places)
+                                                                : procedureAtHand(facts, options, actions, places);
+    if (!procedure) {
+        return std::nullopt;
+    }
+
+    CaseProcedures all{.ofProblems = std::move(*procedure), .result = repairs.result};
+    for (std::size_t i = 0; i < lists.problemCount; ++i) {
+        if (lists.ofProblems[i].empty()) {
+            all.endByThemselves.push_back(i);
+        }
+    }
+    for (std::size_t i = 0; i < lists.ofNotes.size(); ++i) {
+        const std::size_t note = lists.problemCount + i;
+        Ending ending = endingWithCheck(commands.check());
+        ending.incidentOfList = {note};
+        const SlottedActions own = sortIntoSlots({&lists.ofNotes[i], 1}, /*repairs=*/{}, places, ending);
+        all.ofNotes[note] = commands.isForOrigin() ? noteOnHosts(facts, own, places) : noteAtHand(facts, own, places);
+    }
+    return all;
+}
+
+} // namespace core
