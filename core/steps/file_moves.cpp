@@ -181,7 +181,7 @@ bool startsCleanAfter(const CaseFacts& ofCase, const FileMoves& moves)
            std::ranges::none_of(after.findings, outlastsStartup);
 }
 
-Step moveStep(const CaseFacts& ofCase, const CaseDir& folder, const MovesInFolder& moves)
+Action moveStep(const CaseFacts& ofCase, const CaseDir& folder, const MovesInFolder& moves)
 {
     const std::size_t broker = ofCase.subject().logDirs()[folder.logDir].broker;
     const Origin& origin = ofCase.commands().origins()[broker];
@@ -200,7 +200,7 @@ Step moveStep(const CaseFacts& ofCase, const CaseDir& folder, const MovesInFolde
             : sentence(CORE_TEXT("core", "Move these indexes of %1 away. The broker must be stopped, and rebuilds them "
                                          "at startup. No record is lost. Move no other file."),
                        {arg::path(folder.name)});
-    return withCommand({.text = text,
+    return withCommand({.advice = text,
                         .kind = StepSpec::Repair,
                         .rehearsed = true,
                         .brokers = {broker},

@@ -5,13 +5,14 @@
 #include "core/case/option_words.h"
 #include "core/case/origin_commands.h"
 #include "core/steps/case_commands.h"
+#include "core/steps/procedure/frame_words.h"
 
 namespace core {
 
 namespace {
 
 /// Completes `command` with all log directories of the host and its settings.
-Step stepOnWholeHost(const StepHost& host, Command command)
+Action stepOnWholeHost(const StepHost& host, Command command)
 {
     const Origin& origin = host.origin;
     command.add("%1", {origin.logDirs.empty() ? word::path(kLogDirPlaceholder) : word::paths(origin.logDirs)});
@@ -35,22 +36,20 @@ StepHost hostOfCase(const CaseCommands& commands, std::size_t broker)
     return {.origin = commands.origins()[broker],
             .label = hostLabelOf(commands.origins(), broker),
             .broker = broker,
-            .options = settingWords(stated)};
+            .options = settingWords(commands.afterUpgrade(stated))};
 }
 
-Step programStep(const StepHost& host)
+Action previewStep(const StepHost& host)
 {
-    return {.text = bringProgramText(host.origin), .host = host.label, .hostOfBroker = host.broker};
+    Action preview = stepOnWholeHost(host, Command("seglens preview"));
+    preview.what = act::Preview{};
+    preview.role = StepRole::Preview;
+    return preview;
 }
 
-Step previewStep(const StepHost& host)
+Action resultStep(const StepHost& host, bool isOfCluster)
 {
-    return stepOnWholeHost(host, Command("seglens preview"));
-}
-
-Step resultStep(const StepHost& host, bool isOfCluster)
-{
-    Step step = stepOnWholeHost(host, Command(isOfCluster ? "seglens check" : "seglens report"));
+    Action step = stepOnWholeHost(host, Command(isOfCluster ? "seglens check" : "seglens report"));
     Command command = commandOfStep(step);
     if (!host.origin.logsPath.empty()) {
         command.add("%1", {word::path(host.origin.logsPath)});
@@ -62,15 +61,16 @@ Step resultStep(const StepHost& host, bool isOfCluster)
                                  : host.origin.host;
     command.add(isOfCluster ? "--jsonl" : "-o -").outputFile = isOfCluster ? lastName(name) + ".jsonl" : "report.md";
 
-    step.text =
-        sentence(CORE_TEXT("core", "Check all files. Send us the file that this command writes. It has no records."));
+    step.what = act::CheckWholeHost{};
     return withCommand(std::move(step), std::move(command));
 }
 
-void addForHost(std::vector<Step>& steps, Step step)
+void addForHost(Actions& steps, Action step)
 {
-    const auto same = std::ranges::find_if(
-        steps, [&step](const Step& each) { return each.command == step.command && each.text == step.text; });
+    const auto same = std::ranges::find_if(steps, [&step](const Action& each) {
+        return each.command == step.command && each.what == step.what && each.advice == step.advice &&
+               each.caveats == step.caveats;
+    });
     if (same == steps.end()) {
         steps.push_back(std::move(step));
     } else if (same->host != step.host) {

@@ -1,5 +1,5 @@
 #pragma once
-// The steps that frame the work on a broker's host: bring the program, preview the startup, and send a result.
+// The steps that frame the work on a broker's host: preview the startup, and send a result.
 
 #include "core/case/origin.h"
 #include "core/health/model/step_command.h"
@@ -10,21 +10,19 @@ class CaseCommands;
 
 struct StepHost {
     Origin origin = {};
-    std::string label = {};                 // as in Step::host
-    std::optional<std::size_t> broker = {}; // as in Step::hostOfBroker
+    std::string label = {};                 // as in Action::host
+    std::optional<std::size_t> broker = {}; // as in Action::hostOfBroker
     std::string options = {};               // that every command needs, such as " --release 2.8.2"
 };
 
 /// Only if the commands are for the origin.
 StepHost hostOfCase(const CaseCommands& commands, std::size_t broker);
 
-Step programStep(const StepHost& host);
-/// The step has no words yet. proveStarts() chooses them.
-Step previewStep(const StepHost& host);
+Action previewStep(const StepHost& host);
 /// Asks for what Seglens finds on the host: its report, or for a cluster a result to merge. Neither has records.
-Step resultStep(const StepHost& host, bool isOfCluster);
+Action resultStep(const StepHost& host, bool isOfCluster);
 
 /// Appends the step, or adds its host to one in `steps` that has the same words and command.
-void addForHost(std::vector<Step>& steps, Step step);
+void addForHost(Actions& steps, Action step);
 
 } // namespace core

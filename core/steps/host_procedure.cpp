@@ -1,128 +1,139 @@
-// The rules and the order are those for any place, and the repairs already have their final commands (host_repairs.h,
-// file_moves.h). What remains is this:
-//   1. If the files are too few to simulate the steps, the procedure only asks for more (host_requests.h).
-//   2. The other commands get the host's paths (host_paths.h), settings and user.
-//   3. A check here takes a mail and an answer. So the host decides on the start itself, by `seglens preview`, and
-//      the full check follows the start. The list ends before the start only if no single host can decide.
-//   4. Each host gets the program before its first use, and each placeholder is explained once.
+// A check of the case takes a mail and an answer, so a procedure for the hosts has one of four shapes:
+//   1. The files are too few to simulate the work. It only asks for more.
+//   2. No single host can decide on the start. It has the work on the files, and asks for what decides.
+//   3. Otherwise each host decides by `seglens preview`, and the full check follows the start.
+// The fourth is for the repairs of a cluster whose hosts have all sent files. They prove the start among themselves.
+// host_requests.h has what they ask for. The repairs have their final commands already (host_repairs.h, file_moves.h).
 
 #include "core/steps/host_procedure.h"
 
 #include <algorithm>
+#include <set>
 
 #include "core/base/kafka_names.h"
 #include "core/case/origin_commands.h"
-#include "core/steps/host_frame.h"
+#include "core/health/catalogue/named_facts.h"
+#include "core/io/path.h"
+#include "core/steps/cluster_of_case.h"
+#include "core/steps/cluster_proof.h"
 #include "core/steps/host_paths.h"
 #include "core/steps/host_requests.h"
+#include "core/steps/procedure/frame_words.h"
 #include "core/steps/start_gate.h"
-#include "core/steps/start_steps.h"
-#include "core/steps/step_order.h"
 
 namespace core {
 
 namespace {
 
 /// These use a journal on this machine, or the files of two clusters.
-bool runsOnlyHere(const Step& step)
+bool runsOnlyHere(const Action& step)
 {
     const Command& command = commandOfStep(step);
     return command.isSeglens("resume") || command.isSeglens("undo") || command.has("--adopt");
 }
 
-/// Nobody on the host can make a check.
-bool asksForCheck(const Step& step)
-{
-    return step.role == StepRole::AsksForCheck || step.role == StepRole::WithheldAdvice;
-}
-
-class HostProcedure {
+/// Fills a procedure with actions for the files at hand, each moved to its host.
+class ProcedureForHosts {
 public:
-    explicit HostProcedure(const CaseFacts& ofCase)
+    ProcedureForHosts(const CaseFacts& ofCase, const std::vector<StepBroker>& places)
         : ofCase_(ofCase)
         , case_(ofCase.subject())
         , origins_(ofCase.commands().origins())
         , paths_(ofCase.commands())
+        , procedure_{.places = places, .isForOrigin = true}
     {
     }
 
-    /// Adds a step that is no check. Returns false if it cannot be done on the hosts.
-    bool add(Step step)
+    /// Returns false if the action cannot be done on the hosts.
+    bool add(Slot slot, Action action)
     {
-        step.text = paths_.textOnHost(step.text);
-        Command command = commandOfStep(step);
-        if (step.hostOfBroker || command.empty() || command.isSeglens("explain")) {
-            steps_.push_back(std::move(step));
-            return true;
+        action.advice = paths_.textOnHost(action.advice);
+        for (Meaning& each : action.caveats) {
+            if (const auto* const quoted = each.as<caveat::Quoted>()) {
+                each = caveat::Quoted{paths_.textOnHost(quoted->text)};
+            }
         }
-        if (command.formatsStorage()) {
-            addFormat(step);
-            return true;
+        const bool asksForCheck = action.role == StepRole::AsksForCheck || action.role == StepRole::WithheldAdvice;
+        if (asksForCheck && !std::exchange(hasExplainedCheck_, true)) {
+            action.caveats.emplace_back(caveat::CheckByCollector{});
         }
 
-        command.fillIn(kBootstrapServerPlaceholder, bootstrapServers());
-        const std::optional<std::vector<HostCommand>> parts = paths_.commandsOnHosts(command);
-        if (!parts || runsOnlyHere(step)) {
-            return false;
+        const Actions moved = movedToHosts(action);
+        for (const Action& each : moved) {
+            addToSlot(procedure_, slot, withHost(each));
         }
-        for (const HostCommand& part : *parts) {
-            addCommand(step, part);
-        }
-        return true;
+        return !moved.empty();
     }
 
-    /// Adds what a check says besides checking.
-    void addWordsOfCheck(Step check, std::span<const StepBroker> brokers)
+    /// Nobody on a host can check the case, so this adds only what the action says besides.
+    void addWithoutCheck(Slot slot, Action check)
     {
-        if (check.startsBroker && (check.kind == StepSpec::Check || check.kind == StepSpec::Recheck)) {
-            addStart(check.incidents, brokers);
+        if (check.startsBroker && check.kind == StepSpec::Recheck) {
+            addPlainStart(check.incidents);
         } else if (check.kind != StepSpec::Check) {
-            setCommand(check, {});
             check.kind = StepSpec::Own;
             check.role = StepRole::AsksForCheck;
-            steps_.push_back(std::move(check));
+            add(slot, withCommand(std::move(check), {}));
         }
     }
 
-    void addStart(const std::vector<std::size_t>& incidents, std::span<const StepBroker> brokers)
+    void addPlainStart(const std::vector<std::size_t>& incidents)
     {
-        steps_.push_back(startAfter(steps_, brokers));
-        steps_.back().incidents = incidents;
+        if (procedure_.starts.empty()) {
+            add(Slot::Start, {.kind = StepSpec::Start, .startsBroker = true, .incidents = incidents});
+        }
     }
 
-    /// Ends the list before the start.
-    void addRequests(std::span<const StepBroker> brokers)
+    /// Shape 4. Nothing if an action cannot be done on the hosts.
+    std::optional<Procedure> forCluster(const SlottedActions& actions, const ClusterHosts& hosts) &&
     {
-        std::ranges::move(requestsBeforeStart(ofCase_, steps_, brokers), std::back_inserter(steps_));
+        SlottedActions onHosts;
+        for (auto [slot, action] : actions) {
+            action.advice = paths_.textOnHost(action.advice);
+            const Actions moved = runsCheck(action) ? Actions{withCommand(action, {})} : movedToHosts(action);
+            if (moved.empty()) {
+                return std::nullopt;
+            }
+            for (const Action& each : moved) {
+                onHosts.push_back({slot, withHost(each)});
+            }
+        }
+        fillForCluster(procedure_, onHosts, hosts);
+        return std::move(procedure_);
     }
 
-    void addProofsAndClosing(std::span<const StepBroker> brokers)
-    {
-        proveStarts(steps_, brokers);
-        std::ranges::move(closingRequests(ofCase_, steps_, brokers), std::back_inserter(steps_));
-    }
+    Actions done() const { return actionsOf(procedure_); }
 
-    std::vector<Step> finish() &&
+    Procedure closedWith(const Actions& requests) &&
     {
-        for (Step& step : steps_) {
-            nameHost(step);
+        for (const Action& request : requests) {
+            procedure_.closing.push_back(withHost(request));
         }
-        for (std::size_t broker = 0; broker < origins_.size(); ++broker) {
-            bringProgramTo(broker);
-        }
-        if (const auto first = std::ranges::find_if(steps_, asksForCheck); first != steps_.end()) {
-            first->text = sentence(CORE_TEXT("core", "%1 For a check, send us the collector's archive of each broker."),
-                                   {arg::text(first->text)});
-        }
-
-        PlaceholderLegend legend;
-        for (Step& step : steps_) {
-            step.text = legend.explained(step.text, commandOfStep(step));
-        }
-        return std::move(steps_);
+        return std::move(procedure_);
     }
 
 private:
+    /// A chain of commands is divided by its hosts. Empty if the action cannot be done there.
+    Actions movedToHosts(const Action& action) const
+    {
+        Command command = commandOfStep(action);
+        if (action.hostOfBroker || command.empty() || command.isSeglens("explain")) {
+            return {action};
+        }
+        if (command.formatsStorage()) {
+            return formatsOnHosts(action);
+        }
+
+        command.fillIn(kBootstrapServerPlaceholder, bootstrapServers());
+        Actions moved;
+        if (const auto parts = paths_.commandsOnHosts(command); parts && !runsOnlyHere(action)) {
+            for (const HostCommand& part : *parts) {
+                moved.push_back(withCommandOnHost(action, part));
+            }
+        }
+        return moved;
+    }
+
     /// Any one broker may be stopped when the command runs.
     std::string bootstrapServers() const
     {
@@ -137,7 +148,7 @@ private:
         return addresses;
     }
 
-    std::vector<const Finding*> causesOf(const Step& step) const
+    std::vector<const Finding*> causesOf(const Action& step) const
     {
         std::vector<const Finding*> causes;
         for (const std::size_t incident : step.incidents) {
@@ -149,28 +160,47 @@ private:
     }
 
     /// A node with an empty disk is no broker of the case, and its finding is filed under another node. Only a finding
-    /// about meta.properties therefore tells whose settings to format with.
-    void addFormat(const Step& step)
+    /// about meta.properties therefore tells the broker by its log directory.
+    Actions formatsOnHosts(const Action& format) const
     {
         std::set<std::size_t> brokers;
-        for (const Finding* const cause : causesOf(step)) {
+        std::set<std::int32_t> emptyNodes;
+        for (const Finding* const cause : causesOf(format)) {
             if (lastName(cause->file) == kMetaPropertiesFile && !cause->has(Trait::Logged)) {
                 brokers.insert(case_.logDirs()[cause->logDir].broker);
+            } else if (const std::optional<std::int32_t> node = emptyNodeOf(*cause)) {
+                emptyNodes.insert(*node);
             }
         }
 
-        if (brokers.empty()) {
-            steps_.push_back(withCommand(step, atOrigin(Origin(), commandOfStep(step))));
-        }
+        Actions formats;
+        const auto addAt = [&](const Origin& origin, const std::string& settings) -> Action& {
+            Command command = atOrigin(origin, commandOfStep(format));
+            return formats.emplace_back(withCommand(format, command.fillIn(kServerPropertiesPlaceholder, settings)));
+        };
         for (const std::size_t broker : brokers) {
-            Command format = atOrigin(origins_[broker], commandOfStep(step));
-            format.fillIn(kServerPropertiesPlaceholder, settingsOnHost(origins_[broker]));
-            steps_.push_back(withCommand(step, format));
-            steps_.back().hostOfBroker = broker;
+            addAt(origins_[broker], settingsOnHost(origins_[broker])).hostOfBroker = broker;
         }
+        if (brokers.empty()) {
+            const Origin origin = emptyNodes.size() == 1 ? originOfEmptyNode(*emptyNodes.begin()) : Origin();
+            addAt(origin, origin.settingsPath);
+        }
+        return formats;
     }
 
-    void addCommand(Step step, const HostCommand& part)
+    /// A new file system belongs to root, which says nothing about the broker's user.
+    Origin originOfEmptyNode(std::int32_t node) const
+    {
+        const auto known = std::ranges::find(origins_, std::optional(node), &Origin::nodeId);
+        Origin origin = known != origins_.end() ? *known : originOfNode(case_, node);
+        if (known == origins_.end() && userOnHost(origin) == "root") {
+            origin.user = origins_.front().user;
+            origin.group = origins_.front().group;
+        }
+        return origin;
+    }
+
+    Action withCommandOnHost(Action step, const HostCommand& part) const
     {
         step.hostOfBroker = part.broker;
         const bool needsRoot = part.command.user == Command::User::Root;
@@ -184,95 +214,49 @@ private:
             command.user = Command::User::Anyone;
         }
         setCommand(step, atOrigin(step.hostOfBroker ? origins_[*step.hostOfBroker] : Origin(), command));
-        steps_.push_back(std::move(step));
+        return step;
     }
 
-    bool isClusterDown() const { return std::ranges::none_of(case_.brokers(), &Broker::wasRunning); }
-
-    void nameHost(Step& step)
+    /// The stop and the start of a cluster that is down concern all its hosts.
+    Action withHost(Action action) const
     {
-        // The start between two turns does not list its brokers, which are those of the stop before it.
-        if (step.kind == StepSpec::Stop) {
-            lastStopped_ = step.brokers;
+        const bool concernsCluster = action.isShared() && std::ranges::none_of(case_.brokers(), &Broker::wasRunning);
+        if (!action.hostOfBroker && origins_.size() == 1) {
+            action.hostOfBroker = 0;
+        } else if (!action.hostOfBroker && action.brokers.size() == 1 && !concernsCluster) {
+            action.hostOfBroker = action.brokers.front();
         }
-        const std::vector<std::size_t>& brokers = step.kind == StepSpec::Start ? lastStopped_ : step.brokers;
-        const bool concernsCluster = step.isShared() && isClusterDown();
-        if (!step.hostOfBroker && origins_.size() == 1) {
-            step.hostOfBroker = 0;
-        } else if (!step.hostOfBroker && brokers.size() == 1 && !concernsCluster) {
-            step.hostOfBroker = brokers.front();
+        if (action.host.empty() && action.hostOfBroker) {
+            action.host = hostLabelOf(origins_, *action.hostOfBroker);
         }
-
-        if (step.host.empty() && step.hostOfBroker) {
-            step.host = hostLabelOf(origins_, *step.hostOfBroker);
-        }
-    }
-
-    std::vector<Step>::iterator firstUseOfProgram(std::size_t broker)
-    {
-        return std::ranges::find_if(steps_, [broker](const Step& step) {
-            const Command& command = commandOfStep(step);
-            const bool isSharedPreview = step.role == StepRole::Preview && std::ranges::count(step.brokers, broker) > 0;
-            return (step.hostOfBroker == broker || isSharedPreview) && command.tool == Command::Tool::Seglens &&
-                   command.place.kind != CommandPlace::Kind::ThisMachine;
-        });
-    }
-
-    void bringProgramTo(std::size_t broker)
-    {
-        auto place = firstUseOfProgram(broker);
-        if (place == steps_.end()) {
-            return;
-        }
-
-        // The archives of other replicas go into the same folder, so it is made before all of this broker's turn.
-        const std::vector<std::size_t> incidents = place->incidents;
-        const auto preparesRepair = [broker](const Step& step) {
-            return step.kind == StepSpec::Own && step.brokers == std::vector{broker};
-        };
-        while (place != steps_.begin() && preparesRepair(*std::prev(place))) {
-            --place;
-        }
-
-        Step program = programStep(hostOfCase(ofCase_.commands(), broker));
-        program.incidents = incidents;
-        Step* const previous = place == steps_.begin() ? nullptr : &*std::prev(place);
-        const auto alike = std::ranges::find(steps_.begin(), place, program.text, &Step::text);
-        if (previous != nullptr && previous->kind == StepSpec::Stop && previous->hostOfBroker == broker) {
-            previous->text = sentence(CORE_TEXT("core", "%1 %2"), {arg::text(previous->text), arg::text(program.text)});
-        } else if (alike != place) {
-            alike->host += ", " + program.host;
-        } else {
-            steps_.insert(place, std::move(program));
-        }
+        return action;
     }
 
     const CaseFacts& ofCase_;
     const Case& case_;
     const std::vector<Origin>& origins_;
     HostPaths paths_;
-    std::vector<Step> steps_;
-    std::vector<std::size_t> lastStopped_;
+    Procedure procedure_;
+    bool hasExplainedCheck_ = false;
 };
 
 /// Whether we must see the files again before a start, because `seglens preview` on each host cannot decide it.
-bool needsAnswerBeforeStart(const CaseFacts& ofCase, const std::vector<Step>& procedure,
-                            std::span<const StepBroker> brokers)
+bool needsAnswerBeforeStart(const CaseFacts& ofCase, const Actions& procedure, std::span<const StepBroker> brokers)
 {
-    // A loss that no check can lift ends with the user's own decision (step_order.cpp), and some holds have their own
+    // A loss that no check can lift ends with the user's own decision (slot_rules.cpp), and some holds have their own
     // way to start.
-    const auto startsInOwnWay = [](const Step& step) { return step.startsBroker && step.kind == StepSpec::Own; };
-    const bool changesByHand = std::ranges::any_of(procedure, &Step::changesLogDir);
+    const auto startsInOwnWay = [](const Action& step) { return step.startsBroker && step.kind == StepSpec::Own; };
+    const bool changesByHand = std::ranges::any_of(procedure, &Action::changesLogDir);
     if (std::ranges::any_of(procedure, startsInOwnWay) && !changesByHand) {
         return false;
     }
-    if (std::ranges::count(procedure, StepSpec::Hold, &Step::kind) > 0) {
+    if (std::ranges::count(procedure, StepSpec::Hold, &Action::kind) > 0) {
         return true;
     }
 
     // All else is about the peers, which no single host can see. If all brokers are down, none of them leads either.
     const bool isClusterDown = std::ranges::none_of(brokers, &StepBroker::running);
-    const bool starts = procedure.empty() || std::ranges::any_of(procedure, &Step::startsBroker);
+    const bool starts = procedure.empty() || std::ranges::any_of(procedure, &Action::startsBroker);
     const auto lacksProof = [&](const StepBroker& broker) {
         const StartState peers = broker.proof.afterSteps.peers.state;
         const bool isOpen =
@@ -285,77 +269,103 @@ bool needsAnswerBeforeStart(const CaseFacts& ofCase, const std::vector<Step>& pr
            std::ranges::any_of(ofCase.assessment().findings, stopsAllReplicas);
 }
 
-} // namespace
-
-std::optional<std::vector<Step>> procedureOnHosts(const CaseFacts& ofCase, const std::vector<Step>& procedure,
-                                                  std::span<const StepBroker> brokers)
+/// Shape 1. What keeps the damage from spreading comes with the requests.
+Procedure onlyRequests(ProcedureForHosts onHosts, const Actions& requests)
 {
-    // Problems that end by themselves have no steps.
-    const Assessment& assessment = ofCase.assessment();
-    const bool hasProblem = std::ranges::any_of(assessment.findings, isProblem);
-    const bool isOnlyStartLeft = procedure.empty() && !assessment.startPermission.brokers.empty();
-    if (procedure.empty() && !isOnlyStartLeft) {
-        return std::nullopt;
-    }
-
-    HostProcedure onHosts(ofCase);
-    if (const std::vector<Step> requests =
-            hasProblem ? requestsInsteadOf(ofCase, procedure, brokers) : std::vector<Step>();
-        !requests.empty()) {
-        for (const Step& request : requests) {
-            onHosts.add(request);
+    for (const Action& request : requests) {
+        if (request.kind == StepSpec::Stop) {
+            onHosts.add(Slot::Stop, request);
+        } else {
+            onHosts.add(request.leads ? Slot::Hold : Slot::Closing, request);
         }
-        return std::move(onHosts).finish();
     }
-    if (std::ranges::any_of(procedure, runsOnlyHere)) {
-        return std::nullopt;
-    }
+    return std::move(onHosts).closedWith({});
+}
 
-    const bool waitsForAnswer =
-        needsAnswerBeforeStart(ofCase, procedure, brokers) || (!hasProblem && !assessment.requests.empty());
-    for (const Step& step : procedure) {
-        const bool endsWorkOnFiles = runsCheck(step) || step.startsBroker;
-        if (waitsForAnswer && endsWorkOnFiles) {
+/// Shape 2. Returns false if the work cannot be done on the hosts.
+bool addWorkOnFiles(ProcedureForHosts& onHosts, const SlottedActions& actions)
+{
+    for (const auto& [slot, action] : actions) {
+        if (runsCheck(action) || action.startsBroker) {
             // Such advice names further files for the check.
-            if (step.kind == StepSpec::Own && !step.startsBroker) {
-                onHosts.addWordsOfCheck(step, brokers);
+            if (action.kind == StepSpec::Own && !action.startsBroker) {
+                onHosts.addWithoutCheck(slot, action);
             }
             break;
         }
-        if (runsCheck(step)) {
-            onHosts.addWordsOfCheck(step, brokers);
-        } else if (!onHosts.add(step)) {
-            return std::nullopt;
+        if (!onHosts.add(slot, action)) {
+            return false;
         }
     }
+    return true;
+}
 
-    if (waitsForAnswer) {
-        onHosts.addRequests(brokers);
-        return std::move(onHosts).finish();
+/// Shape 3. Likewise.
+bool addAllButChecks(ProcedureForHosts& onHosts, const SlottedActions& actions)
+{
+    for (const auto& [slot, action] : actions) {
+        if (runsCheck(action)) {
+            onHosts.addWithoutCheck(slot, action);
+        } else if (!onHosts.add(slot, action)) {
+            return false;
+        }
+    }
+    return true;
+}
+
+} // namespace
+
+std::optional<Procedure> procedureOnHosts(const CaseFacts& ofCase, const SlottedActions& actions,
+                                          const std::vector<StepBroker>& places)
+{
+    // Problems that end by themselves have no actions.
+    const Assessment& assessment = ofCase.assessment();
+    const bool hasProblem = std::ranges::any_of(assessment.findings, isProblem);
+    const bool hasStoppedBroker = !assessment.startPermission.brokers.empty();
+    if (actions.empty() && !hasStoppedBroker) {
+        return std::nullopt;
+    }
+
+    Actions work;
+    std::ranges::transform(actions, std::back_inserter(work), &SlottedAction::action);
+    ProcedureForHosts onHosts(ofCase, places);
+    if (const Actions requests = hasProblem ? requestsInsteadOf(ofCase, work, places) : Actions(); !requests.empty()) {
+        return onlyRequests(std::move(onHosts), requests);
+    }
+
+    if (const std::optional<ClusterHosts> hosts = clusterRepairedBy(work, ofCase, places)) {
+        return std::move(onHosts).forCluster(actions, *hosts);
+    }
+
+    const bool waitsForAnswer =
+        needsAnswerBeforeStart(ofCase, work, places) || (!hasProblem && !assessment.requests.empty());
+    const auto addWork = waitsForAnswer ? addWorkOnFiles : addAllButChecks;
+    if (std::ranges::any_of(work, runsOnlyHere) || !addWork(onHosts, actions)) {
+        return std::nullopt;
     }
 
     // A fix by hand has no start of its own, and its broker would stay down for another two mails.
-    const bool isOutage =
-        std::ranges::any_of(assessment.findings, causesOutage) && !assessment.startPermission.brokers.empty();
-    if (isOnlyStartLeft || (isOutage && std::ranges::none_of(procedure, &Step::startsBroker))) {
-        onHosts.addStart(hasProblem ? std::vector<std::size_t>{0} : std::vector<std::size_t>(), brokers);
+    const bool isOutage = hasStoppedBroker && std::ranges::any_of(assessment.findings, causesOutage);
+    if (!waitsForAnswer && (work.empty() || isOutage) && std::ranges::none_of(work, &Action::startsBroker)) {
+        onHosts.addPlainStart(hasProblem ? std::vector<std::size_t>{0} : std::vector<std::size_t>());
     }
-    onHosts.addProofsAndClosing(brokers);
-    return std::move(onHosts).finish();
+
+    const Actions requests = waitsForAnswer ? requestsBeforeStart(ofCase, onHosts.done(), places)
+                                            : closingRequests(ofCase, onHosts.done(), places);
+    return std::move(onHosts).closedWith(requests);
 }
 
-std::vector<Step> noteOnHosts(const CaseFacts& ofCase, const CaseIncident& note)
+Procedure noteOnHosts(const CaseFacts& ofCase, const SlottedActions& actions, const std::vector<StepBroker>& places)
 {
-    HostProcedure onHosts(ofCase);
-    for (Step step : note.steps) {
-        step.incidents = {note.index};
-        if (runsCheck(step) || !onHosts.add(step)) {
-            step.role = runsCheck(step) ? StepRole::AsksForCheck : step.role;
-            setCommand(step, {});
-            onHosts.add(step);
+    ProcedureForHosts onHosts(ofCase, places);
+    for (const auto& [slot, action] : actions) {
+        if (runsCheck(action) || !onHosts.add(slot, action)) {
+            Action inWords = withCommand(action, {});
+            inWords.role = runsCheck(action) ? StepRole::AsksForCheck : action.role;
+            onHosts.add(slot, inWords);
         }
     }
-    return std::move(onHosts).finish();
+    return std::move(onHosts).closedWith({});
 }
 
 } // namespace core

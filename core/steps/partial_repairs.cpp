@@ -141,7 +141,7 @@ void addToSharedCommand(std::vector<PartialRepair>& commands, const PartialRepai
     shared->restoresBits = shared->restoresBits || repair.restoresBits;
 }
 
-std::vector<Step> stepsOfPartialRepair(const CaseFacts& ofCase, const PartialRepair& repair)
+Actions stepsOfPartialRepair(const CaseFacts& ofCase, const PartialRepair& repair)
 {
     RepairRequest request = ofCase.commands().request();
     request.lossless = repair.lost.empty();
@@ -163,7 +163,7 @@ std::vector<Step> stepsOfPartialRepair(const CaseFacts& ofCase, const PartialRep
             : CORE_TEXT("core", "Unless a backup or another replica has the corrupt records, repair %1 without them. "
                                 "The command also reads the "
                                 "segments that were not sent, and refuses to lose any others. This can be undone.");
-    const Step step{.text = sentence(words, {arg::text(partitionDirsPhrase(request.partitions))}),
+    const Action step{.advice = sentence(words, {arg::text(partitionDirsPhrase(request.partitions))}),
                     .kind = StepSpec::Repair,
                     .repair = std::make_shared<const RepairRequest>(request),
                     .incidents = {incidents.begin(), incidents.end()},
@@ -207,9 +207,9 @@ void addRepairsOfPartialCopies(const CaseFacts& ofCase, ChosenRepairs& repairs)
     }
 }
 
-bool hasRepairOfPartialCopy(const CaseFacts& ofCase, const std::vector<Step>& steps, const Finding& finding)
+bool hasRepairOfPartialCopy(const CaseFacts& ofCase, const Actions& steps, const Finding& finding)
 {
-    return std::ranges::any_of(steps, [&](const Step& step) {
+    return std::ranges::any_of(steps, [&](const Action& step) {
         return step.role == StepRole::RepairOfPartialCopy &&
                step.hostOfBroker == ofCase.subject().logDirs()[finding.logDir].broker &&
                step.repair->partitions.contains(lastName(finding.partition()));

@@ -11,6 +11,6 @@ namespace core {
 void addRepairsOfPartialCopies(const CaseFacts& ofCase, ChosenRepairs& repairs);
 
 /// Whether one of these steps is such a command for the finding's replica.
-bool hasRepairOfPartialCopy(const CaseFacts& ofCase, const std::vector<Step>& steps, const Finding& finding);
+bool hasRepairOfPartialCopy(const CaseFacts& ofCase, const Actions& steps, const Finding& finding);
 
 } // namespace core

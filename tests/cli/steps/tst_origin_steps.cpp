@@ -21,10 +21,10 @@ class TestOriginSteps : public QObject {
 
     static constexpr const char* kHostileName = "it's $(touch injected) `touch injected`; \"a\" && b";
 
-    /// Bring the program, and send its result or else the collector's archive. Then wait.
-    static constexpr const char* kRequest = "advice check fetch advice";
-    /// Bring the program, preview, start, and send the result of the full check or else the small files.
-    static constexpr const char* kPreviewedStart = " advice check start check check";
+    /// Send the result of the program, or else the collector's archive. Then wait.
+    static constexpr const char* kRequest = "check fetch advice";
+    /// Preview, start, and send the result of the full check or else the small files.
+    static constexpr const char* kPreviewedStart = " check start check check";
 
     std::unique_ptr<test::StepBench> bench_;
 
@@ -288,7 +288,7 @@ private Q_SLOTS:
         // Without the other replicas' files, the steps only ask for them.
         const Json request = stepsOf("2.tgz --source crashed");
         QCOMPARE(test::stepKinds(request), kRequest);
-        QCOMPARE(request[2]["host"], "broker 1, broker 3");
+        QCOMPARE(request[1]["host"], "broker 1, broker 3");
 
         for (const Json& step : stepsOf("1.tgz 2.tgz 3.tgz --source crashed")) {
             if (step["kind"] == "repair") {
@@ -371,7 +371,7 @@ private Q_SLOTS:
         QCOMPARE(steps[1]["host"], "vm");
         QVERIFY(contains(steps[1]["command"], "cd /var/lib/kafka/data && mv -v replication-offset-checkpoint"));
         QVERIFY(contains(steps.back()["command"], " SETTINGS /var/log/kafka ") &&
-                contains(steps[3]["text"], "SETTINGS"));
+                contains(steps[2]["setUp"].dump(), "SETTINGS is"));
     }
 
     void metaPropertiesGetsTheIdsFromTheServerLog()

@@ -193,7 +193,7 @@ private Q_SLOTS:
         for (const char* const name : {"stopped", "unclean-on-controller"}) {
             const ElectionBench bench(name);
             const std::string report = bench.run("report case -o -").out;
-            const std::size_t gate = report.find("if a repair failed or was declined, leave out the start");
+            const std::size_t gate = report.find("after a failed or declined repair, skip only the start");
             QVERIFY2(report.find("Restore the records") < gate && gate < report.find("Start the brokers."),
                      report.c_str());
         }
