@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "core/merge/merged_hosts.h"
 #include "core/steps/case_commands.h"
 
 namespace core {
@@ -45,6 +46,15 @@ std::vector<FailingDisk> failingDisksIn(std::span<const HostIncident> incidents,
         }
     }
     return disks;
+}
+
+Procedure leaveFailingDisksOfHosts(std::span<const FailingDisk> disks, std::span<const HostSummary> hosts,
+                                   const HostedLogDirs& logDirs)
+{
+    std::set<std::size_t> stopped;
+    std::ranges::transform(disks, std::inserter(stopped, stopped.end()), &FailingDisk::broker);
+    return leaveFailingDisksOnHosts(disks, placesOfHosts(hostsOfResults(hosts, logDirs), logDirs, stopped, {}),
+                                    /*isOfCluster=*/true);
 }
 
 } // namespace core

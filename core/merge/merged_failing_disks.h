@@ -9,4 +9,7 @@ namespace core {
 /// Returns one for each broker of one host that has a read error in a log dir.
 std::vector<FailingDisk> failingDisksIn(std::span<const HostIncident> incidents, std::span<const HostedLogDir> logDirs);
 
+Procedure leaveFailingDisksOfHosts(std::span<const FailingDisk> disks, std::span<const HostSummary> hosts,
+                                   const HostedLogDirs& logDirs);
+
 } // namespace core

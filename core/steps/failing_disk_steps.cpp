@@ -10,12 +10,15 @@
 
 #include <algorithm>
 
-#include "core/base/escape.h"
 #include "core/case/origin_commands.h"
+#include "core/steps/procedure/failing_disk_words.h"
+#include "core/steps/procedure/frame_words.h"
 
 namespace core {
 
 namespace {
+
+using act::OffFailingDisk;
 
 /// A few bad sectors can stay few for years. More suggest a disk that may not survive being read file by file.
 bool hasManyReadErrors(const FailingDisk& disk)
@@ -27,111 +30,63 @@ bool hasManyReadErrors(const FailingDisk& disk)
     });
 }
 
-/// Writes the steps for one broker.
-class DiskMoveWriter {
-public:
-    DiskMoveWriter(const FailingDisk& disk, std::vector<Step>& steps)
-        : disk_(disk)
-        , steps_(steps)
-        , place_(disk.host.origin)
-    {
-        // Otherwise the program and its backups would go beside a log dir, and so onto the failing disk.
-        place_.logDirs.clear();
+Action actionOffDisk(const FailingDisk& disk, OffFailingDisk what, Command command = {})
+{
+    // Otherwise the program and its backups would go beside a log dir, and so onto the failing disk.
+    Origin place = disk.host.origin;
+    place.logDirs.clear();
+
+    command.place = {};
+    return withCommand(
+        {.what = std::move(what), .brokers = {disk.broker}, .host = disk.host.label, .hostOfBroker = disk.host.broker},
+        disk.isForOrigin ? atOrigin(place, command) : command);
+}
+
+Turn turnOffDisk(const FailingDisk& disk)
+{
+    Turn turn;
+    const auto prepare = [&](OffFailingDisk what, Command command) {
+        turn.preparations.push_back(actionOffDisk(disk, std::move(what), std::move(command)));
+    };
+    if (disk.isOfBroker) {
+        turn.stop = actionOffDisk(disk, {disk.isRunning ? OffFailingDisk::Stop : OffFailingDisk::KeepStopped});
+        turn.stop->kind = StepSpec::Stop;
+        turn.stop->caveats = {caveat::OutageOfStop{}};
     }
 
-    void move()
-    {
-        if (disk_.isOfBroker) {
-            stop();
+    // An image has zeros where the disk failed. They stay in the copy, where the check finds them.
+    if (hasManyReadErrors(disk)) {
+        prepare({OffFailingDisk::MakeImage},
+                Command("sudo umount DEVICE").andThen(Command("ddrescue DEVICE IMAGE IMAGE.map")));
+        prepare({OffFailingDisk::MountImage}, Command("sudo mount -o loop IMAGE MOUNT_POINT"));
+    }
+
+    std::set<std::string> folders;
+    for (const DirToCopy& dir : disk.dirs) {
+        // A lone partition keeps its name, and so needs a folder around it.
+        const std::string folder = dir.to.substr(0, dir.to.find('/'));
+        if (folder != dir.to && folders.insert(folder).second) {
+            prepare({.task = OffFailingDisk::MakeFolder, .to = folder}, Command("mkdir %1", {word::path(folder)}));
         }
-        if (hasManyReadErrors(disk_)) {
-            makeImage();
-        }
-        if (disk_.isForOrigin) {
-            add(bringProgramText(place_));
-        }
-
-        std::set<std::string> folders;
-        for (const DirToCopy& dir : disk_.dirs) {
-            // A lone partition keeps its name, and so needs a folder around it.
-            const std::string folder = dir.to.substr(0, dir.to.find('/'));
-            if (folder != dir.to && folders.insert(folder).second) {
-                add(sentence(CORE_TEXT("core", "Create the folder %1 on another disk."), {arg::name(folder)}),
-                    Command("mkdir %1", {word::path(folder)}));
-            }
-            copy(dir);
-            if (disk_.isOfBroker) {
-                add(sentence(CORE_TEXT("core", "Replace %1 with %2 in the broker's settings (log.dirs, "
-                                               "metadata.log.dir). Keep the old disk until the broker runs again."),
-                             {arg::path(dir.from), arg::name(dir.to)}));
-            }
+        prepare({OffFailingDisk::Copy, dir.from, dir.to},
+                Command("seglens salvage %1 -o %2 --keep-corrupt --yes", {word::path(dir.from), word::path(dir.to)}));
+        turn.preparations.back().changesLogDir = true;
+        if (disk.isOfBroker) {
+            turn.manualFixes.push_back(actionOffDisk(disk, {OffFailingDisk::PointAtCopy, dir.from, dir.to}));
         }
     }
+    return turn;
+}
 
-    void checkOnHost(bool isOfCluster)
-    {
-        StepHost host = disk_.host;
-        for (const DirToCopy& dir : disk_.dirs) {
-            std::erase(host.origin.logDirs, dir.from);
-            host.origin.logDirs.push_back(dir.to);
-        }
-        add(sentence(CORE_TEXT("core", "Check the copy. The file that this writes has no records.")),
-            commandOfStep(resultStep(host, isOfCluster)));
+Action resultOfCopiedDisk(const FailingDisk& disk, bool isOfCluster)
+{
+    StepHost host = disk.host;
+    for (const DirToCopy& dir : disk.dirs) {
+        std::erase(host.origin.logDirs, dir.from);
+        host.origin.logDirs.push_back(dir.to);
     }
-
-private:
-    void stop()
-    {
-        if (!disk_.stopWarning.empty()) {
-            add(disk_.stopWarning);
-        }
-        const Text name = disk_.node
-                              ? sentence(CORE_TEXT("core", "broker %1"), {arg::name(std::to_string(*disk_.node))})
-                              : sentence(CORE_TEXT("core", "the broker"));
-        const char* const text =
-            disk_.isRunning
-                ? CORE_TEXT("core", "Stop %1, and turn off its automatic restart. Write nothing to its failing disk.")
-                : CORE_TEXT("core", "Keep %1 stopped, and write nothing to its failing disk.");
-        Step& step = add(sentence(text, {arg::text(name)}));
-        step.kind = StepSpec::Stop;
-        step.brokers = {disk_.broker};
-    }
-
-    void makeImage()
-    {
-        add(sentence(CORE_TEXT("core", "The disk has many read errors, and may soon fail completely. As root, unmount "
-                                       "its DEVICE and rescue it into the file IMAGE on another disk.")),
-            Command("sudo umount DEVICE").andThen(Command("ddrescue DEVICE IMAGE IMAGE.map")));
-        add(sentence(CORE_TEXT("core", "As root, mount the image at MOUNT_POINT, where the disk was. If you could make "
-                                       "none, go on with the disk itself.")),
-            Command("sudo mount -o loop IMAGE MOUNT_POINT"));
-    }
-
-    /// An image has zeros where the disk failed. They stay in the copy, where the check finds them.
-    void copy(const DirToCopy& dir)
-    {
-        const Text text =
-            sentence(CORE_TEXT("core", "As the files' owner, copy all that is readable to %1, a new folder on another "
-                                       "disk. This must print \"Written to\". Read errors give exit code 3."),
-                     {arg::path(dir.to)});
-        Step& step = add(
-            text, Command("seglens salvage %1 -o %2 --keep-corrupt --yes", {word::path(dir.from), word::path(dir.to)}));
-        step.changesLogDir = true;
-        step.brokers = {disk_.broker};
-    }
-
-    Step& add(Text text, Command command = {})
-    {
-        command.place = {};
-        Step step{.text = std::move(text), .host = disk_.host.label, .hostOfBroker = disk_.host.broker};
-        return steps_.emplace_back(
-            withCommand(std::move(step), disk_.isForOrigin ? atOrigin(place_, command) : command));
-    }
-
-    const FailingDisk& disk_;
-    std::vector<Step>& steps_;
-    Origin place_;
-};
+    return actionOffDisk(disk, {OffFailingDisk::WriteResultOfCopy}, commandOfStep(resultStep(host, isOfCluster)));
+}
 
 } // namespace
 
@@ -146,62 +101,43 @@ void DirToCopy::count(const Finding& finding)
     hasUnlistedDir = hasUnlistedDir || finding.file.empty();
 }
 
-bool copiesOffFailingDisk(const Step& step)
-{
-    return commandOfStep(step).has("--keep-corrupt");
-}
-
 std::string newDirPlaceholder(std::size_t index, std::size_t count)
 {
     return count == 1 ? "NEW_DIR" : "NEW_DIR_" + std::to_string(index + 1);
 }
 
-std::vector<Step> stepsOffFailingDisks(std::span<const FailingDisk> disks, const std::vector<std::string>& paths,
-                                       const std::string& options)
+Procedure leaveFailingDisks(std::span<const FailingDisk> disks, std::vector<StepBroker> places,
+                            const std::vector<std::string>& paths, const std::string& options)
 {
-    std::vector<Step> steps;
-    std::vector<std::size_t> brokers;
+    Procedure procedure{.places = std::move(places)};
+    Action start{.caveats = {caveat::OtherLeadersSuffice{}}};
     for (const FailingDisk& disk : disks) {
-        DiskMoveWriter(disk, steps).move();
+        procedure.turns.push_back(turnOffDisk(disk));
         if (disk.isOfBroker) {
-            brokers.push_back(disk.broker);
+            start.brokers.push_back(disk.broker);
         }
     }
 
     // These have the kind of plain advice, because that of a check stands for the case's own paths.
-    const auto addOnCopies = [&](const char* text, const char* pattern) {
-        steps.push_back(
-            withCommand({.text = sentence(text)}, Command(pattern, {word::paths(paths)}).addOptions(options)));
+    const auto onCopies = [&](Meaning what, const char* pattern) {
+        return withCommand({.what = std::move(what)}, Command(pattern, {word::paths(paths)}).addOptions(options));
     };
-    addOnCopies(CORE_TEXT("core", "Check the copy, and follow the steps of that check. They restore what other "
-                                  "replicas have."),
-                "seglens check %1");
-    if (!brokers.empty()) {
-        addOnCopies(CORE_TEXT("core", "Preview the startup."), "seglens preview %1");
-        const Text start = sentence(CORE_TEXT(
-            "core", "Start the broker if the preview says that it can be started. Where its only doubt is replicas "
-                    "that were not compared, it is enough that other brokers lead those partitions."));
-        steps.push_back({.text = start, .kind = StepSpec::Start, .startsBroker = true, .brokers = brokers});
+    procedure.gate = {onCopies(OffFailingDisk{OffFailingDisk::CheckCopy}, "seglens check %1")};
+    if (!start.brokers.empty()) {
+        procedure.starts.emplace_back(start, AwaitedPermission{{onCopies(act::Preview{}, "seglens preview %1")}});
     }
-    return steps;
+    return procedure;
 }
 
-std::vector<Step> stepsOffFailingDisksOnHosts(std::span<const FailingDisk> disks, bool isOfCluster)
+Procedure leaveFailingDisksOnHosts(std::span<const FailingDisk> disks, std::vector<StepBroker> places, bool isOfCluster)
 {
-    std::vector<Step> steps;
+    Procedure procedure{.places = std::move(places), .isForOrigin = true};
     for (const FailingDisk& disk : disks) {
-        DiskMoveWriter writer(disk, steps);
-        writer.move();
-        writer.checkOnHost(isOfCluster);
+        procedure.turns.emplace_back(turnOffDisk(disk)).gate = {resultOfCopiedDisk(disk, isOfCluster)};
     }
-
-    const char* const ending =
-        isOfCluster ? CORE_TEXT("core", "Merge that result with those of the other hosts, and follow the steps of the "
-                                        "merge. Start no broker until Seglens says that it \"can be started\".")
-                    : CORE_TEXT("core", "Follow the steps in that report, or send it to us. Start no broker until "
-                                        "those steps start it, or Seglens says that it \"can be started\".");
-    steps.push_back({.text = sentence(ending)});
-    return steps;
+    procedure.closing.push_back(
+        {.what = OffFailingDisk{isOfCluster ? OffFailingDisk::FollowMerge : OffFailingDisk::FollowReport}});
+    return procedure;
 }
 
 } // namespace core

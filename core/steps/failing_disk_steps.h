@@ -3,6 +3,7 @@
 
 #include "core/health/catalogue/finding.h"
 #include "core/steps/host_frame.h"
+#include "core/steps/procedure/procedure.h"
 
 namespace core {
 
@@ -18,9 +19,6 @@ struct DirToCopy {
     void count(const Finding& finding);
 };
 
-/// The command of such a step has two paths: the original, and then its copy.
-bool copiesOffFailingDisk(const Step& step);
-
 /// Returns the placeholder for the copy with this index, of `count` in all.
 std::string newDirPlaceholder(std::size_t index, std::size_t count);
 
@@ -29,17 +27,17 @@ struct FailingDisk {
     std::vector<DirToCopy> dirs = {};
     StepHost host = {};       // if `isForOrigin`, the paths are that host's, and its origin has all log dirs
     bool isForOrigin = false; // the commands are for an administrator of that host
-    std::size_t broker = 0;   // as in Step::brokers
+    std::size_t broker = 0;   // as in Action::brokers
     std::optional<std::int32_t> node = {};
     bool isOfBroker = true; // false for files on which no broker starts, such as a fetched partition
     bool isRunning = false;
-    Text stopWarning = {};
 };
 
 /// For files at hand. `paths` and `options` are those of the case, with the copies in place of the originals.
-std::vector<Step> stepsOffFailingDisks(std::span<const FailingDisk> disks, const std::vector<std::string>& paths,
-                                       const std::string& options);
+Procedure leaveFailingDisks(std::span<const FailingDisk> disks, std::vector<StepBroker> places,
+                            const std::vector<std::string>& paths, const std::string& options);
 /// For the brokers' hosts. With `isOfCluster`, they end with results to merge.
-std::vector<Step> stepsOffFailingDisksOnHosts(std::span<const FailingDisk> disks, bool isOfCluster);
+Procedure leaveFailingDisksOnHosts(std::span<const FailingDisk> disks, std::vector<StepBroker> places,
+                                   bool isOfCluster);
 
 } // namespace core

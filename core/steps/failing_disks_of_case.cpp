@@ -122,13 +122,13 @@ std::string optionsWithCopies(const CaseCommands& commands, const DirsToCopy& di
 
 } // namespace
 
-std::vector<Step> procedureForFailingDisks(const CaseCommands& commands, std::span<const Finding> findings,
-                                           std::span<const StepBroker> brokers)
+std::optional<Procedure> procedureForFailingDisks(const CaseCommands& commands, std::span<const Finding> findings,
+                                                  const std::vector<StepBroker>& brokers)
 {
     const Case& subject = commands.subject();
     DirsToCopy dirs = dirsOnFailingDisks(subject, findings);
     if (dirs.empty()) {
-        return {};
+        return std::nullopt;
     }
     nameEndsOfCopies(dirs, commands);
 
@@ -143,8 +143,7 @@ std::vector<Step> procedureForFailingDisks(const CaseCommands& commands, std::sp
                                        .broker = broker,
                                        .node = brokers[broker].node,
                                        .isOfBroker = subject.brokers()[broker].rootFiles && !isCopy,
-                                       .isRunning = brokers[broker].running,
-                                       .stopWarning = brokers[broker].warning});
+                                       .isRunning = brokers[broker].running});
         }
         for (const auto& [name, dir] : parts) {
             disk->dirs.push_back(dir);
@@ -152,8 +151,8 @@ std::vector<Step> procedureForFailingDisks(const CaseCommands& commands, std::sp
     }
 
     return commands.isForOrigin()
-               ? stepsOffFailingDisksOnHosts(disks, /*isOfCluster=*/false)
-               : stepsOffFailingDisks(disks, pathsWithCopies(commands, dirs), optionsWithCopies(commands, dirs));
+               ? leaveFailingDisksOnHosts(disks, brokers, /*isOfCluster=*/false)
+               : leaveFailingDisks(disks, brokers, pathsWithCopies(commands, dirs), optionsWithCopies(commands, dirs));
 }
 
 } // namespace core

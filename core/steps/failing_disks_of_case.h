@@ -2,12 +2,12 @@
 // Gathers from a case the facts for failing_disk_steps.h.
 
 #include "core/steps/case_commands.h"
-#include "core/steps/step_order.h"
+#include "core/steps/procedure/procedure.h"
 
 namespace core {
 
-/// Returns no steps if no log dir or partition dir has a read error.
-std::vector<Step> procedureForFailingDisks(const CaseCommands& commands, std::span<const Finding> findings,
-                                           std::span<const StepBroker> brokers);
+/// Returns nothing if no log dir or partition dir has a read error.
+std::optional<Procedure> procedureForFailingDisks(const CaseCommands& commands, std::span<const Finding> findings,
+                                                  const std::vector<StepBroker>& brokers);
 
 } // namespace core
