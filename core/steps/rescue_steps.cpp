@@ -23,12 +23,15 @@
 #include "core/health/brokers/held_segments.h"
 #include "core/io/lock.h"
 #include "core/steps/case_commands.h"
-#include "core/steps/failing_disk_steps.h"
+#include "core/steps/procedure/failing_disk_words.h"
+#include "core/steps/procedure/frame_words.h"
+#include "core/steps/procedure/rescue_words.h"
 
 namespace core {
 
 namespace {
 
+using act::InRescue;
 using RescueCertainty = Rescue::Certainty;
 
 /// The test of `find` for a deleted segment. What Kafka deletes has a suffix in its name or in its directory's.
@@ -135,204 +138,113 @@ std::string putBackScript()
     return kResolvePathsScript + needsLastCopyScript() + kFindLockScript + kPutBackScript;
 }
 
-/// What follows the last copy. If a disk fails, the steps that leave it do the rest.
-enum class RescueEnding : std::uint8_t { RestoreAndStart, LeaveDisk };
-
-/// Writes the steps for one broker.
-class RescueWriter {
+/// Makes the actions for one broker.
+class RescueActions {
 public:
-    RescueWriter(const Rescue& rescue, std::vector<Step>& steps)
+    explicit RescueActions(const Rescue& rescue)
         : rescue_(rescue)
-        , steps_(steps)
         // Any user can write there, it outlasts a reboot, and it is seldom on the disk that someone wanted to free.
         , folder_(fmt::format("/var/tmp/seglens-rescue-{:08x}", crc32c(std::as_bytes(std::span(rescue.logDir)))))
     {
     }
 
-    void sayWhereToWork()
+    /// `later` is the turn from the stop on, which the user skips too if there is nothing to rescue.
+    Turn beforeStop(const Turn& later) const
     {
+        const Actions save{
+            action(InRescue::HoldOpen, script(findDeletedScript() + findEarlierHolderScript() + kHoldOpenScript)),
+            action(InRescue::Copy, script(firstCopyScript()))};
+        Turn turn{.exports = save};
         if (rescue_.origin.inContainer) {
-            add(CORE_TEXT("core", "If the broker's container ends with it, run the shell commands on the container's "
-                                  "host, under the broker's user ID and with the host's path of the log directory."));
+            turn.preparations.push_back(action(InRescue::ChoosePlace));
         }
+        if (rescue_.certainty != RescueCertainty::Seen) {
+            const act::ListDeletedSegments list{std::ssize(save) + std::ssize(actionsOf({.turns = {later}}))};
+            turn.preparations.push_back(action(list, script(findDeletedScript() + kListDeletedScript)));
+        }
+        return turn;
     }
 
-    /// Has the user look, and skip the rescue if there is nothing to rescue.
-    void rescueIfListed(RescueEnding ending)
+    Turn stopAndCopy() const
     {
-        std::vector<Step> ifListed;
-        RescueWriter rescue(rescue_, ifListed);
-        rescue.holdAndCopy();
-        rescue.stopAndEnd(ending);
-
-        sayWhereToWork();
-        add("", script(findDeletedScript() + kListDeletedScript)).text =
-            sentence(CORE_TEXT("core", "As the broker's user, list the deleted segments that it has open. If it has "
-                                       "none, skip the next %1 steps."),
-                     {arg::count(std::ssize(ifListed))});
-        std::ranges::move(ifListed, std::back_inserter(steps_));
-    }
-
-    void holdAndCopy()
-    {
-        add(CORE_TEXT("core", "As the broker's user, keep the deleted segments open in a background process. This "
-                              "prints their size, which must fit into the folder at the end of the command."),
-            script(findDeletedScript() + findEarlierHolderScript() + kHoldOpenScript));
-        add(CORE_TEXT("core", "Copy them at once. Producers can go on writing."), script(firstCopyScript()));
-    }
-
-    void stopAndEnd(RescueEnding ending)
-    {
-        Step& stop = add(CORE_TEXT("core", "If both commands succeeded, stop the broker, but not its host, and turn "
-                                           "off its automatic restart."));
-        stop.kind = StepSpec::Stop;
+        Action stop = action(InRescue::Stop, {}, StepSpec::Stop);
         stop.brokers = {rescue_.broker};
-
-        add(CORE_TEXT("core", "Copy the segments again, to get the records that were written since."),
-            script(lastCopyScript()));
-        if (ending == RescueEnding::RestoreAndStart) {
-            restoreAndStart();
-        }
+        return {.stop = stop, .exports = {action(InRescue::CopyAgain, script(lastCopyScript()))}};
     }
 
-    /// `procedure` leaves the failing disks.
-    void putBackAfterMove(std::span<const Step> procedure)
+    Turn stopAndRestore() const
     {
+        Action start = action({});
+        start.caveats = {caveat::OtherLeadersSuffice{}};
+        start.brokers = {rescue_.broker};
+
+        Turn turn = stopAndCopy();
+        turn.repairs = {action(InRescue::PutBack, script(putBackScript()))};
+        turn.gate = {action(InRescue::Check, rescue_.check, StepSpec::Check)};
+        turn.start.emplace(start, AwaitedPermission{{action(act::Preview{}, rescue_.preview, StepSpec::Check)}});
+        turn.afterStart = {action(InRescue::DeleteCopies, Command("rm -r %1", {word::path(folder_)}))};
+        turn.afterStart.back().needsCluster = true;
+        return turn;
+    }
+
+    /// `moves` are the turns that leave the failing disks. This broker's own disks may be sound.
+    void putBackDuring(std::vector<Turn>& moves) const
+    {
+        Turn* own = &moves.back();
         Command command = script(kMoveHomesScript + putBackScript());
-        for (const Step& step : procedure) {
-            const bool movesOwnLogDir = copiesOffFailingDisk(step) && step.brokers == std::vector{rescue_.broker};
-            for (const CommandWord& each : commandOfStep(step).words) {
-                if (movesOwnLogDir && each.kind == CommandWord::Kind::Path) {
-                    command.add("%1", {word::path(each.text)});
+        for (Turn& turn : moves) {
+            for (const Action& each : turn.preparations) {
+                const auto* const move = each.what.as<act::OffFailingDisk>();
+                if (move != nullptr && move->task == act::OffFailingDisk::Copy &&
+                    each.brokers.front() == rescue_.broker) {
+                    command.add("%1 %2", {word::path(move->from), word::path(move->to)});
+                    own = &turn;
                 }
             }
         }
-        add(CORE_TEXT("core", "If you have copied deleted segments, put them into their partitions. This writes "
-                              "nothing to the failing disk."),
-            command);
+        own->repairs.push_back(action(InRescue::PutIntoCopyOfDisk, command));
     }
 
 private:
-    void restoreAndStart()
+    Action action(Meaning what, const Command& command = {}, StepSpec::Kind kind = StepSpec::Own) const
     {
-        add(CORE_TEXT("core", "Put the copies back into their partitions."), script(putBackScript()));
-
+        Action made{.what = std::move(what), .kind = kind, .host = rescue_.host};
         if (rescue_.isForOrigin) {
-            add("").text = bringProgramText(rescue_.origin);
+            made.hostOfBroker = rescue_.broker;
         }
-        add(CORE_TEXT(
-                "core",
-                "Check again. If that finds a problem, such as missing indexes, follow its steps up to the start."),
-            placed(rescue_.check))
-            .kind = StepSpec::Check;
-
-        add(CORE_TEXT("core", "Preview the startup."), placed(rescue_.preview)).kind = StepSpec::Check;
-
-        Step& start = add(CORE_TEXT(
-            "core", "Start the broker if the preview says that it can be started. Where its only doubt is replicas "
-                    "that were not compared, it is enough that other brokers lead those partitions."));
-        start.kind = StepSpec::Start;
-        start.startsBroker = true;
-        start.brokers = {rescue_.broker};
-
-        add(CORE_TEXT("core", "Once consumers can read the rescued records, delete the copies."),
-            placed(Command("rm -r %1", {word::path(folder_)})))
-            .needsCluster = true;
-    }
-
-    Step& add(const char* text, Command command = {})
-    {
-        Step step{.text = sentence(text), .host = rescue_.host};
-        if (rescue_.isForOrigin) {
-            step.hostOfBroker = rescue_.broker;
-        }
-        return steps_.emplace_back(withCommand(std::move(step), std::move(command)));
-    }
-
-    Command placed(const Command& command) const
-    {
-        return rescue_.isForOrigin ? atOrigin(rescue_.origin, command) : command;
+        return withCommand(std::move(made), rescue_.isForOrigin ? atOrigin(rescue_.origin, command) : command);
     }
 
     Command script(const std::string& text) const
     {
-        return placed(Command("bash -c %1 rescue %2 %3", {word::value(kNeedsArgumentsScript + text),
-                                                          word::path(rescue_.logDir), word::path(folder_)}));
+        return Command("bash -c %1 rescue %2 %3",
+                       {word::value(kNeedsArgumentsScript + text), word::path(rescue_.logDir), word::path(folder_)});
     }
 
     const Rescue& rescue_;
-    std::vector<Step>& steps_;
     const std::string folder_;
 };
 
-/// Most such files are those of a crash, so the rescue itself is left to a check on the host.
-Step lookIfBrokerRuns()
+/// Adds the turns of the brokers that are known to run. The files that were seen are made safe before any stop.
+void addTurnsOfRescues(Procedure& procedure, std::span<const Rescue> rescues, bool leavesDisk)
 {
-    const Text text = sentence(
-        CORE_TEXT("core", "Do not stop the broker if it still runs. On its host, as its user, this lists the "
-                          "deleted segments that it has open. To rescue those, check its log directory there."));
-    return withCommand({.text = text}, Command::script(fmt::format("find /proc/[0-9]*/fd {} -ls 2>/dev/null || true",
-                                                                   kIsDeletedSegment)));
-}
-
-/// All files are made safe before the first broker stops.
-std::vector<Step> stepsOfCertainRescues(std::span<const Rescue> rescues, RescueEnding ending)
-{
-    std::vector<Step> steps;
-    std::vector<Step> turns;
+    std::vector<Turn> stops;
+    std::vector<Turn> ifListed;
     for (const Rescue& rescue : rescues) {
-        if (rescue.certainty == RescueCertainty::Seen) {
-            RescueWriter atOnce(rescue, steps);
-            atOnce.sayWhereToWork();
-            atOnce.holdAndCopy();
-            RescueWriter(rescue, turns).stopAndEnd(ending);
+        if (rescue.certainty == RescueCertainty::BrokerMayRun) {
+            continue;
+        }
+        const RescueActions actions(rescue);
+        const Turn fromStop = leavesDisk ? actions.stopAndCopy() : actions.stopAndRestore();
+        const bool isSeen = rescue.certainty == RescueCertainty::Seen;
+        (isSeen ? procedure.rescues : ifListed).push_back(actions.beforeStop(fromStop));
+        (isSeen ? stops : ifListed).push_back(fromStop);
+        if (leavesDisk) {
+            actions.putBackDuring(procedure.turns);
         }
     }
-    std::ranges::move(turns, std::back_inserter(steps));
-    return steps;
-}
-
-std::vector<Step> stepsOfRescues(std::span<const Rescue> rescues, RescueEnding ending)
-{
-    const auto has = [rescues](RescueCertainty certainty) {
-        return std::ranges::count(rescues, certainty, &Rescue::certainty) > 0;
-    };
-    if (!has(RescueCertainty::Seen) && !has(RescueCertainty::BrokerRuns)) {
-        return {lookIfBrokerRuns()};
-    }
-
-    const char* const warning =
-        has(RescueCertainty::Seen)
-            ? CORE_TEXT("core", "Do not stop the broker yet, and let nothing delete more files. It still has the "
-                                "deleted segments open, and they vanish when it ends.")
-            : CORE_TEXT("core", "Do not stop the broker yet, and let nothing delete more files. It may still have the "
-                                "missing segments open, and they vanish when it ends.");
-    std::vector<Step> steps{{.text = sentence(warning), .host = rescues.size() == 1 ? rescues.front().host : ""}};
-    std::ranges::move(stepsOfCertainRescues(rescues, ending), std::back_inserter(steps));
-    for (const Rescue& rescue : rescues) {
-        if (rescue.certainty == RescueCertainty::BrokerRuns) {
-            RescueWriter(rescue, steps).rescueIfListed(ending);
-        }
-    }
-    if (has(RescueCertainty::BrokerMayRun)) {
-        steps.push_back(lookIfBrokerRuns());
-    }
-    return steps;
-}
-
-/// Returns the rescues together with `move`, the steps that leave the failing disks.
-std::vector<Step> rescuesAroundMove(std::span<const Rescue> rescues, std::span<const Step> move)
-{
-    const auto afterCopies = std::find_if(move.rbegin(), move.rend(), copiesOffFailingDisk).base();
-    std::vector<Step> steps = stepsOfRescues(rescues, RescueEnding::LeaveDisk);
-    steps.insert(steps.end(), move.begin(), afterCopies);
-    for (const Rescue& rescue : rescues) {
-        if (rescue.certainty != RescueCertainty::BrokerMayRun) {
-            RescueWriter(rescue, steps).putBackAfterMove(move);
-        }
-    }
-    steps.insert(steps.end(), afterCopies, move.end());
-    return steps;
+    std::ranges::move(stops, std::back_inserter(procedure.rescues));
+    std::ranges::move(ifListed, std::back_inserter(procedure.rescues));
 }
 
 RescueCertainty certaintyOfRescue(const Finding& finding, const Broker& broker)
@@ -375,10 +287,11 @@ void Rescue::checkPathsOfOrigin()
     preview = Command("seglens preview %1", {word::paths(paths)});
 }
 
-std::vector<Rescue> rescuesOf(const Case& subject, const AssessOptions& options, const Assessment& assessment)
+std::vector<Rescue> rescuesOf(const Case& subject, const AssessOptions& options, std::span<const Finding> findings,
+                              bool isForOrigin)
 {
     std::map<std::size_t, const Finding*> firstOfBroker;
-    for (const Finding& finding : assessment.findings) {
+    for (const Finding& finding : findings) {
         if (finding.has(Trait::MayBeHeldOpen)) {
             firstOfBroker.try_emplace(subject.logDirs()[finding.logDir].broker, &finding);
         }
@@ -393,10 +306,10 @@ std::vector<Rescue> rescuesOf(const Case& subject, const AssessOptions& options,
         const Broker& broker = subject.brokers()[index];
         Rescue rescue{.certainty = certaintyOfRescue(*finding, broker),
                       .broker = index,
-                      .host = assessment.stepsAreForOrigin || origins.size() > 1 ? hostLabelOf(origins, index) : "",
+                      .host = isForOrigin || origins.size() > 1 ? hostLabelOf(origins, index) : "",
                       .logDir = logDirOnHost(origins[index], finding->logDir),
                       .origin = origins[index],
-                      .isForOrigin = assessment.stepsAreForOrigin || !broker.running};
+                      .isForOrigin = isForOrigin || !broker.running};
         if (broker.running) {
             placeRescueHere(rescue, subject, broker);
         }
@@ -415,46 +328,36 @@ std::vector<Rescue> rescuesOf(const Case& subject, const AssessOptions& options,
     return rescues;
 }
 
-void putRescuesFirst(Assessment& assessment, std::span<const Rescue> rescues)
+void addRescues(Procedure& procedure, std::span<const Rescue> rescues)
 {
     if (rescues.empty()) {
         return;
     }
-    const bool isCertain = std::ranges::count(rescues, RescueCertainty::Seen, &Rescue::certainty) > 0;
-    const bool leavesDisk = std::ranges::any_of(assessment.steps, copiesOffFailingDisk);
-    const bool replacesOthers = isCertain || leavesDisk;
-    std::vector<Step> steps = leavesDisk ? rescuesAroundMove(rescues, assessment.steps)
-                                         : stepsOfRescues(rescues, RescueEnding::RestoreAndStart);
-    if (!replacesOthers && steps.size() > 1 && !assessment.steps.empty()) {
-        steps.push_back({.text = sentence(CORE_TEXT("core", "Go on only if no deleted segment was listed.")),
-                         .host = steps.front().host});
-    }
-
-    // The steps of any problem may stop the broker, so each problem shows these.
-    std::vector<std::size_t> problems;
-    for (const CaseIncident& incident : assessment.incidents) {
-        if (incident.first.kind == Incident::Kind::Problem) {
-            problems.push_back(incident.index);
-        }
-    }
-    PlaceholderLegend legend;
-    for (Step& step : steps) {
-        step.incidents = problems;
-        // The legend would send the user into a helper container, which cannot see the broker's process.
-        if (commandOfStep(step).place.kind != CommandPlace::Kind::Container) {
-            step.text = legend.explained(step.text, commandOfStep(step));
-        }
-    }
-
-    const auto putInto = [&](std::vector<Step>& others) {
-        if (replacesOthers) {
-            others.clear();
-        }
-        others.insert(others.begin(), steps.begin(), steps.end());
+    const auto has = [rescues](RescueCertainty certainty) {
+        return std::ranges::count(rescues, certainty, &Rescue::certainty) > 0;
     };
-    putInto(assessment.steps);
-    for (const std::size_t problem : problems) {
-        putInto(assessment.incidents[problem].steps);
+    const Actions others = actionsOf(procedure);
+    const bool leavesDisk =
+        std::ranges::any_of(others, [](const Action& each) { return each.what.is<act::OffFailingDisk>(); });
+    const bool isCertain = has(RescueCertainty::Seen);
+    if (isCertain && !leavesDisk) {
+        procedure = {.places = procedure.places, .isForOrigin = procedure.isForOrigin};
+    }
+
+    const std::string host = rescues.size() == 1 ? rescues.front().host : "";
+    const auto add = [&procedure](const Action& action) { procedure.rescues.push_back({.preparations = {action}}); };
+    if (isCertain || has(RescueCertainty::BrokerRuns)) {
+        add({.what = isCertain ? InRescue::KeepRunning : InRescue::KeepRunningInDoubt, .host = host});
+        addTurnsOfRescues(procedure, rescues, leavesDisk);
+    }
+    // Most such files are those of a crash, so the rescue itself is left to a check on the host.
+    if (has(RescueCertainty::BrokerMayRun)) {
+        add(withCommand(
+            {.what = InRescue::LookIfBrokerRuns},
+            Command::script(fmt::format("find /proc/[0-9]*/fd {} -ls 2>/dev/null || true", kIsDeletedSegment))));
+    }
+    if (has(RescueCertainty::BrokerRuns) && !isCertain && !leavesDisk && !others.empty()) {
+        add({.what = InRescue::GoOnIfNoneListed, .host = host});
     }
 }
 

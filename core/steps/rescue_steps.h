@@ -4,6 +4,7 @@
 #include "core/case/origin.h"
 #include "core/health/assessment.h"
 #include "core/health/model/step_command.h"
+#include "core/steps/procedure/procedure.h"
 
 namespace core {
 
@@ -15,8 +16,8 @@ struct Rescue {
         BrokerMayRun // nor is it known whether it runs
     };
     Certainty certainty = Certainty::Seen;
-    std::size_t broker = 0;  // as in Step::brokers
-    std::string host = {};   // as in Step::host
+    std::size_t broker = 0;  // as in Action::brokers
+    std::string host = {};   // as in Action::host
     std::string logDir = {}; // the absolute path of any of its log dirs, on its host
     Origin origin = {};
     bool isForOrigin = false; // the commands are for an administrator of that host
@@ -27,11 +28,12 @@ struct Rescue {
     void checkPathsOfOrigin();
 };
 
-std::vector<Rescue> rescuesOf(const Case& subject, const AssessOptions& options, const Assessment& assessment);
+std::vector<Rescue> rescuesOf(const Case& subject, const AssessOptions& options, std::span<const Finding> findings,
+                              bool isForOrigin);
 
-/// Puts the rescues before all other steps, since those may stop a broker. After one that is certain, the other steps
-/// would be about files that have changed, so they are left to its check.
-void putRescuesFirst(Assessment& assessment, std::span<const Rescue> rescues);
+/// Fills Procedure::rescues. After a rescue that is certain, the other slots would be about files that have changed, so
+/// they are left to its check.
+void addRescues(Procedure& procedure, std::span<const Rescue> rescues);
 
 /// Whether a step of a stored result only has the user look for such files. A merge decides that anew.
 bool looksForDeletedSegments(const std::string& command);
