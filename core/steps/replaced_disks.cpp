@@ -16,12 +16,16 @@
 #include "core/health/model/step_command.h"
 #include "core/health/replicas/empty_log_dir.h"
 #include "core/health/replicas/replica_phrases.h"
-#include "core/io/path.h"
-#include "core/steps/start_steps.h"
+#include "core/steps/cluster_proof.h"
+#include "core/steps/fetch_copies.h"
+#include "core/steps/procedure/disk_words.h"
+#include "core/steps/procedure/request_words.h"
 
 namespace core {
 
 namespace {
+
+using act::OnNewDisk;
 
 /// What a replaced disk lacks, without the partitions that its broker will fetch from a running leader.
 struct DiskNeeds {
@@ -30,12 +34,6 @@ struct DiskNeeds {
     std::set<std::int32_t> unseenPeers = {};
 };
 
-Step stepOnClusterHost(const ClusterHost& host, StepSpec::Kind kind, Text text, Command command = {})
-{
-    return withCommand({.text = std::move(text), .kind = kind, .host = host.label, .hostOfBroker = host.broker},
-                       atOrigin(host.origin, std::move(command)));
-}
-
 class ReplacedDiskSteps {
 public:
     explicit ReplacedDiskSteps(ClusterWithNewDisks cluster)
@@ -43,13 +41,17 @@ public:
     {
     }
 
-    std::optional<std::vector<Step>> make() &&
+    std::optional<Procedure> make() &&
     {
         if (!canHelp()) {
             return std::nullopt;
         }
+        for (const ClusterHost& host : hosts().all) {
+            procedure_.places.push_back({.node = host.origin.nodeId, .running = host.isRunning, .hasPeers = true});
+        }
         for (const ReplacedDisk& disk : cluster_.disks) {
-            addHold(disk);
+            procedure_.holds.emplace_back(action(disk, OnNewDisk::Hold, {}, StepSpec::Hold)).leads = true;
+            procedure_.confirmations.push_back(action(disk, OnNewDisk::ConfirmMount));
             addOwnership(disk);
         }
 
@@ -66,12 +68,16 @@ public:
         } else {
             restore();
         }
-        return std::move(steps_);
+        return std::move(procedure_);
     }
 
 private:
     const ClusterHosts& hosts() const { return cluster_.hosts; }
     const ClusterHost& hostOf(const ReplacedDisk& disk) const { return *hosts().ofNode(disk.node); }
+    std::size_t placeOf(const ReplacedDisk& disk) const
+    {
+        return static_cast<std::size_t>(&hostOf(disk) - hosts().all.data());
+    }
     bool isVoter(std::int32_t node) const { return cluster_.assignments->quorum.voters.contains(node); }
 
     bool canHelp() const
@@ -153,18 +159,10 @@ private:
         return needs;
     }
 
-    void addHold(const ReplacedDisk& disk)
+    Action action(const ReplacedDisk& disk, OnNewDisk::Task task, Command command = {},
+                  StepSpec::Kind kind = StepSpec::Own) const
     {
-        const Text hold = sentence(CORE_TEXT("core", "Do not start %1 yet, and turn off its automatic restart. If it "
-                                                     "is elected while it is empty, it erases the other replicas."),
-                                   {arg::text(nodesPhrase({disk.node}))});
-        steps_.push_back(stepOnClusterHost(hostOf(disk), StepSpec::Hold, hold));
-        steps_.back().leads = true;
-
-        const Text confirm = sentence(CORE_TEXT("core", "Confirm that the right volume is mounted at %1. If the old "
-                                                        "data is still somewhere, tell us before you go on."),
-                                      {arg::path(disk.logDir)});
-        steps_.push_back(stepOnClusterHost(hostOf(disk), StepSpec::Own, confirm));
+        return hostOf(disk).action(kind, OnNewDisk{task, {disk.node}, disk.logDir}, std::move(command));
     }
 
     /// A new file system belongs to root, so only the other hosts show the broker's user.
@@ -175,16 +173,15 @@ private:
             return !each.origin.user.empty() && userOnHost(each.origin) != "root";
         };
         const auto model = std::ranges::find_if(all, hasOwnUser);
-        ClusterHost& host = all[static_cast<std::size_t>(&hostOf(disk) - all.data())];
+        ClusterHost& host = all[placeOf(disk)];
         if (hasOwnUser(host) || model == all.end()) {
             return;
         }
 
         host.origin.user = model->origin.user;
         host.origin.group = model->origin.group;
-        steps_.push_back(stepOnClusterHost(
-            host, StepSpec::Own,
-            sentence(CORE_TEXT("core", "Give the new disk to the user that runs the other brokers.")),
+        procedure_.confirmations.push_back(action(
+            disk, OnNewDisk::GiveToUser,
             Command("sudo chown -RH -- %1 %2", {word::value(host.origin.user), word::paths(host.origin.logDirs)})));
     }
 
@@ -196,50 +193,53 @@ private:
             if (host.hasNewDisk) {
                 continue;
             }
-            Step preview = previewStep(host);
-            preview.text = sentence(kPreviewOwnStartup);
-            addForHost(steps_, std::move(preview));
+            Action preview = previewAction(host);
+            preview.caveats = {caveat::AfterNewDisk::OwnFilesMustLoad};
+            addForHost(procedure_.gate, std::move(preview));
             nodes.push_back(*host.origin.nodeId);
             host.isRunning = true;
         }
 
-        const Text start = sentence(CORE_TEXT("core", "Start %1."), {arg::text(nodesPhrase(nodes))});
-        steps_.push_back({.text = asStartForAssignments(start),
-                          .kind = StepSpec::Start,
-                          .startsBroker = true,
-                          .role = StepRole::OwnDecision});
+        const Action start{.what = act::StartForAssignments{nodesPhrase(nodes)}, .kind = StepSpec::Start};
+        procedure_.starts.emplace_back(start, UsersDecision{});
     }
 
-    void askForAssignments()
+    void askForResults()
     {
-        addProgramSteps(steps_, hosts());
-        if (!hosts().isKraft && !hosts().isAnyRunning()) {
-            startBrokersWithData();
-        }
-        addResultSteps(steps_, hosts(), ResultsFor::Start);
-
-        if (!hosts().isKraft) {
-            Command describe = describeTopicsCommand(hosts());
-            describe.outputFile = "topics.txt";
-            steps_.push_back(withCommand(
-                {.text = sentence(CORE_TEXT("core", "If you may not run Seglens: Send us this file instead.")),
-                 .kind = StepSpec::Fetch},
-                describe));
-            return;
-        }
-        for (const ClusterHost& host : hosts().all) {
-            if (!host.hasNewDisk) {
-                const Text text = sentence(CORE_TEXT(
-                    "core",
-                    "If you may not run Seglens: Send us this archive instead. With -m, it can contain credentials."));
-                addForHost(steps_, stepOnClusterHost(
-                                       host, StepSpec::Fetch, text,
-                                       collectorCommand(host.origin, /*manifest=*/nullptr, {.metadataLog = true})));
+        procedure_.closing = resultsForStart(hosts());
+        for (Action& each : procedure_.closing) {
+            if (commandOfStep(each).isSeglens("check")) {
+                each.caveats = {caveat::AfterNewDisk::ResultIsNeeded};
             }
         }
     }
 
-    void addFormat(const ReplacedDisk& disk)
+    void askForAssignments()
+    {
+        if (!hosts().isKraft && !hosts().isAnyRunning()) {
+            startBrokersWithData();
+        }
+        askForResults();
+
+        if (!hosts().isKraft) {
+            Command describe = describeTopicsCommand(hosts());
+            describe.outputFile = "topics.txt";
+            procedure_.closing.push_back(
+                withCommand({.what = OnNewDisk{OnNewDisk::SaveAssignments}, .kind = StepSpec::Fetch}, describe));
+            return;
+        }
+        for (const ClusterHost& host : hosts().all) {
+            if (!host.hasNewDisk) {
+                Action collect =
+                    host.action(StepSpec::Fetch, act::RunCollector{.isInsteadOfProgram = true},
+                                collectorCommand(host.origin, /*manifest=*/nullptr, {.metadataLog = true}));
+                collect.caveats = {caveat::AboutRequest::HasCredentials};
+                addForHost(procedure_.closing, std::move(collect));
+            }
+        }
+    }
+
+    void addFormat(Turn& turn, const ReplacedDisk& disk) const
     {
         if (disk.isFormatted) {
             return;
@@ -254,69 +254,53 @@ private:
         if (hasDynamicQuorum(*cluster_.assignments)) {
             command.add("--no-initial-controllers");
         }
-        steps_.push_back(stepOnClusterHost(host, StepSpec::Own,
-                                           sentence(CORE_TEXT("core", "Format the new disk for this cluster.")),
-                                           std::move(command)));
-        steps_.back().changesLogDir = true;
+        turn.preparations.emplace_back(action(disk, OnNewDisk::Format, std::move(command))).changesLogDir = true;
     }
 
     void startAsFollowers()
     {
         for (const ReplacedDisk& disk : cluster_.disks) {
-            const ClusterHost& host = hostOf(disk);
-            const TextArg broker = arg::text(nodesPhrase({disk.node}));
-            const Text leaders = sentence(
-                CORE_TEXT("core", "Go on only if this shows another broker leading every partition that has a replica "
-                                  "on %1. Otherwise skip the format and the start, and send us its output."),
-                {broker});
-            steps_.push_back(stepOnClusterHost(host, StepSpec::Own, leaders, describeTopicsCommand(hosts())));
+            Turn& turn = procedure_.turns.emplace_back();
+            turn.preparations = {action(disk, OnNewDisk::ConfirmLeaders, describeTopicsCommand(hosts()))};
             if (isVoter(disk.node)) {
-                const Text quorum = sentence(CORE_TEXT(
-                    "core", "Likewise, go on only if this shows another node as the LeaderId of the quorum."));
-                steps_.push_back(
-                    stepOnClusterHost(host, StepSpec::Own, quorum,
-                                      hosts().connected(Command(
-                                          "kafka-metadata-quorum.sh --bootstrap-server HOST:PORT describe --status"))));
+                const Command status("kafka-metadata-quorum.sh --bootstrap-server HOST:PORT describe --status");
+                turn.preparations.push_back(action(disk, OnNewDisk::ConfirmQuorum, hosts().connected(status)));
             }
-
             // A ZooKeeper broker writes its meta.properties itself.
             if (hosts().isKraft) {
-                addFormat(disk);
+                addFormat(turn, disk);
             }
-            const Text start =
-                sentence(CORE_TEXT("core", "If others lead as described above, start %1. It fetches its replicas. Keep "
-                                           "the other brokers running until this command lists no partitions."),
-                         {broker});
-            steps_.push_back(stepOnClusterHost(host, StepSpec::Start, start,
-                                               describeTopicsCommand(hosts()).add("--under-replicated-partitions")));
-            steps_.back().startsBroker = true;
+
+            Action start = hostOf(disk).action(StepSpec::Start, {},
+                                               describeTopicsCommand(hosts()).add("--under-replicated-partitions"));
+            start.caveats = {caveat::AfterNewDisk::FetchesReplicas};
+            start.brokers = {placeOf(disk)};
+            turn.start.emplace(std::move(start), OthersLead{});
         }
-        addProgramSteps(steps_, hosts());
-        addResultSteps(steps_, hosts(), ResultsFor::Closing);
+        procedure_.closing = closingResults(hosts(), procedure_);
     }
 
     void restore()
     {
-        addProgramSteps(steps_, hosts());
         std::set<std::int32_t> unseenPeers;
         for (const ReplacedDisk& disk : cluster_.disks) {
             DiskNeeds needs = needsOf(disk);
-            addFormat(disk);
+            addFormat(procedure_.turns.emplace_back(), disk);
             addRestore(disk, needs.restored);
-            addAdviceOnLost(disk, needs);
+            if (!needs.lost.empty() || disk.unnamedReplicas > 0) {
+                const act::CopyFromBackup copy{disk.unnamedReplicas > 0 ? std::set<std::string>() : needs.lost,
+                                               disk.logDir};
+                procedure_.turns.back().manualFixes = {hostOf(disk).action(StepSpec::Own, copy, {})};
+            }
             unseenPeers.merge(needs.unseenPeers);
         }
 
-        addResultSteps(steps_, hosts(), ResultsFor::Start);
+        askForResults();
         if (!unseenPeers.empty()) {
-            steps_.push_back(
-                {.text =
-                     sentence(CORE_TEXT("core", "Send us such a result from %1 too, which may have further records."),
-                              {arg::text(nodesPhrase({unseenPeers.begin(), unseenPeers.end()}))})});
+            procedure_.closing.push_back(
+                {.what = OnNewDisk{OnNewDisk::AskUnseenPeers, {unseenPeers.begin(), unseenPeers.end()}}});
         }
-        steps_.push_back(
-            {.text = sentence(CORE_TEXT("core", "Start no broker until our answer says that it can be started.")),
-             .kind = StepSpec::Hold});
+        procedure_.closing.push_back({.what = OnNewDisk{OnNewDisk::AwaitPermission}, .kind = StepSpec::Hold});
     }
 
     /// ssh hands its command to a shell as one argument, which Linux limits to 128 KiB. So many partitions take several
@@ -335,12 +319,11 @@ private:
             for (const std::string& dir : round) {
                 repair.add("--partition %1", {word::value(dir)});
             }
-            for (const std::string& copy : addFetches(host, round)) {
+            Turn& turn = procedure_.turns.emplace_back();
+            for (const std::string& copy : addFetches(turn, host, round)) {
                 repair.add("--replica %1", {word::path(copy)});
             }
-            const Text text =
-                sentence(CORE_TEXT("core", "Restore the replicas from those copies, which you can delete afterwards."));
-            steps_.push_back(stepOnClusterHost(host, StepSpec::Repair, text, repair.addOptions(host.options)));
+            turn.repairs = {action(disk, OnNewDisk::Restore, repair.addOptions(host.options), StepSpec::Repair)};
         }
     }
 
@@ -357,7 +340,8 @@ private:
     }
 
     /// Returns the folders of the copies.
-    std::vector<std::string> addFetches(const ClusterHost& target, std::span<const std::string> partitions)
+    std::vector<std::string> addFetches(Turn& turn, const ClusterHost& target,
+                                        std::span<const std::string> partitions) const
     {
         std::vector<std::string> folders;
         for (const ClusterHost& source : hosts().all) {
@@ -368,83 +352,25 @@ private:
                 }
             }
             for (const auto& [logDir, dirs] : byLogDir) {
-                folders.push_back(joinPath(workFolderOnHost(target.origin), "copy-" + std::to_string(++copies_)));
-                steps_.push_back(fetchStep(source, logDir, dirs, target, folders.back()));
+                // A log dir with only the metadata log has no checkpoints.
+                const bool hasCheckpoints = dirs.front() != kClusterMetadataDir;
+                const CopyFromDonor copy{.logDir = logDir,
+                                         .partitions = {dirs.begin(), dirs.end()},
+                                         .companions = rootFilesOfDonor(hasCheckpoints, /*hasStoppedCleanly=*/false)};
+                folders.push_back(folderOfCopy(copy, source, target));
+                turn.fetches.push_back(fetchAction(copy, source, target));
             }
         }
         return folders;
     }
 
-    /// The broker's user rarely has a login, so the administrator connects, and tar runs as that user on both sides.
-    /// mkdir fails on an earlier copy, whose segments must not mix with these.
-    static Step fetchStep(const ClusterHost& source, const std::string& logDir, const std::vector<std::string>& dirs,
-                          const ClusterHost& target, const std::string& folder)
-    {
-        // The checkpoints tell what was deleted or compacted. A log dir with only the metadata log has none.
-        std::vector<std::string> names{kMetaPropertiesFile};
-        if (dirs.front() != kClusterMetadataDir) {
-            names.insert(names.end(), {"cleaner-offset-checkpoint", "log-start-offset-checkpoint", kHighWatermarkFile});
-        }
-        names.insert(names.end(), dirs.begin(), dirs.end());
-
-        const Command pack =
-            atOrigin(source.origin, Command("tar -cf - -C %1 %2", {word::path(logDir), word::paths(names)}));
-        const Command unpack = atOrigin(target.origin, Command("mkdir %1 && tar -xf - -C %1", {word::path(folder)}));
-        const TextArg partitions = arg::text(partitionDirsPhrase({dirs.begin(), dirs.end()}));
-        if (target.origin.inContainer) {
-            const Text text = sentence(
-                CORE_TEXT("core", "Fetch %1 from %2. Run the first tar in a container with its volumes, and pass the "
-                                  "output on, as with kubectl exec -i. The folder needs room for them."),
-                {partitions, arg::path(source.label)});
-            Step step = stepOnClusterHost(target, StepSpec::Fetch, text, unpack);
-            step.command = render(pack) + " | (" + step.command + ')';
-            return step;
-        }
-
-        const bool hasName = !source.origin.host.empty() && !source.origin.host.starts_with('-');
-        Command both("ssh %1 %2 | %3", {word::value(hasName ? source.origin.host : "HOST"), word::value(render(pack)),
-                                        word::quoted(render(unpack))});
-        both.user = Command::User::Anyone;
-
-        const Text text = sentence(
-            CORE_TEXT("core", "Fetch %1 from %2. The folder needs room for them, and must be deleted before a second "
-                              "try. Without ssh and passwordless sudo there, copy the same files in another way."),
-            {partitions, arg::path(source.label)});
-        return stepOnClusterHost(target, StepSpec::Fetch, text, std::move(both));
-    }
-
-    void addAdviceOnLost(const ReplacedDisk& disk, const DiskNeeds& needs)
-    {
-        if (needs.lost.empty() && disk.unnamedReplicas <= 0) {
-            return;
-        }
-        const Text names = disk.unnamedReplicas > 0
-                               ? sentence(CORE_TEXT("core", "the partitions whose only replica was on this disk"))
-                               : partitionDirsPhrase(needs.lost);
-        const Text text = sentence(CORE_TEXT("core", "None of these hosts has %1. If you have the old disk or a "
-                                                     "backup, copy those directories into %2 now."),
-                                   {arg::text(names), arg::path(disk.logDir)});
-        steps_.push_back(stepOnClusterHost(hostOf(disk), StepSpec::Own, text));
-    }
-
     ClusterWithNewDisks cluster_;
-    std::vector<Step> steps_;
-    int copies_ = 0;
+    Procedure procedure_{.isForOrigin = true};
 };
 
 } // namespace
 
-Text asStartForAssignments(const Text& start)
-{
-    return sentence(
-        CORE_TEXT(
-            "core",
-            "Only a running broker can tell the replica assignment. If one of the others has lost records too, its "
-            "election can truncate the rest, so this is your decision, best after a copy of their log directories: %1"),
-        {arg::text(start)});
-}
-
-std::optional<std::vector<Step>> stepsForReplacedDisks(ClusterWithNewDisks cluster, std::span<const Finding> findings)
+std::optional<Procedure> procedureForNewDisks(ClusterWithNewDisks cluster, std::span<const Finding> findings)
 {
     const auto cannotWait = [](const Finding& finding) {
         return isProblem(finding) && !kEmptyLogDir.contains(finding.id) &&

@@ -1,9 +1,10 @@
 #pragma once
 // The procedure on the hosts of a cluster in which a disk was replaced or emptied. It needs no records, so it serves
-// the collector's archives (replaced_disks_of_case.h) and merged results (core/merge/steps_on_origins.h) alike.
+// the collector's archives (replaced_disks_of_case.h) and merged results (core/merge/merged_procedure.h) alike.
 
 #include "core/payload/cluster_state.h"
 #include "core/steps/cluster_hosts.h"
+#include "core/steps/procedure/procedure.h"
 
 namespace core {
 
@@ -22,10 +23,7 @@ struct ClusterWithNewDisks {
     const ClusterState* assignments = nullptr; // the partitions and the voters; null if they are unknown
 };
 
-/// Words the start of the brokers that still have their data, in a stopped cluster whose assignments are unknown.
-Text asStartForAssignments(const Text& start);
-
 /// Returns nothing if these steps cannot help, or if one of the findings must be dealt with first.
-std::optional<std::vector<Step>> stepsForReplacedDisks(ClusterWithNewDisks cluster, std::span<const Finding> findings);
+std::optional<Procedure> procedureForNewDisks(ClusterWithNewDisks cluster, std::span<const Finding> findings);
 
 } // namespace core

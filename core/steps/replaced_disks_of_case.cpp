@@ -106,7 +106,7 @@ bool addHostsWithoutFiles(ClusterWithNewDisks& cluster, const CaseFacts& ofCase)
 
 } // namespace
 
-std::optional<std::vector<Step>> procedureForReplacedDisks(const CaseFacts& ofCase)
+std::optional<Procedure> procedureForReplacedDisks(const CaseFacts& ofCase)
 {
     const Case& subject = ofCase.subject();
     const Broker& first = subject.brokers().front();
@@ -146,7 +146,7 @@ std::optional<std::vector<Step>> procedureForReplacedDisks(const CaseFacts& ofCa
     if (!addHostsWithoutFiles(cluster, ofCase)) {
         return std::nullopt;
     }
-    return stepsForReplacedDisks(std::move(cluster), ofCase.assessment().findings);
+    return procedureForNewDisks(std::move(cluster), ofCase.assessment().findings);
 }
 
 } // namespace core

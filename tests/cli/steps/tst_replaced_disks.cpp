@@ -123,7 +123,9 @@ private Q_SLOTS:
         QVERIFY(!dumpHas(steps, "LOG_DIR") && !dumpHas(steps, "KAFKA_USER") && !hasStartStep(steps));
         QVERIFY(dumpHas(steps, "> /srv/kafka/data/meta.properties"));
         QVERIFY(dumpHas(steps, "ssh kafka-3 'sudo -u kafkasvc tar "));
-        QVERIFY(dumpHas(steps, "> kafka-2.jsonl"));
+        QVERIFY(dumpHas(steps, ".start.jsonl"));
+        QVERIFY(
+            dumpHas(TicketCluster::check("case/a2.tgz case/topics.txt").steps(), "> /srv/kafka/data/meta.properties"));
     }
 
     void emptyFollowerOnlyStarts()
@@ -195,7 +197,8 @@ private Q_SLOTS:
         ClusterInPlace::checkHosts("case/topics.txt");
         const Json second = ClusterInPlace::merged();
         QVERIFY(dumpHas(statesByNode(second), "2:unsafe"));
-        QVERIFY2(dumpHas(second.at("steps").at(0), "accept their loss") && hasStartStep(second.at("steps")),
+        QVERIFY2(dumpHas(second.at("steps"), "If you decide to give up the lost partitions") &&
+                     hasStartStep(second.at("steps")),
                  second.dump().c_str());
     }
 
@@ -207,7 +210,8 @@ private Q_SLOTS:
         ClusterInPlace::checkHosts("--depth glance");
         const Json merged = ClusterInPlace::merged();
         QVERIFY(!dumpHas(statesByNode(merged), ":safe"));
-        QVERIFY(dumpHas(merged.at("steps"), "Start brokers 1 and 3.") && dumpHas(merged.at("steps"), "--describe | "));
+        QVERIFY(dumpHas(merged.at("steps"), "Start brokers 1 and 3 to learn") &&
+                dumpHas(merged.at("steps"), "--describe | "));
     }
 
     void mergedStepsRestoreVoter()
@@ -281,7 +285,7 @@ private Q_SLOTS:
         ClusterInPlace::takeDrill("healthy");
         ClusterInPlace::checkHosts("--depth glance");
         QCOMPARE(statesByNode(ClusterInPlace::merged(), "peers"), "1:safe 2:safe 3:safe");
-        QVERIFY(dumpHas(ClusterInPlace::merged().at("steps"), "seglens preview"));
+        QCOMPARE(statesByNode(ClusterInPlace::merged()), "1:safe 2:safe 3:safe"); // each result settles its own startup
 
         ClusterInPlace::checkHosts();
         QVERIFY(dumpHas(StepBench::run("report --from kafka-1.jsonl kafka-2.jsonl kafka-3.jsonl").out,
