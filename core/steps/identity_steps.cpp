@@ -5,6 +5,7 @@
 #include "core/steps/identity_steps.h"
 
 #include <algorithm>
+#include <array>
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
@@ -16,6 +17,7 @@
 #include "core/health/assess/assess.h"
 #include "core/health/catalogue/origin_findings.h"
 #include "core/io/overlay.h"
+#include "core/steps/procedure/wording.h"
 
 namespace core {
 
@@ -116,39 +118,44 @@ bool startsWithMetaProperties(const CaseFacts& ofCase, std::size_t logDir, const
            std::ranges::none_of(after.findings, isFaultOfFile);
 }
 
-Step writeMetaPropertiesStep(const CaseFacts& ofCase, const Finding& fix)
+Action writeMetaPropertiesStep(const CaseFacts& ofCase, const Finding& fix)
 {
     const std::vector<std::string> lines = linesOfLostMetaProperties(ofCase.subject(), fix);
-    Text text = sentence(CORE_TEXT("core", "Write meta.properties again. First confirm that the node's own volume is "
-                                           "mounted. Never reformat a log directory that contains data."));
+    const Text text =
+        sentence(CORE_TEXT("core", "Write meta.properties again. First confirm that the node's own volume is "
+                                   "mounted. Never reformat a log directory that contains data."));
     const bool lacksDirectoryId = lines.front() == "version=1" && !lines.back().starts_with("directory.id=") &&
                                   rulesOf(ofCase.subject().brokerOf(fix.logDir).settings.release).directoryIds;
+    std::vector<Meaning> caveats;
     if (lacksDirectoryId) {
-        text = sentence(CORE_TEXT("core", "%1 The old directory.id is unknown, so the partitions may have no leader "
-                                          "until the broker's second startup."),
-                        {arg::text(text)});
+        caveats = {caveat::Quoted{sentence(CORE_TEXT("core", "The old directory.id is unknown, so the partitions may "
+                                                             "have no leader until the broker's second startup."))}};
     }
 
     // A file that is there after all, as when the right volume has been mounted meanwhile, is kept.
     const CommandWords file = word::path(joinPath(ofCase.commands().pathOfLogDir(fix.logDir), kMetaPropertiesFile));
     const bool starts = ofCase.commands().isForOrigin() && startsWithMetaProperties(ofCase, fix.logDir, lines);
-    return withCommand({.text = text, .rehearsed = starts, .changesLogDir = !starts, .endsOutage = starts},
-                       Command(R"(grep -qs ^version= %1 || printf '%s\n' %2 > %1)", {file, word::values(lines)}));
+    return withCommand(
+        {.advice = text, .caveats = caveats, .rehearsed = starts, .changesLogDir = !starts, .endsOutage = starts},
+        Command(R"(grep -qs ^version= %1 || printf '%s\n' %2 > %1)", {file, word::values(lines)}));
 }
 
 } // namespace
 
+bool isMetaPropertiesLost(const Case& subject, const Finding& finding)
+{
+    // What is left of a file may contradict the logs, and is not overwritten.
+    const auto isLeft = [&](const char* key) {
+        return !storedMetaProperty(*subject.logDirs()[finding.logDir].directory, key).empty();
+    };
+    return kLostMetaProperties.contains(finding.id) && isProblem(finding) &&
+           std::ranges::none_of(std::array{"version", "cluster.id", "directory.id", "node.id", "broker.id"}, isLeft);
+}
+
 std::vector<std::string> linesOfLostMetaProperties(const Case& subject, const Finding& finding)
 {
-    if (!kLostMetaProperties.contains(finding.id) || !isProblem(finding)) {
+    if (!isMetaPropertiesLost(subject, finding)) {
         return {};
-    }
-    // What is left of a file may contradict the logs, and is not overwritten.
-    const Directory& logDir = *subject.logDirs()[finding.logDir].directory;
-    for (const char* const key : {"version", "cluster.id", "directory.id", "node.id", "broker.id"}) {
-        if (!storedMetaProperty(logDir, key).empty()) {
-            return {};
-        }
     }
 
     const Broker& broker = subject.brokerOf(finding.logDir);
@@ -173,13 +180,35 @@ std::vector<std::string> linesOfLostMetaProperties(const Case& subject, const Fi
     return lines;
 }
 
-std::vector<Step> give::writeMetaProperties(const IncidentFacts& incident)
+Actions give::writeMetaProperties(const IncidentFacts& incident)
 {
-    std::vector<Step> steps;
+    Actions steps;
     for (const Incident* const occurrence : incident.occurrences()) {
         steps.push_back(writeMetaPropertiesStep(incident.ofCase(), incident.ofCase().finding(occurrence->fix)));
     }
     return steps;
+}
+
+Actions give::makeIdentityReadable(const IncidentFacts& /*incident*/)
+{
+    return {Action{.advice = sentence(CORE_TEXT("core", "Make meta.properties readable for the broker's user, and run "
+                                                        "Seglens as that user. The file may be intact.")),
+                   .changesLogDir = true}};
+}
+
+Actions give::findIdentity(const IncidentFacts& /*incident*/)
+{
+    const Text find = sentence(CORE_TEXT(
+        "core", "Find the cluster.id in another meta.properties of this cluster, or in an old server log. A "
+                "cluster with only this log directory can take a new one from kafka-storage.sh random-uuid."));
+    const Text write = sentence(
+        CORE_TEXT("core", "Write version=1, the node.id of this node's settings and that cluster.id into "
+                          "meta.properties, each on its own line. Never reformat a log directory that contains data."));
+    const Text restart = sentence(CORE_TEXT("core", "The partitions may have no leader until the second startup."));
+    const Text mounted = sentence(
+        CORE_TEXT("core", "First confirm that the node's own volume is mounted, and that no backup has the file."));
+    return {Action{.advice = find, .caveats = {caveat::Quoted{mounted}}},
+            Action{.advice = write, .caveats = {caveat::Quoted{restart}}, .changesLogDir = true}};
 }
 
 Command commandToFormatNewNode(const Case& subject, const Finding& finding)
@@ -214,17 +243,17 @@ Command commandToFormatNewNode(const Case& subject, const Finding& finding)
     return command;
 }
 
-void adjust::appendFormatOfNewNode(const IncidentFacts& incident, std::vector<Step>& steps)
+void adjust::appendFormatOfNewNode(const IncidentFacts& incident, Actions& steps)
 {
     const Command command = commandToFormatNewNode(incident.ofCase().subject(), incident.fix());
     const char* const text =
         !command.has("CLUSTER_ID")
             ? CORE_TEXT("core", "Only if this is a new cluster that has never held data, format the node as its user. "
                                 "It can then start. SERVER_PROPERTIES is its server.properties.")
-            : CORE_TEXT("core", "Only if this is a new node that has never held data, format it as its user. It can "
-                                "then start. CLUSTER_ID is the cluster.id in the meta.properties of the other nodes, "
-                                "and SERVER_PROPERTIES is this node's server.properties.");
-    steps.push_back(withCommand({.text = sentence(text)}, command));
+            : CORE_TEXT("core", "Only if this is a new node that has never held data, format it as its user. It "
+                                "can then start. CLUSTER_ID is in the other nodes' meta.properties, and "
+                                "SERVER_PROPERTIES is its own server.properties.");
+    steps.push_back(withCommand({.advice = sentence(text)}, command));
 }
 
 } // namespace core

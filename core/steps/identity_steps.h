@@ -5,6 +5,9 @@
 
 namespace core {
 
+/// Whether the finding is about a meta.properties of which no value is left.
+bool isMetaPropertiesLost(const Case& subject, const Finding& finding);
+
 /// Returns the lines of the lost or blank meta.properties that the finding is about. Empty for any other finding, and
 /// if the case does not show both the node ID and the cluster ID.
 std::vector<std::string> linesOfLostMetaProperties(const Case& subject, const Finding& finding);
@@ -15,12 +18,15 @@ Command commandToFormatNewNode(const Case& subject, const Finding& finding);
 
 namespace give {
 /// Write those lines, for each occurrence of the incident.
-std::vector<Step> writeMetaProperties(const IncidentFacts& incident);
+Actions writeMetaProperties(const IncidentFacts& incident);
+/// Says where to find the values that the case does not show.
+Actions findIdentity(const IncidentFacts& incident);
+Actions makeIdentityReadable(const IncidentFacts& incident);
 } // namespace give
 
 namespace adjust {
 /// Only for an incident with such a command. Adds it to the advice.
-void appendFormatOfNewNode(const IncidentFacts& incident, std::vector<Step>& steps);
+void appendFormatOfNewNode(const IncidentFacts& incident, Actions& steps);
 } // namespace adjust
 
 } // namespace core

@@ -12,6 +12,7 @@
 #include "core/health/model/move_out.h"
 #include "core/io/overlay.h"
 #include "core/repair/planner/case_repair.h"
+#include "core/steps/procedure/wording.h"
 #include "core/steps/repair_bounds.h"
 
 namespace core {
@@ -132,14 +133,14 @@ Command commandToMoveLeftoverOut(const CaseFacts& ofCase, const Finding& fix, co
 
 } // namespace
 
-Step stepForLeftoverFile(const CaseFacts& ofCase, const Finding& fix, const UncomparedFile& file)
+Action stepForLeftoverFile(const CaseFacts& ofCase, const Finding& fix, const UncomparedFile& file)
 {
     const TextArgs names{arg::path(lastName(fix.partition())), arg::path(lastName(file.path))};
     const Text restore = sentence(CORE_TEXT("core", "%2 is not part of a log, but has records that %1 lacks. Restore "
                                                     "them from it before a startup deletes it."),
                                   names);
-    Step fromFile =
-        withCommand({.text = restore, .kind = StepSpec::Fetch}, ofCase.commands().restoreFromCopy(fix, file.path));
+    Action fromFile =
+        withCommand({.advice = restore, .kind = StepSpec::Fetch}, ofCase.commands().restoreFromCopy(fix, file.path));
 
     const bool canBeTried = ofCase.subject().logDirs()[fix.logDir].directory->diskPath().has_value();
     if (canBeTried && !isLeftoverOfNoUse(ofCase, fix, file)) {
@@ -151,12 +152,11 @@ Step stepForLeftoverFile(const CaseFacts& ofCase, const Finding& fix, const Unco
             sentence(CORE_TEXT("core", "The records that %1 lacks are in segments that other brokers were about to "
                                        "delete. Give those their names back. The next check then has the repair."),
                      names);
-        return withCommand({.text = text, .rehearsed = true, .changesLogDir = true}, std::move(rename));
+        return withCommand({.advice = text, .rehearsed = true, .changesLogDir = true}, std::move(rename));
     }
     if (!canBeTried) {
-        fromFile.text =
-            sentence(CORE_TEXT("core", "%1 If that is refused, move the file out of the log directory, and keep it."),
-                     {arg::text(restore)});
+        fromFile.caveats = {caveat::Quoted{
+            sentence(CORE_TEXT("core", "If that is refused, move the file out of the log directory, and keep it."))}};
         return fromFile;
     }
 
@@ -164,7 +164,7 @@ Step stepForLeftoverFile(const CaseFacts& ofCase, const Finding& fix, const Unco
         sentence(CORE_TEXT("core", "%2 has records that %1 lacks, but they cannot be restored from it. Move it out of "
                                    "the log directory and keep it, because it may be their last copy."),
                  names);
-    return withCommand({.text = text, .changesLogDir = true}, commandToMoveLeftoverOut(ofCase, fix, file));
+    return withCommand({.advice = text, .changesLogDir = true}, commandToMoveLeftoverOut(ofCase, fix, file));
 }
 
 } // namespace core

@@ -6,6 +6,6 @@
 namespace core {
 
 /// `fix` is the finding about the missing records.
-Step stepForLeftoverFile(const CaseFacts& ofCase, const Finding& fix, const UncomparedFile& file);
+Action stepForLeftoverFile(const CaseFacts& ofCase, const Finding& fix, const UncomparedFile& file);
 
 } // namespace core

@@ -23,6 +23,7 @@
 #include "core/health/replicas/surveyed_partition.h"
 #include "core/inventory/file_system.h"
 #include "core/io/path.h"
+#include "core/steps/procedure/wording.h"
 #include "core/steps/room_plan.h"
 #include "core/steps/spare_disk.h"
 #include "core/steps/step_parts.h"
@@ -31,17 +32,17 @@ namespace core {
 
 namespace {
 
-void appendRoomSteps(std::vector<Step>& steps, std::vector<Step> more)
+void appendRoomSteps(Actions& steps, Actions more)
 {
     std::ranges::move(more, std::back_inserter(steps));
 }
 
-Step listLargestFilesStep(const std::string& logDirPath)
+Action listLargestFilesStep(const std::string& logDirPath)
 {
     const Text text =
         sentence(CORE_TEXT("core", "If you cannot enlarge the volume, delete old server logs or other files that are "
                                    "not Kafka data. Do not delete segments. This command lists the largest files."));
-    return withCommand({.text = text},
+    return withCommand({.advice = text},
                        Command("sudo du -xak \"$(df -P %1 | sed -n \"2s/.*% *//p\")\" | sort -rn | head -n 20",
                                {word::path(logDirPath)}));
 }
@@ -70,15 +71,15 @@ public:
         return broker_.wasRunning() && loggedFullDisk(case_, broker_) == nullptr && !lacksRoomToRestore(finding_);
     }
 
-    std::vector<Step> steps() const
+    Actions steps() const
     {
         if (lacksRoomToStart(finding_) && !isInService() && !isCollected()) {
-            if (std::optional<Step> move = moveToSpareDisk(ofCase_, finding_.logDir)) {
+            if (std::optional<Action> move = moveToSpareDisk(ofCase_, finding_.logDir)) {
                 return {std::move(*move)};
             }
         }
 
-        std::vector<Step> all{enlargeStep()};
+        Actions all{enlargeStep()};
         if (lacksRoomOnlyToFetch(finding_)) {
             appendRoomSteps(all, reassignAndStart());
         } else if (isCollected()) {
@@ -92,17 +93,17 @@ public:
     }
 
 private:
-    Step enlargeStep() const
+    Action enlargeStep() const
     {
-        return {.text = sentence(CORE_TEXT("core", "Enlarge the volume of %1. It needs at least %2 more, plus room "
-                                                   "for new records."),
-                                 {arg::path(path_), arg::fileSize(missingBytesOf(finding_))})};
+        return {.advice = sentence(CORE_TEXT("core", "Enlarge the volume of %1. It needs at least %2 more, plus room "
+                                                     "for new records."),
+                                   {arg::path(path_), arg::fileSize(missingBytesOf(finding_))})};
     }
 
-    std::vector<Step> stepsOfPlan(const RoomPlan& plan) const
+    Actions stepsOfPlan(const RoomPlan& plan) const
     {
-        std::vector<Step> all;
-        if (std::optional<Step> unneeded = deleteUnneededStep(plan)) {
+        Actions all;
+        if (std::optional<Action> unneeded = deleteUnneededStep(plan)) {
             all.push_back(std::move(*unneeded));
         }
         switch (plan.rest) {
@@ -124,7 +125,7 @@ private:
         return all;
     }
 
-    std::optional<Step> deleteUnneededStep(const RoomPlan& plan) const
+    std::optional<Action> deleteUnneededStep(const RoomPlan& plan) const
     {
         std::vector<Text> parts;
         Command commands;
@@ -148,10 +149,11 @@ private:
         if (commands.empty()) {
             return std::nullopt;
         }
-        const Text text = sentence(CORE_TEXT("core", "If you cannot enlarge the volume, delete %1. The broker does not "
-                                                     "need them. Copy what you want to keep to another disk first."),
-                                   {arg::text(listPhrase(parts))});
-        return withCommand({.text = text}, commands);
+        const Text text =
+            sentence(CORE_TEXT("core", "If you cannot enlarge the volume, delete %1."), {arg::text(listPhrase(parts))});
+        const Text keep = sentence(
+            CORE_TEXT("core", "The broker does not need them. Copy what you want to keep to another disk first."));
+        return withCommand({.advice = text, .caveats = {caveat::Quoted{keep}}}, commands);
     }
 
     static Text namesOfDirs(const std::vector<std::string>& dirs)
@@ -178,14 +180,15 @@ private:
     }
 
     /// A start would fetch the replicas again and fill the disk. The next check has the command that prevents it.
-    Step removeReplicasStep(const RemovableFiles& replicas) const
+    Action removeReplicasStep(const RemovableFiles& replicas) const
     {
         const Text text =
-            sentence(CORE_TEXT("core", "If you cannot enlarge the volume, remove this broker's whole copy "
-                                       "of %1 (%2). It cannot become leader, and the in-sync replicas have "
-                                       "all its records. Do not start the broker before the next check."),
+            sentence(CORE_TEXT("core", "If you cannot enlarge the volume, remove this broker's whole copy of %1 "
+                                       "(%2). Do not start the broker before the next check."),
                      {arg::text(namesOfDirs(replicas.words)), arg::fileSize(replicas.bytes)});
-        Step step{.text = text, .kind = StepSpec::Hold};
+        const Text reason =
+            sentence(CORE_TEXT("core", "It cannot become leader, and the in-sync replicas have all its records."));
+        Action step{.advice = text, .caveats = {caveat::Quoted{reason}}, .kind = StepSpec::Hold};
         for (const std::string& dir : replicas.words) {
             step.removes.push_back({.logDir = finding_.logDir, .dir = dir});
         }
@@ -193,7 +196,7 @@ private:
     }
 
     /// The partitions stay in their log dir, so they keep their checkpoints and the clean shutdown file applies.
-    Step moveReplicasStep(const RemovableFiles& replicas) const
+    Action moveReplicasStep(const RemovableFiles& replicas) const
     {
         // With "/." mv fails if the folder does not exist. Otherwise it would rename the partition to that name.
         const Command move(
@@ -201,18 +204,20 @@ private:
             {wordsOfDirs(path_, replicas.words), wordsOfDirs("OTHER_DISK", replicas.words), word::path(path_ + '/')});
         const Text text = sentence(
             CORE_TEXT("core",
-                      "If you cannot enlarge the volume, move %1 (%2) to another disk and leave a symlink. "
-                      "OTHER_DISK is the absolute path of a folder there, outside log.dirs. Do not delete segments."),
+                      "If you cannot enlarge the volume, move %1 (%2) to another disk and leave a symlink. Do not "
+                      "delete segments."),
             {arg::text(namesOfDirs(replicas.words)), arg::fileSize(replicas.bytes)});
-        return withCommand({.text = text}, move);
+        const Text place =
+            sentence(CORE_TEXT("core", "OTHER_DISK is the absolute path of a folder there, outside log.dirs."));
+        return withCommand({.advice = text, .caveats = {caveat::Quoted{place}}}, move);
     }
 
-    static Step lowerRetentionStep(const RoomPlan& plan)
+    static Action lowerRetentionStep(const RoomPlan& plan)
     {
         const Text text = sentence(CORE_TEXT("core", "If you cannot enlarge the volume, limit each partition of %1 to "
                                                      "%2, and wait until the broker has deleted the older segments."),
                                    {arg::path(plan.topic), arg::fileSize(plan.retentionBytes)});
-        return withCommand({.text = text,
+        return withCommand({.advice = text,
                             .loses = sentence(CORE_TEXT("core", "The oldest records of %1, on all replicas."),
                                               {arg::path(plan.topic)})},
                            alterTopicCommand(plan.topic, fmt::format("retention.bytes={}", plan.retentionBytes)));
@@ -235,7 +240,7 @@ private:
                            fmt::join(nodes, ","));
     }
 
-    std::vector<Step> reassignAndStart() const
+    Actions reassignAndStart() const
     {
         std::vector<GrowingReplica> growing = growingReplicasOf(finding_.logDir, ofCase_.assessment().replicas);
         std::ranges::stable_sort(growing, std::greater<>(), &GrowingReplica::bytes);
@@ -256,13 +261,15 @@ private:
 
         const TextArg node = arg::number(*broker_.nodeId);
         const std::string json = fmt::format("{{\"version\":1,\"partitions\":[{}]}}", fmt::join(entries, ","));
-        Step reassign{
-            .text = sentence(
+        const Text later = sentence(CORE_TEXT("core", "Add the replica again on a broker with free space."));
+        Action reassign{
+            .advice = sentence(
                 CORE_TEXT(
                     "core",
-                    "If you cannot enlarge the volume, first reassign %1 away from broker %2. The other brokers must "
-                    "be running; start them if they are not. Add the replica again on a broker with free space."),
+                    "If you cannot enlarge the volume, first reassign %1 away from broker %2. For that, start the "
+                    "other brokers that are stopped."),
                 {arg::text(namesOfDirs(dirs)), node}),
+            .caveats = {caveat::Quoted{later}},
             .kind = StepSpec::Start};
         setCommand(reassign, Command("echo %1 > reassign.json && kafka-reassign-partitions.sh --bootstrap-server "
                                      "HOST:PORT --reassignment-json-file reassign.json --execute",
@@ -270,9 +277,9 @@ private:
         if (broker_.wasRunning()) {
             return {reassign};
         }
-        return {reassign, Step{.text = sentence(CORE_TEXT("core", "Start broker %1."), {node}),
-                               .needsCluster = true,
-                               .startsBroker = true}};
+        return {reassign, Action{.advice = sentence(CORE_TEXT("core", "Start broker %1."), {node}),
+                                 .needsCluster = true,
+                                 .startsBroker = true}};
     }
 
     const CaseFacts& ofCase_;
@@ -282,10 +289,10 @@ private:
     std::string path_; // of the log dir on the broker's host, not quoted
 };
 
-std::vector<Step> stepsForMeasuredDisks(const IncidentFacts& incident)
+Actions stepsForMeasuredDisks(const IncidentFacts& incident)
 {
     const CaseFacts& ofCase = incident.ofCase();
-    std::vector<Step> work;
+    Actions work;
     std::set<std::size_t> stopped;
     std::set<std::pair<const CollectorManifest*, std::string>> disks;
     bool isAnyHere = false;
@@ -311,10 +318,11 @@ std::vector<Step> stepsForMeasuredDisks(const IncidentFacts& incident)
 
     // What would be deleted from a copy is the evidence, and the broker would gain nothing.
     if (mayAllBeCopies) {
-        work.insert(work.begin(),
-                    Step{.text = sentence(CORE_TEXT(
-                             "core", "If these files are a copy, the full disk is on this machine. In that case, "
-                                     "delete nothing. Move the copy to a disk with free space and check it there."))});
+        work.insert(
+            work.begin(),
+            Action{.advice = sentence(CORE_TEXT(
+                       "core", "If these files are a copy, the full disk is on this machine. In that case, "
+                               "delete nothing. Move the copy to a disk with free space and check it there."))});
     }
 
     if (lacksRoomOnlyToFetch(incident.cause())) {
@@ -324,13 +332,13 @@ std::vector<Step> stepsForMeasuredDisks(const IncidentFacts& incident)
         // Whether the startup fits on the disk is only known from a preview on the host.
         work.front().changesLogDir = true;
     } else if (!isAnyHere) {
-        work.push_back({.text = sentence(CORE_TEXT("core", "Check again on the broker's host, or run seglens-collect "
-                                                           "again. These files only show the disk as it was."))});
+        work.push_back({.advice = sentence(CORE_TEXT("core", "Check again on the broker's host, or run seglens-collect "
+                                                             "again. These files only show the disk as it was."))});
         return work;
     }
 
     // The mark of the repairs puts the work before them.
-    std::vector<Step> steps;
+    Actions steps;
     if (!stopped.empty()) {
         steps.push_back({.kind = StepSpec::Stop, .brokers = {stopped.begin(), stopped.end()}});
     }
@@ -357,7 +365,7 @@ Text whereDiskWasFull(const IncidentFacts& incident)
     return nodesPhrase(std::vector<std::int32_t>(nodes.begin(), nodes.end()));
 }
 
-std::optional<Step> moveOffLoggedDisk(const IncidentFacts& incident)
+std::optional<Action> moveOffLoggedDisk(const IncidentFacts& incident)
 {
     const Case& subject = incident.ofCase().subject();
     const std::size_t logDir = incident.cause().logDir;
@@ -366,7 +374,7 @@ std::optional<Step> moveOffLoggedDisk(const IncidentFacts& incident)
     return isOneKnownDisk ? moveToSpareDisk(incident.ofCase(), logDir) : std::nullopt;
 }
 
-std::vector<Step> stepsForLoggedFullDisk(const IncidentFacts& incident)
+Actions stepsForLoggedFullDisk(const IncidentFacts& incident)
 {
     const CaseFacts& ofCase = incident.ofCase();
     const auto isDiskKnown = [&ofCase](const Incident* occurrence) {
@@ -374,21 +382,21 @@ std::vector<Step> stepsForLoggedFullDisk(const IncidentFacts& incident)
     };
 
     // A known disk that is still full has a finding of its own, so here it has room.
-    std::vector<Step> work;
+    Actions work;
     if (std::ranges::all_of(incident.occurrences(), isDiskKnown)) {
         const std::string path = ofCase.subject().logDirs()[incident.cause().logDir].collectedPath;
         const bool namesFilesAtHand = path.empty() || ofCase.commands().isForOrigin();
         const std::string logDir = namesFilesAtHand ? ofCase.commands().pathOfLogDir(incident.cause().logDir) : path;
-        work.push_back({.text = sentence(CORE_TEXT(
+        work.push_back({.advice = sentence(CORE_TEXT(
                             "core", "The disk has free space again. If nobody has freed space since the failure, the "
                                     "broker ran out of inodes or quota. This command shows the free inodes."))});
         setCommand(work.back(), Command("df -i %1", {word::path(logDir)}));
-    } else if (std::optional<Step> move = moveOffLoggedDisk(incident)) {
+    } else if (std::optional<Action> move = moveOffLoggedDisk(incident)) {
         return {give::stop(incident).front(), std::move(*move), give::repair(incident).front(),
                 give::startAfterChange(incident).front()};
     } else {
         work.push_back(
-            {.text =
+            {.advice =
                  sentence(CORE_TEXT("core", "Enlarge the volume on %1, unless space has been freed since the error was "
                                             "logged. On a full disk, log recovery in Kafka 4.x can empty a segment."),
                           {arg::text(whereDiskWasFull(incident))})});
@@ -400,7 +408,7 @@ std::vector<Step> stepsForLoggedFullDisk(const IncidentFacts& incident)
 
     // The closing check of the repairs starts the broker, and a check with its new log would repeat that command.
     if (incident.isLoggedBesideRepairs() || !incident.repairs().empty()) {
-        std::vector<Step> steps = give::stop(incident);
+        Actions steps = give::stop(incident);
         appendRoomSteps(steps, std::move(work));
         appendRoomSteps(steps, give::repair(incident));
         appendRoomSteps(steps, give::check(incident));
@@ -416,7 +424,7 @@ std::vector<Step> stepsForLoggedFullDisk(const IncidentFacts& incident)
 
 } // namespace
 
-std::vector<Step> give::makeRoom(const IncidentFacts& incident)
+Actions give::makeRoom(const IncidentFacts& incident)
 {
     return incident.cause().has(Trait::Logged) ? stepsForLoggedFullDisk(incident) : stepsForMeasuredDisks(incident);
 }

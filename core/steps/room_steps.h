@@ -6,6 +6,6 @@
 namespace core::give {
 
 /// Enlarge the volume, or else remove what can go. Only for an incident for which isFullDisk() holds.
-std::vector<Step> makeRoom(const IncidentFacts& incident);
+Actions makeRoom(const IncidentFacts& incident);
 
 } // namespace core::give

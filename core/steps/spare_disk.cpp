@@ -3,12 +3,12 @@
 #include <algorithm>
 
 #include "core/base/kafka_names.h"
-#include "core/base/paragraph.h"
 #include "core/health/copies/files_read.h"
 #include "core/health/replicas/replica_phrases.h"
 #include "core/health/replicas/unique_records.h"
 #include "core/inventory/file_system.h"
 #include "core/start/start_loss.h"
+#include "core/steps/procedure/wording.h"
 
 namespace core {
 
@@ -96,7 +96,7 @@ Command moveBetweenDisks(const CaseFacts& ofCase, std::size_t full, std::size_t 
 
 } // namespace
 
-std::optional<Step> moveToSpareDisk(const CaseFacts& ofCase, std::size_t fullLogDir)
+std::optional<Action> moveToSpareDisk(const CaseFacts& ofCase, std::size_t fullLogDir)
 {
     constexpr std::size_t kMostPartitions = 10;
     const Case& subject = ofCase.subject();
@@ -124,15 +124,16 @@ std::optional<Step> moveToSpareDisk(const CaseFacts& ofCase, std::size_t fullLog
         return std::nullopt;
     }
 
-    Text text = sentence(
+    const Text text = sentence(
         CORE_TEXT("core", "Kafka does not balance its disks. Move %1 (%2) with the checkpoint lines to the emptier log "
                           "directory %3."),
         {arg::text(partitionDirsPhrase(dirs)), arg::fileSize(moved), arg::path(subject.logDirs()[spare].use.path)});
+    Action move{.advice = text, .changesLogDir = true};
     if (!fileSystemOf(subject, spare)) {
-        text = followedBy(text,
-                          sentence(CORE_TEXT("core", "If df shows no room there, enlarge the full volume instead.")));
+        move.caveats = {
+            caveat::Quoted{sentence(CORE_TEXT("core", "If df shows no room there, enlarge the full volume instead."))}};
     }
-    return withCommand({.text = text, .changesLogDir = true}, moveBetweenDisks(ofCase, fullLogDir, spare, dirs));
+    return withCommand(move, moveBetweenDisks(ofCase, fullLogDir, spare, dirs));
 }
 
 } // namespace core

@@ -7,6 +7,6 @@ namespace core {
 
 /// Returns the step that moves partitions from the full log dir to a much emptier one of the same broker, which must be
 /// stopped. Nothing if there is no such log dir, or no partition fits.
-std::optional<Step> moveToSpareDisk(const CaseFacts& ofCase, std::size_t fullLogDir);
+std::optional<Action> moveToSpareDisk(const CaseFacts& ofCase, std::size_t fullLogDir);
 
 } // namespace core

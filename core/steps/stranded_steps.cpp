@@ -2,13 +2,13 @@
 
 #include <algorithm>
 
-#include "core/base/paragraph.h"
 #include "core/case/log_dir_use.h"
 #include "core/case/option_words.h"
 #include "core/case/origin_commands.h"
 #include "core/health/replicas/replica_phrases.h"
 #include "core/health/replicas/stranded_records.h"
 #include "core/health/replicas/unique_records.h"
+#include "core/steps/procedure/wording.h"
 #include "core/steps/step_parts.h"
 
 namespace core {
@@ -26,7 +26,7 @@ public:
     }
 
     /// `start` is the step that starts the broker.
-    std::vector<Step> all(const Step& start) const
+    Actions all(const Action& start) const
     {
         switch (stranding_.remedy) {
         case Stranding::Remedy::PointAtIt:
@@ -44,7 +44,7 @@ public:
             return {keepUnlisted(), exportOfStranded(), produceAgain()};
         case Stranding::Remedy::CompareBoth:
             return {keepUnlisted(),
-                    {.text = sentence(
+                    {.advice = sentence(
                          CORE_TEXT("core", "Check it together with the directories in log.dirs. That check shows which "
                                            "side has fewer records to export, and gives the steps.")),
                      .role = StepRole::AsksForCheck}};
@@ -61,33 +61,33 @@ private:
         return arg::path(onHost.empty() ? shownNameOfLogDir(case_, logDir) : onHost);
     }
 
-    Step stop() const
+    Action stop() const
     {
         const std::size_t inUse = currentLogDirFor(case_, logDir_);
         return {.kind = StepSpec::Stop, .brokers = {case_.logDirs()[inUse].broker}};
     }
 
-    Step changeSetting(const char* words) const
+    Action changeSetting(const char* words) const
     {
-        return {.text = sentence(words, {nameOf(logDir_)}), .changesLogDir = true};
+        return {.advice = sentence(words, {nameOf(logDir_)}), .changesLogDir = true};
     }
 
-    Step keepUnlisted() const
+    Action keepUnlisted() const
     {
         const Text keep = sentence(CORE_TEXT("core", "Keep %1, but do not add it to log.dirs: a broker does not start "
                                                      "with two directories for one partition."),
                                    {nameOf(logDir_)});
         if (stranding_.uncompared.empty()) {
-            return {.text = keep};
+            return {.advice = keep};
         }
         const Text doubt =
             sentence(CORE_TEXT("core", "The files do not show whether it also has the only copy of records of %1."),
                      {arg::text(partitionDirsPhrase(stranding_.uncompared))});
-        return {.text = followedBy(keep, doubt)};
+        return {.advice = keep, .caveats = {caveat::Quoted{doubt}}};
     }
 
     /// Each partition is exported from the first offset that no other log dir is shown to have.
-    Step exportOf(std::size_t logDir, const std::set<std::string>& partitions) const
+    Action exportOf(std::size_t logDir, const std::set<std::string>& partitions) const
     {
         constexpr std::size_t kMostCommands = 3;
         const std::string path = commands_.pathOfLogDir(logDir);
@@ -97,7 +97,7 @@ private:
             whole.outputFile = "log-dir-" + std::to_string(logDir + 1) + ".jsonl";
             const Text text =
                 sentence(CORE_TEXT("core", "Export all of %2. Of that file, you need the records of %1."), names);
-            return withCommand({.text = text, .kind = StepSpec::Export}, whole);
+            return withCommand({.advice = text, .kind = StepSpec::Export}, whole);
         }
 
         UniqueRecordsFinder finder(case_);
@@ -109,29 +109,30 @@ private:
                          word::value(dir + "-of-log-dir-" + std::to_string(logDir + 1) + ".jsonl")}));
         }
         const Text text = sentence(CORE_TEXT("core", "Export the records of %1 that only %2 has."), names);
-        return withCommand({.text = text, .kind = StepSpec::Export}, each);
+        return withCommand({.advice = text, .kind = StepSpec::Export}, each);
     }
 
-    Step exportOfStranded() const
+    Action exportOfStranded() const
     {
         std::set<std::string> partitions = stranding_.partitions;
         partitions.insert(stranding_.uncompared.begin(), stranding_.uncompared.end());
-        Step step = exportOf(logDir_, partitions);
+        Action step = exportOf(logDir_, partitions);
         if (!stranding_.uncompared.empty()) {
-            step.text = followedBy(step.text,
-                                   sentence(CORE_TEXT("core", "Of %1, produce only those again that consumers lack."),
-                                            {arg::text(partitionDirsPhrase(stranding_.uncompared))}));
+            const Text onlyLacking = sentence(CORE_TEXT("core", "Of %1, produce only those again that consumers lack."),
+                                              {arg::text(partitionDirsPhrase(stranding_.uncompared))});
+            step.caveats = {caveat::Quoted{onlyLacking}};
         }
         return step;
     }
 
-    static Step produceAgain()
+    static Action produceAgain()
     {
-        return {.text = sentence(CORE_TEXT(
+        const Text later = sentence(CORE_TEXT("core", "Then leave the unused directory out of later checks."));
+        return {.advice = sentence(CORE_TEXT(
                     "core",
                     "Unless that was done already, produce the exported records again, except aborted records and "
-                    "transaction markers. They get new offsets, and so "
-                    "replace any newer values of the same keys. Then leave the unused directory out of later checks.")),
+                    "transaction markers. They get new offsets, and so replace any newer values of the same keys.")),
+                .caveats = {caveat::Quoted{later}},
                 .needsCluster = true};
     }
 
@@ -142,19 +143,19 @@ private:
         });
     }
 
-    std::vector<Step> goBack(const Step& start) const
+    Actions goBack(const Action& start) const
     {
         const std::size_t current = stranding_.current.front();
-        std::vector<Step> steps;
+        Actions steps;
         if (mayHavePeers(logDir_) || mayHavePeers(current)) {
-            steps.push_back({.text = sentence(CORE_TEXT(
+            steps.push_back({.advice = sentence(CORE_TEXT(
                                  "core", "Confirm that no other broker has a replica of these partitions. Otherwise "
                                          "change nothing, and check the files of all brokers together."))});
         }
         steps.push_back(stop());
 
-        Step change = changeSetting(CORE_TEXT("core", "Set log.dirs to %1 alone: with both directories, the broker "
-                                                      "does not start. It then no longer serves the other one."));
+        Action change = changeSetting(CORE_TEXT("core", "Set log.dirs to %1 alone: with both directories, the broker "
+                                                        "does not start. It then no longer serves the other one."));
         UniqueRecordsFinder finder(case_);
         std::set<std::string> written;
         for (const std::string& dir : userPartitionsIn(*case_.logDirs()[current].directory)) {
@@ -168,11 +169,9 @@ private:
         if (written.empty()) {
             steps.insert(steps.end(), {change, start});
         } else {
-            Step save = exportOf(current, written);
-            save.text = followedBy(
-                save.text,
-                sentence(CORE_TEXT(
-                    "core", "After the start, produce them again, except aborted records and transaction markers.")));
+            Action save = exportOf(current, written);
+            save.caveats = {caveat::Quoted{sentence(CORE_TEXT(
+                "core", "After the start, produce them again, except aborted records and transaction markers."))}};
             steps.insert(steps.end(), {save, change, start});
         }
         return steps;
@@ -209,15 +208,15 @@ ChangeOfLogDirs changeOfLogDirsIn(const Case& subject, const Strandings& strandi
 
 } // namespace
 
-std::vector<Step> give::serveStrandedRecords(const IncidentFacts& incident)
+Actions give::serveStrandedRecords(const IncidentFacts& incident)
 {
-    std::vector<Step> steps;
+    Actions steps;
     for (const Incident* const occurrence : incident.occurrences()) {
         const StrandedSteps ofLogDir(incident.ofCase(), incident.ofCase().finding(occurrence->fix).logDir);
-        for (Step& step : ofLogDir.all(give::startAfterChange(incident).front())) {
+        for (Action& step : ofLogDir.all(give::startAfterChange(incident).front())) {
             // Several log dirs share one stop, and their work comes before the one start.
-            const auto stop = std::ranges::find(steps, StepSpec::Stop, &Step::kind);
-            const auto start = std::ranges::find(steps, StepSpec::Start, &Step::kind);
+            const auto stop = std::ranges::find(steps, StepSpec::Stop, &Action::kind);
+            const auto start = std::ranges::find(steps, StepSpec::Start, &Action::kind);
             if (step.kind == StepSpec::Stop && stop != steps.end()) {
                 stop->brokers.push_back(step.brokers.front());
             } else if (step.kind != StepSpec::Start || start == steps.end()) {

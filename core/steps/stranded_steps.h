@@ -6,7 +6,7 @@
 namespace core {
 
 namespace give {
-std::vector<Step> serveStrandedRecords(const IncidentFacts& incident);
+Actions serveStrandedRecords(const IncidentFacts& incident);
 } // namespace give
 
 /// If the steps change log.dirs, and the case's own paths would not show that: the preview of the log dirs that are in

@@ -11,10 +11,10 @@
 
 namespace core {
 
-std::vector<Step> give::adoptNewTopicId(const IncidentFacts& incident)
+Actions give::adoptNewTopicId(const IncidentFacts& incident)
 {
     const CaseFacts& ofCase = incident.ofCase();
-    const std::vector<Step::Removal> replicas = partitionDirsOf(incident);
+    const std::vector<Action::Removal> replicas = partitionDirsOf(incident);
     std::set<std::string> topics;
     std::map<std::size_t, std::vector<std::string>> pathsByLogDir;
     bool mayHavePeers = false;
@@ -30,10 +30,10 @@ std::vector<Step> give::adoptNewTopicId(const IncidentFacts& incident)
                              {word::paths(paths), word::value(kOldTopicIdFile)}));
     }
 
-    const Text ask = sentence(
-        CORE_TEXT("core", "Find out whether %1 was deleted on purpose. If not, go on with the next step. If it was, "
-                          "stop the broker and move these partition directories out of the log directory instead."),
-        {arg::text(partitionDirsPhrase(topics))});
+    const Text ask =
+        sentence(CORE_TEXT("core", "Skip this step unless %1 was deleted on purpose. In that case, only stop the "
+                                   "broker and move these partition directories out of the log directory."),
+                 {arg::text(partitionDirsPhrase(topics))});
     const Text adopt = followedBy(
         sentence(CORE_TEXT("core",
                            "Move partition.metadata aside. The broker then takes the new ID and keeps all records.")),
@@ -42,9 +42,9 @@ std::vector<Step> give::adoptNewTopicId(const IncidentFacts& incident)
                 ? CORE_TEXT("core",
                             "Do this on every stopped replica with the old ID, and only if no replica has the new one.")
                 : ""));
-    return {{.text = ask, .removes = replicas},
+    return {{.advice = ask, .removes = replicas},
             give::stopOwnBrokers(incident).front(),
-            withCommand({.text = adopt, .changesLogDir = true}, move),
+            withCommand({.advice = adopt, .changesLogDir = true}, move),
             give::startAfterChange(incident).front()};
 }
 

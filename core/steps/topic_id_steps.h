@@ -8,6 +8,6 @@ namespace core::give {
 
 /// Ask which it was, and let the replicas take the new ID. Only for ZooKeeper mode, where a broker writes a missing
 /// partition.metadata again.
-std::vector<Step> adoptNewTopicId(const IncidentFacts& incident);
+Actions adoptNewTopicId(const IncidentFacts& incident);
 
 } // namespace core::give

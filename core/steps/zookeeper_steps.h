@@ -7,6 +7,6 @@ namespace core::give {
 
 /// Restore ZooKeeper from a backup, or else rebuild its data from the brokers' files. If the files do not allow that,
 /// gives the catalogue's advice.
-std::vector<Step> rebuildZooKeeperData(const IncidentFacts& incident);
+Actions rebuildZooKeeperData(const IncidentFacts& incident);
 
 } // namespace core::give

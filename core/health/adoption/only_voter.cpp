@@ -15,6 +15,7 @@
 #include "core/health/catalogue/finding_draft.h"
 #include "core/health/catalogue/finding_sets.h"
 #include "core/payload/cluster_state.h"
+#include "core/segment/metadata_snapshots.h"
 #include "core/segment/partition.h"
 
 namespace core {
@@ -28,18 +29,17 @@ constexpr FindingText kTakeMetadataFromBrokers{
 
 constexpr FindingText kRestoreBitOfOnlyVoter{
     .fix = {RepairVerb::Propose, false,
-            CORE_TEXT("core", "Do not start any node. A single flipped bit explains the corruption, and seglens repair "
-                              "with --restore-bits flips it back.")},
+            CORE_TEXT("core", "Do not start any node. A single flipped bit explains the corruption, and a repair "
+                              "with the option --restore-bits flips it back.")},
     .steps = {kStopStep,
               {CORE_TEXT("core", "A single flipped bit explains the corruption. Flip it back."),
                "seglens repair {dirPath} --restore-bits"},
               kCheckStep}};
 
 constexpr StepSpec kLookForMetadataBackup{
-    .text = CORE_TEXT(
-        "core",
-        "This node is the only voter, so no other node has its metadata log. If you have an intact "
-        "__cluster_metadata-0, as in a backup or by seglens undo, restore it and check again instead of going on.")};
+    .text = CORE_TEXT("core",
+                      "This node is the only voter, so no other node has its metadata log. If you have an intact "
+                      "__cluster_metadata-0, as in a backup or by seglens undo, restore it and check again instead.")};
 
 constexpr FindingText kTruncateLogOfOnlyVoter{
     .fix = {RepairVerb::Propose, false,
@@ -109,8 +109,25 @@ void addFactOfStep(Finding& finding, const char* key, TextArg value)
     finding.facts.append({std::move(value)});
 }
 
-std::optional<Offset> firstDamagedOffset(const QuorumFacts& quorum)
+/// Returns the offset of the newest snapshot, if the segments that follow it are gone.
+std::optional<Offset> lostBeginningOfMetadata(const std::shared_ptr<const Directory>& logDir)
 {
+    const auto root = readRoot(*logDir);
+    if (!root) {
+        return std::nullopt;
+    }
+    const Result<PartitionDir> log = glancePartition(logDir, kClusterMetadataDir, root.value());
+    if (!log || log.value().segments.empty() || coveredBySnapshot(log.value()) >= log.value().segments.front().base) {
+        return std::nullopt;
+    }
+    return coveredBySnapshot(log.value());
+}
+
+std::optional<Offset> firstDamagedOffset(const QuorumFacts& quorum, const std::shared_ptr<const Directory>& logDir)
+{
+    if (const std::optional<Offset> snapshot = lostBeginningOfMetadata(logDir)) {
+        return snapshot > Offset{0} ? snapshot : std::nullopt; // without a snapshot, nothing can be kept
+    }
     if (quorum.gap && quorum.corruptAt) {
         return std::min(quorum.gap, quorum.corruptAt);
     }
@@ -136,7 +153,7 @@ void adviseOnlyVoter(Finding& finding, const Case& kafkaCase, const std::string&
     }
 
     const bool hasOtherBrokers = quorum.brokers.size() > quorum.brokers.count(*node.nodeId);
-    const std::optional<Offset> damagedAt = firstDamagedOffset(quorum);
+    const std::optional<Offset> damagedAt = firstDamagedOffset(quorum, kafkaCase.logDirs()[finding.logDir].directory);
     FindingDraft draft(std::move(finding));
     if (hasOtherBrokers) {
         draft.advise(kTakeMetadataFromBrokers);
