@@ -12,6 +12,7 @@
 #include "core/base/shell_word.h"
 #include "core/case/case_evidence.h"
 #include "core/case/expected_replicas.h"
+#include "core/health/assess/assess.h"
 #include "core/health/assess/case_progress.h"
 #include "core/health/catalogue/named_facts.h"
 #include "core/health/dirs/disk_room.h"
@@ -509,6 +510,17 @@ void runCheck(Session& session)
     if (!first.empty() && subject.peerCopies().empty() && holdsNothing(subject)) {
         session.fail(
             core::makeError(core::Errc::Io, CORE_TEXT("core", "%1 holds no partition"), {core::arg::path(first)}));
+    }
+
+    if (!hasOnlyCopiesOfOwnCluster(session, subject)) {
+        return;
+    }
+
+    // A merge can allow a start only if the result of each stopped broker has settled its own startup.
+    const bool isResultOfGlance = session.format() == core::OutputFormat::Jsonl && options->depth == core::Depth::Glance;
+    if (isResultOfGlance && options->partitions.empty() && options->only.empty() &&
+        std::ranges::none_of(subject.brokers(), &core::Broker::wasRunning)) {
+        options = core::settlingStartup(std::move(*options), subject, session.context());
     }
 
     if (hasNamedPartitions(session, subject, options->partitions)) {

@@ -175,6 +175,23 @@ bool addPeerCopies(Session& session, core::SortedPaths& sorted)
     return true;
 }
 
+bool hasOnlyCopiesOfOwnCluster(Session& session, const core::Case& subject)
+{
+    for (const core::CaseLogDir& logDir : subject.logDirs()) {
+        const std::string& id = subject.brokers()[logDir.broker].clusterId;
+        const auto mayBeItsPeer = [&id](const core::Broker& own) {
+            return own.inView && (id.empty() || own.clusterId.empty() || own.clusterId == id);
+        };
+        if (logDir.isPeerCopy && std::ranges::none_of(subject.brokers(), mayBeItsPeer)) {
+            session.fail(core::makeError(core::Errc::Refused,
+                                         CORE_TEXT("core", "--replica: %1 is from another cluster, with the ID %2"),
+                                         {core::arg::path(logDir.directory->displayPath("")), core::arg::path(id)}));
+            return false;
+        }
+    }
+    return true;
+}
+
 std::optional<core::Case> openCase(Session& session, const core::OpenChoices& choices)
 {
     std::optional<core::StartOptions> given = startOptionsOf(session);
@@ -188,7 +205,8 @@ std::optional<core::Case> openCase(Session& session, const core::OpenChoices& ch
     if (session.arguments().asPeers && !addPeerCopies(session, sorted)) {
         return std::nullopt;
     }
-    return openCase(session, std::move(sorted), std::move(*given));
+    core::Case subject = openCase(session, std::move(sorted), std::move(*given));
+    return hasOnlyCopiesOfOwnCluster(session, subject) ? std::optional(std::move(subject)) : std::nullopt;
 }
 
 void noteUnreadMetadata(Session& session, const core::Case& subject)

@@ -30,6 +30,8 @@ std::optional<std::vector<core::CaseInput>> openInputs(Session& session, const s
 
 /// Adds the paths of --replica as core::Case::peerCopies(). False after a failure, which has been told.
 bool addPeerCopies(Session& session, core::SortedPaths& sorted);
+/// A copy from another cluster would be compared with nothing. False after that failure, which has been told.
+bool hasOnlyCopiesOfOwnCluster(Session& session, const core::Case& subject);
 
 /// The case of the command's paths and options. Nothing if an option is wrong or no path could be used, which has been
 /// told. If only some could not, the session has failed and they are in Case::unread().

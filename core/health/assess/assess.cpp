@@ -526,6 +526,14 @@ private:
                 }
             }
         }
+
+        std::vector<std::string> dirs;
+        for (const ReplicaAccount& replica : result_.accounts) {
+            result_.accountsByDir.push_back(static_cast<std::uint32_t>(dirs.size()));
+            dirs.push_back(lastName(replica.name));
+        }
+        std::stable_sort(result_.accountsByDir.begin(), result_.accountsByDir.end(),
+                         [&dirs](std::uint32_t a, std::uint32_t b) { return dirs[a] < dirs[b]; });
     }
 
     void check(const Broker& broker)
@@ -827,7 +835,7 @@ Assessment assess(const Case& subject, const AssessOptions& options, const RunCo
     return Assessor(subject, options, context, events).run();
 }
 
-Assessment assessForStart(const Case& subject, const RunContext& context)
+AssessOptions settlingStartup(AssessOptions options, const Case& subject, const RunContext& context)
 {
     std::map<std::size_t, std::set<std::string>> unharmedByLogDir;
     for (std::size_t i = 0; i < subject.logDirs().size(); ++i) {
@@ -846,11 +854,15 @@ Assessment assessForStart(const Case& subject, const RunContext& context)
         }
     }
 
-    AssessOptions options = AssessOptions::atDepth(Depth::Glance);
-    options.loadsUnharmed = [&](std::size_t logDir, const std::string& dir) {
-        return unharmedByLogDir[logDir].contains(dir);
+    options.loadsUnharmed = [unharmed = std::move(unharmedByLogDir)](std::size_t logDir, const std::string& dir) {
+        return unharmed.contains(logDir) && unharmed.at(logDir).contains(dir);
     };
-    return assess(subject, options, context);
+    return options;
+}
+
+Assessment assessForStart(const Case& subject, const RunContext& context)
+{
+    return assess(subject, settlingStartup(AssessOptions::atDepth(Depth::Glance), subject, context), context);
 }
 
 } // namespace core

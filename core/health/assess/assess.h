@@ -16,4 +16,7 @@ Assessment assess(const Case& subject, const AssessOptions& options, const RunCo
 /// Assesses the case only as far as the permission to start needs it (startup_reading.h).
 Assessment assessForStart(const Case& subject, const RunContext& context);
 
+/// Makes the options of a glance those of such an assessment. It simulates the startup.
+AssessOptions settlingStartup(AssessOptions options, const Case& subject, const RunContext& context);
+
 } // namespace core
