@@ -121,7 +121,8 @@ std::string render(const Command& command)
     if (readsCollectorFromInput(command, command.place)) {
         line += " < seglens-collect";
     }
-    return command.outputFile.empty() ? line : line + " > " + shellPath(command.outputFile);
+    const char* const redirection = command.namesOutputAfterHost ? " > \"$(uname -n)\"" : " > ";
+    return command.outputFile.empty() ? line : line + redirection + shellPath(command.outputFile);
 }
 
 } // namespace core

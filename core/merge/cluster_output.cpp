@@ -211,17 +211,15 @@ void writeClusterText(DocumentWriter& document, const ClusterReport& report, std
     const bool isAllClear = isSilent && assessment.verdict.complete && assessment.question == nullptr &&
                             assessment.startPermission.state() == StartState::Safe;
 
-    // All problems are listed, because their steps depend on each other. The step that checks a host can need a copy of
-    // a replica that a step of a later problem fetches, and a limit would hide that step.
     // `read` is the summary of what was read. `findingsListed` keeps answerLines() from mentioning the notes, which are
     // written below.
     const AnswerLayout layout{.originOf = originOf,
                               .read = {say(assessment.summary)},
                               .columns = columns,
-                              .limit = UINT64_MAX,
                               .findingsListed = true,
                               .say = say,
-                              .safeStart = isAllClear ? permission.front() : Text()};
+                              .safeStart = isAllClear ? permission.front() : Text(),
+                              .detailsFollowSteps = true};
     for (const TonedLine& line : answerLines(assessment, layout)) {
         document.line(line.text, line.tone);
     }

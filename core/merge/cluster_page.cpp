@@ -15,24 +15,20 @@ namespace core {
 
 namespace {
 
-/// Only the partitions whose replicas differ have the timeline that shows their records. For the others, the hosts'
-/// own lists count, unless the merge has refuted all problems.
+/// Only the partitions whose replicas differ have a timeline on which their records are drawn.
 void addRecordsAtRisk(FrontPage& page, const ClusterReport& report)
 {
-    std::set<std::string> added;
-    for (const Finding& finding : report.assessment.findings) {
-        const auto rows = report.timelines.find(finding.dir);
-        if (isProblem(finding) && finding.has(Trait::Replicas) && rows != report.timelines.end() &&
-            added.insert(finding.dir).second) {
-            page.records.push_back(recordsOfComparedRows(finding.dir, rows->second));
+    if (page.incidents.empty()) { // the merge has refuted what the hosts had listed
+        return;
+    }
+    for (const AffectedPartition& listed : report.assessment.verdict.affected().partitions) {
+        PartitionRecords& records = page.records.emplace_back(PartitionRecords{listed});
+        if (const auto rows = report.timelines.find(listed.name); rows != report.timelines.end()) {
+            for (const TimelineRow& row : rows->second) {
+                records.lanes.emplace_back(laneOfComparedRow(row)).account.onlyRecords = false; // results count offsets
+            }
         }
     }
-    for (const AffectedPartition& ofHost : report.assessment.verdict.affected().partitions) {
-        if (!page.incidents.empty() && !added.contains(ofHost.name)) {
-            page.records.push_back({ofHost});
-        }
-    }
-    std::erase_if(page.records, [](const PartitionRecords& each) { return each.entries.empty(); });
     chooseDrawnPartitions(page.records);
 }
 

@@ -40,7 +40,7 @@ struct RunningLag {
 };
 
 struct ClusterReport {
-    /// Has the findings of the incidents, unsorted. Here Finding::input and Step::brokers are hosts.
+    /// Has the findings of the incidents, unsorted. Here Finding::input and Action::brokers are hosts.
     Assessment assessment = {};
     std::vector<FindingSource> sources = {}; // one for each of assessment.findings
     std::vector<HostSummary> hosts = {};     // in the order of the result files

@@ -7,6 +7,9 @@
 #include "core/health/catalogue/describe_steps.h"
 #include "core/health/dirs/root_check.h"
 #include "core/health/replicas/replica_findings.h"
+#include "core/merge/wiped_hosts.h"
+#include "core/steps/case_commands.h"
+#include "core/steps/procedure/disk_words.h"
 #include "core/steps/replaced_disks.h"
 
 namespace core {
@@ -51,7 +54,7 @@ const HostedLogDir* folderOfEmptyHost(std::size_t host, const HostedLogDirs& log
     return !ofHost.empty() && std::ranges::all_of(ofHost, isEmptyFolder) ? &ofHost.front() : nullptr;
 }
 
-HostProcedure stepsForEmptyHost(const Finding& cause, const HostedLogDir& folder, const HostedLogDirs& logDirs)
+Actions stepsForEmptyHost(const Finding& cause, const HostedLogDir& folder, const HostedLogDirs& logDirs)
 {
     // The finding is made anew only for its steps, which a result has as finished sentences.
     FindingDraft draft = draftOfLogDir("replica-log-dir-empty", cause.severity, /*dir=*/{}, /*file=*/{});
@@ -60,16 +63,51 @@ HostProcedure stepsForEmptyHost(const Finding& cause, const HostedLogDir& folder
     if (haveResultsNoAssignments(logDirs)) {
         draft.advise(kDescribeAndMergeAgain);
     }
-    HostProcedure steps = adviceFor(std::move(draft).finish(), folder);
+    Actions steps = adviceFor(std::move(draft).finish(), folder);
 
     // The usual condition of a start needs the very output that this start is for.
-    for (Step& step : steps) {
+    for (Action& step : steps) {
         if (step.kind == StepSpec::Start) {
-            step.text = asStartForAssignments(step.text);
+            step.what = act::StartForAssignments{sentence(CORE_TEXT("core", "the brokers that have their data"))};
             step.role = StepRole::OwnDecision;
         }
     }
     return steps;
+}
+
+std::optional<Procedure> procedureForEmptyHosts(const ClusterHosts& hosts, const HostedLogDirs& logDirs,
+                                                std::span<const Finding> findings)
+{
+    const auto& [clusterId, merged] = *logDirs.clusters.begin();
+    ClusterWithNewDisks cluster{.hosts = hosts, .clusterId = rawName(clusterId)};
+    std::erase_if(cluster.hosts.all, [](const ClusterHost& host) { return !host.hasOrigin; });
+    for (const ClusterHost& host : hosts.all) {
+        if (const HostedLogDir* const folder = folderOfEmptyHost(*host.broker, logDirs)) {
+            const std::int32_t node = *host.origin.nodeId;
+            cluster.disks.push_back(
+                {.node = node,
+                 .logDir = folder->commandPath(),
+                 .unnamedReplicas = merged.unlistedReplicas.contains(node) ? merged.unlistedReplicas.at(node) : 0});
+        }
+    }
+    if (cluster.disks.empty()) {
+        return std::nullopt;
+    }
+
+    for (const HostedLogDir& logDir : logDirs.all) {
+        ClusterHost& host = *std::ranges::find(cluster.hosts.all, std::optional(logDir.host), &ClusterHost::broker);
+        for (std::size_t i = 0; i < logDir.replicas.size(); ++i) {
+            const std::string_view dir = logDir.replicas.partition(i);
+            if (!logDir.replicas.unpack(i).state.absent && !logDir.dirsOfDeletedTopics.contains(dir)) {
+                host.logDirOfPartition[rawName(dir)] = logDir.commandPath();
+            }
+        }
+    }
+    const ClusterState assignments = assignmentsOf(merged, logDirs);
+    if (hosts.isKraft || !assignments.topics.empty()) {
+        cluster.assignments = &assignments;
+    }
+    return procedureForNewDisks(std::move(cluster), findings);
 }
 
 } // namespace core

@@ -3,6 +3,7 @@
 // with a missing node, its own incident stays, and gets these steps: hold its broker, and get what the merge lacks.
 
 #include "core/merge/host_steps.h"
+#include "core/steps/procedure/procedure.h"
 
 namespace core {
 
@@ -10,6 +11,10 @@ namespace core {
 const HostedLogDir* folderOfEmptyHost(std::size_t host, const HostedLogDirs& logDirs);
 
 /// Returns the steps for `cause`, which is the host's own finding of an empty log dir.
-HostProcedure stepsForEmptyHost(const Finding& cause, const HostedLogDir& folder, const HostedLogDirs& logDirs);
+Actions stepsForEmptyHost(const Finding& cause, const HostedLogDir& folder, const HostedLogDirs& logDirs);
+
+/// Returns the whole procedure for such hosts in one cluster, all of whose results have their origins.
+std::optional<Procedure> procedureForEmptyHosts(const ClusterHosts& hosts, const HostedLogDirs& logDirs,
+                                                std::span<const Finding> findings);
 
 } // namespace core

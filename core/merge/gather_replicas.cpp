@@ -27,8 +27,8 @@ struct ReplicaRef {
     std::uint32_t index = 0; // among the replicas of that log dir
 };
 
-/// Whether the replica's log dir must have a checkpoint file. The report prints an scp command that fetches replicas
-/// from this host, and may only name the checkpoints there if they exist, or scp fails. That is inferred from the
+/// Whether the replica's log dir must have a checkpoint file. The report prints a command that fetches replicas
+/// from this host, and may only name the checkpoints there if they exist, or tar complains. That is inferred from the
 /// replicas: a high watermark comes from a checkpoint, and so does a log start offset above the first base offset. A
 /// cleaner point proves nothing, because it can also come from the batches.
 bool provesCheckpointFile(const ResultReplica& replica)

@@ -31,14 +31,27 @@ struct HostSummary {
     StartPermission startPermission = {}; // by the host's own files; empty in a result before Seglens 0.7
 };
 
+/// What `seglens repair` can do about some findings from the host's own files.
+struct OwnRepairs {
+    std::set<std::string> ids = {};       // of the findings; empty if none has such a repair
+    std::set<std::string> rootFiles = {}; // their files and folders that belong to no partition
+    bool mustBeNamed = false;             // one is not automatic, and needs --finding
+    Text loses = {};                      // by such a one
+    bool salvages = false;                // one gives up batches, so the other replicas decide about it
+    bool changesOwner = false;
+
+    void add(const OwnRepairs& other);
+};
+
 /// One cause that a host has found in one partition or log dir. Its texts are in English, as the result has them.
 struct HostIncident {
-    /// What the host's own steps would have done. The merge takes over no repair, because the host chose it without
-    /// seeing the other replicas. It sends the user to a new check on that host instead.
+    /// What the host's own steps would have done. The merge takes over no repair command, because the host chose it
+    /// without seeing the other replicas.
     enum class Need : std::uint8_t {
         Nothing, // the steps were only advice, or there was no fix
-        Check,
-        StopAndCheck, // the broker must also be stopped
+        ByHand,  // advice that changes the files
+        Repair,
+        OwnCheck // the result does not tell
     };
 
     /// The cause, which carries the fix of the incident, and then the related problems. An incident has at least one.
@@ -50,9 +63,11 @@ struct HostIncident {
     // A result has these three only for the first of several like incidents, and one of Seglens 0.1 for none.
     Text consequence = {};
     std::vector<Text> why = {};
-    std::vector<Step> advice = {}; // the host's steps, if all of them are advice
+    Actions advice = {}; // the host's steps, unless they have a repair
 
     Need need = Need::Nothing;
+    OwnRepairs repairs = {};
+    std::shared_ptr<const AffectedRecords> affected = {}; // HostResult::affected, once the merge has the incident
 
     const Finding& cause() const { return findings.front(); }
 };

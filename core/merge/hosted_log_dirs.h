@@ -18,11 +18,11 @@ struct HostedLogDir : PackedLogDir {
     /// one broker.
     std::size_t firstHostOfSameNode = 0;
     std::string hostName = {}; // escaped
-    /// Whether a replica has shown that there are offset checkpoint files. The printed scp command names those files
+    /// Whether a replica has shown that there are offset checkpoint files. The printed fetch names those files
     /// only then, because it fails on a missing one. Set while the replicas are gathered.
     bool hasCheckpoints = false;
-    /// The partitions whose directory on this host belongs to a deleted topic of the same name. The printed `seglens
-    /// check` must not name such a directory: the repair moves it away, and the same check is run again afterwards.
+    /// The partitions whose directory on this host belongs to a deleted topic of the same name. It is no replica to
+    /// fetch.
     PartitionNames dirsOfDeletedTopics = {};
 
     /// Returns the unescaped path for a command line, or a placeholder if the result has none.

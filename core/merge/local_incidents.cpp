@@ -1,7 +1,6 @@
 // A local incident that the comparison has left standing is reported as its host described it. Its steps can be:
 //
-//   - a new check on that host, if the host's steps would repair something. The host chose that repair without the
-//     other replicas, so takeSteps() (result_findings.cpp) has dropped all its steps, advice included;
+//   - a part of that host's repair (replica_repairs.h);
 //   - the host's own advice, such as aborting a hanging transaction;
 //   - a hold and a request for the assignments, if the host has only empty folders (empty_host_steps.h);
 //   - the finding's sentence on how to fix it, if the result has no steps for the incident.
@@ -42,29 +41,48 @@ void fillInMissingTexts(HostIncident& incident)
         incident.title = check == nullptr ? cause.id : check->title;
     }
     if (incident.consequence.empty()) {
-        incident.consequence = sentence(CORE_TEXT("core", "%1."), {arg::text(storedSentence(incident.title))});
+        const Text title = sentence(CORE_TEXT("core", "%1."), {arg::text(storedSentence(incident.title))});
+        const std::string dir = lastName(cause.partition());
+        incident.consequence =
+            dir.empty() ? title : sentence(CORE_TEXT("core", "%1: %2"), {arg::name(dir), arg::text(title)});
     }
     if (incident.why.empty()) {
         incident.why = {cause.sentence};
     }
 }
 
-/// Takes the host's advice out of the incident. If there is none, the finding's sentence on how to fix it serves,
-/// unless a check will give the steps. An incident that gets a check never has advice left, because takeSteps() has
-/// cleared it.
-HostProcedure takeAdvice(HostIncident& incident, bool getsCheck)
+/// Takes the host's advice out of the incident. If there is none, the finding's sentence on how to fix it serves.
+Actions takeAdvice(LocalIncident& incident, bool getsRepair)
 {
+    // No repair of the files follows the advice for a server log.
     const Finding& cause = incident.cause();
-    if (isProblem(cause) && needsNoAction(cause)) {
+    if ((isProblem(cause) && needsNoAction(cause)) || (getsRepair && !cause.has(Trait::Logged))) {
         return {};
     }
 
-    // The check may not see a finding from a server log again, because that log may not be among its paths.
-    const bool checkGivesSteps = getsCheck && !cause.has(Trait::Logged);
-    if (incident.advice.empty() && !checkGivesSteps && !cause.repair.how.empty()) {
-        return {adviceOfFix(cause)};
+    Actions advice = std::move(incident.advice);
+    const auto isStop = [](const Action& each) { return each.kind == StepSpec::Stop; };
+    if (std::ranges::all_of(advice, isStop) && !cause.repair.how.empty()) {
+        advice.push_back(adviceOfFix(cause));
     }
-    return std::move(incident.advice);
+    if (isProblem(cause) && incident.need == HostIncident::Need::ByHand) {
+        advice.insert(std::ranges::find_if(advice, &Action::needsCluster), {.kind = StepSpec::Check});
+    }
+    return advice;
+}
+
+void addToRepairOfHost(const LocalIncident& incident, MergedCauses& causes)
+{
+    const std::string dir = lastName(incident.cause().partition());
+    ReplicaRepair& repair = causes.repairOn(incident.host(), parsePartitionDirName(dir) ? dir : "");
+    repair.own.add(incident.repairs);
+
+    const bool needsComparison = !dir.empty() && std::ranges::any_of(incident.findings, concernsOtherReplicas);
+    const bool hasRepair = !incident.repairs.ids.empty() || repair.changesLog() || repair.restoresBits ||
+                           (incident.isPlanned && incident.repairs.salvages);
+    if (incident.need == HostIncident::Need::OwnCheck || !hasRepair || (needsComparison && !incident.isPlanned)) {
+        repair.isLeftToHost = true;
+    }
 }
 
 /// Whether the advice of one host is enough. Advice about a topic or an open transaction is carried out once for the
@@ -74,34 +92,28 @@ bool isSameOnAllHosts(const Finding& cause)
     return !isProblem(cause) || cause.has(Trait::Topic | Trait::OpenTransaction);
 }
 
-void reportLocalIncident(LocalIncident incident, const std::string& hostName, MergedCauses& causes,
-                         AdvisedHosts& advised)
+void reportLocalIncident(LocalIncident incident, MergedCauses& causes, AdvisedHosts& advised)
 {
     const std::size_t host = incident.host();
-    // `need` is what the host still needs from the user: Nothing if its steps were only advice, Check if they did more
-    // than advise, and StopAndCheck if they also stopped the broker.
-    const bool getsCheck = isProblem(incident.cause()) && incident.need != HostIncident::Need::Nothing;
-    if (getsCheck) {
-        // A host gets one check for all its causes. `hostsToCheck` below orders that check, and noteTrouble() shapes
-        // it: the check names this partition, and is preceded by fetching the other replicas or stopping the broker if
-        // these flags say so. For `otherHostsToCheck`, partition_incidents.cpp has already made this call.
-        causes.noteTrouble(host, lastName(incident.cause().partition()),
-                           {.otherReplicas = std::ranges::any_of(incident.findings, concernsOtherReplicas),
-                            .stoppedBroker = incident.need == HostIncident::Need::StopAndCheck});
+    const bool getsRepair = isProblem(incident.cause()) && (incident.need == HostIncident::Need::Repair ||
+                                                            incident.need == HostIncident::Need::OwnCheck);
+    // The findings in the files bring the repair that a server log's incident shares.
+    if (getsRepair && !incident.cause().has(Trait::Logged)) {
+        addToRepairOfHost(incident, causes);
     }
 
-    // Only the cause, which is the first finding, is reported. The others were still needed for noteTrouble().
+    // Only the cause, which is the first finding, is reported.
     incident.findings.resize(1);
     fillInMissingTexts(incident);
-    HostProcedure advice = takeAdvice(incident, getsCheck);
+    Actions advice = takeAdvice(incident, getsRepair);
     // Advice that is the same everywhere is given once, under the name of the first host that has it.
     const std::size_t advisedAs = isSameOnAllHosts(incident.cause()) ? kAllHosts : host;
-    std::set<std::size_t> otherHostsToCheck = std::move(incident.otherHostsToCheck);
+    std::set<std::size_t> hostsToRepair = std::move(incident.hostsToRepair);
 
     MergedCause& cause = causes.addLocal(std::move(incident));
-    if (getsCheck) {
-        cause.hostsToCheck.insert(host);
-        cause.hostsToCheck.merge(otherHostsToCheck);
+    if (getsRepair) {
+        cause.hostsToRepair.insert(host);
+        cause.hostsToRepair.merge(hostsToRepair);
     }
 
     if (advice.empty() || advised[&cause].contains(advisedAs)) {
@@ -110,8 +122,8 @@ void reportLocalIncident(LocalIncident incident, const std::string& hostName, Me
     advised[&cause].insert(advisedAs);
     // Beyond the limit, reserveAdvice() gives a problem one step that says to merge again for the rest.
     if (causes.reserveAdvice(cause, kMostAdvisedHosts)) {
-        for (Step& step : advice) {
-            step.text = onHost(hostName, step.text);
+        for (Action& action : advice) {
+            placeAdvice(action, host);
         }
         causes.addProcedure(cause, std::move(advice));
     }
@@ -256,7 +268,7 @@ void LocalIncidents::reportRemaining(MergedCauses& causes, std::span<HostSummary
         if (emptyFolder != nullptr && kEmptyLogDir.contains(incident.cause().id)) {
             reportEmptyHost(std::move(incident), *emptyFolder, logDirs_, causes);
         } else {
-            reportLocalIncident(std::move(incident), host.name, causes, advised);
+            reportLocalIncident(std::move(incident), causes, advised);
         }
     }
 }

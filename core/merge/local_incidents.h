@@ -11,9 +11,10 @@ namespace core {
 struct LocalIncident : HostIncident {
     /// The incident is not reported, because all replicas together refute it or explain it better.
     bool superseded = false;
-    /// The hosts of the partition that get a check too if this incident leads to one on its own host. A repair reaches
-    /// only its own host, so if two replicas have the same corrupt batch, for example, both hosts need one.
-    std::set<std::size_t> otherHostsToCheck = {};
+    /// The comparison has chosen the repair of its replica.
+    bool isPlanned = false;
+    /// The hosts that the comparison repairs along with this one, as when two replicas have the same corrupt batch.
+    std::set<std::size_t> hostsToRepair = {};
 
     std::size_t host() const { return cause().input; }
 };
@@ -46,7 +47,7 @@ public:
     /// Supersedes the incidents of all hosts that are about this message in a server log.
     void supersedeLogged(std::string_view messageId);
 
-    /// Ends the comparisons: adds the incidents that remain to `causes`, with their advice or the need for a check.
+    /// Ends the comparisons: adds the incidents that remain to `causes`, with their advice or their repair.
     /// A host with a superseded incident loses the recommended action in its summary.
     void reportRemaining(MergedCauses& causes, std::span<HostSummary> hosts) &&;
 

@@ -202,6 +202,7 @@ ResultReplica readReplica(const JsonNode& json)
     const bool absent = !logEnd && isTrue(json["absent"]);
     ResultReplica replica{
         .partition = textOf(json["dir"]), .usable = logEnd || absent, .logStart = offsetOf(json["logStart"])};
+    replica.bytes = static_cast<std::uint64_t>(naturalOf(json["bytes"]).value_or(0));
 
     ReplicaState& state = replica.state;
     state.absent = absent;
@@ -270,6 +271,10 @@ Origin readOriginOfResult(const JsonNode& json, const LogDirInfo& info)
                   .user = plain("user"),
                   .settingsPath = plain("settings")};
     origin.group = plain("group");
+    origin.access = {.release = parseRelease(textOf(json["release"])).value_or(kNewestRelease),
+                     .isSecured = isTrue(json["secured"]),
+                     .zooKeeper = plain("zookeeper")};
+    origin.hasProgram = isTrue(json["hasProgram"]);
     origin.inContainer = isTrue(json["container"]);
     return origin;
 }

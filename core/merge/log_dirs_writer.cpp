@@ -208,6 +208,7 @@ void writeReplica(JsonWriter& json, const ResultReplica& replica)
         json.member("absent", true);
     } else if (present) {
         writeOffsets(json, "segments", state.segments);
+        json.member("bytes", replica.bytes);
     }
 
     // `givenUp` has the gaps that earlier repairs left in a compacted log, where they need not show as holes.
@@ -259,7 +260,11 @@ void writeOriginOfResult(JsonWriter& json, const Origin& origin)
     json.member("settings", escapeName(origin.settingsPath));
     json.member("group", origin.group);
     json.member("container", origin.inContainer);
+    json.member("hasProgram", origin.hasProgram);
     json.member("address", origin.address);
+    json.member("secured", origin.access.isSecured);
+    json.member("zookeeper", escapeName(origin.access.zooKeeper));
+    json.member("release", releaseText(origin.access.release));
     json.endObject();
 }
 

@@ -8,11 +8,11 @@
 //   3. Hosts with only empty folders are matched with the brokers that are missing (wiped_hosts.h), and the voters'
 //      IDs, last elections and metadata logs are compared (lost_quorum.h, forgotten_elections.h, outdated_voters.h).
 //   4. The hosts' own incidents that remain are added.
-//   5. Each cause is listed once (merged_causes.h). Its steps are advice (host_steps.h), or lead to a check on each
-//      affected host (host_check.h): the merge has no partition files, so it never chooses a repair.
+//   5. Each cause is listed once (merged_causes.h). Its steps are advice (host_steps.h), or repairs on the
+//      affected hosts (replica_repairs.h).
 //   6. The verdict says how bad the worst incident is, and which hosts were not fully checked.
-//   7. Each stopped broker gets its permission to start (merged_permission.h), and perhaps steps for that
-//      (steps_on_origins.h).
+//   7. Each stopped broker gets its permission to start (merged_permission.h).
+//   8. The advice and the repairs become one procedure (merged_procedure.h).
 
 #include "core/merge/merge_results.h"
 
@@ -29,14 +29,14 @@
 #include "core/merge/merged_failing_disks.h"
 #include "core/merge/merged_follow_ups.h"
 #include "core/merge/merged_permission.h"
+#include "core/merge/merged_procedure.h"
 #include "core/merge/merged_rescues.h"
 #include "core/merge/outdated_voters.h"
 #include "core/merge/partition_incidents.h"
 #include "core/merge/result_reader.h"
-#include "core/merge/steps_on_origins.h"
 #include "core/merge/wiped_hosts.h"
 #include "core/merge/wrongly_formatted_hosts.h"
-#include "core/steps/cluster_hosts.h"
+#include "core/steps/cluster_proof.h"
 #include "core/steps/fix_advice.h"
 #include "core/steps/follow_steps.h"
 
@@ -51,6 +51,9 @@ constexpr unsigned kMaxReaders = 8; // each holds a parsed result, and merging t
 std::string hostNameOf(const std::string& file)
 {
     std::string name = file.substr(file.rfind('/') + 1); // without a slash, npos + 1 is 0
+    if (const std::string_view ofStart = kExtensionOfStartResult; name.ends_with(ofStart)) {
+        return name.substr(0, name.size() - ofStart.size());
+    }
     const std::size_t extensionsAt = name.rfind(".json");
     if (extensionsAt == std::string::npos) {
         return name;
@@ -81,8 +84,7 @@ std::vector<std::string> hostNamesOf(const std::vector<std::string>& files)
     return names;
 }
 
-/// Returns the partitions whose directory, by the host's own metadata, belongs to a deleted topic of the same name. A
-/// repair moves such a directory away, so the commands that are printed for the host must not name it.
+/// Returns the partitions whose directory, by the host's own metadata, belongs to a deleted topic of the same name.
 PartitionNames partitionsOfDeletedTopics(std::span<const HostIncident> incidents)
 {
     PartitionNames partitions;
@@ -198,7 +200,7 @@ void withholdAdviceOfHosts(ClusterReport& report)
 {
     const AdviceGate gate = gateOf(report.assessment);
     for (Finding& finding : report.assessment.findings) {
-        if (const Step advice = adviceOfFix(finding); isGated(advice)) {
+        if (const Action advice = adviceOfFix(finding); isGated(advice)) {
             finding.repair.how = adviceBehind(gate, advice);
         }
     }
@@ -220,6 +222,7 @@ public:
 
         const PartitionNames dirsOfDeletedTopics = partitionsOfDeletedTopics(result.incidents);
         withdrawQuestionIfCrashed(result);
+        const auto affected = std::make_shared<const AffectedRecords>(result.affected);
         rescues_.add(result.incidents, host);
         std::ranges::move(result.deletions, std::back_inserter(deletions_));
         affected_.addHost(std::move(result.affected));
@@ -241,13 +244,14 @@ public:
         std::ranges::move(failingDisksIn(result.incidents, std::span(logDirs_.all).last(result.logDirs.size())),
                           std::back_inserter(failingDisks_));
         for (HostIncident& incident : result.incidents) {
+            incident.affected = affected;
             localIncidents_.add(std::move(incident), host);
         }
     }
 
-    ClusterReport finish() &&
+    ClusterReport finish(Addressee addressee) &&
     {
-        MergedCauses causes(report_, logDirs_);
+        MergedCauses causes(report_);
         MergedPermission permission(logDirs_, report_.hosts);
         report_.counts.clusters = logDirs_.clusters.size();
         for (auto& [id, cluster] : logDirs_.clusters) {
@@ -274,19 +278,18 @@ public:
         }
 
         report_.assessment.startPermission = permission.judge();
-        std::move(causes).finish();
+        const MergedWork work = std::move(causes).finish();
         report_.assessment.deletions = mergedDeletions(std::move(deletions_));
         report_.assessment.verdict.affectedList = std::move(affected_).finish();
         report_.assessment.followUps = std::move(followUps_).finish();
         addVerdict(report_);
-        if (failingDisks_.empty()) {
-            completeClusterSteps(report_, logDirs_, permission);
-        } else {
-            replaceProcedure(report_.assessment, stepsOffFailingDisksOnHosts(failingDisks_, /*isOfCluster=*/true));
-        }
+
+        Procedure procedure = failingDisks_.empty() ? procedureOfMerge(report_, work, logDirs_, permission, addressee)
+                                                    : leaveFailingDisksOfHosts(failingDisks_, report_.hosts, logDirs_);
+        addRescues(procedure, rescues_.rescues(logDirs_, findings));
+        setSteps(report_.assessment, procedure, addressee);
         withholdAdviceOfHosts(report_);
         askForSource(report_.assessment, [this](const auto& findings) { return brokersOnHostsOf(findings, report_); });
-        putRescuesFirst(report_.assessment, rescues_.rescues(logDirs_, findings));
         return std::move(report_);
     }
 
@@ -298,8 +301,10 @@ private:
             std::vector<Finding> findings;
             if (comparison) {
                 findings = reportPartition(partition, *comparison, logDirs_, localIncidents_, causes, report_);
+            } else {
+                chooseRepairOfOnlyReplica(partition, logDirs_, localIncidents_, causes, report_);
             }
-            affected_.addPartition(partition);
+            affected_.addPartition(partition, comparison ? &*comparison : nullptr, findings);
             followUps_.addPartition(partition);
             permission.addPartition(cluster, partition, comparison ? &*comparison : nullptr, findings);
         });
@@ -318,7 +323,7 @@ private:
 } // namespace
 
 Result<ClusterReport> mergeResults(const std::vector<std::string>& files, const ResultOpener& open,
-                                   const RunContext& context)
+                                   const RunContext& context, Addressee addressee)
 {
     const std::vector<std::string> names = hostNamesOf(files);
     ClusterMerge merge;
@@ -341,7 +346,7 @@ Result<ClusterReport> mergeResults(const std::vector<std::string>& files, const 
     if (const Status status = parallelOrdered<HostResult>(files.size(), readers, readFile, addInOrder); !status) {
         return status.error();
     }
-    return std::move(merge).finish();
+    return std::move(merge).finish(addressee);
 }
 
 } // namespace core

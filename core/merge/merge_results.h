@@ -5,6 +5,7 @@
 #include <functional>
 
 #include "core/merge/cluster_report.h"
+#include "core/steps/procedure/wording.h"
 
 namespace core {
 
@@ -14,6 +15,6 @@ using ResultOpener = std::function<Result<FileContent>(const std::string& file)>
 /// Each file is one host and gives it its name. A file that cannot be read is a host that was not checked, so the only
 /// error is Cancelled.
 Result<ClusterReport> mergeResults(const std::vector<std::string>& files, const ResultOpener& open,
-                                   const RunContext& context);
+                                   const RunContext& context, Addressee addressee = Addressee::User);
 
 } // namespace core

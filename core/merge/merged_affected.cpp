@@ -2,7 +2,27 @@
 
 #include <algorithm>
 
+#include "core/report/ticket/partition_records.h"
+#include "core/report/ticket/report_damage.h"
+
 namespace core {
+
+namespace {
+
+/// A host that has sent no result may have what the others lack, so nothing is called lost. Results count only offsets.
+void addComparedEntries(AffectedPartition& records, std::span<const TimelineRow> rows)
+{
+    for (const auto& [state, harm] :
+         {std::pair(RecordState::Discardable, Harm::AtRisk), std::pair(RecordState::Lacked, Harm::Missing),
+          std::pair(RecordState::Lacked, Harm::Corrupt), std::pair(RecordState::Diverged, Harm::Diverged)}) {
+        for (const TimelineRow& row : rows) {
+            const OffsetSet offsets = offsetsWithHarm(row, harm) - records.offsets();
+            records.add({state, offsets, offsets.size(), CountBound::UpTo});
+        }
+    }
+}
+
+} // namespace
 
 void MergedAffected::addHost(AffectedRecords ofHost)
 {
@@ -11,14 +31,18 @@ void MergedAffected::addHost(AffectedRecords ofHost)
     }
 }
 
-void MergedAffected::addPartition(const GatheredPartition& partition)
+void MergedAffected::addPartition(const GatheredPartition& partition, const ReplicaComparison* comparison,
+                                  std::span<const Finding> findings)
 {
-    if (!ofHosts_.contains(partition.name)) {
-        return;
-    }
-    const bool isOnOneHost = partition.replicas.size() == 1 && !partition.hasLeftOutReplica;
     AffectedPartition records{.name = partition.name};
-    for (const AffectedEntry& entry : ofHosts_.at(partition.name)) {
+    const auto showsDifference = [](const Finding& each) { return isProblem(each) && each.has(Trait::Replicas); };
+    if (comparison != nullptr && std::ranges::any_of(findings, showsDifference)) {
+        addComparedEntries(records, comparedRows(partition, *comparison));
+    }
+
+    const bool isOnOneHost = partition.replicas.size() == 1 && !partition.hasLeftOutReplica;
+    const auto ofHosts = ofHosts_.find(partition.name);
+    for (const AffectedEntry& entry : ofHosts != ofHosts_.end() ? ofHosts->second : std::span<const AffectedEntry>()) {
         const bool isFollowUp = entry.state == RecordState::GivenUp;
         if ((isOnOneHost && !isFollowUp) || entry.state == RecordState::Misindexed) {
             records.add(entry.within(entry.offsets - records.offsets()));

@@ -1,6 +1,7 @@
 #pragma once
 // A host lists its affected records without seeing the other replicas. This keeps what holds for the cluster too: all
-// about a partition that no other result has, and else what only concerns the consumers of that replica.
+// about a partition that no other result has, and else what only concerns the consumers of that replica. Where the
+// comparison of the replicas finds a problem, it adds the records that they lack, can discard or have differently.
 
 #include "core/merge/gather_replicas.h"
 
@@ -9,8 +10,9 @@ namespace core {
 class MergedAffected {
 public:
     void addHost(AffectedRecords ofHost);
-    /// Call it after all hosts were added.
-    void addPartition(const GatheredPartition& partition);
+    /// Call it after all hosts were added. `findings` are those of `comparison`, which may be null.
+    void addPartition(const GatheredPartition& partition, const ReplicaComparison* comparison,
+                      std::span<const Finding> findings);
     std::shared_ptr<const AffectedRecords> finish() &&;
 
 private:

@@ -2,8 +2,8 @@
 //
 //   1. Incidents with the same severity, finding ID, title and kind of fix become one MergedCause. The first one gives
 //      the texts, and the others count as its repeats.
-//   2. Callers attach advice to a cause, or name the hosts on which a new check must decide.
-//   3. finish() sorts the causes, makes one check for each of those hosts, and orders all steps.
+//   2. Callers attach advice to a cause, or name the hosts that must repair it.
+//   3. finish() sorts the causes, and returns their work.
 //
 // Findings and steps are limited. Findings beyond the limit are still counted. Steps beyond it are replaced by one that
 // says to merge again: once the first steps are done, the next merge has the others.
@@ -15,26 +15,27 @@
 #include "core/health/catalogue/manual_fixes.h"
 #include "core/health/consumer_effects.h"
 #include "core/health/incident_text.h"
-#include "core/merge/step_brokers.h"
+#include "core/steps/procedure/cluster_words.h"
 
 namespace core {
 
 namespace {
 
 constexpr std::size_t kMostKeptRepeats = 10'000; // findings of one cause
-constexpr std::size_t kMostCheckedHosts = 20;
+constexpr std::size_t kMostRepairedHosts = 20;
+/// ssh and sh take their command as one argument, which Linux limits to 128 KiB.
+constexpr std::size_t kMostRepairsOfHost = 1000;
 constexpr std::size_t kMostProcedures = 500; // of all causes
 /// The step that says to merge again is a procedure too, so it needs room above that limit.
 constexpr std::size_t kMostProceduresWithReminders = 2 * kMostProcedures;
 
 /// Stands for the steps that a limit has left out. If those are for a loss or worse,
 /// the reminder is a hold, so that no broker starts before them. Otherwise it is an ordinary step.
-HostProcedure mergeAgainProcedure(Severity severity)
+Actions mergeAgainProcedure(Severity severity)
 {
-    const Step reminder{
-        .text = sentence(CORE_TEXT("core", "Merge the results again afterwards to get the remaining steps.")),
-        .kind = isAtLeast(severity, Severity::Loss) ? StepSpec::Hold : StepSpec::Own};
-    return {reminder, Step{.kind = StepSpec::Check}};
+    const Action reminder{.what = act::MergeForRemainingSteps{},
+                          .kind = isAtLeast(severity, Severity::Loss) ? StepSpec::Hold : StepSpec::Own};
+    return {reminder, Action{.kind = StepSpec::Check}};
 }
 
 /// The order of causes in the report. The members are compared one after the other, and the lesser rank comes first.
@@ -115,10 +116,12 @@ MergedCause& MergedCauses::addCompared(const std::vector<Finding>& findings, con
 MergedCause& MergedCauses::add(HostIncident incident, bool fromComparison)
 {
     std::vector<Finding>& kept = report_.assessment.findings;
+    const TextArg message = factOf(incident.cause(), "message").value_or(TextArg());
     const auto [entry, isNewCause] = causes_.try_emplace({.severity = incident.severity,
                                                           .id = incident.cause().id,
                                                           .title = incident.title,
-                                                          .fixVariant = incident.cause().fixVariant});
+                                                          .fixVariant = incident.cause().fixVariant,
+                                                          .loggedMessage = message.text});
     auto& [key, cause] = *entry;
     if (isNewCause) {
         cause = newCause(incident, kept.size(), fromComparison);
@@ -168,50 +171,30 @@ bool MergedCauses::reserveAdvice(MergedCause& cause, std::size_t limit)
     return false;
 }
 
-void MergedCauses::addProcedure(MergedCause& cause, HostProcedure steps)
+void MergedCauses::addProcedure(MergedCause& cause, Actions steps)
 {
     ++procedureCount_;
-    for (const Step& step : steps) {
-        if (step.kind == StepSpec::Stop) {
-            stoppedHosts_.insert(step.brokers.front()); // a procedure is for one host
-        }
-    }
     cause.procedures.push_back(std::move(steps));
 }
 
-void MergedCauses::noteTrouble(std::size_t host, const std::string& partition, CheckNeeds needs)
-{
-    HostTrouble& trouble = troubles_[host];
-    if (needs.needsNoRepair) {
-        trouble.absentWithoutRepair.insert(partition);
-        return;
-    }
-    trouble.partitions.insert(partition);
-    if (needs.otherReplicas) {
-        trouble.needingOtherReplicas.insert(partition);
-    }
-    if (needs.stoppedBroker) {
-        trouble.needsStop = true;
-    }
-}
-
-void MergedCauses::finish() &&
+MergedWork MergedCauses::finish() &&
 {
     Assessment& assessment = report_.assessment;
-    std::vector<std::vector<HostProcedure>> proceduresByIncident;
-    proceduresByIncident.reserve(causes_.size());
+    MergedWork work;
 
-    // The checks are made in the order of the report, so the worst causes get theirs before the limit is reached.
+    // The worst causes get their repairs before the limit is reached.
     for (MergedCause* const cause : inReportOrder()) {
-        addChecks(*cause);
+        cause->incident.index = assessment.incidents.size();
+        addRepairs(*cause, work);
+        for (Actions& actions : cause->procedures) {
+            work.advice.push_back({.incident = cause->incident.index, .actions = std::move(actions)});
+        }
+
         describeRepeats(*cause);
         sayWhyNoStep(cause->incident, assessment.findings[cause->incident.first.cause]);
-        cause->incident.index = assessment.incidents.size();
         assessment.incidents.push_back(std::move(cause->incident));
-        proceduresByIncident.push_back(std::move(cause->procedures));
     }
-    orderOnHosts(assessment, proceduresByIncident,
-                 stepBrokersOf(report_.hosts, logDirs_.all, stoppedHosts_, assessment.startPermission));
+    return work;
 }
 
 std::vector<MergedCause*> MergedCauses::inReportOrder()
@@ -226,19 +209,29 @@ std::vector<MergedCause*> MergedCauses::inReportOrder()
     return ordered;
 }
 
-/// Each host is checked once, for all its problems. Its causes get the same procedure, which the ordering folds.
-void MergedCauses::addChecks(MergedCause& cause)
+/// Each host is repaired once, for all its causes.
+void MergedCauses::addRepairs(MergedCause& cause, MergedWork& work)
 {
-    for (const std::size_t host : cause.hostsToCheck) {
-        if (!checks_.contains(host)) {
-            if (checks_.size() == kMostCheckedHosts) {
-                // The remaining hosts are skipped. Any of them that has a check keeps it under an earlier cause.
-                addProcedure(cause, mergeAgainProcedure(cause.incident.first.severity));
-                return;
-            }
-            checks_[host] = checkOnHost(host, troubles_[host], report_.hosts, logDirs_.all);
+    bool isCutOff = false;
+    for (const std::size_t host : cause.hostsToRepair) {
+        if (!work.byHost.contains(host) && work.byHost.size() == kMostRepairedHosts) {
+            isCutOff = true;
+            continue;
         }
-        addProcedure(cause, checks_.at(host));
+        MergedWork::HostRepairs& ofHost = work.byHost[host];
+        RepairsOfHost& waiting = repairs_[host];
+        while (!waiting.empty() && ofHost.repairs.size() < kMostRepairsOfHost) {
+            ofHost.repairs.insert(waiting.extract(waiting.begin()));
+        }
+        isCutOff = isCutOff || !waiting.empty();
+
+        ofHost.incidents.push_back(cause.incident.index);
+        addProcedure(
+            cause,
+            {{.kind = StepSpec::Stop, .brokers = {host}}, {.kind = StepSpec::Repair}, {.kind = StepSpec::Check}});
+    }
+    if (isCutOff) {
+        addProcedure(cause, mergeAgainProcedure(cause.incident.first.severity));
     }
 }
 

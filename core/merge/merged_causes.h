@@ -2,7 +2,8 @@
 // Makes the incidents of a merged report: each cause once, however many hosts and partitions have it, with its steps.
 
 #include "core/merge/cluster_report.h"
-#include "core/merge/host_check.h"
+#include "core/merge/host_steps.h"
+#include "core/merge/replica_repairs.h"
 
 namespace core {
 
@@ -13,26 +14,32 @@ struct MergedCause {
     /// By host, the index of the last finding that was kept for it.
     std::map<std::size_t, std::size_t> lastFindingOnHost = {};
 
-    std::vector<HostProcedure> procedures = {};
-    std::set<std::size_t> hostsToCheck = {}; // a new check on each of these gives further steps
-    std::size_t adviceCount = 0;             // for how many partitions or hosts there is advice
-    bool adviceIsCutOff = false;             // a limit was reached
+    std::vector<Actions> procedures = {};
+    std::set<std::size_t> hostsToRepair = {};
+    std::size_t adviceCount = 0; // for how many partitions or hosts there is advice
+    bool adviceIsCutOff = false; // a limit was reached
 };
 
-/// What the new check on a host needs in order to decide about a partition.
-struct CheckNeeds {
-    bool otherReplicas = false;
-    bool stoppedBroker = false;
-    bool needsNoRepair = false; // the check need not look at the partition, but may come across it
+/// What the incidents of a report ask for, before it is put in order.
+struct MergedWork {
+    struct Advice {
+        std::size_t incident = 0;
+        Actions actions = {};
+    };
+    struct HostRepairs {
+        RepairsOfHost repairs = {};
+        std::vector<std::size_t> incidents = {};
+    };
+    std::vector<Advice> advice = {}; // in the order of the incidents; each has one for each host or partition
+    std::map<std::size_t, HostRepairs> byHost = {};
 };
 
 /// The references to a MergedCause that this class returns stay valid until finish().
 class MergedCauses {
 public:
-    /// Findings and incidents go into `report`. Both arguments must outlive this object.
-    MergedCauses(ClusterReport& report, const HostedLogDirs& logDirs)
+    /// Findings and incidents go into `report`, which must outlive this object.
+    explicit MergedCauses(ClusterReport& report)
         : report_(report)
-        , logDirs_(logDirs)
     {
     }
 
@@ -45,12 +52,12 @@ public:
     /// Returns whether the cause may get advice for one more partition or host, of at most `limit`. If not, its steps
     /// tell the user to merge again for the rest.
     bool reserveAdvice(MergedCause& cause, std::size_t limit);
-    void addProcedure(MergedCause& cause, HostProcedure steps);
-    /// Notes that a check on `host`, if it gets one, must cover `partition`.
-    void noteTrouble(std::size_t host, const std::string& partition, CheckNeeds needs);
+    void addProcedure(MergedCause& cause, Actions steps);
+    /// Returns what `host` does about a partition, if a cause has it among its `hostsToRepair`.
+    ReplicaRepair& repairOn(std::size_t host, const std::string& partition) { return repairs_[host][partition]; }
 
-    /// Puts the incidents, worst first, and the ordered steps into the report.
-    void finish() &&;
+    /// Puts the incidents into the report, worst first.
+    MergedWork finish() &&;
 
 private:
     /// Incidents with the same key are repeats of one cause.
@@ -59,6 +66,7 @@ private:
         std::string id;
         std::string title;
         std::uint8_t fixVariant = 0;
+        std::string loggedMessage; // all errors of a server log share one ID and title
 
         // NOLINTNEXTLINE(modernize-use-nullptr): it mistakes the 0 of the generated comparison for a pointer
         friend auto operator<=>(const Key&, const Key&) = default;
@@ -66,16 +74,13 @@ private:
 
     MergedCause& add(HostIncident incident, bool fromComparison);
     std::vector<MergedCause*> inReportOrder();
-    void addChecks(MergedCause& cause);
+    void addRepairs(MergedCause& cause, MergedWork& work);
     void describeRepeats(MergedCause& cause) const;
 
     ClusterReport& report_;
-    const HostedLogDirs& logDirs_;
     std::map<Key, MergedCause> causes_;
-    std::map<std::size_t, HostTrouble> troubles_; // by host
-    std::map<std::size_t, HostProcedure> checks_; // by host
-    std::set<std::size_t> stoppedHosts_;          // the hosts whose broker some step stops
-    std::size_t procedureCount_ = 0;              // of all causes
+    std::map<std::size_t, RepairsOfHost> repairs_; // by host
+    std::size_t procedureCount_ = 0;               // of all causes
 };
 
 } // namespace core

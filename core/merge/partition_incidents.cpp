@@ -5,8 +5,7 @@
 //   2. Local incidents that the comparison makes obsolete are superseded.
 //   3. The findings of the others are appended and rated again. Corrupt bytes are no loss if another replica has the
 //      records.
-//   4. Hosts are chosen for a new check. A merge has only results and no files, so it cannot plan a repair. It tells
-//      the user to run `check` on these hosts beside copies of the other replicas, and that check offers the repair.
+//   4. Each replica that needs a repair gets one (replica_repairs.h).
 //   5. incidentsOf() groups all findings. An incident whose cause comes from the comparison is reported, and supersedes
 //      the local incidents that it explains. The other local incidents are reported later (local_incidents.h).
 
@@ -21,8 +20,9 @@
 #include "core/health/replicas/replica_findings.h"
 #include "core/health/verdict/loss_if_running.h"
 #include "core/merge/replica_collector.h"
+#include "core/replicas/donors.h"
 #include "core/report/ticket/report_damage.h"
-#include "core/steps/joint_stop.h"
+#include "core/steps/slot_rules.h"
 
 namespace core {
 
@@ -34,7 +34,7 @@ constexpr std::size_t kMaxTimelines = 1000;
 
 /// Whether a replica may need a repair although its offsets look right. Offsets do not show what a compacted replica
 /// lacks, nor where a lost transaction marker must be written again. The answer is no as soon as one broker runs, so in
-/// a running cluster only the replicas that visibly differ get a check.
+/// a running cluster only the replicas that visibly differ get a repair.
 bool mayDifferInContent(const GatheredPartition& partition, const ReplicaComparison& comparison,
                         std::span<const Finding> findings)
 {
@@ -43,8 +43,10 @@ bool mayDifferInContent(const GatheredPartition& partition, const ReplicaCompari
         !partition.provenMarkers.empty() ||
         std::ranges::any_of(comparison.needs, [](const ReplicaNeeds& needs) { return !needs.lost.empty(); }) ||
         std::ranges::any_of(findings, [](const Finding& finding) { return finding.has(Trait::LostMarker); });
-    const auto mayDiffer = [mayHaveLostMarker](const ReplicaState& replica) {
-        return replica.facts.wasCleaned() || (replica.transactional && mayHaveLostMarker);
+    const bool restoresCompactedPart = std::ranges::any_of(
+        comparison.needs, [&](const ReplicaNeeds& needs) { return lacksCompactedOffsets(partition, needs); });
+    const auto mayDiffer = [&](const ReplicaState& replica) {
+        return restoresCompactedPart || (replica.transactional && mayHaveLostMarker);
     };
     return std::ranges::none_of(partition.replicas, &ReplicaState::running) &&
            std::ranges::any_of(partition.replicas, mayDiffer);
@@ -78,12 +80,7 @@ public:
         supersedeObsoleteIncidents();
         addLocalFindings();
 
-        // A local incident that no finding of the comparison explains is reported later. If it then leads to a check on
-        // its own host, it must ask for the checks on the partition's other hosts too.
-        chooseHostsToCheck();
-        for (const auto& [cause, incident] : localByCause_) {
-            incident->otherHostsToCheck = hostsToCheck_;
-        }
+        chooseRepairs(report.hosts);
 
         for (const Incident& incident : incidentsOf(findings_)) {
             const bool isOfComparison = incident.cause < comparedCount_;
@@ -94,6 +91,13 @@ public:
 
         findings_.resize(comparedCount_);
         return std::move(findings_);
+    }
+
+    /// For a partition with one replica, about which a comparison has nothing to report.
+    void runAlone(const ClusterReport& report)
+    {
+        addLocalFindings();
+        chooseRepairs(report.hosts);
     }
 
 private:
@@ -257,50 +261,83 @@ private:
         }
     }
 
-    /// Chooses the hosts whose replica must be checked beside copies of the others. There are none if advice is enough.
-    void chooseHostsToCheck()
+    /// Such a replica truncates what is corrupt at its start, and fetches the rest from the leader.
+    bool onlyLacksEndAsFollower(std::size_t replica) const
     {
-        // A check is due where a replica is to be restored, or where the other replicas can decide about a repair.
-        for (const Finding& finding : findings_) {
-            if (isProblem(finding) && finding.repair.verb == RepairVerb::Restore) {
-                hostsToCheck_.insert(finding.input);
+        const ReplicaState& state = partition_.replicas[replica];
+        const ReplicaNeeds& needs = comparison_.needs[replica];
+        const auto isRefetched = [&state](const Finding& each) {
+            return each.logDir == state.logDir && each.has(Trait::Refetched);
+        };
+        return !partition_.isMetadataLog() && needs.electable == false && state.holes.empty() && needs.lost.empty() &&
+               (state.absent || std::ranges::any_of(findings_, isRefetched));
+    }
+
+    bool asksForRepair(std::size_t replica) const
+    {
+        const std::size_t logDir = partition_.replicas[replica].logDir;
+        const auto isRestored = [logDir](const Finding& each) {
+            return each.logDir == logDir && isProblem(each) && each.repair.verb == RepairVerb::Restore;
+        };
+        // Corrupt batches or a wrong topic ID concern the other replicas. A missing index does not.
+        const auto isRepairedByHost = [&](const auto& entry) {
+            const auto& [cause, incident] = entry;
+            return findings_[cause].logDir == logDir && incident->need != HostIncident::Need::Nothing &&
+                   std::ranges::any_of(incident->findings, concernsOtherReplicas);
+        };
+        return !onlyLacksEndAsFollower(replica) &&
+               (std::ranges::any_of(findings_, isRestored) || std::ranges::any_of(localByCause_, isRepairedByHost));
+    }
+
+    /// There are none if advice is enough.
+    void chooseRepairs(std::span<const HostSummary> hosts)
+    {
+        std::set<std::size_t> asking;
+        for (std::size_t i = 0; i < comparison_.needs.size(); ++i) {
+            if (asksForRepair(i)) {
+                asking.insert(i);
             }
         }
-        for (const auto& [cause, incident] : localByCause_) {
-            // Corrupt batches or a wrong topic ID concern the other replicas. A missing index does not.
-            const bool hostWouldRepair = incident->need != HostIncident::Need::Nothing;
-            if (hostWouldRepair && std::ranges::any_of(incident->findings, concernsOtherReplicas)) {
-                hostsToCheck_.insert(incident->host());
-            }
+        if (asking.empty()) {
+            return;
         }
 
-        // A replica that has adopted a wrong log start offset gets its own back from the repair on its host.
-        if (std::ranges::any_of(findings_, stopsAllReplicas)) {
-            hostsToCheck_.merge(hostsOfReplicas());
+        std::multimap<std::size_t, const HostIncident*> byReplica;
+        const std::vector<IncidentOnReplica> local = localIncidents_.on(partition_.name, partition_.replicas);
+        for (const auto& [incident, replica] : local) {
+            byReplica.emplace(replica - partition_.replicas.data(), incident);
+        }
+        const bool hasAllResults =
+            std::ranges::count(hosts, HostSummary::Status::NotChecked, &HostSummary::status) == 0;
+        const bool mayLose = partition_.assignment ? partition_.hasAllReplicas()
+                                                   : hasAllResults && hosts.size() > 1 && !partition_.hasLeftOutReplica;
+
+        // A replica that has adopted a wrong log start offset gets its own back only beside the others.
+        const bool needsAllReplicas =
+            std::ranges::any_of(findings_, stopsAllReplicas) || mayDifferInContent(partition_, comparison_, findings_);
+        for (std::size_t i = 0; i < comparison_.needs.size(); ++i) {
+            if (!asking.contains(i) && (!needsAllReplicas || onlyLacksEndAsFollower(i))) {
+                continue;
+            }
+            ReplicaRepair repair = repairOfReplica(partition_, comparison_, i, byReplica, mayLose);
+            if (needsAllReplicas || repair.isLeftToHost) {
+                for (const std::size_t donor : allDonorsFor(partition_, i)) {
+                    repair.donors.insert(partition_.replicas[donor].logDir);
+                }
+            }
+            for (const auto& [incident, replica] : local) {
+                incident->isPlanned = true;
+                if (replica == &partition_.replicas[i] && repair.changesLog()) {
+                    incident->need = HostIncident::Need::Repair;
+                }
+            }
+            hostsToRepair_.insert(logDirOfReplica(i).host);
+            causes_.repairOn(logDirOfReplica(i).host, partition_.name) = std::move(repair);
         }
 
-        // The repair that a check offers changes only the broker on its own host. So once one host is checked, so is
-        // every other host whose replica may need a repair too. A running broker is not stopped for that alone.
-        const bool isCheckDue = !hostsToCheck_.empty();
-        const bool anyMayChange = mayDifferInContent(partition_, comparison_, findings_);
-        for (const ReplicaState& replica : partition_.replicas) {
-            const std::size_t host = logDirs_.of(replica).host;
-            const bool differs = replica.absent || hasProblemOn(host);
-            const bool mayChange = differs || anyMayChange;
-            if (isCheckDue && mayChange && !replica.running) {
-                hostsToCheck_.insert(host);
-            }
-
-            // A host gets one check for all its partitions, and noteTrouble() adds this partition to those that the
-            // check names. With the flags set, the user is first told to fetch the other replicas and stop the broker.
-            // The call orders no check. A running broker whose replica differs, for example, may get none at all.
-            const bool isChecked = hostsToCheck_.contains(host);
-            if (differs || isChecked) {
-                const bool needsNoRepair = !isChecked && (replica.absent || !hasProblemOn(host));
-                causes_.noteTrouble(
-                    host, partition_.name,
-                    {.otherReplicas = isChecked, .stoppedBroker = isChecked, .needsNoRepair = needsNoRepair});
-            }
+        // A local incident that no finding of the comparison explains is reported later, and then orders these repairs.
+        for (const auto& [incident, replica] : local) {
+            incident->hostsToRepair = hostsToRepair_;
         }
     }
 
@@ -313,21 +350,13 @@ private:
         return hosts;
     }
 
-    /// Whether the host's replica has a problem that needs an action.
-    bool hasProblemOn(std::size_t host) const
-    {
-        return std::ranges::any_of(findings_, [host](const Finding& finding) {
-            return finding.input == host && isProblem(finding) && !needsNoAction(finding);
-        });
-    }
-
     void reportCompared(const Incident& incident)
     {
-        // An incident replaces the local incidents that it explains. The exception is a note while a check is due:
-        // a note orders no check, so the local incidents must stay to order it. Routine incidents count as notes.
+        // An incident replaces the local incidents that it explains. The exception is a note while a repair is due:
+        // a note orders no repair, so the local incidents must stay to order it. Routine incidents count as notes.
         const bool isNote = incident.kind != Incident::Kind::Problem;
-        const bool isCheckDue = !hostsToCheck_.empty();
-        if (!isNote || !isCheckDue) {
+        const bool isRepairDue = !hostsToRepair_.empty();
+        if (!isNote || !isRepairDue) {
             for (const std::size_t related : incident.related) {
                 if (localByCause_.contains(related)) {
                     localByCause_.at(related)->superseded = true;
@@ -346,13 +375,22 @@ private:
             causes_.addProcedure(cause, {jointStopMark({fix.input}, hostsOfReplicas())});
         }
 
-        // The steps are either the checks on the hosts, or the catalogue's advice. Once kMostAdvisedPartitions have
-        // advice, reserveAdvice() refuses, and gives a problem one step that says to merge again for the rest.
-        if (!isNote && isCheckDue) {
-            cause.hostsToCheck.insert(hostsToCheck_.begin(), hostsToCheck_.end());
-        } else if (causes_.reserveAdvice(cause, kMostAdvisedPartitions)) {
-            const Finding& finding = findings_[incident.cause];
-            causes_.addProcedure(cause, adviceFor(finding, logDirs_.all[finding.logDir]));
+        if (!isNote) {
+            cause.hostsToRepair.insert(hostsToRepair_.begin(), hostsToRepair_.end());
+        }
+
+        // Beside a repair, only the steps of a row add something, such as the export of a diverged end.
+        std::vector<std::size_t> advised{incident.cause};
+        std::ranges::copy_if(incident.related, std::back_inserter(advised), [&](std::size_t i) {
+            return isRepairDue && i < comparedCount_ && findings_[i].repair.verb == RepairVerb::Restore;
+        });
+        for (const std::size_t i : advised) {
+            const Finding& finding = findings_[i];
+            const bool isOnlyRepair =
+                finding.stepsFrom == nullptr && !isNote && (isRepairDue || finding.repair.verb == RepairVerb::Restore);
+            if (!isOnlyRepair && causes_.reserveAdvice(cause, kMostAdvisedPartitions)) {
+                causes_.addProcedure(cause, adviceFor(finding, logDirs_.all[finding.logDir]));
+            }
         }
     }
 
@@ -367,7 +405,7 @@ private:
     std::vector<Finding> findings_;
     std::size_t comparedCount_ = 0;
     std::map<std::size_t, LocalIncident*> localByCause_; // by the index of its cause in findings_
-    std::set<std::size_t> hostsToCheck_;
+    std::set<std::size_t> hostsToRepair_;
 };
 
 } // namespace
@@ -377,6 +415,15 @@ std::vector<Finding> reportPartition(const GatheredPartition& partition, const R
                                      ClusterReport& report)
 {
     return PartitionReporter(partition, comparison, logDirs, localIncidents, causes).run(report);
+}
+
+void chooseRepairOfOnlyReplica(const GatheredPartition& partition, const HostedLogDirs& logDirs,
+                               LocalIncidents& localIncidents, MergedCauses& causes, const ClusterReport& report)
+{
+    if (!localIncidents.on(partition.name, partition.replicas).empty()) {
+        const ReplicaComparison alone = compareReplicas(partition);
+        PartitionReporter(partition, alone, logDirs, localIncidents, causes).runAlone(report);
+    }
 }
 
 } // namespace core

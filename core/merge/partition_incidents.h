@@ -12,4 +12,8 @@ std::vector<Finding> reportPartition(const GatheredPartition& partition, const R
                                      const HostedLogDirs& logDirs, LocalIncidents& localIncidents, MergedCauses& causes,
                                      ClusterReport& report);
 
+/// Takes its place for a partition of which the results have fewer than two replicas.
+void chooseRepairOfOnlyReplica(const GatheredPartition& partition, const HostedLogDirs& logDirs,
+                               LocalIncidents& localIncidents, MergedCauses& causes, const ClusterReport& report);
+
 } // namespace core

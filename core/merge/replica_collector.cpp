@@ -270,7 +270,8 @@ void ReplicaCollector::add(const PartitionChecked& checked)
                               escapeName(partition.name->topic) + "-" + std::to_string(partition.name->partition),
                           .usable = checked.coverage.unreadable.empty(),
                           .state = glanceReplica(partition),
-                          .logStart = partition.logStart()};
+                          .logStart = partition.logStart(),
+                          .bytes = partition.logBytes()};
     // An index that points beyond the log helps the merge to tell a log that was cut short from one that only lags. For
     // the quick state, the index is read only after a crash, when unflushed records can be gone. A replica that is
     // surveyed below has its index read in any case.

@@ -6,8 +6,7 @@
 //   3. incidentsOf() groups the findings again. This also works for a result that ends before `incidents`.
 //
 // The merge takes over no step that repairs, because the host chose it without seeing the other replicas. Instead, the
-// incident's `need` says whether the report sends the user to a new check on that host, and stops its broker first
-// (local_incidents.cpp). Of a finding's own fix, only the sentence `repair.how` is kept.
+// incident's `need` and `repairs` tell the merge what to choose from (replica_repairs.h).
 
 #include "core/merge/result_findings.h"
 
@@ -18,8 +17,10 @@
 #include "core/health/catalogue/stored_wording.h"
 #include "core/health/incident.h"
 #include "core/io/path.h"
+#include "core/merge/misplaced_quotes.h"
 #include "core/merge/stored_effects.h"
 #include "core/steps/fix_advice.h"
+#include "core/steps/procedure/wording.h"
 #include "core/steps/rescue_steps.h"
 #include "core/steps/stored_step.h"
 
@@ -40,21 +41,52 @@ constexpr std::size_t kMaxAdviceOfIncident = 20;
 
 /// Returns a step of the host as advice. Results before Seglens 0.6 do not say which steps start a broker, but for the
 /// step that is the fix of `cause`, the tables of this version tell.
-Step adviceOfHost(const JsonNode& json, const Finding& cause)
+Action adviceOfHost(const JsonNode& json, const Finding& cause)
 {
     const Text text = storedSentence(textOf(json["text"]));
-    Step advice = text == cause.repair.how ? adviceOfFix(cause) : Step{.text = text};
+    Action advice = text == cause.repair.how ? adviceOfFix(cause) : Action{.advice = text};
     advice.command = textOf(json["command"], untrusted::kMaxCommandBytes);
+    if (const Text note = storedTextOf(json["note"]); !note.empty()) {
+        advice.caveats.emplace_back(caveat::Quoted{note});
+    }
     advice.loses = storedTextOf(json["loses"]);
     advice.needsCluster = isTrue(json["needsCluster"]);
     if (isPresent(json["startsBroker"])) {
         advice.startsBroker = isTrue(json["startsBroker"]);
     }
+    if (const Text note = storedTextOf(json["note"]); !note.empty()) {
+        advice.caveats.emplace_back(caveat::Quoted{note});
+    }
     recogniseStoredStep(advice);
     return advice;
 }
 
-/// Decides from the host's steps what the incident needs, and keeps them if all of them are advice.
+OwnRepairs ownRepairOf(const Finding& finding, const JsonNode& repair)
+{
+    const auto is = [verb = textOf(repair["verb"])](RepairVerb wanted) { return verb == repairVerbName(wanted); };
+    const bool isAutomatic = isTrue(repair["auto"]) || is(RepairVerb::PatchHeader);
+
+    // A forced log recovery can truncate, and a topic ID declares whose records these are.
+    if (!isProblem(finding) || findCheck(finding.id) == nullptr || is(RepairVerb::None) || is(RepairVerb::Propose) ||
+        (!isAutomatic && (is(RepairVerb::HandOver) || finding.has(Trait::SkippedByRecovery | Trait::ForeignTopicId)))) {
+        return {};
+    }
+    if (is(RepairVerb::Salvage) || (is(RepairVerb::Truncate) && !isAutomatic)) {
+        return {.salvages = true};
+    }
+
+    OwnRepairs own{.ids = {finding.id},
+                   .mustBeNamed = !isAutomatic,
+                   .loses = storedTextOf(repair["loses"]),
+                   .changesOwner = is(RepairVerb::Permissions)};
+    if (!parsePartitionDirName(lastName(finding.partition()))) {
+        own.rootFiles.insert(finding.file.empty() && finding.dir.empty() ? finding.id
+                                                                         : joinPath(finding.dir, finding.file));
+    }
+    return own;
+}
+
+/// Decides from the host's steps what the incident needs, and keeps them unless they have a repair.
 void takeSteps(HostIncident& incident, const Finding& cause, std::span<const JsonNode> steps)
 {
     using Need = HostIncident::Need;
@@ -70,28 +102,30 @@ void takeSteps(HostIncident& incident, const Finding& cause, std::span<const Jso
             continue;
         }
         const std::string kind = textOf(step["kind"]);
-        const bool needsCluster = isTrue(step["needsCluster"]); // such a step comes after the brokers have started
-        // Whatever its kind, such a step counts as advice. So "Check again after startup" goes into the report as it
-        // is, and does not ask for a check of the host before the start.
-        const bool isAdvice = kind == "advice" || needsCluster;
-        // Advice goes into the merged report as it is. A command that was cut could do something else, so an overlong
-        // one is left to a new check on the host, like every kind of step that is not advice.
-        const bool canTakeOver = isAdvice && !untrusted::isOverlongCommand(step["command"]);
+        const bool isAfterStart = isTrue(step["needsCluster"]);
 
-        if (canTakeOver) {
-            if (incident.advice.size() < kMaxAdviceOfIncident) {
-                incident.advice.push_back(adviceOfHost(step, cause));
-            }
-        } else if (kind == "stop") {
-            incident.need = Need::StopAndCheck;
-        } else if (incident.need == Need::Nothing) {
-            incident.need = Need::Check;
+        // A command that was cut could do something else.
+        const bool isCut = kind != "repair" && kind != "check" && untrusted::isOverlongCommand(step["command"]);
+        if (isCut || kind == "repair" || kind == "fetch") {
+            incident.need = isCut ? Need::OwnCheck : Need::Repair;
+            incident.advice.clear();
+            return;
         }
-    }
+        if (kind != "advice" && !isAfterStart) {
+            incident.need = Need::ByHand;
+        }
 
-    // The new check on the host gives all steps, the advice among them.
-    if (incident.need != Need::Nothing) {
-        incident.advice.clear();
+        // The merge has its own stop, check and start.
+        const bool isFrame = !isAfterStart && (kind == "check" || kind == "start" || isTrue(step["rehearsed"]));
+        if (isFrame || incident.advice.size() == kMaxAdviceOfIncident) {
+            continue;
+        }
+        if (kind == "stop") {
+            incident.advice.push_back({.kind = StepSpec::Stop});
+        } else {
+            incident.advice.push_back(adviceOfHost(step, cause));
+            incident.advice.back().kind = kind == "hold" ? StepSpec::Hold : StepSpec::Own;
+        }
     }
 }
 
@@ -103,10 +137,20 @@ HostIncident unlistedIncident(const HostSummary& summary, const std::string& id,
     finding.severity = severity;
     finding.sentence = storedSentence(summary.sentence);
     finding.repair.how = storedSentence(summary.action);
-    return {.findings = {finding}, .severity = severity, .need = HostIncident::Need::StopAndCheck};
+    return {.findings = {finding}, .severity = severity, .need = HostIncident::Need::OwnCheck};
 }
 
 } // namespace
+
+void OwnRepairs::add(const OwnRepairs& other)
+{
+    ids.insert(other.ids.begin(), other.ids.end());
+    rootFiles.insert(other.rootFiles.begin(), other.rootFiles.end());
+    mustBeNamed = mustBeNamed || other.mustBeNamed;
+    loses = loses.empty() ? other.loses : loses;
+    salvages = salvages || other.salvages;
+    changesOwner = changesOwner || other.changesOwner;
+}
 
 void ResultFindings::add(const JsonNode& json, Severity severity)
 {
@@ -177,7 +221,8 @@ void ResultFindings::add(const JsonNode& json, Severity severity)
     const bool hasRepair = isProblem(finding) && hasFix && !needsNoAction(finding);
     incidentOfCause_.push_back({.title = title,
                                 .path = joinPath(joinPath(logDirPath, finding.dir), finding.file),
-                                .need = hasRepair ? HostIncident::Need::StopAndCheck : HostIncident::Need::Nothing});
+                                .need = hasRepair ? HostIncident::Need::Repair : HostIncident::Need::Nothing,
+                                .repairs = ownRepairOf(finding, json["repair"])});
     indexAtPosition_[listed_] = findings_.size();
     ++listed_;
     findings_.push_back(std::move(finding));
@@ -230,9 +275,12 @@ std::vector<HostIncident> ResultFindings::intoIncidents(const HostSummary& summa
         for (const std::size_t related : group.related) {
             if (isProblem(findings_[related]) && incident.findings.size() < kMostPlaces) {
                 incident.findings.push_back(findings_[related]);
+                incident.repairs.add(incidentOfCause_[related].repairs);
             }
         }
     }
+
+    moveMisplacedQuotes(incidents);
 
     // With `check --limit`, the finding behind the host's verdict may not be listed. The merged report must not look
     // better than that verdict, so it gets a stand-in.

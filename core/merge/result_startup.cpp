@@ -50,6 +50,7 @@ std::optional<Origin> originOfCheckedPath(const Case& checkedCase, const std::st
     for (const SettingsFile& settings : checkedCase.evidence().settings) {
         Origin origin = originOfNode(checkedCase, settings.nodeId);
         if (!settings.describesCluster && addFactsOfThisHost(origin, checkedCase, path)) {
+            origin.access.release = clusterAccessOf(checkedCase).release;
             return origin;
         }
     }

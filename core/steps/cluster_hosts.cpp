@@ -4,38 +4,49 @@
 
 #include "core/case/origin_commands.h"
 #include "core/health/model/step_command.h"
+#include "core/steps/procedure/cluster_words.h"
+#include "core/steps/procedure/frame_words.h"
 
 namespace core {
 
-namespace {
-
-Step resultStepOfHost(const ClusterHosts& hosts, ClusterHost host, ResultsFor purpose)
+Command ClusterHost::placed(Command command) const
 {
-    // The server log still ends with the failure that the steps have just dealt with.
-    if (purpose == ResultsFor::Start) {
-        host.origin.logsPath.clear();
-    }
-    Step step = resultStep(host, /*isOfCluster=*/true);
-    step.needsCluster = purpose == ResultsFor::Closing;
-
-    // A broker reads all of a restored disk at startup, so only a full check settles that.
-    Command check = commandOfStep(step);
-    if (purpose == ResultsFor::Start && !host.hasNewDisk) {
-        check.add("--depth glance");
-        step.text = sentence(CORE_TEXT("core", "Send us the file that this command writes. It has no records."));
-    }
-
-    // In ZooKeeper mode, no file of a broker has the assignments.
-    if (!hosts.isKraft && (hosts.isAnyRunning() || hosts.hasSavedDescribe) && purpose == ResultsFor::Start) {
-        setCommand(step, check.add("-"));
-        step.command =
-            (hosts.isAnyRunning() ? render(describeTopicsCommand(hosts)) : "cat topics.txt") + " | " + step.command;
-        return step;
-    }
-    return withCommand(std::move(step), std::move(check));
+    return hasOrigin ? atOrigin(origin, std::move(command)) : command;
 }
 
-} // namespace
+Command ClusterHost::onAllFiles(Command command) const
+{
+    command.add("%1", {origin.logDirs.empty() ? word::path(kLogDirPlaceholder) : word::paths(origin.logDirs)});
+    if (hasOrigin) {
+        command.add("%1", {word::path(settingsOnHost(origin))});
+    }
+    return command.addOptions(options);
+}
+
+Action ClusterHost::action(StepSpec::Kind kind, Meaning what, Command command) const
+{
+    Action made{.what = std::move(what), .kind = kind, .host = label, .hostOfBroker = broker};
+    if (broker) {
+        made.brokers = {*broker};
+    }
+    return withCommand(std::move(made), placed(std::move(command)));
+}
+
+Action previewAction(const ClusterHost& host)
+{
+    Action preview = host.action(StepSpec::Check, act::Preview{}, host.onAllFiles(Command("seglens preview")));
+    preview.role = StepRole::Preview;
+    return preview;
+}
+
+Action ownershipAction(const ClusterHost& host)
+{
+    // The collector names the owner of most files. Root is denied nothing, so it cannot be this broker's user.
+    const std::string user = userOnHost(userOnHost(host.origin) != "root" ? host.origin : Origin());
+    return host.action(
+        StepSpec::Repair, act::ReturnOwnership{},
+        Command("sudo chown -RH -- %1 %2 && chmod -R u+rwX %2", {word::value(user), word::paths(host.origin.logDirs)}));
+}
 
 const ClusterHost* ClusterHosts::ofNode(std::int32_t node) const
 {
@@ -60,54 +71,12 @@ Command ClusterHosts::connected(Command tool) const
             addresses += (addresses.empty() ? "" : ",") + host.origin.address;
         }
     }
-    return atOrigin(all.front().origin, tool.fillIn(kBootstrapServerPlaceholder, addresses));
+    return all.front().placed(tool.fillIn(kBootstrapServerPlaceholder, addresses));
 }
 
 Command describeTopicsCommand(const ClusterHosts& hosts)
 {
     return hosts.connected(Command("kafka-topics.sh --bootstrap-server HOST:PORT --describe"));
-}
-
-void addProgramSteps(std::vector<Step>& steps, const ClusterHosts& hosts)
-{
-    for (const ClusterHost& host : hosts.all) {
-        addForHost(steps, programStep(host));
-    }
-}
-
-void addResultSteps(std::vector<Step>& steps, const ClusterHosts& hosts, ResultsFor purpose)
-{
-    if (hosts.hasSavedDescribe && !hosts.isAnyRunning() && purpose == ResultsFor::Start) {
-        steps.push_back(
-            {.text = sentence(
-                 CORE_TEXT("core", "Copy the saved output of kafka-topics --describe to each host, as topics.txt."))});
-    }
-    for (const ClusterHost& host : hosts.all) {
-        steps.push_back(resultStepOfHost(hosts, host, purpose));
-    }
-}
-
-void replaceProcedure(Assessment& assessment, std::vector<Step> steps)
-{
-    std::vector<std::size_t> problems;
-    for (CaseIncident& incident : assessment.incidents) {
-        incident.steps.clear();
-        if (incident.first.kind == Incident::Kind::Problem) {
-            problems.push_back(incident.index);
-        }
-    }
-
-    PlaceholderLegend legend;
-    for (Step& step : steps) {
-        step.text = legend.explained(step.text, commandOfStep(step));
-        step.incidents = problems;
-    }
-    for (const std::size_t problem : problems) {
-        assessment.incidents[problem].steps = steps;
-    }
-    assessment.steps = std::move(steps);
-    assessment.stepsAreForOrigin = true;
-    assessment.requests.clear(); // the procedure asks for all that it needs
 }
 
 } // namespace core

@@ -11,6 +11,16 @@ struct ClusterHost : StepHost {
     bool hasNewDisk = false;
     /// The path of the log dir of each partition that the host has, including the metadata log. Neither is escaped.
     std::map<std::string, std::string> logDirOfPartition = {};
+
+    bool hasOrigin = true; // otherwise its user and settings are unknown, and commands run as its check did
+    /// What it takes to show that the start of this broker harms no other replica.
+    enum class Peers : std::uint8_t { None, MustLead, MustBeCompared };
+    Peers peers = Peers::MustBeCompared;
+
+    Command placed(Command command) const;
+    /// Completes a command of Seglens with all log directories, the settings and the options.
+    Command onAllFiles(Command command) const;
+    Action action(StepSpec::Kind kind, Meaning what, Command command) const;
 };
 
 struct ClusterHosts {
@@ -25,18 +35,10 @@ struct ClusterHosts {
     Command connected(Command tool) const;
 };
 
+Action previewAction(const ClusterHost& host);
+/// The broker's user cannot take files back from root.
+Action ownershipAction(const ClusterHost& host);
+
 Command describeTopicsCommand(const ClusterHosts& hosts);
-
-enum class ResultsFor : std::uint8_t {
-    Start,  // only what the permission to start needs
-    Closing // everything, once the brokers run
-};
-
-/// Appends the steps that bring the program to each host, and those that ask each for a result to merge.
-void addProgramSteps(std::vector<Step>& steps, const ClusterHosts& hosts);
-void addResultSteps(std::vector<Step>& steps, const ClusterHosts& hosts, ResultsFor purpose);
-
-/// Explains the placeholders of a whole procedure, and makes it the only steps of all problems.
-void replaceProcedure(Assessment& assessment, std::vector<Step> steps);
 
 } // namespace core

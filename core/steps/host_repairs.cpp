@@ -1,12 +1,12 @@
 // One command on the files at hand can repair all brokers from each other. A host has only its own files, so the
 // command is divided:
 //   1. The difference between the states around the rehearsal shows what changes on each broker (HostChanges).
-//   2. The partitions of a broker are grouped by what their command needs: the archives of other replicas, and topic
+//   2. The partitions of a broker are grouped by what their command needs: copies of other replicas, and topic
 //      settings that the host's files do not have. `repair --replica` leaves all other problems alone.
 //   3. Each group gets a command with --partition. A fault of a root file needs one without.
 //
 // --replica only fills what the replica's own files show to be missing. If only the comparison shows a loss, as at the
-// start of a compacted log, the other replicas are unpacked on the host instead, and the command gets them as paths.
+// start of a compacted log, the command gets all other replicas, and compares them with --as-peers.
 
 #include "core/steps/host_repairs.h"
 
@@ -16,12 +16,18 @@
 #include "core/base/kafka_names.h"
 #include "core/case/option_words.h"
 #include "core/case/origin_commands.h"
+#include "core/case/unsent_files.h"
+#include "core/health/adoption/old_replicas.h"
 #include "core/health/replicas/replica_phrases.h"
 #include "core/health/replicas/surveyed_partition.h"
 #include "core/health/verdict/crashed_end_words.h"
+#include "core/offsets/partial_copy.h"
 #include "core/repair/planner/loss_bound.h"
 #include "core/repair/planner/readable_records.h"
+#include "core/replicas/donors.h"
+#include "core/steps/fetch_copies.h"
 #include "core/steps/loss_text.h"
+#include "core/steps/procedure/repair_words.h"
 #include "core/steps/repair_bounds.h"
 #include "core/steps/repair_candidate.h"
 #include "core/steps/segment_rebuilds.h"
@@ -41,10 +47,10 @@ struct HostChanges {
 
 /// What the partitions of one command have in common.
 struct CommandNeeds {
-    std::set<std::size_t> sources = {}; // the brokers whose replicas it restores from
+    std::set<std::size_t> sources = {}; // the log dirs whose replicas it restores from
     std::string topicSettings = {};     // options
     std::size_t logDir = 0;             // set with `sources`, because --replica takes only one
-    bool comparesReplicas = false;      // the sources are unpacked
+    bool comparesReplicas = false;      // --as-peers
     // NOLINTNEXTLINE(modernize-use-nullptr): it mistakes the 0 of the generated comparison for a pointer
     friend auto operator<=>(const CommandNeeds&, const CommandNeeds&) = default;
 };
@@ -151,6 +157,9 @@ std::set<std::size_t> sourcesOfReplica(const SurveyedPartition& surveyed, const 
             for (const ReplicaFill& fill : surveyed.comparison.needs[i].fills) {
                 sources.insert(fill.source);
             }
+            // Here the batches were compared, so only a choice between sources is left.
+            const std::set<std::size_t> donors = donorsFor(surveyed.partition, surveyed.comparison, i);
+            sources = donors.size() == 1 && !sources.empty() ? donors : sources;
         }
     }
     return sources;
@@ -183,7 +192,7 @@ public:
     {
     }
 
-    void appendTo(std::vector<Step>& steps, const Assessment& assessment, const RunContext& context) const
+    void appendTo(Actions& steps, const Assessment& assessment, const RunContext& context) const
     {
         // The broker's user cannot take files back from root.
         const auto isOnThisBroker = [this](const Finding* each) {
@@ -193,15 +202,23 @@ public:
             return isOnThisBroker(each) && each->repair.verb == RepairVerb::Permissions;
         };
         if (const auto owners = std::ranges::count_if(tried_.problems, hasWrongOwner); owners > 0) {
-            steps.push_back(ownershipStep());
+            steps.push_back(servingRepair(ownershipAction(hostOf(index_))));
             if (owners == std::ranges::count_if(tried_.problems, isOnThisBroker)) {
                 return;
             }
         }
 
         std::map<CommandNeeds, std::set<std::string>> groups;
+        std::map<std::size_t, std::set<std::string>> wantedBySource;
         for (const auto& [dir, logDir] : changes_.partitions) {
-            groups[needsOf({logDir, dir}, assessment, context)].insert(dir);
+            const CommandNeeds needs = needsOf({logDir, dir}, assessment, context);
+            groups[needs].insert(dir);
+            for (const std::size_t source : needs.sources) {
+                wantedBySource[source].insert(dir);
+            }
+        }
+        for (const auto& [source, partitions] : wantedBySource) {
+            steps.push_back(servingRepair(fetchAction(copyOf(source, partitions), donorOf(source), hostOf(index_))));
         }
 
         // A restore updates the checkpoints, so they must be sound by then.
@@ -212,12 +229,6 @@ public:
             steps.push_back(repairStep({}, alongWithRoot, /*namesPartitions=*/false));
         }
         for (const auto& [needs, partitions] : groups) {
-            for (const std::size_t source : needs.sources) {
-                appendTransfer(steps, source, partitions);
-                if (needs.comparesReplicas) {
-                    steps.push_back(unpackStep(source));
-                }
-            }
             appendExports(steps, partitions, assessment, context);
             appendRepairOrRebuilds(steps, repairStep(needs, partitions, /*namesPartitions=*/true), partitions);
         }
@@ -225,9 +236,9 @@ public:
 
 private:
     /// The step is done on the host of the broker `where`, in the turn in which this broker is stopped.
-    Step stepOn(std::size_t where, StepSpec::Kind kind, Text text, Command command = {}) const
+    Action stepOn(std::size_t where, StepSpec::Kind kind, Text text, Command command = {}) const
     {
-        return withCommand({.text = std::move(text),
+        return withCommand({.advice = std::move(text),
                             .kind = kind,
                             .brokers = {index_},
                             .incidents = tried_.step.incidents,
@@ -239,7 +250,11 @@ private:
     {
         CommandNeeds needs{.topicSettings = topicSettingWords(replica.name)};
         if (tried_.source) {
-            needs.sources = {*tried_.source};
+            for (const std::size_t logDir : case_.brokers()[*tried_.source].logDirs) {
+                if (needs.sources.empty() || case_.logDirs()[logDir].directory->names(replica.name)) {
+                    needs.sources = {logDir};
+                }
+            }
             needs.logDir = replica.logDir;
             return needs;
         }
@@ -265,11 +280,11 @@ private:
                 sources.empty() || (tried_.after != nullptr && !doCopiesSuffice(replica, surveyed, sources, context));
             for (std::size_t i = 0; i < states.size(); ++i) {
                 if (sources.contains(i) || (needs.comparesReplicas && !states[i].absent)) {
-                    needs.sources.insert(case_.logDirs()[states[i].logDir].broker);
+                    needs.sources.insert(states[i].logDir);
                 }
             }
         }
-        needs.sources.erase(index_);
+        std::erase_if(needs.sources, [this](std::size_t logDir) { return brokerOnHost(commands_, logDir) == index_; });
         return needs;
     }
 
@@ -323,50 +338,29 @@ private:
         return differingSettingWords(broker_.settingsOf(name->topic), broker_.settings);
     }
 
-    std::string nameOfCopyFrom(std::size_t source) const
+    ClusterHost hostOf(std::size_t broker) const { return {hostOfCase(commands_, broker)}; }
+    ClusterHost donorOf(std::size_t logDir) const { return hostOf(case_.logDirs()[logDir].broker); }
+
+    Action servingRepair(Action action) const
     {
-        const auto numberOf = [this](std::size_t broker) {
-            return origins_[broker].nodeId.value_or(static_cast<std::int32_t>(broker));
-        };
-        return fmt::format("broker-{}-for-{}", numberOf(source), numberOf(index_));
+        action.incidents = tried_.step.incidents;
+        action.rehearsed = action.kind == StepSpec::Fetch && tried_.step.rehearsed;
+        return action;
     }
 
-    void appendTransfer(std::vector<Step>& steps, std::size_t source, const std::set<std::string>& partitions) const
+    CopyFromDonor copyOf(std::size_t logDir, const std::set<std::string>& partitions) const
     {
-        const std::string archive = nameOfCopyFrom(source) + ".tgz";
-        CollectorCall call{.names = {partitions.begin(), partitions.end()}, .serverLogs = false, .archive = archive};
-        call.metadataLog = std::erase(call.names, kClusterMetadataDir) > 0;
-        steps.push_back(stepOn(source, StepSpec::Own,
-                               sentence(CORE_TEXT("core", "Pack the intact records. Use the seglens-collect of this "
-                                                          "Seglens version.")),
-                               collectorCommand(origins_[source], /*manifest=*/nullptr, call)));
-        steps.push_back(
-            stepOn(index_, StepSpec::Own,
-                   sentence(CORE_TEXT("core", "Copy %1 from %2 to %3, where user %4 must be able to read it."),
-                            {arg::path(archive), arg::path(hostLabelOf(origins_, source)),
-                             arg::path(workFolderOnHost(origin_)), arg::path(userOnHost(origin_))})));
-    }
-
-    Step ownershipStep() const
-    {
-        std::vector<std::string> logDirs;
-        for (const std::size_t logDir : broker_.logDirs) {
-            logDirs.push_back(logDirOnHost(origin_, logDir));
+        const std::shared_ptr<const Directory>& files = case_.logDirs()[logDir].directory;
+        CopyFromDonor copy{.logDir = logDirOnHost(donorOf(logDir).origin, logDir),
+                           .partitions = partitions,
+                           .companions = rootFilesOfDonor(logDirContains(*files, kHighWatermarkFile),
+                                                          logDirContains(*files, kCleanShutdownFile))};
+        for (const std::string& dir : partitions) {
+            if (const Result<PartitionDir> sent = glancePartition(files, dir, std::make_shared<const RootState>())) {
+                copy.bytes += withUnsent(sent.value(), unsentSegments(case_, logDir, sent.value())).logBytes();
+            }
         }
-
-        // The collector names the owner of most files. Root is denied nothing, so it cannot be this broker's user.
-        const bool isUserKnown = userOnHost(origin_) != "root";
-        const std::string user = userOnHost(isUserKnown ? origin_ : Origin());
-        return stepOn(
-            index_, StepSpec::Repair, sentence(CORE_TEXT("core", "Give the files back to the broker's user.")),
-            Command("sudo chown -RH -- %1 %2 && chmod -R u+rwX %2", {word::value(user), word::paths(logDirs)}));
-    }
-
-    Step unpackStep(std::size_t source) const
-    {
-        return stepOn(index_, StepSpec::Own, sentence(CORE_TEXT("core", "Unpack that archive.")),
-                      Command("cd %1 && rm -rf %2 && mkdir %2 && tar -xzf %2.tgz -C %2",
-                              {word::path(workFolderOnHost(origin_)), word::value(nameOfCopyFrom(source))}));
+        return copy;
     }
 
     RepairPlan lossesIn(const std::set<std::string>& partitions) const
@@ -393,7 +387,7 @@ private:
         return removed;
     }
 
-    void appendExports(std::vector<Step>& steps, const std::set<std::string>& partitions, const Assessment& assessment,
+    void appendExports(Actions& steps, const std::set<std::string>& partitions, const Assessment& assessment,
                        const RunContext& context) const
     {
         const Case& files = tried_.before != nullptr ? tried_.before->current() : case_;
@@ -417,11 +411,7 @@ private:
         if (all.empty()) {
             all.emplace_back(kLogDirPlaceholder);
         }
-        if (needs.comparesReplicas) {
-            for (const std::size_t source : needs.sources) {
-                all.push_back(joinPath(workFolderOnHost(origin_), nameOfCopyFrom(source)));
-            }
-        } else if (!needs.sources.empty()) {
+        if (!needs.comparesReplicas && !needs.sources.empty()) {
             all = {logDirOnHost(origin_, needs.logDir)};
         }
 
@@ -439,9 +429,7 @@ private:
     {
         RepairRequest request = *tried_.step.repair;
         for (const std::size_t source : needs.sources) {
-            if (!needs.comparesReplicas) {
-                request.replicas.push_back(joinPath(workFolderOnHost(origin_), nameOfCopyFrom(source) + ".tgz"));
-            }
+            request.replicas.push_back(folderOfCopy(copyOf(source, {}), donorOf(source), hostOf(index_)));
         }
 
         // A version that was only assumed must not overrule the metadata log on the host.
@@ -472,51 +460,51 @@ private:
     }
 
     /// The words of the tried step are about the whole case, of which this command may be only a part.
-    Text textForPartitions(const CommandNeeds& needs, const std::set<std::string>& partitions) const
+    void limitWordsTo(Action& step, const CommandNeeds& needs, const std::set<std::string>& partitions) const
     {
         const auto isInOtherCommand = [&partitions](const Finding* each) {
             return !each->dir.empty() && !partitions.contains(lastName(each->dir));
         };
         if (std::ranges::none_of(tried_.problems, isInOtherCommand)) {
-            return tried_.step.text;
+            return;
         }
 
-        const TextArg names = arg::text(partitionDirsPhrase(partitions));
         const bool isInPassing = tried_.step.repair->lossless && needs.sources.empty() &&
                                  std::ranges::all_of(tried_.problems, isInOtherCommand);
         if (isInPassing) {
-            return sentence(CORE_TEXT("core", "Make the lossless repairs in %1. This can be undone."), {names});
+            step.what = act::RepairInPassing{partitions};
+            step.caveats.clear();
+        } else {
+            step.caveats.emplace_back(caveat::CoversOnly{partitions});
         }
-        return sentence(CORE_TEXT("core", "%1 This command covers %2."), {arg::text(tried_.step.text), names});
     }
 
-    void appendRepairOrRebuilds(std::vector<Step>& steps, const Step& repair,
-                                const std::set<std::string>& partitions) const
+    void appendRepairOrRebuilds(Actions& steps, const Action& repair, const std::set<std::string>& partitions) const
     {
         std::vector<const Finding*> problems;
         std::ranges::copy_if(tried_.problems, std::back_inserter(problems), [&](const Finding* each) {
             return brokerOnHost(commands_, each->logDir) == index_ && partitions.contains(lastName(each->partition()));
         });
         const auto pathOnHost = [this](std::size_t logDir) { return logDirOnHost(origin_, logDir); };
-        const std::vector<Step> rebuilds = segmentRebuildsFor(repair, problems, commands_.subject(), pathOnHost);
+        const Actions rebuilds = segmentRebuildsFor(repair, problems, commands_.subject(), pathOnHost);
         if (rebuilds.empty()) {
             steps.push_back(repair);
         }
-        for (const Step& rebuild : rebuilds) {
+        for (const Action& rebuild : rebuilds) {
             steps.push_back(withCommand(rebuild, atOrigin(origin_, commandOfStep(rebuild))));
         }
     }
 
-    Step repairStep(const CommandNeeds& needs, const std::set<std::string>& partitions, bool namesPartitions) const
+    Action repairStep(const CommandNeeds& needs, const std::set<std::string>& partitions, bool namesPartitions) const
     {
-        Step step = tried_.step;
+        Action step = tried_.step;
         step.brokers = {index_};
         step.hostOfBroker = index_;
         step.endsOutage = false;
         step.changesLogDir = needs.comparesReplicas; // nothing on the host shows whether it has worked, so a check must
 
         if (namesPartitions) {
-            step.text = textForPartitions(needs, partitions);
+            limitWordsTo(step, needs, partitions);
         }
 
         RepairRequest request = requestFor(needs);
@@ -537,6 +525,9 @@ private:
         }
 
         Command command = repairCommand(request, paths(needs)).addOptions(needs.topicSettings);
+        if (needs.comparesReplicas && !request.replicas.empty()) {
+            command.add("--as-peers");
+        }
         if (request.acceptLoss && request.onlyOffsets.empty()) {
             // Nobody has seen what this would lose, so nobody can have agreed to it.
             return stepOn(index_, StepSpec::Hold,
@@ -549,7 +540,7 @@ private:
         return step;
     }
 
-    void boundLoss(RepairRequest& request, Step& step, const std::set<std::string>& partitions) const
+    void boundLoss(RepairRequest& request, Action& step, const std::set<std::string>& partitions) const
     {
         const RepairPlan losses = lossesIn(partitions);
         step.lost = losses.lost;
@@ -578,10 +569,10 @@ private:
 
 } // namespace
 
-std::vector<Step> repairOnHosts(const TriedRepair& tried, const CaseCommands& commands, const Assessment& assessment,
-                                const RunContext& context)
+Actions repairOnHosts(const TriedRepair& tried, const CaseCommands& commands, const Assessment& assessment,
+                      const RunContext& context)
 {
-    std::vector<Step> steps;
+    Actions steps;
     const std::map<std::size_t, HostChanges> byBroker = changesByBroker(tried, commands);
 
     // A broker that has only adopted a wrong log start offset goes first, while the damaged replica still proves that.
@@ -595,32 +586,7 @@ std::vector<Step> repairOnHosts(const TriedRepair& tried, const CaseCommands& co
     if (!steps.empty()) {
         steps.back().endsOutage = tried.step.endsOutage;
     }
-    return steps;
-}
-
-std::vector<Step> acceptLossOnHosts(const std::set<std::string>& partitions, const CaseCommands& commands,
-                                    const Assessment& assessment, const RunContext& context)
-{
-    RepairRequest request = commands.request();
-    request.acceptLoss = true;
-    request.partitions = partitions;
-
-    const Step step{.text = sentence(CORE_TEXT("core", "If there is no backup, accept the loss. Later checks then do "
-                                                       "not report it as a problem.")),
-                    .rehearsed = true,
-                    .repair = std::make_shared<const RepairRequest>(request)};
-    std::vector<Step> steps;
-    const auto writeSteps = [&](const CaseRepair& before, const CaseRepair& after) {
-        steps = repairOnHosts({.step = step, .before = &before, .after = &after}, commands, assessment,
-                              context.withoutProgress());
-    };
-    rehearseAcceptedLoss(request, commands.subject(), assessment, context, writeSteps);
-
-    // A broker that has nothing to accept is not stopped for this.
-    std::erase_if(steps, [](const Step& each) {
-        return each.repair != nullptr && each.repair->lossless && each.repair->replicas.empty();
-    });
-    return steps;
+    return withCopiesBeforeChanges(steps);
 }
 
 } // namespace core

@@ -9,22 +9,17 @@ namespace core {
 
 /// A repair command that was tried on the files at hand.
 struct TriedRepair {
-    const Step& step;
+    const Action& step;
     std::vector<const Finding*> problems = {}; // that it ends
-    // The states around its rehearsal. Both are null if it was not rehearsed, and Step::lost is then its bound.
+    // The states around its rehearsal. Both are null if it was not rehearsed, and Action::lost is then its bound.
     const CaseRepair* before = nullptr;
     const CaseRepair* after = nullptr;
     std::optional<std::size_t> source = {}; // the broker to restore from, if no comparison of the replicas names one
 };
 
 /// Returns, for each broker that the repair changes, the steps that bring records from other hosts, those that export
-/// what can still be read, and the repair. Their commands are final, which Step::hostOfBroker marks.
-std::vector<Step> repairOnHosts(const TriedRepair& tried, const CaseCommands& commands, const Assessment& assessment,
-                                const RunContext& context);
-
-/// Rehearses the command that only records the loss of missing records in these partitions, and returns its steps for
-/// the hosts. Empty if it cannot be rehearsed.
-std::vector<Step> acceptLossOnHosts(const std::set<std::string>& partitions, const CaseCommands& commands,
-                                    const Assessment& assessment, const RunContext& context);
+/// what can still be read, and the repair. Their commands are final, which Action::hostOfBroker marks.
+Actions repairOnHosts(const TriedRepair& tried, const CaseCommands& commands, const Assessment& assessment,
+                      const RunContext& context);
 
 } // namespace core

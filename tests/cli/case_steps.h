@@ -70,6 +70,9 @@ public:
             if (command.starts_with("seglens preview LOG_DIR")) { // the partition has no log directory here
                 continue;
             }
+            if (mentions(step.value("text", ""), "If there is one, pass it as COPY")) { // there is none
+                continue;
+            }
             const bool onlyReads = command.starts_with("seglens check") || command.starts_with("seglens preview");
             const char* const yes = onlyReads ? "" : " --yes";
             const CliRun done = command.starts_with(own) ? run(command.substr(own.size()).append(yes))
@@ -91,9 +94,12 @@ public:
             if (step.at("kind") == "hold" && command.startsWith(u"seglens check")) {
                 failures += followRepairs(run(command.section(u' ', 1).toStdString() + " --json").json().at("steps"));
             } else if ((step.at("kind") == "fetch" || step.at("kind") == "repair") && !command.endsWith(u" COPY")) {
-                command.replace(QStringLiteral(" scp "), QStringLiteral(" cp "))
-                    .remove(QRegularExpression(QStringLiteral("host\\d:|'")));
-                failures += follow({{"steps", Json::array({{{"command", command.toStdString()}}})}});
+                const QStringList links =
+                    command.startsWith(u"seglens ") ? command.split(QStringLiteral(" && ")) : QStringList{command};
+                for (QString link : links) {
+                    link.replace(QRegularExpression(QStringLiteral("^ssh \\S+ ")), QStringLiteral("sh -c "));
+                    failures += follow({{"steps", Json::array({{{"command", link.toStdString()}}})}});
+                }
             }
         }
         return failures;

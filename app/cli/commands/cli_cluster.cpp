@@ -84,7 +84,8 @@ void runClusterReport(Session& session)
     }
 
     const core::Result<core::ClusterReport> merged =
-        core::mergeResults(arguments.paths, core::openSavedText, session.context());
+        core::mergeResults(arguments.paths, core::openSavedText, session.context(),
+                           arguments.reportFile.empty() ? core::Addressee::User : core::Addressee::Customer);
     if (!merged) {
         session.fail(merged.error());
         return;

@@ -12,8 +12,8 @@ namespace core {
 
 using OffsetsByPartition = std::map<std::string, OffsetSet>;
 
-/// Parses "FROM-TO" or "repeats=N", perhaps after "PARTITION:", or several of them with commas between. Returns nothing
-/// for other text.
+/// Parses "FROM-TO" or "repeats=N", perhaps after "PARTITION:", or "PARTITION:transactions", or several of them with
+/// commas between. Returns nothing for other text.
 std::optional<std::vector<LossBound>> parseLossBounds(std::string_view text);
 
 /// Returns the offsets at which the plans lose something. Bytes without a complete batch count at the offset where

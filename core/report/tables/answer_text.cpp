@@ -1,11 +1,12 @@
 // The answer is built as a list of paragraphs, shortened until it fits, and only then wrapped into lines. There are
 // three kinds of screen:
 //   - withProblems(): what was read, the question about a copy if there is one, each incident with its reason and
-//     place, all steps, and an ending. Incidents that do not fit in kScreenLines get only their title;
+//     place, all steps, and an ending. The first incident is never shortened. The others get only their title if
+//     they do not fit in kScreenLines, or would push the first step off a terminal's first screen;
 //   - withoutProblems(): the all-clear in kHealthyLines, or in kIncidentLines if notes explain what the user sees;
 //   - withOpenQuestions(): no problem was found, but something may be lost.
-// Each paragraph says how easily it can be spared. fitted() leaves out one class of paragraphs after the other, until
-// the screen is short enough.
+// In the last two, each paragraph says how easily it can be spared. fitted() leaves out one class of paragraphs after
+// the other, until the screen is short enough.
 
 #include "core/report/tables/answer_text.h"
 
@@ -30,6 +31,7 @@
 #include "core/health/replicas/replica_findings.h"
 #include "core/health/replicas/replica_phrases.h"
 #include "core/health/verdict/loss_headline.h"
+#include "core/health/verdict/loss_totals.h"
 #include "core/health/verdict/note_interest.h"
 #include "core/health/verdict/note_total.h"
 #include "core/health/verdict/source_question.h"
@@ -45,21 +47,23 @@ namespace {
 constexpr std::size_t kHealthyLines = 5;
 constexpr std::size_t kIncidentLines = 20;
 constexpr std::size_t kScreenLines = 40;
+/// With a heading and two lines of the first step, they fill a terminal of 24 rows.
+constexpr std::size_t kLinesBeforeSteps = 20;
 constexpr std::size_t kMostBareTitles = kTitlesAlwaysListed;
 constexpr std::size_t kMostNotes = 3;
 constexpr std::size_t kMostPlaceRows = 8;
 constexpr std::size_t kMostPlaceNames = 40;
+constexpr std::size_t kFewPlaceNames = 3;
 /// What fits is measured at this width if the output is not wrapped.
 constexpr std::size_t kAssumedColumns = 120;
 
 /// What a screen that is too tall can do without, in the order in which it is left out.
 enum class Spare : std::uint8_t {
-    Table,   // the rows that list the other partitions of an incident
     Blank,   // empty lines
     Aside,   // what the user did not ask about
     HowRead, // how the paths were read
     Detail,  // further reasons and figures
-    Place,   // the finding's id and file, and warnings about the paths
+    Warning, // about the paths
     Never
 };
 
@@ -83,6 +87,20 @@ Paragraph indentedParagraph(std::string text, Tone tone, Spare spare = Spare::Ne
 Paragraph commandParagraph(std::string command, const char* lead = "  ")
 {
     return {.text = std::move(command), .tone = Tone::Strong, .lead = lead, .wraps = false};
+}
+
+bool isTitleParagraph(const Paragraph& paragraph)
+{
+    return paragraph.tone != Tone::Plain;
+}
+
+/// Returns what follows a title and the paragraphs that are indented below it.
+Paragraphs::iterator afterBlockOf(Paragraphs::iterator title, Paragraphs& screen)
+{
+    const auto isIndented = [](const Paragraph& each) {
+        return !each.lead.empty() && each.lead.find_first_not_of(' ') == std::string::npos;
+    };
+    return title == screen.end() ? title : std::find_if_not(title + 1, screen.end(), isIndented);
 }
 
 const char* severityBanner(Severity severity)
@@ -173,9 +191,14 @@ public:
         if (isAllClear) { // a start that needs proof has steps without any problem
             addSteps(screen);
         }
-        addFollowUpLines(screen);
+        if (!isAllClear) {
+            insertFollowUps(screen, screen.end());
+        }
         addRecentDeletions(screen);
         insertLogAnswers(screen);
+        if (isAllClear) { // a reader would stop at "No problems found", or at an error that is over
+            insertFollowUps(screen, afterBlockOf(std::ranges::find_if(screen, isTitleParagraph), screen));
+        }
         for (const Paragraph& paragraph : screen) {
             for (std::string& line :
                  wrapped(paragraph.text, paragraph.wraps ? layout_.columns : 0, paragraph.lead, paragraph.indent)) {
@@ -217,7 +240,7 @@ private:
             text = joinedSentences(
                 {sentence("%1", {arg::words(text)}), sentence(CORE_TEXT("core", "This ends the outage."))});
         }
-        if (!step.command.empty() && step.loses.empty()) {
+        if (!step.command.empty() && step.loses.empty() && step.note.empty()) {
             endWithColon(text);
         }
         if (const std::string place = escapeName(lastName(step.partition));
@@ -248,11 +271,10 @@ private:
     }
 
     /// Leaves out one class of paragraphs after the other, up to `last`, until the screen has at most `rows`.
-    Paragraphs fitted(Paragraphs screen, std::size_t rows, Spare last = Spare::Place) const
+    Paragraphs fitted(Paragraphs screen, std::size_t rows, Spare last = Spare::Warning) const
     {
         const auto spareOf = [](const Paragraph& each) { return each.text.empty() ? Spare::Blank : each.spare; };
-        for (const Spare spare :
-             {Spare::Table, Spare::Blank, Spare::Aside, Spare::HowRead, Spare::Detail, Spare::Place}) {
+        for (const Spare spare : {Spare::Blank, Spare::Aside, Spare::HowRead, Spare::Detail, Spare::Warning}) {
             if (spare > last || heightOf(screen) <= rows) {
                 break;
             }
@@ -261,8 +283,7 @@ private:
                 if (spareOf(each) != spare) {
                     kept.push_back(std::move(each));
                 } else if (!each.shorter.empty()) {
-                    kept.push_back({each.shorter, each.tone, each.lead,
-                                    std::max(each.indent, spare == Spare::Table ? each.lead.size() : 0)});
+                    kept.push_back({each.shorter, each.tone, each.lead, each.indent});
                 }
             }
             screen = std::move(kept);
@@ -277,7 +298,7 @@ private:
         for (const std::string& line : layout_.read) {
             const std::size_t end = std::min(line.find(". "), line.find("。"));
             const bool warns = end != std::string::npos && end + std::string_view("。").size() < line.size();
-            Spare spare = warns ? Spare::Place : Spare::HowRead;
+            Spare spare = warns ? Spare::Warning : Spare::HowRead;
             if (const bool isSummary = out.empty(); isSummary || std::ranges::count(layout_.renamings, line) > 0) {
                 spare = Spare::Never;
             }
@@ -378,11 +399,13 @@ private:
         return std::ranges::any_of(openFollowUps(), tellsLoss) ? Text() : givenUpSentence(verdict_.loss);
     }
 
-    void addFollowUpLines(Paragraphs& out) const
+    void insertFollowUps(Paragraphs& screen, Paragraphs::iterator before) const
     {
+        Paragraphs block;
         for (const Text& line : followUpLines(openFollowUps())) {
-            out.push_back({say(line), Tone::Warning, say(CORE_TEXT("core", "FOLLOW-UP")) + "  ", 2});
+            block.push_back({say(line), Tone::Warning, say(CORE_TEXT("core", "FOLLOW-UP")) + "  ", 2});
         }
+        screen.insert(before, block.begin(), block.end());
     }
 
     /// They take no room from the problems and their steps, so they are added after the screen has been fitted.
@@ -418,19 +441,14 @@ private:
             }
         }
 
-        const auto isTitle = [](const Paragraph& each) { return each.tone != Tone::Plain; };
-        auto headline = std::ranges::find_if(screen, isTitle);
+        auto headline = std::ranges::find_if(screen, isTitleParagraph);
         // Directly below the question, an answer about a problem would seem to depend on it.
         const bool isOfFirstProblem =
             !answers_.empty() && !problems_.empty() && answers_.front().incident == problems_.front()->index;
         if (question_ != nullptr && isOfFirstProblem && headline != screen.end()) {
-            headline = std::find_if(headline + 1, screen.end(), isTitle);
+            headline = std::find_if(headline + 1, screen.end(), isTitleParagraph);
         }
-        const auto isIndented = [](const Paragraph& each) {
-            return !each.lead.empty() && each.lead.find_first_not_of(' ') == std::string::npos;
-        };
-        const auto next =
-            headline == screen.end() ? headline : std::find_if_not(headline + 1, screen.end(), isIndented);
+        const auto next = afterBlockOf(headline, screen);
         if (block.empty() || next == screen.end()) {
             screen.insert(next, block.begin(), block.end());
             return;
@@ -439,12 +457,6 @@ private:
         const auto following = next->text.empty() ? next + 1 : next;
         block.push_back({});
         screen.insert(screen.erase(next, following), block.begin(), block.end());
-
-        // Without a heading, the steps of the incident would look like part of the last answer.
-        const auto firstStep = std::ranges::find(screen, "  1. ", &Paragraph::lead);
-        if (firstStep != screen.end() && !haveStepsOwnSection()) {
-            screen.insert(firstStep, {say(CORE_TEXT("core", "What to do")), Tone::Strong});
-        }
     }
 
     void addRequests(Paragraphs& out) const
@@ -721,7 +733,7 @@ private:
                 ? layout_.diskUseOf(assessment_.findings[*full].logDir, largestTopicIn(incident))
                 : std::vector<Text>();
         if (!use.empty()) {
-            out.push_back(indentedParagraph(joinedSentences(use), Tone::Plain, Spare::Aside));
+            out.push_back(indentedParagraph(joinedSentences(use), Tone::Plain));
         }
     }
 
@@ -734,10 +746,12 @@ private:
             place = say(CORE_TEXT("core", "%1, position %2"),
                         {arg::name(place), arg::byte(static_cast<std::int64_t>(cause.places.front().filePos))});
         }
-        if (!incident.repeats.empty()) {
+        if (!incident.repeats.empty() && place.empty()) {
+            place = say(CORE_TEXT("core", "in %1 places"), {arg::count(std::ssize(incident.repeats) + 1)});
+        } else if (!incident.repeats.empty()) {
             const TextArg more = counted(incident.repeats.size(), CORE_TEXT("core", "and %1 more place"),
                                          CORE_TEXT("core", "and %1 more places"));
-            place = say(place.empty() ? "%2" : CORE_TEXT("core", "%1, %2"), {arg::name(place), more});
+            place = say(CORE_TEXT("core", "%1, %2"), {arg::name(place), more});
         }
         return place.empty() ? cause.id : cause.id + "  " + place;
     }
@@ -792,36 +806,29 @@ private:
         return places;
     }
 
-    /// Adds a row for each of the first other partitions, and a sentence that names the rest.
-    void addOtherPlaces(Paragraphs& out, const CaseIncident& incident) const
+    Paragraph alsoInParagraph(const std::vector<Text>& names, std::size_t most) const
     {
-        const OtherPlaces places = otherPlacesOf(incident);
-        const auto list = [this](const std::vector<Text>& some) {
-            return say(CORE_TEXT("core", "Also in %1."), {arg::text(listPhrase(some, kMostPlaceNames))});
-        };
+        return {.text = say(CORE_TEXT("core", "Also in %1."), {arg::text(listPhrase(names, most))}),
+                .tone = Tone::Dim,
+                .lead = "    ",
+                .indent = 4};
+    }
 
+    /// Adds a row for each of the first other partitions, and a sentence that names the rest.
+    void addOtherPlaces(Paragraphs& out, const OtherPlaces& places) const
+    {
         for (const OtherPlaces::Row& row : places.rows) {
-            Paragraph line{.text = row.path, .tone = Tone::Dim, .lead = "    ", .wraps = false, .spare = Spare::Table};
+            Paragraph line{.text = row.path, .tone = Tone::Dim, .lead = "    ", .wraps = false};
             if (const std::string extent = extentOf(*row.cause); !extent.empty()) {
                 line.text.append(places.pathWidth + 2 - shownWidth(row.path), ' ').append(extent);
-            }
-            // If the table is spared, one sentence with all the names takes the place of its first row.
-            if (&row == &places.rows.front()) {
-                line.shorter = list(places.names);
             }
             out.push_back(std::move(line));
         }
 
         if (places.names.size() > places.rows.size()) {
             const std::vector<Text> rest(places.names.begin() + std::ssize(places.rows), places.names.end());
-            out.push_back({.text = list(rest), .tone = Tone::Dim, .lead = "    ", .indent = 4, .spare = Spare::Table});
+            out.push_back(alsoInParagraph(rest, kMostPlaceNames));
         }
-    }
-
-    /// The steps of a single problem stand right below it. Otherwise they follow all incidents, under a heading.
-    bool haveStepsOwnSection() const
-    {
-        return assessment_.stepsAreForOrigin || problems_.size() != 1 || layout_.limit == std::uint64_t{0};
     }
 
     void addQuestion(Paragraphs& out) const
@@ -830,6 +837,8 @@ private:
             return;
         }
         out.push_back({});
+        out.push_back({say(CORE_TEXT(
+            "core", "Some files are incomplete or disagree, as after a crash or in a copy of a running broker."))});
         out.push_back({say(question_->question), Tone::Warning, say(CORE_TEXT("core", "QUESTION")) + "  ", 2});
         for (const Text& line : answerSentences(*question_, CrashSteps::OnRequest)) {
             out.push_back(indentedParagraph(say(line), Tone::Plain));
@@ -852,15 +861,21 @@ private:
             out.push_back({});
         }
         addPermission(out);
-        if (!steps_.empty() && haveStepsOwnSection()) {
+        if (!steps_.empty()) {
             out.push_back({say(titleOfSteps(steps_)), Tone::Strong});
         }
 
+        if (const Text setUp = setUpOf(steps_); !setUp.empty()) {
+            out.push_back({.text = say(setUp), .lead = " ", .indent = 1});
+        }
         for (std::size_t i = 0; i < steps_.size(); ++i) {
             if (const Text heading = hostHeadingAt(steps_, i); !heading.empty()) {
                 out.push_back({.text = say(heading), .lead = " "});
             }
             out.push_back(stepParagraph(steps_[i], i + 1, problems_.size() > 1));
+            if (!steps_[i].note.empty()) {
+                out.push_back({.text = say(steps_[i].note), .lead = "     ", .indent = 5});
+            }
             if (!steps_[i].command.empty()) {
                 out.push_back(commandParagraph(commandOf(steps_[i]), "       "));
             }
@@ -871,7 +886,7 @@ private:
     Text unnamedDiscard() const
     {
         const bool isNamed = headlineNamesDiscard(assessment_) || (question_ != nullptr && question_->decidesLoss);
-        return isNamed ? Text() : discardSentence(verdict_.loss);
+        return isNamed ? Text() : followedBy(discardSentence(verdict_.loss), totalWithStraysSentence(assessment_));
     }
 
     /// That figure follows the headline, unless the headline is milder than a loss.
@@ -881,6 +896,26 @@ private:
                isAtLeast(problems_.front()->first.severity, Severity::Loss);
     }
 
+    /// The likely cause has a line of its own, so that it is not read as part of the proof.
+    void addReasons(Paragraphs& out, const CaseIncident& incident) const
+    {
+        const Finding& finding = causeOf(incident);
+        const bool isMeaningOfQuote = finding.has(Trait::Logged);
+        const Text cause = isMeaningOfQuote
+                               ? finding.cause
+                               : sentence(CORE_TEXT("core", "Likely cause: %1"), {arg::text(finding.cause)});
+
+        std::vector<Text> proof = incident.why;
+        const bool isAmongReasons =
+            std::erase_if(proof, [&cause](const Text& each) { return english(each) == english(cause); }) > 0;
+        if (!proof.empty()) {
+            out.push_back(indentedParagraph(joinedSentences(proof), Tone::Plain));
+        }
+        if (!finding.cause.empty() && (isAmongReasons || &incident == problems_.front())) {
+            out.push_back(indentedParagraph(say(cause), Tone::Plain));
+        }
+    }
+
     void addIncident(Paragraphs& out, const CaseIncident& incident) const
     {
         out.push_back({});
@@ -888,14 +923,9 @@ private:
         if (&incident == problems_.front() && showsDiscardBelowHeadline() && !unnamedDiscard().empty()) {
             out.push_back(indentedParagraph(say(unnamedDiscard()), Tone::Warning));
         }
-        if (!incident.why.empty()) {
-            out.push_back(indentedParagraph(joinedSentences(incident.why), Tone::Plain, Spare::Detail));
-            out.back().shorter = say(incident.why.front());
-        }
+        addReasons(out, incident);
         addDiskUse(out, incident);
-        out.push_back(
-            {.text = placeOf(incident), .tone = Tone::Dim, .lead = "  ", .wraps = false, .spare = Spare::Place});
-        addOtherPlaces(out, incident);
+        out.push_back({.text = placeOf(incident), .tone = Tone::Dim, .lead = "  ", .wraps = false});
     }
 
     /// What the predicted startup adds to the titles.
@@ -907,7 +937,7 @@ private:
             out.push_back({say(discard), Tone::Warning});
         }
         if (const Text givenUp = givenUpWithoutFollowUp(); !givenUp.empty()) {
-            out.push_back({.text = say(givenUp), .spare = Spare::Detail});
+            out.push_back({say(givenUp)});
         }
         if (!outlook.failure && !outlook.possibleFailure.empty()) {
             out.push_back({say(CORE_TEXT("core", "Startup can fail after an unclean shutdown. %1"),
@@ -938,7 +968,6 @@ private:
         const NoteInterest least = isOnlyLogged ? NoteInterest::Symptom : NoteInterest::Mistake;
         for (const CaseIncident* const note : notesWorthShowing(least, 1)) {
             out.push_back(noteParagraph(*note));
-            out.back().spare = Spare::Detail;
         }
 
         addCaveats(out);
@@ -958,6 +987,11 @@ private:
         for (std::size_t i = first; i < std::min(problems_.size(), first + kMostBareTitles); ++i) {
             out.push_back(titleParagraph(*problems_[i]));
         }
+        if (layout_.detailsFollowSteps) {
+            out.push_back(
+                {say(sentence(CORE_TEXT("core", "The details of all further problems follow the steps."))), Tone::Dim});
+            return out;
+        }
         out.push_back(
             {say(problems_.size() - first == 1
                      ? CORE_TEXT("core", "Add --limit %2 to see the details of %1 more problem.")
@@ -967,37 +1001,58 @@ private:
         return out;
     }
 
+    /// The whole answer, if `top` shows the first `listed` incidents in full.
+    Paragraphs completed(Paragraphs top, std::size_t listed) const
+    {
+        std::ranges::copy(remainingTitles(listed), std::back_inserter(top));
+        addSteps(top);
+        std::ranges::copy(ending(), std::back_inserter(top));
+        return top;
+    }
+
+    /// Whether the first step of that answer would be off a terminal's first screen.
+    bool hidesFirstStep(Paragraphs top, std::size_t listed) const
+    {
+        std::ranges::copy(remainingTitles(listed), std::back_inserter(top));
+        addPermission(top);
+        if (const Text setUp = setUpOf(steps_); !setUp.empty()) {
+            top.push_back({say(setUp)});
+        }
+        return layout_.columns > 0 && !steps_.empty() && heightOf(top) > kLinesBeforeSteps;
+    }
+
     Paragraphs withProblems() const
     {
-        const Paragraphs end = ending();
-        // The whole screen, if only the first `listed` incidents are shown in full.
-        const auto completed = [&](Paragraphs screen, std::size_t listed) {
-            std::ranges::copy(remainingTitles(listed), std::back_inserter(screen));
-            addSteps(screen);
-            std::ranges::copy(end, std::back_inserter(screen));
-            return screen;
-        };
-
-        // Without --limit, incidents are added for as long as the whole screen fits. The first one is always shown.
         Paragraphs out = whatWasRead();
         addQuestion(out);
+
+        // Without --limit, incidents are added for as long as they fit. The first one is always shown.
+        const bool mayFold = !layout_.limit;
         std::size_t listed = 0;
         for (; listed < std::min<std::uint64_t>(problems_.size(), layout_.limit.value_or(UINT64_MAX)); ++listed) {
             const std::size_t before = out.size();
             addIncident(out, *problems_[listed]);
-            if (listed > 0 && !layout_.limit && heightOf(completed(out, listed + 1)) > kScreenLines) {
+
+            const std::size_t beforePlaces = out.size();
+            const OtherPlaces places = otherPlacesOf(*problems_[listed]);
+            addOtherPlaces(out, places);
+            if (mayFold && places.names.size() > kFewPlaceNames && hidesFirstStep(out, listed + 1)) {
+                out.resize(beforePlaces);
+                out.push_back(alsoInParagraph(places.names, kFewPlaceNames));
+            }
+
+            if (mayFold && listed > 0 &&
+                (hidesFirstStep(out, listed + 1) || heightOf(completed(out, listed + 1)) > kScreenLines)) {
                 out.resize(before);
                 break;
             }
         }
-
         out = completed(std::move(out), listed);
-
-        // The permission is never left out, and takes no room from the proof of the problem.
-        Paragraphs permission;
-        addPermission(permission);
-        const std::size_t rows = kIncidentLines + heightOf(permission);
-        return problems_.size() == 1 && question_ == nullptr ? fitted(std::move(out), rows) : out;
+        for (; layout_.detailsFollowSteps && listed < problems_.size(); ++listed) {
+            addIncident(out, *problems_[listed]);
+            addOtherPlaces(out, otherPlacesOf(*problems_[listed]));
+        }
+        return out;
     }
 
     const Assessment& assessment_;

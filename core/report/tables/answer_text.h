@@ -19,11 +19,11 @@ struct AnswerLayout {
     std::string inventoryCommand = {}; // that lists the topics; empty: the case has only one partition
     /// For an incident about a full disk: what fills the disk of this log dir, besides a topic that is named already.
     std::function<std::vector<Text>(std::size_t logDir, const std::string& namedTopic)> diskUseOf = {};
-    Text safeStart = {}; // follows the all-clear in its line
+    Text safeStart = {};             // follows the all-clear in its line
+    bool detailsFollowSteps = false; // of the problems that were folded; for a command without --limit
 };
 
-/// A case without a problem takes at most five rows, and one with one incident at most twenty. The permission to
-/// start comes on top, and so do steps that need more.
+/// A case without a problem takes at most five rows. The first problem and all steps are always shown in full.
 std::vector<TonedLine> answerLines(const Assessment& assessment, const AnswerLayout& layout);
 
 /// Breaks `text` at spaces and between Chinese characters. The first line starts with `lead`, and the others with

@@ -24,11 +24,11 @@ public:
         test::copyNodes(test::fixture(cluster), "files", partitions);
     }
 
-    static test::Json merged()
+    static test::Json merged(const std::string& options = {})
     {
         for (int node = 1; node <= 3; ++node) {
             test::writeFile(fmt::format("host{}.jsonl", node),
-                            test::ofText(run(fmt::format("check --jsonl hosts/kafka-{}", node)).out));
+                            test::ofText(run(fmt::format("check --jsonl hosts/kafka-{} {}", node, options)).out));
         }
         return run("report --json --from host1.jsonl host2.jsonl host3.jsonl").json();
     }
@@ -176,12 +176,31 @@ private Q_SLOTS:
         const std::string said = report.dump(1);
         QVERIFY2(report["cluster"]["severity"] == checked["verdict"]["severity"], said.c_str());
         QVERIFY2(!test::mentions(said, "Nothing is lost"), said.c_str());
-        QVERIFY2(!test::mentions(test::stepKinds(report["steps"]), "repair"), said.c_str());
+        QVERIFY2(!test::mentions(test::stepKinds(report["steps"]), "hold"), said.c_str());
 
         QCOMPARE(HostBench::followRepairs(report["steps"]), std::string());
         QCOMPARE(HostBench::followRepairs(checked["steps"]), std::string());
         QVERIFY(HostBench::logsIn("hosts") == HostBench::logsIn("files"));
         QVERIFY(!test::mentions(test::stepKinds(HostBench::merged()["steps"]), "fetch"));
+    }
+
+    void onlyTheRepairedFilesAllowTheStart()
+    {
+        const HostBench bench("clusters/partition-from-old-backup", {"orders-0"});
+        const auto gate = [] { return HostBench::merged("--depth glance")["startPermission"].dump(); };
+        QVERIFY2(test::mentions(gate(), "\"unsafe\""), gate().c_str());
+        QCOMPARE(HostBench::followRepairs(HostBench::merged()["steps"]), std::string());
+        QVERIFY2(!test::mentions(gate(), "\"unsafe\"") && !test::mentions(gate(), "\"unknown\""), gate().c_str());
+    }
+
+    void anIndexNeedsNoCopy()
+    {
+        const HostBench bench("clusters/healthy-base", {"plain-0"});
+        test::writeFile("hosts/kafka-1/plain-0/00000000000000000700.timeindex", test::ofText("not an index at all"));
+        const test::Json steps = HostBench::merged()["steps"];
+        QVERIFY2(test::stepKinds(steps).starts_with("stop repair check"), steps.dump(1).c_str());
+        QCOMPARE(HostBench::followRepairs(steps), std::string());
+        QVERIFY(HostBench::problems("hosts").empty());
     }
 
     void foreignBatchesWithHigherOffsetsAreNotCopied()
@@ -219,7 +238,7 @@ private Q_SLOTS:
         const std::array locks{lockOf(1), lockOf(2), lockOf(3)};
         const test::Json steps = HostBench::merged()["steps"];
         QCOMPARE(QString::fromStdString(test::stepKinds(steps)).remove(u"fetch "_s),
-                 u"stop hold check start stop hold check start stop hold check"_s);
+                 u"stop repair check check start "_s.repeated(3) + u"check"_s);
         QVERIFY2(!HostBench::stopOf(steps, "host2").empty(), steps.dump().c_str());
     }
 
@@ -247,7 +266,7 @@ private Q_SLOTS:
     {
         const std::string stored = test::fixture("stored/results-0.2.0");
         const test::Json own = merged({}, {"--json", stored + "/demo.jsonl"}).json()["causes"][0]["steps"];
-        QCOMPARE(test::stepKinds(own), "stop hold check");
+        QCOMPARE(test::stepKinds(own), "stop repair check start check");
         QVERIFY(!test::mentions(own.dump(), "Nothing is lost"));
 
         const HostBench bench("clusters/lossless-step-loses", {"plain-0", "rf2-2"});

@@ -12,22 +12,38 @@ class TestFetchedCopies : public QObject {
     Q_OBJECT
 
 private Q_SLOTS:
-    void mergeGivesThemAsReplicas()
+    void aRackIsRepairedFromOneList()
     {
         const std::string results = fixture("outages/rack-power-cut") + "/rack-power-cut/results/kafka-";
-        const Json merged =
-            runCli({"report", "--json", "--from", results + "1.jsonl", results + "2.jsonl", results + "3.jsonl"})
-                .json();
-        int checks = 0;
-        for (const Json& step : merged.at("steps")) {
-            const QString command = QString::fromStdString(step.at("command").is_null() ? "" : step.at("command"));
-            if (command.startsWith(u"seglens check")) {
-                QCOMPARE(command.count(u" --replica from-"), 2);
-                QCOMPARE(command.count(u"from-"), 2);
-                ++checks;
-            }
+        const Json steps =
+            runCli({"report", "--json", "--from", results + "3.jsonl", results + "2.jsonl", results + "1.jsonl"})
+                .json()
+                .at("steps");
+        QCOMPARE(stepKinds(steps), "stop fetch repair fetch export repair fetch repair check check start check");
+
+        const std::map<std::size_t, std::string> said{{1, "Fetch orders-0 and orders-1 from kafka-3"},
+                                                      {3, "Fetch orders-1 from kafka-3"},
+                                                      {5, "Restore 180 records"},
+                                                      {6, "Fetch the metadata log from kafka-1"},
+                                                      {7, "Restore 14 records"},
+                                                      {10, "\"Brokers 1, 2 and 3 can be started\""}};
+        for (const auto& [index, words] : said) {
+            QVERIFY2(mentions(steps.at(index).value("text", ""), words), steps.at(index).dump().c_str());
         }
-        QCOMPARE(checks, 3);
+        QCOMPARE(QString::fromStdString(steps.dump()).count(u" --replica /srv/kafka/seglens/fetched/"), 3);
+    }
+
+    void aCopyFromAnotherClusterIsRefused()
+    {
+        const StepBench bench;
+        copyTree(fixture("outages/rack-power-cut") + "/rack-power-cut", "case");
+        writeFile("case/from-kafka-3/meta.properties",
+                  ofText("version=1\nnode.id=3\ncluster.id=MkU3OEVBNTcwNTJENDM2Qg\n"));
+        for (const std::string command : {"check", "repair --as-peers --lossless --yes"}) {
+            const CliRun run = StepBench::run(command + " case/kafka-2/data --replica case/from-kafka-3");
+            QCOMPARE(run.exitCode, 4);
+            QVERIFY2(mentions(run.err, "another cluster"), run.err.c_str());
+        }
     }
 
     void theyAreOnlyRead()

@@ -38,7 +38,7 @@ record Operator(Path seglens, Path files, Layout layout) {
      * `merged`, each node is checked alone, as if the files could not leave their hosts.
      */
     void followSteps(boolean merged) throws Exception {
-        install("scp", "cp $(echo \"$@\" | sed 's/kafka-[0-9]://g') #"); // all hosts are this one
+        install("ssh", "sh -c \"$2\" #"); // all hosts are this one
         Set<List<String>> followed = new HashSet<>();
         // Without a step that names the host to copy from, the operator has to choose one.
         while (followNext(merged ? mergedCauses() : check().get("incidents"), followed, false)
@@ -72,7 +72,7 @@ record Operator(Path seglens, Path files, Layout layout) {
     }
 
     private JsonNode mergedCauses() throws Exception {
-        return json("rm -rf from-*; for n in 1 2 3; do seglens check --jsonl \"$PWD/case/kafka-$n\" >kafka-$n.jsonl; "
+        return json("for n in 1 2 3; do seglens check --jsonl \"$PWD/case/kafka-$n\" >kafka-$n.jsonl; "
             + "done; seglens report --from kafka-?.jsonl").get("causes");
     }
 
@@ -82,7 +82,7 @@ record Operator(Path seglens, Path files, Layout layout) {
             for (JsonNode step : incident.get("steps")) {
                 // Kafka's other tools need a running cluster.
                 if (step.hasNonNull("command") && (step.get("kind").asText().equals("hold")
-                        || !step.get("command").asText().matches("(?s)(kafka-(?!storage)|seglens check).*"))) {
+                        || !step.get("command").asText().matches("(?s)(kafka-(?!storage)|seglens (check|report)|rm -rf .* && seglens check).*"))) {
                     commands.add(step.get("command").asText());
                 }
             }
@@ -155,7 +155,7 @@ record Operator(Path seglens, Path files, Layout layout) {
 
     String checkCommand() {
         return switch (layout) {
-            case COMBINED, COMBINED_HOSTS, SINGLE -> "seglens check case";
+            case COMBINED, COMBINED_HOSTS, SINGLE, SINGLE_ZOOKEEPER -> "seglens check case";
             case ZOOKEEPER -> "seglens check case/kafka-?";
             case ONE_CONTROLLER, DEDICATED -> "seglens check case/kafka-? case/controller-?";
         };

@@ -1,0 +1,188 @@
+// The first of these that applies is the procedure:
+//   1. A host has only empty disks (core/steps/replaced_disks.h).
+//   2. Nothing is left to repair, and stopped brokers wait for their start. If partitions are lost with a disk, no
+//      later merge could lift their hold, so that start is the user's decision.
+//   3. The advice and the repairs of all hosts, and then the proof from the repaired files (cluster_proof.h).
+
+#include "core/merge/merged_procedure.h"
+
+#include <algorithm>
+
+#include "core/health/catalogue/finding_sets.h"
+#include "core/merge/empty_host_steps.h"
+#include "core/merge/merged_hosts.h"
+#include "core/merge/repair_actions.h"
+#include "core/steps/cluster_proof.h"
+#include "core/steps/fetch_copies.h"
+#include "core/steps/fill_slots.h"
+#include "core/steps/procedure/cluster_words.h"
+#include "core/steps/prove_start.h"
+#include "core/steps/start_gate.h"
+
+namespace core {
+
+namespace {
+
+/// Lists of advice, with the incident of each.
+struct AdviceLists {
+    std::vector<Actions> lists = {};
+    std::vector<std::size_t> incidents = {};
+};
+
+Ending endingOfMerge(Ending::Kind kind, std::vector<std::size_t> incidentOfList)
+{
+    return {.check = {.what = act::MergeAgain{}}, .kind = kind, .incidentOfList = std::move(incidentOfList)};
+}
+
+class MergedProcedure {
+public:
+    MergedProcedure(ClusterReport& report, const MergedWork& work, const HostedLogDirs& logDirs)
+        : assessment_(report.assessment)
+        , work_(work)
+        , logDirs_(logDirs)
+        , hosts_(hostsOfResults(report.hosts, logDirs))
+    {
+        std::set<std::size_t> stopped;
+        for (const auto& [incident, actions] : work.advice) {
+            const bool isProblem = assessment_.incidents[incident].first.kind == Incident::Kind::Problem;
+            AdviceLists& group = isProblem ? ofProblems_ : ofNotes_;
+            group.incidents.push_back(incident);
+            Actions& list = group.lists.emplace_back();
+            for (const Action& action : actions) {
+                list.push_back(adviceOnHost(action, hosts_));
+                if (action.kind == StepSpec::Stop) {
+                    stopped.insert(action.brokers.begin(), action.brokers.end());
+                }
+            }
+        }
+        for (const std::size_t host : stopped) {
+            hosts_.all[host].peers = peersOfHost(host, hosts_, logDirs);
+        }
+        places_ = placesOfHosts(hosts_, logDirs, stopped, assessment_.startPermission);
+
+        // The holds of notes that this appends are shown with the last problem.
+        reconcileWithNotes(ofProblems_.lists, ofNotes_.lists);
+        while (ofProblems_.incidents.size() < ofProblems_.lists.size()) {
+            ofProblems_.incidents.push_back(ofProblems_.incidents.back());
+        }
+    }
+
+    void setStepsOfNotes(Addressee addressee)
+    {
+        std::map<std::size_t, std::vector<Actions>> byNote;
+        for (std::size_t i = 0; i < ofNotes_.lists.size(); ++i) {
+            byNote[ofNotes_.incidents[i]].push_back(ofNotes_.lists[i]);
+        }
+        for (const auto& [note, lists] : byNote) {
+            const Ending ending = endingOfMerge(Ending::Kind::CheckOnly, std::vector(lists.size(), note));
+            assessment_.incidents[note].steps = renderSteps(procedureOf(lists, {}, places_, ending), addressee);
+        }
+    }
+
+    std::optional<Procedure> forEmptyHosts() const
+    {
+        return hasOrigins() ? procedureForEmptyHosts(hosts_, logDirs_, assessment_.findings) : std::nullopt;
+    }
+
+    std::optional<Procedure> forStartAlone(const MergedPermission& judged) const
+    {
+        const auto isLostForGood = [&](const CaseIncident& incident) {
+            return std::ranges::all_of(incident.findings,
+                                       [&](std::size_t i) { return judged.isOnNoHost(assessment_.findings[i]); });
+        };
+        const auto allowsStart = [&](const CaseIncident& each) { return isLostForGood(each) || canWaitForStart(each); };
+        const bool hasFinalLoss = std::ranges::any_of(assessment_.incidents, isLostForGood);
+        const StartPermission permission = judged.judge(MergedPermission::LostPartitions::Accept);
+
+        // For a healthy cluster that was read whole, the permission says it all.
+        const Verdict& verdict = assessment_.verdict;
+        const bool isAllClear = verdict.complete && !verdict.problem.severity && permission.state() == StartState::Safe;
+        const bool needsSteps = hasFinalLoss || (hasOrigins() && !isAllClear);
+        if (!needsSteps || !std::ranges::all_of(assessment_.incidents, allowsStart) || permission.brokers.empty() ||
+            permission.state() == StartState::Unsafe) {
+            return std::nullopt;
+        }
+
+        Procedure procedure{.places = placesOfHosts(hosts_, logDirs_, /*stopped=*/{}, permission), .isForOrigin = true};
+        Action start{.kind = StepSpec::Start, .startsBroker = true};
+        if (hasFinalLoss) {
+            procedure.holds = {{.what = act::LookForLostPartitions{},
+                                .kind = StepSpec::Hold,
+                                .leads = true,
+                                .role = StepRole::OwnDecision}};
+            start.what = act::StartWithoutLostPartitions{};
+        }
+        addProvenStart(procedure, withAdviceOnNewDisks(std::move(start), hosts_));
+        if (hasOrigins()) {
+            procedure.closing = closingResults(hosts_, procedure);
+        }
+        return procedure;
+    }
+
+    Procedure forRepairs() const
+    {
+        std::multimap<std::string, std::size_t> byName;
+        for (const auto& [host, ofHost] : work_.byHost) {
+            byName.emplace(hosts_.all[host].label, host);
+        }
+        Actions repairs;
+        for (const auto& [name, host] : byName) {
+            for (Action& action : repairActionsOn(host, work_.byHost.at(host).repairs, hosts_, logDirs_)) {
+                action.incidents = work_.byHost.at(host).incidents;
+                repairs.push_back(std::move(action));
+            }
+        }
+
+        const SlottedActions sorted = sortIntoSlots(ofProblems_.lists, withCopiesBeforeChanges(repairs), places_,
+                                                    endingOfMerge(Ending::Kind::CheckAndStart, ofProblems_.incidents));
+        Procedure procedure{.places = places_, .isForOrigin = hasOrigins()};
+        fillForCluster(procedure, sorted, hosts_);
+        return procedure;
+    }
+
+private:
+    bool hasOrigins() const
+    {
+        return logDirs_.clusters.size() == 1 && std::ranges::all_of(hosts_.all, [](const ClusterHost& host) {
+                   return host.hasOrigin || host.origin.logDirs.empty();
+               });
+    }
+
+    bool canWaitForStart(const CaseIncident& incident) const
+    {
+        const Finding& cause = assessment_.findings[incident.first.cause];
+        const bool waitsForBrokers = kWaitsForBrokers.contains(cause.id) ||
+                                     (cause.has(Trait::Logged) && !isAtLeast(cause.severity, Severity::Loss));
+        const auto precedesStart = [&incident](const MergedWork::Advice& advice) {
+            return advice.incident == incident.index && !std::ranges::all_of(advice.actions, &Action::needsCluster);
+        };
+        return incident.first.kind != Incident::Kind::Problem || waitsForBrokers ||
+               std::ranges::none_of(work_.advice, precedesStart);
+    }
+
+    Assessment& assessment_;
+    const MergedWork& work_;
+    const HostedLogDirs& logDirs_;
+    ClusterHosts hosts_;
+    std::vector<StepBroker> places_;
+    AdviceLists ofProblems_;
+    AdviceLists ofNotes_;
+};
+
+} // namespace
+
+Procedure procedureOfMerge(ClusterReport& report, const MergedWork& work, const HostedLogDirs& logDirs,
+                           const MergedPermission& permission, Addressee addressee)
+{
+    MergedProcedure merged(report, work, logDirs);
+    if (std::optional<Procedure> procedure = merged.forEmptyHosts()) {
+        return std::move(*procedure);
+    }
+    if (std::optional<Procedure> procedure = merged.forStartAlone(permission)) {
+        return std::move(*procedure);
+    }
+    merged.setStepsOfNotes(addressee);
+    return merged.forRepairs();
+}
+
+} // namespace core

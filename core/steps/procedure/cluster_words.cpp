@@ -1,0 +1,171 @@
+#include "core/steps/procedure/cluster_words.h"
+
+#include "core/base/kafka_names.h"
+#include "core/health/replicas/replica_phrases.h"
+
+namespace core {
+
+namespace {
+
+TextArg logsOfCluster(const std::set<std::string>& partitions)
+{
+    const bool isMetadataLog = partitions.size() == 1 && partitions.contains(kClusterMetadataDir);
+    return arg::text(isMetadataLog ? sentence(CORE_TEXT("core", "the metadata log")) : partitionDirsPhrase(partitions));
+}
+
+Text workOfRepairFromResults(const act::RepairFromResults& repair)
+{
+    const Sentence counted = repair.isRestoredExact
+                                 ? Sentence{CORE_TEXT_N("core", "%n records"), "%n record"}
+                                 : Sentence{CORE_TEXT_N("core", "up to %n records"), "up to %n record"};
+    const TextArg records = arg::text({counted, {}, repair.restored});
+
+    if (!repair.givenUp.empty()) {
+        return sentence(repair.restored > 0
+                            ? CORE_TEXT("core", "Restore %2 of %1, and accept the loss of the rest.")
+                            : CORE_TEXT("core", "Repair %1, and accept the loss of what no replica has."),
+                        {logsOfCluster(repair.givenUp), records});
+    }
+    if (repair.repaired.empty()) {
+        return sentence(CORE_TEXT("core", "Restore %1 from the fetched files."), {records});
+    }
+    return sentence(repair.restored > 0 ? CORE_TEXT("core", "Restore %2 from the fetched files, and repair %1.")
+                                        : CORE_TEXT("core", "Repair %1."),
+                    {logsOfCluster(repair.repaired), records});
+}
+
+} // namespace
+
+Text act::wordsOf(const FetchFromDonor& fetch, const Wording& /*wording*/)
+{
+    Text text =
+        sentence(fetch.bytes > 0 ? CORE_TEXT("core", "Fetch %1 from %2 (%3).") : CORE_TEXT("core", "Fetch %1 from %2."),
+                 {logsOfCluster(fetch.partitions), arg::path(fetch.donor), arg::fileSize(fetch.bytes)});
+    if (!fetch.isInContainer) {
+        return text;
+    }
+    return followedBy(text, sentence(CORE_TEXT("core", "Run the first tar in a container with that broker's volumes, "
+                                                       "and pass its output on.")));
+}
+
+Text act::wordsOf(const ExportFromHost& exported, const Wording& /*wording*/)
+{
+    return sentence(CORE_TEXT("core", "Export the records of %1 that are readable, but unverified. A warning about "
+                                      "corrupt data is expected."),
+                    {logsOfCluster(exported.partitions)});
+}
+
+Text act::wordsOf(const RepairFromResults& repair, const Wording& /*wording*/)
+{
+    return followedBy(workOfRepairFromResults(repair), sentence(CORE_TEXT("core", "This can be undone.")));
+}
+
+Text act::wordsOf(const DecideOnHost& /*decide*/, const Wording& /*wording*/)
+{
+    return sentence(CORE_TEXT("core", "The results do not show how to repair this host. Check it and follow the steps "
+                                      "shown, but start no broker from there."));
+}
+
+Text act::wordsOf(const ReturnOwnership& /*ownership*/, const Wording& /*wording*/)
+{
+    return sentence(CORE_TEXT("core", "Give the files back to the broker's user."));
+}
+
+Text act::wordsOf(const SaveLeaders& /*save*/, const Wording& /*wording*/)
+{
+    return sentence(CORE_TEXT("core", "Save the current leaders of all partitions."));
+}
+
+Text act::wordsOf(const CopyLeadersToHosts& /*copy*/, const Wording& /*wording*/)
+{
+    return sentence(CORE_TEXT("core", "Copy the saved description of the topics to each host, as topics.txt."));
+}
+
+Text act::wordsOf(const WriteResultForStart& /*write*/, const Wording& /*wording*/)
+{
+    return sentence(CORE_TEXT("core", "Write a new result."));
+}
+
+Text act::wordsOf(const MergeResults& /*merge*/, const Wording& /*wording*/)
+{
+    return sentence(CORE_TEXT("core", "Copy the new results of all hosts to this one, and merge them."));
+}
+
+Text act::wordsOf(const CheckHostAtEnd& check, const Wording& wording)
+{
+    return followedBy(sentence(check.deletesCopies
+                                   ? CORE_TEXT("core", "Delete the fetched copies, and check all files.")
+                                   : CORE_TEXT("core", "Check all files.")),
+                      sentence(wording.isForCustomer()
+                                   ? CORE_TEXT("core", "Send us the file that this command writes. It has no records.")
+                                   : CORE_TEXT("core", "Then merge the results of all hosts.")));
+}
+
+Text act::wordsOf(const MergeAgain& /*merge*/, const Wording& wording)
+{
+    return sentence(wording.isForCustomer() ? CORE_TEXT("core", "Send us a new result from each host.")
+                                            : CORE_TEXT("core", "Collect and merge the results again."));
+}
+
+Text act::wordsOf(const MergeForRemainingSteps& /*merge*/, const Wording& /*wording*/)
+{
+    return sentence(CORE_TEXT("core", "Merge the results again afterwards to get the remaining steps."));
+}
+
+Text act::wordsOf(const LookForLostPartitions& /*look*/, const Wording& /*wording*/)
+{
+    return sentence(CORE_TEXT("core", "Look for a copy of the partitions that no host has. If you find one, put it "
+                                      "back and merge new results."));
+}
+
+Text act::wordsOf(const StartWithoutLostPartitions& /*start*/, const Wording& wording)
+{
+    return sentence(CORE_TEXT("core", "If you decide to give up the lost partitions, start %1. They will start empty."),
+                    {wording.names(wording.action.brokers)});
+}
+
+Text caveat::wordsOf(const DestroyedEnds& ends, const Wording& /*wording*/)
+{
+    return sentence(
+        ends.partitions.size() == 1
+            ? CORE_TEXT("core", "The end of %1 is destroyed from offset %2 on, and no other replica has it.")
+            : CORE_TEXT("core", "The ends of %1 are destroyed, and no other replica has them."),
+        {logsOfCluster(ends.partitions), arg::offset(ends.from.value)});
+}
+
+Text caveat::wordsOf(const NoAutomaticRestart& /*restart*/, const Wording& /*wording*/)
+{
+    return sentence(CORE_TEXT("core", "Turn off any automatic restart."));
+}
+
+Text caveat::wordsOf(const TransactionsMayChange& /*change*/, const Wording& /*wording*/)
+{
+    return sentence(CORE_TEXT("core", "Before you confirm, read which transactions the plan changes."));
+}
+
+Text caveat::wordsOf(const AwaitResultsBeforeLoss& awaited, const Wording& /*wording*/)
+{
+    return sentence(
+        CORE_TEXT("core", "Do not accept any loss until you have a result from %1, which may have the records."),
+        {arg::text(awaited.hosts)});
+}
+
+Text caveat::wordsOf(const IfMergeObjects& /*objection*/, const Wording& wording)
+{
+    return sentence(wording.isForCustomer() ? CORE_TEXT("core", "Otherwise send us the results.")
+                                            : CORE_TEXT("core", "Otherwise follow its steps."));
+}
+
+Text caveat::wordsOf(const IfPreviewObjects& /*objection*/, const Wording& /*wording*/)
+{
+    return sentence(CORE_TEXT("core", "Otherwise skip to the closing check of all files."));
+}
+
+Text caveat::wordsOf(const NewDisksStartLast& disks, const Wording& /*wording*/)
+{
+    return sentence(CORE_TEXT("core", "A node with a new disk (%1) goes last. If it exits, or its partitions get no "
+                                      "leader, restart it once."),
+                    {arg::text(nodesPhrase(disks.nodes))});
+}
+
+} // namespace core
