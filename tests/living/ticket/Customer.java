@@ -16,8 +16,9 @@ final class Customer {
     private static final int EXIT_PROBLEMS = 1;
     private static final int EXIT_UNREADABLE = 3;
     private static final int EXIT_REFUSED = 4;
-    private static final Pattern COPY_PROGRAM = Pattern.compile("(?:Copy|Put) the static program seglens .*?(/[\\w/-]+)");
-    private static final Pattern COPY_ARCHIVE = Pattern.compile("Copy (\\S+\\.tgz) from (\\S+) to (/[\\w/-]+)");
+    private static final Pattern COPY_PROGRAM =
+            Pattern.compile("(?:On ([\\w, -]+): )?Copy the static program seglens .*?(/[\\w/-]+)");
+    private static final Pattern AWAITED = Pattern.compile("If that says \"(.*?)\"");
     private static final Pattern OVER_SSH = Pattern.compile("ssh (\\S+) (.*) \\| (.*)");
     private static final Pattern STOP = Pattern.compile("Stop (.*)");
     private static final Pattern START = Pattern.compile("(?:^Start|: Start|, (?:then |and )?start) (?!no)(.*)");
@@ -34,11 +35,13 @@ final class Customer {
 
     final Loss acceptedLoss = new Loss();
     int refusals;
+    boolean mayRunProgram = true;
 
     private final Installation installation;
     private final Cluster cluster;
     private final List<Host> hosts;
     private final Set<String> passedOn = new HashSet<>(); // the paths and times of files
+    private String lastOutput = "";
     private boolean hasChanged;
     private boolean mayRestart; // by the current step
     private boolean isHalted; // by a refusal or a preview, after which the customer only sends files
@@ -58,14 +61,18 @@ final class Customer {
             return new Mail(newAttachments(), false);
         }
 
-        for (Host host : hosts) {
-            type(host, COLLECT);
-        }
+        runCollectorOfFirstMail();
         List<Path> attachments = newAttachments();
         if (error.isPresent()) {
             attachments.add(Files.writeString(cluster.home.resolve("pasted.txt"), error.get()));
         }
         return new Mail(attachments, false);
+    }
+
+    private void runCollectorOfFirstMail() throws Exception {
+        for (Host host : hosts) {
+            type(host, COLLECT);
+        }
     }
 
     private void runProgramOfFirstMail() throws Exception {
@@ -94,27 +101,47 @@ final class Customer {
             Support.say("%s", goAhead.group());
             start(nodesMeantBy(goAhead.group(1), hosts));
         }
+        if (mayRunProgram) {
+            bringProgram(PrintedStep.setUpOf(answer.report()));
+        }
         followSteps(answer.steps(), hosts, true);
 
         // If no step asks for a file, the mail that comes with the report does (ticket.md).
         List<Path> attachments = newAttachments();
         if (attachments.isEmpty()) {
-            runProgramOfFirstMail();
+            if (mayRunProgram) {
+                runProgramOfFirstMail();
+            } else {
+                runCollectorOfFirstMail();
+            }
             attachments = newAttachments();
         }
         return new Mail(attachments, hasChanged);
     }
 
+    private void bringProgram(String setUp) throws Exception {
+        for (MatchResult note : COPY_PROGRAM.matcher(setUp).results().toList()) {
+            Support.say("%s", note.group());
+            for (Host host : note.group(1) == null ? hosts : hostsNamed(List.of(note.group(1).split(", ")))) {
+                host.receive(installation.seglens(), note.group(2));
+            }
+        }
+    }
+
     /** A step without a host is for all of `everywhere`. */
     private void followSteps(List<PrintedStep> steps, List<Host> everywhere, boolean mayStart) throws Exception {
         for (PrintedStep step : steps) {
-            if ((isHalted && !step.makesAttachment()) || step.isAlternative()) {
+            boolean isForbidden = !mayRunProgram && step.command().contains("/seglens ");
+            isHalted |= isForbidden;
+            if (isForbidden || (isHalted && !step.makesAttachment()) || (step.isAlternative() && mayRunProgram)) {
                 continue;
             }
             Support.say("%s", step.text());
             Support.require(!step.text().contains("Ask for "), "this step is for the engineer");
             Support.require(!step.text().contains("has no steps"), "silence is taken for the permission to start");
 
+            Matcher awaited = AWAITED.matcher(step.text());
+            isHalted |= awaited.lookingAt() && !lastOutput.replaceAll("\\s+", " ").contains(awaited.group(1) + ".");
             mayRestart = step.text().contains("restart it once");
             List<Host> where = step.hosts().isEmpty() ? everywhere : hostsNamed(step.hosts());
             if (step.isConditionFirst()) {
@@ -160,8 +187,6 @@ final class Customer {
     private void doByHand(String sentence, List<Host> where, boolean mayStart) throws Exception {
         Matcher stop = STOP.matcher(sentence);
         Matcher start = START.matcher(sentence);
-        Matcher program = COPY_PROGRAM.matcher(sentence);
-        Matcher archive = COPY_ARCHIVE.matcher(sentence);
         boolean waitsForAnswer = sentence.matches(".*(our answer|restart no|the merge|that merge).*");
         if (stop.matches()) {
             hasChanged = true;
@@ -171,21 +196,19 @@ final class Customer {
         } else if (sentence.startsWith("Enlarge the volume")) {
             hasChanged = true;
             Support.run("mount", "-o", "remount,size=4g", onlyOne(where).logDir());
-        } else if (program.lookingAt()) {
-            for (Host host : where) {
-                host.receive(installation.seglens(), program.group(1));
+        } else if (sentence.startsWith("Copy the new results of all hosts")) {
+            for (Host host : hosts) {
+                String name = host.name() + ".start.jsonl";
+                Files.copy(host.fromOutside(Host.HOME).resolve(name), onlyOne(where).fromOutside(Host.HOME).resolve(name),
+                    StandardCopyOption.REPLACE_EXISTING);
             }
-        } else if (archive.lookingAt()) {
-            Host source = onlyOne(hostsNamed(List.of(archive.group(2))));
-            Path file = source.fromOutside(Host.HOME).resolve(archive.group(1));
-            onlyOne(where).receive(file, archive.group(3));
-            newAttachments(); // neither copy is for the engineer
+            newAttachments(); // they are not for the engineer
         }
     }
 
     private void runCommandOf(PrintedStep step, List<Host> where) throws Exception {
         String command = step.command().replace("HOST:PORT", cluster.bootstrapServers());
-        if (command.startsWith("kafka-") && !step.runsSeglens("check")) { // Kafka's tools work from any host
+        if (command.startsWith("kafka-") && !command.contains(" | ")) { // Kafka's tools work from any host
             String output = type(where.get(0), command).output();
             isHalted |= step.isConditionFirst() && output.matches("(?s).*Leader(Id)?:\\s+(none|-1).*");
             return;
@@ -207,13 +230,14 @@ final class Customer {
                 System.out.print(preview.output().indent(12));
                 isHalted |= preview.exitCode() != 0 || !GOOD_PREVIEW.matcher(preview.output()).find();
             } else {
-                type(host, command);
+                System.out.print(type(host, command).output().indent(12));
             }
         }
     }
 
-    private static Host.Outcome type(Host host, String command) throws Exception {
+    private Host.Outcome type(Host host, String command) throws Exception {
         Host.Outcome outcome = host.type(command);
+        lastOutput = outcome.output();
         boolean onlyReads = command.matches(".*seglens (records|check|preview|report) .*");
         boolean hasFoundDamage = onlyReads && (outcome.exitCode() == EXIT_PROBLEMS || outcome.exitCode() == EXIT_UNREADABLE);
         Support.require(outcome.exitCode() == 0 || hasFoundDamage, "the command failed: %s", outcome);

@@ -20,13 +20,23 @@ final class Engineer {
     private final Path desk;
     private final List<String> collected = new ArrayList<>(); // the archives that show the hosts as they are
     private int mails;
+    private Answer last;
 
     Engineer(Path seglens, Path desk) throws Exception {
         this.seglens = seglens;
         this.desk = Files.createDirectories(desk);
     }
 
+    String lastReport() {
+        return last.report();
+    }
+
     Answer answer(Customer.Mail mail) throws Exception {
+        last = read(mail);
+        return last;
+    }
+
+    private Answer read(Customer.Mail mail) throws Exception {
         Support.require(!mail.attachments().isEmpty(), "the steps did not ask for any file");
         Path folder = Files.createDirectory(desk.resolve("mail-" + ++mails));
         List<String> files = new ArrayList<>();

@@ -48,7 +48,7 @@ record Host(Installation installation, Cluster cluster, int node) {
 
     /** Types the command at a terminal, and answers its question with yes. */
     Outcome typeAndConfirm(String command) throws Exception {
-        return run(USER, List.of("script", "/dev/null", "-qec", command), "y\n");
+        return run(USER, List.of("script", "/dev/null", "-qec", command), "y\n".repeat(command.split(" && ").length));
     }
 
     private Outcome run(String user, List<String> words, String input) throws Exception {
@@ -85,7 +85,7 @@ record Host(Installation installation, Cluster cluster, int node) {
 
     /** The collector's archives, reports, results and tool output, but no exported records. */
     List<Path> filesToSend() throws IOException {
-        String names = ".*\\.(tgz|md)|topics\\.txt|" + name() + "\\.jsonl";
+        String names = ".*\\.(tgz|md)|topics\\.txt|" + name() + "(\\.start)?\\.jsonl";
         List<Path> found = new ArrayList<>();
         for (String name : List.of("home", "tmp", "var-tmp", "seglens")) {
             if (Files.exists(folder().resolve(name))) {

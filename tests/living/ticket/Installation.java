@@ -12,7 +12,7 @@ record Installation(Path sources, Path opt) {
     }
 
     Cluster.Kafka kafka(Layout layout) {
-        String libs = layout == Layout.ZOOKEEPER ? "libs-zookeeper" : "libs"; // Kafka 4 has no ZooKeeper mode
+        String libs = layout.usesZooKeeper() ? "libs-zookeeper" : "libs"; // Kafka 4 has no ZooKeeper mode
         return new Cluster.Kafka(opt.resolve(libs), opt.resolve("classes"), null);
     }
 

@@ -32,6 +32,12 @@ record PrintedStep(List<String> hosts, String text, String command) {
         return steps;
     }
 
+    /** What the report says between the heading of the steps and the first of them. */
+    static String setUpOf(String report) {
+        Matcher above = Pattern.compile("(?s)\\n## What to do.*?\\n(.*?)\\n1\\. ").matcher(report);
+        return above.find() ? withoutMarkup(above.group(1)) : "";
+    }
+
     /** The steps of `check --json` that come before any start. */
     static List<PrintedStep> readJson(String answer) throws Exception {
         List<PrintedStep> steps = new ArrayList<>();

@@ -6,6 +6,9 @@ enum Ticket {
     /** The broker keeps running, and takes more records between each copy and the answer to it. */
     ZEROED_PAGE(Layout.SINGLE),
     ZEROED_PAGE_OF_THREE(Layout.COMBINED_HOSTS),
+    /** The cluster keeps running, and takes more records before the answer comes. */
+    ROT_ON_LEADER(Layout.COMBINED_HOSTS),
+    RACK_POWER_CUT(Layout.COMBINED_HOSTS),
     MALFORMED_CHECKPOINT(Layout.SINGLE),
     EMPTY_META_PROPERTIES(Layout.SINGLE),
     WRONG_CLUSTER_ID(Layout.COMBINED_HOSTS),
@@ -19,6 +22,12 @@ enum Ticket {
     HIDDEN_BAD_BATCH(Layout.SINGLE),
     DELETED_INDEXES(Layout.SINGLE),
     STARTED_AS_ROOT(Layout.SINGLE),
+    /** There is no backup, and no file shows that this is the only broker. */
+    DELETED_SEGMENT_ZOOKEEPER(Layout.SINGLE_ZOOKEEPER),
+    /** After a power failure, an automatic restart has truncated the logs, and has then failed on a checkpoint. */
+    TRUNCATED_AT_RESTART(Layout.SINGLE),
+    /** Nothing is damaged. A customer who begins with the collector may not run Seglens at all. */
+    HEALTHY_CRASH(Layout.SINGLE),
     /** The others run, and lead all partitions and the quorum. */
     DISK_OF_FOLLOWER(Layout.COMBINED_HOSTS),
     /** The whole cluster is stopped. */
@@ -32,6 +41,14 @@ enum Ticket {
 
     Ticket(Layout layout) {
         this.layout = layout;
+    }
+
+    int mostSteps() {
+        return switch (this) {
+            case RACK_POWER_CUT -> 12;
+            case ROT_ON_LEADER -> 8;
+            default -> Integer.MAX_VALUE;
+        };
     }
 
     @Override

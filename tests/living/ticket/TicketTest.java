@@ -24,7 +24,8 @@ record TicketTest(Installation installation, Path home) {
         int mostMails() {
             boolean lacksFacts = opening == Opening.COLLECTOR || ticket == Ticket.DISK_OF_STOPPED_ZOOKEEPER_CLUSTER;
             int rounds = (lacksFacts ? 1 : 0) + (ticket == Ticket.NEW_DAMAGE ? 1 : 0);
-            return (ticket.layout == Layout.SINGLE ? MOST_MAILS_OF_BROKER : MOST_MAILS_OF_CLUSTER) + rounds * MAILS_OF_ROUND;
+            boolean needsOneReport = ticket.layout.isSingle() || ticket == Ticket.RACK_POWER_CUT || ticket == Ticket.ROT_ON_LEADER;
+            return (needsOneReport ? MOST_MAILS_OF_BROKER : MOST_MAILS_OF_CLUSTER) + rounds * MAILS_OF_ROUND;
         }
 
         @Override
@@ -78,6 +79,7 @@ record TicketTest(Installation installation, Path home) {
             cluster.restore(healthy.resolve("case"));
             Trouble trouble = new Trouble(cluster, ledger);
             Customer customer = new Customer(installation, cluster, setUpHosts(cluster, () -> trouble.startsAsRoot));
+            customer.mayRunProgram = ticket != Ticket.HEALTHY_CRASH || play.opening() == Opening.PROGRAM;
             Engineer engineer = new Engineer(installation.seglens(), folder.resolve("engineer"));
             int mails = exchangeMails(play, cluster, customer, engineer, trouble);
 
@@ -92,7 +94,10 @@ record TicketTest(Installation installation, Path home) {
             }
             Support.require(customer.refusals == (ticket == Ticket.NEW_DAMAGE ? 1 : 0), "%d commands refused",
                 customer.refusals);
-            Support.require(customer.acceptedLoss.equals(trouble.destroyed), "the steps gave up %s instead of %s",
+            // What the broker has truncated by itself needs no consent, but the customer must learn of it.
+            boolean wasOnlyTold = ticket == Ticket.TRUNCATED_AT_RESTART && customer.acceptedLoss.size() == 0
+                && trouble.destroyed.isNamedIn(engineer.lastReport());
+            Support.require(wasOnlyTold || customer.acceptedLoss.equals(trouble.destroyed), "the steps gave up %s instead of %s",
                 customer.acceptedLoss, trouble.destroyed);
             Support.say("closed %s after %d mails, with %d of %d records", play, mails,
                 ledger.entries.size() - trouble.destroyed.size(), ledger.entries.size());
@@ -115,12 +120,13 @@ record TicketTest(Installation installation, Path home) {
                 return mails;
             }
             Support.require(earlierReports.add(answer.gist()), "the same report came twice");
+            Support.require(answer.steps().size() <= play.ticket().mostSteps(), "%d steps", answer.steps().size());
             Support.require(mails < play.mostMails(), "the ticket is still open after %d mails", mails);
 
             // This happens while the report is on its way. The collector names its archives by the second.
             Thread.sleep(1000);
             boolean acceptsLoss = answer.steps().stream().anyMatch(PrintedStep::acceptsLoss);
-            if (play.ticket() == Ticket.ZEROED_PAGE) {
+            if (play.ticket() == Ticket.ZEROED_PAGE || play.ticket() == Ticket.ROT_ON_LEADER) {
                 trouble.writeMore();
             } else if (play.ticket() == Ticket.NEW_DAMAGE && acceptsLoss && customer.refusals == 0) {
                 trouble.zeroAnotherPage();

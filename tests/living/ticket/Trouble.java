@@ -45,6 +45,13 @@ final class Trouble {
                 zeroPageAt(batch);
                 return Optional.of(startAndConsumeInVain());
             }
+            case ROT_ON_LEADER -> {
+                cluster.start(cluster.layout.brokers());
+                cluster.waitInSync(PARTITIONS);
+                cluster.reassign(History.ORDERS, Cluster.NODES);
+                zeroPageAt(batch);
+            }
+            case RACK_POWER_CUT -> new RackPowerCut(cluster, ledger).happen();
             case FLIPPED_BIT -> {
                 flipBit(batch.segment(), batch.position() + batch.size() / 2);
                 return Optional.of(startAndConsumeInVain());
@@ -62,6 +69,18 @@ final class Trouble {
             case HIDDEN_BAD_BATCH -> hideBadBatch();
             case DELETED_INDEXES -> Support.run("find", logDir, "-name", "*index", "!", "-path", "*/__cluster*", "-delete");
             case STARTED_AS_ROOT -> runOnceAsRoot();
+            case DELETED_SEGMENT_ZOOKEEPER -> {
+                Files.delete(batch.segment());
+                batches.stream().filter(each -> each.segment().equals(batch.segment()))
+                    .forEach(each -> destroyed.add(History.ORDERS, each.first(), each.last()));
+                cluster.start(cluster.layout.metadataNodes);
+            }
+            case TRUNCATED_AT_RESTART -> {
+                tearTails();
+                zeroFile(logDir.resolve("recovery-point-offset-checkpoint"));
+                startInVain();
+            }
+            case HEALTHY_CRASH -> writeAndCrash(3);
             case DISK_OF_FOLLOWER -> {
                 cluster.start(cluster.layout.brokers());
                 cluster.waitInSync(PARTITIONS);
@@ -113,8 +132,11 @@ final class Trouble {
     }
 
     private void zeroCheckpoint() throws IOException {
-        Path checkpoint = logDir.resolve("replication-offset-checkpoint");
-        Files.write(checkpoint, new byte[(int) Files.size(checkpoint)]);
+        zeroFile(logDir.resolve("replication-offset-checkpoint"));
+    }
+
+    private static void zeroFile(Path file) throws IOException {
+        Files.write(file, new byte[(int) Files.size(file)]);
     }
 
     /** Adds batches to each partition, and kills the broker once its checkpoint has them. None of them is flushed. */
@@ -200,7 +222,7 @@ final class Trouble {
             file.write(new byte[PAGE_BYTES]);
         }
         for (Batch each : batches) {
-            if (cluster.layout == Layout.SINGLE && !each.isUntouched()) {
+            if (cluster.layout.isSingle() && !each.isUntouched()) {
                 destroyed.add(History.ORDERS, each.first(), each.last());
             }
         }
