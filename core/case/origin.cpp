@@ -1,6 +1,7 @@
 #include "core/case/origin.h"
 
 #include <algorithm>
+#include <cctype>
 #include <fmt/format.h>
 
 #include "core/base/escape.h"
@@ -57,6 +58,32 @@ void takeAdvertisedAddress(Origin& origin, std::string_view listeners)
         }
         return;
     }
+}
+
+std::string upperCaseListener(std::string_view text)
+{
+    std::string upper(text);
+    std::ranges::transform(upper, upper.begin(), [](unsigned char c) { return static_cast<char>(std::toupper(c)); });
+    return upper;
+}
+
+/// Whether the first listener for clients uses SASL or TLS. A name that `protocolMap` lacks is that of a protocol.
+bool isFirstListenerSecured(std::string_view listeners, std::string_view protocolMap)
+{
+    for (const std::string_view listener : piecesOf(listeners, ",[] ")) {
+        const std::string name = upperCaseListener(listener.substr(0, listener.find("://")));
+        if (name.starts_with("CONTROLLER")) {
+            continue;
+        }
+        std::string protocol = name;
+        for (const std::string_view entry : piecesOf(protocolMap, ",[] ")) {
+            if (const std::string mapping = upperCaseListener(entry); mapping.starts_with(name + ':')) {
+                protocol = mapping.substr(name.size() + 1);
+            }
+        }
+        return protocol == "SSL" || protocol.starts_with("SASL_");
+    }
+    return false;
 }
 
 struct ListedOwner {
@@ -173,6 +200,9 @@ Origin originFromSettings(std::optional<std::int32_t> nodeId,
 {
     Origin origin{.nodeId = nodeId};
     takeAdvertisedAddress(origin, settingOf("advertised.listeners"));
+    origin.access.isSecured = isFirstListenerSecured(settingOf("advertised.listeners") + ',' + settingOf("listeners"),
+                                                     settingOf("listener.security.protocol.map"));
+    origin.access.zooKeeper = ifFitForCommands(settingOf("zookeeper.connect"));
 
     std::string listed = settingOf("log.dirs");
     if (listed.empty()) {
@@ -279,6 +309,7 @@ Origin originOf(const Case& subject, const Broker& broker)
     }
 
     Origin origin = host != nullptr ? originOfHost(subject, *host) : originOfNode(subject, nodeId);
+    origin.access.release = broker.settings.release;
     if (broker.manifest != nullptr) {
         takeManifest(origin, subject, *broker.manifest, collectedLogDirOf(subject, broker.logDirs.front()));
     } else if (broker.successor && !isUnusedLogDir(subject, broker)) {
@@ -301,6 +332,19 @@ Origin originOf(const Case& subject, const Broker& broker)
         }
     }
     return origin;
+}
+
+ClusterAccess clusterAccessOf(const Case& subject)
+{
+    // During an upgrade, the commands for the oldest version work on all hosts.
+    ClusterAccess access;
+    for (const Broker& broker : subject.brokers()) {
+        const ClusterAccess own = originOfNode(subject, broker.nodeId).access;
+        access.release = std::min(access.release, broker.settings.release);
+        access.isSecured = access.isSecured || own.isSecured;
+        access.zooKeeper = std::max(access.zooKeeper, own.zooKeeper); // any that is known, in any order of the paths
+    }
+    return access;
 }
 
 std::vector<Origin> originsOf(const Case& subject)
