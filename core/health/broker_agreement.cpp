@@ -11,6 +11,7 @@
 #include "core/health/dirs/root_check.h"
 #include "core/health/incident.h"
 #include "core/segment/file_roles.h"
+#include "core/start/start_metadata.h"
 
 namespace core {
 
@@ -61,6 +62,8 @@ Finding failureFinding(const StartPrediction& prediction, const std::string& dir
     finding.phrase("reason", failure.reason);
     if (failure.reason == prediction.incompatible) {
         finding.variant("incompatible");
+    } else if (std::string_view(failure.reason.sentence.many) == kMetadataWithoutSnapshot) {
+        finding.advise(kGapInMetadataLog); // a failed startup has removed the files that showed the lost segments
     }
     if (failure.effect == StartFailure::Effect::AbortStart) {
         finding.severity = Severity::Fatal;

@@ -9,6 +9,7 @@
 #include "core/repair/repair_steps.h"
 #include "core/segment/batch_finder.h"
 #include "core/segment/file_roles.h"
+#include "core/segment/metadata_snapshots.h"
 #include "core/segment/walk.h"
 #include "core/segment/walk_once.h"
 #include "core/start/leader_epochs.h"
@@ -160,6 +161,20 @@ Offset cutTail(RepairWork& work, const Segment& at, std::uint64_t pos)
     return end;
 }
 
+/// Leaves a metadata log as a node does after it has fetched a snapshot: with one empty segment at that offset.
+void truncateToMetadataSnapshot(RepairWork& work, const PartitionDir& partition, Offset snapshot)
+{
+    work.lose({snapshot, std::max(snapshot, glanceLogEnd(partition).value_or(snapshot)), partition.logBytes()});
+    dropLaterSegments(work, partition, snapshot);
+    for (const char* suffix : {".log", ".index", ".timeindex"}) {
+        work.write(work.in(segmentFileName(snapshot, suffix)), std::vector<std::byte>(),
+                   {{CORE_TEXT("core", "Create an empty file")}},
+                   {{CORE_TEXT("core", "The log continues after its snapshot.")}});
+    }
+    cutEpochs(work, snapshot);
+    work.changedLog();
+}
+
 } // namespace
 
 void truncateStep(RepairWork& work, Offset to)
@@ -169,6 +184,10 @@ void truncateStep(RepairWork& work, Offset to)
     const std::optional<Offset> start = partition.logStart();
     if (partition.segments.empty() || !start) {
         refuse({{CORE_TEXT("core", "There is no segment to truncate.")}});
+    }
+    if (to > Offset{0} && to < partition.segments.front().base && to == coveredBySnapshot(partition)) {
+        truncateToMetadataSnapshot(work, partition, to);
+        return;
     }
     if (to < *start) {
         refuse({{CORE_TEXT("core", "The log start offset is %1, so the log cannot be truncated to %2.")},

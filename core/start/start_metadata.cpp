@@ -1,6 +1,9 @@
 #include "core/start/start_metadata.h"
 
+#include <algorithm>
+
 #include "core/base/kafka_names.h"
+#include "core/segment/file_roles.h"
 #include "core/start/start_segment.h"
 
 namespace core {
@@ -13,7 +16,14 @@ constexpr const char* kMetadataSection = "2.7";
 
 void cleanUpMetadataSnapshots(StartModel& model, Offset logStart)
 {
-    bool covered = logStart <= Offset{0};
+    // The node makes this test before it deletes any snapshot.
+    const auto covers = [logStart](const DirEntry& entry) {
+        return liveBase(parseFileName(entry.name), FileKind::KraftSnapshot) >= logStart;
+    };
+    if (logStart > Offset{0} && std::ranges::none_of(model.files(), covers)) {
+        abortStart({{kMetadataWithoutSnapshot}, {arg::offset(logStart.value)}}, kMetadataSection);
+    }
+
     for (const DirEntry& entry : model.files()) {
         const FileName name = parseFileName(entry.name);
         if (name.kind != FileKind::KraftSnapshot || !name.base) {
@@ -28,15 +38,7 @@ void cleanUpMetadataSnapshots(StartModel& model, Offset logStart)
             model.unlink(entry.name, {{{CORE_TEXT("core", "The snapshot ends before log start offset %1.")},
                                        {arg::offset(logStart.value)}},
                                       kMetadataSection});
-        } else if (name.state == FileState::Live) {
-            covered = true;
         }
-    }
-    if (!covered) {
-        abortStart(
-            {{CORE_TEXT("core", "The metadata log starts at offset %1, and no snapshot covers the earlier records.")},
-             {arg::offset(logStart.value)}},
-            kMetadataSection);
     }
 }
 

@@ -6,6 +6,9 @@
 
 namespace core {
 
+inline constexpr const char* kMetadataWithoutSnapshot =
+    CORE_TEXT("core", "The metadata log starts at offset %1, and no snapshot covers the earlier records.");
+
 inline constexpr const char* kSnapshotAheadReason =
     CORE_TEXT("core", "The metadata log is behind its newest snapshot. The node keeps what the snapshot holds and "
                       "continues with an empty log at offset %1.");

@@ -5,6 +5,7 @@
 
 #include "core/base/kafka_names.h"
 #include "core/base/release_rules.h"
+#include "core/health/catalogue/finding_sets.h"
 #include "core/input/frozen_dir.h"
 #include "core/insight/remote_uploads.h"
 #include "core/io/path_status.h"
@@ -75,6 +76,12 @@ constexpr FindingText kGapBelowMetadataSnapshot{
 /// corrupt batch, which leaves a gap, would stop the node.
 void adviseOnMetadataLog(const PartitionDir& partition, FindingDraft& finding)
 {
+    if (kMissingBeginning.contains(finding.id) && finding.severity != Severity::Info &&
+        coveredBySnapshot(partition) < finding.segment) {
+        finding.severity = Severity::Fatal;
+        finding.advise(kGapInMetadataLog);
+        return;
+    }
     if (!finding.has(Trait::OffsetGap)) {
         if (finding.repair.verb == RepairVerb::Salvage) {
             finding.advise(kCorruptMetadataLog);
