@@ -346,6 +346,17 @@ CORE_TABLE LogMessage kLaunchMessages[] = {
      .impact = Impact::Problem,
      .runEffect = RunEffect::EndsStart},
 
+    // Concluded in stack_frames.cpp.
+    {.id = "zookeeper-empty-txn-log",
+     .versions = "ZooKeeper",
+     .title = CORE_TEXT("core", "ZooKeeper's newest transaction log is empty"),
+     .meaning = CORE_TEXT("core", "ZooKeeper created the file but could not write its header, typically on a full "
+                                  "disk. It holds no transaction, so nothing is lost."),
+     .fix = CORE_TEXT("core", "Make room on ZooKeeper's disk, move the log.* file with fewer than 16 bytes out of its "
+                              "version-2 folder, and start ZooKeeper. Keep all other files."),
+     .impact = Impact::Problem,
+     .runEffect = RunEffect::EndsStart},
+
     {.id = "zookeeper-went-back",
      .patterns = {"Refusing session request for client*as it has seen zxid"},
      .versions = "ZooKeeper",

@@ -32,6 +32,10 @@ constexpr auto kFrameRules = std::to_array<FrameRule>({
      .caller = "kafka.network.Processor",
      .exact = "request-exhausts-memory"},
     {.general = "invalid-setting", .frame = "getLogConfigs", .exact = "topic-setting-invalid"},
+    {.general = "zookeeper-data-corrupt",
+     .frame = "FileHeader.deserialize",
+     .caller = "FileTxnLog",
+     .exact = "zookeeper-empty-txn-log"},
     // A flush misses its directory if the partition was deleted or moved meanwhile. segment-closed is the message for
     // every such race, whether the file was closed or moved.
     {.general = "file-missing", .frame = "Utils.flushDir", .exact = "segment-closed"},
