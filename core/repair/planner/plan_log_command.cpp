@@ -28,6 +28,7 @@
 #include "core/change/preflight.h"
 #include "core/offsets/gap_causes.h"
 #include "core/payload/cluster_state.h"
+#include "core/repair/planner/cheaper_repair.h"
 #include "core/repair/planner/hidden_losses.h"
 #include "core/repair/planner/log_dir_work.h"
 #include "core/repair/planner/plan_guard.h"
@@ -73,6 +74,10 @@ public:
         }
         if (const Status safe = guard(plan.value()); !safe) {
             return safe.error();
+        }
+        if (const Text hint = verb() == Verb::Truncate ? hintAtCheaperRepair(job_, plan.value()) : Text();
+            !hint.empty()) {
+            plan.value().omissions.push_back({.segment = {}, .file = {}, .why = hint, .warnsOfLoss = true});
         }
         return job_.resultOf(std::move(plan).value(), work_.made().after);
     }
