@@ -10,8 +10,7 @@ namespace {
 bool isWorkForLogRecovery(const Finding& finding)
 {
     const bool isOfIndex = finding.repair.verb == RepairVerb::RebuildIndexes && finding.repair.automatic;
-    const bool isSerious =
-        isOfIndex ? finding.severity == Severity::Loss : isAtLeast(finding.severity, Severity::Wrong);
+    const bool isSerious = !isOfIndex && isAtLeast(finding.severity, Severity::Wrong);
     return finding.cost.truncates || (finding.effect == BrokerEffect::Repairs && isSerious);
 }
 
@@ -21,7 +20,9 @@ bool needsMoreThanStartup(const Finding& finding, const Coverage& coverage)
         finding.effect == BrokerEffect::WillNotStart || finding.effect == BrokerEffect::DirOffline;
     const bool mayBeOnOtherNode =
         finding.has(Trait::HealedByQuorum) || (coverage.otherReplicas && provesMissingRecords(finding));
-    if (failsStartup || finding.cost.avoidable || mayBeOnOtherNode) {
+    // No preview allows a start beside a loss that no repair has recorded.
+    const bool isOpenLoss = isAtLeast(finding.severity, Severity::Loss);
+    if (failsStartup || isOpenLoss || finding.cost.avoidable || mayBeOnOtherNode) {
         return true;
     }
     if (!isProblem(finding)) {

@@ -35,10 +35,11 @@ struct BrokerPermission {
     /// is empty, and which is therefore no member of the case.
     std::optional<std::size_t> broker = {};
     std::optional<std::int32_t> node = {};
-    std::string host = {};       // escaped; set in merged results
-    bool isController = false;   // a KRaft node that is no broker
-    bool isRepairedCopy = false; // the files at hand no longer show what the broker has
-    bool keepsProblem = false;   // it has a problem that a start neither cures nor worsens
+    std::string host = {};             // escaped; set in merged results
+    bool isController = false;         // a KRaft node that is no broker
+    bool isRepairedCopy = false;       // the files at hand no longer show what the broker has
+    bool keepsProblem = false;         // it has a problem that a start neither cures nor worsens
+    bool hasOnlyLoggedFailure = false; // nothing else speaks against its own startup
 
     StartCondition ownStartup = {}; // its startup succeeds, and discards nothing of value
     StartCondition peers = {};      // it cannot make another replica discard records

@@ -31,6 +31,7 @@ namespace {
 /// What a finding means for a start.
 enum class Bearing : std::uint8_t {
     None,
+    FailedBefore,  // the same as the next, but no change of a file ends that doubt
     DoubtsStartup, // condition 1 is unknown
     HoldsStartup,  // condition 1 fails
     HoldsElection, // condition 2 fails
@@ -58,7 +59,7 @@ bool hasHoldInCatalogue(const Finding& finding)
 const FindingRule kFindingRules[] = {
     // The cause can be outside the files, such as a port in use, and may be gone by now.
     {"a server log shows a failed run",
-     [](const Finding& f) { return f.has(Trait::Logged) && f.severity == Severity::Fatal; }, Bearing::DoubtsStartup},
+     [](const Finding& f) { return f.has(Trait::Logged) && f.severity == Severity::Fatal; }, Bearing::FailedBefore},
 
     {"it is about the past, or about clients",
      [](const Finding& f) { return f.has(Trait::Logged | Trait::Topic) || kWaitsForBrokers.contains(f.id); },
@@ -236,7 +237,7 @@ bool isFindingOf(const Finding& finding, const BrokerAtStart& broker)
 void judgeFinding(BrokerPermission& permission, const BrokerAtStart& broker, const Finding& finding, Bearing bearing)
 {
     const auto reason = [&finding] { return reasonOfFinding(finding); };
-    if (bearing != Bearing::HoldsCluster && !isFindingOf(finding, broker)) {
+    if (bearing == Bearing::FailedBefore || (bearing != Bearing::HoldsCluster && !isFindingOf(finding, broker))) {
         return;
     }
 
@@ -300,6 +301,14 @@ StartPermission judgeStart(const StartFacts& facts, const FindingRefs& findings,
         }
         for (const ReplicaAtStart& replica : broker.replicas) {
             judgeReplica(permission, replica);
+        }
+
+        // Only a start ends this doubt, so it comes last, and hides none that must be settled before.
+        for (std::size_t i = 0; i < findings.size() && permission.ownStartup.state == StartState::Safe; ++i) {
+            if (bearings[i] == Bearing::FailedBefore && isFindingOf(findings[i], broker)) {
+                permission.ownStartup = {.state = StartState::Unknown, .reason = reasonOfDoubt(findings[i])};
+                permission.hasOnlyLoggedFailure = true;
+            }
         }
     }
     return all;

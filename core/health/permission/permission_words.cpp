@@ -70,13 +70,18 @@ Text assumptionsOf(const PermittedBrokers& brokers)
 Text whatIsUnproven(const PermittedBrokers& brokers)
 {
     for (const BrokerPermission* const broker : brokers) {
-        if (broker->ownStartup.state != StartState::Safe) {
+        if (broker->ownStartup.state != StartState::Safe && !broker->hasOnlyLoggedFailure) {
             return broker->reason();
         }
     }
-    return sentence(brokers.size() == 1 ? CORE_TEXT("core", "Its own files will load, but %1")
-                                        : CORE_TEXT("core", "Their own files will load, but %1"),
-                    {arg::afterComma(brokers.front()->reason())});
+    for (const BrokerPermission* const broker : brokers) {
+        if (broker->peers.state != StartState::Safe) {
+            return sentence(brokers.size() == 1 ? CORE_TEXT("core", "Its own files will load, but %1")
+                                                : CORE_TEXT("core", "Their own files will load, but %1"),
+                            {arg::afterComma(broker->peers.reason)});
+        }
+    }
+    return followedBy(brokers.front()->reason(), sentence(CORE_TEXT("core", "Only a start can show that it is over.")));
 }
 
 Text remarkOnLastingProblem(const PermittedBrokers& brokers)

@@ -14,6 +14,7 @@
 
 #include <algorithm>
 
+#include "core/base/kafka_names.h"
 #include "core/change/plan_after.h"
 #include "core/health/assess/assess.h"
 #include "core/repair/planner/case_repair.h"
@@ -57,6 +58,24 @@ bool isAboutRemovedRootFile(const Finding& finding, const Case& before, const Ca
            !logDirHasEntry(after, finding.logDir, finding.file);
 }
 
+/// A repair that removes the clean shutdown file makes the broker recover every partition of that log dir, which can
+/// rewrite their leader epochs. A command that names such a finding would then be refused, because it is gone.
+void dropEpochFaultsThatRecoveryEnds(std::vector<Finding>& findings, const Case& before, const Case& after,
+                                     const RunContext& context)
+{
+    std::erase_if(findings, [&](const Finding& fault) {
+        if (!isProblem(fault) || !fault.has(Trait::LeaderEpochs) || fault.repair.automatic ||
+            !logDirHasEntry(before, fault.logDir, kCleanShutdownFile) ||
+            logDirHasEntry(after, fault.logDir, kCleanShutdownFile)) {
+            return false;
+        }
+        const Assessment now = assess(after.viewing({{fault.logDir, std::vector{fault.dir}}}),
+                                      AssessOptions::atDepth(Depth::Walk), context);
+        const auto isSame = [&fault](const Finding& each) { return isProblem(each) && each.id == fault.id; };
+        return !now.error && std::ranges::none_of(now.findings, isSame);
+    });
+}
+
 } // namespace
 
 AccountIndex CaseRepair::accountsByReplica(std::vector<ReplicaAccount> accounts)
@@ -95,6 +114,9 @@ Status CaseRepair::reviewRound(const DirSet& changed)
         return safe;
     }
 
+    if (scope_ == Scope::Rehearsal) {
+        dropEpochFaultsThatRecoveryEnds(findings_, current_, after.files, context_.withoutProgress());
+    }
     replaceFindings(after.assessment.findings, changed, after.recheck, after.files);
     replaceSurveys(std::move(after.assessment.replicas), after.recheck);
     for (auto& [replica, account] : after.accounts) {
