@@ -13,7 +13,8 @@
 #include "core/offsets/partial_copy.h"
 #include "core/steps/host_frame.h"
 #include "core/steps/partial_repairs.h"
-#include "core/steps/start_steps.h"
+#include "core/steps/procedure/request_words.h"
+#include "core/steps/procedure/start_words.h"
 
 namespace core {
 
@@ -33,12 +34,7 @@ std::vector<std::size_t> indexesOfProblems(const Assessment& assessment)
     return indexes;
 }
 
-Text withSentence(const Text& text, const char* next)
-{
-    return sentence(CORE_TEXT("core", "%1 %2"), {arg::text(text), arg::text(sentence(next))});
-}
-
-bool lacksFilesForSimulation(const CaseFacts& ofCase, const std::vector<Step>& procedure)
+bool lacksFilesForSimulation(const CaseFacts& ofCase, const Actions& procedure)
 {
     // These come before any repair, and need no records.
     const Assessment& assessment = ofCase.assessment();
@@ -48,7 +44,7 @@ bool lacksFilesForSimulation(const CaseFacts& ofCase, const std::vector<Step>& p
     }
 
     // Only the other replicas and the metadata show whether a loss is final.
-    const auto acceptsLoss = [](const Step& step) {
+    const auto acceptsLoss = [](const Action& step) {
         const bool asksForPlan = step.kind == StepSpec::Hold && step.hostOfBroker;
         return asksForPlan ||
                (step.repair != nullptr && step.repair->acceptLoss && step.role != StepRole::RepairOfPartialCopy);
@@ -64,18 +60,18 @@ bool lacksFilesForSimulation(const CaseFacts& ofCase, const std::vector<Step>& p
     const auto leavesFirstProblemOpen = [](const LogAnswer& answer) {
         return answer.kind == LogAnswer::Kind::NotSent && answer.incident == std::size_t{0};
     };
-    return std::ranges::any_of(procedure, acceptsLoss) || std::ranges::any_of(procedure, &Step::takesCopy) ||
+    return std::ranges::any_of(procedure, acceptsLoss) || std::ranges::any_of(procedure, &Action::takesCopy) ||
            std::ranges::any_of(assessment.findings, needsUnsentFiles) ||
            std::ranges::any_of(assessment.answers, leavesFirstProblemOpen);
 }
 
 /// Nothing is known about a broker that has sent no files, but the hosts of a cluster are usually set up alike.
-std::vector<Step> requestsToUnseenBrokers(const CaseFacts& ofCase, const std::vector<Step>& procedure)
+Actions requestsToUnseenBrokers(const CaseFacts& ofCase, const Actions& procedure)
 {
     std::set<std::int32_t> nodes;
     std::set<std::string> partitions;
     std::size_t model = 0;
-    for (const Step& step : procedure) {
+    for (const Action& step : procedure) {
         if (!step.takesCopy || step.kind != StepSpec::Fetch) {
             continue;
         }
@@ -92,11 +88,10 @@ std::vector<Step> requestsToUnseenBrokers(const CaseFacts& ofCase, const std::ve
         return {};
     }
 
-    Step request{.text = sentence(CORE_TEXT("core", "Run the collector, and send us its archive. These replicas may "
-                                                    "have the missing records. Adapt the paths if they differ there, "
-                                                    "and leave out a partition that the broker does not have.")),
-                 .kind = StepSpec::Fetch,
-                 .hostOfBroker = model};
+    Action request{.what = act::RunCollector{},
+                   .caveats = {caveat::AboutRequest::IsForUnseenReplicas},
+                   .kind = StepSpec::Fetch,
+                   .hostOfBroker = model};
     setCommand(request, collectorCommand(ofCase.commands().origins()[model], /*manifest=*/nullptr,
                                          {.names = {partitions.begin(), partitions.end()}}));
     for (const std::int32_t node : nodes) {
@@ -143,17 +138,17 @@ std::vector<std::string> partitionsToCollect(const CaseFacts& ofCase, const Brok
     return listed;
 }
 
-bool runsRepair(const Step& step)
+bool runsRepair(const Action& step)
 {
     return commandOfStep(step).isSeglens("repair") || commandOfStep(step).isSeglens("rebuild");
 }
 
-CollectorCall callAfter(const CaseFacts& ofCase, std::size_t index, const std::vector<Step>& done)
+CollectorCall callAfter(const CaseFacts& ofCase, std::size_t index, const Actions& done)
 {
     const Broker& broker = ofCase.subject().brokers()[index];
     CollectorCall call;
     std::set<std::string> repaired;
-    for (const Step& step : done) {
+    for (const Action& step : done) {
         if (step.hostOfBroker == index && runsRepair(step)) {
             call.journals = true;
         }
@@ -170,22 +165,10 @@ CollectorCall callAfter(const CaseFacts& ofCase, std::size_t index, const std::v
     return call;
 }
 
-Text collectAgainText(const Broker& broker, const CollectorCall& call)
-{
-    if (broker.manifest == nullptr) {
-        return sentence(CORE_TEXT("core", "Run the collector, and send us its archive."));
-    }
-    const Text text = sentence(CORE_TEXT("core", "Run the collector again, and send us its archive."));
-    const bool lacksJournalOption = call.journals && broker.manifest->logDirs.empty();
-    return lacksJournalOption
-               ? withSentence(text, CORE_TEXT("core", "Use the seglens-collect of this Seglens version."))
-               : text;
-}
-
-std::vector<Step> collectAgain(const CaseFacts& ofCase, const std::vector<Step>& done, bool asksForRecords)
+Actions collectAgain(const CaseFacts& ofCase, const Actions& done, bool asksForRecords)
 {
     const std::vector<Origin>& origins = ofCase.commands().origins();
-    std::vector<Step> steps;
+    Actions steps;
     for (std::size_t i = 0; i < origins.size(); ++i) {
         const Broker& broker = ofCase.subject().brokers()[i];
         if (!broker.inView || broker.successor || origins[i].sameHostAs) {
@@ -196,110 +179,96 @@ std::vector<Step> collectAgain(const CaseFacts& ofCase, const std::vector<Step>&
         if (!asksForRecords) {
             call.names.clear();
         }
-        const Step step{.text = collectAgainText(broker, call),
-                        .kind = StepSpec::Check,
-                        .host = hostLabelOf(origins, i),
-                        .hostOfBroker = i};
+        Action step{.what = act::RunCollector{.isAgain = broker.manifest != nullptr},
+                    .kind = StepSpec::Check,
+                    .host = hostLabelOf(origins, i),
+                    .hostOfBroker = i};
+        if (call.journals && broker.manifest != nullptr && broker.manifest->logDirs.empty()) { // an old one has no -j
+            step.caveats.emplace_back(caveat::AboutRequest::NeedsNewCollector);
+        }
         addForHost(steps, withCommand(step, collectorCommand(origins[i], broker.manifest.get(), call)));
     }
     return steps;
 }
 
-/// Assessment::requests are worded for the engineer.
-std::vector<Step> requestsToCustomer(std::vector<Step> requests)
+/// The words of these requests are for an engineer who asks a customer, so only their commands are taken.
+Actions collectorCallsOf(const std::vector<Step>& requests)
 {
-    for (Step& request : requests) {
-        const std::optional<TextArg> size = request.text.args.find(kRequestedSize);
-        request.text =
-            size ? sentence(CORE_TEXT("core", "Run the collector, and send us its archive. It has {size} of records."),
-                            {*size})
-                 : sentence(CORE_TEXT("core", "Run the collector, and send us its archive."));
-        if (commandOfStep(request).has("-m")) {
-            request.text = withSentence(request.text, CORE_TEXT("core", "With -m, it can contain credentials."));
+    Actions calls;
+    for (const Step& request : requests) {
+        Action call{.what = act::RunCollector{},
+                    .kind = request.kind,
+                    .host = request.host,
+                    .hostOfBroker = request.hostOfBroker};
+        if (const std::optional<TextArg> size = request.text.args.find(kRequestedSize)) {
+            call.caveats.emplace_back(caveat::SizeOfRecords{*size});
         }
+        if (commandOfStep(request).has("-m")) {
+            call.caveats.emplace_back(caveat::AboutRequest::HasCredentials);
+        }
+        calls.push_back(withCommand(std::move(call), commandOfStep(request)));
     }
-    return requests;
+    return calls;
 }
 
 /// Seglens sees all files on the host, so its result settles everything in one mail. `collectorCalls` are for the
 /// customers who may not run it.
-std::vector<Step> resultsOfHosts(const CaseFacts& ofCase, std::vector<Step> collectorCalls,
-                                 std::span<const StepBroker> brokers)
+Actions resultsOfHosts(const CaseFacts& ofCase, Actions collectorCalls, std::span<const StepBroker> brokers)
 {
     const bool isOfCluster =
         std::ranges::any_of(brokers, &StepBroker::hasPeers) || ofCase.assessment().coverage.uncompared == Tri::Yes;
-    std::vector<Step> steps;
+    Actions steps;
     for (std::size_t i = 0; i < brokers.size(); ++i) {
         if (brokers[i].proof.isWanted) {
             steps.push_back(resultStep(hostOfCase(ofCase.commands(), i), isOfCluster));
         }
     }
     if (isOfCluster && steps.size() == 1) {
-        steps.front().text = withSentence(steps.front().text, CORE_TEXT("core", "Do the same on every other node."));
+        steps.front().caveats.emplace_back(caveat::AboutRequest::IsForEveryNode);
     }
 
-    for (Step& call : collectorCalls) {
-        call.text = sentence(CORE_TEXT("core", "If you may not run Seglens: %1"), {arg::text(call.text)});
+    for (Action& call : collectorCalls) {
+        call.what =
+            act::RunCollector{.isAgain = call.what.as<act::RunCollector>()->isAgain, .isInsteadOfProgram = true};
         steps.push_back(std::move(call));
     }
     return steps;
 }
 
 /// The same, for a procedure that waits for our answer.
-std::vector<Step> resultsAndWait(const CaseFacts& ofCase, std::vector<Step> collectorCalls,
-                                 std::span<const StepBroker> brokers)
+Actions resultsAndWait(const CaseFacts& ofCase, Actions collectorCalls, std::span<const StepBroker> brokers)
 {
-    std::vector<Step> steps = resultsOfHosts(ofCase, std::move(collectorCalls), brokers);
-    const Text wait = sentence(
-        CORE_TEXT("core", "Change no other file, and start or restart no broker, until our answer allows it."));
-    steps.push_back(
-        {.text = sentence(CORE_TEXT("core", "%1 %2"), {arg::text(wait), arg::text(startWithoutProof(brokers))})});
+    Actions steps = resultsOfHosts(ofCase, std::move(collectorCalls), brokers);
+    steps.push_back({.what = act::AwaitAnswer{}, .caveats = {caveat::StartWithoutProof{}}});
 
-    for (Step& step : steps) {
+    for (Action& step : steps) {
         step.incidents = indexesOfProblems(ofCase.assessment());
     }
     return steps;
 }
 
-/// Returns the step for a customer who may not run the preview that the start waits for.
-Step alternativeToPreview(const CaseFacts& ofCase, std::span<const StepBroker> brokers)
+/// Only the start is left, so the same small files would bring the same answer. Someone who may not run the preview is
+/// asked for all that it would read.
+Actions resultsOrFilesOfStartup(const CaseFacts& ofCase, std::span<const StepBroker> brokers)
 {
-    // A startup is only simulated on whole partitions. One request must do, or the same answer would come again.
-    const Case& subject = ofCase.subject();
-    std::vector<UnsentPlace> unsent;
-    for (std::size_t logDir = 0; logDir < subject.logDirs().size(); ++logDir) {
-        const Result<LogDirListing> listing = listLogDir(*subject.logDirs()[logDir].directory);
-        for (const std::string& dir : listing ? listing.value().partitionDirs : std::vector<std::string>()) {
-            if (unsent.size() <= kMostPartitionsCollectedAgain && lacksSegments(subject, logDir, dir)) {
-                unsent.push_back({.logDir = logDir, .dir = dir});
-            }
+    const Actions calls = collectorCallsOf(requestsForStartup(ofCase.subject()));
+    Actions steps = resultsOfHosts(ofCase, calls, brokers);
+    if (!steps.empty()) {
+        if (calls.empty()) {
+            steps.back().caveats.emplace_back(caveat::AboutRequest::HasNoAlternative);
         }
+        steps.back().caveats.emplace_back(caveat::StartWithoutProof{});
     }
-    const auto isSmall = [&subject](const UnsentPlace& each) {
-        return mayAskForWholePartition(subject, each.logDir, each.dir);
-    };
-    const bool canBeSent = unsent.size() <= kMostPartitionsCollectedAgain && std::ranges::all_of(unsent, isSmall);
-    const std::vector<Step> requests =
-        canBeSent ? requestsToCustomer(requestsFor(subject, unsent)) : std::vector<Step>();
-
-    if (requests.size() != 1) {
-        return {.text = sentence(CORE_TEXT("core", "Only Seglens on the host can show that the start is safe. %1"),
-                                 {arg::text(startWithoutProof(brokers))})};
-    }
-    Step request = requests.front();
-    request.text = sentence(CORE_TEXT("core", "If you may not run Seglens: %1 Then wait for our answer. %2"),
-                            {arg::text(request.text), arg::text(startWithoutProof(brokers))});
-    return request;
+    return steps;
 }
 
 } // namespace
 
-std::vector<Step> requestsInsteadOf(const CaseFacts& ofCase, const std::vector<Step>& procedure,
-                                    std::span<const StepBroker> brokers)
+Actions requestsInsteadOf(const CaseFacts& ofCase, const Actions& procedure, std::span<const StepBroker> brokers)
 {
     const Assessment& assessment = ofCase.assessment();
     const bool lacksFiles = lacksFilesForSimulation(ofCase, procedure);
-    std::vector<Step> requests = lacksFiles ? requestsToCustomer(assessment.requests) : std::vector<Step>();
+    Actions requests = lacksFiles ? collectorCallsOf(assessment.requests) : Actions();
     std::ranges::move(requestsToUnseenBrokers(ofCase, procedure), std::back_inserter(requests));
 
     // A partition that is too large to be asked for has no request.
@@ -317,9 +286,9 @@ std::vector<Step> requestsInsteadOf(const CaseFacts& ofCase, const std::vector<S
     const auto spreads = [](const Finding& finding) {
         return finding.has(Trait::SpreadsIfLeader | Trait::StopsAllReplicas);
     };
-    std::vector<Step> steps;
-    std::ranges::copy_if(procedure, std::back_inserter(steps), &Step::leads);
-    const auto stop = std::ranges::find(procedure, StepSpec::Stop, &Step::kind);
+    Actions steps;
+    std::ranges::copy_if(procedure, std::back_inserter(steps), &Action::leads);
+    const auto stop = std::ranges::find(procedure, StepSpec::Stop, &Action::kind);
     const auto lacksRecordsWhileRunning = [&ofCase](std::size_t incident) {
         return IncidentFacts(ofCase, incident, ChosenRepairs()).lacksRecordsOnRunningBroker();
     };
@@ -331,35 +300,36 @@ std::vector<Step> requestsInsteadOf(const CaseFacts& ofCase, const std::vector<S
     return steps;
 }
 
-std::vector<Step> requestsBeforeStart(const CaseFacts& ofCase, const std::vector<Step>& done,
-                                      std::span<const StepBroker> brokers)
+Actions requestsBeforeStart(const CaseFacts& ofCase, const Actions& done, std::span<const StepBroker> brokers)
 {
     // If nothing was done, the same call of the collector would bring the same answer.
     return resultsAndWait(ofCase,
-                          done.empty() ? requestsToCustomer(ofCase.assessment().requests)
+                          done.empty() ? collectorCallsOf(ofCase.assessment().requests)
                                        : collectAgain(ofCase, done, /*asksForRecords=*/true),
                           brokers);
 }
 
-std::vector<Step> closingRequests(const CaseFacts& ofCase, const std::vector<Step>& done,
-                                  std::span<const StepBroker> brokers)
+Actions closingRequests(const CaseFacts& ofCase, const Actions& done, std::span<const StepBroker> brokers)
 {
     // The result closes the ticket, or else has the next steps, as when the preview has refused the start.
-    const auto runsProgram = [](const Step& step) {
+    const auto runsProgram = [](const Action& step) {
         return step.hostOfBroker && commandOfStep(step).tool == Command::Tool::Seglens;
     };
-    std::vector<Step> steps = collectAgain(ofCase, done, /*asksForRecords=*/false);
-    if (!done.empty() && done.front().role == StepRole::Preview) {
-        // Only the start is left, so the same small files would bring the same answer.
-        steps = resultsOfHosts(ofCase, {}, brokers);
-        steps.push_back(alternativeToPreview(ofCase, brokers));
+    const auto changesSomething = [](const Action& step) {
+        return !step.command.empty() || step.startsBroker || step.changesLogDir;
+    };
+    // After mere advice, the same call of the collector would bring the same answer.
+    Actions steps = std::ranges::any_of(done, changesSomething) ? collectAgain(ofCase, done, /*asksForRecords=*/false)
+                                                                : collectorCallsOf(ofCase.assessment().requests);
+    if (!done.empty() && (done.front().role == StepRole::Preview || indexesOfProblems(ofCase.assessment()).empty())) {
+        steps = resultsOrFilesOfStartup(ofCase, brokers);
     } else if (std::ranges::any_of(done, runsProgram)) {
         const bool hasProgram = std::ranges::any_of(done, runsRepair);
-        steps = resultsOfHosts(ofCase, hasProgram ? std::vector<Step>() : std::move(steps), brokers);
+        steps = resultsOfHosts(ofCase, hasProgram ? Actions() : std::move(steps), brokers);
     }
 
-    for (Step& step : steps) {
-        step.needsCluster = std::ranges::any_of(done, &Step::startsBroker);
+    for (Action& step : steps) {
+        step.needsCluster = std::ranges::any_of(done, &Action::startsBroker);
         step.incidents = indexesOfProblems(ofCase.assessment());
     }
     return steps;

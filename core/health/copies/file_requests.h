@@ -12,6 +12,10 @@ std::vector<Step> requestsFor(const Case& subject, std::span<const Finding> find
 /// The same for given places.
 std::vector<Step> requestsFor(const Case& subject, std::span<const UnsentPlace> places);
 
+/// Asks at once for all that the proof of a start lacks: the partitions that were not sent, and the metadata log, which
+/// names their replicas. Empty if nothing is lacking, or if it is too much for a mail.
+std::vector<Step> requestsForStartup(const Case& subject);
+
 /// The key of the argument in a request's text that has the size of its segments, if a file list gives that.
 inline constexpr const char* kRequestedSize = "size";
 
