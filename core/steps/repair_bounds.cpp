@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "core/health/adoption/old_replicas.h"
+#include "core/health/copies/checked_account.h"
 #include "core/repair/planner/loss_bound.h"
 
 namespace core {
@@ -26,12 +27,7 @@ RepairPlan lossesBetween(const CaseRepair& before, const CaseRepair& after)
 
 const Account* accountOfReplica(const Assessment& assessment, const CaseDir& replica)
 {
-    for (const ReplicaAccount& each : assessment.accounts) {
-        if (each.logDir == replica.logDir && lastName(each.name) == replica.name) {
-            return &each.account;
-        }
-    }
-    return nullptr;
+    return checkedAccountOf(assessment, {replica.logDir, replica.name});
 }
 
 std::vector<LostRange> lossByAccounts(const Assessment& assessment, const std::vector<const Finding*>& problems)

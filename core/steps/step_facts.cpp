@@ -14,20 +14,25 @@
 #include <algorithm>
 #include <set>
 
+#include "core/base/kafka_names.h"
 #include "core/health/adoption/zookeeper_data.h"
 #include "core/health/brokers/node_roles.h"
 #include "core/health/catalogue/finding_sets.h"
 #include "core/health/catalogue/manual_fixes.h"
 #include "core/health/catalogue/named_facts.h"
+#include "core/health/catalogue/origin_findings.h"
 #include "core/health/copies/files_read.h"
 #include "core/health/incident_text.h"
 #include "core/health/replicas/replica_check.h"
 #include "core/health/replicas/replica_peers.h"
 #include "core/health/replicas/unique_records.h"
+#include "core/offsets/affected_records.h"
+#include "core/offsets/partial_copy.h"
 #include "core/repair/planner/case_repair.h"
 #include "core/steps/identity_steps.h"
 #include "core/steps/left_to_startup.h"
 #include "core/steps/only_copy.h"
+#include "core/steps/procedure/loss_words.h"
 
 namespace core {
 
@@ -149,6 +154,45 @@ bool FindingFacts::isLossProven() const
     return needs != nullptr && !needs->lost.empty();
 }
 
+/// The catalogue's general advice to look for a replica is then replaced, if the case shows which one to fetch ("on an
+/// unseen replica") or shows none ("accept the loss").
+bool FindingFacts::lacksRecordsWithoutRepair() const
+{
+    // These have better advice of their own. A finding of the comparison has already considered the other replicas,
+    // the metadata log comes from the other voters, and compressed segments only need to be decompressed.
+    if (finding_.has(Trait::Replicas | Trait::HealedByQuorum) || areRecordsInCompressedFiles(finding_)) {
+        return false;
+    }
+
+    // A milder finding keeps the catalogue's advice. If it counted, the user could be told to accept a loss, or to stop
+    // the broker and fetch a copy.
+    return isAtLeast(finding_.severity, Severity::Loss) && finding_.has(Trait::MissingRecords) && !hasRepair(finding_);
+}
+
+bool FindingFacts::mayAcceptLoss() const
+{
+    const std::string dir = lastName(finding_.partition());
+    if (!lacksRecordsWithoutRepair() || !isLossProven() || dir.empty() || dir == kClusterMetadataDir) {
+        return false;
+    }
+
+    // A running broker may still have the deleted files open, and the check after their rescue decides.
+    const AffectedPartition* const listed = assessment_.verdict.affected().find(dir);
+    const bool needsRescue =
+        listed != nullptr && std::ranges::count(listed->entries, StateAfter::NeedsRescue, &AffectedEntry::after) > 0;
+    if (needsRescue || finding_.has(Trait::MayBeHeldOpen) || hasUncomparedSource()) {
+        return false;
+    }
+
+    // Without peers, only this partition must have been read, as in an archive that has no other.
+    const Coverage& coverage = assessment_.coverage;
+    if (case_.brokerOf(finding_.logDir).peerLogDirs.empty()) {
+        return coverage.depth != Depth::Glance && !coverage.singleFiles && !lacksSegments(case_, finding_.logDir, dir);
+    }
+    const ReplicaNeeds* const needs = needsAmongPeers(finding_, assessment_.replicas);
+    return coverage.isComplete() && (needs == nullptr || needs->fills.empty());
+}
+
 /// A corrupt log can contain batches of another log, and a restore recognises those by leader epochs that do not fit
 /// the checkpoint. Rebuilding the checkpoint from such a log would make them fit. So that repair waits for the other
 /// replicas, like one that gives up records.
@@ -219,7 +263,7 @@ CaseFacts::CaseFacts(const Case& subject, const AssessOptions& options, const As
     : case_(subject)
     , assessment_(assessment)
     , context_(context)
-    , commands_(subject, options)
+    , commands_(subject, options, assessment.findings)
     , incidents_(std::move(incidents))
     , readOnlyLogDir_(commands_.isForOrigin() ? nullptr : firstLogDirThatIsNotOnDisk(subject))
     , hasUnreadFiles_(unreadReplicas(subject, assessment).has_value())
@@ -249,7 +293,7 @@ IncidentFacts::IncidentFacts(const CaseFacts& ofCase, std::size_t index, const C
     , index_(index)
     , caseHasRepairs_(!repairs.steps.empty())
 {
-    for (const Step& repair : repairs.steps) {
+    for (const Action& repair : repairs.steps) {
         if (std::ranges::binary_search(repair.incidents, index)) {
             repairs_.push_back(&repair);
         }
@@ -325,7 +369,7 @@ bool IncidentFacts::isFixedOnCluster() const
 
     // But no tool can change a topic's settings while another problem holds the start.
     const auto connects = [this](const StepSpec& spec) {
-        const std::optional<Step> step = ofCase_.commands().fromRow(spec, fix());
+        const std::optional<Action> step = ofCase_.commands().fromRow(spec, fix());
         return step && commandOfStep(*step).has(kBootstrapServerPlaceholder);
     };
     const bool isHeld = !isNote() && ofCase_.assessment().startPermission.state() == StartState::Unsafe;
@@ -333,22 +377,26 @@ bool IncidentFacts::isFixedOnCluster() const
            (isHeld && fix().stepsFrom != nullptr && std::ranges::any_of(fix().stepsFrom->steps, connects));
 }
 
-/// Whether records are missing that only another replica or a backup has, and that no repair of this case restores. The
-/// catalogue's general advice to look for a replica is then replaced, if the case shows that there is none ("lost for
-/// good") or which one to fetch ("on an unseen replica").
-bool IncidentFacts::lacksRecordsWithoutRepair() const
+bool IncidentFacts::acceptsMissingRecords() const
 {
-    const Finding& missing = fix();
+    return std::ranges::any_of(repairs_, [](const Action* each) { return each->what.is<act::AcceptMissingRecords>(); });
+}
 
-    // These have better advice of their own. A finding of the comparison has already considered the other replicas,
-    // the metadata log comes from the other voters, and compressed segments only need to be decompressed.
-    if (missing.has(Trait::Replicas | Trait::HealedByQuorum) || areRecordsInCompressedFiles(missing)) {
+bool IncidentFacts::isLossForUserToConfirm() const
+{
+    if (!lacksRecordsWithoutRepair() || !repairs_.empty() || isOnlyInLiveCopy() || waitsForFirstProblem()) {
         return false;
     }
+    const bool mayBeHeldOpen = std::ranges::any_of(ofCase_.assessment().findings, [this](const Finding& each) {
+        return each.has(Trait::MayBeHeldOpen) && each.partition() == fix().partition();
+    });
+    // Where the broker is known to run, the check after the rescue decides.
+    return mayBeHeldOpen ? !lacksRecordsOnRunningBroker() : fix().inferred && fix().has(Trait::OffsetGap);
+}
 
-    // A milder finding keeps the catalogue's advice. If it counted, the user could be told to accept a loss, or to stop
-    // the broker and fetch a copy.
-    return isAtLeast(missing.severity, Severity::Loss) && missing.has(Trait::MissingRecords) && !hasRepair(missing);
+bool IncidentFacts::lacksRecordsInArchive() const
+{
+    return isCaseReadOnly() && ofCase_.factsOf(fix()).mayAcceptLoss();
 }
 
 bool IncidentFacts::lacksRecordsForGood() const
@@ -466,13 +514,29 @@ bool IncidentFacts::mayHaveLostTopicId() const
     }
     const Case& subject = ofCase_.subject();
     const bool isModeKnown = subject.brokerOf(fix().logDir).nodeId.has_value();
-    const std::vector<Step::Removal> replicas = partitionDirsOf(*this);
+    const std::vector<Action::Removal> replicas = partitionDirsOf(*this);
     UniqueRecordsFinder finder(subject);
-    const auto hasPeerWithOtherId = [&finder](const Step::Removal& each) {
+    const auto hasPeerWithOtherId = [&finder](const Action::Removal& each) {
         return finder.in(each.logDir, each.dir).isOfOtherTopic;
     };
     return isModeKnown && !showsKraftOrMigration(subject) && !replicas.empty() &&
            std::ranges::none_of(replicas, hasPeerWithOtherId);
+}
+
+bool IncidentFacts::hasUnreadIdentity() const
+{
+    if (isNote() || !kLostMetaProperties.contains(fix().id)) {
+        return false;
+    }
+    const Directory& logDir = *ofCase_.subject().logDirs()[fix().logDir].directory;
+    const Result<std::optional<DirEntry>> entry = logDir.find(kMetaPropertiesFile);
+    return entry && entry.value() && !logDir.open(kMetaPropertiesFile);
+}
+
+bool IncidentFacts::hasLostKraftIdentity() const
+{
+    const Case& subject = ofCase_.subject();
+    return isMetaPropertiesLost(subject, fix()) && subject.brokerOf(fix().logDir).cluster != nullptr;
 }
 
 bool IncidentFacts::hasLostKnownIdentity() const
@@ -544,7 +608,7 @@ bool IncidentFacts::isLoggedBesideRepairs() const
 bool IncidentFacts::losesWithoutKnowingReplicas() const
 {
     const FindingFacts ofFix = ofCase_.factsOf(fix());
-    const auto mayLose = [](const Step* step) { return step->repair != nullptr && !step->repair->lossless; };
+    const auto mayLose = [](const Action* step) { return step->repair != nullptr && !step->repair->lossless; };
     return ofFix.givesUpRecords() && std::ranges::any_of(repairs_, mayLose) && !ofFix.isAssignmentKnown();
 }
 

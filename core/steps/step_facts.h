@@ -36,6 +36,10 @@ public:
     bool isLostForGood() const;
     /// Whether records are missing, rather than only offsets that compaction can have removed.
     bool isLossProven() const;
+    /// Whether records are missing that only another replica or a backup has, and the finding has no repair.
+    bool lacksRecordsWithoutRepair() const;
+    /// Whether that is so, and the case shows no place that may have them. The user may still know of one.
+    bool mayAcceptLoss() const;
     /// Whether the finding's repair may give up or hide what a replica has that was not read.
     bool waitsForReplicas() const;
     /// Whether the finding is a lost transaction marker that a repair would only make worse.
@@ -134,8 +138,14 @@ public:
 
     // Where missing records can come from, if no repair brings them back.
 
+    /// A command accepts the loss of its missing records.
+    bool acceptsMissingRecords() const;
     /// Records are missing for certain, and no replica has them.
     bool lacksRecordsForGood() const;
+    /// Records are missing, and their loss could be accepted on the broker's own files, but not on these.
+    bool lacksRecordsInArchive() const;
+    /// Records are missing, and only the user can rule out compaction, or a broker that still has their files open.
+    bool isLossForUserToConfirm() const;
     /// Partition directories are missing that no replica has. Only a backup or the broker's start ends that problem.
     bool lacksPartitionsForGood() const;
     /// Returns the fix of the first occurrence whose records an uncompared source may have, or null. The partitions of
@@ -175,6 +185,10 @@ public:
     /// In ZooKeeper mode, the cluster has another topic ID than these replicas, and none is known to have the new one.
     bool mayHaveLostTopicId() const;
 
+    /// meta.properties is there, but this user cannot read it, so it may be intact.
+    bool hasUnreadIdentity() const;
+    /// A KRaft node has lost its meta.properties.
+    bool hasLostKraftIdentity() const;
     /// Each occurrence is a lost meta.properties, and the case shows what was in it.
     bool hasLostKnownIdentity() const;
     /// A log directory is empty, and nothing shows that its node has ever run.
@@ -194,7 +208,7 @@ public:
     // What the rehearsal found. A rule that bars repairs cannot use these, because it is asked before the rehearsal.
 
     /// Returns the repair commands that end at least a part of the incident.
-    const std::vector<const Step*>& repairs() const { return repairs_; }
+    const std::vector<const Action*>& repairs() const { return repairs_; }
     /// Returns the occurrences that have a repair of their own, and remain after all repairs.
     std::vector<const RepairCandidate*> unresolved() const;
     /// The incident has no repair of its own, and is gone after those of the others.
@@ -207,12 +221,12 @@ public:
     bool startLosesWithoutRepair() const;
 
 private:
-    bool lacksRecordsWithoutRepair() const;
+    bool lacksRecordsWithoutRepair() const { return ofCase_.factsOf(fix()).lacksRecordsWithoutRepair(); }
 
     const CaseFacts& ofCase_;
     std::size_t index_;
     bool caseHasRepairs_;
-    std::vector<const Step*> repairs_;
+    std::vector<const Action*> repairs_;
     std::vector<const RepairCandidate*> candidates_;
 };
 

@@ -1,5 +1,5 @@
 // Each function here builds the steps for one kind of advice, mostly from a fixed sentence. Apart from its text, the
-// members of a Step have these effects:
+// members of an Action have these effects:
 // - `kind`: the default, Own, is plain advice. A Hold forbids starting any broker. A Start replaces the usual words for
 //   the start. A Fetch is ordered like advice, and only tells the output that the step brings a copy.
 // - `needsCluster` moves the step behind the start of the brokers.
@@ -11,18 +11,16 @@
 #include <algorithm>
 #include <set>
 
-#include "core/base/escape.h"
 #include "core/base/whole_name.h"
 #include "core/health/catalogue/named_facts.h"
 #include "core/health/replicas/replica_findings.h"
 #include "core/health/replicas/replica_survey.h"
 #include "core/health/verdict/crashed_end_words.h"
+#include "core/steps/accepted_loss.h"
 #include "core/steps/fix_advice.h"
-#include "core/steps/host_repairs.h"
-#include "core/steps/joint_stop.h"
 #include "core/steps/leftover_steps.h"
-#include "core/steps/repair_bounds.h"
-#include "core/steps/step_limit.h"
+#include "core/steps/procedure/wording.h"
+#include "core/steps/slot_rules.h"
 #include "core/steps/step_rules.h"
 #include "core/steps/unverified_export.h"
 
@@ -33,6 +31,7 @@ namespace {
 /// Returns for how many occurrences that the repairs leave there is room in the list. The next check lists the others.
 std::size_t roomForUnrepaired(const IncidentFacts& incident)
 {
+    constexpr std::size_t kMostStepsOfOneCause = 5;
     constexpr std::size_t kStopAndCheck = 2;
     const std::size_t taken = kStopAndCheck + incident.repairs().size();
     return taken < kMostStepsOfOneCause ? kMostStepsOfOneCause - taken : 1;
@@ -87,26 +86,27 @@ std::set<std::size_t> brokersOfEndangeredReplicas(const IncidentFacts& incident)
     return brokers;
 }
 
-Step stopMark(const std::set<std::size_t>& brokers)
+Action stopMark(const std::set<std::size_t>& brokers)
 {
     return {.kind = StepSpec::Stop, .brokers = {brokers.begin(), brokers.end()}};
 }
 
 /// A replica on another broker comes first, because it is more likely than a leftover file to have all the records.
-Step fetchCopyStep(const CaseFacts& ofCase, const Finding& fix)
+Action fetchCopyStep(const CaseFacts& ofCase, const Finding& fix)
 {
     const FindingFacts facts = ofCase.factsOf(fix);
     if (const auto file = facts.unseenReplicas().empty() ? facts.uncomparedFile() : std::nullopt) {
         return stepForLeftoverFile(ofCase, fix, *file);
     }
 
-    const Text sources = nodesPhrase(facts.unseenReplicas());
-    const Text text =
-        sentence(CORE_TEXT("core", "Copy %1 from another replica (%2) to a folder outside the log directory, and pass "
-                                   "that folder as COPY. If the copy does not help, the plan says what to do next."),
-                 {arg::path(lastName(fix.partition())), arg::text(sources)});
-    return withCommand({.text = text, .kind = StepSpec::Fetch, .takesCopy = true},
-                       ofCase.commands().restoreFromCopy(fix));
+    const Text text = sentence(CORE_TEXT("core", "Copy %1 from another replica (%2) to a folder outside the log "
+                                                 "directory, and pass that folder as COPY."),
+                               {arg::path(lastName(fix.partition())), arg::text(nodesPhrase(facts.unseenReplicas()))});
+    Action fetch{.advice = text, .kind = StepSpec::Fetch, .takesCopy = true};
+    if (facts.givesUpRecords() || facts.lacksRecordsWithoutRepair()) {
+        noteWayToGiveUp(fetch, ofCase, fix);
+    }
+    return withCommand(fetch, ofCase.commands().restoreFromCopy(fix));
 }
 
 /// Returns the fixes of the incident's other partitions, if its steps export what only one replica has. One start or
@@ -128,68 +128,6 @@ std::vector<const Finding*> furtherReplicasToExport(const IncidentFacts& inciden
         }
     }
     return fixes;
-}
-
-/// Returns the fixes of those occurrences of which no replica has the records.
-std::vector<const Finding*> fixesOfFinalLosses(const IncidentFacts& incident)
-{
-    std::vector<const Finding*> fixes;
-    for (const Incident* const occurrence : incident.occurrences()) {
-        const Finding& fix = incident.ofCase().finding(occurrence->fix);
-        const FindingFacts facts = incident.ofCase().factsOf(fix);
-        if (facts.isLossProven() && facts.isLostForGood()) {
-            fixes.push_back(&fix);
-        }
-    }
-    return fixes;
-}
-
-/// Returns the command that accepts the loss in these partitions and in no others. Returns nothing if it could
-/// not run on these files, or would be too long to stand in a sentence.
-std::optional<std::string> commandToAcceptLoss(const IncidentFacts& incident, const std::set<std::string>& partitions)
-{
-    constexpr std::size_t kMostPartitions = 3;
-    const CaseFacts& ofCase = incident.ofCase();
-    RepairRequest request = ofCase.commands().request();
-    request.acceptLoss = true;
-    request.partitions = partitions;
-
-    const bool canRun = !ofCase.isReadOnly() && !incident.isOnlyInLiveCopy();
-    const bool canNamePartitions = !request.partitions.contains("") && request.partitions.size() <= kMostPartitions;
-    if (!canRun || !canNamePartitions) {
-        return std::nullopt;
-    }
-
-    RepairPlan losses;
-    losses.lost = lossByAccounts(ofCase.assessment(), fixesOfFinalLosses(incident));
-    rehearseAcceptedLoss(
-        request, ofCase.subject(), ofCase.assessment(), ofCase.context(),
-        [&](const CaseRepair& before, const CaseRepair& after) { losses = lossesBetween(before, after); });
-    boundRequest(request, losses);
-    return render(ofCase.commands().repair(request));
-}
-
-std::vector<Step> stepsToAcceptLossOnHosts(const IncidentFacts& incident, const std::set<std::string>& partitions,
-                                           const Text& reason)
-{
-    const CaseFacts& ofCase = incident.ofCase();
-    std::vector<Step> steps{
-        {.text = sentence(CORE_TEXT("core", "Look for a backup of %1, and tell us if there is one. %2"),
-                          {arg::text(partitionDirsPhrase(partitions)), arg::text(reason)})}};
-    const std::vector<Step> commands =
-        acceptLossOnHosts(partitions, ofCase.commands(), ofCase.assessment(), ofCase.context());
-    if (commands.empty()) {
-        return steps;
-    }
-
-    std::set<std::size_t> brokers;
-    for (const Step& command : commands) {
-        brokers.insert(command.brokers.begin(), command.brokers.end());
-    }
-    steps.push_back(stopMark(brokers));
-    steps.insert(steps.end(), commands.begin(), commands.end());
-    steps.push_back(give::check(incident).front());
-    return steps;
 }
 
 /// Returns the name by which the user knows the files that cannot be changed. Standard input and pasted bytes have
@@ -224,7 +162,7 @@ Text extractionText(const CaseFacts& ofCase)
                     {arg::path(name)});
 }
 
-void appendOneStepPerAction(std::vector<Step>& steps, Step step)
+void appendOneStepPerAction(Actions& steps, Action step)
 {
     const std::vector<Command> actions = commandOfStep(step).actions();
     if (actions.empty()) {
@@ -232,7 +170,7 @@ void appendOneStepPerAction(std::vector<Step>& steps, Step step)
     }
     for (const Command& action : actions) {
         steps.push_back(withCommand(step, action));
-        step.text = sentence(CORE_TEXT("core", "Do the same for the next log directory."));
+        step.advice = sentence(CORE_TEXT("core", "Do the same for the next log directory."));
         step.loses = {};
         step.movesOut = MovedOut::Nothing;
     }
@@ -247,10 +185,10 @@ bool isWholeSentence(const TextArg& refusal)
 
 } // namespace
 
-std::vector<Step> give::stop(const IncidentFacts& incident)
+Actions give::stop(const IncidentFacts& incident)
 {
     std::set<std::size_t> brokers = brokersOfIncident(incident);
-    for (const Step* const command : incident.repairs()) {
+    for (const Action* const command : incident.repairs()) {
         brokers.insert(command->brokers.begin(), command->brokers.end());
     }
     if (const std::set<std::size_t> others = brokersOfEndangeredReplicas(incident); !others.empty()) {
@@ -259,12 +197,12 @@ std::vector<Step> give::stop(const IncidentFacts& incident)
     return {stopMark(brokers)};
 }
 
-std::vector<Step> give::stopOwnBrokers(const IncidentFacts& incident)
+Actions give::stopOwnBrokers(const IncidentFacts& incident)
 {
     return {stopMark(brokersOfIncident(incident))};
 }
 
-std::vector<Step> give::stopIfRunning(const IncidentFacts& incident)
+Actions give::stopIfRunning(const IncidentFacts& incident)
 {
     const std::set<std::size_t> brokers = brokersOfIncident(incident);
     const auto runs = [&incident](std::size_t i) {
@@ -277,30 +215,30 @@ std::vector<Step> give::stopIfRunning(const IncidentFacts& incident)
     return {stopMark(brokers)};
 }
 
-std::vector<Step> give::repair(const IncidentFacts& /*incident*/)
+Actions give::repair(const IncidentFacts& /*incident*/)
 {
-    return {Step{.kind = StepSpec::Repair}};
+    return {Action{.kind = StepSpec::Repair}};
 }
 
-std::vector<Step> give::check(const IncidentFacts& /*incident*/)
+Actions give::check(const IncidentFacts& /*incident*/)
 {
-    return {Step{.kind = StepSpec::Check}};
+    return {Action{.kind = StepSpec::Check}};
 }
 
-std::vector<Step> give::advice(const IncidentFacts& incident)
+Actions give::advice(const IncidentFacts& incident)
 {
     const Finding& fix = incident.fix();
-    Step step = adviceOfFix(fix);
+    Action step = adviceOfFix(fix);
     setCommand(step, kafkaCommandOf(fix));
     step.loses = fix.repair.loses;
     step.changesLogDir = step.changesLogDir || incident.mustChangeFilesByHand();
     return {std::move(step)};
 }
 
-std::vector<Step> give::catalogueSteps(const IncidentFacts& incident)
+Actions give::catalogueSteps(const IncidentFacts& incident)
 {
     const Finding& fix = incident.fix();
-    std::vector<Step> steps;
+    Actions steps;
     // `stepsFrom` is the row or variant of the catalogue that has the steps. The rule for this part has tested that it
     // is set.
     for (const StepSpec& spec : fix.stepsFrom->steps) {
@@ -314,140 +252,65 @@ std::vector<Step> give::catalogueSteps(const IncidentFacts& incident)
     return steps;
 }
 
-std::vector<Step> give::acceptLoss(const IncidentFacts& incident)
-{
-    const std::vector<const Finding*> fixes = fixesOfFinalLosses(incident);
-    std::set<std::string> partitions;
-    for (const Finding* const fix : fixes) {
-        partitions.insert(lastName(fix->partition()));
-    }
-    const TextArg names = arg::text(partitionDirsPhrase(partitions));
-
-    // Someone who gave only one broker's files would wonder how the other replicas are known to lack the records.
-    const auto hasOneReplica = [&incident](const Finding* fix) {
-        return incident.ofCase().factsOf(*fix).isOnlyReplica();
-    };
-    Text reason = sentence(std::ranges::all_of(fixes, hasOneReplica)
-                               ? CORE_TEXT("core", "The replication factor is 1, so only a backup can bring these "
-                                                   "records back. The broker can run without them.")
-                               : kNoOtherReplica);
-    const auto mayBeHeldOpen = [&partitions](const Finding& finding) {
-        return finding.has(Trait::MayBeHeldOpen) && partitions.contains(lastName(finding.partition()));
-    };
-    if (std::ranges::any_of(incident.ofCase().assessment().findings, mayBeHeldOpen)) {
-        reason = sentence(CORE_TEXT("core", "No other replica has these records. The broker can run without them."));
-    }
-    // The reason is not true of other partitions, whose steps stand in the same list.
-    const auto isOtherLoss = [&partitions](const Finding& finding) {
-        return finding.severity == Severity::Loss && finding.has(Trait::Replicas) &&
-               !partitions.contains(lastName(finding.partition()));
-    };
-    if (fixes.size() < incident.occurrences().size() ||
-        std::ranges::any_of(incident.ofCase().assessment().findings, isOtherLoss)) {
-        reason = sentence(CORE_TEXT("core", "%1: %2"), {names, arg::text(reason)});
-    }
-
-    if (incident.ofCase().commands().isForOrigin()) {
-        return stepsToAcceptLossOnHosts(incident, partitions, reason);
-    }
-
-    // No repair is simulated behind such a problem, so the loss could not be bounded. Its steps are written for the
-    // files at hand even in a report, whose reader would run the command on the broker.
-    if (incident.waitsForFirstProblem() && !incident.fix().has(Trait::ComesFirst)) {
-        return give::fixFirstProblem(incident);
-    }
-
-    // The command is only mentioned, and is not one to run, because the user must look for a backup first.
-    const std::optional<std::string> command = commandToAcceptLoss(incident, partitions);
-    if (!command) {
-        return {Step{.text = sentence(CORE_TEXT("core", "%1 If there is no backup of %2, run seglens repair with "
-                                                        "--accept-loss and a --partition for each, so that later "
-                                                        "checks do not report the loss as a problem."),
-                                      {arg::text(reason), names}),
-                     .role = StepRole::OffersLoss}};
-    }
-    const Text text = sentence(
-        CORE_TEXT("core",
-                  "%1 If there is no backup of %2, run %3 so that later checks do not report the loss as a problem."),
-        {arg::text(reason), names, arg::name(escapeName(*command))});
-    return {Step{.text = text, .role = StepRole::OffersLoss}};
-}
-
-std::vector<Step> give::fetchCopy(const IncidentFacts& incident)
+Actions give::fetchCopy(const IncidentFacts& incident)
 {
     // The rules for this part have tested that there is such an occurrence. The next check lists any others.
     return {fetchCopyStep(incident.ofCase(), *incident.firstFixWithUncomparedSource())};
 }
 
-std::vector<Step> give::hintAtOtherReplica(const IncidentFacts& incident)
+Actions give::hintAtOtherReplica(const IncidentFacts& incident)
 {
-    if (!incident.losesWithoutKnowingReplicas()) {
-        return {};
-    }
-
-    if (incident.ofCase().commands().isForOrigin()) {
-        return {Step{.text = sentence(CORE_TEXT("core", "Look for a replica on another broker. If there is one, accept "
-                                                        "no loss, and send us that copy of the partition first."))}};
-    }
-
-    // Unlike in fetchCopyStep(), there may be no other replica. So the command is only mentioned, and is not one to
-    // run.
-    const std::string restore = render(incident.ofCase().commands().restoreFromCopy(incident.fix()));
-    const Text text =
-        sentence(CORE_TEXT("core", "Before you accept a loss, look for a replica of the partition on another broker. "
-                                   "If there is one, copy it here and restore the records from it with %1."),
-                 {arg::name(escapeName(restore))});
-    return {Step{.text = text, .takesCopy = true}};
+    return incident.losesWithoutKnowingReplicas() ? lookForCopy(incident) : Actions();
 }
 
-std::vector<Step> give::adviceForUnrepaired(const IncidentFacts& incident)
+Actions give::adviceForUnrepaired(const IncidentFacts& incident)
 {
-    std::vector<Step> steps;
+    Actions steps;
     for (const RepairCandidate* const candidate : incident.unresolved()) {
         if (steps.size() == roomForUnrepaired(incident)) {
             break;
         }
         const OccurrenceFacts occurrence(incident.ofCase(), *candidate);
-        Step step = stepInsteadOfRepair(occurrence);
+        Action step = stepInsteadOfRepair(occurrence);
         step.partition = occurrence.fix().partition();
         steps.push_back(std::move(step));
     }
     return steps;
 }
 
-std::vector<Step> give::checkOriginal(const IncidentFacts& /*incident*/)
+Actions give::checkOriginal(const IncidentFacts& /*incident*/)
 {
     const Text text = sentence(CORE_TEXT("core", "These files were copied from a running broker. To get the repair "
                                                  "commands, check the log directories on the broker's host."));
-    return {Step{.text = text}};
+    return {Action{.advice = text}};
 }
 
-std::vector<Step> give::extractFirst(const IncidentFacts& incident)
+Actions give::extractFirst(const IncidentFacts& incident)
 {
-    return {Step{.text = extractionText(incident.ofCase()), .role = StepRole::Extraction}};
+    return {Action{.advice = extractionText(incident.ofCase()), .role = StepRole::Extraction}};
 }
 
-std::vector<Step> give::grantAccess(const IncidentFacts& /*incident*/)
+Actions give::grantAccess(const IncidentFacts& /*incident*/)
 {
     const Text text = sentence(CORE_TEXT("core", "Seglens repairs nothing until it can read all replicas. Give "
                                                  "this user access to the files that were not read."));
-    return {Step{.text = text, .kind = StepSpec::Hold}};
+    return {Action{.advice = text, .kind = StepSpec::Hold}};
 }
 
-std::vector<Step> give::fixFirstProblem(const IncidentFacts& /*incident*/)
+Actions give::fixFirstProblem(const IncidentFacts& /*incident*/)
 {
     const Text text =
         sentence(CORE_TEXT("core", "Fix the first problem and check again to get the repair for this one."));
-    return {Step{.text = text, .role = StepRole::AsksForCheck}};
+    return {Action{.advice = text, .role = StepRole::AsksForCheck}};
 }
 
-std::vector<Step> give::startAfterChange(const IncidentFacts& /*incident*/)
+Actions give::startAfterChange(const IncidentFacts& /*incident*/)
 {
     const Text text = sentence(CORE_TEXT("core", "Start %1."), {arg::text(sentence(CORE_TEXT("core", "the broker")))});
-    return {Step{.text = text, .kind = StepSpec::Start, .role = StepRole::PlainStart}};
+    return {Action{.advice = text, .kind = StepSpec::Start, .role = StepRole::PlainStart}};
 }
 
-std::vector<Step> give::startToRepair(const IncidentFacts& incident)
+Actions give::startToRepair(const IncidentFacts& incident)
 {
     // All such incidents share one start, and so its words.
     const auto isProven = [](const AffectedPartition& each) { return !destroyedOffsetsOf(each).empty(); };
@@ -455,30 +318,30 @@ std::vector<Step> give::startToRepair(const IncidentFacts& incident)
         std::ranges::any_of(incident.ofCase().assessment().verdict.affected().partitions, isProven)
             ? CORE_TEXT("core", "Start the broker. It repairs the files itself, but the destroyed records stay lost.")
             : CORE_TEXT("core", "Start the broker. It repairs this problem itself."));
-    std::vector<Step> steps = exportsOfDestroyedEnds(incident);
-    steps.push_back({.text = text, .loses = incident.fix().repair.loses, .kind = StepSpec::Start});
+    Actions steps = exportsOfDestroyedEnds(incident);
+    steps.push_back({.advice = text, .loses = incident.fix().repair.loses, .kind = StepSpec::Start});
     return steps;
 }
 
-Step instead::fetchCopy(const OccurrenceFacts& occurrence)
+Action instead::fetchCopy(const OccurrenceFacts& occurrence)
 {
     return fetchCopyStep(occurrence.ofCase(), occurrence.fix());
 }
 
-Step instead::advice(const OccurrenceFacts& occurrence)
+Action instead::advice(const OccurrenceFacts& occurrence)
 {
     // Unlike give::advice(), this is for a repair that is withheld, so there is no command and nothing is lost by one.
     return adviceOfFix(occurrence.fix());
 }
 
-Step instead::runFullCheck(const OccurrenceFacts& /*occurrence*/)
+Action instead::runFullCheck(const OccurrenceFacts& /*occurrence*/)
 {
     const Text text = sentence(CORE_TEXT(
         "core", "Run a full check before a repair that loses records, because another replica may be intact."));
-    return {.text = text, .kind = StepSpec::Hold};
+    return {.advice = text, .kind = StepSpec::Hold};
 }
 
-Step instead::holdAfterRefusal(const OccurrenceFacts& occurrence)
+Action instead::holdAfterRefusal(const OccurrenceFacts& occurrence)
 {
     const TextArg refusal = arg::error(*occurrence.candidate().refusal);
 
@@ -489,28 +352,26 @@ Step instead::holdAfterRefusal(const OccurrenceFacts& occurrence)
     const Text problem = namesPartition ? sentence(CORE_TEXT("core", "the problem in %1"), {arg::path(partition)})
                                         : sentence(CORE_TEXT("core", "this problem"));
 
-    const Text reason =
-        sentence(isWholeSentence(refusal) ? CORE_TEXT("core", "Seglens has no safe repair for %1. %2.")
-                                          : CORE_TEXT("core", "Seglens has no safe repair for %1, because %2."),
-                 {arg::text(problem), refusal});
-    const Text text = sentence(
-        CORE_TEXT("core", "Do not start any broker until you have backed up the files and decided what to keep. %1"),
-        {arg::text(reason)});
-    return {.text = text, .kind = StepSpec::Hold};
+    const Text reason = sentence(
+        isWholeSentence(refusal) ? CORE_TEXT("core", "%1.") : CORE_TEXT("core", "That is because %1."), {refusal});
+    const Text text = sentence(CORE_TEXT("core", "Do not start any broker until you have backed up the files and "
+                                                 "decided what to keep. Seglens has no safe repair for %1."),
+                               {arg::text(problem)});
+    return {.advice = text, .caveats = {caveat::Quoted{reason}}, .kind = StepSpec::Hold};
 }
 
-Step instead::fixByHand(const OccurrenceFacts& occurrence)
+Action instead::fixByHand(const OccurrenceFacts& occurrence)
 {
     const Finding& fix = occurrence.fix();
-    const Text text = sentence(
-        CORE_TEXT("core", "The simulated repairs left the following problem, so you must fix it by hand. %1 %2"),
-        {arg::text(fix.sentence), arg::text(fix.repair.how)});
+    const Text text =
+        sentence(CORE_TEXT("core", "The simulated repairs left the following problem, so you must fix it by hand."));
     const bool isLossOrWorse = isAtLeast(fix.severity, Severity::Loss);
-    return {.text = text, .kind = isLossOrWorse ? StepSpec::Hold : StepSpec::Own};
+    return {.advice = text,
+            .caveats = {caveat::Quoted{fix.sentence}, caveat::Quoted{fix.repair.how}},
+            .kind = isLossOrWorse ? StepSpec::Hold : StepSpec::Own};
 }
 
-void appendCatalogueStep(std::vector<Step>& steps, const StepSpec& spec, const Finding& finding,
-                         const IncidentFacts& incident)
+void appendCatalogueStep(Actions& steps, const StepSpec& spec, const Finding& finding, const IncidentFacts& incident)
 {
     switch (spec.kind) {
     case StepSpec::Stop:
@@ -522,14 +383,14 @@ void appendCatalogueStep(std::vector<Step>& steps, const StepSpec& spec, const F
     case StepSpec::Repair:
         // The catalogue's list has its own Stop and Check steps, so those that come with the fix are dropped.
         // stepsOfFix() uses only rules that never give the catalogue's steps, so it does not come back here.
-        for (Step& step : stepsOfFix(incident)) {
+        for (Action& step : stepsOfFix(incident)) {
             if (step.kind != StepSpec::Stop && step.kind != StepSpec::Check) {
                 steps.push_back(std::move(step));
             }
         }
         break;
     default:
-        if (std::optional<Step> step = incident.ofCase().commands().fromRow(spec, finding)) {
+        if (std::optional<Action> step = incident.ofCase().commands().fromRow(spec, finding)) {
             appendOneStepPerAction(steps, *step);
         }
         break;

@@ -10,45 +10,43 @@ namespace core {
 /// for a single occurrence that the repairs leave.
 namespace give {
 
-// These only mark a position in the list. orderSteps() merges the marks of all incidents, and words them.
+// These only mark a position in the list. sortIntoSlots() merges the marks of all incidents, and words them.
 
 /// Stop the brokers on which the incident occurs, and all others that its repairs change.
-std::vector<Step> stop(const IncidentFacts& incident);
+Actions stop(const IncidentFacts& incident);
 /// Stop only the brokers on which the incident occurs.
-std::vector<Step> stopOwnBrokers(const IncidentFacts& incident);
+Actions stopOwnBrokers(const IncidentFacts& incident);
 /// The same, but only if one of them runs.
-std::vector<Step> stopIfRunning(const IncidentFacts& incident);
+Actions stopIfRunning(const IncidentFacts& incident);
 /// The repair commands of the case run here, if it has any.
-std::vector<Step> repair(const IncidentFacts& incident);
+Actions repair(const IncidentFacts& incident);
 /// Check the case again.
-std::vector<Step> check(const IncidentFacts& incident);
+Actions check(const IncidentFacts& incident);
 
 /// The fix in the catalogue's words, with the command of Kafka's tools if there is one.
-std::vector<Step> advice(const IncidentFacts& incident);
+Actions advice(const IncidentFacts& incident);
 /// The steps that the catalogue lists for the fix.
-std::vector<Step> catalogueSteps(const IncidentFacts& incident);
+Actions catalogueSteps(const IncidentFacts& incident);
 
-/// Says that only a backup has the records, and how to record their loss.
-std::vector<Step> acceptLoss(const IncidentFacts& incident);
 /// Copy the partition from a broker that is not in the case, and restore from that copy.
-std::vector<Step> fetchCopy(const IncidentFacts& incident);
+Actions fetchCopy(const IncidentFacts& incident);
 /// Before a repair gives up records of a partition whose replicas are unknown, says how to use one. Otherwise empty.
-std::vector<Step> hintAtOtherReplica(const IncidentFacts& incident);
+Actions hintAtOtherReplica(const IncidentFacts& incident);
 /// One step for each of the first few occurrences that the repairs leave.
-std::vector<Step> adviceForUnrepaired(const IncidentFacts& incident);
+Actions adviceForUnrepaired(const IncidentFacts& incident);
 
 /// Check the broker's own files, and not their copy, to get repair commands.
-std::vector<Step> checkOriginal(const IncidentFacts& incident);
+Actions checkOriginal(const IncidentFacts& incident);
 /// Extract the archive to get repair commands.
-std::vector<Step> extractFirst(const IncidentFacts& incident);
+Actions extractFirst(const IncidentFacts& incident);
 /// Start no broker, and make all files readable.
-std::vector<Step> grantAccess(const IncidentFacts& incident);
+Actions grantAccess(const IncidentFacts& incident);
 /// Fix the problem that leads the answer, such as an interrupted repair, and check again.
-std::vector<Step> fixFirstProblem(const IncidentFacts& incident);
+Actions fixFirstProblem(const IncidentFacts& incident);
 /// Start the broker after a change by hand, which gives the start a preview.
-std::vector<Step> startAfterChange(const IncidentFacts& incident);
+Actions startAfterChange(const IncidentFacts& incident);
 /// Start the broker, whose log recovery repairs the problem.
-std::vector<Step> startToRepair(const IncidentFacts& incident);
+Actions startToRepair(const IncidentFacts& incident);
 
 } // namespace give
 
@@ -56,22 +54,22 @@ std::vector<Step> startToRepair(const IncidentFacts& incident);
 namespace instead {
 
 /// Copy the partition from a broker that is not in the case, and restore from that copy.
-Step fetchCopy(const OccurrenceFacts& occurrence);
+Action fetchCopy(const OccurrenceFacts& occurrence);
 /// The fix in the catalogue's words.
-Step advice(const OccurrenceFacts& occurrence);
+Action advice(const OccurrenceFacts& occurrence);
 /// Start no broker before a check has read all replicas.
-Step runFullCheck(const OccurrenceFacts& occurrence);
+Action runFullCheck(const OccurrenceFacts& occurrence);
 /// Gives the planner's reason, and forbids a start.
-Step holdAfterRefusal(const OccurrenceFacts& occurrence);
+Action holdAfterRefusal(const OccurrenceFacts& occurrence);
 /// Names the remaining problem with its fix, and forbids a start if it is a loss or worse.
-Step fixByHand(const OccurrenceFacts& occurrence);
+Action fixByHand(const OccurrenceFacts& occurrence);
 
 } // namespace instead
 
 /// Appends what one step of the catalogue comes to: nothing if `finding` lacks a fact that it names, and several steps
 /// for the kind Repair. `finding` is the one whose row has `spec`: the incident's fix, its cause for a confirmation, or
 /// an affected client. The kinds Stop, Repair and Check always concern the incident as a whole, and ignore `finding`.
-void appendCatalogueStep(std::vector<Step>& steps, const StepSpec& spec, const Finding& finding,
+void appendCatalogueStep(Actions& steps, const StepSpec& spec, const Finding& finding,
                          const IncidentFacts& incident);
 
 } // namespace core

@@ -23,6 +23,8 @@
 #include <algorithm>
 
 #include "core/base/table_constant.h"
+#include "core/steps/accepted_loss.h"
+#include "core/steps/groups_beyond_end.h"
 #include "core/steps/identity_steps.h"
 #include "core/steps/only_copy.h"
 #include "core/steps/room_steps.h"
@@ -49,7 +51,7 @@ struct StepRule {
         bool isFinal = false;    // kAdditions do not apply to its steps
         bool barsRepair = false; // while its condition holds no repair is tried, even if an earlier rule wins
     };
-    using Part = std::vector<Step> (*)(const IncidentFacts&);
+    using Part = Actions (*)(const IncidentFacts&);
 
     const char* name;
     bool (IncidentFacts::*condition)() const;
@@ -63,7 +65,7 @@ constexpr StepRule::Effects kBarsRepair{.barsRepair = true};
 struct StepAdjustment {
     const char* name;
     bool (IncidentFacts::*condition)() const;
-    void (*apply)(const IncidentFacts&, std::vector<Step>&);
+    void (*apply)(const IncidentFacts&, Actions&);
 };
 
 /// A row that gives the step for one occurrence that has a repair of its own, but remains.
@@ -74,7 +76,7 @@ struct UnrepairedRule {
 
     const char* name;
     bool (OccurrenceFacts::*condition)() const;
-    Step (*step)(const OccurrenceFacts&);
+    Action (*step)(const OccurrenceFacts&);
     Effects effects = {};
 };
 constexpr UnrepairedRule::Effects kBarsLoss{.barsLoss = true};
@@ -83,6 +85,8 @@ constexpr UnrepairedRule::Effects kBarsLoss{.barsLoss = true};
 CORE_TABLE StepRule kCaseRules[] = {
     // What can go from the disk depends on its files and on the other replicas. The list has its own ending.
     {"full disk", &If::isFullDisk, {give::makeRoom}, kFinal},
+    // Records are missing, and the case shows no place that has them. Without this, every check would repeat itself.
+    {"accept the loss", &If::acceptsMissingRecords, {give::stop, give::lookForCopy, give::repair, give::check}},
     // The incident goes with the repair of another, so it only shares those steps. The rule is final, because the
     // additions would confirm and verify a fix that nobody has to make.
     {"ended by other repairs", &If::isEndedByOtherRepairs, {give::stop, give::repair, give::check}, kFinal},
@@ -94,12 +98,17 @@ CORE_TABLE StepRule kCaseRules[] = {
     {"unused log directory", &If::isOfUnusedLogDir, {give::serveStrandedRecords}},
     // The general advice has no command, and must allow for KRaft.
     {"topic ID changed in ZooKeeper", &If::mayHaveLostTopicId, {give::adoptNewTopicId}, kFinal},
+    // It must not be written again before anybody has seen it.
+    {"unread meta.properties", &If::hasUnreadIdentity, {give::makeIdentityReadable, give::check}},
     // The catalogue cannot know the values, which come from the settings, the logs and the other nodes.
     {"lost meta.properties", &If::hasLostKnownIdentity, {give::stopOwnBrokers, give::writeMetaProperties, give::check}},
+    {"the same, with unknown IDs", &If::hasLostKraftIdentity, {give::stopOwnBrokers, give::findIdentity, give::check}},
     // Records are missing, and no repair restores them. The catalogue says to look for another replica, but the case
     // shows which one to fetch, or that there is none. If that differs between the partitions, the restore comes first.
     {"on an unseen replica", &If::lacksRecordsOfUnseenReplica, {give::stopOwnBrokers, give::fetchCopy, give::check}},
-    {"lost for good", &If::lacksRecordsForGood, {give::acceptLoss}},
+    // The command that accepts the loss is withheld in these two, and a later check gives it.
+    {"missing in an archive", &If::lacksRecordsInArchive, {give::lookForCopy, give::extractFirst}},
+    {"lost for good", &If::lacksRecordsForGood, {give::lookForCopy, give::checkToAcceptLoss}},
     // The replica's own files do not tell which overlapping segment is right, but another replica replaces both.
     {"overlap", &If::overlapsBesideUnseenReplica, {give::stopOwnBrokers, give::fetchCopy, give::check}},
     // The catalogue has a whole procedure for this kind of finding, and not just one sentence of advice.
@@ -170,6 +179,8 @@ const StepAdjustment kAdditions[] = {
     {"new server log after the start", &If::isLoggedBesideRepairs, adjust::recheckAfterStart},
     // The cause is inferred and not proven by the files, so the user confirms it before acting on it.
     {"confirmation first", &If::needsConfirmation, adjust::prependConfirmation},
+    // No command is offered for such a loss, so a user who has confirmed it would get the same advice for ever.
+    {"accept an unproven loss", &If::isLossForUserToConfirm, adjust::noteWayToAcceptLoss},
     // The fix is made with Kafka's tools, as when a transaction is aborted, so it waits until the brokers run.
     {"needs the running cluster", &If::isFixedOnCluster, adjust::moveToRunningCluster},
     // The cause has consequences for a consumer group or a topic, whose own steps need the running cluster.
@@ -183,6 +194,8 @@ const StepAdjustment kSafeguards[] = {
     {"hold before a start that loses without a repair", &If::startLosesWithoutRepair, adjust::turnAdviceIntoHold},
     // Without a backup, every later check would repeat that hold.
     {"start that gives up lost partitions", &If::lacksPartitionsForGood, adjust::appendStartDespiteLoss},
+    // New records get the offsets of a lost end, and a group that stands beyond it would skip them.
+    {"groups beyond a lost end", kAlways, adjust::appendResetsBeyondEnd},
     // Another incident has the user change files by hand, after which this one may look different.
     {"postpone behind a manual change", &If::waitsForManualChange, adjust::postponeToNextCheck},
     {"postpone behind a full disk", &If::waitsForRoom, adjust::postponeUntilThereIsRoom},
@@ -206,17 +219,16 @@ const Rule* firstThatApplies(const Rule (&rules)[size], const Facts& facts)
     return nullptr;
 }
 
-std::vector<Step> stepsOfRule(const StepRule& rule, const IncidentFacts& incident)
+Actions stepsOfRule(const StepRule& rule, const IncidentFacts& incident)
 {
-    std::vector<Step> steps;
+    Actions steps;
     for (const StepRule::Part part : rule.steps) {
         std::ranges::move(part(incident), std::back_inserter(steps));
     }
     return steps;
 }
 
-void applyAdjustments(std::span<const StepAdjustment> adjustments, const IncidentFacts& incident,
-                      std::vector<Step>& steps)
+void applyAdjustments(std::span<const StepAdjustment> adjustments, const IncidentFacts& incident, Actions& steps)
 {
     for (const StepAdjustment& adjustment : adjustments) {
         if (rowApplies(adjustment, incident)) {
@@ -239,14 +251,14 @@ bool isLossBarred(const OccurrenceFacts& occurrence)
     return std::ranges::any_of(kUnrepairedRules, bars);
 }
 
-std::vector<Step> stepsOfIncident(const IncidentFacts& incident)
+Actions stepsOfIncident(const IncidentFacts& incident)
 {
     const StepRule* rule = firstThatApplies(kCaseRules, incident);
     if (rule == nullptr) {
         rule = firstThatApplies(kFixRules, incident);
     }
 
-    std::vector<Step> steps = stepsOfRule(*rule, incident);
+    Actions steps = stepsOfRule(*rule, incident);
     if (!rule->effects.isFinal) {
         applyAdjustments(kAdditions, incident, steps);
     }
@@ -257,12 +269,12 @@ std::vector<Step> stepsOfIncident(const IncidentFacts& incident)
     return steps;
 }
 
-std::vector<Step> stepsOfFix(const IncidentFacts& incident)
+Actions stepsOfFix(const IncidentFacts& incident)
 {
     return stepsOfRule(*firstThatApplies(kFixRules, incident), incident);
 }
 
-Step stepInsteadOfRepair(const OccurrenceFacts& occurrence)
+Action stepInsteadOfRepair(const OccurrenceFacts& occurrence)
 {
     return firstThatApplies(kUnrepairedRules, occurrence)->step(occurrence);
 }

@@ -10,10 +10,6 @@
 
 namespace core {
 
-inline constexpr const char* kNoOtherReplica = CORE_TEXT(
-    "core",
-    "No other replica has these records, so only a backup can bring them back. The broker can run without them.");
-
 /// Joins at least one item as "a, b and c". Of a long list it names the first `most`, and says how many more there are.
 /// If only one more would be left, that is named too.
 Text listPhrase(const std::vector<Text>& items, std::size_t most = 4);

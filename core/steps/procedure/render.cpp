@@ -29,7 +29,8 @@ bool isPlainInstruction(const Text& text)
     const auto beginsCondition = [](std::string_view word) {
         return word == "if" || word == "If" || word == "unless" || word == "Unless";
     };
-    return words.size() <= kMostWords && std::ranges::count_if(words, beginsCondition) <= 1;
+    const bool quotesCommand = all.find(": seglens ") != std::string::npos;
+    return !quotesCommand && words.size() <= kMostWords && std::ranges::count_if(words, beginsCondition) <= 1;
 }
 
 void addCaveatTo(Step& step, const Text& caveat)

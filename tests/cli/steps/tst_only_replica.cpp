@@ -1,12 +1,15 @@
 // A partition with one replica has no other to copy from, so its steps must end without one.
 //
 // In rf1-old-copy, broker 2 of a real cluster came back from an older copy. Only a producer snapshot shows that
-// single-0 had reached offset 2900.
+// single-0 had reached offset 2900. tests/data/README.md describes the cases in ends/.
 
 #include <QTest>
 
+#include "core/commands/cluster_access.h"
+#include "core/commands/command.h"
 #include "tests/cli/check_answer.h"
 #include "tests/cli/recorded_case.h"
+#include "tests/support/damage.h"
 #include "tests/support/paths.h"
 
 using namespace test;
@@ -14,15 +17,16 @@ using namespace test;
 class TestOnlyReplica : public QObject, StepBench {
     Q_OBJECT
 
+    static std::string endsCase(const std::string& name) { return fixture("ends/" + name) + '/' + name; }
+    static Json stepsOf(const std::string& paths) { return run("check --json " + paths).json().at("steps"); }
+
 private Q_SLOTS:
     void theLostEndOfTheOnlyReplicaCanBeAccepted()
     {
         copyTree(fixture("ticket/rf1-old-copy") + "/rf1-old-copy", "case");
-        QCOMPARE(followRepairs(RecordedCase::steps()), "");
-
         const std::string command = "repair case --partition single-0 --accept-loss";
         QVERIFY2(mentions(RecordedCase::steps().dump(), command), RecordedCase::steps().dump().c_str());
-        QCOMPARE(run(command + " --yes").exitCode, 0);
+        QCOMPARE(followRepairs(RecordedCase::steps()), "");
 
         const CheckAnswer after(run("check --json case"));
         QVERIFY2(after.isAllClear(), after.steps().dump().c_str());
@@ -37,6 +41,124 @@ private Q_SLOTS:
         const Json repaired = run("repair lone --accept-loss --yes --json").json().at("startPermission");
         QVERIFY2(!mentions(repaired.dump(), "unsafe"), repaired.dump().c_str());
         QCOMPARE(repaired, run("preview lone --json").json().at("startPermission"));
+    }
+
+    void aZooKeeperBrokerWithoutABackupIsStartedAndItsGroupReset()
+    {
+        copyTree(endsCase("rm-star-log"), "zk");
+        const std::string report = run("report zk -o -").out;
+        QVERIFY2(mentions(report, "--accept-loss --only-offsets 0-2999"), report.c_str());
+
+        const Json steps = stepsOf("zk/data");
+        QVERIFY2(mentions(stepKinds(steps), "repair check start"), steps.dump().c_str());
+        QVERIFY(mentions(steps.dump(), "--group backend --topic JMETER_METRICS:0 --reset-offsets --to-offset 0 "));
+        QCOMPARE(followRepairs(steps), "");
+        QVERIFY(problems("zk/data").empty());
+    }
+
+    void oneOfSeveralReplicasGetsTheCommandOnlyAsANote()
+    {
+        const Json steps = stepsOf(fixture("drills/a-leader-flip") + "/kafka-1 --depth walk");
+        QVERIFY2(mentions(steps.dump(), "--accept-loss --only-offsets"), steps.dump().c_str());
+        for (const Json& step : steps) {
+            QVERIFY(!mentions(step.at("command").dump() + step.at("text").dump(), "--accept-loss"));
+        }
+    }
+
+    void soDoesAGapThatIsOnlyInferred()
+    {
+        copyTree(sourceDir() + "/resources/demo", "inferred");
+        QCOMPARE(std::system("rm inferred/orders-0/*1178.*"), 0);
+        QVERIFY(
+            mentions(stepsOf("inferred").dump(), "loss: seglens repair inferred --partition orders-0 --accept-loss"));
+    }
+
+    void aMetadataLogWithoutItsBeginningGoesBackToItsSnapshot()
+    {
+        copyTree(endsCase("metadata-head-gone"), "head");
+        QVERIFY(!mentions(run("preview head/data --json").out, "0000000002.checkpoint"));
+        for (const std::string dir : {"head/data", "head/after-failed-start"}) {
+            const std::string command = "truncate " + dir + "/__cluster_metadata-0 --to-offset 137";
+            QCOMPARE(problems(dir).size(), 1U);
+            QVERIFY2(mentions(stepsOf(dir).dump(), command), stepsOf(dir).dump().c_str());
+            QCOMPARE(run(command + " --yes").exitCode, 0);
+            QVERIFY(mentions(run("preview " + dir).out, "Broker 1 can be started"));
+        }
+    }
+
+    void aDestroyedEndIsNotLeftToAStartThatNoPreviewAllows()
+    {
+        copyTree(fixture("outages/zero-tail-saved") + "/zero-tail-saved/data", "tail");
+        QCOMPARE(std::system("truncate -s 0 tail/*-checkpoint && truncate -s 423981 tail/orders-0/*6060.log && "
+                             "truncate -s 486027 tail/orders-0/*6060.log"),
+                 0);
+        QCOMPARE(followRepairs(stepsOf("tail --depth walk")), "");
+        QVERIFY(mentions(run("preview tail").out, "Broker 1 can be started"));
+    }
+
+    void noRepairIsAdvisedThatAnEarlierOneMakesNeedless()
+    {
+        copyTree(fixture("ticket/moved-and-kept-files") + "/moved-and-kept-files/after", "moved");
+        QCOMPARE(followRepairs(stepsOf("moved")), "");
+        QVERIFY(problems("moved").empty());
+    }
+
+    void aLostIdentityHasAWayOnWithoutABackup()
+    {
+        copyTree(sourceDir() + "/resources/demo", "nameless");
+        std::filesystem::permissions("nameless/meta.properties", std::filesystem::perms::none);
+        QVERIFY(mentions(stepsOf("nameless").dump(), "Make meta.properties readable"));
+        std::filesystem::remove("nameless/meta.properties");
+        QVERIFY(mentions(stepsOf("nameless").dump(), "random-uuid"));
+    }
+
+    void anEmptyTransactionLogOfZooKeeperIsMovedAway()
+    {
+        copyTree(endsCase("zookeeper-after-full-disk"), "full");
+        QVERIFY(mentions(stepsOf("full/data full/zookeeper.log").dump(), "fewer than 16 bytes"));
+
+        // The start waits for these words, and the old failure stays in the log.
+        const std::string preview = run("preview full/data full/server.log").out;
+        QVERIFY2(mentions(preview, "Its own files will load"), preview.c_str());
+    }
+
+    void oneRequestBringsAllThatTheProofNeeds()
+    {
+        const std::string report = run("report -o - " + endsCase("healthy-collector-only") + "/a1.tgz").out;
+        QVERIFY2(mentions(report, "sh -s -- -m ") && mentions(report, " prices-0 < seglens-collect"), report.c_str());
+
+        const Json steps = stepsOf(fixture("ticket/gap-dropped") + "/gap-dropped/1.tgz");
+        QVERIFY2(mentions(steps.back().dump(), "orders-1/00000000000000000479.log"), steps.dump().c_str());
+    }
+
+    // Each of these forms was run with the tools of that version, and against a listener with SASL.
+    void kafkasToolsFitTheCluster()
+    {
+        const auto fitted = [](const char* pattern, const core::ClusterAccess& access) {
+            return core::render(core::withAccess(core::withAccess(core::Command(pattern), access), access));
+        };
+        const char* const configs = "kafka-configs.sh --bootstrap-server HOST:PORT --describe --all";
+        QCOMPARE(fitted(configs, {.release = {2, 5, 1}}), configs);
+        QCOMPARE(fitted(configs, {.release = {2, 4, 1}, .isSecured = true, .zooKeeper = "zk:2181"}),
+                 "kafka-configs.sh --zookeeper zk:2181 --describe");
+        QCOMPARE(fitted("kafka-topics.sh --bootstrap-server HOST:PORT", {.release = {1, 1, 1}}),
+                 "kafka-topics.sh --zookeeper ZOOKEEPER_CONNECT");
+        QCOMPARE(fitted("kafka-cluster.sh unregister --bootstrap-server HOST:PORT --id 9", {.isSecured = true}),
+                 "kafka-cluster.sh unregister --bootstrap-server HOST:PORT --config CLIENT_PROPERTIES --id 9");
+
+        copyTree(endsCase("rm-star-log") + "/data", "secured");
+        writeFile("secured.properties", ofText("broker.id=0\nlog.dirs=/data\nadvertised.listeners=inside://kafka:9093\n"
+                                               "listener.security.protocol.map=INSIDE:SASL_SSL\n"));
+        QVERIFY(mentions(stepsOf("secured secured.properties").dump(), "--command-config CLIENT_PROPERTIES --group"));
+    }
+
+    void aTruncationAtACorruptBatchNamesTheSmallerLoss()
+    {
+        copyTree(fixture("ticket/zero-page") + "/zero-page/dmg", "zeroed");
+        const std::string plan = run("truncate zeroed/payments-0 --to-offset 14235 --dry-run").out;
+        QVERIFY2(mentions(plan, "loses at most 45 records"), plan.c_str()); // offsets 14235 to 14279
+        QVERIFY(!mentions(run("truncate " + sourceDir() + "/resources/demo/orders-0 --to-offset 3000 --dry-run").out,
+                          "seglens repair"));
     }
 };
 
