@@ -96,7 +96,7 @@ final class Cluster implements AutoCloseable {
     private String kafkaSettings(int node) {
         boolean isBroker = NODES.contains(node);
         StringBuilder text = new StringBuilder(SETTINGS + "log.dirs=" + logDir(node) + "\n");
-        text.append(layout == Layout.SINGLE ? UNREPLICATED_SETTINGS : "min.insync.replicas=2\n");
+        text.append(layout.isSingle() ? UNREPLICATED_SETTINGS : "min.insync.replicas=2\n");
         List<String> roles = new ArrayList<>();
         List<String> listeners = new ArrayList<>();
         if (isBroker) {
@@ -110,7 +110,7 @@ final class Cluster implements AutoCloseable {
         }
         text.append("listeners=" + String.join(",", listeners) + "\n");
 
-        if (layout == Layout.ZOOKEEPER) {
+        if (layout.usesZooKeeper()) {
             return text + """
                 broker.id=%d
                 zookeeper.connect=%s
@@ -161,7 +161,7 @@ final class Cluster implements AutoCloseable {
     }
 
     void format() {
-        if (layout == Layout.ZOOKEEPER) {
+        if (layout.usesZooKeeper()) {
             return; // its brokers write meta.properties at their first start
         }
         String id = Uuid.randomUuid().toString();

@@ -1,7 +1,7 @@
 import java.util.*;
 import java.util.stream.Stream;
 
-/** Where a cluster keeps its metadata. The brokers are nodes 1 to 3, except in SINGLE. */
+/** Where a cluster keeps its metadata. The brokers are nodes 1 to 3, unless there is a single one. */
 enum Layout {
     /** Each broker is also a KRaft controller. */
     COMBINED(List.of()),
@@ -11,6 +11,8 @@ enum Layout {
     SINGLE(List.of()),
     /** One ZooKeeper server, which counts as node 4. */
     ZOOKEEPER(List.of(4)),
+    /** The same, with only broker 1. */
+    SINGLE_ZOOKEEPER(List.of(4)),
     /** One KRaft controller that is no broker. */
     ONE_CONTROLLER(List.of(7)),
     /** Three KRaft controllers that are no brokers. */
@@ -29,8 +31,16 @@ enum Layout {
             .orElseThrow(() -> new AssertionError("unknown layout " + name));
     }
 
+    boolean isSingle() {
+        return this == SINGLE || this == SINGLE_ZOOKEEPER;
+    }
+
+    boolean usesZooKeeper() {
+        return this == ZOOKEEPER || this == SINGLE_ZOOKEEPER;
+    }
+
     List<Integer> brokers() {
-        return this == SINGLE ? List.of(1) : Cluster.NODES;
+        return isSingle() ? List.of(1) : Cluster.NODES;
     }
 
     List<Integer> allNodes() {
@@ -42,13 +52,13 @@ enum Layout {
     List<Integer> voters() {
         return switch (this) {
             case COMBINED, COMBINED_HOSTS, SINGLE -> brokers();
-            case ZOOKEEPER -> List.of();
+            case ZOOKEEPER, SINGLE_ZOOKEEPER -> List.of();
             case ONE_CONTROLLER, DEDICATED -> metadataNodes;
         };
     }
 
     boolean isZooKeeper(int node) {
-        return this == ZOOKEEPER && metadataNodes.contains(node);
+        return usesZooKeeper() && metadataNodes.contains(node);
     }
 
     String hostName(int node) {
@@ -63,6 +73,6 @@ enum Layout {
         if (isZooKeeper(node)) {
             return "binding to port";
         }
-        return this == ZOOKEEPER ? "started (kafka.server.KafkaServer)" : "Kafka Server started";
+        return usesZooKeeper() ? "started (kafka.server.KafkaServer)" : "Kafka Server started";
     }
 }
