@@ -300,9 +300,9 @@ const LogMessage& topicIdMismatchWithKraft()
 {
     static const LogMessage message = [] {
         LogMessage copy = logMessage("topic-id-mismatch");
-        copy.fix = CORE_TEXT("core", "If the error persists, compare the ID that seglens info shows with kafka-topics "
-                                     "--describe. Move the directory out of the log directory only if its topic was "
-                                     "deleted on purpose. Do not remove partition.metadata.");
+        copy.fix = CORE_TEXT("core", "For a lasting error, compare the ID from seglens info with the topic's "
+                                     "current ID. Do not remove partition.metadata. Only if its topic was deleted "
+                                     "on purpose, move the directory out of the log directory.");
         return copy;
     }();
     return message;
