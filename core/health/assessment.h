@@ -3,6 +3,7 @@
 // only read it.
 
 #include "core/case/case.h"
+#include "core/health/frame/check_options.h"
 #include "core/health/model/start_permission.h"
 #include "core/health/model/step.h"
 #include "core/health/verdict.h"
@@ -46,6 +47,7 @@ struct AssessOptions {
     /// Set by a caller that has simulated the startup itself, and tells whether that leaves a partition unharmed. A
     /// glance then reads the other partitions, and so settles the startup.
     std::function<bool(std::size_t logDir, const std::string& dir)> loadsUnharmed = {};
+    ReachSink reached = {};
 
     /// A depth that the user asked for has no limit. Nothing: the default of all commands.
     static AssessOptions atDepth(std::optional<Depth> depth)
@@ -138,6 +140,8 @@ struct Assessment {
 
     std::vector<SurveyedPartition> replicas;   // the partitions whose replicas lack offsets or have diverged
     std::vector<ReplicaAccount> accounts = {}; // of the replicas in view, absent ones included
+    /// The indexes of `accounts`, sorted by the names of the partition dirs.
+    std::vector<std::uint32_t> accountsByDir = {};
     /// By broker. That of the case, except that damage which no copy causes shows a crash.
     std::vector<BrokerSource> sources = {};
     /// A problem that exists only if the answer to `question` is yes (loss_if_running.h). Usually empty.

@@ -117,10 +117,10 @@ std::vector<AccountRange*> Account::cutOut(OffsetSpan span)
     splitRangeAt(ranges, span.to, span);
 
     std::vector<AccountRange*> inside;
-    for (AccountRange& range : ranges) {
-        if (range.offsets.from >= span.from && range.offsets.to <= span.to) {
-            inside.push_back(&range);
-        }
+    auto range =
+        std::ranges::lower_bound(ranges, span.from, {}, [](const AccountRange& each) { return each.offsets.from; });
+    for (; range != ranges.end() && range->offsets.to <= span.to; ++range) {
+        inside.push_back(&*range);
     }
     return inside;
 }

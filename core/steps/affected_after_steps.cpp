@@ -109,6 +109,7 @@ void completeAffected(Assessment& assessment, const Case& subject, const Simulat
     if (list.partitions.empty()) {
         return;
     }
+    assessment.verdict.affectedList.reset(); // two lists of thousands of partitions would be the peak of memory
 
     const EvidenceByPartition before = evidenceOfList(list, assessment.findings, assessment.accounts);
     const EvidenceByPartition after =

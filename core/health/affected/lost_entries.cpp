@@ -5,6 +5,7 @@
 #include "core/health/affected/lost_entries.h"
 
 #include <algorithm>
+#include <set>
 
 #include "core/base/kafka_names.h"
 #include "core/health/catalogue/named_facts.h"
@@ -188,9 +189,11 @@ private:
         if (std::ranges::any_of(evidence_.problems, isOnlyCompressed)) {
             return false;
         }
-        return std::ranges::any_of(evidence_.problems, [this](const Finding* finding) {
+        std::set<std::uint32_t> asked; // the answer is the same for all findings of a replica
+        return std::ranges::any_of(evidence_.problems, [&](const Finding* finding) {
             const bool isOfRecords = finding->has(Trait::CorruptLog | Trait::MissingRecords | Trait::Replicas);
-            return isOfRecords && !finding->inferred && wereAllReplicasRead(case_, assessment_, *finding);
+            return isOfRecords && !finding->inferred && asked.insert(finding->logDir).second &&
+                   wereAllReplicasRead(case_, assessment_, *finding);
         });
     }
 

@@ -10,6 +10,7 @@
 #include <algorithm>
 
 #include "core/case/unsent_files.h"
+#include "core/health/copies/checked_account.h"
 #include "core/health/replicas/replica_check.h"
 #include "core/io/read_failures.h"
 #include "core/offsets/partial_copy.h"
@@ -92,18 +93,13 @@ bool showBrokerIntact(std::span<const Finding> findings, const Case& subject, co
 UncomparedSources uncomparedSourcesOf(const Case& subject, const Assessment& assessment, const Finding& finding)
 {
     const ReplicaKey replica{finding.logDir, lastName(finding.partition())};
-    const auto account = std::ranges::find_if(assessment.accounts, [&replica](const ReplicaAccount& each) {
-        return each.logDir == replica.logDir && each.name.ends_with(replica.partitionDir) &&
-               lastName(each.name) == replica.partitionDir;
-    });
     const auto survey = std::ranges::find_if(assessment.replicas, [&replica](const SurveyedPartition& each) {
         return each.partition.name == replica.partitionDir &&
                std::ranges::count(each.partition.replicas, replica.logDir, &ReplicaState::logDir) > 0;
     });
 
     const SurveyedPartition* const surveyed = survey != assessment.replicas.end() ? &*survey : nullptr;
-    const OffsetSet lacking = offsetsWithoutSource(
-        replica.logDir, account != assessment.accounts.end() ? &account->account : nullptr, surveyed);
+    const OffsetSet lacking = offsetsWithoutSource(replica.logDir, checkedAccountOf(assessment, replica), surveyed);
     return uncomparedSourcesOf(subject, replica, lacking, surveyed);
 }
 

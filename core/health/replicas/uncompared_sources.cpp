@@ -79,11 +79,26 @@ std::set<std::string> filesGivenAsCopies(const Case& subject, const ReplicaKey& 
     return paths;
 }
 
+/// Whether no file but the segments can have batches. This is asked for each finding, so only the names are read.
+bool hasOnlyPlainSegments(const Directory& logDir, const std::string& dir)
+{
+    const Result<std::vector<DirEntry>> entries = logDir.names(dir);
+    return entries && std::ranges::none_of(entries.value(), [](const DirEntry& entry) {
+               const FileName name = parseFileName(entry.name);
+               const bool isSegment =
+                   name.kind == FileKind::Log && name.base && entry.name == segmentFileName(*name.base, ".log");
+               return name.kind == FileKind::Foreign || (name.kind == FileKind::Log && !isSegment);
+           });
+}
+
 /// Searches the partition dir of one log dir. With `isLogCompared`, its segments are skipped. So are the `copies`.
 std::optional<UncomparedFile> uncomparedFileIn(const Case& subject, const ReplicaKey& place, bool isLogCompared,
                                                const std::set<std::string>& copies, const OffsetSet& lacking)
 {
     const std::shared_ptr<const Directory>& directory = subject.logDirs()[place.logDir].directory;
+    if (isLogCompared && hasOnlyPlainSegments(*directory, place.partitionDir)) {
+        return std::nullopt;
+    }
     const Result<PartitionDir> files =
         glancePartition(directory, place.partitionDir, std::make_shared<const RootState>());
     if (!files || isScrubbedLogDir(*directory)) {
