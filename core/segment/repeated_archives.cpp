@@ -4,6 +4,7 @@
 //     to it since, the file list shows a larger size, and it counts as sent in part.
 //   - The metadata log, if the later one has none. The file list shows whether that has grown, too.
 // Nothing is added to a disk that was replaced between the two, because its broker no longer has those files.
+// Nor is anything added to a folder, which has all that its broker has. The earlier archive is only compared with it.
 
 #include "core/segment/repeated_archives.h"
 
@@ -91,7 +92,7 @@ public:
         , earlier_(std::move(earlier))
         , wasReplaced_(wasDiskReplaced(*later_, *earlier_))
     {
-        if (wasReplaced_) {
+        if (wasReplaced_ || later_->diskPath()) {
             return;
         }
         for (const DirEntry& entry : entriesOrNone(*earlier_, "")) {
@@ -117,7 +118,15 @@ public:
     Result<std::optional<DirEntry>> find(const std::string& path) const override { return holderOf(path).find(path); }
     Result<FileContent> open(const std::string& path) const override { return holderOf(path).open(path); }
     std::string displayPath(const std::string& path) const override { return later_->displayPath(path); }
-    std::optional<std::string> diskPath() const override { return std::nullopt; }
+    std::optional<std::string> diskPath() const override { return later_->diskPath(); }
+    Result<std::vector<DirEntry>> names(const std::string& dir) const override
+    {
+        return added_.contains(dir) ? list(dir) : later_->names(dir);
+    }
+    Result<FileContent> readPart(const std::string& path, std::uint64_t pos, std::size_t length) const override
+    {
+        return holderOf(path).readPart(path, pos, length);
+    }
     bool hasRootFiles() const override { return later_->hasRootFiles(); }
 
     bool addsNothing() const { return added_.empty(); }
@@ -252,6 +261,78 @@ const char* noteOnEarlierArchive(bool wasReplaced, bool addsFiles)
                      : CORE_TEXT("core", "%1 is a later archive of the same broker, so %2 is only compared.");
 }
 
+void setLogDirsOf(Opened& input, const std::vector<LogDirSet::Member>& members)
+{
+    // An input with one log dir has no LogDirSet, and is that log dir itself.
+    if (input.logDirs == nullptr && !members.empty()) {
+        input.directory = members.front().directory;
+    } else if (!members.empty()) {
+        input.logDirs = openLogDirs(input.logDirs, members, input.logDirs->unsearched()).logDirs;
+        input.directory = input.logDirs;
+    }
+}
+
+/// Whether `onDisk` is the archive's log dir `packed`, as its broker has left it after the archive was made.
+bool isLaterStateOf(const Directory& onDisk, const Directory& packed, std::int64_t packedAt, bool isOnlyDisk)
+{
+    const auto lineOf = [](const Directory& logDir, const char* key) {
+        return lineOfFileStarting(logDir, kMetaPropertiesFile, key);
+    };
+    const auto sharesLine = [&](const char* key) {
+        return !lineOf(packed, key).empty() && lineOf(packed, key) == lineOf(onDisk, key);
+    };
+    const bool isOfSameNode = lineOf(packed, "cluster.id=") == lineOf(onDisk, "cluster.id=") &&
+                              (sharesLine("node.id=") || sharesLine("broker.id="));
+    if (!onDisk.diskPath() || !isOfSameNode) {
+        return false;
+    }
+
+    const bool isSameDisk = sharesLine("directory.id=") ||
+                            lastName(*onDisk.diskPath()) == lastName(packed.displayPath("")) ||
+                            (isOnlyDisk && lineOf(packed, "directory.id=").empty());
+    const Result<std::optional<DirEntry>> watermarks = onDisk.find(kHighWatermarkFile);
+    return isSameDisk && watermarks && watermarks.value() && watermarks.value()->mtimeMs > packedAt;
+}
+
+/// Changes nothing and returns false unless the folders among the inputs have a later state of each of its log dirs.
+bool addArchiveToFolders(const Opened& archive, std::int64_t packedAt, const std::vector<Opened*>& inputs)
+{
+    std::vector<LogDirSet::Member> unmatched = packedLogDirsOf(archive);
+    const bool isOnlyDisk = unmatched.size() == 1;
+    std::map<std::size_t, std::vector<LogDirSet::Member>> joined; // by input
+    for (std::size_t i = 0; i < inputs.size(); ++i) {
+        const Opened& input = *inputs[i];
+        const bool isWhole =
+            input.what == Opened::What::LogDir && (input.logDirs == nullptr || input.logDirs == input.directory);
+        if (input.archive != nullptr || !isWhole || input.match == Opened::Match::Renamed) {
+            continue;
+        }
+        std::vector<LogDirSet::Member> members = packedLogDirsOf(input);
+        for (LogDirSet::Member& member : members) {
+            const auto old = std::ranges::find_if(unmatched, [&](const LogDirSet::Member& each) {
+                return isLaterStateOf(*member.directory, *each.directory, packedAt, isOnlyDisk);
+            });
+            if (old != unmatched.end()) {
+                member.directory = std::make_shared<const LogDirOfTwoArchives>(member.directory, old->directory);
+                unmatched.erase(old);
+                joined[i] = members;
+            }
+        }
+    }
+    if (joined.empty() || !unmatched.empty()) {
+        return false;
+    }
+
+    for (const auto& [input, members] : joined) {
+        setLogDirsOf(*inputs[input], members);
+    }
+    Text& takenAs = inputs[joined.begin()->first]->takenAs;
+    takenAs = followedBy(
+        takenAs, sentence(CORE_TEXT("core", "%1 is an earlier archive of the same broker, so it is only compared."),
+                          {arg::path(archive.archive->name)}));
+    return true;
+}
+
 void addEarlierArchive(Opened& later, const Opened& earlier)
 {
     std::vector<LogDirSet::Member> members = packedLogDirsOf(later);
@@ -276,13 +357,7 @@ void addEarlierArchive(Opened& later, const Opened& earlier)
         current->directory = both;
     }
 
-    // An archive with one log dir has no LogDirSet, and is that log dir itself.
-    if (later.logDirs == nullptr && !members.empty()) {
-        later.directory = members.front().directory;
-    } else if (!members.empty()) {
-        later.logDirs = openLogDirs(later.logDirs, members, later.logDirs->unsearched()).logDirs;
-        later.directory = later.logDirs;
-    }
+    setLogDirsOf(later, members);
 
     const Text note = sentence(noteOnEarlierArchive(wasReplaced, addsFiles),
                                {arg::path(later.archive->name), arg::path(earlier.archive->name)});
@@ -331,11 +406,13 @@ std::vector<std::size_t> joinRepeatedArchives(const std::vector<Opened*>& inputs
         const auto later = std::ranges::find_if(latest, [input](const Opened* each) {
             return haveSameLogDirs(*each, *input) || areOfSameHostAndPaths(*each, *input);
         });
-        if (later == latest.end()) {
-            latest.push_back(input);
-        } else {
+        if (later != latest.end()) {
             addEarlierArchive(**later, *input);
             earlier.push_back(index);
+        } else if (addArchiveToFolders(*input, time, inputs)) {
+            earlier.push_back(index);
+        } else {
+            latest.push_back(input);
         }
     }
     std::ranges::sort(earlier);

@@ -8,7 +8,7 @@ namespace core {
 
 /// Finds the archives that have a file list and the same log dirs, or the same host and paths, as a later one. That one
 /// is changed: it gets the segments that only the earlier one has, and a note. Returns the indexes of the earlier ones
-/// in ascending order, which the caller leaves out. `inputs` may have other inputs too.
+/// in ascending order, which the caller leaves out. A folder among `inputs` can be the later one too.
 std::vector<std::size_t> joinRepeatedArchives(const std::vector<Opened*>& inputs);
 
 /// Whether joinRepeatedArchives() considers this input. The archive of a host with empty disks counts too.
