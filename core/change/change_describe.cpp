@@ -59,7 +59,9 @@ public:
         journal.group = plan_.group;
         journal.gaps = gapsOf(plan_);
         journal.formerLogs = plan_.formerLogs;
-        journal.memory = plan_.memory;
+        if (plan_.memory != nullptr) {
+            journal.memory = *plan_.memory;
+        }
         journal.openGaps = plan_.openGaps;
         for (const PlanStep& step : plan_.steps) {
             Result<JournalStep> described = describe(step);

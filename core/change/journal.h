@@ -34,7 +34,7 @@
 //     formerLogs          optional: array of {"dir", "byRetention", "ranges"}, see former_log.h. It is only for
 //                         reports, so a journal stays usable if this member is not understood
 //     affected            optional, and likewise: {"problems", "replicas"}, see repair_memory.h. Each replica is {"dir",
-//                         "topicId", "records"}, and may have "lastEpoch" and "reusedFrom"
+//                         "topicId", "records"}, and may have "lastEpoch", "reusedFrom" and "indexEntry"
 //
 // Version 3 is written only if a step of kind write has "pos": it overwrites the bytes from there on in place, and its
 // before, after and backup describe only those.
@@ -50,6 +50,7 @@
 
 #include "core/change/executor.h"
 #include "core/change/fingerprint.h"
+#include "core/change/repair_memory.h"
 #include "core/io/atomic_file.h"
 
 namespace core {
@@ -103,7 +104,7 @@ struct Journal {
     std::vector<LostRange> gaps = {};
     std::vector<FormerLog> formerLogs = {};
     std::vector<OpenGapsOfReplica> openGaps = {};
-    std::shared_ptr<const RepairMemory> memory = {};
+    std::optional<RepairMemory> memory = {};
     friend bool operator==(const Journal&, const Journal&) = default;
 };
 

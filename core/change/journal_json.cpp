@@ -175,6 +175,11 @@ json memoryJson(const RepairMemory& memory)
         if (replica.reusedFrom) {
             object["reusedFrom"] = replica.reusedFrom->value;
         }
+        if (const std::optional<CorrectedIndexEntry>& entry = replica.indexEntry) {
+            object["indexEntry"] = {{"offset", entry->offset.value},
+                                    {"wrongPosition", entry->wrongPosition},
+                                    {"position", entry->position}};
+        }
         replicas.push_back(std::move(object));
     }
     json problems = json::array();
@@ -495,8 +500,8 @@ private:
         return failed_ ? std::vector<FormerLog>() : logs;
     }
 
-    /// Null if it is absent or malformed.
-    std::shared_ptr<const RepairMemory> memory(const json& change)
+    /// Nothing if it is absent or malformed.
+    std::optional<RepairMemory> memory(const json& change)
     {
         const json& affected = member(change, "affected");
         RepairMemory read;
@@ -513,10 +518,15 @@ private:
             if (each.contains("reusedFrom")) {
                 replica.reusedFrom = Offset{static_cast<std::int64_t>(size(each, "reusedFrom"))};
             }
+            if (each.contains("indexEntry")) {
+                const json& entry = member(each, "indexEntry");
+                replica.indexEntry = CorrectedIndexEntry{Offset{number(entry, "offset")},
+                                                         number(entry, "wrongPosition"), number(entry, "position")};
+            }
             read.replicas.push_back(std::move(replica));
         }
-        std::ranges::sort(read.replicas, {}, &RememberedReplica::dir);
-        return failed_ ? nullptr : std::make_shared<const RepairMemory>(std::move(read));
+        std::ranges::stable_sort(read.replicas, {}, &RememberedReplica::dir);
+        return failed_ ? std::nullopt : std::optional(std::move(read));
     }
 
     // Version 1: whole files of one partition dir.
@@ -617,7 +627,7 @@ std::string journalText(const Journal& journal)
     for (const FormerLog& log : journal.formerLogs) {
         change["formerLogs"].push_back(formerLogJson(log));
     }
-    if (journal.memory != nullptr) {
+    if (journal.memory) {
         change["affected"] = memoryJson(*journal.memory);
     }
     if (journal.otherLogs) {

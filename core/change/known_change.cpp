@@ -75,8 +75,8 @@ KnownChange changeInJournal(const std::string& path, const Journal& journal)
             .gaps = journal.gaps,
             .openGaps = journal.openGaps,
             .startedMs = journal.startedMs,
-            .memory = journal.memory,
-            .formerLogs = journal.memory == nullptr ? journal.formerLogs : std::vector<FormerLog>(),
+            .memory = journal.memory ? std::make_shared<const RepairMemory>(*journal.memory) : nullptr,
+            .formerLogs = !journal.memory ? journal.formerLogs : std::vector<FormerLog>(),
             .files = journal.steps.size(),
             .firstFile = journal.steps.empty() ? "" : lastName(journal.steps.front().path)};
 }

@@ -10,6 +10,14 @@
 
 namespace core {
 
+/// The only entry of an offset index that a rebuild has changed.
+struct CorrectedIndexEntry {
+    Offset offset = {};
+    std::int64_t wrongPosition = 0;
+    std::int64_t position = 0;
+    friend bool operator==(const CorrectedIndexEntry&, const CorrectedIndexEntry&) = default;
+};
+
 struct RememberedReplica {
     std::string dir = {};
     std::string topicId = {}; // empty if the replica has none
@@ -18,6 +26,8 @@ struct RememberedReplica {
     std::optional<std::int32_t> lastEpoch = {}; // the newest leader epoch before the change
     /// Set if the log has lost its end. Once the broker runs, it gives the offsets from here on to new records.
     std::optional<Offset> reusedFrom = {};
+    std::optional<CorrectedIndexEntry> indexEntry = {};
+    friend bool operator==(const RememberedReplica&, const RememberedReplica&) = default;
 };
 
 struct RepairMemory {
@@ -26,6 +36,7 @@ struct RepairMemory {
 
     /// Null if nothing is remembered of this partition dir.
     const RememberedReplica* find(const std::string& dir) const;
+    friend bool operator==(const RepairMemory&, const RepairMemory&) = default;
 };
 
 } // namespace core

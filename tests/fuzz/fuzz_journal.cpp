@@ -15,18 +15,9 @@ std::optional<core::Journal> parsed(const std::string& text)
     return core::parseJournal(std::as_bytes(std::span(text)));
 }
 
-/// Journal's own == compares the pointers to the affected records, so those are compared as text.
-bool isSameJournal(const std::optional<core::Journal>& one, std::optional<core::Journal> other)
-{
-    if (one && other && core::journalText(*one) == core::journalText(*other)) {
-        other->memory = one->memory;
-    }
-    return one == other;
-}
-
 void requireRoundTrip(const std::optional<core::Journal>& journal)
 {
-    fuzz::require(!journal || isSameJournal(journal, parsed(core::journalText(*journal))),
+    fuzz::require(!journal || journal == parsed(core::journalText(*journal)),
                   "a journal that is written reads the same");
 }
 
@@ -47,7 +38,7 @@ int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size)
     const std::string change = whole["change"].dump();
     whole["crc32c"] = fmt::format("{:08x}", core::crc32c(std::as_bytes(std::span(change))));
     const auto journal = parsed(whole.dump());
-    fuzz::require(isSameJournal(journal, parsed(whole.dump(1))), "indentation does not matter");
+    fuzz::require(journal == parsed(whole.dump(1)), "indentation does not matter");
     fuzz::require(!direct || direct == journal, "the scanner agrees with the library");
     requireRoundTrip(journal);
     if (journal) {
