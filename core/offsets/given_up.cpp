@@ -29,10 +29,24 @@ bool mayHaveRunSince(const KnownChange& change, const Case& openedCase, std::siz
     return !root || hasRunSince(change, openedCase, logDir, *root.value());
 }
 
-OffsetSet offsetsSavedIn(const RememberedReplica& replica)
+OffsetSet offsetsSavedBy(const KnownChange& change, const std::string& dir)
 {
-    OffsetSet saved;
-    for (const AffectedPartition& partition : affectedFromJson(replica.records).partitions) {
+    std::vector<OffsetSpan> remedied; // only a journal without the list has these
+    if (const auto former = std::ranges::find(change.formerLogs, dir, &FormerLog::dir);
+        former != change.formerLogs.end()) {
+        for (const FormerRange& range : former->ranges) {
+            if (!range.remedy.empty()) {
+                remedied.push_back({range.from, range.to});
+            }
+        }
+    }
+    OffsetSet saved(std::move(remedied));
+
+    const RememberedReplica* const replica = change.memory != nullptr ? change.memory->find(dir) : nullptr;
+    if (replica == nullptr) {
+        return saved;
+    }
+    for (const AffectedPartition& partition : affectedFromJson(replica->records).partitions) {
         for (const AffectedEntry& entry : partition.entries) {
             if (entry.after == StateAfter::Saved && (isLost(entry.state) || entry.state == RecordState::Lacked)) {
                 saved = saved | entry.offsets;
@@ -57,8 +71,8 @@ GivenUp givenUpByJournalsOf(const Case& openedCase, std::size_t logDir, const st
     GivenUp givenUp;
     for (const KnownChange& change : openedCase.logDirs()[logDir].changes) {
         const RememberedReplica* const remembered = change.memory != nullptr ? change.memory->find(dir) : nullptr;
-        if (remembered != nullptr && !givenUp.offsets.empty() && change.state == KnownChange::State::Finished) {
-            givenUp.outdated = givenUp.outdated | commonOffsets(givenUp.offsets, offsetsSavedIn(*remembered));
+        if (!givenUp.offsets.empty() && change.state == KnownChange::State::Finished) {
+            givenUp.outdated = givenUp.outdated | commonOffsets(givenUp.offsets, offsetsSavedBy(change, dir));
         }
 
         const OffsetSet accepted = offsetsAcceptedBy(change, dir);
@@ -68,13 +82,13 @@ GivenUp givenUpByJournalsOf(const Case& openedCase, std::size_t logDir, const st
         givenUp.offsets = givenUp.offsets | accepted;
         givenUp.outdated = givenUp.outdated - accepted;
         givenUp.fresh = !mayHaveRunSince(change, openedCase, logDir);
-        if (givenUp.fresh || remembered == nullptr) {
+        if (givenUp.fresh) {
             continue;
         }
-        if (wasTopicReplaced(*remembered, *openedCase.logDirs()[logDir].directory)) {
+        if (remembered != nullptr && wasTopicReplaced(*remembered, *openedCase.logDirs()[logDir].directory)) {
             givenUp.outdated = givenUp.offsets;
-        } else if (remembered->reusedFrom) {
-            givenUp.outdated = givenUp.outdated | givenUp.offsets.from(*remembered->reusedFrom);
+        } else if (const std::optional<Offset> reused = firstOffsetReusedAfter(change, dir, accepted)) {
+            givenUp.outdated = givenUp.outdated | givenUp.offsets.from(*reused);
         }
     }
     return givenUp;
@@ -84,11 +98,10 @@ GivenUp givenUpByJournalsOf(const Case& openedCase, std::size_t logDir, const st
 
 bool GivenUp::covers(OffsetSpan gap) const
 {
-    const auto isAnnouncedIn = [&](const OffsetSpan& announced) {
-        const bool endFits = fresh ? gap.to <= announced.to : gap.to == announced.to;
-        return announced.from <= gap.from && endFits;
-    };
-    return std::ranges::any_of(offsets.spans(), isAnnouncedIn) && outdated.from(gap.from).below(gap.to).empty();
+    const auto announced = std::ranges::lower_bound(offsets.spans(), gap.to, {}, &OffsetSpan::to);
+    const bool isAnnounced =
+        announced != offsets.spans().end() && announced->from <= gap.from && (fresh || gap.to == announced->to);
+    return isAnnounced && outdated.from(gap.from).below(gap.to).empty();
 }
 
 bool hasRunSince(const KnownChange& change, const Case& openedCase, std::size_t logDir, const RootState& root)

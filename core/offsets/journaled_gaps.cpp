@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "core/case/case.h"
+#include "core/change/repair_memory.h"
 #include "core/offsets/witnesses.h"
 
 namespace core {
@@ -52,6 +53,23 @@ OffsetSet offsetsAcceptedBy(const KnownChange& change, const std::string& dir)
         }
     }
     return OffsetSet(std::move(spans));
+}
+
+std::optional<Offset> firstOffsetReusedAfter(const KnownChange& change, const std::string& dir,
+                                             const OffsetSet& accepted)
+{
+    if (change.memory != nullptr) {
+        const RememberedReplica* const remembered = change.memory->find(dir);
+        return remembered != nullptr ? remembered->reusedFrom : std::nullopt;
+    }
+
+    // A journal without the list mostly has where the log ended before.
+    const auto former = std::ranges::find(change.formerLogs, dir, &FormerLog::dir);
+    if (former == change.formerLogs.end() || former->ranges.empty() || accepted.empty()) {
+        return std::nullopt;
+    }
+    const OffsetSpan last = accepted.spans().back();
+    return last.to >= former->ranges.back().to ? std::optional(last.from) : std::nullopt;
 }
 
 std::vector<OpenGap> openGapsIn(const Case& openedCase, std::size_t logDir, const PartitionDir& partition)

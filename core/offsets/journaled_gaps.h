@@ -20,6 +20,11 @@ struct KnownChange;
 /// The offsets of this partition dir whose loss the change has accepted. There are none unless it is finished.
 OffsetSet offsetsAcceptedBy(const KnownChange& change, const std::string& dir);
 
+/// Where the log ended after the change, if that gave up its end. A broker gives the offsets from there on to new
+/// records. `accepted` is the result of offsetsAcceptedBy().
+std::optional<Offset> firstOffsetReusedAfter(const KnownChange& change, const std::string& dir,
+                                             const OffsetSet& accepted);
+
 /// The gaps that repairs of this replica have left open, and whose loss none has accepted since.
 std::vector<OpenGap> openGapsIn(const Case& openedCase, std::size_t logDir, const PartitionDir& partition);
 

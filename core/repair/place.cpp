@@ -4,7 +4,9 @@
 
 #include "core/base/escape.h"
 #include "core/base/kafka_names.h"
+#include "core/change/change_describe.h"
 #include "core/change/plan_words.h"
+#include "core/change/repair_memory.h"
 #include "core/format/file_name.h"
 #include "core/io/atomic_file.h"
 #include "core/io/log_dir_lock.h"
@@ -15,6 +17,7 @@
 #include "core/repair/plan_changes.h"
 #include "core/segment/nested_data.h"
 #include "core/segment/open.h"
+#include "core/segment/partition.h"
 
 namespace core {
 
@@ -225,6 +228,33 @@ PlanStep moveStep(StepKind kind, const std::string& name, const std::string& to)
     return step;
 }
 
+/// The gaps of the journal must not explain a later loss of the same offsets, so it gets the topic and the end of each
+/// log that has some.
+std::shared_ptr<const RepairMemory> memoryOfPlacing(const RepairPlan& plan, const PlacedDir& copy)
+{
+    std::map<std::string, Offset> endOfGaps;
+    for (const LostRange& gap : gapsOf(plan)) {
+        endOfGaps[gap.dir] = std::max(endOfGaps[gap.dir], gap.to);
+    }
+
+    RepairMemory memory;
+    for (const auto& [dir, gapEnd] : endOfGaps) {
+        const std::string& inCopy = copy.opened.partitionDir.empty() ? dir : copy.opened.partitionDir;
+        const Result<PartitionDir> files =
+            glancePartition(copy.opened.directory, inCopy, std::make_shared<const RootState>());
+        RememberedReplica replica{.dir = dir};
+        if (files && files.value().metadata && isTopicId(files.value().metadata->topicId)) {
+            replica.topicId = files.value().metadata->topicId;
+        }
+        // The broker creates an absent partition anew.
+        if (const std::optional<Offset> end = files ? glanceLogEnd(files.value()) : Offset{0}; end && *end < gapEnd) {
+            replica.reusedFrom = end;
+        }
+        memory.replicas.push_back(std::move(replica));
+    }
+    return memory.replicas.empty() ? nullptr : std::make_shared<const RepairMemory>(std::move(memory));
+}
+
 } // namespace
 
 Result<RepairPlan> planPlace(const std::string& copy, const std::string& original, const std::string& command,
@@ -286,6 +316,7 @@ Result<RepairPlan> planPlace(const std::string& copy, const std::string& origina
     plan.steps.push_back(moveStep(StepKind::MoveOut, name, {}));
     plan.lost = std::move(loss.value().ranges);
     plan.givenUp = std::move(loss.value().givenUp);
+    plan.memory = memoryOfPlacing(plan, from.value());
     if (!plan.lost.empty()) {
         plan.steps.back().why = whyLost(loss.value().partitions);
     }
