@@ -48,6 +48,11 @@ Json toJson(const AffectedEntry& entry)
         object["lastTimestamp"] = numberOrNull(dated.last);
         object["own"] = dated.isOwn;
     }
+
+    Json committed = Json::array();
+    for (const OffsetSpan& span : entry.committed.spans()) {
+        committed.push_back(toJson(span));
+    }
     return {{"state", namesOf(entry.state).id},
             {"after", namesOf(entry.after).id},
             {"count", entry.count},
@@ -56,7 +61,8 @@ Json toJson(const AffectedEntry& entry)
             {"ranges", std::move(ranges)},
             {"written", std::move(written)},
             {"groupsBefore", entry.groupsBefore},
-            {"groupsPast", entry.groupsPast}};
+            {"groupsPast", entry.groupsPast},
+            {"committed", std::move(committed)}};
 }
 
 /// Null if there is no such member.
@@ -91,6 +97,13 @@ OffsetSpan readSpan(const Json& object)
     return from && to ? OffsetSpan{*from, *to} : OffsetSpan();
 }
 
+OffsetSet readOffsets(const Json& array)
+{
+    std::vector<OffsetSpan> spans;
+    std::ranges::transform(elements(array), std::back_inserter(spans), readSpan);
+    return OffsetSet(std::move(spans));
+}
+
 /// The names were escaped when they were written. One that is unprintable all the same is escaped again.
 std::vector<std::string> readGroupNames(const Json& array)
 {
@@ -121,16 +134,15 @@ std::optional<AffectedEntry> readEntry(const Json& object)
         return std::nullopt;
     }
 
-    std::vector<OffsetSpan> spans;
-    std::ranges::transform(elements(member(object, "ranges")), std::back_inserter(spans), readSpan);
     AffectedEntry entry{.state = *state,
-                        .offsets = OffsetSet(std::move(spans)),
+                        .offsets = readOffsets(member(object, "ranges")),
                         .count = count,
                         .bound = readEnum<CountBound>(member(object, "bound"), kBoundIds).value_or(CountBound::UpTo),
                         .after = after.value_or(StateAfter::Unknown),
                         .isAboveWatermark = member(object, "aboveHighWatermark") == Json(true),
                         .groupsBefore = readGroupNames(member(object, "groupsBefore")),
-                        .groupsPast = readGroupNames(member(object, "groupsPast"))};
+                        .groupsPast = readGroupNames(member(object, "groupsPast")),
+                        .committed = readOffsets(member(object, "committed"))};
     for (const Json& dated : elements(member(object, "written"))) {
         entry.written.push_back({readSpan(dated), natural<TimestampMs>(member(dated, "firstTimestamp")),
                                  natural<TimestampMs>(member(dated, "lastTimestamp")),

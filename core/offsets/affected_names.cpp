@@ -21,6 +21,7 @@ constexpr auto kRecordStateRows = std::to_array<RecordStateRow>({
     {"skipped", CORE_TEXT("core", "Intact, but consumers can skip them"), Severity::Wrong},
     {"misindexed", CORE_TEXT("core", "At risk from a wrong index"), Severity::Wrong},
     {"undecodable", CORE_TEXT("core", "Undecodable records"), Severity::Wrong},
+    {"repeating", CORE_TEXT("core", "In batches that repeat earlier offsets"), Severity::Wrong},
     {"intact", CORE_TEXT("core", "Still intact"), Severity::Info},
 });
 static_assert(kRecordStateRows.size() == static_cast<std::size_t>(RecordState::Intact) + 1);

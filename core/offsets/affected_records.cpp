@@ -156,6 +156,12 @@ AffectedRecords AffectedRecords::onReplica(const std::string& partition, std::si
     return own.entries.empty() && !own.openEnd ? AffectedRecords() : AffectedRecords{{std::move(own)}};
 }
 
+AffectedPartition AffectedRecords::ofReplica(const std::string& partition, std::size_t logDir) const
+{
+    AffectedRecords own = onReplica(partition, logDir);
+    return own.partitions.empty() ? AffectedPartition{.name = partition} : std::move(own.partitions.front());
+}
+
 std::vector<const AffectedPartition*> AffectedRecords::worstFirst() const
 {
     std::vector<const AffectedPartition*> sorted(partitions.size());

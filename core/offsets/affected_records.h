@@ -27,6 +27,7 @@ enum class RecordState : std::uint8_t {
     Misindexed, // intact, but a wrong index keeps them from consumers, or shows them although they were aborted
     // These are only listed if the steps remove them:
     Undecodable, // although their checksum is valid
+    Repeating,   // in batches that repeat earlier offsets, so the entry has none
     Intact
 };
 
@@ -92,6 +93,7 @@ struct AffectedEntry {
     std::vector<DatedSpan> written = {};        // one for each range of `offsets`, or one for all if there are many
     std::vector<std::string> groupsBefore = {}; // they have not read past these records; escaped
     std::vector<std::string> groupsPast = {};   // they have, and nothing shows whether they got them; escaped
+    OffsetSet committed = {};                   // the offsets of all those groups
 
     std::vector<ReplicaOffsets> replicas = {}; // where the state applies; not in JSON
     bool isOfDivergedLog = false;              // other replicas can have other records at these offsets; not in JSON
@@ -113,6 +115,8 @@ struct AffectedPartition {
     /// Set if a crash may have destroyed any number of records from here on, even if no entry can count some.
     std::optional<Offset> openEnd = {};
     bool assumesCrash = false; // a copy of a running broker would show the same end; not in JSON
+    /// Which replica can decode which of the Unverified records; not in JSON.
+    std::vector<ReplicaOffsets> decodable = {};
 
     /// Joins the entry to one with the same states, or inserts it in order. Ignores one without records.
     void add(AffectedEntry entry);
@@ -133,6 +137,8 @@ struct AffectedRecords {
     const AffectedPartition* find(const std::string& partition) const;
     /// What concerns one replica.
     AffectedRecords onReplica(const std::string& partition, std::size_t logDir) const;
+    /// The same without the list around it. It has no entries if nothing does.
+    AffectedPartition ofReplica(const std::string& partition, std::size_t logDir) const;
     /// Those first that lose most, now or at a start.
     std::vector<const AffectedPartition*> worstFirst() const;
     friend bool operator==(const AffectedRecords&, const AffectedRecords&) = default;

@@ -24,21 +24,6 @@ std::vector<AffectedPartition*> worstPartitionsFirst(AffectedRecords& list)
     return sorted;
 }
 
-/// After compaction, the last offsets may have no record. So ever longer ends of the span are read until one has some.
-std::optional<TimestampMs> timeOfLastRecordIn(OffsetSpan span, const PartitionDir& files, const RunContext& context)
-{
-    std::optional<TimestampMs> time;
-    const auto note = [&](const BatchHeader&, const Record& record) {
-        time = record.offset < span.to ? record.timestamp : time;
-        return record.offset + 1 < span.to;
-    };
-    for (std::int64_t length = 0; !time && length < span.size();) {
-        length = length < span.size() / 64 || length == 0 ? std::max<std::int64_t>(length * 64, 1) : span.size();
-        readRecordRange(files, {.from = span.to + -length}, context, note);
-    }
-    return time >= TimestampMs{0} ? time : std::nullopt;
-}
-
 class WriteTimeReader {
 public:
     WriteTimeReader(const PartitionEvidence& evidence, const Case& subject, const RunContext& context)
@@ -147,21 +132,40 @@ void addGroupsOfEntry(AffectedEntry& entry, std::span<const GroupPosition> posit
 {
     entry.groupsBefore.clear();
     entry.groupsPast.clear();
+    std::vector<OffsetSpan> committed;
     for (const auto& [group, at] : positions) {
         if (group->removed || at->offset < Offset{} || entry.offsets.empty()) {
             continue;
         }
         if (at->offset < entry.offsets.spans().back().to && entry.groupsBefore.size() < kMostGroupsOfEntry) {
             entry.groupsBefore.push_back(escapeName(group->id));
+            committed.push_back({at->offset, at->offset + 1});
         }
         if (at->offset >= entry.offsets.spans().front().to && !isDisposable(*group) &&
             entry.groupsPast.size() < kMostGroupsOfEntry) {
             entry.groupsPast.push_back(escapeName(group->id));
+            committed.push_back({at->offset, at->offset + 1});
         }
     }
+    entry.committed = OffsetSet(std::move(committed));
 }
 
 } // namespace
+
+/// After compaction, the last offsets may have no record. So ever longer ends of the span are read until one has some.
+std::optional<TimestampMs> timeOfLastRecordIn(OffsetSpan span, const PartitionDir& files, const RunContext& context)
+{
+    std::optional<TimestampMs> time;
+    const auto note = [&](const BatchHeader&, const Record& record) {
+        time = record.offset < span.to ? record.timestamp : time;
+        return record.offset + 1 < span.to;
+    };
+    for (std::int64_t length = 0; !time && length < span.size();) {
+        length = length < span.size() / 64 || length == 0 ? std::max<std::int64_t>(length * 64, 1) : span.size();
+        readRecordRange(files, {.from = span.to + -length}, context, note);
+    }
+    return time >= TimestampMs{0} ? time : std::nullopt;
+}
 
 EvidenceByPartition evidenceOfList(const AffectedRecords& list, std::span<const Finding> findings,
                                    std::span<const ReplicaAccount> accounts)

@@ -9,6 +9,9 @@ namespace core {
 /// An entry has no more times than this.
 inline constexpr std::size_t kMostDatedRanges = 4;
 
+/// Nothing if the log has no record with a timestamp at these offsets.
+std::optional<TimestampMs> timeOfLastRecordIn(OffsetSpan span, const PartitionDir& files, const RunContext& context);
+
 /// The evidence for the partitions of the list. Each of them has an element.
 EvidenceByPartition evidenceOfList(const AffectedRecords& list, std::span<const Finding> findings,
                                    std::span<const ReplicaAccount> accounts);

@@ -67,8 +67,12 @@ void CorruptContentReader::divideCorruptEntries(AffectedPartition& partition, co
         return;
     }
     Content content;
+    partition.decodable.clear();
     for (const ReplicaAccount* const replica : evidence.replicas) {
+        const std::ptrdiff_t ofOthers = std::ssize(content.readable);
         examineReplica(content, replica->logDir, evidence);
+        std::vector<OffsetSpan> own(content.readable.begin() + ofOthers, content.readable.end());
+        partition.decodable.push_back({replica->logDir, OffsetSet(std::move(own))});
     }
 
     for (AffectedEntry& entry : std::exchange(partition.entries, {})) {

@@ -104,7 +104,7 @@ public:
             }
         }
         addRemovedRecords(unlisted);
-        add({.state = RecordState::Intact, .count = repeats_.count}, StateAfter::Removed);
+        add({.state = RecordState::Repeating, .count = repeats_.count}, StateAfter::Removed);
 
         // A copy that reaches further than any file had shown has the end that the crash destroyed.
         const auto staysDestroyed = [](const AffectedEntry& each) {

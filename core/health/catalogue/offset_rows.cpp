@@ -84,22 +84,32 @@ CORE_TABLE CheckRow kOffsetRows[] = {
                                  "from the ones that are kept.")},
               CORE_TEXT("core", "Remove the batches that repeat earlier offsets.")),
           .consequence = {CORE_TEXT("core", "Consumers of {dir} can read the same offsets twice.")}},
-     .variants = {{.variant = "no-index",
-                   .effect = BrokerEffect::WillNotStart,
-                   .inService = CORE_TEXT(
-                       "core",
-                       "If the entries of the rebuilt offset index are out of order too, the broker fails to start.")},
-                  {.variant = "recovered",
-                   .effect = BrokerEffect::MakesWorse,
-                   .inService = CORE_TEXT("core", "If the entries of the rebuilt offset index are out of order too, "
-                                                  "the broker empties this segment and deletes all later ones.")},
-                  {.variant = "exact-copy",
-                   .title = CORE_TEXT("core", "Repeated batch"),
-                   .message = {CORE_TEXT("core", "Segment {segment} repeats earlier batches byte for byte, first at "
-                                                 "position {position} (offset {firstOffset}). No record is missing.")},
-                   .cause = CORE_TEXT("core", "A write or a copy was resumed at an earlier position."),
-                   .fix = {RepairVerb::DropRepeats, true,
-                           CORE_TEXT("core", "Remove the repeated batches, and keep the originals.")}}}},
+     .variants =
+         {{.variant = "no-index",
+           .effect = BrokerEffect::WillNotStart,
+           .inService = CORE_TEXT(
+               "core", "If the entries of the rebuilt offset index are out of order too, the broker fails to start.")},
+          {.variant = "recovered",
+           .effect = BrokerEffect::MakesWorse,
+           .inService = CORE_TEXT("core", "If the entries of the rebuilt offset index are out of order too, "
+                                          "the broker empties this segment and deletes all later ones.")},
+          {.variant = "unacknowledged",
+           .message =
+               {CORE_TEXT_N(
+                    "core",
+                    "Offsets go backwards in segment {segment}: from position {position} on, %n batches repeat offset "
+                    "{firstOffset}. They were never acknowledged, since the high watermark stayed there."),
+                "Offsets go backwards in segment {segment}: the batch at position {position} repeats offset "
+                "{firstOffset}. It was never acknowledged, since the high watermark stayed there."},
+           .cause =
+               CORE_TEXT("core", "Appends that failed after writing their batch, as when an index cannot be written.")},
+          {.variant = "exact-copy",
+           .title = CORE_TEXT("core", "Repeated batch"),
+           .message = {CORE_TEXT("core", "Segment {segment} repeats earlier batches byte for byte, first at "
+                                         "position {position} (offset {firstOffset}). No record is missing.")},
+           .cause = CORE_TEXT("core", "A write or a copy was resumed at an earlier position."),
+           .fix = {RepairVerb::DropRepeats, true,
+                   CORE_TEXT("core", "Remove the repeated batches, and keep the originals.")}}}},
     {.info = {"batch-offset-below-base", Depth::Walk, CORE_TEXT("core", "Offset below the segment's base offset"),
               CORE_TEXT("core", "No offset in a segment may be below the base offset in its file name. Log recovery "
                                 "treats such a batch as an offset overflow, cannot split the segment and fails."),
@@ -156,25 +166,25 @@ CORE_TABLE CheckRow kOffsetRows[] = {
                {"firstOverlap", FactKind::LogOffset, CORE_TEXT("core", "First overlapping offset")},
                {"lastOffset", FactKind::LogOffset, CORE_TEXT("core", "Last offset of the segment")},
                {"nextBase", FactKind::LogOffset, CORE_TEXT("core", "Base offset of the next segment")}},
-     .text =
-         {.message = {CORE_TEXT("core",
-                                "Segments overlap from offset {firstOverlap}: segment {segment} continues to offset "
-                                "{lastOffset}, but a fetch at offset {firstOverlap} reads segment {nextBase}.")},
-          .cause =
-              CORE_TEXT("core", "An interrupted segment swap, a restored segment, or mixed files from two replicas."),
-          .effect = BrokerEffect::DoesNotNotice,
-          .inService = CORE_TEXT("core", "Fetches for these offsets read the later segment. A fetch that starts "
-                                         "before them can return the records of the earlier one."),
-          .fix = fixByRemoval(orIfAlone(
-              {RepairVerb::Propose, false,
-               CORE_TEXT("core", "Stop the broker, and check its log directory together with those of the other "
-                                 "replicas. A repair then replaces this replica with an intact one. If no replica is "
-                                 "intact, move the files of the outdated segment out of the directory."),
-               CORE_TEXT("core", "The records of the removed range.")},
-              CORE_TEXT("core", "Stop the broker, and move the files of the outdated segment out of the directory."))),
-          .consequence = {CORE_TEXT(
-              "core",
-              "Consumers of {dir} can get different records for the same offsets, starting at {firstOverlap}.")}}},
+     .text = {.message = {CORE_TEXT(
+                  "core", "Segments overlap from offset {firstOverlap}: segment {segment} continues to offset "
+                          "{lastOffset}, but a fetch at offset {firstOverlap} reads segment {nextBase}.")},
+              .cause = CORE_TEXT("core",
+                                 "An interrupted segment swap, a restored segment, or mixed files from two replicas."),
+              .effect = BrokerEffect::DoesNotNotice,
+              .inService = CORE_TEXT("core", "Fetches for these offsets read the later segment. A fetch that starts "
+                                             "before them can return the records of the earlier one."),
+              .fix = fixByRemoval(orIfAlone(
+                  {RepairVerb::Propose, false,
+                   CORE_TEXT("core", "Stop the broker, and check all replicas' log directories together, so that a "
+                                     "repair can replace this replica. If none is intact, move the files of the "
+                                     "outdated segment out of the directory."),
+                   CORE_TEXT("core", "The records of the removed range.")},
+                  CORE_TEXT("core",
+                            "Stop the broker, and move the files of the outdated segment out of the directory."))),
+              .consequence = {CORE_TEXT(
+                  "core",
+                  "Consumers of {dir} can get different records for the same offsets, starting at {firstOverlap}.")}}},
     {.info = {"batch-offset-gap", Depth::Walk, CORE_TEXT("core", "Offset gap between batches"),
               CORE_TEXT("core",
                         "Some offsets have no record. This is normal in a topic that has ever been compacted. In any "

@@ -15,6 +15,17 @@ FindingDraft faultFinding(CheckContext& context, const char* id, Severity severi
     return finding;
 }
 
+/// An append that fails after writing its batch leaves the log end offset as it is, so the next one takes the same
+/// offset. Only a clean shutdown writes a high watermark that shows whether the last of them has failed too.
+bool areFailedAppends(std::span<const FindingPlace> repeats, const BatchHeader& first, std::int32_t epochBefore,
+                      const Segment& segment, const PartitionDir& partition)
+{
+    const bool endTheLog =
+        segment.isActive() && !repeats.empty() && repeats.back().filePos + repeats.back().length == segment.log.size;
+    return endTheLog && first.partitionLeaderEpoch == epochBefore && partition.root->cleanMarker &&
+           partition.highWatermark == first.baseOffset;
+}
+
 } // namespace
 
 void reportBackwards(CheckContext& context, const Segment& segment, OffsetFaults faults)
@@ -32,6 +43,8 @@ void reportBackwards(CheckContext& context, const Segment& segment, OffsetFaults
     }
     if (faults.areExactCopies) {
         finding.variant("exact-copy");
+    } else if (areFailedAppends(finding.places, first, faults.epochBefore, segment, context.partition())) {
+        finding.variant("unacknowledged");
     }
     if (missingIndex) {
         finding.variant("no-index");

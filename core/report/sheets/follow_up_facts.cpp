@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <set>
 
+#include "core/base/paragraph.h"
 #include "core/health/follow_up/follow_up_words.h"
 #include "core/health/replicas/replica_phrases.h"
 #include "core/query/search.h"
@@ -94,6 +95,22 @@ Text groupsOfFollowUp(const FollowUp& followUp, bool isKept, std::vector<std::st
     return names.empty() ? Text() : listPhrase(names, kMostNamedGroups);
 }
 
+/// "They had committed offset 3301." Empty if the entries do not have it.
+Text positionOfGroups(const FollowUp& followUp, bool isKept, std::vector<std::string> AffectedEntry::*which)
+{
+    OffsetSet committed;
+    for (const AffectedEntry& entry : followUp.records.entries) {
+        if (endsIntact(entry.after) == isKept && !entry.offsets.empty()) {
+            const std::span<const OffsetSpan> spans = entry.offsets.spans();
+            committed = committed | (which == &AffectedEntry::groupsPast ? entry.committed.from(spans.front().to)
+                                                                         : entry.committed.below(spans.back().to));
+        }
+    }
+    return committed.empty()
+               ? Text()
+               : sentence(CORE_TEXT("core", "They had committed %1."), {arg::text(offsetsPhrase(committed))});
+}
+
 } // namespace
 
 OffsetSet keptOffsetsOf(const FollowUp& followUp)
@@ -137,9 +154,10 @@ std::optional<RecordKinds> countRecordKinds(const PartitionDir& partition, const
 std::vector<FollowUpFact> followUpFacts(const FollowUp& followUp, const std::optional<RecordKinds>& kept)
 {
     std::vector<FollowUpFact> facts;
-    const auto addGroups = [&facts](const Text& groups, const char* remark) {
-        if (!groups.empty()) {
-            facts.push_back({sentence(CORE_TEXT("core", "Groups")), groups, sentence(remark)});
+    const auto addGroups = [&](bool isKept, std::vector<std::string> AffectedEntry::*which, const char* remark) {
+        if (const Text groups = groupsOfFollowUp(followUp, isKept, which); !groups.empty()) {
+            facts.push_back({sentence(CORE_TEXT("core", "Groups")), groups,
+                             followedBy(positionOfGroups(followUp, isKept, which), sentence(remark))});
         }
     };
 
@@ -147,9 +165,9 @@ std::vector<FollowUpFact> followUpFacts(const FollowUp& followUp, const std::opt
         facts.push_back({sentence(CORE_TEXT("core", "Records")), offsetsPhrase(lost.offsets),
                          sentence(CORE_TEXT("core", "They are not in the log."))});
         lost.addTimes(facts);
-        addGroups(groupsOfFollowUp(followUp, /*isKept=*/false, &AffectedEntry::groupsBefore),
+        addGroups(/*isKept=*/false, &AffectedEntry::groupsBefore,
                   CORE_TEXT("core", "They had not read past these offsets."));
-        addGroups(groupsOfFollowUp(followUp, /*isKept=*/false, &AffectedEntry::groupsPast),
+        addGroups(/*isKept=*/false, &AffectedEntry::groupsPast,
                   CORE_TEXT("core", "They were past these offsets, and may have received the records."));
     }
     if (const std::optional<Offset> end = followUp.records.openEnd; end && !followUp.records.entries.empty()) {
@@ -166,8 +184,8 @@ std::vector<FollowUpFact> followUpFacts(const FollowUp& followUp, const std::opt
         facts.push_back({sentence(facts.empty() ? CORE_TEXT("core", "Records") : reason), offsetsPhrase(intact.offsets),
                          kept ? recordKindsSentence(*kept) : Text()});
         intact.addTimes(facts);
-        addGroups(groupsOfFollowUp(followUp, /*isKept=*/true, &AffectedEntry::groupsPast),
-                  CORE_TEXT("core", "They were past these offsets, so they will not read them again by themselves."));
+        addGroups(/*isKept=*/true, &AffectedEntry::groupsPast,
+                  CORE_TEXT("core", "They will not read these records again by themselves."));
     }
 
     const FollowUpAdvice advice = followUpAdvice(followUp);

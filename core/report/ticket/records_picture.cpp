@@ -39,6 +39,7 @@ constexpr auto kRecordsLooks = std::to_array<RecordsLook>({
     {RecordsLook::Fill::Hatched, CORE_TEXT("core", "%1 at risk")},
     {RecordsLook::Fill::Solid, CORE_TEXT("core", "%1 corrupt")},
     {RecordsLook::Fill::Outlined, CORE_TEXT("core", "%1 at risk")},
+    {RecordsLook::Fill::Outlined, CORE_TEXT("core", "%1 at risk")},
 });
 static_assert(kRecordsLooks.size() == static_cast<std::size_t>(RecordState::Intact) + 1);
 
