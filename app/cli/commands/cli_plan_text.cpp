@@ -11,6 +11,7 @@
 #include "core/health/replicas/replica_phrases.h"
 #include "core/io/path.h"
 #include "core/offsets/account_text.h"
+#include "core/offsets/affected_names.h"
 #include "core/report/plan/plan_actions.h"
 #include "core/report/plan/plan_advice.h"
 #include "core/report/plan/startup_loss.h"
@@ -110,44 +111,43 @@ core::Text whyFewerRecords(const core::PlanSummary& summary, const core::PlanSum
         CORE_TEXT("core", "The source replica is compacted, so some of the restored offsets have no record."));
 }
 
-/// A transaction marker that the repair writes at a lost offset is readable, but brings no record back. Counting it as
-/// lost makes the sum agree with the loss that the plan announces.
-std::vector<core::SumPart> partsWithMarkersAsLost(const core::Account& account, std::int64_t markers)
-{
-    std::vector<core::SumPart> parts = core::sumParts(account);
-    const auto readable = std::ranges::find(parts, core::OffsetState::Readable, &core::SumPart::state);
-    if (markers == 0 || readable == parts.end()) {
-        return parts;
-    }
-    readable->offsets -= markers;
-
-    const auto lost = std::ranges::find(parts, core::OffsetState::GivenUp, &core::SumPart::state);
-    if (lost != parts.end()) {
-        lost->offsets += markers;
-    } else {
-        parts.push_back({.state = core::OffsetState::GivenUp, .offsets = markers});
-    }
-    return parts;
-}
-
 /// Returns "2,894 readable, 123 lost". The words of `check` for lost offsets would speak of a repair in the past.
-core::Text sumInPlanPhrase(const core::Account& account, std::int64_t markersAtLostOffsets = 0)
+core::Text sumInPlanPhrase(const core::Account& account, const core::AffectedPartition& listed)
 {
     core::Text sum;
-    for (const core::SumPart& part : partsWithMarkersAsLost(account, markersAtLostOffsets)) {
+    for (const core::SumPart& part : core::sumParts(account)) {
         const core::Text words = part.state == core::OffsetState::GivenUp
                                      ? core::sentence(CORE_TEXT("core", "%1 lost"), {core::arg::count(part.offsets)})
                                      : core::partPhrase(account, part);
         sum = sum.empty() ? words
                           : core::sentence(CORE_TEXT("core", "%1, %2"), {core::arg::text(sum), core::arg::text(words)});
     }
+
+    // The sum calls these records readable, so without them the log would look sound.
+    for (const core::RecordState state : {core::RecordState::Misindexed, core::RecordState::Undecodable}) {
+        core::AffectedTotal total;
+        for (const core::AffectedEntry& entry : listed.entries) {
+            if (entry.state == state) {
+                total.add(entry);
+            }
+        }
+        if (total.count > 0) {
+            const char* const figure = total.bound == core::CountBound::UpTo ? CORE_TEXT("core", "up to %1") : "%1";
+            sum = core::sentence(CORE_TEXT("core", "%1. %2: %3"),
+                                 {core::arg::text(sum), core::arg::text(core::sentence(core::namesOf(state).title)),
+                                  core::arg::text(core::sentence(figure, {core::arg::count(total.count)}))});
+        }
+    }
     return sum.empty() ? core::sentence(CORE_TEXT("core", "no offsets")) : sum;
 }
 
-void printAccountChange(Session& session, const core::PlanSummary::Replica& replica)
+void printAccountChange(Session& session, const core::PlanSummary::Replica& replica, const core::AffectedRecords& list)
 {
-    const core::Text now = sumInPlanPhrase(replica.before.account);
-    core::Text after = sumInPlanPhrase(replica.after, replica.markers.size());
+    core::AffectedPartition listed = list.ofReplica(replica.partition(), replica.before.logDir);
+    const core::Text now = sumInPlanPhrase(replica.before.account, listed);
+    std::erase_if(listed.entries,
+                  [](const core::AffectedEntry& each) { return each.after != core::StateAfter::Unchanged; });
+    core::Text after = sumInPlanPhrase(replica.after, listed);
     if (after == now) {
         after = core::sentence(CORE_TEXT("core", "the same"));
     }
@@ -188,7 +188,7 @@ void printAccounts(Session& session, const core::PlanSummary& summary, std::span
         const bool ambiguous = std::ranges::count_if(summary.replicas, isNamesake) > 1;
         session.print(CORE_TEXT("core", "Offsets of %1"),
                       {core::arg::path(ambiguous ? replica->path : replica->before.name)}, core::Tone::Strong);
-        printAccountChange(session, *replica);
+        printAccountChange(session, *replica, summary.affected);
         printPlanLine(session, "  ", whyFewerRecords(summary, *replica, problems));
     }
 

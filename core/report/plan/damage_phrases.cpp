@@ -42,13 +42,23 @@ std::optional<DateAndMinute> dateAndMinuteOf(std::optional<TimestampMs> time, Ro
                          .minute = arg::name(text.substr(space + 1, std::strlen("12:13")))};
 }
 
+/// Nothing unless both times are known, and on one day.
+std::optional<TextArg> onlyDateOf(const DamagedRecords& range)
+{
+    const std::optional<DateAndMinute> from = dateAndMinuteOf(range.writtenAfter, Rounding::Down);
+    const std::optional<DateAndMinute> to = dateAndMinuteOf(range.writtenBefore, Rounding::Up);
+    return from && to && from->date == to->date ? std::optional(from->date) : std::nullopt;
+}
+
 /// The words for the records that are in one state.
 struct RecordsInState {
     OffsetState state;
     Sentence words;
+    bool isUndecodable = false;
 };
 constexpr auto kRecordsInState = std::to_array<RecordsInState>({
     {OffsetState::Readable, {CORE_TEXT_N("core", "%n intact records"), "%n intact record"}},
+    {OffsetState::Readable, {CORE_TEXT_N("core", "%n undecodable records"), "%n undecodable record"}, true},
     {OffsetState::Corrupt, {CORE_TEXT_N("core", "%n corrupt records"), "%n corrupt record"}},
     {OffsetState::Missing, {CORE_TEXT_N("core", "%n missing records"), "%n missing record"}},
 });
@@ -96,7 +106,9 @@ Text recordsByStatePhrase(std::span<const DamagedRecords> ranges)
     std::vector<Text> phrases;
     std::vector<DamagedRecords> unnamed(ranges.begin(), ranges.end());
     for (const RecordsInState& kind : kRecordsInState) {
-        const auto isOfKind = [&kind](const DamagedRecords& range) { return range.state == kind.state; };
+        const auto isOfKind = [&kind](const DamagedRecords& range) {
+            return range.state == kind.state && range.isUndecodable == kind.isUndecodable;
+        };
         std::vector<DamagedRecords> ofKind;
         std::ranges::copy_if(unnamed, std::back_inserter(ofKind), isOfKind);
         std::erase_if(unnamed, isOfKind);
@@ -169,11 +181,18 @@ Text writtenPhrase(const DamagedRecords& range)
         return {};
     }
 
-    const std::optional<DateAndMinute> from = dateAndMinuteOf(range.writtenAfter, Rounding::Down);
-    const std::optional<DateAndMinute> to = dateAndMinuteOf(range.writtenBefore, Rounding::Up);
-    const bool beginsWithDate = from && to && from->date == to->date;
-    return sentence(beginsWithDate ? CORE_TEXT("core", "written on %1") : CORE_TEXT("core", "written %1"),
+    return sentence(onlyDateOf(range) ? CORE_TEXT("core", "written on %1") : CORE_TEXT("core", "written %1"),
                     {arg::text(times)});
+}
+
+Text furtherTimeSpanPhrase(const DamagedRecords& range, const DamagedRecords& previous)
+{
+    if (!onlyDateOf(range) || onlyDateOf(range) != onlyDateOf(previous)) {
+        return timeSpanPhrase(range);
+    }
+    return sentence(CORE_TEXT("core", "between %1 and %2 UTC"),
+                    {dateAndMinuteOf(range.writtenAfter, Rounding::Down)->minute,
+                     dateAndMinuteOf(range.writtenBefore, Rounding::Up)->minute});
 }
 
 } // namespace core

@@ -43,4 +43,7 @@ Text timeSpanPhrase(const DamagedRecords& range);
 /// Returns "written on 2026-12-28 between 12:13 and 13:35 UTC", or an empty text if no time is known.
 Text writtenPhrase(const DamagedRecords& range);
 
+/// Continues writtenPhrase() for the next range: "between 15:25 and 15:31 UTC", with the date unless `previous` has it.
+Text furtherTimeSpanPhrase(const DamagedRecords& range, const DamagedRecords& previous);
+
 } // namespace core

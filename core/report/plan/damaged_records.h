@@ -31,6 +31,7 @@ struct DamagedRecords {
     std::optional<TimestampMs> writtenBefore = {};
     /// If this is not 0, only so many of `offsets` are meant. They lie in places that were too many to list.
     std::int64_t scattered = 0;
+    bool isUndecodable = false; // although `state` is Readable, since the checksum is valid
 
     /// Returns how many offsets the range stands for.
     std::int64_t size() const { return scattered > 0 ? scattered : offsets.size(); }

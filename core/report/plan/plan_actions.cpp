@@ -236,9 +236,10 @@ std::vector<PlanAction> planActionsOf(const PlanSummary& summary, const StageOpt
 
 PlanAction lossDetailsOf(const PlanSummary& summary, const StageOptions& options)
 {
+    std::vector<Text> lines = PlanLines(summary).exportLines();
+    std::ranges::move(PlanLines(summary).otherLossLines(), std::back_inserter(lines));
     // Only ranges can be left out, because the table then counts their offsets.
-    return {.lost = PlanRemainder(summary).tableOf(summary.lost, options.mostRows),
-            .lines = PlanLines(summary).otherLossLines()};
+    return {.lost = PlanRemainder(summary).tableOf(summary.lost, options.mostRows), .lines = std::move(lines)};
 }
 
 } // namespace core

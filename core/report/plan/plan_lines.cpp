@@ -129,6 +129,12 @@ Text howToExport(const PlanSummary::ReadableLoss& readable)
     const std::string command =
         fmt::format("seglens records {} --filter corrupt --from {} --to {} --payload base64 --jsonl",
                     shellPath(readable.path), readable.offsets.from.value, readable.offsets.to.value - 1);
+    if (readable.records == 0) {
+        return sentence(
+            CORE_TEXT("core",
+                      "Some of the corrupt records may still be readable. To keep them, first save the output of: %1"),
+            {arg::words(command)});
+    }
     return {{CORE_TEXT_N("core", "%n of the corrupt records are still readable, but unverified. To keep them, first "
                                  "save the output of: %1"),
              "%n of the corrupt records is still readable, but unverified. To keep it, first save the output of: %1"},
@@ -233,10 +239,16 @@ Text PlanLines::copyLine(const CopiedBatches& copy, bool namesTarget) const
     return joinedParagraph({action, damagedShareOfCopy(copy, target)});
 }
 
-std::vector<Text> PlanLines::otherLossLines() const
+std::vector<Text> PlanLines::exportLines() const
 {
     std::vector<Text> lines;
     std::ranges::transform(summary_.readableLosses, std::back_inserter(lines), howToExport);
+    return lines;
+}
+
+std::vector<Text> PlanLines::otherLossLines() const
+{
+    std::vector<Text> lines;
     for (const LostRange& lost : summary_.otherLosses) {
         lines.push_back(describeOtherLoss(lost));
 

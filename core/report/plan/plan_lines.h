@@ -34,6 +34,8 @@ public:
     Text copyLine(const CopiedBatches& copy, bool namesTarget) const;
     /// Returns a line for each loss without offsets of its own, and for each transaction whose outcome changes.
     std::vector<Text> otherLossLines() const;
+    /// Returns the commands that save the readable ones among the corrupt records.
+    std::vector<Text> exportLines() const;
 
     /// Returns "offsets 5 to 9", or "offsets 5 to 9 of orders-0", for the middle of a sentence.
     Text offsetsOf(const std::string& partition, OffsetSpan offsets) const;

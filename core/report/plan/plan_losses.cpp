@@ -10,8 +10,10 @@
 #include <algorithm>
 #include <tuple>
 
+#include "core/health/affected/affected_details.h"
+#include "core/insight/record_range.h"
 #include "core/io/path.h"
-#include "core/report/plan/write_times.h"
+#include "core/report/plan/listed_in_plan.h"
 
 namespace core {
 
@@ -56,13 +58,27 @@ std::optional<OffsetState> stateAsHole(const Account& account, OffsetSpan lost)
     return std::nullopt;
 }
 
+/// The dry run of a command such as `truncate` makes no check, and so has no list.
+void dateWithoutList(DamagedRecords& row, const RepairPlan& plan)
+{
+    const Result<PartitionDir> files = glancePartition(diskDirectory(plan.rootPath, /*hasRootFiles=*/false),
+                                                       row.partition, std::make_shared<const RootState>());
+    if (!files) {
+        return;
+    }
+    const auto previous = timeOfLastRecordIn({Offset{}, row.offsets.from}, files.value(), RunContext());
+    const auto next = timestampAt(files.value(), row.offsets.to, RunContext());
+    if (previous && (!next || previous <= next)) {
+        row.writtenAfter = previous;
+        row.writtenBefore = next;
+    }
+}
+
 } // namespace
 
-LossLister::LossLister(PlanSummary& summary, const AccountsByReplica& accountsBefore,
-                       std::span<const CaseLogDir> logDirs)
+LossLister::LossLister(PlanSummary& summary, const AccountsByReplica& accountsBefore)
     : summary_(summary)
     , accountsBefore_(accountsBefore)
-    , logDirs_(logDirs)
 {
 }
 
@@ -152,12 +168,9 @@ void LossLister::addRows(const RepairPlan& plan, const std::string& partition, O
 
         DamagedRecords row = rangeIn(account, partition, offsets, DamagedRecords::Prospect::GivenUp);
         row.state = stateAsHole(account, offsets).value_or(row.state);
-        // Finding the times reads two batches, so later rows have only the times that the account knows.
-        if (summary_.lost.size() < kMostRangesWithTimes) {
-            // The replica that loses the records is asked first. If it is absent, the other replicas can still tell.
-            // The second call does nothing once the row has a time.
-            readWriteTimes(row, diskDirectory(plan.rootPath, /*hasRootFiles=*/false));
-            readWriteTimes(row, logDirs_);
+        completeFromList(row, summary_.affected);
+        if (accountsBefore_.empty() && summary_.lost.size() < kMostDatedRanges) {
+            dateWithoutList(row, plan);
         }
         summary_.lost.push_back(std::move(row));
     }

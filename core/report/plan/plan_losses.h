@@ -14,9 +14,9 @@ using AccountsByReplica = std::map<ReplicaKey, const ReplicaAccount*>;
 /// Fills PlanSummary::lost, otherLosses and transactions, plan by plan.
 class LossLister {
 public:
-    /// `accountsBefore` tell the state of the lost records before the plans, and the replicas in `logDirs` when they
-    /// were written. Both may be empty. All arguments must outlive this object.
-    LossLister(PlanSummary& summary, const AccountsByReplica& accountsBefore, std::span<const CaseLogDir> logDirs);
+    /// `accountsBefore` tell the state of the lost records before the plans, and may be empty. Both arguments must
+    /// outlive this object.
+    LossLister(PlanSummary& summary, const AccountsByReplica& accountsBefore);
 
     /// Lists what this plan loses. `logDir` is the index of its log dir in the case.
     void add(const RepairPlan& plan, std::size_t logDir);
@@ -32,7 +32,6 @@ private:
 
     PlanSummary& summary_;
     const AccountsByReplica& accountsBefore_;
-    std::span<const CaseLogDir> logDirs_;
     std::map<ReplicaKey, OffsetSet> lostByReplica_;
     std::map<std::string, OffsetSet> listedByPartition_;
 };

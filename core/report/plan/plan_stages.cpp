@@ -233,6 +233,11 @@ private:
     {
         // These lines are never left out. Only ranges can be, because their total is in the title.
         stage.lines = lines_.otherLossLines();
+        if (!summary_.readableLosses.empty()) { // the window puts its button behind the first line
+            stage.lines.insert(
+                stage.lines.begin(),
+                sentence(CORE_TEXT("core", "To keep the corrupt records that are still readable, export them first.")));
+        }
 
         stage.use = Use::Included;
         const Text discarded = discardedPhrase(summary_);

@@ -29,7 +29,6 @@ struct PlanSummary {
         ReplicaAccount before = {};
         Account after = {};
         OffsetSet recovered = {}; // corrupt or missing before, and readable afterwards
-        OffsetSet markers = {};   // lost offsets at which the plan writes a transaction marker
         std::string path = {};    // of the partition dir on disk
         FormerLog former = {};    // `before`, as the journal keeps it
 
@@ -51,13 +50,13 @@ struct PlanSummary {
 
     /// Corrupt records of one replica that the plan discards, and that `records` can still list as unverified.
     struct ReadableLoss {
-        std::string path = {};   // of the partition dir on disk
-        OffsetSpan offsets = {}; // from the first of them to the last
-        std::int64_t records = 0;
+        std::string path = {};    // of the partition dir on disk
+        OffsetSpan offsets = {};  // from the first of them to the last
+        std::int64_t records = 0; // 0 if their bytes were not examined
     };
 
     std::vector<Replica> replicas = {}; // those that recover records come first
-    AffectedRecords affected = {};      // filled by checkAndSummarize(), or else by the caller (affected_by_plans.h)
+    AffectedRecords affected = {};      // see affected_by_plans.h
 
     // What the plans correct.
     std::vector<Correction> corrections = {};
@@ -73,10 +72,10 @@ struct PlanSummary {
     std::vector<DamagedRecords> copied = {}; // the damaged records that those batches make readable
 
     // What the plans give up.
-    std::vector<DamagedRecords> lost = {};         // each in its state before the plan
-    std::vector<LostRange> otherLosses = {};       // bytes and records that have no offsets of their own; `dir` is set
-    std::vector<Text> transactions = {};           // a line for each transaction whose outcome changes
-    std::vector<ReadableLoss> readableLosses = {}; // filled by addReadableLosses()
+    std::vector<DamagedRecords> lost = {};   // each in its state before the plan
+    std::vector<LostRange> otherLosses = {}; // bytes and records that have no offsets of their own; `dir` is set
+    std::vector<Text> transactions = {};     // a line for each transaction whose outcome changes
+    std::vector<ReadableLoss> readableLosses = {};
     /// The records in discarded batches that repeat earlier offsets, by partition. They are among `otherLosses`.
     std::map<std::string, std::int64_t> repeatedRecords = {};
     std::int64_t replacedRecords = 0; // likewise: those that only the replica had which a restore replaces

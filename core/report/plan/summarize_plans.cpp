@@ -45,11 +45,10 @@
 #include "core/report/plan/affected_by_plans.h"
 #include "core/report/plan/changed_partitions.h"
 #include "core/report/plan/journaled_account.h"
+#include "core/report/plan/listed_in_plan.h"
 #include "core/report/plan/other_fixes.h"
 #include "core/report/plan/plan_losses.h"
-#include "core/report/plan/readable_losses.h"
 #include "core/report/plan/startup_loss.h"
-#include "core/report/plan/write_times.h"
 #include "core/report/plan/written_copies.h"
 
 namespace core {
@@ -149,14 +148,15 @@ public:
     {
     }
 
-    PlanSummary run() &&
+    PlanSummary run(const RunContext& context) &&
     {
+        summary_.affected = affectedByPlans(plans_, case_, notes_, after_, context);
         summary_.hasSeveralBrokers = case_.brokers().size() > 1;
         summary_.lossWithoutRepair = notes_.loss;
         addCopies();
 
         // This fills `summary_.lost`, which addReplicas() and addExplainedFiles() read.
-        LossLister losses(summary_, accountsBefore_, case_.logDirs());
+        LossLister losses(summary_, accountsBefore_);
         for (const RepairPlan& plan : plans_) {
             // A plan knows its log dir only by the path, and indexOf() takes a Directory. It reads only the path of
             // that, so `hasRootFiles` has no effect. The plans were made for this case, so one of its log dirs matches.
@@ -174,6 +174,7 @@ public:
         addExplainedFiles();
         addUncomparedSources();
         addOtherFixes(summary_, plans_);
+        summary_.readableLosses = readableLossesOf(summary_);
         return std::move(summary_);
     }
 
@@ -251,7 +252,8 @@ private:
             if (isAffected) {
                 // If a plan truncates offsets 90 to 99, the account afterwards ends at 90. withLostEnd() appends those
                 // offsets as given up, so that the picture of the replica still shows the loss.
-                addReplica(*before, withLostEnd(accountAfter(*before).account, lost));
+                const AffectedPartition listed = summary_.affected.ofReplica(lastName(before->name), before->logDir);
+                addReplica(*before, withListedLosses(withLostEnd(accountAfter(*before).account, lost), listed, lost));
             }
         }
 
@@ -283,7 +285,6 @@ private:
         summary_.replicas.push_back({.before = before,
                                      .after = after,
                                      .recovered = recovered,
-                                     .markers = offsetsTakenByMarkers(partition, recovered - byMeans.copied, after),
                                      .path = joinPath(logDirPath, partition),
                                      .former = formerLogOf(withTimesOfLosses(before), notes_.problems, byMeans)});
     }
@@ -302,23 +303,6 @@ private:
             }
         }
         return {.corrected = corrected, .copied = copied};
-    }
-
-    /// Returns those of the `readable` offsets whose records are lost nevertheless, so that only a marker can be there.
-    OffsetSet offsetsTakenByMarkers(const std::string& partition, const OffsetSet& readable, const Account& after) const
-    {
-        std::vector<OffsetSpan> lostSpans;
-        for (const DamagedRecords& lost : summary_.lost) {
-            if (lost.partition == partition && isDamage(lost.state)) {
-                lostSpans.push_back(lost.offsets);
-            }
-        }
-
-        // A segment with very many gaps has them inside a readable range, although nothing can be read there.
-        const OffsetSet withUnlistedGaps = offsetsWhere(after, [](const AccountRange& range) {
-            return range.holes > 0 && range.holeState != OffsetState::Compacted;
-        });
-        return commonOffsets(readable, OffsetSet(std::move(lostSpans))) - withUnlistedGaps;
     }
 
     /// Says how these offsets become readable without a copy. The text is empty if that is unknown.
@@ -450,9 +434,8 @@ private:
         std::erase_if(remaining,
                       [](const DamagedRecords& range) { return range.prospect == DamagedRecords::Prospect::GivenUp; });
 
-        // Finding the times of a range reads two batches from disk, so only the first ranges get them.
-        for (std::size_t i = 0; i < std::min(remaining.size(), kMostRangesWithTimes); ++i) {
-            readWriteTimes(remaining[i], case_.logDirs());
+        for (DamagedRecords& range : remaining) {
+            completeFromList(range, summary_.affected);
         }
         std::ranges::move(scatteredDamage(accounts), std::back_inserter(remaining));
 
@@ -592,7 +575,7 @@ PlanSummary summarize(std::span<const RepairPlan> plans)
     // Without a case, there are no accounts, no other replicas and no indexes of log dirs.
     const AccountsByReplica noAccounts;
     PlanSummary summary;
-    LossLister losses(summary, noAccounts, /*logDirs=*/{});
+    LossLister losses(summary, noAccounts);
     for (const RepairPlan& plan : plans) {
         losses.add(plan, /*logDir=*/0);
     }
@@ -601,9 +584,9 @@ PlanSummary summarize(std::span<const RepairPlan> plans)
 }
 
 PlanSummary summarize(std::span<const RepairPlan> plans, const Case& subject, const PlanNotes& notes,
-                      const PlanOutcome* after)
+                      const PlanOutcome* after, const RunContext& context)
 {
-    PlanSummary summary = Summarizer(plans, subject, notes, after).run();
+    PlanSummary summary = Summarizer(plans, subject, notes, after).run(context);
     summary.forcedRecoveryWarnings = forcedRecoveryWarningsOf(plans);
     return summary;
 }
@@ -613,8 +596,7 @@ Result<PlanSummary> checkAndSummarize(std::span<const RepairPlan> plans, const C
 {
     const bool predictsLoss = lossAfterRepair == LossAfterRepair::Predict;
     if (!changesRecords(plans)) {
-        PlanSummary summary = summarize(plans, subject, notes, /*after=*/nullptr);
-        summary.affected = affectedByPlans(plans, subject, notes, /*after=*/nullptr, context);
+        PlanSummary summary = summarize(plans, subject, notes, /*after=*/nullptr, context);
         if (predictsLoss) {
             summary.lossAfterRepair = predictLossAfterPlans(plans, subject, notes, /*outcome=*/nullptr, context);
         }
@@ -640,9 +622,7 @@ Result<PlanSummary> checkAndSummarize(std::span<const RepairPlan> plans, const C
     if (!after) {
         return after.error();
     }
-    PlanSummary summary = summarize(plans, subject, withOwnCheck ? *withOwnCheck : notes, &after.value());
-    summary.affected = affectedByPlans(plans, subject, withOwnCheck ? *withOwnCheck : notes, &after.value(), context);
-    addReadableLosses(summary, subject, context);
+    PlanSummary summary = summarize(plans, subject, withOwnCheck ? *withOwnCheck : notes, &after.value(), context);
     if (predictsLoss && notes.checked) {
         summary.lossAfterRepair = predictLossAfterPlans(plans, subject, notes, &after.value(), context);
     }

@@ -14,7 +14,7 @@ PlanSummary summarize(std::span<const RepairPlan> plans);
 /// before the plans, and the batches that they copy. `after` is the check after the plans, and may be null unless
 /// changesRecords().
 PlanSummary summarize(std::span<const RepairPlan> plans, const Case& subject, const PlanNotes& notes,
-                      const PlanOutcome* after);
+                      const PlanOutcome* after, const RunContext& context);
 
 /// Whether to fill PlanSummary::lossAfterRepair. That can mean reading whole partitions once more.
 enum class LossAfterRepair : std::uint8_t { Skip, Predict };

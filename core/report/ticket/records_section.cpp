@@ -155,10 +155,12 @@ Text writeTimesSentence(const PartitionRecords& partition)
     std::ranges::stable_sort(ranges, {}, [](const DatedSpan& each) { return each.offsets.from; });
 
     std::vector<Text> times;
+    std::vector<DamagedRecords> told;
     for (const DatedSpan& dated : ranges) {
         const DamagedRecords range{.writtenAfter = dated.first, .writtenBefore = dated.last};
-        if (Text time = writtenPhrase(range); std::ranges::count(times, time) == 0) {
-            times.push_back(std::move(time));
+        if (std::ranges::count(told, timeSpanPhrase(range), timeSpanPhrase) == 0) {
+            times.push_back(told.empty() ? writtenPhrase(range) : furtherTimeSpanPhrase(range, told.back()));
+            told.push_back(range);
         }
     }
     if (times.empty() || std::ranges::any_of(times, &Text::empty)) {

@@ -214,6 +214,10 @@ private Q_SLOTS:
         QCOMPARE(phrase(119'999, 120'000), "1970-01-01 between 00:01 and 00:02 UTC");
         QCOMPARE(phrase(120'000, kDayMs - 1), "between 1970-01-01 00:02 and 1970-01-02 00:00 UTC");
         QCOMPARE(phrase(120'000, INT64_MAX), "after 1970-01-01 00:02 UTC");
+
+        const core::DamagedRecords range{.writtenAfter = core::TimestampMs{60'000},
+                                         .writtenBefore = core::TimestampMs{120'000}};
+        QCOMPARE(core::english(core::furtherTimeSpanPhrase(range, range)), "between 00:01 and 00:02 UTC");
     }
 
     void theJournalKeepsTheAccount()
@@ -233,9 +237,9 @@ private Q_SLOTS:
         QCOMPARE(damage, "5366 corrupt corrected;7812 missing ;11710 corrupt ;");
 
         core::Journal again = core::parseJournal(test::ofText(core::journalText(journal))).value();
-        QVERIFY(again.memory != nullptr && core::journalText(again) == core::journalText(journal));
-        again.memory = journal.memory; // == compares the pointers
-        QVERIFY(again == journal);
+        QVERIFY(again.memory && again == journal);
+        again.memory->replicas.at(0).records += ' ';
+        QVERIFY(again != journal);
     }
 
     void aRebuildKeepsOpenTheLossWhoseEvidenceItReplaces()
