@@ -224,7 +224,7 @@ void PlanRun::add(std::vector<core::RepairPlan> plans, const core::Case& subject
         checked = core::checkAndSummarize(plans, subject, notes, session_.context().withoutProgress(), lossAfterRepair);
     }
     if (journaled && checked) {
-        core::rememberInPlans(plans, checked.value().affected, subject, notes);
+        core::rememberInPlans(plans, checked.value().affected, subject, notes, session_.context());
     }
     // The planner has rehearsed the plans, so they stand even if the files could not be read once more.
     const core::PlanSummary summary = checked ? std::move(checked).value() : core::summarize(plans);

@@ -5,9 +5,9 @@
 #include "app/cli/frame/cli_targets.h"
 #include "core/base/escape.h"
 #include "core/change/plan.h"
-#include "core/health/check.h"
 #include "core/health/model/repair_command.h"
 #include "core/repair/planner/loss_evidence.h"
+#include "core/report/plan/remember_in_plans.h"
 
 namespace app {
 
@@ -70,24 +70,6 @@ public:
     }
 
 private:
-    /// The journal needs a check of each wrong index, and a segment that the user names most likely has one. If that
-    /// check comes first, its summary spares the rebuild a pass of its own.
-    void summarizeNamedSegments(const core::PartitionDir& partition, const core::RebuildRequest& request)
-    {
-        if (request.segments.empty() || session_.arguments().dryRun) {
-            return;
-        }
-        core::CheckOptions options;
-        options.depth = core::Depth::Walk;
-        options.settings = request.settings;
-        options.segments = &request.segments;
-        options.alwaysReadsActiveSegment = false;
-
-        // The rebuild meets any error again, and reports it.
-        std::ignore = core::checkPartition(partition, options, session_.context().withoutProgress(),
-                                           [](const core::Finding&) {});
-    }
-
     core::Result<core::RepairPlan> planOf(const core::PartitionDir& partition, const core::RebuildRequest& request)
     {
         core::Result<core::RepairPlan> made = core::planRebuild(partition, request, session_.context());
@@ -117,7 +99,9 @@ private:
             }
             request.segments = {*base};
         }
-        summarizeNamedSegments(target.partition, request);
+        if (!session_.arguments().dryRun) {
+            core::summarizeNamedSegments(target.partition, request, session_.context());
+        }
         core::Result<core::RepairPlan> plan = planOf(target.partition, request);
         session_.progress().pieceDone(target.logBytes());
         if (!plan) {

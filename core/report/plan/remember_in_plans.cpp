@@ -8,10 +8,13 @@
 #include "core/change/known_change.h"
 #include "core/change/plan_after.h"
 #include "core/change/repair_memory.h"
+#include "core/format/index.h"
+#include "core/health/check.h"
 #include "core/health/follow_up/follow_up.h"
 #include "core/offsets/affected_json.h"
 #include "core/offsets/journaled_gaps.h"
 #include "core/report/plan/affected_by_plans.h"
+#include "core/report/plan/rebuilt_by_recovery.h"
 
 namespace core {
 
@@ -77,6 +80,36 @@ std::vector<std::string> problemsTouchedBy(const RepairPlan& plan, std::size_t l
     return ids;
 }
 
+/// Nothing unless all that the plan does is to change the position in one entry of an offset index of `dir`.
+std::optional<CorrectedIndexEntry> indexEntryCorrectedBy(const RepairPlan& plan, const std::string& dir,
+                                                         const Directory& logDir)
+{
+    if (plan.steps.size() != 1) {
+        return std::nullopt;
+    }
+    const PlanStep& step = plan.steps.front();
+    const bool rewritesIndex =
+        step.kind == StepKind::Write && step.dir == dir && step.file.ends_with(".index") && step.before.exists;
+    const Result<FileContent> file = rewritesIndex && step.segment ? logDir.open(step.basePath) : Error{};
+    if (!file) {
+        return std::nullopt;
+    }
+
+    const OffsetIndexView before(file.value(), *step.segment);
+    const OffsetIndexView after(step.content, *step.segment);
+    std::optional<CorrectedIndexEntry> corrected;
+    for (std::size_t i = 0; before.entries() == after.entries() && i < after.entries(); ++i) {
+        const bool hasMoved = before.at(i).position != after.at(i).position;
+        if (before.at(i).offset != after.at(i).offset || (hasMoved && corrected)) {
+            return std::nullopt;
+        }
+        if (hasMoved) {
+            corrected = CorrectedIndexEntry{after.at(i).offset, before.at(i).position, after.at(i).position};
+        }
+    }
+    return corrected;
+}
+
 /// Null if the files cannot be read. The journal's gaps then stand for the list.
 std::shared_ptr<const RepairMemory> memoryOfPlan(const RepairPlan& plan, const AffectedRecords& affected,
                                                  const Case& subject, const PlanNotes& notes)
@@ -116,10 +149,24 @@ std::shared_ptr<const RepairMemory> memoryOfPlan(const RepairPlan& plan, const A
         }
         // The broker creates an absent partition anew.
         replica.reusedFrom = after ? firstReusedOffset(records, *after) : Offset{0};
+        replica.indexEntry = indexEntryCorrectedBy(plan, partition.name, *logDirBefore);
         memory.replicas.push_back(std::move(replica));
     }
     std::ranges::sort(memory.replicas, {}, &RememberedReplica::dir);
     return std::make_shared<const RepairMemory>(std::move(memory));
+}
+
+AffectedRecords withEntriesOf(const AffectedRecords& added, AffectedRecords list)
+{
+    for (const AffectedPartition& partition : added.partitions) {
+        auto same = std::ranges::lower_bound(list.partitions, partition.name, {}, &AffectedPartition::name);
+        if (same == list.partitions.end() || same->name != partition.name) {
+            same = list.partitions.insert(same, AffectedPartition{partition.name});
+        }
+        // The list can have these offsets as unchanged, which is not remembered.
+        std::ranges::copy(partition.entries, std::back_inserter(same->entries));
+    }
+    return list;
 }
 
 /// An absent or empty index makes lookups slow, but not wrong. Only a transaction index is needed to hide records.
@@ -131,11 +178,12 @@ bool mayHaveMisledConsumers(const PlanStep& step)
 } // namespace
 
 void rememberInPlans(std::span<RepairPlan> plans, const AffectedRecords& affected, const Case& subject,
-                     const PlanNotes& notes)
+                     const PlanNotes& notes, const RunContext& context)
 {
     for (RepairPlan& plan : plans) {
         if (!plan.isEmpty()) {
-            plan.memory = memoryOfPlan(plan, affected, subject, notes);
+            const AffectedRecords rebuilt = misindexedUntilRecovery(plan, subject, context.withoutProgress());
+            plan.memory = memoryOfPlan(plan, withEntriesOf(rebuilt, affected), subject, notes);
         }
     }
 }
@@ -171,6 +219,21 @@ void rememberInRebuilds(std::span<RepairPlan> plans, const Case& subject, const 
             plan->memory = memoryOfPlan(*plan, {{*own}}, subject, notesByDir[dir]);
         }
     }
+}
+
+void summarizeNamedSegments(const PartitionDir& partition, const RebuildRequest& request, const RunContext& context)
+{
+    if (request.segments.empty()) {
+        return;
+    }
+    CheckOptions options;
+    options.depth = Depth::Walk;
+    options.settings = request.settings;
+    options.segments = &request.segments;
+    options.alwaysReadsActiveSegment = false;
+
+    // The rebuild meets any error again, and reports it.
+    std::ignore = checkPartition(partition, options, context.withoutProgress(), [](const Finding&) {});
 }
 
 } // namespace core
