@@ -11,6 +11,7 @@
 #include "core/health/replicas/replica_phrases.h"
 #include "core/offsets/affected_json.h"
 #include "core/offsets/gap_causes.h"
+#include "core/offsets/journaled_gaps.h"
 
 namespace core {
 
@@ -23,6 +24,8 @@ struct JournaledReplica {
     std::string topicId = {};
     std::optional<std::int32_t> lastEpoch = {};
     std::optional<Offset> reusedFrom = {};
+    std::optional<CorrectedIndexEntry> indexEntry = {};
+    std::vector<const LostRange*> gaps = {};
 };
 
 std::vector<JournaledReplica> replicasByMemory(const KnownChange& change)
@@ -32,39 +35,43 @@ std::vector<JournaledReplica> replicasByMemory(const KnownChange& change)
         AffectedRecords list = affectedFromJson(replica.records);
         if (!list.partitions.empty()) {
             list.partitions.front().name = replica.dir;
-            replicas.push_back(
-                {&change, std::move(list.partitions.front()), replica.topicId, replica.lastEpoch, replica.reusedFrom});
+            replicas.push_back({&change, std::move(list.partitions.front()), replica.topicId, replica.lastEpoch,
+                                replica.reusedFrom, replica.indexEntry});
         }
     }
     return replicas;
 }
 
-/// A journal without the list still has the offsets that its change gave up, and mostly where the log ended before.
+OffsetSet offsetsOfGaps(std::span<const LostRange* const> gaps)
+{
+    std::vector<OffsetSpan> spans(gaps.size());
+    std::ranges::transform(gaps, spans.begin(), [](const LostRange* gap) { return OffsetSpan{gap->from, gap->to}; });
+    return OffsetSet(std::move(spans));
+}
+
+/// A journal without the list still has the offsets that its change gave up.
 std::vector<JournaledReplica> replicasByGaps(const KnownChange& change, std::size_t logDir, ReplicasNow& replicasNow)
 {
-    std::map<std::string, std::vector<OffsetSpan>> gapsByDir;
+    std::map<std::string, std::vector<const LostRange*>> gapsByDir;
     for (const LostRange& gap : change.gaps) {
         if (Offset{0} <= gap.from && gap.from < gap.to) {
-            gapsByDir[gap.dir].push_back({gap.from, gap.to});
+            gapsByDir[gap.dir].push_back(&gap);
         }
     }
 
     std::vector<JournaledReplica> replicas;
     for (const auto& [dir, gaps] : gapsByDir) {
-        const OffsetSet offsets(gaps);
+        const OffsetSet offsets = offsetsOfGaps(gaps);
         const std::optional<ReplicaNow> now = replicasNow.find(logDir, dir);
         const AffectedEntry entry{.state = RecordState::GivenUp,
                                   .offsets = offsets,
                                   .count = offsets.size(),
                                   .bound = now && now->account.onlyRecords ? CountBound::Exact : CountBound::UpTo,
                                   .after = StateAfter::Removed};
-        replicas.push_back({.change = &change, .records = {.name = dir, .entries = {entry}}});
-
-        const auto former = std::ranges::find(change.formerLogs, dir, &FormerLog::dir);
-        const OffsetSpan last = offsets.spans().back();
-        if (former != change.formerLogs.end() && !former->ranges.empty() && last.to >= former->ranges.back().to) {
-            replicas.back().reusedFrom = last.from;
-        }
+        replicas.push_back({.change = &change,
+                            .records = {.name = dir, .entries = {entry}},
+                            .reusedFrom = firstOffsetReusedAfter(change, dir, offsets),
+                            .gaps = gaps});
     }
     return replicas;
 }
@@ -88,6 +95,7 @@ std::vector<JournaledReplica> replicasOfChange(const KnownChange& change, std::s
         } else {
             const AffectedEntry& gaps = ofGaps.records.entries.front();
             same->records.add(gaps.within(gaps.offsets - same->records.offsets()));
+            same->gaps = std::move(ofGaps.gaps);
         }
     }
     return replicas;
@@ -110,6 +118,12 @@ void supersedeEntries(JournaledReplica& earlier, JournaledReplica& later)
         }
     }
 
+    const AffectedEntry* const atOpenEnd =
+        earlier.records.openEnd ? later.records.at(*earlier.records.openEnd) : nullptr;
+    if (!haveOtherEnds && !later.records.openEnd && atOpenEnd != nullptr && atOpenEnd->after == StateAfter::Saved) {
+        earlier.records.openEnd.reset();
+    }
+
     // Two repairs of one destroyed end, such as a lossless one and one that accepts the rest, make one follow-up.
     if (!haveOtherEnds && later.records.openEnd && earlier.records.openEnd) {
         for (AffectedEntry& entry : earlier.records.entries) {
@@ -119,6 +133,36 @@ void supersedeEntries(JournaledReplica& earlier, JournaledReplica& later)
         }
         earlier.records.openEnd.reset();
     }
+}
+
+/// `returned` are the offsets that the replica can read again.
+AcceptedOnReplica acceptedOn(const JournaledReplica& replica, const OffsetSet& returned)
+{
+    // A restore counts the records of the diverged end that it replaces, and enters 1 if it could not.
+    std::vector<const LostRange*> counted = replica.gaps;
+    std::erase_if(counted, [](const LostRange* gap) { return gap->records == 0; });
+    const OffsetSet replaced = offsetsOfGaps(counted) | replica.records.offsetsIn(RecordState::Diverged);
+
+    AcceptedOnReplica accepted{.dir = replica.records.name};
+    accepted.offsets = commonOffsets(offsetsOfGaps(replica.gaps), replica.records.offsets()) - (returned - replaced);
+    accepted.reused = replaced;
+    if (replica.reusedFrom && replica.change->verb == "repair") { // the other commands do not ask the peers
+        accepted.reused = replaced | accepted.offsets.from(*replica.reusedFrom);
+    }
+    if (counted.size() == 1 && accepted.offsets == offsetsOfGaps(counted) && counted.front()->records > 1 &&
+        std::cmp_less(counted.front()->records, accepted.offsets.size())) {
+        accepted.records = static_cast<std::int64_t>(counted.front()->records);
+    }
+    return accepted;
+}
+
+Text correctionSentence(const std::optional<CorrectedIndexEntry>& entry)
+{
+    if (!entry) {
+        return {};
+    }
+    return sentence(CORE_TEXT("core", "The entry for offset %1 now points to position %2, not %3."),
+                    {arg::offset(entry->offset.value), arg::byte(entry->position), arg::byte(entry->wrongPosition)});
 }
 
 Text whatChangeDid(const KnownChange& change)
@@ -198,15 +242,18 @@ JournaledFollowUps followUpsOfRepairs(const Case& subject, std::size_t logDir, R
     for (auto& [dir, history] : byDir) {
         const std::optional<ReplicaNow> now = replicas.find(logDir, dir);
         for (JournaledReplica& replica : history) {
-            if (!now || !now->isOfTopic(replica.topicId)) {
+            if (now && !now->isOfTopic(replica.topicId)) {
                 continue;
             }
             const KnownChange& change = *replica.change;
             std::optional<LogCut> cut;
-            if (replica.reusedFrom) {
+            if (now && replica.reusedFrom) {
                 cut = {*replica.reusedFrom, replica.lastEpoch, hasRunSince(change, subject, logDir, *now->files.root)};
             }
-            if (now->narrow(replica.records, cut)) {
+            if (!replica.gaps.empty()) {
+                found.givenUp.push_back(acceptedOn(replica, now ? returnedOffsets(*now, cut) : OffsetSet()));
+            }
+            if (now && now->narrow(replica.records, cut)) {
                 std::vector<FollowUp>& list =
                     change.doneMarks.contains(escapeName(dir)) ? found.markedAsDone : found.open;
                 list.push_back({.source = FollowUp::Source::Repair,
@@ -214,7 +261,8 @@ JournaledFollowUps followUpsOfRepairs(const Case& subject, std::size_t logDir, R
                                 .logDir = logDir,
                                 .records = std::move(replica.records),
                                 .done = doneBy.at(&change),
-                                .journal = change.isPacked ? "" : change.journal});
+                                .journal = change.isPacked ? "" : change.journal,
+                                .correction = correctionSentence(replica.indexEntry)});
             }
         }
     }

@@ -36,6 +36,7 @@ std::shared_ptr<const FollowUps> findFollowUps(const Case& subject, const Assess
                                                const RunContext& context)
 {
     FollowUps all;
+    std::vector<AcceptedOnReplica> givenUp;
     ReplicasNow replicas(subject, assessment);
     for (std::size_t logDir = 0; logDir < subject.logDirs().size() && !context.stopRequested(); ++logDir) {
         if (!subject.logDirs()[logDir].isInView()) {
@@ -43,6 +44,7 @@ std::shared_ptr<const FollowUps> findFollowUps(const Case& subject, const Assess
         }
         JournaledFollowUps journaled = followUpsOfRepairs(subject, logDir, replicas);
         std::ranges::move(journaled.repairs, std::back_inserter(all.repairs));
+        std::ranges::move(journaled.givenUp, std::back_inserter(givenUp));
         std::ranges::copy(journaled.open, std::back_inserter(all.open));
 
         // The other sources add what no journal tells. They must not bring back a follow-up that is done.
@@ -56,7 +58,9 @@ std::shared_ptr<const FollowUps> findFollowUps(const Case& subject, const Assess
                              [](const FollowUp& each) { return each.source != FollowUp::Source::Repair; });
     }
     holdAgainstComparedReplicas(all.open, assessment.replicas);
-    return all.open.empty() && all.repairs.empty() ? nullptr : std::make_shared<const FollowUps>(std::move(all));
+    all.accepted = acceptedRecordsOf(givenUp, assessment);
+    const bool isEmpty = all.open.empty() && all.repairs.empty() && all.accepted.partitions.empty();
+    return isEmpty ? nullptr : std::make_shared<const FollowUps>(std::move(all));
 }
 
 } // namespace core

@@ -26,6 +26,7 @@ struct FollowUp {
     // Only of a repair:
     Text done = {};           // "Rebuilt 00000000000000001700.index."
     std::string journal = {}; // its path; empty if it is on another host
+    Text correction = {};     // "The entry for offset 1981 now points to ..."; mostly empty
 
     bool canBeMarkedAsDone() const { return !journal.empty(); }
 };
@@ -43,6 +44,9 @@ struct PastRepair {
 struct FollowUps {
     std::vector<FollowUp> open = {};
     std::vector<PastRepair> repairs = {};
+    /// What repairs have given up, and no replica has again, in one entry for each partition. Unlike a follow-up, this
+    /// outlasts retention and "Mark as done".
+    AffectedRecords accepted = {};
 
     /// Returns those of one replica, newest first. `partition` is the name of its directory.
     std::vector<FollowUp> of(std::size_t logDir, const std::string& partition) const;

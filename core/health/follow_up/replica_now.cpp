@@ -33,18 +33,6 @@ Offset endOfReturnedRecords(const ReplicaNow& now, const LogCut& cut)
     return now.startOfNextLeader(cut).value_or(now.isReplicated == Tri::No ? cut.at : now.endOfBatches());
 }
 
-OffsetSet returnedOffsets(const ReplicaNow& now, const std::optional<LogCut>& cut)
-{
-    // The holes of a compacted range can be the very records that were lost.
-    OffsetSet present = offsetsWhere(now.account, [](const AccountRange& range) {
-        return (range.state == OffsetState::Readable && range.holes == 0) || range.state == OffsetState::Tiered;
-    });
-    if (!cut) {
-        return present;
-    }
-    return present.below(cut->at) | OffsetSet({{cut->at, endOfReturnedRecords(now, *cut)}});
-}
-
 /// A lost beginning ends at the log start offset at once, so retention must have gone beyond it. Unlike a gap, it had
 /// no record before it, whose time the entry would have.
 OffsetSet expiredOffsets(const AffectedEntry& entry, Offset logStart)
@@ -91,6 +79,18 @@ void settleLostEnd(AffectedEntry& entry, const ReplicaNow& now, const LogCut& cu
 }
 
 } // namespace
+
+OffsetSet returnedOffsets(const ReplicaNow& now, const std::optional<LogCut>& cut)
+{
+    // The holes of a compacted range can be the very records that were lost.
+    OffsetSet present = offsetsWhere(now.account, [](const AccountRange& range) {
+        return (range.state == OffsetState::Readable && range.holes == 0) || range.state == OffsetState::Tiered;
+    });
+    if (!cut) {
+        return present;
+    }
+    return present.below(cut->at) | OffsetSet({{cut->at, endOfReturnedRecords(now, *cut)}});
+}
 
 bool ReplicaNow::isOfTopic(const std::string& topicId) const
 {

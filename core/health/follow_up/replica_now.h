@@ -36,6 +36,9 @@ struct ReplicaNow {
     bool narrow(AffectedPartition& records, const std::optional<LogCut>& cut) const;
 };
 
+/// The offsets at which the replica has the records that it had before the loss.
+OffsetSet returnedOffsets(const ReplicaNow& now, const std::optional<LogCut>& cut);
+
 /// When the broker last wrote its high watermarks, which it does every five seconds.
 std::optional<TimestampMs> timeOfCheckpointIn(const RootState& root);
 

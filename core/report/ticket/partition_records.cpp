@@ -6,17 +6,6 @@ namespace core {
 
 namespace {
 
-OffsetSet offsetsWithHarm(const TimelineRow& row, Harm harm)
-{
-    std::vector<OffsetSpan> spans;
-    for (const HarmedRange& range : row.ranges) {
-        if (range.harm == harm && range.endKnown) {
-            spans.push_back({Offset{range.from}, Offset{range.to}});
-        }
-    }
-    return OffsetSet(std::move(spans));
-}
-
 /// The offsets of a compared replica that can be in this state.
 OffsetSet candidatesOnRow(RecordState state, const ReplicaLane& lane)
 {
@@ -72,24 +61,15 @@ OffsetSet offsetsOnLane(const AffectedEntry& entry, const ReplicaLane& lane)
                        : commonOffsets(entry.offsets, candidatesOnRow(entry.state, lane));
 }
 
-PartitionRecords recordsOfComparedRows(const std::string& partition, std::span<const TimelineRow> rows)
+OffsetSet offsetsWithHarm(const TimelineRow& row, Harm harm)
 {
-    PartitionRecords records{{partition}};
-    for (const TimelineRow& row : rows) {
-        records.lanes.emplace_back(laneOfComparedRow(row)).account.onlyRecords = false; // results count offsets
-    }
-
-    // A host that has sent no result may have what the others lack, so nothing is called lost.
-    for (const RecordState state : {RecordState::Discardable, RecordState::Lacked, RecordState::Diverged}) {
-        OffsetSet offsets;
-        for (const ReplicaLane& lane : records.lanes) {
-            offsets = offsets | (state == RecordState::Discardable ? offsetsWithHarm(lane.row, Harm::AtRisk)
-                                                                   : candidatesOnRow(state, lane));
+    std::vector<OffsetSpan> spans;
+    for (const HarmedRange& range : row.ranges) {
+        if (range.harm == harm && range.endKnown) {
+            spans.push_back({Offset{range.from}, Offset{range.to}});
         }
-        offsets = offsets - records.offsets();
-        records.add({state, offsets, offsets.size(), CountBound::UpTo});
     }
-    return records;
+    return OffsetSet(std::move(spans));
 }
 
 std::size_t chooseDrawnPartitions(std::vector<PartitionRecords>& partitions)

@@ -29,8 +29,8 @@ ReplicaLane laneOfComparedRow(const TimelineRow& row);
 /// The part of the entry that concerns this replica.
 OffsetSet offsetsOnLane(const AffectedEntry& entry, const ReplicaLane& lane);
 
-/// What the comparison of merged results shows.
-PartitionRecords recordsOfComparedRows(const std::string& partition, std::span<const TimelineRow> rows);
+/// Without the places whose end is unknown.
+OffsetSet offsetsWithHarm(const TimelineRow& row, Harm harm);
 
 /// Page 1 names no more ranges of one state for each partition.
 inline constexpr std::size_t kMostListedRanges = 4;

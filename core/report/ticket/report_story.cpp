@@ -2,7 +2,7 @@
 // which offsets were corrected or copied, and which were given up. StoryTeller joins the two:
 //
 // 1. It reads the completed journals, oldest first, into one RepairedReplica for each replica that they changed.
-// 2. It works out which of the given-up offsets are still lost.
+// 2. It takes what is still lost from the assessment, and looks up its former state and its times.
 // 3. It adds those to the records of the page.
 // 4. After a repair, it adds what was done.
 // 5. If no problem is left, the repair becomes the subject of the page: headline, what happened, a picture of before
@@ -14,13 +14,16 @@
 #include <map>
 #include <tuple>
 
+#include "core/base/equal_span.h"
 #include "core/case/known_copies.h"
 #include "core/change/repair_memory.h"
 #include "core/health/catalogue/check_row.h"
 #include "core/health/catalogue/manual_fixes.h"
+#include "core/health/follow_up/follow_up.h"
 #include "core/health/replicas/replica_findings.h"
 #include "core/health/replicas/replica_phrases.h"
 #include "core/io/path_status.h"
+#include "core/offsets/affected_names.h"
 #include "core/report/plan/damage_phrases.h"
 #include "core/report/plan/journaled_account.h"
 #include "core/report/sheets/sheet.h"
@@ -55,7 +58,9 @@ public:
                 read(*repair);
             }
         }
-        findLost();
+        for (const AffectedPartition& partition : accepted()) {
+            std::ranges::move(rangesOf(partition), std::back_inserter(givenUp_));
+        }
     }
 
     void tell(const Translate& translate)
@@ -104,8 +109,6 @@ private:
         }
     };
 
-    static TextArg records(std::span<const DamagedRecords> ranges) { return arg::text(recordsPhrase(countOf(ranges))); }
-
     /// A repair can leave a problem that ends by itself, such as a high watermark that the leader sets again.
     bool needsFurtherWork() const
     {
@@ -141,9 +144,9 @@ private:
         for (const JournalStep& step : repair.steps) {
             files_.insert(joinPath(repair.rootPath, step.path));
         }
-        remembersProblem_ = remembersProblem_ || (repair.memory != nullptr && !repair.memory->problems.empty());
+        remembersProblem_ = remembersProblem_ || (repair.memory && !repair.memory->problems.empty());
         for (const JournalDir& dir : repair.dirs) {
-            if (repair.memory != nullptr && repair.memory->find(dir.path) != nullptr) {
+            if (repair.memory && repair.memory->find(dir.path) != nullptr) {
                 remembered_.insert(dir.path);
             }
         }
@@ -182,82 +185,68 @@ private:
             const auto former = accounts.find(gap.dir);
             replica->givenUp.push_back(rangeIn(former != accounts.end() ? former->second : replica->now->account,
                                                gap.dir, {gap.from, gap.to}, Prospect::GivenUp));
-
-            // A compacted log has fewer records than offsets, so a restore counts those that it drops. It enters 1 if
-            // it could not count them.
-            DamagedRecords& range = replica->givenUp.back();
-            if (gap.bytes == 0 && gap.records > 1 && gap.records < static_cast<std::uint64_t>(range.size())) {
-                range.scattered = static_cast<std::int64_t>(gap.records);
-            }
             if (repair.verb == "repair" && former != accounts.end() && gap.to >= former->second.end()) {
                 replica->lostEnds = replica->lostEnds | OffsetSet({{gap.from, gap.to}});
             }
         }
     }
 
-    /// What a repair gave up stays lost after retention has passed it, but not if a replica has it again.
-    void findLost()
+    std::span<const AffectedPartition> accepted() const
     {
-        std::map<std::string, OffsetSet> readable;
-        for (const ReplicaAccount& each : report_.assessment->accounts) {
-            const std::string dir = lastName(each.name);
-            if (const auto own = replicas_.lower_bound({dir, 0});
-                own != replicas_.end() && own->first.partition == dir) {
-                readable[dir] = readable[dir] | offsetsIn(each.account, OffsetState::Readable);
+        const std::shared_ptr<const FollowUps>& followUps = report_.assessment->followUps;
+        return followUps != nullptr ? followUps->accepted.partitions : std::span<const AffectedPartition>();
+    }
+
+    /// Divides the accepted records by the gaps of the journals, which have their former states and their times.
+    std::vector<DamagedRecords> rangesOf(const AffectedPartition& partition) const
+    {
+        std::map<Offset, const DamagedRecords*> describedFrom;
+        for (auto own = replicas_.lower_bound({partition.name, 0});
+             own != replicas_.end() && own->first.partition == partition.name; ++own) {
+            for (const DamagedRecords& gap : own->second.givenUp) {
+                describedFrom.emplace(gap.offsets.from, &gap);
             }
+        }
+        for (const DamagedRecords& gap : equalSpan(damaged_, partition.name, &DamagedRecords::partition)) {
+            describedFrom.emplace(gap.offsets.from, &gap); // as by another broker's journal
         }
 
-        // Several replicas can have given up the same offsets, which are listed once.
-        std::map<std::string, OffsetSet> listed;
-        const auto add = [&](DamagedRecords range, const OffsetSet& except) {
-            OffsetSet& own = listed[range.partition];
-            const OffsetSet unlisted = OffsetSet({range.offsets}) - except - own;
-            own = own | unlisted;
-            if (range.scattered > 0 && range.prospect == Prospect::GivenUp && unlisted.size() != range.offsets.size()) {
-                range.scattered = 0; // the count is of the whole range
-                range.onlyRecords = false;
-            }
-            for (const OffsetSpan& span : unlisted.spans()) {
-                range.offsets = span;
-                givenUp_.push_back(range);
-            }
-        };
-        for (const auto& [key, replica] : replicas_) {
-            // Readable offsets in a lost end belong to new records, so they do not bring the old ones back.
-            const OffsetSet present = readable[key.partition] - replica.lostEnds;
-            for (DamagedRecords range : replica.givenUp) {
-                range.onlyRecords = replica.now->account.onlyRecords || range.scattered > 0;
-                add(std::move(range), present);
+        const AffectedEntry& entry = partition.entries.front();
+        std::vector<DamagedRecords> ranges;
+        for (OffsetSpan rest : entry.offsets.spans()) {
+            while (rest.from < rest.to) {
+                const auto next = describedFrom.upper_bound(rest.from);
+                const bool isDescribed =
+                    next != describedFrom.begin() && std::prev(next)->second->offsets.contains(rest.from);
+                DamagedRecords range =
+                    isDescribed ? *std::prev(next)->second : DamagedRecords{partition.name, rest, OffsetState::GivenUp};
+                range.offsets = {rest.from, std::min(rest.to, range.offsets.to)};
+                range.onlyRecords = entry.bound == CountBound::Exact;
+                rest.from = range.offsets.to;
+                ranges.push_back(std::move(range));
             }
         }
-        for (const DamagedRecords& range : withProspect(damaged_, Prospect::GivenUp)) { // by another broker's journal
-            add(range, {});
+        // Only a diverged end, which is the last range, can have fewer records than offsets.
+        if (const std::int64_t compacted = entry.offsets.size() - entry.count; compacted > 0) {
+            ranges.back().scattered = std::max<std::int64_t>(ranges.back().size() - compacted, 0);
         }
+        return ranges;
     }
 
     /// `ranges` are in the order of their offsets.
-    static void addGivenUp(PartitionRecords& partition, std::span<const DamagedRecords> ranges)
+    static std::vector<DatedSpan> timesOf(std::span<const DamagedRecords> ranges)
     {
-        std::vector<OffsetSpan> spans;
         std::vector<DatedSpan> written;
         for (const DamagedRecords& range : ranges) {
-            spans.push_back(range.offsets);
             written.push_back({range.offsets, range.writtenAfter, range.writtenBefore});
         }
         if (ranges.size() > kMostListedRanges) {
             const bool isInOrder = written.front().first <= written.back().last;
-            written = {DatedSpan{{spans.front().from, spans.back().to},
+            written = {DatedSpan{{ranges.front().offsets.from, ranges.back().offsets.to},
                                  written.front().first,
                                  isInOrder ? written.back().last : std::nullopt}};
         }
-
-        const RecordCount count = countOf(ranges);
-        partition.add({.state = RecordState::GivenUp,
-                       .offsets = OffsetSet(std::move(spans)),
-                       .count = count.offsets,
-                       .bound = count.onlyRecords ? CountBound::Exact : CountBound::UpTo,
-                       .after = StateAfter::NeedsBackup,
-                       .written = std::move(written)});
+        return written;
     }
 
     void addRecords()
@@ -268,26 +257,25 @@ private:
             return;
         }
 
-        // The figure of the headline belongs to the problem, while there is one.
-        if (needsFurtherWork()) {
-            page_.outlook.push_back(sentence(
-                CORE_TEXT("core", "In addition, an earlier repair recorded the loss of %1."), {records(givenUp_)}));
-        } else {
-            const RecordCount count = countOf(givenUp_);
-            page_.loss =
-                permanentLossSentence({count.offsets, count.onlyRecords ? CountBound::Exact : CountBound::UpTo});
-            page_.style = "loss";
+        AffectedTotal total;
+        for (const AffectedPartition& partition : accepted()) {
+            AffectedEntry entry = partition.entries.front();
+            entry.written = timesOf(equalSpan(givenUp_, partition.name, &DamagedRecords::partition));
+            total.add(entry);
+            const auto known = std::ranges::find(page_.records, partition.name, &PartitionRecords::name);
+            PartitionRecords& records =
+                known != page_.records.end() ? *known : page_.records.emplace_back(PartitionRecords{{partition.name}});
+            records.add(std::move(entry));
         }
 
-        std::map<std::string, std::vector<DamagedRecords>> byPartition;
-        for (const DamagedRecords& range : givenUp_) {
-            byPartition[range.partition].push_back(range);
-        }
-        for (auto& [name, ranges] : byPartition) {
-            std::ranges::sort(ranges, {}, [](const DamagedRecords& each) { return each.offsets.from; });
-            const auto known = std::ranges::find(page_.records, name, &PartitionRecords::name);
-            addGivenUp(known != page_.records.end() ? *known : page_.records.emplace_back(PartitionRecords{{name}}),
-                       ranges);
+        // The figure of the headline belongs to the problem, while there is one.
+        if (needsFurtherWork()) {
+            page_.outlook.push_back(
+                sentence(CORE_TEXT("core", "In addition, an earlier repair recorded the loss of %1."),
+                         {arg::text(boundedRecordsPhrase(total.count, total.bound))}));
+        } else {
+            page_.loss = permanentLossSentence(total);
+            page_.style = "loss";
         }
     }
 
@@ -523,7 +511,7 @@ private:
         addCauseStep();
     }
 
-    void addStep(Text text) { page_.steps.push_back({.text = std::move(text)}); }
+    void addStep(Text text) { page_.steps.emplace_back(Action{.advice = std::move(text)}); }
 
     void addStartStep()
     {

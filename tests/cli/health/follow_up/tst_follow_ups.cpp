@@ -131,6 +131,16 @@ private Q_SLOTS:
         }
     }
 
+    /// The repair of cut-0 forces log recovery, which also rebuilds the missing transaction index of tx-0.
+    void anIndexThatForcedRecoveryRebuildsIsRemembered()
+    {
+        const StepBench bench;
+        copyTree(fixture("ticket/moved-and-kept-files") + "/moved-and-kept-files/after", "data");
+        journalOfRun("repair data --partition cut-0 --accept-loss");
+        journalOfRun("repair data --lossless");
+        QVERIFY(mentions(followUpsOf("check data"), "repair tx-0 0-49"));
+    }
+
     void undoEndsIt()
     {
         const RebuiltDemo demo;
@@ -154,6 +164,7 @@ private Q_SLOTS:
         journalOfRun("repair data --accept-loss");
         writeFile("data/log-start-offset-checkpoint", ofText("0\n1\norders 0 200\n"));
         QCOMPARE(followUpsOf("check data"), "");
+        QVERIFY(mentions(StepBench::run("report data -o - --length short").out, "100 records are permanently lost"));
     }
 
     void theSameFaultCountsOnce()
@@ -234,6 +245,8 @@ private Q_SLOTS:
         QCOMPARE(followUpsOf("check first.tgz"), allFrom("server-log"));
         QCOMPARE(followUpsOf("check after --depth walk"),
                  "server-log orders-0 6920+; server-log orders-1 6880+; server-log orders-2 6961+");
+        QCOMPARE(followUpsOf("check first.tgz after --depth walk"), allFrom("earlier-archive"));
+        QCOMPARE(StepBench::run("check after first.tgz --depth walk").exitCode, 0);
 
         QCOMPARE(std::system("mkdir -p last/srv/kafka && mv after/data last/srv/kafka && "
                              "tar xzf first.tgz -C last manifest.txt server.properties files.txt && "
@@ -299,6 +312,42 @@ private Q_SLOTS:
         journalOfRun("repair two-killed --lossless");
         QVERIFY(mentions(StepBench::run("check two-killed").out, "Lost, unless another replica has them"));
         verifyTogetherAndMerged("one", "two-killed", "");
+    }
+
+    void aJournalWithoutTheListExcusesNoLaterGap_data()
+    {
+        QTest::addColumn<bool>("isOfPlace");
+        QTest::newRow("version 0.7.0") << false;
+        QTest::newRow("place") << true;
+    }
+
+    void aJournalWithoutTheListExcusesNoLaterGap()
+    {
+        QFETCH(bool, isOfPlace);
+        const StepBench bench;
+        std::string journal;
+        if (isOfPlace) {
+            PartitionBuilder log;
+            log.segment().records(100);
+            writeFiles("shorter", log.files());
+            fs::create_directory("copy");
+            fs::rename("shorter/orders-0", "copy/orders-0");
+            log.segment().records(100);
+            writeFiles("data", log.files());
+            journal = journalOfRun("place copy/orders-0 data/orders-0");
+        } else {
+            writeLogWithoutSecondSegment(2);
+            journal = journalOfRun("repair data --accept-loss");
+            core::Journal loaded = core::loadJournal(journal).value();
+            loaded.memory.reset();
+            QVERIFY(core::saveJournal(journal, loaded));
+        }
+
+        dateBackByAnHour(journal);
+        writeLogWithoutSecondSegment(3);
+        fs::last_write_time("data/replication-offset-checkpoint",
+                            fs::last_write_time(journal) + std::chrono::minutes(30));
+        QCOMPARE(StepBench::run("check data --json").json().at("accounts").at(0).at("sum").value("missing", 0), 100);
     }
 
     void anAcceptedLossExcusesNoLaterOne_data()
