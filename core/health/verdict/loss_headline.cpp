@@ -262,9 +262,11 @@ Text withFurtherTotals(Text title, const Assessment& assessment, const Loss& los
     const Incident& first = assessment.incidents.front().first;
     const bool namesDestroyed =
         !titleCountsDestroyed(assessment, first) && !assessment.findings[first.cause].copyExplains;
+    const bool namesDiscard =
+        loss.total(&PartitionLoss::discarded) > 0 && incidentToNameDiscard(assessment) == std::size_t{0};
     for (const Text& total :
          {unreadableRecordsSentence(assessment.verdict.affected()), namesDestroyed ? destroyedSentence(loss) : Text(),
-          misindexedTotalSentence(assessment, first)}) {
+          misindexedTotalSentence(assessment, first), namesDiscard ? totalWithStraysSentence(assessment) : Text()}) {
         title = total.empty() ? title : extendedTitle(title, total);
     }
     return title;

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "core/health/affected/finding_offsets.h"
+#include "core/health/affected/start_discard.h"
 #include "core/health/incident_text.h"
 #include "core/health/model/loss_words.h"
 #include "core/health/verdict/unreadable_words.h"
@@ -73,6 +74,21 @@ Text misindexedTotalSentence(const Assessment& assessment, const Incident& incid
         return {};
     }
     return sentence(CORE_TEXT("core", "In total, wrong indexes put %1 of %2 at risk."),
+                    {arg::text(lostRecordsPhrase(all, &PartitionLoss::missing)),
+                     arg::text(lossPlacePhrase(all, &PartitionLoss::missing))});
+}
+
+Text totalWithStraysSentence(const Assessment& assessment)
+{
+    const std::int64_t truncated = assessment.verdict.loss.total(&PartitionLoss::discarded);
+    if (truncated == 0 || std::ranges::none_of(assessment.findings, makesReplicaStray)) {
+        return {};
+    }
+    const Loss all = sumsOfState(assessment.verdict.affected(), RecordState::Discardable);
+    if (all.total(&PartitionLoss::missing) <= truncated) {
+        return {};
+    }
+    return sentence(CORE_TEXT("core", "In total, startup can discard %1 of %2."),
                     {arg::text(lostRecordsPhrase(all, &PartitionLoss::missing)),
                      arg::text(lossPlacePhrase(all, &PartitionLoss::missing))});
 }

@@ -20,6 +20,10 @@ Text lackedTotalSentence(const Loss& lacked);
 /// counts skipped records, and there are more.
 Text misindexedTotalSentence(const Assessment& assessment, const Incident& incident);
 
+/// "In total, startup can discard 450 records of orders-0." Loss counts only what is truncated. This is empty unless
+/// that is something, and replicas that startup sets aside as stray add to it.
+Text totalWithStraysSentence(const Assessment& assessment);
+
 /// Whether the incident's own title would only count a discard of records that a crash has destroyed.
 bool titleCountsDestroyed(const Assessment& assessment, const Incident& incident);
 /// Whether the incident's own title counts the missing or corrupt records of its partition.

@@ -32,6 +32,7 @@ private Q_SLOTS:
         QCOMPARE(entry.at("after"), "may-need-rereading");
         QCOMPARE(entry.at("written").at(0).at("lastTimestamp").get<std::int64_t>() / 1000, 1'741'106'255); // 16:37:35
         QCOMPARE(entry.at("groupsPast").size(), 2U);
+        QCOMPARE(entry.at("committed").dump(), R"([{"from":3301,"to":3302}])");
         QCOMPARE(Json::parse(core::affectedToJson(core::affectedFromJson(list.dump()))), list);
     }
 
@@ -75,6 +76,9 @@ private Q_SLOTS:
         copyLogDir("double-compressed");
         QVERIFY(test::mentions(StepBench::run("check data").out, "--only-offsets 200-200,441-441"));
         QCOMPARE(listOf("data").at(0).at("entries").at(0).at("state"), "undecodable");
+        const std::string plan = StepBench::run("repair data --accept-loss --depth decode --dry-run").out;
+        QVERIFY2(test::mentions(plan, "Discard 2 undecodable records") && test::mentions(plan, "580 readable, 2 lost"),
+                 plan.c_str());
 
         QCOMPARE(StepBench::run("repair data --accept-loss --yes").exitCode, 0);
         QVERIFY(test::mentions(StepBench::run("check data --now 2027-01-03").out, "FOLLOW-UP"));
@@ -87,6 +91,8 @@ private Q_SLOTS:
         copyLogDir("index-write-fault");
         QVERIFY(test::mentions(StepBench::run("check data").out, "--only-offsets repeats=6"));
         QCOMPARE(listOf("data").at(0).at("entries").at(0).at("count"), 6);
+        QCOMPARE(listOf("data").at(0).at("entries").at(0).at("state"), "repeating");
+        QVERIFY(test::mentions(StepBench::run("check data --json").out, "never acknowledged"));
 
         const std::string repair = "repair data --accept-loss --dry-run --only-offsets ";
         QCOMPARE(StepBench::run(repair + "repeats=6").exitCode, 0);
@@ -94,6 +100,18 @@ private Q_SLOTS:
         QCOMPARE(StepBench::run(repair + "repeats=5").exitCode, 4);
         QCOMPARE(StepBench::run(repair + "other-0:repeats=6").exitCode, 4);
         QCOMPARE(StepBench::run(repair + "repeats=0").exitCode, 2);
+
+        // After a crash, the high watermark may only be out of date.
+        std::filesystem::remove("data/.kafka_cleanshutdown");
+        QVERIFY(!test::mentions(StepBench::run("check data --json").out, "never acknowledged"));
+    }
+
+    /// Log recovery truncates 140 records, and without its topic ID the replica loses all 450.
+    void theHeadlineHasTheTotalOfTheTable()
+    {
+        const StepBench bench;
+        copyLogDir("copy-cut-short");
+        QVERIFY(test::mentions(StepBench::run("report data -o -").out, "In total, startup can discard 450 records"));
     }
 
     void malformedJsonGivesNoEntries()
