@@ -22,22 +22,16 @@ namespace {
 
 constexpr std::size_t kEpochBytes = fixedSize(FieldType::Int32);
 
-/// How many of the patches lie in a batch of magic 2 with a right checksum.
-std::size_t patchesInGoodBatches(const RepairWork& work, const FileContent& log, std::span<const HeaderPatch> patches)
+/// Whether the patch lies in a batch with a right checksum. The magic byte is the last field that none covers.
+bool isInGoodBatch(const HeaderPatch& patch, Bytes log)
 {
-    std::size_t good = 0;
-    orThrow(walkLog(log, {}, work.run(), [&](const WalkBlock& block) {
-        for (const WalkedBatch& batch : block.batches) {
-            const auto from = static_cast<std::uint64_t>(batch.header.pos.value);
-            if (batch.crcValid() && batch.header.magic >= 0 && batch.header.magic <= 2) {
-                good += static_cast<std::size_t>(std::ranges::count_if(patches, [&](const HeaderPatch& patch) {
-                    return patch.filePos >= from && patch.filePos < batch.header.end();
-                }));
-            }
+    for (std::uint64_t fieldAt = 0; fieldAt <= at(kBatchV2, "magic") && fieldAt <= patch.filePos; ++fieldAt) {
+        const std::optional<BatchHeader> batch = validBatchAt(log, patch.filePos - fieldAt);
+        if (batch && batch->magic >= 0 && batch->magic <= 2) {
+            return true;
         }
-        return true;
-    }));
-    return good;
+    }
+    return false;
 }
 
 bool isKnownToEpochs(const PartitionDir& partition, std::span<const HeaderPatch> patches)
@@ -135,7 +129,7 @@ void patchStep(RepairWork& work, const PartitionDir& partition, Offset segment, 
         refuse({{CORE_TEXT("core", "%1 has changed since it was checked.")}, {name}});
     }
     FileContent patched = orThrow(patchedLog(log, patches, work.fileBehind(path, log.size())));
-    if (patchesInGoodBatches(work, patched, patches) != patches.size()) {
+    if (!std::ranges::all_of(patches, [&](const HeaderPatch& each) { return isInGoodBatch(each, patched.bytes()); })) {
         refuse({{CORE_TEXT("core", "A batch in %1 still fails its checksum after the header fields are corrected.")},
                 {name}});
     }

@@ -6,6 +6,7 @@
 #include <QStackedWidget>
 
 #include <algorithm>
+#include <cstring>
 
 #include "core/segment/field_tree.h"
 #include "ui/bytes/hex_view.h"
@@ -21,29 +22,51 @@ namespace ui {
 
 namespace {
 
-ByteSource sourceOf(const std::string& file, core::FileContent content)
+ByteSource sourceOf(const std::string& file, core::FileContent content,
+                    const std::optional<core::FileContent>& offsetIndex = {})
 {
     auto opened = std::make_shared<OpenedFile>();
     opened->file = escapedName(file);
     opened->name = core::parseFileName(file);
     opened->content = std::move(content);
+    opened->offsetIndex = offsetIndex;
     return {std::move(opened), nullptr};
 }
 
-std::array<ByteSpan, 2> differenceOf(core::Bytes before, core::Bytes after)
+enum class ComparedFrom { Front, Back };
+
+/// How many bytes are the same at one end of both, at most `most`.
+std::size_t sameBytesAt(ComparedFrom end, core::Bytes a, core::Bytes b, std::size_t most,
+                        const core::RunContext& context)
 {
-    const std::size_t common = std::min(before.size(), after.size());
-    const std::size_t from = static_cast<std::size_t>(
-        std::mismatch(before.begin(), before.begin() + static_cast<std::ptrdiff_t>(common), after.begin()).first -
-        before.begin());
-    std::array<ByteSpan, 2> spans = {{{from, before.size() - from}, {from, after.size() - from}}};
-    std::size_t same = 0; // at the end
-    while (same < common - from && before[before.size() - 1 - same] == after[after.size() - 1 - same]) {
-        ++same;
+    std::size_t same = 0;
+    const auto next = [&](core::Bytes bytes, std::size_t length) {
+        return &bytes[end == ComparedFrom::Front ? same : bytes.size() - same - length];
+    };
+    for (const std::size_t length : {std::size_t{1} << 20, std::size_t{1} << 10, std::size_t{1}}) {
+        while (most - same >= length && !context.stopRequested() &&
+               std::memcmp(next(a, length), next(b, length), length) == 0) {
+            same += length;
+        }
     }
-    spans[0].length -= same;
-    spans[1].length -= same;
-    return spans;
+    return same;
+}
+
+/// Compares only what the step can have changed.
+std::array<ByteSpan, 2> differenceOf(const core::PlanStep& step, core::Bytes before, core::Bytes after,
+                                     const core::RunContext& context)
+{
+    std::size_t start = 0;
+    if (step.only && before.size() == after.size()) {
+        start = step.only->pos;
+        before = before.subspan(start, step.only->length);
+        after = after.subspan(start, step.only->length);
+    }
+    const std::size_t common = std::min(before.size(), after.size());
+    const bool isPrefix = before.data() == after.data();
+    const std::size_t front = isPrefix ? common : sameBytesAt(ComparedFrom::Front, before, after, common, context);
+    const std::size_t same = front + sameBytesAt(ComparedFrom::Back, before, after, common - front, context);
+    return {{{start + front, before.size() - same}, {start + front, after.size() - same}}};
 }
 
 /// What the step leaves: its own content, or so much of what is there.
@@ -71,8 +94,13 @@ int entryBytes(const QString& file)
 
 } // namespace
 
+bool isLargeStep(const core::PlanStep& step)
+{
+    return std::max<std::uint64_t>(step.before.size, step.sizeAfter) > std::uint64_t{12} << 20;
+}
+
 core::Result<StepBytes> readStep(const core::PlanStep& step, const core::Result<core::FileContent>& now,
-                                 const core::RunContext& context)
+                                 const core::RunContext& context, const std::optional<core::FileContent>& offsetIndex)
 {
     StepBytes bytes;
     if (step.file.empty()) {
@@ -87,19 +115,23 @@ core::Result<StepBytes> readStep(const core::PlanStep& step, const core::Result<
     bytes.file = escapedName(step.file);
     bytes.existed = step.before.exists;
     bytes.goes = step.kind == core::StepKind::Unlink;
-    bytes.sides = {sourceOf(step.file, step.before.exists ? now.value() : core::FileContent()),
-                   sourceOf(step.file, contentAfter(step, now))};
-    bytes.changed = differenceOf(bytes.sides[0].bytes(), bytes.sides[1].bytes());
+    bytes.sides = {sourceOf(step.file, step.before.exists ? now.value() : core::FileContent(), offsetIndex),
+                   sourceOf(step.file, contentAfter(step, now), offsetIndex)};
+    bytes.changed = differenceOf(step, bytes.sides[0].bytes(), bytes.sides[1].bytes(), context);
+    if (context.stopRequested()) {
+        return core::Error{core::Errc::Cancelled, "comparing the bytes was cancelled"};
+    }
     bytes.isText = isTextFile(core::parseFileName(step.file).kind) && bytes.sides[0].bytes().size() <= kMostText &&
                    bytes.sides[1].bytes().size() <= kMostText;
     for (std::size_t side = 0; side < 2; ++side) {
-        auto ranges = findRanges(bytes.sides[side], nullptr, context);
+        // Folding runs of equal bytes is not worth a pass over a segment.
+        auto ranges = isLargeStep(step) ? std::vector<FoundRange>() : findRanges(bytes.sides[side], nullptr, context);
         if (!ranges) {
             return ranges.error();
         }
         bytes.ranges[side] = std::move(ranges).value();
         if (!bytes.isText) {
-            const core::FieldsOf of{bytes.sides[side].file->content, core::parseFileName(step.file), {}, {}};
+            const core::FieldsOf of{bytes.sides[side].file->content, core::parseFileName(step.file), {}, offsetIndex};
             core::Result<core::Field> fields = core::fieldsAt(of, bytes.changed[side].from, {}, context);
             if (!fields) {
                 return fields.error();

@@ -34,9 +34,13 @@ struct StepBytes {
     bool goes = false;        // the file is removed
     bool ofDirectory = false; // there are no bytes
 };
-/// `now` is the file before the step: as it lies in the partition, or its backup.
+/// `now` is the file before the step: as it lies in the partition, or its backup. The `offsetIndex` of a log spares
+/// a walk from its beginning to the bytes that are shown.
 core::Result<StepBytes> readStep(const core::PlanStep& step, const core::Result<core::FileContent>& now,
-                                 const core::RunContext& context);
+                                 const core::RunContext& context,
+                                 const std::optional<core::FileContent>& offsetIndex = {});
+/// Whether reading all bytes of the step takes a noticeable time. A preallocated index is below that size.
+bool isLargeStep(const core::PlanStep& step);
 
 class PlanBytes : public QWidget {
     Q_OBJECT

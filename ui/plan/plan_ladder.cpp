@@ -211,15 +211,18 @@ PlanLadder::PlanLadder(QWidget* parent)
     , drop_(new ReplicaDrop(this))
     , giveUp_(new QCheckBox(this))
     , bytes_(new LinkButton(this))
+    , export_(new LinkButton(this))
 {
     setObjectName(QStringLiteral("plan.ladder"));
     giveUp_->setObjectName(QStringLiteral("plan.giveUp"));
     bytes_->setObjectName(QStringLiteral("plan.showBytes"));
     connect(bytes_, &LinkButton::clicked, this, &PlanLadder::bytesWanted);
+    export_->setObjectName(QStringLiteral("plan.export"));
+    connect(export_, &LinkButton::clicked, this, &PlanLadder::exportWanted);
 
     correctRung_ = new Rung(this, /*box=*/nullptr, /*beside=*/nullptr, /*after=*/bytes_);
     copyRung_ = new Rung(this, /*box=*/nullptr, /*beside=*/drop_, /*after=*/nullptr);
-    giveUpRung_ = new Rung(this, /*box=*/giveUp_, /*beside=*/nullptr, /*after=*/nullptr);
+    giveUpRung_ = new Rung(this, /*box=*/giveUp_, /*beside=*/nullptr, /*after=*/export_);
     layColumn(this, {correctRung_, copyRung_, giveUpRung_, boxStretch()}, {0, 2, 0, 0});
     setGround(this, Tint::Base);
     afterRestyle(this, [this] { refresh(); });
@@ -247,6 +250,8 @@ void PlanLadder::refresh()
     giveUpRung_->setStage(stages_.giveUp, Look::Loss);
     bytes_->setText(tr("Show bytes"));
     bytes_->setVisible(choices_.hasBytes && correctRung_->isIncluded);
+    export_->setText(tr("Export…"));
+    export_->setVisible(choices_.canExport);
 
     // The buttons of the drop area may be new, which would put them last in the tab order.
     QWidget* previous = bytes_;
@@ -256,6 +261,7 @@ void PlanLadder::refresh()
         }
     }
     setTabOrder(previous, giveUp_);
+    setTabOrder(giveUp_, export_);
     update();
 }
 

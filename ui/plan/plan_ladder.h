@@ -21,6 +21,7 @@ public:
         std::vector<std::string> offered = {}; // further ones that the user has opened
         bool givesUp = false;
         bool hasBytes = false; // the plan has steps
+        bool canExport = false;
     };
     explicit PlanLadder(QWidget* parent);
 
@@ -31,6 +32,7 @@ public:
 
 signals:
     void bytesWanted();
+    void exportWanted();
 
 protected:
     void paintEvent(QPaintEvent* event) override;
@@ -44,6 +46,7 @@ private:
     ReplicaDrop* drop_;
     QCheckBox* giveUp_;
     LinkButton* bytes_;
+    LinkButton* export_;
     Rung* correctRung_ = nullptr;
     Rung* copyRung_ = nullptr;
     Rung* giveUpRung_ = nullptr;

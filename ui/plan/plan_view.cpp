@@ -9,6 +9,7 @@
 #include "core/repair/planner/case_repair.h"
 #include "ui/document/actions.h"
 #include "ui/document/document.h"
+#include "ui/document/failing_disk.h"
 #include "ui/document/names.h"
 #include "ui/document/preferences.h"
 #include "ui/look/widgets.h"
@@ -175,12 +176,14 @@ bool PlanView::canExecute() const
 
 bool PlanView::canUndo() const
 {
-    return !isBusy() && question_.isNull() && lastChange() && outlook_ && !outlook_->undo;
+    return !isBusy() && question_.isNull() && lastChange() && outlook_ && !outlook_->undo &&
+           !isOnFailingDisk(context_.document);
 }
 
 bool PlanView::canResume() const
 {
-    return !isBusy() && question_.isNull() && lastChange() && outlook_ && !outlook_->resume;
+    return !isBusy() && question_.isNull() && lastChange() && outlook_ && !outlook_->resume &&
+           !isOnFailingDisk(context_.document);
 }
 
 void PlanView::planAgain()
@@ -232,12 +235,20 @@ void PlanView::loadStep()
         bytes_->setStep(row + 1, loaded_[step]);
         return;
     }
+    if (!bytes_->isVisible() && isLargeStep(plan()->steps[step])) { // it is loaded when the user unfolds the files
+        bytes_->setStep(0, nullptr);
+        return;
+    }
     context_.document.run<StepBytes>(
         this, QStringLiteral("step"), QString(),
         [planned = planned_, step, done = state_ == State::Done ? journals_ : std::vector<std::string>()](
             const core::RunContext& context) { return ui::loadStep(planned, step, done, context); },
-        [this, plan = planned_.plan, step](const core::Result<StepBytes>& result) {
+        [this, plan = planned_.plan, step, wasDone = state_ == State::Done](const core::Result<StepBytes>& result) {
             if (plan != planned_.plan || table_->currentIndex().row() != static_cast<int>(step)) {
+                return;
+            }
+            // The file may have changed under this job. takeGlance() starts it again.
+            if (isBusy() || (state_ == State::Done) != wasDone) {
                 return;
             }
             if (!result) {

@@ -115,6 +115,7 @@ void PlanView::takeGlance()
     if (isBusy() || (same && !replan_ && record)) {
         refresh(); // the record stays
         lookAhead();
+        loadStep();
         return;
     }
     if (!same) {

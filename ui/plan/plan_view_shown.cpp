@@ -13,6 +13,8 @@
 #include "ui/document/extract.h"
 #include "ui/document/names.h"
 #include "ui/document/offered_steps.h"
+#include "ui/log/record_actions.h"
+#include "ui/log/step_export.h"
 #include "ui/look/elided_label.h"
 #include "ui/look/error_words.h"
 #include "ui/look/fonts.h"
@@ -85,6 +87,12 @@ void PlanView::build()
     connect(&ladder_->drop(), &ReplicaDrop::changed, this, &PlanView::setReplicas);
     connect(&ladder_->giveUpBox(), &QCheckBox::clicked, this, &PlanView::setGivingUp);
     connect(ladder_, &PlanLadder::bytesWanted, this, &PlanView::showBytes);
+    connect(ladder_, &PlanLadder::exportWanted, this, [this, exports = new RecordActions(context_, this)] {
+        StepExport wanted{.filter = "corrupt", .fileName = context_.document.title() + QStringLiteral("-unverified")};
+        std::ranges::transform(summary_->readableLosses, std::back_inserter(wanted.partitionPaths),
+                               &core::PlanSummary::ReadableLoss::path);
+        exports->exportForStep(wanted);
+    });
     stages_ = newScrollArea(this, ladder_);
 
     statePage_ = new StatePage(this);
@@ -116,6 +124,7 @@ void PlanView::build()
         refresh();
     });
     connect(table_->selectionModel(), &QItemSelectionModel::currentRowChanged, this, &PlanView::loadStep);
+    onEvent(bytes_, {QEvent::Show}, [this] { loadStep(); });
 
     stack_ = new QStackedWidget(this);
     stack_->addWidget(content_);
@@ -458,9 +467,11 @@ void PlanView::refreshStages()
                                             .otherLoss = hasCopies ? core::Text() : advisedLoss_,
                                             .hasUnusedCopy = !planned_.offered.empty()});
     }
-    ladder_->setStages(
-        std::move(stages),
-        {.replicas = replicas_, .offered = planned_.offered, .givesUp = way_ == 1, .hasBytes = stepCount() > 0});
+    ladder_->setStages(std::move(stages), {.replicas = replicas_,
+                                           .offered = planned_.offered,
+                                           .givesUp = way_ == 1,
+                                           .hasBytes = stepCount() > 0,
+                                           .canExport = summary_ != nullptr && !summary_->readableLosses.empty()});
 }
 
 bool PlanView::wantsTopicId() const
@@ -499,8 +510,7 @@ void PlanView::refreshBars()
     auto* const timeline = open != replicas.end() && !belowReplicas_ ? window()->findChild<TimelineCanvas*>() : nullptr;
     now_->setVisible(timeline == nullptr);
     const auto ownPartOf = [&shown](const core::AffectedRecords& all) {
-        const core::AffectedRecords own = all.onReplica(shown.partition(), shown.before.logDir);
-        return own.partitions.empty() ? core::AffectedPartition() : own.partitions.front();
+        return all.ofReplica(shown.partition(), shown.before.logDir);
     };
     now_->setContent({tr("Now"), before, {}, offsets, escapedName(shown.before.name), ownPartOf(summary_->affected)});
     after_->setVisible(state_ != State::Ready || hasWork());

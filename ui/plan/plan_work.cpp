@@ -14,11 +14,10 @@
 #include "core/io/path.h"
 #include "core/io/system.h"
 #include "core/repair/planner/plan_repair.h"
-#include "core/report/plan/affected_by_plans.h"
-#include "core/report/plan/readable_losses.h"
 #include "core/report/plan/remember_in_plans.h"
 #include "core/report/plan/summarize_plans.h"
 #include "core/report/tables/change_rows.h"
+#include "core/segment/header_patch.h"
 #include "ui/document/change_work.h"
 #include "ui/document/document.h"
 #include "ui/plan/plan_case_work.h"
@@ -151,7 +150,7 @@ void prepareForJournals(PlannedRepair& planned, const core::Case& subject, const
             plan.formerLogs = planned.summary->formerLogsOf(plan);
         }
     }
-    core::rememberInPlans(plans, planned.summary->affected, subject, notes);
+    core::rememberInPlans(plans, planned.summary->affected, subject, notes, context);
     if (planned.parts != nullptr) {
         planned.parts = std::make_shared<const std::vector<core::RepairPlan>>(std::move(plans));
     } else {
@@ -192,7 +191,8 @@ core::Result<PlannedRepair> planAndSummarize(const PlanSource& source, const Rep
     if (!made) {
         // Another replica, or the last stage, may still make a plan possible.
         notes.copies.clear();
-        auto summary = std::make_shared<const core::PlanSummary>(core::summarize({}, *source.subject, notes, nullptr));
+        auto summary =
+            std::make_shared<const core::PlanSummary>(core::summarize({}, *source.subject, notes, nullptr, context));
         const bool hasChoices = !summary->replicas.empty() || !request.replicas.empty() || request.acceptLoss;
         if (!isStaged(request) || !hasChoices || context.stopRequested()) {
             return made;
@@ -210,12 +210,8 @@ core::Result<PlannedRepair> planAndSummarize(const PlanSource& source, const Rep
             return outcome.error();
         }
     }
-    core::PlanSummary summary =
-        core::summarize(planned.plans(), *source.subject, notes, planned.outcome ? &*planned.outcome : nullptr);
-    summary.affected = core::affectedByPlans(planned.plans(), *source.subject, notes,
-                                             planned.outcome ? &*planned.outcome : nullptr, context);
-    core::addReadableLosses(summary, *source.subject, context);
-    planned.summary = std::make_shared<const core::PlanSummary>(std::move(summary));
+    planned.summary = std::make_shared<const core::PlanSummary>(core::summarize(
+        planned.plans(), *source.subject, notes, planned.outcome ? &*planned.outcome : nullptr, context));
     prepareForJournals(planned, *source.subject, notes, context);
     planned.offered = unusedCopies(*source.subject, *planned.summary, request);
     planned.checks = checkPlan(planned, source.backupRoot);
@@ -330,6 +326,36 @@ std::string pathBefore(const core::RepairPlan& plan, std::size_t step, const std
     }
 }
 
+/// The backup of a write in place has only the bytes from `pos` on that it has replaced.
+core::Result<core::FileContent> contentBeforePatch(const std::string& path, std::uint64_t pos, core::Bytes backup)
+{
+    core::Result<core::FileContent> file = core::openDiskFile(path);
+    if (!file) {
+        return file;
+    }
+    const core::Bytes written = file.value().bytes(pos, backup.size());
+    std::vector<core::HeaderPatch> patches;
+    for (std::size_t i = 0; i < written.size(); ++i) {
+        if (written[i] != backup[i]) {
+            patches.push_back({.filePos = pos + i,
+                               .bytes = 1,
+                               .from = std::to_integer<std::int64_t>(written[i]),
+                               .to = std::to_integer<std::int64_t>(backup[i])});
+        }
+    }
+    return patches.empty() ? file : core::patchedLog(file.value(), patches, path);
+}
+
+std::optional<core::FileContent> offsetIndexBeside(const core::RepairPlan& plan, const core::PlanStep& step)
+{
+    if (!step.segment || !step.file.ends_with(".log")) {
+        return std::nullopt;
+    }
+    const core::Result<core::FileContent> index = core::openDiskFile(
+        core::joinPath(core::parentPath(plan.pathOf(step)), core::segmentFileName(*step.segment, ".index")));
+    return index ? std::optional(index.value()) : std::nullopt;
+}
+
 } // namespace
 
 core::Result<StepBytes> loadStep(const PlannedRepair& planned, std::size_t step, std::span<const std::string> journals,
@@ -341,7 +367,12 @@ core::Result<StepBytes> loadStep(const PlannedRepair& planned, std::size_t step,
     }
     const core::RepairPlan& plan = planned.plans()[part];
     const std::string before = pathBefore(plan, step, part < journals.size() ? journals[part] : "");
-    return readStep(plan.steps[step], core::openDiskFile(before), context);
+    const core::PlanStep& shown = plan.steps[step];
+    core::Result<core::FileContent> content = core::openDiskFile(before);
+    if (content && shown.only && part < journals.size()) {
+        content = contentBeforePatch(plan.pathOf(shown), shown.only->pos, content.value().bytes());
+    }
+    return readStep(shown, content, context, offsetIndexBeside(plan, shown));
 }
 
 std::string planDocument(const core::RepairPlan& plan, const PlannedRepair& planned)
