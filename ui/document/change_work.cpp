@@ -5,11 +5,13 @@
 #include <QMessageBox>
 #include <QPushButton>
 
+#include "core/change/failing_disk_guard.h"
 #include "core/change/journal.h"
 #include "core/input/log_dir_set.h"
 #include "core/io/path.h"
 #include "core/io/path_status.h"
 #include "ui/document/document.h"
+#include "ui/document/failing_disk.h"
 #include "ui/document/names.h"
 #include "ui/document/preferences.h"
 #include "ui/look/fonts.h"
@@ -140,6 +142,10 @@ std::string pathAfterChanges(const std::string& path, const std::string& backupR
 void endChange(Document& document, ChangeEnd how, const core::ChangeRecord& change, const std::string& backupRoot,
                std::function<void(const core::Result<core::ChangeRecord>&)> done)
 {
+    if (isOnFailingDisk(document)) { // the check can have found that since the button was shown
+        done(core::makeError(core::Errc::Refused, core::kNoRepairOnFailingDisk));
+        return;
+    }
     static quint64 number = 0; // one job never stops another that writes
     document.run<core::ChangeRecord>(
         &document, {QStringLiteral("write.%1").arg(++number), JobSlot::Writing},

@@ -4,9 +4,11 @@
 #include <QGridLayout>
 #include <QPainter>
 
+#include "core/base/paragraph.h"
 #include "core/health/follow_up/follow_up_words.h"
 #include "ui/document/change_work.h"
 #include "ui/document/document.h"
+#include "ui/document/failing_disk.h"
 #include "ui/document/record_choice.h"
 #include "ui/document/selection.h"
 #include "ui/document/shown_affected.h"
@@ -83,7 +85,7 @@ QWidget* FollowUpCard::makeHead()
     done->setSizePolicy(QSizePolicy::Maximum, QSizePolicy::Fixed);
     done->setHidden(followUp_.done.empty());
     auto* const event = new ElidedLabel(head);
-    event->setText(localized(core::followUpEvent(followUp_)));
+    event->setText(localized(core::followedBy(core::followUpEvent(followUp_), followUp_.correction)));
     setQuiet(event, bodyFont());
 
     undo_ =
@@ -174,9 +176,12 @@ void FollowUpCard::readDetails()
         [this](const core::Result<FollowUpDetails>& details) {
             if (details) {
                 showFacts(details.value().kinds);
-                undo_->setEnabled(details.value().isLastChange);
-                undo_->setToolTip(undo_->isEnabled() ? QString()
-                                                     : tr("Only the last change of these files can be undone."));
+                QString whyNot = isOnFailingDisk(context_.document) ? failingDiskText() : QString();
+                if (!details.value().isLastChange) {
+                    whyNot = tr("Only the last change of these files can be undone.");
+                }
+                undo_->setEnabled(whyNot.isEmpty());
+                undo_->setToolTip(whyNot);
             }
             isLoaded_ = true;
             emit loadedChanged();

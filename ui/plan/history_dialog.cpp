@@ -6,6 +6,7 @@
 #include <QTreeWidget>
 
 #include "ui/document/document.h"
+#include "ui/document/failing_disk.h"
 #include "ui/document/names.h"
 #include "ui/look/elided_label.h"
 #include "ui/look/error_words.h"
@@ -161,8 +162,9 @@ void HistoryDialog::lookAhead()
 void HistoryDialog::refresh()
 {
     const core::ChangeOutlook* known = outlook();
-    undo_->setEnabled(!busy_ && known != nullptr && !known->undo);
-    resume_->setEnabled(!busy_ && known != nullptr && !known->resume);
+    const bool mayWrite = !busy_ && known != nullptr && !isOnFailingDisk(document_);
+    undo_->setEnabled(mayWrite && !known->undo);
+    resume_->setEnabled(mayWrite && !known->resume);
     reason_->setText(sentence());
 }
 
@@ -181,6 +183,9 @@ QString HistoryDialog::sentence() const
     }
     if (change == nullptr) {
         return {};
+    }
+    if (isOnFailingDisk(document_)) {
+        return failingDiskText();
     }
     if (known == nullptr) {
         return tr("Checking whether the change can be undone");

@@ -27,6 +27,8 @@ namespace {
 struct RebuildAttempt {
     ExecutedRepair done = {};
     bool needsConsent = false; // nothing was done, because the user has to see the plan first
+
+    std::optional<core::Error> failureOfJob() const { return done.failure; }
 };
 
 core::Result<RebuildAttempt> planAndExecute(const PlanSource& source, const RepairRequest& request,
@@ -97,7 +99,7 @@ QuickRebuild::QuickRebuild(const ViewContext& context, QWidget* page)
     });
     context.actions.handle(
         QStringLiteral("repair.undo"), page, [this] { undo(); },
-        [this, page] { return canUndo() && page->isVisible(); });
+        [this, page] { return canUndo() && page->isVisible() && !isOnFailingDisk(context_.document); });
 }
 
 bool QuickRebuild::allows(const core::Finding& finding) const

@@ -119,7 +119,9 @@ RepairActions::RepairActions(MainWindow& window, Preferences& preferences)
     actions_.handle(QString::fromLatin1("repair.history"), &window_, history, hasPlace);
     actions_.handle(
         QStringLiteral("repair.undo"), &window_, [this] { undoLastChange(); },
-        [this, hasPlace] { return hasPlace() && !workspace()->document().isWriting(); });
+        [this, hasPlace] {
+            return hasPlace() && !workspace()->document().isWriting() && !isOnFailingDisk(workspace()->document());
+        });
 }
 
 void RepairActions::undoLastChange()
@@ -172,7 +174,7 @@ void RepairActions::tellOfInterrupted(const InterruptedChange& interrupted)
     };
     std::vector<Choice> choices;
     const auto offer = [&](ChangeEnd how, const QString& text, const std::optional<core::Text>& against) {
-        if (!against) {
+        if (!against && !isOnFailingDisk(workspace()->document())) {
             choices.push_back({text, [this, how, change = interrupted.change] { askToEndChange(how, change); }});
         }
     };

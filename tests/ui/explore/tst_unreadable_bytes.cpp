@@ -89,6 +89,7 @@ private Q_SLOTS:
                 }
             }
             QVERIFY(!bench.window().actions().action(u"repair.rebuild"_s)->isEnabled());
+            QVERIFY(!bench.window().actions().action(u"repair.undo"_s)->isEnabled());
             QVERIFY(bench.window().actions().action(u"repair.other.salvage"_s)->isEnabled());
         }
     }
