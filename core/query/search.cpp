@@ -142,7 +142,10 @@ private:
     bool mayMatch(const auto& target) const { return batchMayMatch(log_, row_.header, target); }
     bool mayMatch(const BatchFilter& filter) const { return filter.mayMatch(log_, row_); }
     BatchFilter::Verdict judge(const auto& target, const Record& record) const { return {recordMatches(record, target)}; }
-    BatchFilter::Verdict judge(const BatchFilter& filter, const Record& record) const { return filter.judge(row_, record); }
+    BatchFilter::Verdict judge(const BatchFilter& filter, const Record& record) const
+    {
+        return filter.judge(row_, record, log_);
+    }
     bool matchesEmpty(const auto&) const { return std::holds_alternative<FromProducer>(target_); }
     bool matchesEmpty(const BatchFilter& filter) const { return !filter.needsRecords() && filter.matches(row_); }
 
@@ -413,6 +416,10 @@ Result<SearchGaps> searchRecords(const PartitionDir& partition, const SearchTarg
     if (scope.segment) {
         const Segment* const only = partition.segment(*scope.segment);
         segments = {only, only == nullptr ? 0U : 1U};
+        while (!segments.empty() && segments.back().nextBase && segments.back().nextBase < scope.upTo &&
+               &segments.back() != &partition.segments.back()) {
+            segments = {only, segments.size() + 1};
+        }
     }
     ChunkSearch chunks(partition, target, context, sink, scope);
     std::optional<Error> unreadable;

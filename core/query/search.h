@@ -48,6 +48,7 @@ struct SearchScope {
     std::optional<Offset> segment = {}; // only this one; the others still decide the outcome of transactions
     bool readCommitted = false;         // only what a read_committed consumer receives
     bool onlyDamage = false;            // the target matches no batch with a valid CRC, so those need not be read
+    std::optional<Offset> upTo = {};    // with `segment`: also the later ones that begin below this offset
 };
 
 Result<SearchGaps> searchRecords(const PartitionDir& partition, const SearchTarget& target, const RunContext& context,

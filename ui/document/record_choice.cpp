@@ -56,8 +56,7 @@ RecordChoice recordsOfProblem(const core::Assessment& checked, const core::Findi
     const core::ReplicaAccount& replica = checked.accounts.front();
     const std::vector<std::size_t> findings = findingWithEffects(checked, finding);
     const auto onReplica = [&replica](const core::AffectedRecords& all) {
-        const core::AffectedRecords own = all.onReplica(core::lastName(replica.name), replica.logDir);
-        return own.partitions.empty() ? core::AffectedPartition() : own.partitions.front();
+        return all.ofReplica(core::lastName(replica.name), replica.logDir);
     };
 
     // The list has each offset once, so a corrupt batch behind a truncation counts for the cause of that.

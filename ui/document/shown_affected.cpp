@@ -137,6 +137,7 @@ void ShownAffected::catchUp(const Document& document)
     }
     assessment_ = checked;
     records_.reset();
+    ofReplica_.reset();
     followUps_.clear();
     missable_.clear();
     if (checked == nullptr) {
@@ -155,6 +156,7 @@ void ShownAffected::catchUp(const Document& document)
     const std::string& name = document.partition()->dir;
     const std::size_t logDir = checked->accounts.empty() ? 0 : checked->accounts.front().logDir;
     records_ = std::make_shared<const core::AffectedRecords>(checked->verdict.affected().onReplica(name, logDir));
+    ofReplica_ = std::make_shared<const core::AffectedPartition>(checked->verdict.affected().ofReplica(name, logDir));
     followUps_ = all.of(logDir, name);
 
     const core::AffectedPartition* const own = records_->find(name);
@@ -163,7 +165,14 @@ void ShownAffected::catchUp(const Document& document)
         nameSkippedRanges(missable_, checked->findings);
     }
 
-    // What is wrong now hides a follow-up of the same offsets. Lost records are holes in the offset summary.
+    // What is wrong now hides a follow-up of the same offsets. Lost records are holes in the offset summary,
+    // unless newer ones have taken their offsets.
+    const core::OffsetSet readable =
+        checked->accounts.empty()
+            ? core::OffsetSet()
+            : core::offsetsWhere(checked->accounts.front().account, [](const core::AccountRange& range) {
+                  return range.state == core::OffsetState::Readable && range.holes == 0;
+              });
     core::OffsetSet taken = own != nullptr ? own->offsets() : core::OffsetSet();
     for (const core::FollowUp& followUp : followUps_) {
         for (const core::AffectedEntry& entry : followUp.records.entries) {
@@ -171,8 +180,11 @@ void ShownAffected::catchUp(const Document& document)
                 core::AffectedEntry rest = entry.within(entry.offsets - taken);
                 rest.bound = core::CountBound::Exact; // all need the follow-up, however many were missed
                 addRangesOfEntry(missable_, rest, lookOf(core::RecordState::Skipped), kNeedFollowUp);
-                taken = taken | entry.offsets;
+            } else {
+                addRangesOfEntry(missable_, entry.within(core::commonOffsets(entry.offsets, readable) - taken),
+                                 lookOf(core::RecordState::Gone), CORE_TEXT("core", "were lost here"));
             }
+            taken = taken | entry.offsets;
         }
     }
     sortAffectedRanges(missable_);

@@ -41,6 +41,9 @@ public:
     /// Of the open replica, in order: the intact records that consumers can miss, and those of the follow-ups.
     const std::vector<AffectedRange>& missable() const { return missable_; }
 
+    /// The entries of the open replica. Null until it is checked.
+    std::shared_ptr<const core::AffectedPartition> ofReplica() const { return ofReplica_; }
+
     struct Mark {
         Look look = Look::Wrong;
         core::Text state = {};
@@ -55,6 +58,7 @@ private:
     std::weak_ptr<const void> assessment_; // that the rest was taken from
     QString place_;
     std::shared_ptr<const core::AffectedRecords> records_;
+    std::shared_ptr<const core::AffectedPartition> ofReplica_;
     std::vector<core::FollowUp> followUps_;
     std::vector<AffectedRange> missable_;
 };

@@ -64,10 +64,12 @@ void FindingModel::setGroupBy(GroupBy by)
     }
 }
 
-void FindingModel::setAccount(std::shared_ptr<const core::Account> account, OtherCopies copies)
+void FindingModel::setAccount(std::shared_ptr<const core::Account> account, OtherCopies copies,
+                              std::shared_ptr<const core::AffectedPartition> listed)
 {
     copies_ = copies;
     account_ = std::move(account);
+    listed_ = std::move(listed);
     if (!groups_.empty()) {
         emit dataChanged(index(0, 0), index(rowCount() - 1, 0));
     }
@@ -85,7 +87,8 @@ ProblemRow FindingModel::cells(const QModelIndex& index) const
     const core::Finding& own = *finding(index);
     const Group* const group = groupOf(index);
     const std::size_t repeats = group != nullptr ? group->repeats : 1;
-    ProblemRow row = problemRow(own, place(index), repeats > 1 ? nullptr : account_.get(), nullptr, copies_);
+    ProblemRow row =
+        problemRow(own, place(index), repeats > 1 ? nullptr : account_.get(), nullptr, copies_, listed_.get());
     const auto isTwin = [&own](const core::Finding& each) { return each.id == own.id && each.file == own.file; };
     if (own.dir.empty() && std::ranges::count_if(*all_, isTwin) > 1) { // two faults of one root file
         row.problem = headline(own);
@@ -102,7 +105,8 @@ ProblemRow FindingModel::cells(const QModelIndex& index) const
         row.effect = localized(own.sentence);
         row.fix.clear();
     } else if (incident.fix != nullptr && incident.fix.get() != &own && !incident.fix->repair.how.empty()) {
-        const ProblemRow first = problemRow(own, place(index), account_.get(), incident.fix.get(), copies_);
+        const ProblemRow first =
+            problemRow(own, place(index), account_.get(), incident.fix.get(), copies_, listed_.get());
         row.fix = first.fix;
         row.lossless = first.lossless;
     }

@@ -40,7 +40,8 @@ public:
     const FindingFilter& filter() const { return filter_; }
     void setGroupBy(GroupBy by);
     /// It says which offsets a finding is about, and whether they can be recovered. May be null.
-    void setAccount(std::shared_ptr<const core::Account> account, OtherCopies copies = OtherCopies::ReplicaOrBackup);
+    void setAccount(std::shared_ptr<const core::Account> account, OtherCopies copies = OtherCopies::ReplicaOrBackup,
+                    std::shared_ptr<const core::AffectedPartition> listed = {});
 
     /// Findings that the filter lets through, and all.
     int shownCount() const;
@@ -101,6 +102,7 @@ private:
     std::vector<std::size_t> places_;               // by finding
     std::vector<Group> groups_;
     std::shared_ptr<const core::Account> account_;
+    std::shared_ptr<const core::AffectedPartition> listed_;
     OtherCopies copies_ = OtherCopies::ReplicaOrBackup;
     FindingFilter filter_;
     GroupBy by_ = GroupBy::Incident;

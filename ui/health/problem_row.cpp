@@ -154,9 +154,9 @@ QString effectText(const core::Finding& finding, const core::AccountRange* range
                                                         : localized(finding.broker);
 }
 
-/// A row stands for all places of its finding, so its fix counts each range that needs the same as `shown`.
-std::int64_t offsetsWithSameFix(const core::Finding& finding, const core::AccountRange& shown,
-                                const core::Account* account)
+/// A row stands for all places of its finding, so its fix is for each range that needs the same as `shown`.
+core::OffsetSet offsetsWithSameFix(const core::Finding& finding, const core::AccountRange& shown,
+                                   const core::Account* account)
 {
     std::vector<core::OffsetSpan> spans{shown.offsets};
     for (std::size_t place = 0; place < finding.places.size(); ++place) {
@@ -166,7 +166,7 @@ std::int64_t offsetsWithSameFix(const core::Finding& finding, const core::Accoun
             spans.push_back(range->offsets);
         }
     }
-    return core::OffsetSet(std::move(spans)).size();
+    return core::OffsetSet(std::move(spans));
 }
 
 struct FixWords {
@@ -174,9 +174,8 @@ struct FixWords {
     bool lossless = false;
 };
 
-/// The finding's own advice, unless it has lost records: then the text says where they can be found. `onlyRecords`
-/// means that each offset is a record, so that their number is exact.
-FixWords fixText(const core::Finding& finding, const core::AccountRange* range, std::int64_t offsets, bool onlyRecords,
+/// The finding's own advice, unless it has lost records: then the text says where they can be found.
+FixWords fixText(const core::Finding& finding, const core::AccountRange* range, core::AffectedTotal records,
                  OtherCopies copies)
 {
     // The offsets are corrupt or missing, no automatic repair helps, and `unless` names nothing that might still
@@ -190,11 +189,12 @@ FixWords fixText(const core::Finding& finding, const core::AccountRange* range, 
         return {.text = localized(finding.repair.how), .lossless = lossless};
     }
 
-    const int count = pluralCount(static_cast<std::uint64_t>(offsets));
+    const int count = pluralCount(static_cast<std::uint64_t>(records.count));
+    const bool isExact = records.count > 0 && records.bound == core::CountBound::Exact;
     // A header field or a single bit is wrong, and the correct value is known.
     if (range->correctable) {
-        return {.text = onlyRecords ? RowText::tr("%Ln record(s) can be recovered without a replica.", nullptr, count)
-                                    : RowText::tr("The records can be recovered without a replica."),
+        return {.text = isExact ? RowText::tr("%Ln record(s) can be recovered without a replica.", nullptr, count)
+                                : RowText::tr("The records can be recovered without a replica."),
                 .lossless = true};
     }
     if (range->hasCopy()) {
@@ -208,7 +208,10 @@ FixWords fixText(const core::Finding& finding, const core::AccountRange* range, 
     if (copies == OtherCopies::BackupOnly) {
         return {.text = RowText::tr("No other replica: add a backup, or accept the loss.")};
     }
-    return {.text = onlyRecords
+    if (records.count == 0) {
+        return {.text = RowText::tr("The records must be recovered from another replica.")};
+    }
+    return {.text = isExact
                         ? RowText::tr("%Ln record(s) must be recovered from another replica.", nullptr, count)
                         : RowText::tr("Up to %Ln record(s) must be recovered from another replica.", nullptr, count),
             .lossless = false};
@@ -229,7 +232,7 @@ core::ConsumerEffects effectsInRange(const core::Finding& finding, const core::A
 }
 
 ProblemRow problemRow(const core::Finding& finding, std::size_t place, const core::Account* account,
-                      const core::Finding* fix, OtherCopies copies)
+                      const core::Finding* fix, OtherCopies copies, const core::AffectedPartition* listed)
 {
     const core::AccountRange* const range = harmedRange(finding, place, account);
     ProblemRow row{.problem = problemText(finding, place, range), .effect = effectText(finding, range)};
@@ -245,10 +248,16 @@ ProblemRow problemRow(const core::Finding& finding, std::size_t place, const cor
 
     // If this finding harms no offsets itself, the advice is about those of the finding whose fix comes first.
     const core::AccountRange* const toFix = range == nullptr && fix != nullptr ? harmedRange(*fix, 0, account) : range;
-    const std::int64_t offsets =
-        toFix != nullptr ? offsetsWithSameFix(range != nullptr ? finding : *fix, *toFix, account) : 0;
-    const FixWords words =
-        fixText(fix != nullptr ? *fix : finding, toFix, offsets, account != nullptr && account->onlyRecords, copies);
+    core::AffectedTotal records;
+    if (toFix != nullptr && listed != nullptr) {
+        const core::OffsetSet offsets = offsetsWithSameFix(range != nullptr ? finding : *fix, *toFix, account);
+        for (const core::AffectedEntry& entry : listed->entries) {
+            if (const core::AffectedEntry part = entry.within(offsets); part.count > 0) {
+                records.add(part);
+            }
+        }
+    }
+    const FixWords words = fixText(fix != nullptr ? *fix : finding, toFix, records, copies);
     row.fix = words.text;
     row.lossless = words.lossless;
     return row;

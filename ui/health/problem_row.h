@@ -6,6 +6,7 @@
 #include "core/fetch/fetch_effect.h"
 #include "core/health/catalogue/finding.h"
 #include "core/offsets/account.h"
+#include "core/offsets/affected_records.h"
 
 namespace ui {
 
@@ -20,9 +21,11 @@ struct ProblemRow {
 /// Where lost records may still be.
 enum class OtherCopies : std::uint8_t { ReplicaOrBackup, BackupOnly };
 
-/// `account` may be null. `fix` is the finding whose fix comes first, if that is another one.
+/// `account` and `listed`, which are the replica's affected records, may be null. `fix` is the finding whose fix comes
+/// first, if that is another one.
 ProblemRow problemRow(const core::Finding& finding, std::size_t place, const core::Account* account,
-                      const core::Finding* fix = nullptr, OtherCopies copies = OtherCopies::ReplicaOrBackup);
+                      const core::Finding* fix = nullptr, OtherCopies copies = OtherCopies::ReplicaOrBackup,
+                      const core::AffectedPartition* listed = nullptr);
 
 /// Those of one corrupt place of the finding, or all of them if `range` is null.
 core::ConsumerEffects effectsInRange(const core::Finding& finding, const core::AccountRange* range);

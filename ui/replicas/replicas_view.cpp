@@ -193,7 +193,7 @@ std::vector<RangeRows::Row> ReplicasView::rowsOfReplicas() const
 {
     const Document& document = context_.document;
     const core::SurveyedPartition& survey = loaded_->survey;
-    const core::TimelineRow own = paintedLog(document);
+    const core::TimelineRow own = paintedLog(context_.document);
     const SharedAssessment checked = document.caseAssessment() ? document.caseAssessment() : document.assessment();
     const auto accounts = checked != nullptr ? checked->accounts : std::span<const core::ReplicaAccount>();
 

@@ -19,6 +19,54 @@ core::GroupTable groupsReading(const core::Case& subject, const core::PartitionD
     return core::groupsKnownTo(subject, subject.brokerOf(partition), context);
 }
 
+/// Nothing for damage, which the offset summary draws, and for the records that are only tinted.
+std::optional<core::Harm> harmOfIntact(core::RecordState state)
+{
+    switch (state) {
+    case core::RecordState::Discardable:
+        return core::Harm::AtRisk;
+    case core::RecordState::Diverged:
+        return core::Harm::Diverged;
+    case core::RecordState::Blocked:
+        return core::Harm::Blocked;
+    default:
+        return std::nullopt;
+    }
+}
+
+/// The findings paint a log while it is checked. Afterwards the list has the records at risk, and those that were lost
+/// from the end of the offset summary on.
+void paintListed(core::TimelineRow& row, const ShownAffected& affected, core::Offset end, bool showsRisk)
+{
+    std::erase_if(row.ranges, [end](const core::HarmedRange& range) {
+        const bool isOfIntact = range.harm == core::Harm::AtRisk || range.harm == core::Harm::Blocked;
+        return isOfIntact || (range.harm == core::Harm::Missing && range.to > end.value);
+    });
+    const auto add = [&row](core::Harm harm, const core::OffsetSet& offsets) {
+        constexpr core::Offset kFarthest{INT64_MAX / 2}; // so that the sum of two cannot overflow
+        for (const core::OffsetSet sane = offsets.from({}).below(kFarthest);
+             const core::OffsetSpan& span : sane.spans()) {
+            row.ranges.push_back({harm, span.from.value, span.to.value});
+        }
+    };
+
+    for (const core::AffectedEntry& entry : affected.ofReplica()->entries) {
+        const std::optional<core::Harm> harm = harmOfIntact(entry.state);
+        const bool hasBytes = entry.state == core::RecordState::Corrupt || entry.state == core::RecordState::Unverified;
+        if (core::isLost(entry.state)) {
+            add(hasBytes ? core::Harm::Corrupt : core::Harm::Missing, entry.offsets.from(end));
+        } else if (harm && (showsRisk || harm != core::Harm::AtRisk)) {
+            add(*harm, entry.offsets);
+        }
+    }
+    for (const core::FollowUp& followUp : affected.followUps()) {
+        for (const core::AffectedEntry& entry : followUp.records.entries) {
+            add(core::Harm::Missing, core::endsIntact(entry.after) ? core::OffsetSet() : entry.offsets.from(end));
+        }
+    }
+    row.ranges = core::joinedRanges(std::move(row.ranges));
+}
+
 } // namespace
 
 core::TimelineRow paintedLog(const core::PartitionDir& partition, std::optional<core::Offset> logEnd,
@@ -43,7 +91,7 @@ StartHandle knownStart(const Document& document)
     return alone ? nullptr : document.starts().current();
 }
 
-core::TimelineRow paintedLog(const Document& document)
+core::TimelineRow paintedLog(Document& document)
 {
     const core::PartitionDir* const partition = document.partition();
     if (partition == nullptr) {
@@ -68,8 +116,13 @@ core::TimelineRow paintedLog(const Document& document)
 
     const StartHandle start = knownStart(document);
     const core::PartitionStart* const startup = start != nullptr ? start->partition() : nullptr;
-    return paintedLog(*partition, document.glance().logEnd, document.findings(), startup,
-                      compared ? &*compared : nullptr);
+    core::TimelineRow row =
+        paintedLog(*partition, document.glance().logEnd, document.findings(), startup, compared ? &*compared : nullptr);
+    const ShownAffected& affected = ShownAffected::of(document);
+    if (affected.ofReplica() != nullptr && !document.assessment()->accounts.empty()) {
+        paintListed(row, affected, document.assessment()->accounts.front().account.end(), start != nullptr || compared);
+    }
+    return row;
 }
 
 std::vector<core::GroupMark> committedOffsets(const core::Case& subject, const core::PartitionDir& partition,

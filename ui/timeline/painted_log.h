@@ -16,7 +16,7 @@ core::TimelineRow paintedLog(const core::PartitionDir& partition, std::optional<
                              std::span<const core::Finding> findings, const core::PartitionStart* start = nullptr,
                              const core::TimelineRow* compared = nullptr);
 /// Of the open partition, with what the comparison of its replicas adds.
-core::TimelineRow paintedLog(const Document& document);
+core::TimelineRow paintedLog(Document& document);
 /// The prediction of the next startup. Null for a file that is read on its own, because the broker would have the other
 /// files too.
 StartHandle knownStart(const Document& document);

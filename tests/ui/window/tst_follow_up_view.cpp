@@ -180,6 +180,7 @@ private Q_SLOTS:
             QVERIFY(!w.textOf(u"verdict"_s).contains(u"Nothing to do") && w.shown(u"health.changed"_s) == nullptr);
             w.expect(u"followUp"_s, {u"up to 314 records"_s, u"1,981 to 2,294"_s, u"16:14:24"_s, u"16:37:35"_s,
                                      u"invoices and warehouse"_s, u"292 ordinary or committed, 15 aborted and 7 "_s});
+            w.expect(u"followUp"_s, {u"now points to position 14,844, not 31,228"_s, u"committed offset 3,301"_s});
             const auto& painted = w.window().findChild<ui::TimelineCanvas*>()->data().missable;
             QVERIFY(painted.size() == 1 && painted.front().offsets == core::OffsetSpan({{1981}, {2295}}));
         }
@@ -322,6 +323,49 @@ private Q_SLOTS:
         QVERIFY(left.at(core::Offset{554}) == nullptr);
         QVERIFY(left.offsetsIn(core::RecordState::Misindexed) == core::OffsetSet({{{1981}, {2295}}}));
         w.expect(u"plan.affected"_s, {u"314 records"_s});
+    }
+
+    void aLostEndStaysOnTheTimeline()
+    {
+        test::PartitionBuilder log;
+        log.segment().records(100);
+        log.segment().records(100);
+        AffectedWindow w;
+        const QString logDir = w.demo() + u"-end"_s;
+        test::writeFiles(logDir.toStdString(), log.files());
+        w.open(logDir + u"/orders-0"_s);
+        w.workspace().pages().planRepair({.verb = ui::RepairRequest::Verb::Truncate, .to = core::Offset{100}});
+        w.idle();
+        QVERIFY(!core::executeAll({w.window().findChild<ui::PlanView*>()->plan(), 1},
+                                  w.demo().toStdString() + "-backups", {})
+                     .failure);
+
+        w.open(logDir + u"/orders-0"_s);
+        w.idle();
+        const auto& harms = w.window().findChild<ui::TimelineCanvas*>()->data().harms;
+        QVERIFY(harms.size() == 1 && harms.front().harm == core::Harm::Missing);
+        QCOMPARE(std::pair(harms.front().from, harms.front().to), std::pair(100L, 200L));
+    }
+
+    /// The backup of a write in place has only the replaced bytes.
+    void thePreviewOfAnExecutedPatchHasBothFiles()
+    {
+        AffectedWindow w;
+        overwriteInFile(w.orders() + u"/00000000000000000554.log"_s, 9, "\x04");
+        w.open(w.orders());
+        w.workspace().pages().planFix();
+        w.idle();
+        const ui::PlannedRepair planned{
+            .plan = std::make_shared<const core::RepairPlan>(*w.window().findChild<ui::PlanView*>()->plan())};
+        const auto& steps = planned.plan->steps;
+        const auto patch =
+            std::ranges::find_if(steps, [](const core::PlanStep& each) { return each.only.has_value(); });
+        QVERIFY(patch != steps.end());
+
+        const ui::ExecutedRepair done = ui::carryOut(planned, w.demo().toStdString() + "-backups", {});
+        const ui::StepBytes bytes =
+            ui::loadStep(planned, static_cast<std::size_t>(patch - steps.begin()), done.journals, {}).value();
+        QVERIFY(bytes.changed[0].from == 9 && bytes.changed[0].length == 1 && bytes.changed[1].length == 1);
     }
 
     void whatWasNotReadIsNotCalledVerified()
