@@ -47,8 +47,19 @@ void noteFailure(BrokerRun& run, const LogDigest::Event& event)
     keepFirstMoment(run.failed, event.at);
 }
 
+/// A broker loads its logs only once ZooKeeper has answered. With KRaft it does so while it is still registering.
+bool endsWaitOfStartup(RunEvent event, const BrokerRun& run)
+{
+    const bool hasReachedZooKeeper =
+        event == RunEvent::LoadingLogs && run.lastStep == RunEvent::StartingServer && !run.controller;
+    return hasReachedZooKeeper || event == RunEvent::Joined || event == RunEvent::Registered;
+}
+
 void noteEvent(BrokerRun& run, const LogDigest::Event& event)
 {
+    if (!run.ready && !run.failed && endsWaitOfStartup(event.kind, run)) {
+        run.lastProgress = event.at;
+    }
     if (isStartupStep(event.kind)) {
         reachStep(run, event.kind);
     }

@@ -17,6 +17,7 @@ struct BrokerRun {
     bool controller = false;              // it has the role of a KRaft controller
     std::optional<LogMoment> joined = {}; // it registered in ZooKeeper
     std::optional<LogMoment> ready = {};  // "Kafka Server started"
+    LogMoment lastProgress = {};          // where it last got past something that a startup can wait for
 
     // What it found on its disks.
     bool hadPartitions = false;                 // it loaded or created a partition at some time
@@ -26,6 +27,7 @@ struct BrokerRun {
     std::optional<LogMoment> newLogDir = {};    // it had to create a log directory
 
     // What it found in its cluster.
+    bool ofOtherCluster = false;               // see other_cluster.h
     bool hasLaterControllerEpoch = false;      // it became controller in ZooKeeper mode, and was not the first
     std::optional<LogMoment> newMetadata = {}; // the metadata is empty, or the cluster ID has changed
     std::optional<LogMoment> noVoters = {};    // its controller started with an empty set of voters
@@ -46,6 +48,12 @@ struct BrokerRun {
     bool isLoadingLogs() const { return lastStep == RunEvent::LoadingLogs; }
     /// Whether this is no run of a broker at all. Kafka's tools log the first line of a start too.
     bool isOnlyTool() const { return lastStep == RunEvent::Launched && !failed && !dirFailed && !signal; }
+
+    /// Whether the message is about a wait of the startup that a later attempt has ended.
+    bool hasGotPast(const LogMatch& match) const
+    {
+        return delaysStart(match.message->impact) && match.last.at < lastProgress;
+    }
 
     /// Returns where its trouble began: where a log directory failed, or else where the run did.
     std::optional<LogMoment> firstFailure() const { return dirFailed ? dirFailed : failed; }

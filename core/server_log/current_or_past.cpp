@@ -227,9 +227,9 @@ bool CurrentOrPast::isCurrent(const LogMatch& match, const Counted& counted) con
     if (stoppedCleaner(match)) {
         return occursInSpan;
     }
-    // Later lines have shown the end of the trouble: every partition without a leader has got one. Only the message
-    // no-leader can be over, so this test does not compete with the two above.
-    if (match.over) {
+    // Later lines have shown the end of the trouble: every partition without a leader has got one, or a retry of the
+    // startup has succeeded.
+    if (match.over || run_.hasGotPast(match)) {
         return false;
     }
     if (message.runEffect == RunEffect::Transient) {

@@ -92,7 +92,7 @@ bool isProblemNearFailure(const LogMatch& match, const BrokerRun& run)
         return false;
     }
     const bool isError = match.message->impact == Impact::Problem && mayBeErrorLevel(last.level);
-    const bool heldUpStart = match.message->impact == Impact::Startup && !run.ready;
+    const bool heldUpStart = match.message->impact == Impact::Startup && !run.ready && !run.hasGotPast(match);
     return isError || heldUpStart;
 }
 
@@ -138,7 +138,7 @@ bool holdsUpStart(const LogMatch& match, const BrokerRun& run, std::int64_t endT
     const LogMessage& message = *match.message;
     const LogMoment& last = match.last.at;
     const bool repeatsUpToEnd = match.count >= kRepeats && last >= run.start && last.time + kStillMs >= endTime;
-    if (!delaysStart(message.impact) || !repeatsUpToEnd) {
+    if (!delaysStart(message.impact) || !repeatsUpToEnd || run.hasGotPast(match)) {
         return false;
     }
     // Healthy starts fail to reach other brokers for a while too, so only the duration tells. Without timestamps there

@@ -33,6 +33,7 @@ enum class RunEvent : std::uint8_t {
     // What the node finds out about itself and its cluster.
     HasLogs,              // it has loaded or created a partition
     Joined,               // it has registered in ZooKeeper
+    Registered,           // the KRaft controller has accepted its registration
     LaterControllerEpoch, // in ZooKeeper mode, it became controller with an epoch above 1
     LoadedNothing,        // it says that it has loaded 0 logs
     NewLogDir,            // it had to create its log directory
@@ -47,6 +48,11 @@ enum class RunEvent : std::uint8_t {
     PrintsTopic,
     PrintsVersion,
     PrintsHistory, // a deletion, or the dynamic settings of a broker (logged_history.h)
+
+    // Background work that should come to an end (endless_work.h).
+    BeginsCoordinatorLoad,
+    EndsCoordinatorLoad, // in any way
+    BeginsCleaning,
 
     // What happens to one partition.
     CreatesLog,
