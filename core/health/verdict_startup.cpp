@@ -43,6 +43,7 @@ const char* loadsDespite(const Finding& remaining)
 
 /// What the findings add to the prediction.
 struct StartupFindings {
+    bool isBrokerRunning = false;            // never for a startup that the user only assumes
     const Finding* blocking = nullptr;       // it stops the broker or takes a log dir offline
     const Finding* worstRemaining = nullptr; // of the problems that the startup does not repair
     const Finding* notice = nullptr;         // it may be about lost or skipped records, so there is no all-clear
@@ -268,6 +269,11 @@ private:
             return sentence(
                 CORE_TEXT("core", "The result of the next startup is unknown because the check is incomplete."));
         }
+        // The files of a running broker look like those of a crash, but its shutdown is yet to come.
+        if (found_.isBrokerRunning) {
+            return sentence(outlook_.brokers > 1 ? CORE_TEXT("core", "At least one of the brokers is running.")
+                                                 : CORE_TEXT("core", "The broker is running."));
+        }
         if (!outlook_.known) {
             return sentence(CORE_TEXT("core", "Without the log directory's top-level files, Seglens cannot tell "
                                               "whether the next startup runs log recovery."));
@@ -385,6 +391,7 @@ NextStartup nextStartupOf(std::span<const Finding> findings, const StartOutlook&
                           const Finding* notice)
 {
     StartupFindings found{.notice = notice};
+    found.isBrokerRunning = coverage.live;
     found.acknowledgedMissing = std::ranges::any_of(findings, provesMissingRecords);
     Rating worst = Rating::Healthy;
     for (const Finding& finding : findings) {
