@@ -1,5 +1,6 @@
 #include "core/segment/entry_confirmation.h"
 
+#include <bit>
 #include <optional>
 
 #include "core/segment/lookup.h"
@@ -59,6 +60,17 @@ std::optional<BatchHeader> scanToOffset(const FileContent& log, const OffsetInde
     return batch && mayHoldOffset(*batch, offset) ? batch : std::nullopt;
 }
 
+bool areOneBitApart(std::int64_t one, std::int64_t other)
+{
+    return std::has_single_bit(static_cast<std::uint64_t>(one ^ other));
+}
+
+/// For the fields of 32 bits, whose sign would otherwise count as 33.
+bool areOneBitApartInInt32(std::int64_t one, std::int64_t other)
+{
+    return std::has_single_bit(static_cast<std::uint32_t>(one ^ other));
+}
+
 } // namespace
 
 std::function<bool(const OffsetEntry&)> offsetEntryConfirmation(const PartitionDir& partition, const Segment& segment)
@@ -93,6 +105,43 @@ std::function<bool(const TimeEntry&)> timeEntryConfirmation(const PartitionDir& 
         const std::optional<BatchHeader> batch = scanToOffset(log.content(), index, *entries, entry.offset);
         return batch && batch->maxTimestamp == entry.timestamp;
     };
+}
+
+bool isOneBitOff(const PartitionDir& partition, const Segment& segment, const OffsetIndexView& index, std::size_t slot)
+{
+    const OffsetEntry entry = index.at(slot);
+    const std::optional<std::int64_t> position = rightPositionOf(partition, segment, index, slot);
+    if (position && areOneBitApartInInt32(*position, entry.position)) {
+        return true;
+    }
+    LazyFile log(partition, segment.log.name);
+    const std::optional<BatchHeader> batch = batchStartingAt(log.content(), entry.position);
+    return batch && areOneBitApartInInt32(batch->lastOffset - segment.base, entry.offset - segment.base);
+}
+
+bool isOneBitOff(const PartitionDir& partition, const Segment& segment, const TimeIndexView& index, std::size_t slot)
+{
+    LazyFile log(partition, segment.log.name);
+    LazyFile offsetFile(partition, segmentFileName(segment.base, ".index"));
+    const OffsetIndexView offsets(offsetFile.content(), segment.base);
+    const std::size_t entries = offsets.entries();
+    const auto timeOfBatchEndingAt = [&](Offset offset) {
+        const std::optional<BatchHeader> batch = scanToOffset(log.content(), offsets, entries, offset);
+        return batch && batch->lastOffset == offset ? std::optional(batch->maxTimestamp) : std::nullopt;
+    };
+
+    const TimeEntry entry = index.at(slot);
+    const std::optional<TimestampMs> time = timeOfBatchEndingAt(entry.offset);
+    if (time == entry.timestamp) {
+        return false;
+    }
+    const auto relativeOffset = static_cast<std::uint32_t>(entry.offset - segment.base);
+    for (std::uint32_t bit = 1; bit != 0; bit <<= 1U) {
+        if (timeOfBatchEndingAt(segment.base + std::int64_t{relativeOffset ^ bit}) == entry.timestamp) {
+            return true;
+        }
+    }
+    return time && areOneBitApart(time->value, entry.timestamp.value);
 }
 
 } // namespace core

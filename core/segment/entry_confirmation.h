@@ -19,4 +19,8 @@ std::function<bool(const TimeEntry&)> timeEntryConfirmation(const PartitionDir& 
 std::optional<std::int64_t> rightPositionOf(const PartitionDir& partition, const Segment& segment,
                                             const OffsetIndexView& index, std::size_t slot);
 
+/// Whether the entry in `slot` would describe a batch exactly, but for a single bit.
+bool isOneBitOff(const PartitionDir& partition, const Segment& segment, const OffsetIndexView& index, std::size_t slot);
+bool isOneBitOff(const PartitionDir& partition, const Segment& segment, const TimeIndexView& index, std::size_t slot);
+
 } // namespace core

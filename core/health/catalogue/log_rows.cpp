@@ -39,6 +39,7 @@ constexpr FindingText kDamageNotRecovered{
     .inService = CORE_TEXT("core", "The broker does not validate these bytes for a fetch.")};
 constexpr FindingText kSingleBitFlip{
     .variant = "single-bit",
+    .cause = CORE_TEXT("core", "One flipped bit, at position {flippedByte}."),
     .fix = orIfAlone(
         {RepairVerb::Salvage, false,
          CORE_TEXT("core",
