@@ -32,6 +32,7 @@
 #include "core/case/open_case.h"
 #include "core/input/log_dir_set.h"
 #include "core/input/lone_file.h"
+#include "core/server_log/other_cluster.h"
 
 namespace core {
 
@@ -146,6 +147,7 @@ void Case::gatherEvidence(const CaseEvidence* named, const RunContext& context)
     CaseEvidence all = named != nullptr ? *named : CaseEvidence();
     addEvidenceAround(all, inputs_, context);
     all.stories = storiesOf(all.logs);
+    forgetTopicsOfOtherClusters(all.logs, all.stories);
     compareHosts(all.hosts);
 
     // With only logs and settings, an empty log dir stands in for the data, so that the case has a broker to check.

@@ -18,6 +18,7 @@
 #include "core/health/first_minutes.h"
 #include "core/health/frame/cached_reads.h"
 #include "core/health/frame/forecast_time.h"
+#include "core/health/indexes/flipped_entry.h"
 #include "core/health/left_out_kinds.h"
 #include "core/health/partial_check.h"
 #include "core/health/replicas/earlier_reading.h"
@@ -33,6 +34,7 @@
 #include "core/offsets/partial_copy.h"
 #include "core/payload/transaction_log.h"
 #include "core/segment/without_topics.h"
+#include "core/server_log/endless_work.h"
 #include "core/start/start_node.h"
 
 namespace core {
@@ -125,7 +127,8 @@ public:
                    .only = wanted.only,
                    .brokerUid = subject.given().brokerUid,
                    .now = subject.given().now,
-                   .cache = wanted.cache}
+                   .cache = wanted.cache,
+                   .reached = wanted.reached}
         , context_(context)
         , events_(events)
     {
@@ -284,6 +287,9 @@ private:
         };
         const LogStory* const story = case_.evidence().storyOf(broker_.nodeId, case_.brokers().size() == 1);
         for (LogDirFacts& facts : logDirs_) {
+            if (story != nullptr) {
+                facts.cleanerRepeatsFrom = repeatedCleanerOffsets(*story);
+            }
             facts.loggedFull = story != nullptr && std::ranges::any_of(story->matches, [](const LogMatch& match) {
                                    return match.message->findings.contains("fs-disk-full");
                                });
@@ -564,6 +570,7 @@ private:
         predict(logDir, one, scanned ? std::nullopt : std::optional(scanned.error()), findings);
         if (scanned && own.depth != Depth::Glance) {
             addConsumerEffects(findings, servedReplicaOf(one, internal.checks), context_);
+            blameFlippedBits(findings, one.files);
         }
         addFirstMinutes(one, findings);
         checked_.outlook.add(one.firstMinutes);
@@ -676,6 +683,7 @@ private:
             ServedReplica served = servedReplicaOf(one, ofBroker_.checks);
             served.unsent = unsentSegments(case_, one.logDir, partition);
             addConsumerEffects(findings, served, context_);
+            blameFlippedBits(findings, partition);
         }
         std::ranges::for_each(findings, sinkOfPartialCopy(logDir, partition.dir));
         if (scanned) {

@@ -95,6 +95,18 @@ void setCheckpointLine(RepairWork& work, const std::string& file, std::optional<
               why);
 }
 
+void dropMovedPartitionsStep(RepairWork& work, const std::string& file, const Text& why)
+{
+    OffsetCheckpoint checkpoint = readOffsetCheckpoint(work.open(file).bytes());
+    const auto isElsewhere = [&work](const PartitionOffset& each) {
+        return !orThrow(work.overlay()->find(each.topic + '-' + std::to_string(each.partition))).has_value();
+    };
+    if (!checkpoint.fault && std::erase_if(checkpoint.entries, isElsewhere) > 0) {
+        work.write(file, writeOffsetCheckpoint(checkpoint.entries),
+                   {{CORE_TEXT("core", "Remove the entries of partitions that are not in this log directory")}}, why);
+    }
+}
+
 void rewriteCheckpointStep(RepairWork& work, const std::string& file)
 {
     const std::vector<PartitionOffset> kept = entriesToKeep(work, file);

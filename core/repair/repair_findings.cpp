@@ -8,6 +8,7 @@
 #include "core/base/kafka_names.h"
 #include "core/format/file_name.h"
 #include "core/health/catalogue/check_row.h"
+#include "core/health/catalogue/finding_sets.h"
 #include "core/health/incident.h"
 #include "core/repair/repair_markers.h"
 #include "core/repair/repair_steps.h"
@@ -134,7 +135,11 @@ private:
     {
         switch (finding.repair.verb) {
         case RepairVerb::Checkpoint:
-            rewriteCheckpointStep(work_, finding.file);
+            if (kCleanerPointLeftBehind.contains(finding.id)) {
+                dropMovedPartitionsStep(work_, finding.file, finding.sentence);
+            } else {
+                rewriteCheckpointStep(work_, finding.file);
+            }
             break;
         case RepairVerb::Clean:
             cleanRootStep(work_, finding.file);

@@ -82,6 +82,8 @@ bool rebuildsEpochsFromLog(const PlanStep& step);
 void setCheckpointLine(RepairWork& work, const std::string& file, std::optional<Offset> offset, const Text& why);
 /// A checkpoint that the broker cannot read keeps only the lines that are safe to keep (health checks 10).
 void rewriteCheckpointStep(RepairWork& work, const std::string& file);
+/// Keeps only the entries of the partitions that are in this log dir.
+void dropMovedPartitionsStep(RepairWork& work, const std::string& file, const Text& why);
 /// Lists as lost what the high watermark or the recovery point show beyond the log end, before those are lowered.
 void nameLostEndStep(RepairWork& work);
 /// Lowers what root checkpoints say about offsets behind the log end.

@@ -70,7 +70,7 @@ bool showsDeletedPartition(const LogStory& story)
 /// Sign 3. Its message calls the loss certain and quotes "Loaded 0 logs", so it needs that line.
 bool lostAllEarlierPartitions(const StoryDraft& draft)
 {
-    const auto hadLogs = [](const BrokerRun& run) { return run.hadPartitions; };
+    const auto hadLogs = [](const BrokerRun& run) { return run.hadPartitions && !run.ofOtherCluster; };
     const bool earlierRunHadLogs = std::any_of(draft.runs.begin(), std::prev(draft.runs.end()), hadLogs);
     return draft.runs.back().zeroLogsLine && earlierRunHadLogs && !showsDeletedPartition(draft.story);
 }

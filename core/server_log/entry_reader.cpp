@@ -18,8 +18,10 @@
 #include <utility>
 
 #include "core/base/pieces.h"
+#include "core/server_log/endless_work.h"
 #include "core/server_log/log_author.h"
 #include "core/server_log/message_in_context.h"
+#include "core/server_log/other_cluster.h"
 #include "core/server_log/quote_text.h"
 #include "core/settings/broker_settings.h"
 #include "core/settings/logged_topic.h"
@@ -319,6 +321,9 @@ void LogEntryReader::endEntry()
     // the stack trace may overrule the words: a FATAL line ends the run, and an INFO line never does.
     if (isPartitionEvent(found.event)) {
         found.event = runs_.takePartitionEvent(found, entry_, digest_);
+    } else if (isBackgroundWork(found.event)) {
+        noteBackgroundWork(found, entry_.at, digest_);
+        found.event = RunEvent::None;
     }
     found.event = eventInContext(found.event, entry_, digest_);
     if (found.event != RunEvent::None) {
@@ -384,6 +389,7 @@ void LogEntryReader::takeEvent(RunEvent event)
     case RunEvent::PrintsIdentity:
         digest_.identity.takeEntry(entry_.text);
         return;
+    case RunEvent::Registered:      // with its broker epoch
     case RunEvent::PrintsClusterId: // the run needs it too, to notice another cluster
         digest_.identity.takeEntry(entry_.text);
         break;
@@ -402,6 +408,7 @@ void LogEntryReader::takeEvent(RunEvent event)
     case RunEvent::Ready:
         takeReadiness();
         digest_.identity.takeReadiness();
+        noteServedCluster(entry_.at, digest_);
         break;
     default:
         break;

@@ -127,6 +127,26 @@ struct PrintedLogDirs {
     LogMoment last = {};
 };
 
+/// A run that became ready, and whose log shows in which cluster and on which directories.
+struct ServedCluster {
+    LogMoment ready = {};
+    std::string id = {};
+    std::vector<std::string> logDirs = {};
+};
+
+/// The last line about a coordinator's loading of one partition.
+struct CoordinatorLoad {
+    LogMoment at = {};
+    bool hasEnded = false;
+};
+
+/// The log cleaner's latest passes over one partition that all began at the same offset.
+struct CleanerPasses {
+    Offset from = {};
+    Offset to = {}; // of the last pass
+    LogBurst passes = {};
+};
+
 struct LogDigest {
     struct Event {
         LogMoment at;
@@ -159,7 +179,12 @@ struct LogDigest {
     std::vector<TopicEvent> history = {};                                    // see logged_history.h
     std::map<std::int32_t, std::int64_t> readyTimes = {}; // when each node last became ready, also if it `mixesBrokers`
 
+    // Its background work, by partition.
+    std::map<std::string, CoordinatorLoad> coordinatorLoads = {};
+    std::map<std::string, CleanerPasses> cleanerPasses = {};
+
     // What the broker printed about itself.
+    std::vector<ServedCluster> clusters = {}; // the first run after each of the latest changes
     std::optional<Release> release = {};
     LogMoment releaseAt = {};
     std::map<std::string, std::string> printed = {}; // the settings that Seglens uses, as last printed

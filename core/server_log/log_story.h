@@ -13,6 +13,7 @@ struct LoggedRun {
     std::int64_t to = 0;   // of a run that logged no end: the next start, or the last line
     bool started = false;  // otherwise the log begins in the middle of it
     End end = End::Unknown;
+    bool ofOtherCluster = false; // see other_cluster.h
 };
 
 struct LogStory {

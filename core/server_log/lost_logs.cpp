@@ -202,7 +202,9 @@ LostLogs lostLogsOf(const std::vector<const LogDigest*>& logs, const std::vector
     for (const auto& [dir, events] : eventsByPartition(logs)) {
         PartitionLife life;
         for (const SourcedEvent& each : events) {
-            life.take(each, runAt(each.event.at, runs));
+            if (const BrokerRun& run = runAt(each.event.at, runs); !run.ofOtherCluster) {
+                life.take(each, run);
+            }
             if (isCreatedAtStart(each.event, runs.back())) {
                 found.createdAtStart = std::min(found.createdAtStart.value_or(kEndOfTime), each.event.at);
             }

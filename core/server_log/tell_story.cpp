@@ -6,7 +6,8 @@
 // 3. If that run failed or never became ready, one message is named as the cause (run_failures.h). Otherwise the runs
 //    before it may show kills or repeated stops, and the run itself a long recovery or a hanging shutdown
 //    (restarts.h).
-// 4. The last start may have found its partitions or the cluster's metadata gone (empty_start.h).
+// 4. The last start may have found its partitions or the cluster's metadata gone (empty_start.h), and its
+//    background work may never end (endless_work.h). What another cluster has logged is past (other_cluster.h).
 // 5. The matches are put in order, the failures first, and the runs are listed for the timeline.
 //
 // The role of a match is the outcome: Current is a problem, Past is a note, and the other roles name a match as the
@@ -21,8 +22,10 @@
 #include <algorithm>
 
 #include "core/server_log/empty_start.h"
+#include "core/server_log/endless_work.h"
 #include "core/server_log/exact_messages.h"
 #include "core/server_log/messages/message_rows.h"
+#include "core/server_log/other_cluster.h"
 #include "core/server_log/restarts.h"
 #include "core/server_log/run_failures.h"
 
@@ -92,6 +95,8 @@ void judgeMatches(StoryDraft& draft, const ClusterTimeline& cluster)
 
     explainEmptyStart(draft);
     explainNewMetadata(draft);
+    explainEndlessWork(draft);
+    explainOtherCluster(draft);
 }
 
 /// Returns a stand-in for the start of a run that began before the log does. The time of the log's first line is not
@@ -138,8 +143,11 @@ std::vector<LoggedRun> runsForTimeline(const StoryDraft& draft)
         const bool hasTimes = from > 0 && from <= to;
         // A tool such as kafka-storage logs the first line of a start too, but is no run of the broker.
         if (hasTimes && !showsNothing && !run.isOnlyTool()) {
-            listed.push_back(
-                {.from = from, .to = to, .started = run.startIsLogged, .end = kindOfRunEnd(run, hasNextRun)});
+            listed.push_back({.from = from,
+                              .to = to,
+                              .started = run.startIsLogged,
+                              .end = kindOfRunEnd(run, hasNextRun),
+                              .ofOtherCluster = run.ofOtherCluster});
         }
     }
     return listed;
@@ -203,6 +211,7 @@ void sortFailuresFirst(std::vector<LogMatch>& matches)
 
 LogStory tellStory(StoryDraft draft, const ClusterTimeline& cluster)
 {
+    markRunsOfOtherClusters(draft);
     judgeMatches(draft, cluster);
     // This comes before dropOrdinarySignal(), so a signal's match can still be the earliest time of the first run.
     draft.story.runs = runsForTimeline(draft);

@@ -193,7 +193,7 @@ CORE_TABLE CheckRow kRootRows[] = {
                   {RepairVerb::Propose, false,
                    CORE_TEXT("core", "Keep the snapshot: never empty or reformat a single controller. This node "
                                      "must not start before the other controllers. If there are none, restore the "
-                                     "missing segments from a backup if you have one.")},
+                                     "missing segments from a backup where possible.")},
                   CORE_TEXT("core", "Keep the snapshot, and never empty or reformat this controller, which is the only "
                                     "voter. Restore the missing segments from a backup if you have one."))}},
     {.info = {"ck-cleaner-out-of-range", Depth::Glance, CORE_TEXT("core", "Cleaner checkpoint out of range"),
@@ -213,6 +213,25 @@ CORE_TABLE CheckRow kRootRows[] = {
               .inService =
                   CORE_TEXT("core", "The log cleaner compacts the whole log again, from the log start offset."),
               .fix = {RepairVerb::Checkpoint, true, CORE_TEXT("core", "Remove the partition's entry from {file}.")}}},
+    {.info = {"ck-cleaner-on-other-disk", Depth::Glance, CORE_TEXT("core", "Cleaner checkpoint on the wrong disk"),
+              CORE_TEXT("core", "The log cleaner merges the checkpoints of all log directories. An outdated entry on "
+                                "another disk can win, and the same offsets are then compacted forever."),
+              kRootSection},
+     .facts = {kRootTopicPartition,
+               kRootOtherDir,
+               {"cleanerOffset", FactKind::LogOffset, CORE_TEXT("core", "Cleaner checkpoint")},
+               {"cleanedTo", FactKind::LogOffset}},
+     .text = {.message = {CORE_TEXT("core", "{file} still lists {topicPartition} at offset {cleanerOffset}, but the "
+                                            "partition is in {other} and was compacted up to offset {cleanedTo}.")},
+              .cause = CORE_TEXT("core", "The partition was moved between disks by hand, or by Kafka before 2.7 "
+                                         "(KAFKA-8362)."),
+              .effect = BrokerEffect::LeavesIt,
+              .fix = {RepairVerb::Checkpoint, true,
+                      CORE_TEXT("core", "Remove the entries of moved partitions from cleaner-offset-checkpoint.")}},
+     // Which entry wins depends on the order of log.dirs, so only the cleaner's own log proves the harm.
+     .variants = {{.variant = "repeats",
+                   .consequence = {CORE_TEXT("core", "The log cleaner compacts {topicPartition} again and again, so "
+                                                     "other partitions can stay uncompacted.")}}}},
     {.info = {"ck-stale-partition-line", Depth::Glance, CORE_TEXT("core", "Stale checkpoint entries"),
               CORE_TEXT(
                   "core",
@@ -554,9 +573,8 @@ CORE_TABLE CheckRow kRootRows[] = {
                    .steps = {{CORE_TEXT(
                                  "core",
                                  "If only your copy lacks the .log files, copy them too: they hold the records.")},
-                             {CORE_TEXT("core",
-                                        "If the .log files are also missing on the broker, keep it stopped and restore "
-                                        "them from a backup, or from other replicas if there are any.")},
+                             {CORE_TEXT("core", "If the .log files are also missing on the broker, keep it stopped and "
+                                                "restore them from a backup or from other replicas.")},
                              kCheckStep}},
                   {.variant = "upper-case",
                    .message = {CORE_TEXT("core", "The .log files have names in upper case, such as {example}. The "

@@ -39,6 +39,7 @@ public:
         misconfiguredNodeId();
         duplicateIds();
         duplicatePartitions();
+        forEachLive([this](const Where& here) { cleanerPointsLeftBehind(here); });
         if (rulesOf(options_.settings.release).topicIds) {
             copiedPartitions();
             topicIds();
@@ -200,6 +201,31 @@ private:
                     reportDuplicate(at->second, here);
                 }
             }
+        }
+    }
+
+    void cleanerPointsLeftBehind(const Where& here)
+    {
+        const std::string& dir = here.partition->dir;
+        const PartitionDirName& name = *here.partition->name;
+        const LogDirFacts& own = logDirs_[here.logDir];
+        const std::optional<Offset> cleanedTo = own.root->cleanerPoints.find(name.topic, name.partition);
+        for (std::size_t i = 0; i < logDirs_.size(); ++i) {
+            const std::optional<Offset> listed = logDirs_[i].root->cleanerPoints.find(name.topic, name.partition);
+            const bool isOutdated = listed && cleanedTo && *listed < *cleanedTo;
+            if (!isOutdated || !isChecked(here) ||
+                std::ranges::count(logDirs_[i].partitions, dir, &PartitionFacts::dir) > 0) {
+                continue;
+            }
+
+            FindingDraft finding = draftOfLogDir("ck-cleaner-on-other-disk", Severity::Info, {}, kCleanerPointFile);
+            finding.fact("topicPartition", escapeName(dir)).fact("other", own.shownPath());
+            finding.fact("cleanerOffset", *listed).fact("cleanedTo", *cleanedTo);
+            // The cleaner begins at the log start offset once that has passed the entry.
+            if (own.cleanerRepeatsFrom.contains(dir) && own.cleanerRepeatsFrom.at(dir) >= *listed) {
+                finding.variant("repeats").severity = Severity::Degraded;
+            }
+            sink_(i, std::move(finding).finish());
         }
     }
 

@@ -46,6 +46,7 @@ struct LogDirFacts {
     std::vector<PartitionFacts> partitions = {};           // all of the log dir
     bool whole = true;                                     // all of it is checked
     bool loggedFull = false;                               // the broker's log says that a disk was full
+    std::map<std::string, Offset> cleanerRepeatsFrom = {}; // by partition, according to the broker's log
     std::optional<FreeSpaceFacts> space = {};              // nothing: unknown, as in an archive
     std::optional<std::uint32_t> brokerUid = {};
     std::optional<PartitionDir> onlyPartition = {}; // if `dirs` is just that, which saves listing it again

@@ -1,5 +1,5 @@
 // Corrects one match, which is all occurrences of a known message in a server log, with what the data files show.
-// heldAgainstFiles() applies at most one of three rules. A rule may change the match's `role` from Current (usually a
+// heldAgainstFiles() applies at most one of its rules. A rule may change the match's `role` from Current (usually a
 // problem) to Past (a note), replace its `message` with a better diagnosis, or add a `conclusion` for the user.
 //
 // The case (`subject`) is everything that the user gave. A match's `places` are the partitions and files that its lines
@@ -142,6 +142,22 @@ void blameMappings(LogMatch& match, const Case& subject, const Broker& broker)
     }
 }
 
+/// An old coordinator reads until it reaches the log end offset, which it never does without a batch.
+void blameEmptySegments(LogMatch& match, const Case& subject, const Broker& broker)
+{
+    const LogPlace& place = match.last.values.place;
+    const std::optional<PartitionDir> replica = replicaOn(broker, place.dir, subject);
+    const auto isEmpty = [](const Segment& segment) { return segment.log.size == 0; };
+    if (!replica || broker.settings.release >= Release{2, 4, 0, 0} || !unsentAt(subject, place).empty() ||
+        !std::ranges::all_of(replica->segments, isEmpty)) {
+        return;
+    }
+    match.message = &kCoordinatorLoops;
+    if (replica->segments.size() == 1) { // the others have been moved away since
+        match.role = MessageRole::Past;
+    }
+}
+
 } // namespace
 
 LogMatch heldAgainstFiles(LogMatch match, const Case& subject, const Broker* broker)
@@ -156,6 +172,8 @@ LogMatch heldAgainstFiles(LogMatch match, const Case& subject, const Broker* bro
     }
     if (broker != nullptr && (message == &kRestartedEmpty || message == &kCreatedAnew) && !match.byPartition.empty()) {
         dropLogsThatCameBack(match, subject, *broker);
+    } else if (broker != nullptr && message == &kCoordinatorStuck) {
+        blameEmptySegments(match, subject, *broker);
     } else if (host != nullptr && std::ranges::count(kOfMappings, message->id) > 0) {
         blameMappings(match, subject, *host);
     } else if (message == &logMessage("crc-mismatch") && match.role == MessageRole::Current) {

@@ -38,10 +38,10 @@ CORE_TABLE LogMessage kKilledInRecovery = {
     .title = CORE_TEXT("core", "Kafka is killed or stopped before log recovery can finish"),
     .meaning = CORE_TEXT("core", "A liveness probe, a service timeout or a memory limit ends the process too early, so "
                                  "the next startup has to run log recovery again."),
-    .fix = CORE_TEXT("core",
-                     "If the broker was OOMKilled, raise its memory limit. Otherwise give it more time: add a "
-                     "startupProbe or raise failureThreshold in Kubernetes, or raise TimeoutStartSec with systemd. To "
-                     "shorten recovery, raise num.recovery.threads.per.data.dir. Do not delete files."),
+    .fix =
+        CORE_TEXT("core", "If the broker was OOMKilled, raise its memory limit. Otherwise give it more time "
+                          "(startupProbe or failureThreshold in Kubernetes, TimeoutStartSec with systemd), and raise "
+                          "num.recovery.threads.per.data.dir. Do not delete files."),
     .impact = Impact::Problem};
 
 // Concluded in run_failures.cpp. The patterns are for lines that say so outright.
@@ -104,6 +104,53 @@ CORE_TABLE LogMessage kStillRecovering = {.id = "still-recovering",
                                           .fix = kFixRecovery,
                                           .impact = Impact::Problem};
 
+// Concluded in endless_work.cpp.
+CORE_TABLE LogMessage kCoordinatorStuck = {
+    .id = "coordinator-load-unfinished",
+    .versions = "0.11+",
+    .title = CORE_TEXT("core", "Some groups cannot join or commit, because their coordinator has not finished loading"),
+    .meaning = CORE_TEXT("core", "Loading usually takes seconds. It takes much longer if log compaction has stopped "
+                                 "and the partition has grown large."),
+    .fix = CORE_TEXT("core", "Wait for \"Finished loading\" in the server log, because a restart begins the loading "
+                             "again. If the partition is large, look for errors in log-cleaner.log."),
+    .impact = Impact::Problem};
+
+// Concluded in files_on_log.cpp, from the message above.
+CORE_TABLE LogMessage kCoordinatorLoops = {
+    .id = "coordinator-load-loops",
+    .versions = "0.11–2.3",
+    .title = CORE_TEXT("core", "Some groups cannot join or commit, because their coordinator never finishes loading"),
+    .meaning = CORE_TEXT("core", "The partition has several segments, and all are empty. Kafka before 2.4 can read "
+                                 "such a log forever (KAFKA-9065)."),
+    .fix = CORE_TEXT("core", "Stop the broker, and move the files of all segments but the last out of that partition's "
+                             "directory. They hold no records. Then start the broker."),
+    .fixEffect = FixEffect::StartsBroker,
+    .impact = Impact::Problem};
+
+// Concluded in endless_work.cpp.
+CORE_TABLE LogMessage kCleanerRepeats = {
+    .id = "cleaner-repeats-range",
+    .versions = "0.8+",
+    .findings = {.ids = "ck-cleaner-on-other-disk ck-cleaner-out-of-range"},
+    .title = CORE_TEXT("core", "The log cleaner compacts the same offsets again and again"),
+    .meaning = CORE_TEXT("core",
+                         "Its checkpoint does not advance, so it keeps the disk busy and other partitions wait. "
+                         "Usually the partition was moved, and the old disk's checkpoint still lists it (KAFKA-8362)."),
+    .fix = CORE_TEXT("core", "Check all log directories of this broker together with this log, to find the outdated "
+                             "entry in cleaner-offset-checkpoint."),
+    .impact = Impact::Problem};
+
+// Concluded in other_cluster.cpp.
+CORE_TABLE LogMessage kOtherCluster = {
+    .id = "other-cluster",
+    .versions = "0.10.1+",
+    .title = CORE_TEXT("core", "This host ran a broker of another cluster"),
+    .meaning = CORE_TEXT(
+        "core",
+        "Both the cluster ID and log.dirs have changed since, so those lines are not about this cluster's data."),
+    .fix = CORE_TEXT("core", "If you still need that cluster's records, check its log directories too."),
+    .impact = Impact::Problem};
+
 // Concluded in lost_logs.cpp, or in empty_start.cpp if the log names no partition that was lost.
 // An earlier run had partitions, and a later one loaded none, so the loss is certain.
 CORE_TABLE LogMessage kRestartedEmpty = {
@@ -164,12 +211,12 @@ CORE_TABLE LogMessage kNewBrokerId = {
     .title = CORE_TEXT("core", "The broker came back under a new ID, without its partitions"),
     .meaning = CORE_TEXT(
         "core", "broker.id is not set and the log directory was empty, as in a recreated container, so a new ID "
-                "was generated. The partitions are still assigned to the old one and have no leader."),
-    .fix = CORE_TEXT(
-        "core", "If the old log directory still exists, point log.dirs at it, and keep it on a persistent volume. If "
-                "it is gone, back up the other replicas first, because partitions without a leader come back empty on "
-                "all replicas. After that backup, restore the old ID: remove the new meta.properties, set broker.id to "
-                "the ID that kafka-topics --describe lists under Replicas, and set broker.id.generation.enable=false."),
+                "was generated. The partitions are still assigned to the old one and have no leader. That ID is "
+                "listed under Replicas in kafka-topics --describe."),
+    .fix = CORE_TEXT("core",
+                     "Point log.dirs at the old data, on a persistent volume. If that is gone, back up the other "
+                     "replicas, because leaderless partitions come back empty. Then remove meta.properties, and set "
+                     "the old broker.id and broker.id.generation.enable=false."),
     .fixEffect = FixEffect::ChangesLogDir,
     .impact = Impact::Unavailable};
 
@@ -195,12 +242,12 @@ CORE_TABLE LogMessage kMetadataLost = {
     .title = CORE_TEXT("core", "The cluster's metadata is new, but the broker has older partitions"),
     .meaning = CORE_TEXT(
         "core", "ZooKeeper or the controllers lost their data, or the broker joined another cluster. The topics "
-                "are unknown there, although their files are on disk."),
+                "are unknown there, although their files are on disk. With this log and all brokers' complete log "
+                "directories, a check has the steps to get them back."),
     .fix = CORE_TEXT(
-        "core",
-        "Stop the brokers and back up their log directories. Correct zookeeper.connect, or restore the data of "
-        "ZooKeeper or the controllers. Do not create the topics again. Without a backup, give seglens check this log "
-        "and the complete log directories of all brokers to get the steps, or see seglens explain adoption."),
+        "core", "Stop the brokers and back up their log directories. Correct zookeeper.connect, or restore the data of "
+                "ZooKeeper or the controllers. Do not create the topics again. Without a backup, see seglens explain "
+                "adoption."),
     .impact = Impact::Loss};
 
 // Concluded in message_in_context.cpp.
@@ -212,10 +259,9 @@ CORE_TABLE LogMessage kDeletedForZeroTime = {
         CORE_TEXT("core", "At startup the broker reads a segment's largest timestamp from the last entry of its time "
                           "index, and zeros mean 1970. The zeros remain if the file system does not let the broker "
                           "shrink the index, as on some network and container mounts. This recurs at every restart."),
-    .fix =
-        CORE_TEXT("core", "If the partition still has .deleted files, copy them at once, because they hold the "
-                          "records. To prevent another loss, move log.dirs to a local file system. Until then, run "
-                          "seglens check before each startup, and seglens repair if it finds zeros in a time index."),
+    .fix = CORE_TEXT("core", "Copy the partition's remaining .deleted files at once: they hold the records. Then "
+                             "move log.dirs to a local file system. Until that is done, check and repair the time "
+                             "indexes before each startup."),
     .impact = Impact::Loss};
 
 // Concluded from the data files, in core/health/log_answers/files_on_log.cpp.
@@ -228,8 +274,8 @@ CORE_TABLE LogMessage kChangedOnTheWay = {
                                  "broker, consumer or follower."),
     .fix = CORE_TEXT(
         "core",
-        "These files need no repair. Let the consumer or follower read the offset again. If the read fails again, "
-        "check any other replica that it reads from, and then the memory, network cards and proxies in between."),
+        "Let the consumer or follower read the offset again: these files need no repair. If that fails, check any "
+        "other replica that it reads, then the memory, network cards and proxies in between."),
     .impact = Impact::Reads};
 
 // Concluded in run_failures.cpp. The patterns are for lines that only report the end of the process.

@@ -63,6 +63,7 @@ CORE_TABLE EventRow kEventRows[] = {
 
     // The rest of the startup, and the shutdown.
     {.event = RunEvent::Joined, .patterns = {"Registered broker {n} at path"}},
+    {.event = RunEvent::Registered, .patterns = {"Successfully registered broker "}},
     {.event = RunEvent::NewLogDir, .patterns = {" not found, creating it"}},
     // This row must come before the next, which takes any number.
     {.event = RunEvent::LoadedNothing, .patterns = {"Loaded 0 logs in"}},
@@ -85,11 +86,28 @@ CORE_TABLE EventRow kEventRows[] = {
                   "list of topics in the cluster: HashSet()", "The metadata log appears to be empty"}},
     {.event = RunEvent::LaterControllerEpoch, .patterns = {"Epoch incremented to {n} ", "incremented epoch to {n} "}},
 
+    // Background work. The classic group coordinator speaks of "offsets", and that of Kafka 4.0 of "metadata".
+    {.event = RunEvent::BeginsCoordinatorLoad,
+     .patterns = {"Scheduling loading of offsets and group metadata from {dir}",
+                  "Scheduling loading of metadata from {dir}"}},
+    {.event = RunEvent::EndsCoordinatorLoad,
+     .patterns = {"Finished loading offsets and group metadata from {dir}",
+                  "Not loading offsets and group metadata for {dir}",
+                  "Already loading offsets and group metadata from {dir}", "Offset load from {dir} already in progress",
+                  "Error loading offsets from {dir}", "Scheduling unloading of offsets and group metadata from {dir}"}},
+    // Kafka 3.7 prints a duration in the place of the partition, which the last pattern is for.
+    {.event = RunEvent::EndsCoordinatorLoad,
+     .patterns = {"Finished loading of metadata from {dir}", "Failed to load metadata from {dir}",
+                  "Ignored loading metadata from {dir}", "The coordinator {dir} is already active",
+                  "Scheduling unloading of metadata for {dir}", "Finished loading of metadata from "}},
+    {.event = RunEvent::BeginsCleaning,
+     .patterns = {"Building offset map for log {dir}*in offset range [{offset}, {n:logEnd}"}},
+
     // Facts that the broker prints.
     {.event = RunEvent::PrintsClusterId, .patterns = {"Cluster ID = "}},
     {.event = RunEvent::PrintsIdentity,
-     .patterns = {"] Incarnation *in cluster ", "RegisterBrokerRecord(brokerId=",
-                  "BrokerRegistrationChangeRecord(brokerId=", "Successfully registered broker "}},
+     .patterns = {"] Incarnation *in cluster ",
+                  "RegisterBrokerRecord(brokerId=", "BrokerRegistrationChangeRecord(brokerId="}},
     {.event = RunEvent::PrintsSettings, .patterns = {"KafkaConfig values:"}},
     {.event = RunEvent::PrintsTopic,
      .patterns = {"Updating topic *with new configuration", "Creating topic *with configuration",

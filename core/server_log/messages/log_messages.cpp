@@ -44,10 +44,12 @@ std::vector<const LogMessage*> joinTables()
     // The messages that are constants of their own come last, after all tiers. A new one must be added here. Otherwise
     // its patterns are never tried, logMessage() does not find it, and the manual does not list it.
     joined.insert(joined.end(),
-                  {&kKilledInRecovery, &kKilledInStartup, &kKilledWhileRunning, &kShutdownWithoutZooKeeper,
-                   &kStoppedRepeatedly, &kStillRecovering, &kRestartedEmpty, &kCreatedAnew, &kCreatedAtStart,
-                   &kStartedEmpty, &kNewBrokerId, &kVotersMissing, &kMetadataLost, &kDeletedWhenNew,
-                   &kDeletedForZeroTime, &kChangedOnTheWay, &kCauseMissing, &kUnknownError});
+                  {&kKilledInRecovery,  &kKilledInStartup,  &kKilledWhileRunning, &kShutdownWithoutZooKeeper,
+                   &kStoppedRepeatedly, &kStillRecovering,  &kRestartedEmpty,     &kCreatedAnew,
+                   &kCreatedAtStart,    &kStartedEmpty,     &kNewBrokerId,        &kVotersMissing,
+                   &kMetadataLost,      &kDeletedWhenNew,   &kDeletedForZeroTime, &kChangedOnTheWay,
+                   &kOtherCluster,      &kCoordinatorStuck, &kCoordinatorLoops,   &kCleanerRepeats,
+                   &kCauseMissing,      &kUnknownError});
     return joined;
 }
 

@@ -59,6 +59,10 @@ extern const LogMessage kDeletedForZeroTime;
 extern const LogMessage kCauseMissing;
 extern const LogMessage kUnknownError;
 extern const LogMessage kChangedOnTheWay;
+extern const LogMessage kOtherCluster;
+extern const LogMessage kCoordinatorStuck;
+extern const LogMessage kCoordinatorLoops;
+extern const LogMessage kCleanerRepeats;
 
 // A meaning and the fixes that several rows share.
 inline constexpr const char* kSlowRecovery =
@@ -68,10 +72,9 @@ inline constexpr const char* kFixRebuild = CORE_TEXT(
     "core", "Stop the broker and rebuild the index from the log with seglens rebuild. No records are lost. Do not "
             "delete index files in bulk: that triggers log recovery, which truncates corrupt segments.");
 inline constexpr const char* kFixRefetch =
-    CORE_TEXT("core", "Give seglens check the files of all replicas. Copy the partition from a replica in which these "
-                      "offsets and all later ones are intact. Let the broker replicate the partition again only while "
-                      "another in-sync replica is the running leader. If no replica has the records, copy the valid "
-                      "batches with seglens salvage. Never use salvage on the metadata log.");
+    CORE_TEXT("core", "Check the files of all replicas together, to restore the records from a replica that is "
+                      "intact. Replicate the partition again only while another in-sync replica is the running "
+                      "leader. Never salvage the metadata log.");
 inline constexpr const char* kFixRescue = CORE_TEXT(
     "core", "If this is the only replica, copy the .deleted files at once: they are removed after file.delete.delay.ms "
             "(60 seconds by default) or at the next startup. A follower fetches the records from its leader again.");
