@@ -87,19 +87,15 @@ private Q_SLOTS:
     {
         QFETCH(QString, name);
         const auto restore = workIn(fixture(name.toStdString()));
-        QStringList lines = answerOn({shortPath()}, kAnswerColumns);
-        if (labelledLines(lines).size() == 1) { // the permission comes on top, in at most two lines
-            static const QRegularExpression permission(
-                u"\n(Do not start .* yet|.* can be started|The start of .* is not proven safe)\\..*(\n\\S.*)?(?=\n)"_s);
-            lines = lines.join(u'\n').remove(permission).split(u'\n');
-        }
+        const QStringList lines = answerOn({shortPath()}, kAnswerColumns);
         const qsizetype problems = labelledLines(lines).size();
         const bool healthy = problems == 0 && !lines.contains(u"Not fully checked."_s); // which asks a question
         const qsizetype firstNote = lines.indexOf(QRegularExpression(u"NOTE .*"_s));    // notes come on top
         QVERIFY2((healthy && firstNote >= 0 ? firstNote : lines.size()) <= (healthy         ? 5
-                                                                            : problems <= 1 ? 20
+                                                                            : problems == 0 ? 20
                                                                                             : 40),
                  qPrintable(lines.join(u'\n')));
+        QVERIFY2(lines.indexOf(QRegularExpression(u"  1\\. .*"_s)) < 24, qPrintable(lines.join(u'\n')));
         const qsizetype steps = lines.filter(QRegularExpression(u"^ +\\d+\\. "_s)).size();
         QVERIFY2(problems != 1 || steps <= 5, qPrintable(lines.join(u'\n')));
         QVERIFY2(lines.filter(QRegularExpression(u"\\{[a-zA-Z]+\\}|%[1-9n]"_s)).isEmpty(),
@@ -227,7 +223,7 @@ private Q_SLOTS:
     {
         const auto restore = workIn(sourceDir() + "/resources");
         const QStringList whole = answerOn({"demo"});
-        const QStringList narrow = answerOn({"demo"}, 64); // a narrower answer is shortened to fit the screen
+        const QStringList narrow = answerOn({"demo"}, 64);
         QVERIFY(narrow.size() > whole.size());
         const QStringList commands = whole.filter(u"  seglens "_s);
         QCOMPARE(commands.size(), 2);
@@ -236,6 +232,31 @@ private Q_SLOTS:
             QVERIFY2(line.size() <= 64 || whole.contains(line), qPrintable(line));
         }
         QCOMPARE(narrow.join(u' ').simplified(), whole.join(u' ').simplified());
+    }
+
+    void theFirstProblemIsNeverShortened()
+    {
+        const auto restore = workIn(sourceDir() + "/resources");
+        const QStringList narrow = answerOn({"demo"}, 30);
+        QCOMPARE(narrow.join(u' ').simplified(), answerOn({"demo"}).join(u' ').simplified());
+        QVERIFY(narrow.contains(QString()) && narrow.contains(u"What to do"_s));
+        QCOMPARE(narrow.filter(QRegularExpression(u"^  Likely cause: "_s)).size(), 1);
+    }
+
+    void manyPlacesLeaveRoomForTheFirstStep()
+    {
+        FileMap files = threeSegments().files();
+        for (int partition = 1; partition < 40; ++partition) {
+            addPartition(files, threeSegments(partition));
+            flipBit(files.at("orders-" + std::to_string(partition) + '/' + segmentName(20, ".log")), 65);
+        }
+        files.erase("orders-0/leader-epoch-checkpoint");
+        const QTemporaryDir dir;
+        writeFiles(dir.path().toStdString(), files);
+
+        const QStringList lines = answerOn({dir.path().toStdString()}, 100);
+        QVERIFY2(lines.mid(0, 24).filter(u"  1. "_s).size() == 1, qPrintable(lines.join(u'\n')));
+        QCOMPARE(labelledLines(lines.mid(0, 24)).size(), 2);
     }
 
     void commonStepsAreSaidOnce()

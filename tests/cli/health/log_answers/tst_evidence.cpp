@@ -179,7 +179,8 @@ private Q_SLOTS:
         const Told told({reported(QTest::currentDataTag())});
         QCOMPARE(told.problems.c_str(), problems.constData());
         QVERIFY2(told.showsAll(facts), told.screen.c_str());
-        QVERIFY2(std::ranges::count(told.screen, '\n') <= 20, told.screen.c_str());
+        QVERIFY2(std::ranges::count(told.screen.substr(0, told.screen.find("\n  1. ")), '\n') <= 20,
+                 told.screen.c_str());
         QCOMPARE(told.exitCode, problems.isEmpty() ? 0 : 1);
     }
 
