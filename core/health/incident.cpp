@@ -13,12 +13,14 @@
 #include <numeric>
 #include <tuple>
 
+#include "core/base/escape.h"
 #include "core/fetch/fetch_effect.h"
 #include "core/health/catalogue/finding_sets.h"
 #include "core/health/catalogue/manual_fixes.h"
 #include "core/health/catalogue/named_facts.h"
 #include "core/health/check.h"
 #include "core/health/consumer_effects.h"
+#include "core/io/path.h"
 
 namespace core {
 
@@ -274,6 +276,12 @@ private:
             return false;
         }
 
+        // Missing records do not explain a small file that keeps the broker from loading the partition.
+        if (root.has(Trait::Replicas) && effect.has(Trait::LeaderEpochs | Trait::Snapshot) &&
+            isAtLeast(effect.severity, Severity::Offline)) {
+            return false;
+        }
+
         const bool restoresIt = scope == Explains::AllReplicas && root.has(Trait::Replicas) &&
                                 root.repair.verb != RepairVerb::None && !effect.has(Trait::Replicas);
         return isAtLeast(root.severity, effect.severity) || root.has(Trait::Misdirected) || restoresIt;
@@ -333,8 +341,11 @@ private:
             if (!id) {
                 continue;
             }
+            const std::optional<TextArg> file = logged.evidence.find("confirmedIn");
             const auto cause = std::ranges::find_if(order_, [&](std::size_t other) {
-                return findings_[other].id == id->text && findings_[other].logDir == logged.logDir;
+                const Finding& each = findings_[other];
+                return each.id == id->text && each.logDir == logged.logDir &&
+                       (!file || file->text == escapeName(joinPath(lastName(each.dir), lastName(each.file))));
             });
             if (cause == order_.end() || rootCauseOf(*cause) == rootCauseOf(i)) {
                 continue;
@@ -462,10 +473,10 @@ std::string subjectOfOwnFix(const Finding& cause)
     return cause.evidence.find("voterDirectoryId").value_or(TextArg()).text;
 }
 
-using Wording = std::pair<std::string_view, std::uint8_t>; // id and variant
+using RowText = std::pair<std::string_view, std::uint8_t>; // id and variant
 
 /// Incidents repeat each other if they are worded alike. Missing indexes are one incident in either of their wordings.
-Wording wordingOf(const Finding& finding, std::uint8_t variant)
+RowText wordingOf(const Finding& finding, std::uint8_t variant)
 {
     if (finding.repair.verb == RepairVerb::RebuildIndexes && kMissingOffsetIndexes.contains(finding.id)) {
         return {kMissingOffsetIndexes.ids, 0};
@@ -493,7 +504,7 @@ std::vector<Incident> incidentsOf(std::span<const Finding> findings)
 std::vector<Repeats> repeatsOf(std::span<const Incident> incidents, std::span<const Finding> findings)
 {
     std::vector<Repeats> all;
-    std::map<std::tuple<Severity, BrokerEffect, Wording, Wording, std::string, bool>, std::size_t> known;
+    std::map<std::tuple<Severity, BrokerEffect, RowText, RowText, std::string, bool>, std::size_t> known;
     for (const Incident& incident : incidents) {
         const Finding& cause = findings[incident.cause];
         const Finding& fix = findings[incident.fix];

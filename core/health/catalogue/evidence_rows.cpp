@@ -17,6 +17,8 @@ CORE_TABLE std::initializer_list<FactSpec> kLoggedFacts = {
     {"line", FactKind::Number, CORE_TEXT("core", "Line")},
     {"occurrences", FactKind::Count, CORE_TEXT("core", "Times logged")},
     {"confirmedBy", FactKind::Name, CORE_TEXT("core", "Confirmed by")},
+    {"confirmedIn", FactKind::Name, CORE_TEXT("core", "Confirmed in")},
+    {"damage", FactKind::Words},
     {"broker", FactKind::Words},
     {"where", FactKind::Words},
     {"problem", FactKind::Words},
@@ -53,7 +55,7 @@ constexpr FindingText kNoLongerShown{
     .variant = "not-in-files",
     .confirm = startingBroker(
         {CORE_TEXT("core", "If you have repaired the files since this was logged, start the broker and check "
-                           "again with its new server log. Follow the next steps only if the error returns.")})};
+                           "again with its new server log. The next steps are for an error that returns.")})};
 constexpr StepSpec kStartAndCheckStep =
     startingBroker({CORE_TEXT("core", "Start the broker, and check again with its new server log."),
                     "seglens check {inputs}", "", StepSpec::Recheck});
@@ -138,6 +140,27 @@ CORE_TABLE CheckRow kEvidenceRows[] = {
           {.variant = "routine", .traits = Trait::Routine},
           // Any message that is only a note. "symptom", "past" or "routine" can follow.
           {.variant = "note", .message = {kLoggedWithTitle}}}},
+    {.info = {"logged-index-write-failed", Depth::Glance, CORE_TEXT("core", "Failed index write"),
+              CORE_TEXT("core", "The broker appends a batch to the log before it writes the index. If that write "
+                                "fails, the producer gets an error, and each retry is stored with the same offsets."),
+              kEvidenceSection},
+     .traits = Trait::Logged,
+     .explains = {{Explains::SameSegment,
+                   {Trait::OffsetIndex | Trait::TimeIndex, "batch-offset-backwards pid-duplicate"}},
+                  {Explains::SamePartition, {.ids = "marker-present-but-dirty"}}},
+     .facts = kLoggedFacts,
+     .text = {.message = {CORE_TEXT("core", "{proof} {damage}")},
+              .cause = kLoggedMeaning,
+              .effect = BrokerEffect::LeavesIt,
+              .fix = {RepairVerb::None, false, kLoggedFix},
+              .consequence = {CORE_TEXT("core", "Producers cannot write to {dir} since an index write failed.")},
+              .confirm = {CORE_TEXT("core", "Confirm with df and dmesg that the disk has free space and no errors. "
+                                            "Otherwise enlarge or replace it first.")}},
+     .variants = {{.variant = "stops-startup",
+                   .consequence = {CORE_TEXT("core", "The broker cannot load {dir} since an index write failed.")}},
+                  {.variant = "restarted",
+                   .consequence = {CORE_TEXT(
+                       "core", "Consumers of {dir} can read the same offsets twice since an index write failed.")}}}},
     {.info = {"logged-deletion", Depth::Glance, CORE_TEXT("core", "The server log shows why records were deleted"),
               CORE_TEXT("core",
                         "Records were removed by retention, by a client or by the deletion of a topic, or committed "
@@ -266,11 +289,10 @@ CORE_TABLE CheckRow kEvidenceRows[] = {
                        "Remove {name}, since it has no effect. Then make sure that {other} has the value you want.")}},
           {.variant = "not-in-use",
            .message = {CORE_TEXT("core", "{source} sets {name}={value}, but the broker last ran with {otherValue}.")},
-           .fix =
-               fixByStart({.how = CORE_TEXT(
-                               "core", "Restart the broker. If it runs in a container, recreate the container "
-                                       "instead, for example with docker compose up -d. If the value does not "
-                                       "change, an environment variable or a dynamic setting overrides the file.")})},
+           .fix = fixByStart({.how = CORE_TEXT(
+                                  "core", "Restart the broker, or recreate its container, as docker compose up does. "
+                                          "If the value does not change, an environment variable or a dynamic "
+                                          "setting overrides the file.")})},
           {.variant = "compacted",
            .message = {CORE_TEXT(
                "core", "{name}={value} deletes nothing from {topic}, because its cleanup.policy is compact.")},

@@ -145,8 +145,8 @@ CORE_TABLE CheckRow kProducerRows[] = {
               .effect = BrokerEffect::DoesNotNotice,
               .inService = kPidServed,
               .fix = {RepairVerb::Propose, false,
-                      CORE_TEXT("core", "Nothing to do on Kafka 2.5 or later. Upgrade an older broker before starting "
-                                        "it, because its log recovery can fail here.")}},
+                      CORE_TEXT("core", "Nothing to do on Kafka 2.4.1 or later. Upgrade an older broker before "
+                                        "starting it, because its log recovery can fail here.")}},
      .variants = {kPidRecovered,
                   {.variant = "needs-upgrade",
                    .fix = {RepairVerb::Propose, false,

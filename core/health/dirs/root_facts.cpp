@@ -72,7 +72,7 @@ PartitionFacts factsOfPartition(const PartitionDir& partition, const Settings& s
 std::string LogDirFacts::shownPath() const
 {
     const std::optional<std::string> path = directory->diskPath();
-    return path ? escapeName(*path) : std::string();
+    return escapeName(path ? *path : directory->displayPath(""));
 }
 
 Result<LogDirFacts> factsOf(const std::shared_ptr<const Directory>& directory,

@@ -195,6 +195,13 @@ bool waitsForFiles(const JudgedLine& line)
     return !line.outcome.unsent.empty() && endOfMessage(*line.logged.match.message) == EndedBy::SoundBytes;
 }
 
+/// Endless work has no line that is wrong by itself, so its conclusion takes the place of a quote.
+Text briefProofOf(const LogMatch& match)
+{
+    const Text line = sentenceOf(match.last);
+    return match.message == &kCleanerRepeats ? sentencesAsOneText({match.conclusion, line}) : line;
+}
+
 /// `names` is not empty.
 Text evidenceFilesPhrase(const std::vector<std::string>& names)
 {
@@ -412,16 +419,19 @@ private:
                    logDirOfLine(line, case_).value_or(finding.logDir) != finding.logDir;
         };
 
+        const LogPlace& quoted = match.last.values.place;
         const auto producesLine = [&](const Finding& finding) {
             return !message.findings.empty() && message.findings.contains(finding.id) && concernsAuthor(finding) &&
-                   namesPlaceOf(match, finding) && !isOfOtherDisk(finding);
+                   namesPlaceOf(match, finding) && !isOfOtherDisk(finding) && !namesOtherCheckpoint(quoted, finding);
         };
 
         const Finding* worst = nullptr;
         for (const std::span<const Finding> list : {ofFiles_, std::span<const Finding>(found_)}) {
             for (const Finding& finding : list) {
                 const bool isWorse = worst == nullptr || isWorseThan(finding.severity, worst->severity);
-                if (isWorse &&
+                const bool isNearer = !isWorse && finding.severity == worst->severity && namesFileOf(quoted, finding) &&
+                                      !namesFileOf(quoted, *worst);
+                if ((isWorse || isNearer) &&
                     (producesLine(finding) || (isProblem(finding) && areOfSameEvent(line, finding, case_)))) {
                     worst = &finding;
                 }
@@ -587,7 +597,7 @@ private:
             line.outcome.state == LineOutcome::State::Over || isIntact(broker) || isRepaired(line.logged);
         const bool isRepairOutdated = history && needsNoRepair && isRepairable(*match.message) &&
                                       match.message->fix != std::string_view(kFixRescue);
-        if (isRepairOutdated || (history && isTopicIdSettled(line.logged, case_))) {
+        if (isRepairOutdated || (history && (isTopicIdSettled(line.logged, case_) || isCuredByUpgrade(line.logged)))) {
             return CORE_TEXT(
                 "core", "No repair is needed. If the broker logs this again, rerun the check with the new server log.");
         }
@@ -602,8 +612,9 @@ private:
         if (keptBrokerDown(match.role) && counterpart == nullptr && broker != nullptr && isRepaired(line)) {
             return true;
         }
-        return !confirmed && (precedesRepair(match, broker, case_) || hasRoomAgain(match, broker, case_) ||
-                              isAboutFormerLogDirs(line, case_) || isTopicIdSettled(line, case_));
+        return !confirmed &&
+               (precedesRepair(match, broker, case_) || hasRoomAgain(match, broker, case_) ||
+                isAboutFormerLogDirs(line, case_) || isTopicIdSettled(line, case_) || isCuredByUpgrade(line));
     }
 
     /// A finding about the files has the exact steps, so it leads. The log line does if it shows something worse, or if
@@ -666,8 +677,8 @@ private:
     /// Returns the fix with what the files add to it. The text is empty if they add nothing.
     Text fixFromFiles(const LoggedLine& line) const
     {
-        if (const Text rescue = rescueOfEarlyDeletion(line, case_); !rescue.empty()) {
-            return sentencesAsOneText({rescue, sentence(line.match.message->fix)});
+        if (Text rescue = rescueOfEarlyDeletion(line, case_); !rescue.empty()) {
+            return rescue;
         }
         return fixWithStoredId(line.match, line.broker);
     }
@@ -709,9 +720,12 @@ private:
         const bool joins = confirmed && leadsOverLogLine(*counterpart, kind.severity);
         const char* const id = failure && !joins ? "logged-failure" : "logged-error";
         FindingDraft finding = draftOf(id, joins ? LoggedKind{Severity::Info} : kind, story, match, match.last, fix);
-        finding.phrase("proof", joins ? sentenceOf(match.last) : proofOfError(match, broker, counterpart, failure));
+        finding.phrase("proof", joins ? briefProofOf(match) : proofOfError(match, broker, counterpart, failure));
         if (confirmed) {
             finding.fact("confirmedBy", counterpart->id);
+        }
+        if (confirmed && namesFileOf(match.last.values.place, *counterpart)) {
+            finding.fact("confirmedIn", escapeName(joinPath(lastName(counterpart->dir), lastName(counterpart->file))));
         }
 
         if (counterpart == nullptr && isIntact(broker) && kind.severity != Severity::Info &&
@@ -730,6 +744,32 @@ private:
 
         const std::size_t ownLogDir = logDirOfLine(line.logged, case_).value_or(logDirOf(broker));
         report(std::move(finding), confirmed ? counterpart->logDir : ownLogDir);
+    }
+
+    /// Reports the line as the cause of each repeat of offsets that it has left. Returns whether there is any.
+    bool reportFailedIndexWrites(const LoggedLine& line)
+    {
+        const LogMatch& match = line.match;
+        const std::size_t before = found_.size();
+        for (const Finding& repeat : ofFiles_) {
+            if (!isLeftByFailedIndexWrite(repeat, line, case_)) {
+                continue;
+            }
+            FindingDraft finding =
+                draftOf("logged-index-write-failed", {Severity::Info}, *line.story, match, match.last);
+            finding.phrase("proof", sentenceOf(match.last)).phrase("damage", repeat.sentence);
+            finding.severity = repeat.severity;
+            finding.inferred = false; // only the state of the disk is left to confirm
+            finding.dir = lastName(repeat.dir);
+            finding.segment = repeat.segment;
+            if (isAtLeast(repeat.severity, Severity::Offline)) {
+                finding.variant("stops-startup");
+            } else if (match.last.at < line.story->lastGoodStart) {
+                finding.variant("restarted");
+            }
+            report(std::move(finding), repeat.logDir);
+        }
+        return found_.size() > before;
     }
 
     void reportStory(const LogStory& story, const Broker* broker)
@@ -760,7 +800,7 @@ private:
             const LoggedLine logged = withCopyThatConfirms({.story = &story, .broker = broker, .match = match});
             const Finding* const counterpart = counterpartOf(logged);
             lines_.push_back(judged(logged, counterpart));
-            if (isError) {
+            if (isError && !reportFailedIndexWrites(logged)) {
                 reportError(lines_.back(), counterpart);
             }
         }
@@ -850,8 +890,9 @@ Step collectionStep(const Case& subject)
     const Text text = sentence(CORE_TEXT(
         "core",
         "To check the data files too, run seglens-collect on each broker, or this and then seglens report --from:"));
-    return withCommand({.text = text}, Command("seglens check %1 --jsonl > \"$(hostname).jsonl\"",
-                                               {logDirs.empty() ? word::path("LOG_DIR") : word::paths(logDirs)}));
+    return Step(
+        withCommand({.advice = text}, Command("seglens check %1 --jsonl > \"$(hostname).jsonl\"",
+                                              {logDirs.empty() ? word::path("LOG_DIR") : word::paths(logDirs)})));
 }
 
 } // namespace core

@@ -1,10 +1,13 @@
 #include "core/health/log_answers/same_event.h"
 
 #include <algorithm>
+#include <array>
 
 #include "core/base/kafka_names.h"
 #include "core/base/pieces.h"
+#include "core/base/release_rules.h"
 #include "core/health/catalogue/finding_sets.h"
+#include "core/health/incident.h"
 #include "core/health/log_answers/logged_cause.h"
 #include "core/health/replicas/stranded_records.h"
 #include "core/server_log/messages/message_rows.h"
@@ -13,6 +16,31 @@
 namespace core {
 
 namespace {
+
+/// A message with several causes, of which the files can show only these. So sound files do not refute it, as they do
+/// with the column `findings`.
+struct PredictedFailure {
+    std::string_view message;
+    FindingSet findings;
+    bool stopsAllNodes = false;
+};
+
+constexpr auto kPredictedFailures = std::to_array<PredictedFailure>({
+    {.message = "identity-mismatch", .findings = kDisksOfOtherBrokers},
+    {.message = "zookeeper-cluster-changed", .findings = kDisksOfOtherBrokers},
+    {.message = "broker-id-changed", .findings = kDisksOfOtherBrokers},
+    {.message = "producer-state-not-replayed", .findings = kMayRejectOldMarker},
+    {.message = "quorum-unreachable", .findings = kReplacedVoter, .stopsAllNodes = true},
+});
+
+bool predictsLoggedFailure(const Finding& problem, const LoggedLine& line, const Case& subject)
+{
+    const auto isThisPair = [&](const PredictedFailure& row) {
+        return row.message == line.match.message->id && row.findings.contains(problem.id) &&
+               (row.stopsAllNodes || &subject.brokerOf(problem.logDir) == line.broker);
+    };
+    return isAtLeast(problem.severity, Severity::Offline) && std::ranges::any_of(kPredictedFailures, isThisPair);
+}
 
 bool isFailureOnWrongPath(const LogMatch& match)
 {
@@ -80,6 +108,9 @@ bool areOfSameEvent(const LoggedLine& line, const Finding& problem, const Case& 
                                        : isSignOfEmptyStart(match) && left.use.wasAbandoned;
         return left.isUnused() && isOfThatStart && storyOfLogDir(subject, problem.logDir) == line.story;
     }
+    if (predictsLoggedFailure(problem, line, subject) || isLeftByFailedIndexWrite(problem, line, subject)) {
+        return true;
+    }
     if (&subject.brokerOf(problem.logDir) != line.broker) {
         return false;
     }
@@ -88,6 +119,36 @@ bool areOfSameEvent(const LoggedLine& line, const Finding& problem, const Case& 
         return std::ranges::count(match.places, lastName(problem.partition()), &LogPlace::dir) > 0;
     }
     return isLeftByLoggedAct(problem, match) || followsFromFailedDisk(line, problem, subject);
+}
+
+bool isLeftByFailedIndexWrite(const Finding& problem, const LoggedLine& line, const Case& subject)
+{
+    return line.match.message->id == std::string_view("mapped-file-fault") &&
+           kOffsetWrittenAgain.contains(problem.id) && isProblem(problem) &&
+           &subject.brokerOf(problem.logDir) == line.broker &&
+           std::ranges::count(line.match.places, lastName(problem.dir), &LogPlace::dir) > 0;
+}
+
+bool namesFileOf(const LogPlace& place, const Finding& finding)
+{
+    return !place.file.empty() && place.file == lastName(finding.file) && place.dir == lastName(finding.dir);
+}
+
+bool namesOtherCheckpoint(const LogPlace& place, const Finding& finding)
+{
+    constexpr std::string_view kSuffix = "-checkpoint";
+    return place.file.ends_with(kSuffix) && finding.file.ends_with(kSuffix) && place.file != lastName(finding.file);
+}
+
+bool isCuredByUpgrade(const LoggedLine& line)
+{
+    if (line.broker == nullptr || line.match.message != &logMessage("producer-state-not-replayed")) {
+        return false;
+    }
+    const auto rejectsMarker = [](const Release& release) { return rulesOf(release).oldMarkerEpochThrows; };
+    const Settings& now = line.broker->settings;
+    const bool mayHaveBeenOld = !line.story->release || rejectsMarker(*line.story->release);
+    return mayHaveBeenOld && now.isReleaseGiven() && !rejectsMarker(now.release);
 }
 
 std::optional<std::size_t> logDirOfLine(const LoggedLine& line, const Case& subject)

@@ -36,6 +36,7 @@ void ProducerBatches::add(Kind kind, const BatchHeader& header, std::int64_t was
         fault.was = was;
     }
     fault.graver = fault.graver || graver;
+    fault.milder = fault.milder || !graver;
     fault.places.add({static_cast<std::uint64_t>(header.pos.value), header.size, header.baseOffset});
 }
 
@@ -209,6 +210,11 @@ void ProducerBatches::reportProducers()
         finding.fact("producerEpochBefore", fault.was);
         if (context_.rule(&ReleaseRules::oldMarkerEpochThrows) && fault.graver) {
             failIfRecovered(finding);
+        } else if (!fault.milder) { // only markers, which carry no records and which this version loads
+            finding.severity = Severity::Info;
+        }
+        if (finding.severity == Severity::Fatal) {
+            finding.variant("needs-upgrade").fact("fixedIn", "2.4.1"); // KAFKA-9144
         }
         context_.report(std::move(finding));
     }

@@ -55,6 +55,7 @@ private:
         BatchHeader first;
         std::int64_t was = -1; // of the first: what stood there before
         bool graver = false;   // of any
+        bool milder = false;   // some place is not graver
     };
 
     struct Fingerprint {

@@ -7,6 +7,7 @@
 #include <fmt/format.h>
 #include <fstream>
 
+#include "core/health/verdict.h"
 #include "tests/cli/case_steps.h"
 #include "tests/cli/check_answer.h"
 #include "tests/cli/scratch_copy.h"
@@ -22,9 +23,9 @@ namespace fs = std::filesystem;
 
 /// A working directory with a copy of the fixture, whose files keep their times.
 struct TicketBench : StepBench {
-    explicit TicketBench(const std::string& name)
+    explicit TicketBench(const std::string& name, const std::string& group = "ticket")
     {
-        const std::string from = test::fixture("ticket/" + name) + '/' + name;
+        const std::string from = test::fixture(group + '/' + name) + '/' + name;
         test::copyTree(from, "ticket");
         fs::current_path("ticket");
         for (const auto& entry : fs::recursive_directory_iterator(from)) {
@@ -79,12 +80,215 @@ CheckAnswer answerAboutLog(const std::string& lines)
     return answerAbout("server.log");
 }
 
+std::string textOfFile(const std::string& path)
+{
+    std::ifstream file(path);
+    return {std::istreambuf_iterator<char>(file), {}};
+}
+
+/// The title and the reasons of the incident with this cause.
+std::string wordsAbout(const char* id, const Json& answer)
+{
+    for (const Json& incident : answer.at("incidents")) {
+        if (test::causeOf(incident, answer).at("id") == id) {
+            return incident.at("title").dump() + incident.at("why").dump();
+        }
+    }
+    return {};
+}
+
 } // namespace
 
 class OneEventTest : public QObject {
     Q_OBJECT
 
 private Q_SLOTS:
+    void eachCheckpointKeepsItsOwnError()
+    {
+        const TicketBench bench("other-cluster", "causes");
+        std::ofstream("new/replication-offset-checkpoint") << std::string(20, '\0');
+        std::ofstream("new/orders-0/leader-epoch-checkpoint") << std::string(20, '\0');
+        answerAboutLog("[2025-03-04 10:00:01,000] ERROR java.io.IOException: Malformed line in checkpoint file "
+                       "[/data/orders-0/leader-epoch-checkpoint]: \n");
+
+        const Json answer = answerAbout("new server.log").json();
+        QVERIFY(mentions(wordsAbout("lepoch-malformed", answer), "server.log"));
+        QVERIFY(!mentions(wordsAbout("ck-malformed", answer), "server.log"));
+    }
+
+    void aMergeKeepsEachCauseWithItsError()
+    {
+        const TicketBench bench("epoch-file-hidden", "causes");
+        const std::string out =
+            StepBench::run("report --from results/kafka-1.jsonl results/kafka-2.jsonl results/kafka-3.jsonl -o -").out;
+        const std::size_t proof = out.find("leader-epoch-checkpoint is malformed");
+        QVERIFY2(proof != std::string::npos && proof < out.find("line 7082") && mentions(out, "line 7082"),
+                 out.c_str());
+    }
+
+    void differentLoggedErrorsStayApartInAMerge()
+    {
+        const TicketBench bench("other-cluster", "causes");
+        answerAboutLog("[2025-03-04 10:00:01,000] ERROR java.io.IOException: Too many open files\n"
+                       "[2025-03-04 10:00:02,000] ERROR java.lang.OutOfMemoryError: Java heap space\n");
+        const std::string result = StepBench::run("check new server.log --jsonl").out;
+        std::ofstream("host.jsonl") << result;
+        const std::string out = StepBench::run("report --from host.jsonl").out;
+        QVERIFY2(mentions(out, "Too many open files") && mentions(out, "Java heap space"), out.c_str());
+    }
+
+    void aRegistrationThatSucceededIsOver()
+    {
+        const TicketBench bench("other-cluster", "causes");
+        const std::string log = textOfFile("server.log");
+        const std::size_t success = log.find("Successfully registered", log.rfind("DUPLICATE_BROKER_REGISTRATION"));
+
+        std::ofstream("server.log") << log.substr(0, log.rfind('\n', success));
+        QCOMPARE(problemsOf(answerAbout("server.log")), "fatal logged-failure");
+        std::ofstream("server.log") << log.substr(0, log.find('\n', success));
+        QCOMPARE(problemsOf(answerAbout("server.log")), "");
+    }
+
+    void anEarlierClusterIsHistory()
+    {
+        const TicketBench bench("other-cluster", "causes");
+        const CheckAnswer answer = answerAbout("new server.log");
+        QCOMPARE(problemsOf(answer), "");
+        QVERIFY(mentions(answer.json().at("findings").dump(), "MkU3OEVBNTcwNTJENDM2Qg"));
+
+        // With the same directory, or in the same cluster, the records are lost.
+        const QByteArray log = QByteArray::fromStdString(textOfFile("server.log"));
+        for (const auto& [earlier, now] :
+             {std::pair("kafka/data", "kafka/new"), std::pair("MkU3OEVBNTcwNTJENDM2Qg", "q1Sh-9_ISia_zwGINzRvyQ")}) {
+            std::ofstream("server.log") << QByteArray(log).replace(earlier, now).toStdString();
+            QCOMPARE(problemsOf(answerAbout("server.log")), "loss logged-error");
+        }
+    }
+
+    void aFailedIndexWriteExplainsWhatItLeft()
+    {
+        const TicketBench bench("index-write-fault", "affected");
+        const CheckAnswer answer = answerAbout("data server.log");
+        QCOMPARE(problemsOf(answer), "loss logged-index-write-failed");
+        QVERIFY(mentions(wordsAbout("logged-index-write-failed", answer.json()), "Producers cannot write"));
+        QVERIFY(stepsSay(answer, "dmesg") && stepsSay(answer, "seglens repair"));
+    }
+
+    // Kafka 2.1.1 made 146 passes before this entry was removed, and none afterwards.
+    void aCheckpointOnAnotherDiskKeepsTheCleanerBusy()
+    {
+        const TicketBench bench("cleaner-after-move", "causes");
+        std::ofstream("data1/cleaner-offset-checkpoint") << "0\n2\nprofiles 0 1500\n__consumer_offsets 0 0\n";
+        QCOMPARE(problemsOf(answerAbout("data data1")), "");
+        QCOMPARE(problemsOf(answerAbout("server.log")), "degraded logged-error");
+
+        const CheckAnswer answer = answerAbout("data data1 server.log");
+        QCOMPARE(problemsOf(answer), "degraded ck-cleaner-on-other-disk");
+        QVERIFY(stepsSay(answer, "--lossless"));
+        StepBench::run("repair data data1 server.log --lossless --yes");
+        QCOMPARE(textOfFile("data1/cleaner-offset-checkpoint"), "0\n1\n__consumer_offsets 0 0\n");
+        QCOMPARE(problemsOf(answerAbout("data data1 server.log")), "");
+    }
+
+    void aCleanerThatAdvancesIsNoProblem()
+    {
+        const StepBench bench;
+        for (const int step : {0, 100}) {
+            std::string lines;
+            for (int pass = 0; pass < 20; ++pass) {
+                lines += fmt::format("[2025-03-04 10:01:{:02},000] INFO Cleaner 0: Building offset map for log t-0 for "
+                                     "1 segments in offset range [{}, {}).\n",
+                                     pass, pass * step, (pass + 1) * step);
+            }
+            QCOMPARE(problemsOf(answerAboutLog(lines)), "");
+        }
+    }
+
+    // Kafka 2.1.1 loaded the partition once its first segment was gone.
+    void groupsThatNeverLoadAreAProblem()
+    {
+        const TicketBench bench("two-empty-segments", "causes");
+        const CheckAnswer answer = answerAbout("data server.log");
+        QCOMPARE(problemsOf(answer), "degraded logged-error");
+        QCOMPARE(answer.evidence("logged-error").at("message"), "coordinator-load-loops");
+        for (const char* const suffix : {".log", ".index", ".timeindex"}) {
+            fs::remove(std::string("data/__consumer_offsets-0/00000000000000000000") + suffix);
+        }
+        QCOMPARE(problemsOf(answerAbout("data server.log")), "");
+    }
+
+    void aLoadThatEndsIsNoProblem()
+    {
+        const StepBench bench;
+        const auto problemsAfter = [](const std::string& line) {
+            return problemsOf(answerAboutLog("[2025-03-04 10:00:01,000] INFO Scheduling loading of metadata from "
+                                             "__consumer_offsets-4 with epoch 2\n[2025-03-04 10:05:00,000] INFO " +
+                                             line));
+        };
+        QCOMPARE(problemsAfter("Finished loading of metadata from __consumer_offsets-5 with epoch 2"),
+                 "degraded logged-error");
+        for (const char* const end :
+             {"Finished loading of metadata from __consumer_offsets-4 with epoch 2",
+              "Finished loading of metadata from 39 in __consumer_offsets-4ms with epoch 2",
+              "The coordinator __consumer_offsets-4 is already active.",
+              "Scheduling unloading of metadata for __consumer_offsets-4 with epoch OptionalInt[3]"}) {
+            QVERIFY2(problemsAfter(end).empty(), end);
+        }
+    }
+
+    void aRunningBrokerIsNotSaidToRecover()
+    {
+        core::StartOutlook unclean;
+        unclean.known = true;
+        unclean.clean = false;
+        QCOMPARE(english(core::nextStartupOf({}, unclean, {.live = true}).sentence), "The broker is running.");
+        QVERIFY(mentions(english(core::nextStartupOf({}, unclean, {}).sentence), "log recovery"));
+    }
+
+    void oneFlippedBitIsTheCause()
+    {
+        const StepBench bench;
+        test::copyTree(test::sourceDir() + "/resources/demo/orders-0", "orders-0");
+        const auto blamesBit = [](const std::string& file) {
+            const std::vector<Json> findings = answerAbout("orders-0").json().at("findings");
+            return std::ranges::any_of(findings, [&](const Json& each) {
+                return each.at("file") == file && mentions(each.at("cause").dump(), "One flipped bit");
+            });
+        };
+        QVERIFY(blamesBit("00000000000000001700.index")); // 31228 - 14844 is 2 to the 14th
+
+        // Each field of the second entry, with one wrong bit and with two.
+        for (const auto& [suffix, at] :
+             {std::pair(".index", 9U), {".index", 13U}, {".timeindex", 14U}, {".timeindex", 21U}}) {
+            const std::string file = std::string("00000000000000000000") + suffix;
+            const std::string sound = textOfFile("orders-0/" + file);
+            for (const int bits : {0x10, 0x30}) {
+                std::string bytes = sound;
+                bytes.at(at) = static_cast<char>(bytes.at(at) ^ bits);
+                std::ofstream("orders-0/" + file) << bytes;
+                QCOMPARE(blamesBit(file), bits == 0x10);
+            }
+            std::ofstream("orders-0/" + file) << sound;
+        }
+    }
+
+    void disksOfTwoClustersAreOneIncident()
+    {
+        const CheckAnswer answer(test::runCli({"check", "--json", test::dataDir() + "/causes/two-cluster-ids.tar.xz"}));
+        QCOMPARE(problemsOf(answer), "fatal meta-mismatch");
+        const std::string words = wordsAbout("meta-mismatch", answer.json());
+        QVERIFY2(mentions(words, "Invalid cluster.id") && mentions(words, "disk2."), words.c_str());
+    }
+
+    void aRejectedMarkerIsOneIncident()
+    {
+        const TicketBench bench("fenced-at-load", "causes");
+        const CheckAnswer answer = answerAbout("data server.log");
+        QCOMPARE(problemsOf(answer), "fatal pid-epoch-backwards");
+        QCOMPARE(problemsOf(answerAbout("data server.log --release 2.4.1")), "");
+        QVERIFY(mentions(commandStartingWith(answer, "seglens "), "--release 2.4.1"));
+    }
+
     void recordsInAnUnusedLogDirAreStranded()
     {
         const TicketBench bench("log-dirs-changed");
@@ -381,4 +585,5 @@ private Q_SLOTS:
 };
 
 QTEST_GUILESS_MAIN(OneEventTest)
+#include "tests/support/paths.h"
 #include "tst_one_event.moc"
