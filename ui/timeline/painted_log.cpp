@@ -36,11 +36,14 @@ std::optional<core::Harm> harmOfIntact(core::RecordState state)
 
 /// The findings paint a log while it is checked. Afterwards the list has the records at risk, and those that were lost
 /// from the end of the offset summary on.
-void paintListed(core::TimelineRow& row, const ShownAffected& affected, core::Offset end, bool showsRisk)
+void paintListed(core::TimelineRow& row, const ShownAffected& affected, const core::Account& account, bool showsRisk)
 {
-    std::erase_if(row.ranges, [end](const core::HarmedRange& range) {
+    // A hole at the end of the summary has a box of its own, which a joined range would cover.
+    const core::Offset end = account.end();
+    const bool endsInHole = !account.ranges.empty() && account.ranges.back().state == core::OffsetState::Missing;
+    std::erase_if(row.ranges, [&](const core::HarmedRange& range) {
         const bool isOfIntact = range.harm == core::Harm::AtRisk || range.harm == core::Harm::Blocked;
-        return isOfIntact || (range.harm == core::Harm::Missing && range.to > end.value);
+        return isOfIntact || (range.harm == core::Harm::Missing && (endsInHole || range.to > end.value));
     });
     const auto add = [&row](core::Harm harm, const core::OffsetSet& offsets) {
         constexpr core::Offset kFarthest{INT64_MAX / 2}; // so that the sum of two cannot overflow
@@ -120,7 +123,7 @@ core::TimelineRow paintedLog(Document& document)
         paintedLog(*partition, document.glance().logEnd, document.findings(), startup, compared ? &*compared : nullptr);
     const ShownAffected& affected = ShownAffected::of(document);
     if (affected.ofReplica() != nullptr && !document.assessment()->accounts.empty()) {
-        paintListed(row, affected, document.assessment()->accounts.front().account.end(), start != nullptr || compared);
+        paintListed(row, affected, document.assessment()->accounts.front().account, start != nullptr || compared);
     }
     return row;
 }
