@@ -4,7 +4,7 @@
 
 #include "core/health/permission/permission_words.h"
 #include "core/report/ticket/markup.h"
-#include "core/steps/fix_advice.h"
+#include "core/steps/command_lines/fix_advice.h"
 
 namespace core {
 

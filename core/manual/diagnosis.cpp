@@ -21,7 +21,7 @@
 #include "core/report/ticket/markup.h"
 #include "core/server_log/messages/message_rows.h"
 #include "core/server_log/quote_text.h"
-#include "core/steps/fix_advice.h"
+#include "core/steps/command_lines/fix_advice.h"
 
 namespace core {
 

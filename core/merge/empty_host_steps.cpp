@@ -8,9 +8,9 @@
 #include "core/health/dirs/root_check.h"
 #include "core/health/replicas/replica_findings.h"
 #include "core/merge/wiped_hosts.h"
-#include "core/steps/case_commands.h"
+#include "core/steps/command_lines/case_commands.h"
+#include "core/steps/disks/replaced_disks.h"
 #include "core/steps/procedure/disk_words.h"
-#include "core/steps/replaced_disks.h"
 
 namespace core {
 

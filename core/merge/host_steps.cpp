@@ -3,8 +3,8 @@
 #include <algorithm>
 
 #include "core/health/catalogue/manual_fixes.h"
-#include "core/steps/case_commands.h"
-#include "core/steps/fix_advice.h"
+#include "core/steps/command_lines/case_commands.h"
+#include "core/steps/command_lines/fix_advice.h"
 
 namespace core {
 

@@ -3,7 +3,7 @@
 // Action::brokers and Action::hostOfBroker are hosts.
 
 #include "core/merge/hosted_log_dirs.h"
-#include "core/steps/cluster_hosts.h"
+#include "core/steps/command_lines/cluster_hosts.h"
 
 namespace core {
 

@@ -1,6 +1,6 @@
 #include "core/merge/hosted_log_dirs.h"
 
-#include "core/steps/case_commands.h"
+#include "core/steps/command_lines/case_commands.h"
 
 namespace core {
 

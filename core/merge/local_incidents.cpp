@@ -16,7 +16,7 @@
 #include "core/io/path.h"
 #include "core/merge/empty_host_steps.h"
 #include "core/merge/replica_collector.h"
-#include "core/steps/fix_advice.h"
+#include "core/steps/command_lines/fix_advice.h"
 
 namespace core {
 

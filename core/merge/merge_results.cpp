@@ -36,8 +36,8 @@
 #include "core/merge/result_reader.h"
 #include "core/merge/wiped_hosts.h"
 #include "core/merge/wrongly_formatted_hosts.h"
-#include "core/steps/cluster_proof.h"
-#include "core/steps/fix_advice.h"
+#include "core/steps/command_lines/cluster_proof.h"
+#include "core/steps/command_lines/fix_advice.h"
 #include "core/steps/follow_steps.h"
 
 namespace core {

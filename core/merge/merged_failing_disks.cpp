@@ -3,7 +3,7 @@
 #include <algorithm>
 
 #include "core/merge/merged_hosts.h"
-#include "core/steps/case_commands.h"
+#include "core/steps/command_lines/case_commands.h"
 
 namespace core {
 

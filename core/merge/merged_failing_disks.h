@@ -1,8 +1,8 @@
 #pragma once
-// Gathers from the hosts' results the facts for core/steps/failing_disk_steps.h.
+// Gathers from the hosts' results the facts for core/steps/disks/failing_disk_steps.h.
 
 #include "core/merge/hosted_log_dirs.h"
-#include "core/steps/failing_disk_steps.h"
+#include "core/steps/disks/failing_disk_steps.h"
 
 namespace core {
 

@@ -4,8 +4,8 @@
 
 #include "core/base/equal_span.h"
 #include "core/base/escape.h"
-#include "core/steps/case_commands.h"
-#include "core/steps/stop_warning.h"
+#include "core/steps/command_lines/case_commands.h"
+#include "core/steps/slots/stop_warning.h"
 
 namespace core {
 

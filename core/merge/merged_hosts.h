@@ -2,7 +2,7 @@
 // Describes the hosts of a merge to the steps: how commands run on each, and what stopping its broker takes offline.
 
 #include "core/merge/hosted_log_dirs.h"
-#include "core/steps/cluster_hosts.h"
+#include "core/steps/command_lines/cluster_hosts.h"
 #include "core/steps/procedure/places.h"
 
 namespace core {

@@ -1,5 +1,5 @@
 // The first of these that applies is the procedure:
-//   1. A host has only empty disks (core/steps/replaced_disks.h).
+//   1. A host has only empty disks (core/steps/disks/replaced_disks.h).
 //   2. Nothing is left to repair, and stopped brokers wait for their start. If partitions are lost with a disk, no
 //      later merge could lift their hold, so that start is the user's decision.
 //   3. The advice and the repairs of all hosts, and then the proof from the repaired files (cluster_proof.h).
@@ -12,12 +12,12 @@
 #include "core/merge/empty_host_steps.h"
 #include "core/merge/merged_hosts.h"
 #include "core/merge/repair_actions.h"
-#include "core/steps/cluster_proof.h"
-#include "core/steps/fetch_copies.h"
-#include "core/steps/fill_slots.h"
+#include "core/steps/command_lines/cluster_proof.h"
+#include "core/steps/command_lines/fetch_copies.h"
 #include "core/steps/procedure/cluster_words.h"
-#include "core/steps/prove_start.h"
-#include "core/steps/start_gate.h"
+#include "core/steps/slots/fill_slots.h"
+#include "core/steps/slots/prove_start.h"
+#include "core/steps/slots/start_gate.h"
 
 namespace core {
 

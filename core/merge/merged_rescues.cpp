@@ -4,7 +4,7 @@
 
 #include "core/base/equal_span.h"
 #include "core/health/brokers/held_segments.h"
-#include "core/steps/case_commands.h"
+#include "core/steps/command_lines/case_commands.h"
 
 namespace core {
 

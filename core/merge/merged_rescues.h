@@ -1,8 +1,8 @@
 #pragma once
-// Finds the hosts whose brokers have, or may have, deleted segments open (core/steps/rescue_steps.h).
+// Finds the hosts whose brokers have, or may have, deleted segments open (core/steps/disks/rescue_steps.h).
 
 #include "core/merge/hosted_log_dirs.h"
-#include "core/steps/rescue_steps.h"
+#include "core/steps/disks/rescue_steps.h"
 
 namespace core {
 

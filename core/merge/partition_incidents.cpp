@@ -22,7 +22,7 @@
 #include "core/merge/replica_collector.h"
 #include "core/replicas/donors.h"
 #include "core/report/ticket/report_damage.h"
-#include "core/steps/slot_rules.h"
+#include "core/steps/slots/slot_rules.h"
 
 namespace core {
 

@@ -9,11 +9,11 @@
 #include "core/io/path.h"
 #include "core/merge/cluster_report.h"
 #include "core/merge/merged_hosts.h"
-#include "core/steps/case_commands.h"
-#include "core/steps/fetch_copies.h"
-#include "core/steps/loss_text.h"
+#include "core/steps/command_lines/case_commands.h"
+#include "core/steps/command_lines/fetch_copies.h"
 #include "core/steps/procedure/cluster_words.h"
-#include "core/steps/repair_bounds.h"
+#include "core/steps/rehearsal/loss_text.h"
+#include "core/steps/rehearsal/repair_bounds.h"
 
 namespace core {
 

@@ -5,7 +5,7 @@
 #include "core/base/escape.h"
 #include "core/merge/gather_replicas.h"
 #include "core/replicas/donors.h"
-#include "core/steps/case_commands.h"
+#include "core/steps/command_lines/case_commands.h"
 
 namespace core {
 

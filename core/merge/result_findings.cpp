@@ -19,9 +19,9 @@
 #include "core/io/path.h"
 #include "core/merge/misplaced_quotes.h"
 #include "core/merge/stored_effects.h"
-#include "core/steps/fix_advice.h"
+#include "core/steps/command_lines/fix_advice.h"
+#include "core/steps/disks/rescue_steps.h"
 #include "core/steps/procedure/wording.h"
-#include "core/steps/rescue_steps.h"
 #include "core/steps/stored_step.h"
 
 namespace core {

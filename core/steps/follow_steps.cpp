@@ -9,9 +9,9 @@
 #include "core/io/path.h"
 #include "core/server_log/messages/log_messages.h"
 #include "core/server_log/quote_text.h"
-#include "core/steps/fix_advice.h"
-#include "core/steps/rescue_steps.h"
-#include "core/steps/start_gate.h"
+#include "core/steps/command_lines/fix_advice.h"
+#include "core/steps/disks/rescue_steps.h"
+#include "core/steps/slots/start_gate.h"
 
 namespace core {
 

@@ -10,17 +10,17 @@
 
 #include "core/health/adoption/adoption_paths.h"
 #include "core/health/catalogue/named_facts.h"
-#include "core/steps/accepted_loss.h"
-#include "core/steps/file_moves.h"
-#include "core/steps/files_at_hand.h"
-#include "core/steps/host_procedure.h"
-#include "core/steps/partial_repairs.h"
-#include "core/steps/places_of_case.h"
+#include "core/steps/places/files_at_hand.h"
+#include "core/steps/places/host_procedure.h"
+#include "core/steps/places/places_of_case.h"
 #include "core/steps/procedure/frame_words.h"
-#include "core/steps/rehearsal.h"
-#include "core/steps/start_gate.h"
-#include "core/steps/step_rules.h"
-#include "core/steps/stranded_steps.h"
+#include "core/steps/rehearsal/rehearsal.h"
+#include "core/steps/rules/accepted_loss.h"
+#include "core/steps/rules/file_moves.h"
+#include "core/steps/rules/partial_repairs.h"
+#include "core/steps/rules/step_rules.h"
+#include "core/steps/rules/stranded_steps.h"
+#include "core/steps/slots/start_gate.h"
 
 namespace core {
 

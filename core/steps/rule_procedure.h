@@ -5,7 +5,7 @@
 #include <set>
 
 #include "core/steps/procedure/procedure.h"
-#include "core/steps/step_facts.h"
+#include "core/steps/rules/step_facts.h"
 
 namespace core {
 

@@ -5,15 +5,15 @@
 
 namespace core {
 
-/// Sets Step::runs and Step::role as far as a merge asks for them. It goes by the names of a command and an option,
+/// Sets Action::runs and Action::role as far as a merge asks for them. It goes by the names of a command and an option,
 /// which no rewording changes.
-inline void recogniseStoredStep(Step& step)
+inline void recogniseStoredStep(Action& step)
 {
     constexpr std::string_view kCheck = "seglens check ";
     if (step.command.starts_with(kCheck)) {
         setCommand(step, Command("seglens check %1", {word::quoted(step.command.substr(kCheck.size()))}));
     }
-    if (english(step.text).find("--accept-loss") != std::string::npos) {
+    if (english(step.advice).find("--accept-loss") != std::string::npos) {
         step.role = StepRole::OffersLoss;
     }
 }

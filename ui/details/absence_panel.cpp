@@ -14,7 +14,7 @@
 #include <algorithm>
 
 #include "core/offsets/account_text.h"
-#include "core/steps/rescue_steps.h"
+#include "core/steps/disks/rescue_steps.h"
 #include "ui/document/document.h"
 #include "ui/document/failing_disk.h"
 #include "ui/document/health_words.h"

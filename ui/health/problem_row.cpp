@@ -17,7 +17,7 @@
 #include "core/health/catalogue/marks.h"
 #include "core/health/consumer_effects.h"
 #include "core/health/incident_text.h"
-#include "core/steps/rescue_steps.h"
+#include "core/steps/disks/rescue_steps.h"
 #include "ui/document/health_words.h"
 #include "ui/document/range_cause.h"
 #include "ui/look/harm_paint.h"

@@ -4,7 +4,7 @@
 #include <QLabel>
 #include <QPushButton>
 
-#include "core/steps/case_commands.h"
+#include "core/steps/command_lines/case_commands.h"
 #include "ui/document/document.h"
 #include "ui/document/names.h"
 #include "ui/document/selection.h"

@@ -7,7 +7,7 @@
 #include <limits>
 
 #include "core/report/plan/damage_phrases.h"
-#include "core/steps/loss_text.h"
+#include "core/steps/rehearsal/loss_text.h"
 #include "ui/look/words.h"
 
 namespace ui {

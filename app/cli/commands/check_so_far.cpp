@@ -6,7 +6,7 @@
 #include "core/health/replicas/replica_phrases.h"
 #include "core/io/path.h"
 #include "core/report/tables/answer_text.h"
-#include "core/steps/case_commands.h"
+#include "core/steps/command_lines/case_commands.h"
 
 namespace app {
 

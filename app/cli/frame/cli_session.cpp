@@ -8,7 +8,7 @@
 #include "core/io/spool.h"
 #include "core/report/sheets/sheet_text.h"
 #include "core/segment/segment_summaries.h"
-#include "core/steps/case_commands.h"
+#include "core/steps/command_lines/case_commands.h"
 
 namespace app {
 

@@ -1,6 +1,6 @@
 #pragma once
 // A broker keeps every segment open. If someone deletes a .log file, the broker goes on serving and writing it, and
-// the records are lost only when it stops. core/steps/rescue_steps.h gets them back.
+// the records are lost only when it stops. core/steps/disks/rescue_steps.h gets them back.
 
 #include <set>
 #include <span>

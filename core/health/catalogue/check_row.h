@@ -42,7 +42,8 @@ struct FixSpec {
     const char* how = nullptr; // CORE_TEXT
     const char* loses = "";    // CORE_TEXT
     bool startsBroker = false; // `how` asks to start or restart a broker, so it is withheld while none may start
-    /// `how` has the user take the finding's partition or segment out of the log directory (core/steps/only_copy.h).
+    /// `how` has the user take the finding's partition or segment out of the log directory
+    /// (core/steps/rules/only_copy.h).
     bool removesRecords = false;
     /// CORE_TEXT: replaces `how` if the case shows that there is no other replica or voter.
     const char* ifAlone = nullptr;
@@ -66,7 +67,7 @@ constexpr FixSpec fixByStart(FixSpec fix)
     return fix;
 }
 
-/// The partitions that a step moves out of the log directories. core/steps/only_copy.h says what that costs.
+/// The partitions that a step moves out of the log directories. core/steps/rules/only_copy.h says what that costs.
 enum class MovedOut : std::uint8_t {
     Nothing,
     AllOfNode,

@@ -5,7 +5,7 @@
 #include "core/base/whole_name.h"
 #include "core/health/model/listed_steps.h"
 #include "core/health/model/step_command.h"
-#include "core/steps/case_commands.h"
+#include "core/steps/command_lines/case_commands.h"
 
 namespace core {
 

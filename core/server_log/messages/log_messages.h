@@ -60,7 +60,7 @@ enum class RunEffect : std::uint8_t {
 };
 
 /// What following a message's fix does. The fix knows nothing of the rest of the case, so the steps withhold it while a
-/// broker must not start (core/steps/start_gate.h).
+/// broker must not start (core/steps/slots/start_gate.h).
 enum class FixEffect : std::uint8_t {
     Harmless,
     StartsBroker, // it asks to start or restart a broker, perhaps among other things
@@ -110,7 +110,7 @@ struct LogMessage {
     EndedBy endedBy = EndedBy::AsUsual;
     /// What has happened, for someone who asks about the line when it is over. If null, `meaning` is shown.
     const char* whenOver = nullptr;
-    /// The fix has the user take the partitions of the line out of the log directory (core/steps/only_copy.h).
+    /// The fix has the user take the partitions of the line out of the log directory (core/steps/rules/only_copy.h).
     bool fixRemovesRecords = false;
 };
 

@@ -1,5 +1,5 @@
 #pragma once
-// The actions for a cluster in which a disk was replaced or emptied (core/steps/replaced_disks.h).
+// The actions for a cluster in which a disk was replaced or emptied (core/steps/disks/replaced_disks.h).
 
 #include <set>
 

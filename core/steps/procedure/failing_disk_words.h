@@ -1,5 +1,5 @@
 #pragma once
-// The actions that move a broker off a disk with read errors (core/steps/failing_disk_steps.h).
+// The actions that move a broker off a disk with read errors (core/steps/disks/failing_disk_steps.h).
 
 #include "core/steps/procedure/wording.h"
 

@@ -1,5 +1,5 @@
 #pragma once
-// The actions that rescue deleted segments from a running broker (core/steps/rescue_steps.h).
+// The actions that rescue deleted segments from a running broker (core/steps/disks/rescue_steps.h).
 
 #include "core/steps/procedure/wording.h"
 

@@ -11,7 +11,7 @@
 #include "app/cli/frame/cli_language.h"
 #include "app/cli/frame/cli_options.h"
 #include "core/report/text/row.h"
-#include "core/steps/case_commands.h"
+#include "core/steps/command_lines/case_commands.h"
 #include "tests/cli/cli_run.h"
 #include "tests/support/bytes.h"
 #include "tests/support/fixtures.h"

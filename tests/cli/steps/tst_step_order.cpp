@@ -219,5 +219,5 @@ QTEST_GUILESS_MAIN(TestStepOrder)
 #include "core/health/model/step_command.h"
 #include "core/steps/procedure/frame_words.h"
 #include "core/steps/procedure/render.h"
-#include "core/steps/prove_start.h"
+#include "core/steps/slots/prove_start.h"
 #include "tst_step_order.moc"

@@ -1,0 +1,224 @@
+// There are two gates:
+//   - One broker is down, and the others run. It cannot be elected while they lead, so `preview` needs only its own
+//     files and the current output of kafka-topics --describe.
+//   - Otherwise any stopped replica may be elected. Each host writes a result, and their merge compares the replicas.
+
+#include "core/steps/command_lines/cluster_proof.h"
+
+#include <algorithm>
+
+#include "core/case/origin_commands.h"
+#include "core/io/path.h"
+#include "core/steps/command_lines/fetch_copies.h"
+#include "core/steps/procedure/cluster_words.h"
+#include "core/steps/procedure/frame_words.h"
+#include "core/steps/procedure/start_words.h"
+
+namespace core {
+
+namespace {
+
+std::string fileOfLeaders(const ClusterHost& host)
+{
+    return host.hasOrigin ? joinPath(workFolderOnHost(host.origin), "topics.txt") : "topics.txt";
+}
+
+/// The broker's user may have no access to the typist's folder, so it writes the file itself.
+Action saveLeadersOn(const ClusterHost& host, const ClusterHosts& hosts)
+{
+    Command describe = describeTopicsCommand(hosts);
+    describe.outputFile = fileOfLeaders(host);
+    if (host.hasOrigin && !host.origin.inContainer) {
+        describe.add("| %1", {word::quoted(render(host.placed(Command("tee %1", {word::path(describe.outputFile)}))))});
+        describe.outputFile = "/dev/null";
+    }
+    return withCommand(host.action(StepSpec::Check, act::SaveLeaders{}, {}), std::move(describe));
+}
+
+/// `actions` has one for each host. Hosts that are set up alike share one, whose result is named by the shell. A merge
+/// names each host after its file.
+Actions writingResultFiles(Actions actions, const ClusterHosts& hosts, const std::string& extension)
+{
+    std::set<std::string> names;
+    std::map<std::string, int> hostsByCommand;
+    for (std::size_t i = 0; i < actions.size(); ++i) {
+        names.insert(hosts.all[i].origin.host);
+        ++hostsByCommand[actions[i].command];
+    }
+
+    Actions shared;
+    for (std::size_t i = 0; i < actions.size(); ++i) {
+        const Origin& origin = hosts.all[i].origin;
+        const bool hasOwnName = !origin.host.empty() && names.size() == actions.size();
+        Action& action = actions[i];
+        Command command = commandOfStep(action);
+        if (hasOwnName && !origin.inContainer && hostsByCommand.at(action.command) > 1) {
+            command.outputFile = extension;
+            command.namesOutputAfterHost = true;
+        } else {
+            const bool isPlainName = hasOwnName && origin.host == lastName(origin.host);
+            command.outputFile = isPlainName
+                                     ? origin.host
+                                     : "node-" + std::to_string(origin.nodeId.value_or(static_cast<std::int32_t>(i)));
+            command.outputFile += extension;
+        }
+        addForHost(shared, withCommand(std::move(action), std::move(command)));
+    }
+    return shared;
+}
+
+Actions previewBesideLeaders(const ClusterHost& host, const ClusterHosts& hosts)
+{
+    const Action preview = previewAction(host);
+    if (host.peers == ClusterHost::Peers::None) {
+        return {preview};
+    }
+    Command command = commandOfStep(preview);
+    return {saveLeadersOn(host, hosts), withCommand(preview, command.add("%1", {word::path(fileOfLeaders(host))}))};
+}
+
+/// The results lie in the typist's folder.
+Action mergeOn(const ClusterHost& host)
+{
+    Command merge = host.placed(Command("seglens report --from *%1", {word::value(kExtensionOfStartResult)}));
+    merge.user = Command::User::Anyone;
+    merge.place.backupFolder.clear();
+    return withCommand(host.action(StepSpec::Check, act::MergeResults{}, {}), std::move(merge));
+}
+
+/// `otherwise` follows the condition. A plain start has that itself, and any other leaves it to the last gate.
+Start startBehindGates(Action start, Actions gates, Meaning otherwise)
+{
+    Action& conditional = start.what.empty() && start.advice.empty() ? start : gates.back();
+    conditional.caveats.insert(conditional.caveats.begin(), std::move(otherwise));
+    return {std::move(start), AwaitedPermission{std::move(gates)}};
+}
+
+/// Starts all brokers that are down in the procedure's last turn. They then count as running.
+Start startAfterLastTurn(Action start, const Procedure& procedure, ClusterHosts& hosts)
+{
+    start.brokers.clear();
+    for (ClusterHost& host : hosts.all) {
+        host.isRunning = host.isRunning && std::ranges::count(procedure.turns.back().stop->brokers, host.broker) == 0;
+        if (!host.isRunning) {
+            start.brokers.push_back(*host.broker);
+            start.host = start.brokers.size() == 1 ? host.label : "";
+        }
+    }
+    if (start.what.is<act::StartAndAwaitIsr>()) {
+        setCommand(start, hosts.connected(commandOfStep(start)));
+    }
+
+    Start proven = startByRepairedFiles(withAdviceOnNewDisks(std::move(start), hosts), hosts);
+    for (ClusterHost& host : hosts.all) {
+        host.isRunning = true;
+    }
+    return proven;
+}
+
+} // namespace
+
+void fillForCluster(Procedure& procedure, const SlottedActions& sorted, ClusterHosts hosts)
+{
+    bool hasGate = false;
+    for (const auto& [slot, action] : sorted) {
+        const Action* const stop =
+            procedure.turns.empty() || !procedure.turns.back().stop ? nullptr : &*procedure.turns.back().stop;
+        const bool isFirstStart = slot == Slot::Start && procedure.starts.empty();
+        const bool stopsRunningBroker =
+            stop != nullptr && stop->what.is<act::Stop>() && procedure.places[stop->brokers.front()].running;
+
+        if (stopsRunningBroker && action.what.is<act::FetchFromDonor>()) {
+            // The broker is down for a shorter time, and no donor has changed yet.
+            procedure.confirmations.push_back(action);
+        } else if (slot == Slot::Stop && isWholeClusterDown(procedure.places)) {
+            addToSlot(procedure, slot, action);
+            procedure.turns.back().stop->caveats.emplace_back(caveat::NoAutomaticRestart{});
+        } else if (slot == Slot::StartOfTurn) {
+            procedure.turns.back().start = startAfterLastTurn(action, procedure, hosts);
+        } else if (stop != nullptr && isFirstStart && (!procedure.gate.empty() || action.kind == StepSpec::Start)) {
+            procedure.gate.clear();
+            procedure.starts.push_back(startAfterLastTurn(action, procedure, hosts));
+            hasGate = true;
+        } else {
+            addToSlot(procedure, slot, action);
+        }
+    }
+    if (hasGate) {
+        procedure.closing = closingResults(hosts, procedure);
+    }
+}
+
+Action withAdviceOnNewDisks(Action start, const ClusterHosts& hosts)
+{
+    caveat::NewDisksStartLast disks;
+    for (const ClusterHost& host : hosts.all) {
+        if (hosts.isKraft && host.hasNewDisk && !host.isRunning && host.origin.nodeId) {
+            disks.nodes.push_back(*host.origin.nodeId);
+        }
+    }
+    if (!disks.nodes.empty()) {
+        start.caveats.emplace_back(std::move(disks));
+    }
+    return start;
+}
+
+Actions resultsForStart(const ClusterHosts& hosts)
+{
+    // In ZooKeeper mode, no file of a broker has the assignments.
+    const bool asksForLeaders = !hosts.isKraft && hosts.isAnyRunning();
+    const bool usesSavedLeaders = !hosts.isKraft && !hosts.isAnyRunning() && hosts.hasSavedDescribe;
+
+    Actions all;
+    if (usesSavedLeaders) {
+        all.push_back({.what = act::CopyLeadersToHosts{}});
+    }
+    Actions results;
+    for (const ClusterHost& host : hosts.all) {
+        Command check = host.onAllFiles(Command("seglens check"));
+        if (asksForLeaders) {
+            addForHost(all, saveLeadersOn(host, hosts));
+            check.add("%1", {word::path(fileOfLeaders(host))});
+        } else if (usesSavedLeaders) {
+            check.add("- < topics.txt");
+        }
+        results.push_back(
+            host.action(StepSpec::Check, act::WriteResultForStart{}, check.add("--jsonl --depth glance")));
+    }
+    std::ranges::move(writingResultFiles(std::move(results), hosts, kExtensionOfStartResult), std::back_inserter(all));
+    return all;
+}
+
+Start startByRepairedFiles(Action start, const ClusterHosts& hosts)
+{
+    const auto stopped = std::ranges::find(hosts.all, false, &ClusterHost::isRunning);
+    const bool isOneStopped = std::ranges::count(hosts.all, false, &ClusterHost::isRunning) == 1;
+    if (isOneStopped && stopped->peers != ClusterHost::Peers::MustBeCompared) {
+        return startBehindGates(std::move(start), previewBesideLeaders(*stopped, hosts), caveat::IfPreviewObjects{});
+    }
+
+    Actions gates = resultsForStart(hosts);
+    gates.push_back(mergeOn(*std::ranges::min_element(hosts.all, {}, &ClusterHost::label)));
+    return startBehindGates(std::move(start), std::move(gates), caveat::IfMergeObjects{});
+}
+
+Actions closingResults(const ClusterHosts& hosts, const Procedure& procedure)
+{
+    const auto fetches = [](const Action& each) { return each.what.is<act::FetchFromDonor>(); };
+    const bool deletesCopies = std::ranges::any_of(actionsOf(procedure), fetches);
+
+    Actions results;
+    for (const ClusterHost& host : hosts.all) {
+        Command check = host.onAllFiles(Command("seglens check"));
+        if (!host.origin.logsPath.empty()) {
+            check.add("%1", {word::path(host.origin.logsPath)});
+        }
+        Command command = deletesCopies ? Command("rm -rf %1", {word::path(folderOfCopies(host))}) : Command();
+        command.andThen(check.add("--jsonl"));
+        results.push_back(host.action(StepSpec::Check, act::CheckHostAtEnd{deletesCopies}, std::move(command)));
+        results.back().needsCluster = true;
+    }
+    return writingResultFiles(std::move(results), hosts, ".jsonl");
+}
+
+} // namespace core

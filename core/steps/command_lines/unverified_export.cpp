@@ -1,0 +1,27 @@
+#include "core/steps/command_lines/unverified_export.h"
+
+#include <fmt/format.h>
+
+#include "core/io/path.h"
+
+namespace core {
+
+Text unverifiedExportText(std::int64_t records)
+{
+    return {{CORE_TEXT_N("core", "Export the %n records that are readable, but unverified. A warning about corrupt "
+                                 "data is expected."),
+             "Export the %n record that is readable, but unverified. A warning about corrupt data is expected."},
+            {},
+            records};
+}
+
+Command unverifiedExportCommand(const std::string& logDir, const std::string& partition, OffsetSpan offsets)
+{
+    Command command("seglens records %1 --filter corrupt --from %2 --to %3 --payload base64 --jsonl",
+                    {word::path(joinPath(logDir, partition)), word::number(offsets.from.value),
+                     word::number(offsets.to.value - 1)});
+    command.outputFile = fmt::format("{}-{}.jsonl", partition, offsets.from.value);
+    return command;
+}
+
+} // namespace core

@@ -1,0 +1,14 @@
+#pragma once
+// The steps that export readable, but unverified records before a repair or a start removes them.
+
+#include "core/base/text.h"
+#include "core/commands/command.h"
+#include "core/offsets/offset_set.h"
+
+namespace core {
+
+Text unverifiedExportText(std::int64_t records);
+/// `logDir` is the path of the log dir as the command names it.
+Command unverifiedExportCommand(const std::string& logDir, const std::string& partition, OffsetSpan offsets);
+
+} // namespace core

@@ -1,0 +1,43 @@
+#pragma once
+// The steps that move a broker off a disk with read errors. They replace those of all other problems.
+
+#include "core/health/catalogue/finding.h"
+#include "core/steps/command_lines/host_frame.h"
+#include "core/steps/procedure/procedure.h"
+
+namespace core {
+
+/// A directory that must leave the disk.
+struct DirToCopy {
+    std::string from = {};
+    std::string to = {};         // begins with a placeholder
+    std::int64_t readErrors = 0; // 0 if it only shares the disk with one that has some
+    std::int64_t unreadableBytes = 0;
+    bool hasUnlistedDir = false; // then the file system itself is damaged
+
+    /// Counts a finding with Trait::ReadError.
+    void count(const Finding& finding);
+};
+
+/// Returns the placeholder for the copy with this index, of `count` in all.
+std::string newDirPlaceholder(std::size_t index, std::size_t count);
+
+/// What one broker has on failing disks.
+struct FailingDisk {
+    std::vector<DirToCopy> dirs = {};
+    StepHost host = {};       // if `isForOrigin`, the paths are that host's, and its origin has all log dirs
+    bool isForOrigin = false; // the commands are for an administrator of that host
+    std::size_t broker = 0;   // as in Action::brokers
+    std::optional<std::int32_t> node = {};
+    bool isOfBroker = true; // false for files on which no broker starts, such as a fetched partition
+    bool isRunning = false;
+};
+
+/// For files at hand. `paths` and `options` are those of the case, with the copies in place of the originals.
+Procedure leaveFailingDisks(std::span<const FailingDisk> disks, std::vector<StepBroker> places,
+                            const std::vector<std::string>& paths, const std::string& options);
+/// For the brokers' hosts. With `isOfCluster`, they end with results to merge.
+Procedure leaveFailingDisksOnHosts(std::span<const FailingDisk> disks, std::vector<StepBroker> places,
+                                   bool isOfCluster);
+
+} // namespace core

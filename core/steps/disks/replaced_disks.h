@@ -1,0 +1,29 @@
+#pragma once
+// The procedure on the hosts of a cluster in which a disk was replaced or emptied. It needs no records, so it serves
+// the collector's archives (replaced_disks_of_case.h) and merged results (core/merge/merged_procedure.h) alike.
+
+#include "core/payload/cluster_state.h"
+#include "core/steps/command_lines/cluster_hosts.h"
+#include "core/steps/procedure/procedure.h"
+
+namespace core {
+
+/// A node has one of these, however many of its disks are new.
+struct ReplacedDisk {
+    std::int32_t node = 0;
+    std::string logDir = {}; // on its host; it gets the restored replicas
+    bool isFormatted = false;
+    std::int64_t unnamedReplicas = 0; // that it had besides those in `assignments`, and that no other host has
+};
+
+struct ClusterWithNewDisks {
+    ClusterHosts hosts = {}; // including those with the new disks
+    std::vector<ReplacedDisk> disks = {};
+    std::string clusterId = {};
+    const ClusterState* assignments = nullptr; // the partitions and the voters; null if they are unknown
+};
+
+/// Returns nothing if these steps cannot help, or if one of the findings must be dealt with first.
+std::optional<Procedure> procedureForNewDisks(ClusterWithNewDisks cluster, std::span<const Finding> findings);
+
+} // namespace core

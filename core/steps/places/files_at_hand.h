@@ -1,0 +1,15 @@
+#pragma once
+// The procedure for someone who runs the commands on the files that were checked.
+
+#include "core/steps/rules/step_facts.h"
+#include "core/steps/slots/fill_slots.h"
+
+namespace core {
+
+Procedure procedureAtHand(const CaseFacts& ofCase, const AssessOptions& options, const SlottedActions& actions,
+                          std::vector<StepBroker> places);
+
+/// The same for a note, whose commands are left as they are.
+Procedure noteAtHand(const CaseFacts& ofCase, const SlottedActions& actions, std::vector<StepBroker> places);
+
+} // namespace core

@@ -1,0 +1,371 @@
+// A check of the case takes a mail and an answer, so a procedure for the hosts has one of four shapes:
+//   1. The files are too few to simulate the work. It only asks for more.
+//   2. No single host can decide on the start. It has the work on the files, and asks for what decides.
+//   3. Otherwise each host decides by `seglens preview`, and the full check follows the start.
+// The fourth is for the repairs of a cluster whose hosts have all sent files. They prove the start among themselves.
+// host_requests.h has what they ask for. The repairs have their final commands already (host_repairs.h, file_moves.h).
+
+#include "core/steps/places/host_procedure.h"
+
+#include <algorithm>
+#include <set>
+
+#include "core/base/kafka_names.h"
+#include "core/case/origin_commands.h"
+#include "core/health/catalogue/named_facts.h"
+#include "core/io/path.h"
+#include "core/steps/command_lines/cluster_proof.h"
+#include "core/steps/command_lines/host_paths.h"
+#include "core/steps/places/cluster_of_case.h"
+#include "core/steps/places/host_requests.h"
+#include "core/steps/procedure/frame_words.h"
+#include "core/steps/slots/start_gate.h"
+
+namespace core {
+
+namespace {
+
+/// These use a journal on this machine, or the files of two clusters.
+bool runsOnlyHere(const Action& step)
+{
+    const Command& command = commandOfStep(step);
+    return command.isSeglens("resume") || command.isSeglens("undo") || command.has("--adopt");
+}
+
+/// Fills a procedure with actions for the files at hand, each moved to its host.
+class ProcedureForHosts {
+public:
+    ProcedureForHosts(const CaseFacts& ofCase, const std::vector<StepBroker>& places)
+        : ofCase_(ofCase)
+        , case_(ofCase.subject())
+        , origins_(ofCase.commands().origins())
+        , paths_(ofCase.commands())
+        , procedure_{.places = places, .isForOrigin = true}
+    {
+    }
+
+    /// Returns false if the action cannot be done on the hosts.
+    bool add(Slot slot, Action action)
+    {
+        action.advice = paths_.textOnHost(action.advice);
+        for (Meaning& each : action.caveats) {
+            if (const auto* const quoted = each.as<caveat::Quoted>()) {
+                each = caveat::Quoted{paths_.textOnHost(quoted->text)};
+            }
+        }
+        const bool asksForCheck = action.role == StepRole::AsksForCheck || action.role == StepRole::WithheldAdvice;
+        if (asksForCheck && !std::exchange(hasExplainedCheck_, true)) {
+            action.caveats.emplace_back(caveat::CheckByCollector{});
+        }
+
+        const Actions moved = movedToHosts(action);
+        for (const Action& each : moved) {
+            addToSlot(procedure_, slot, withHost(each));
+        }
+        return !moved.empty();
+    }
+
+    /// Nobody on a host can check the case, so this adds only what the action says besides.
+    void addWithoutCheck(Slot slot, Action check)
+    {
+        if (check.startsBroker && check.kind == StepSpec::Recheck) {
+            addPlainStart(check.incidents);
+        } else if (check.kind != StepSpec::Check) {
+            check.kind = StepSpec::Own;
+            check.role = StepRole::AsksForCheck;
+            add(slot, withCommand(std::move(check), {}));
+        }
+    }
+
+    void addPlainStart(const std::vector<std::size_t>& incidents)
+    {
+        if (procedure_.starts.empty()) {
+            add(Slot::Start, {.kind = StepSpec::Start, .startsBroker = true, .incidents = incidents});
+        }
+    }
+
+    /// Shape 4. Nothing if an action cannot be done on the hosts.
+    std::optional<Procedure> forCluster(const SlottedActions& actions, const ClusterHosts& hosts) &&
+    {
+        SlottedActions onHosts;
+        for (auto [slot, action] : actions) {
+            action.advice = paths_.textOnHost(action.advice);
+            const Actions moved = runsCheck(action) ? Actions{withCommand(action, {})} : movedToHosts(action);
+            if (moved.empty()) {
+                return std::nullopt;
+            }
+            for (const Action& each : moved) {
+                onHosts.push_back({slot, withHost(each)});
+            }
+        }
+        fillForCluster(procedure_, onHosts, hosts);
+        return std::move(procedure_);
+    }
+
+    Actions done() const { return actionsOf(procedure_); }
+
+    Procedure closedWith(const Actions& requests) &&
+    {
+        for (const Action& request : requests) {
+            procedure_.closing.push_back(withHost(request));
+        }
+        return std::move(procedure_);
+    }
+
+private:
+    /// A chain of commands is divided by its hosts. Empty if the action cannot be done there.
+    Actions movedToHosts(const Action& action) const
+    {
+        Command command = commandOfStep(action);
+        if (action.hostOfBroker || command.empty() || command.isSeglens("explain")) {
+            return {action};
+        }
+        if (command.formatsStorage()) {
+            return formatsOnHosts(action);
+        }
+
+        command.fillIn(kBootstrapServerPlaceholder, bootstrapServers());
+        Actions moved;
+        if (const auto parts = paths_.commandsOnHosts(command); parts && !runsOnlyHere(action)) {
+            for (const HostCommand& part : *parts) {
+                moved.push_back(withCommandOnHost(action, part));
+            }
+        }
+        return moved;
+    }
+
+    /// Any one broker may be stopped when the command runs.
+    std::string bootstrapServers() const
+    {
+        constexpr std::size_t kMostAddresses = 3;
+        std::string addresses;
+        std::size_t count = 0;
+        for (const Origin& origin : origins_) {
+            if (!origin.address.empty() && ++count <= kMostAddresses) {
+                addresses += (addresses.empty() ? "" : ",") + origin.address;
+            }
+        }
+        return addresses;
+    }
+
+    std::vector<const Finding*> causesOf(const Action& step) const
+    {
+        std::vector<const Finding*> causes;
+        for (const std::size_t incident : step.incidents) {
+            for (const Incident* const occurrence : ofCase_.incidents().at(incident)) {
+                causes.push_back(&ofCase_.finding(occurrence->cause));
+            }
+        }
+        return causes;
+    }
+
+    /// A node with an empty disk is no broker of the case, and its finding is filed under another node. Only a finding
+    /// about meta.properties therefore tells the broker by its log directory.
+    Actions formatsOnHosts(const Action& format) const
+    {
+        std::set<std::size_t> brokers;
+        std::set<std::int32_t> emptyNodes;
+        for (const Finding* const cause : causesOf(format)) {
+            if (lastName(cause->file) == kMetaPropertiesFile && !cause->has(Trait::Logged)) {
+                brokers.insert(case_.logDirs()[cause->logDir].broker);
+            } else if (const std::optional<std::int32_t> node = emptyNodeOf(*cause)) {
+                emptyNodes.insert(*node);
+            }
+        }
+
+        Actions formats;
+        const auto addAt = [&](const Origin& origin, const std::string& settings) -> Action& {
+            Command command = atOrigin(origin, commandOfStep(format));
+            return formats.emplace_back(withCommand(format, command.fillIn(kServerPropertiesPlaceholder, settings)));
+        };
+        for (const std::size_t broker : brokers) {
+            addAt(origins_[broker], settingsOnHost(origins_[broker])).hostOfBroker = broker;
+        }
+        if (brokers.empty()) {
+            const Origin origin = emptyNodes.size() == 1 ? originOfEmptyNode(*emptyNodes.begin()) : Origin();
+            addAt(origin, origin.settingsPath);
+        }
+        return formats;
+    }
+
+    /// A new file system belongs to root, which says nothing about the broker's user.
+    Origin originOfEmptyNode(std::int32_t node) const
+    {
+        const auto known = std::ranges::find(origins_, std::optional(node), &Origin::nodeId);
+        Origin origin = known != origins_.end() ? *known : originOfNode(case_, node);
+        if (known == origins_.end() && userOnHost(origin) == "root") {
+            origin.user = origins_.front().user;
+            origin.group = origins_.front().group;
+        }
+        return origin;
+    }
+
+    Action withCommandOnHost(Action step, const HostCommand& part) const
+    {
+        step.hostOfBroker = part.broker;
+        const bool needsRoot = part.command.user == Command::User::Root;
+        if (const std::vector<const Finding*> causes = causesOf(step); needsRoot && !part.broker && !causes.empty()) {
+            step.hostOfBroker = case_.logDirs()[causes.front()->logDir].broker;
+        }
+
+        // A command that touches no file of a broker runs anywhere, as anyone.
+        Command command = part.command;
+        if (!needsRoot && !part.namesFiles && command.tool != Command::Tool::Seglens) {
+            command.user = Command::User::Anyone;
+        }
+        setCommand(step, atOrigin(step.hostOfBroker ? origins_[*step.hostOfBroker] : Origin(), command));
+        return step;
+    }
+
+    /// The stop and the start of a cluster that is down concern all its hosts.
+    Action withHost(Action action) const
+    {
+        const bool concernsCluster = action.isShared() && std::ranges::none_of(case_.brokers(), &Broker::wasRunning);
+        if (!action.hostOfBroker && origins_.size() == 1) {
+            action.hostOfBroker = 0;
+        } else if (!action.hostOfBroker && action.brokers.size() == 1 && !concernsCluster) {
+            action.hostOfBroker = action.brokers.front();
+        }
+        if (action.host.empty() && action.hostOfBroker) {
+            action.host = hostLabelOf(origins_, *action.hostOfBroker);
+        }
+        return action;
+    }
+
+    const CaseFacts& ofCase_;
+    const Case& case_;
+    const std::vector<Origin>& origins_;
+    HostPaths paths_;
+    Procedure procedure_;
+    bool hasExplainedCheck_ = false;
+};
+
+/// Whether we must see the files again before a start, because `seglens preview` on each host cannot decide it.
+bool needsAnswerBeforeStart(const CaseFacts& ofCase, const Actions& procedure, std::span<const StepBroker> brokers)
+{
+    // A loss that no check can lift ends with the user's own decision (slot_rules.cpp), and some holds have their own
+    // way to start.
+    const auto startsInOwnWay = [](const Action& step) { return step.startsBroker && step.kind == StepSpec::Own; };
+    const bool changesByHand = std::ranges::any_of(procedure, &Action::changesLogDir);
+    if (std::ranges::any_of(procedure, startsInOwnWay) && !changesByHand) {
+        return false;
+    }
+    if (std::ranges::count(procedure, StepSpec::Hold, &Action::kind) > 0) {
+        return true;
+    }
+
+    // All else is about the peers, which no single host can see. If all brokers are down, none of them leads either.
+    const bool isClusterDown = std::ranges::none_of(brokers, &StepBroker::running);
+    const bool starts = procedure.empty() || std::ranges::any_of(procedure, &Action::startsBroker);
+    const auto lacksProof = [&](const StepBroker& broker) {
+        const StartState peers = broker.proof.afterSteps.peers.state;
+        const bool isOpen =
+            peers == StartState::Unsafe || (peers == StartState::Unknown && isClusterDown && broker.hasPeers);
+        return broker.proof.isWanted && !broker.proof.hasNoPeers &&
+               ((starts && isOpen) || std::ranges::any_of(procedure, forbidsStart));
+    };
+    const auto stopsAllReplicas = [](const Finding& finding) { return finding.has(Trait::StopsAllReplicas); };
+    return std::ranges::any_of(brokers, lacksProof) ||
+           std::ranges::any_of(ofCase.assessment().findings, stopsAllReplicas);
+}
+
+/// Shape 1. What keeps the damage from spreading comes with the requests.
+Procedure onlyRequests(ProcedureForHosts onHosts, const Actions& requests)
+{
+    for (const Action& request : requests) {
+        if (request.kind == StepSpec::Stop) {
+            onHosts.add(Slot::Stop, request);
+        } else {
+            onHosts.add(request.leads ? Slot::Hold : Slot::Closing, request);
+        }
+    }
+    return std::move(onHosts).closedWith({});
+}
+
+/// Shape 2. Returns false if the work cannot be done on the hosts.
+bool addWorkOnFiles(ProcedureForHosts& onHosts, const SlottedActions& actions)
+{
+    for (const auto& [slot, action] : actions) {
+        if (runsCheck(action) || action.startsBroker) {
+            // Such advice names further files for the check.
+            if (action.kind == StepSpec::Own && !action.startsBroker) {
+                onHosts.addWithoutCheck(slot, action);
+            }
+            break;
+        }
+        if (!onHosts.add(slot, action)) {
+            return false;
+        }
+    }
+    return true;
+}
+
+/// Shape 3. Likewise.
+bool addAllButChecks(ProcedureForHosts& onHosts, const SlottedActions& actions)
+{
+    for (const auto& [slot, action] : actions) {
+        if (runsCheck(action)) {
+            onHosts.addWithoutCheck(slot, action);
+        } else if (!onHosts.add(slot, action)) {
+            return false;
+        }
+    }
+    return true;
+}
+
+} // namespace
+
+std::optional<Procedure> procedureOnHosts(const CaseFacts& ofCase, const SlottedActions& actions,
+                                          const std::vector<StepBroker>& places)
+{
+    // Problems that end by themselves have no actions.
+    const Assessment& assessment = ofCase.assessment();
+    const bool hasProblem = std::ranges::any_of(assessment.findings, isProblem);
+    const bool hasStoppedBroker = !assessment.startPermission.brokers.empty();
+    if (actions.empty() && !hasStoppedBroker) {
+        return std::nullopt;
+    }
+
+    Actions work;
+    std::ranges::transform(actions, std::back_inserter(work), &SlottedAction::action);
+    ProcedureForHosts onHosts(ofCase, places);
+    if (const Actions requests = hasProblem ? requestsInsteadOf(ofCase, work, places) : Actions(); !requests.empty()) {
+        return onlyRequests(std::move(onHosts), requests);
+    }
+
+    if (const std::optional<ClusterHosts> hosts = clusterRepairedBy(work, ofCase, places)) {
+        return std::move(onHosts).forCluster(actions, *hosts);
+    }
+
+    const bool waitsForAnswer =
+        needsAnswerBeforeStart(ofCase, work, places) || (!hasProblem && !assessment.requests.empty());
+    const auto addWork = waitsForAnswer ? addWorkOnFiles : addAllButChecks;
+    if (std::ranges::any_of(work, runsOnlyHere) || !addWork(onHosts, actions)) {
+        return std::nullopt;
+    }
+
+    // A fix by hand has no start of its own, and its broker would stay down for another two mails.
+    const bool isOutage = hasStoppedBroker && std::ranges::any_of(assessment.findings, causesOutage);
+    if (!waitsForAnswer && (work.empty() || isOutage) && std::ranges::none_of(work, &Action::startsBroker)) {
+        onHosts.addPlainStart(hasProblem ? std::vector<std::size_t>{0} : std::vector<std::size_t>());
+    }
+
+    const Actions requests = waitsForAnswer ? requestsBeforeStart(ofCase, onHosts.done(), places)
+                                            : closingRequests(ofCase, onHosts.done(), places);
+    return std::move(onHosts).closedWith(requests);
+}
+
+Procedure noteOnHosts(const CaseFacts& ofCase, const SlottedActions& actions, const std::vector<StepBroker>& places)
+{
+    ProcedureForHosts onHosts(ofCase, places);
+    for (const auto& [slot, action] : actions) {
+        if (runsCheck(action) || !onHosts.add(slot, action)) {
+            Action inWords = withCommand(action, {});
+            inWords.role = runsCheck(action) ? StepRole::AsksForCheck : action.role;
+            onHosts.add(slot, inWords);
+        }
+    }
+    return std::move(onHosts).closedWith({});
+}
+
+} // namespace core

@@ -1,0 +1,592 @@
+// One command on the files at hand can repair all brokers from each other. A host has only its own files, so the
+// command is divided:
+//   1. The difference between the states around the rehearsal shows what changes on each broker (HostChanges).
+//   2. The partitions of a broker are grouped by what their command needs: copies of other replicas, and topic
+//      settings that the host's files do not have. `repair --replica` leaves all other problems alone.
+//   3. Each group gets a command with --partition. A fault of a root file needs one without.
+//
+// --replica only fills what the replica's own files show to be missing. If only the comparison shows a loss, as at the
+// start of a compacted log, the command gets all other replicas, and compares them with --as-peers.
+
+#include "core/steps/rehearsal/host_repairs.h"
+
+#include <algorithm>
+#include <fmt/format.h>
+
+#include "core/base/kafka_names.h"
+#include "core/case/option_words.h"
+#include "core/case/origin_commands.h"
+#include "core/case/unsent_files.h"
+#include "core/health/adoption/old_replicas.h"
+#include "core/health/replicas/replica_phrases.h"
+#include "core/health/replicas/surveyed_partition.h"
+#include "core/health/verdict/crashed_end_words.h"
+#include "core/offsets/partial_copy.h"
+#include "core/repair/planner/loss_bound.h"
+#include "core/repair/planner/readable_records.h"
+#include "core/replicas/donors.h"
+#include "core/steps/command_lines/fetch_copies.h"
+#include "core/steps/command_lines/unverified_export.h"
+#include "core/steps/procedure/repair_words.h"
+#include "core/steps/rehearsal/loss_text.h"
+#include "core/steps/rehearsal/repair_bounds.h"
+#include "core/steps/rehearsal/repair_candidate.h"
+#include "core/steps/rehearsal/segment_rebuilds.h"
+
+namespace core {
+
+namespace {
+
+/// What a repair does on one broker.
+struct HostChanges {
+    std::map<std::string, std::size_t> partitions = {}; // with the index of their log dir
+    std::set<std::string> withChangedLog = {};
+    bool repairsRootFile = false;
+    RepairPlan losses = {}; // only `lost` and `transactions` are set
+};
+
+/// What the partitions of one command have in common.
+struct CommandNeeds {
+    std::set<std::size_t> sources = {}; // the log dirs whose replicas it restores from
+    std::string topicSettings = {};     // options
+    std::size_t logDir = 0;             // set with `sources`, because --replica takes only one
+    bool comparesReplicas = false;      // --as-peers
+    // NOLINTNEXTLINE(modernize-use-nullptr): it mistakes the 0 of the generated comparison for a pointer
+    friend auto operator<=>(const CommandNeeds&, const CommandNeeds&) = default;
+};
+
+/// Returns the broker whose host has this log dir. Two copies of one broker get one command.
+std::size_t brokerOnHost(const CaseCommands& commands, std::size_t logDir)
+{
+    const std::size_t broker = commands.subject().logDirs()[logDir].broker;
+    return commands.origins()[broker].sameHostAs.value_or(broker);
+}
+
+void addChangesOfLogDir(HostChanges& changes, std::size_t logDir, const RepairOutcome& earlier,
+                        const RepairOutcome& now)
+{
+    for (std::size_t i = earlier.notes.size(); i < now.notes.size(); ++i) {
+        const std::string& path = now.notes[i].path;
+        const std::string dir = path.substr(0, path.find('/'));
+        if (parsePartitionDirName(dir)) {
+            changes.partitions[dir] = logDir;
+        }
+        if (path.ends_with(".log")) {
+            changes.withChangedLog.insert(dir);
+        }
+    }
+    for (const LostRange& range : now.lost) {
+        if (std::ranges::count(earlier.lost, range) == 0) {
+            changes.losses.lost.push_back(range);
+            changes.partitions[range.dir] = logDir;
+        }
+    }
+    for (std::size_t i = earlier.transactions.size(); i < now.transactions.size(); ++i) {
+        changes.losses.transactions.push_back(now.transactions[i]);
+    }
+}
+
+std::map<std::size_t, HostChanges> rehearsedChanges(const TriedRepair& tried, const CaseCommands& commands)
+{
+    const RepairOutcome unchanged;
+    std::map<std::size_t, HostChanges> byBroker;
+    for (const auto& [logDir, work] : tried.after->work()) {
+        const auto& workBefore = tried.before->work();
+        const RepairOutcome& earlier = workBefore.contains(logDir) ? workBefore.at(logDir).made() : unchanged;
+        if (work.made().notes.size() > earlier.notes.size() || work.made().lost != earlier.lost) {
+            addChangesOfLogDir(byBroker[brokerOnHost(commands, logDir)], logDir, earlier, work.made());
+        }
+    }
+    return byBroker;
+}
+
+std::map<std::size_t, HostChanges> assumedChanges(const TriedRepair& tried, const CaseCommands& commands)
+{
+    std::map<std::size_t, HostChanges> byBroker;
+    for (const Finding* const problem : tried.problems) {
+        HostChanges& changes = byBroker[brokerOnHost(commands, problem->logDir)];
+        changes.losses.lost = tried.step.lost;
+        const std::string dir = rawName(lastName(problem->dir));
+        if (parsePartitionDirName(dir)) {
+            changes.partitions[dir] = problem->logDir;
+        }
+        if (repairConcernsBatches(*problem)) {
+            changes.withChangedLog.insert(dir);
+        }
+    }
+    return byBroker;
+}
+
+std::map<std::size_t, HostChanges> changesByBroker(const TriedRepair& tried, const CaseCommands& commands)
+{
+    auto byBroker = tried.after != nullptr ? rehearsedChanges(tried, commands) : assumedChanges(tried, commands);
+    for (auto& [broker, changes] : byBroker) {
+        changes.repairsRootFile = changes.partitions.empty();
+        for (const Finding* const problem : tried.problems) {
+            // The repair of a log corrects its lines in the checkpoints too.
+            const bool isOutsidePartitions = !parsePartitionDirName(lastName(problem->dir)) &&
+                                             !changes.withChangedLog.contains(lastName(problem->lineOf));
+            if (isOutsidePartitions && brokerOnHost(commands, problem->logDir) == broker) {
+                changes.repairsRootFile = true;
+            }
+        }
+    }
+    return byBroker;
+}
+
+/// Returns the options for the values in `settings` that differ from those in `base`.
+std::string differingSettingWords(const Settings& settings, const Settings& base)
+{
+    const std::vector<SettingValue> values = settingValues(settings);
+    const std::vector<SettingValue> ofBase = settingValues(base);
+    std::string words;
+    for (std::size_t i = 0; i < values.size(); ++i) {
+        if (values[i].value != ofBase[i].value) {
+            words += optionWords("config", fmt::format("{}={}", values[i].name, values[i].value));
+        }
+    }
+    return words;
+}
+
+/// Returns the indexes in the survey of the replicas that have what this one lacks.
+std::set<std::size_t> sourcesOfReplica(const SurveyedPartition& surveyed, const CaseDir& replica)
+{
+    std::set<std::size_t> sources;
+    for (std::size_t i = 0; i < surveyed.comparison.needs.size(); ++i) {
+        if (surveyed.partition.name == replica.name && surveyed.partition.replicas[i].logDir == replica.logDir) {
+            for (const ReplicaFill& fill : surveyed.comparison.needs[i].fills) {
+                sources.insert(fill.source);
+            }
+            // Here the batches were compared, so only a choice between sources is left.
+            const std::set<std::size_t> donors = donorsFor(surveyed.partition, surveyed.comparison, i);
+            sources = donors.size() == 1 && !sources.empty() ? donors : sources;
+        }
+    }
+    return sources;
+}
+
+std::string firstLogFileOf(const CaseRepair& repair, const CaseDir& replica)
+{
+    if (const auto entries = repair.current().logDirs()[replica.logDir].directory->list(replica.name)) {
+        for (const DirEntry& entry : entries.value()) {
+            if (entry.name.ends_with(".log")) {
+                return entry.name;
+            }
+        }
+    }
+    return {};
+}
+
+/// Writes the steps of one repair for one broker.
+class HostRepair {
+public:
+    HostRepair(const TriedRepair& tried, const CaseCommands& commands, std::size_t broker, const HostChanges& changes)
+        : tried_(tried)
+        , commands_(commands)
+        , case_(commands.subject())
+        , origins_(commands.origins())
+        , index_(broker)
+        , broker_(case_.brokers()[broker])
+        , origin_(origins_[broker])
+        , changes_(changes)
+    {
+    }
+
+    void appendTo(Actions& steps, const Assessment& assessment, const RunContext& context) const
+    {
+        // The broker's user cannot take files back from root.
+        const auto isOnThisBroker = [this](const Finding* each) {
+            return brokerOnHost(commands_, each->logDir) == index_;
+        };
+        const auto hasWrongOwner = [&](const Finding* each) {
+            return isOnThisBroker(each) && each->repair.verb == RepairVerb::Permissions;
+        };
+        if (const auto owners = std::ranges::count_if(tried_.problems, hasWrongOwner); owners > 0) {
+            steps.push_back(servingRepair(ownershipAction(hostOf(index_))));
+            if (owners == std::ranges::count_if(tried_.problems, isOnThisBroker)) {
+                return;
+            }
+        }
+
+        std::map<CommandNeeds, std::set<std::string>> groups;
+        std::map<std::size_t, std::set<std::string>> wantedBySource;
+        for (const auto& [dir, logDir] : changes_.partitions) {
+            const CommandNeeds needs = needsOf({logDir, dir}, assessment, context);
+            groups[needs].insert(dir);
+            for (const std::size_t source : needs.sources) {
+                wantedBySource[source].insert(dir);
+            }
+        }
+        for (const auto& [source, partitions] : wantedBySource) {
+            steps.push_back(servingRepair(fetchAction(copyOf(source, partitions), donorOf(source), hostOf(index_))));
+        }
+
+        // A restore updates the checkpoints, so they must be sound by then.
+        if (changes_.repairsRootFile) {
+            const std::set<std::string> alongWithRoot = groups[CommandNeeds{}];
+            groups.erase(CommandNeeds{});
+            appendExports(steps, alongWithRoot, assessment, context);
+            steps.push_back(repairStep({}, alongWithRoot, /*namesPartitions=*/false));
+        }
+        for (const auto& [needs, partitions] : groups) {
+            appendExports(steps, partitions, assessment, context);
+            appendRepairOrRebuilds(steps, repairStep(needs, partitions, /*namesPartitions=*/true), partitions);
+        }
+    }
+
+private:
+    /// The step is done on the host of the broker `where`, in the turn in which this broker is stopped.
+    Action stepOn(std::size_t where, StepSpec::Kind kind, Text text, Command command = {}) const
+    {
+        return withCommand({.advice = std::move(text),
+                            .kind = kind,
+                            .brokers = {index_},
+                            .incidents = tried_.step.incidents,
+                            .hostOfBroker = where},
+                           atOrigin(origins_[where], std::move(command)));
+    }
+
+    CommandNeeds needsOf(const CaseDir& replica, const Assessment& assessment, const RunContext& context) const
+    {
+        CommandNeeds needs{.topicSettings = topicSettingWords(replica.name)};
+        if (tried_.source) {
+            for (const std::size_t logDir : case_.brokers()[*tried_.source].logDirs) {
+                if (needs.sources.empty() || case_.logDirs()[logDir].directory->names(replica.name)) {
+                    needs.sources = {logDir};
+                }
+            }
+            needs.logDir = replica.logDir;
+            return needs;
+        }
+        const bool usesOwnFiles = tried_.after != nullptr && tried_.after->onlyCorrectedLogs();
+        if (usesOwnFiles) {
+            return needs;
+        }
+
+        for (const SurveyedPartition& surveyed : assessment.replicas) {
+            const std::vector<ReplicaState>& states = surveyed.partition.replicas;
+            if (surveyed.partition.name != replica.name || states.size() < 2) {
+                continue;
+            }
+            const std::set<std::size_t> sources = changes_.withChangedLog.contains(replica.name)
+                                                      ? sourcesOfReplica(surveyed, replica)
+                                                      : std::set<std::size_t>();
+            if (sources.empty() && !followsFromComparison(replica)) {
+                continue;
+            }
+
+            needs.logDir = replica.logDir;
+            needs.comparesReplicas =
+                sources.empty() || (tried_.after != nullptr && !doCopiesSuffice(replica, surveyed, sources, context));
+            for (std::size_t i = 0; i < states.size(); ++i) {
+                if (sources.contains(i) || (needs.comparesReplicas && !states[i].absent)) {
+                    needs.sources.insert(states[i].logDir);
+                }
+            }
+        }
+        std::erase_if(needs.sources, [this](std::size_t logDir) { return brokerOnHost(commands_, logDir) == index_; });
+        return needs;
+    }
+
+    /// Whether the replica changes because of the others although it lacks no offsets: it is replaced as a whole, or
+    /// has adopted a wrong log start offset. A loss that all replicas share needs only the own files.
+    bool followsFromComparison(const CaseDir& replica) const
+    {
+        const auto isRestore = [&replica](const Finding* problem) {
+            return problem->repair.verb == RepairVerb::Restore && lastName(problem->partition()) == replica.name;
+        };
+        const auto isOwnCorruption = [&replica](const Finding* problem) {
+            return problem->has(Trait::CorruptLog | Trait::MissingRecords) && problem->logDir == replica.logDir &&
+                   lastName(problem->dir) == replica.name;
+        };
+        const bool onlyGivesUp =
+            !lossesIn({replica.name}).lost.empty() && std::ranges::any_of(tried_.problems, isOwnCorruption);
+        return std::ranges::any_of(tried_.problems, isRestore) && !onlyGivesUp;
+    }
+
+    /// Rehearses the command with --replica, and tells whether it restores the log from the same start.
+    bool doCopiesSuffice(const CaseDir& replica, const SurveyedPartition& surveyed,
+                         const std::set<std::size_t>& sources, const RunContext& context) const
+    {
+        ReplicaCopies copies;
+        for (const std::size_t source : sources) {
+            copies[replica.name].push_back({surveyed.files[source].files, surveyed.files[source].shown});
+        }
+        const Case onHost =
+            case_.viewing({{replica.logDir, std::vector{replica.name}}}).withCopies(replica.logDir, std::move(copies));
+
+        // The restore is planned from its own survey. The findings only keep the guard from taking a fault for new.
+        Assessment known;
+        std::ranges::copy_if(tried_.before->findings(), std::back_inserter(known.findings), [&](const Finding& each) {
+            return each.logDir == replica.logDir && (each.partition().empty() || each.partition() == replica.name);
+        });
+        RepairRequest request = *tried_.step.repair;
+        request.ids.clear();
+        const RepairEvents noEvents;
+        CaseRepair repair(onHost, std::move(known), CaseRepair::Scope::Rehearsal, context, noEvents);
+        return repair.apply(request) && repair.repairedBatches() &&
+               firstLogFileOf(repair, replica) == firstLogFileOf(*tried_.after, replica);
+    }
+
+    /// A KRaft broker has its topics' settings on disk. Those of a ZooKeeper broker came from logs or tool output.
+    std::string topicSettingWords(const std::string& dir) const
+    {
+        const std::optional<PartitionDirName> name = parsePartitionDirName(dir);
+        if (broker_.kraft || !name) {
+            return {};
+        }
+        return differingSettingWords(broker_.settingsOf(name->topic), broker_.settings);
+    }
+
+    ClusterHost hostOf(std::size_t broker) const { return {hostOfCase(commands_, broker)}; }
+    ClusterHost donorOf(std::size_t logDir) const { return hostOf(case_.logDirs()[logDir].broker); }
+
+    Action servingRepair(Action action) const
+    {
+        action.incidents = tried_.step.incidents;
+        action.rehearsed = action.kind == StepSpec::Fetch && tried_.step.rehearsed;
+        return action;
+    }
+
+    CopyFromDonor copyOf(std::size_t logDir, const std::set<std::string>& partitions) const
+    {
+        const std::shared_ptr<const Directory>& files = case_.logDirs()[logDir].directory;
+        CopyFromDonor copy{.logDir = logDirOnHost(donorOf(logDir).origin, logDir),
+                           .partitions = partitions,
+                           .companions = rootFilesOfDonor(logDirContains(*files, kHighWatermarkFile),
+                                                          logDirContains(*files, kCleanShutdownFile))};
+        for (const std::string& dir : partitions) {
+            if (const Result<PartitionDir> sent = glancePartition(files, dir, std::make_shared<const RootState>())) {
+                copy.bytes += withUnsent(sent.value(), unsentSegments(case_, logDir, sent.value())).logBytes();
+            }
+        }
+        return copy;
+    }
+
+    RepairPlan lossesIn(const std::set<std::string>& partitions) const
+    {
+        RepairPlan losses = changes_.losses;
+        const auto isElsewhere = [&partitions](const auto& loss) { return !partitions.contains(loss.dir); };
+        std::erase_if(losses.lost, isElsewhere);
+        std::erase_if(losses.transactions, isElsewhere);
+        return losses;
+    }
+
+    /// Even a lossless repair removes the end that a crash has destroyed.
+    OffsetsByPartition offsetsRemovedIn(const std::set<std::string>& partitions, const Assessment& assessment) const
+    {
+        const RepairPlan losses = tried_.step.repair->acceptLoss ? lossesIn(partitions) : RepairPlan();
+        OffsetsByPartition removed = offsetsLostBy({&losses, 1});
+        for (const std::string& dir : partitions) {
+            const AffectedPartition* const own = assessment.verdict.affected().find(dir);
+            if (own != nullptr && own->openEnd && changes_.withChangedLog.contains(dir) &&
+                !own->offsetsIn(RecordState::Unverified).empty()) {
+                removed[dir] = removed[dir] | destroyedOffsetsOf(*own);
+            }
+        }
+        return removed;
+    }
+
+    void appendExports(Actions& steps, const std::set<std::string>& partitions, const Assessment& assessment,
+                       const RunContext& context) const
+    {
+        const Case& files = tried_.before != nullptr ? tried_.before->current() : case_;
+        for (const auto& [dir, offsets] : offsetsRemovedIn(partitions, assessment)) {
+            const std::size_t logDir = changes_.partitions.at(dir);
+            const ReadableRecords readable =
+                readableRecordsAmong(offsets, files.logDirs()[logDir].directory, dir, context);
+            if (readable.records == 0) {
+                continue;
+            }
+
+            steps.push_back(stepOn(index_, StepSpec::Export, unverifiedExportText(readable.records),
+                                   unverifiedExportCommand(logDirOnHost(origin_, logDir), dir, readable.offsets)));
+        }
+    }
+
+    /// Returns the paths that the command reads. Kafka's defaults need no file, which spares a placeholder.
+    std::vector<std::string> paths(const CommandNeeds& needs) const
+    {
+        std::vector<std::string> all = origin_.logDirs;
+        if (all.empty()) {
+            all.emplace_back(kLogDirPlaceholder);
+        }
+        if (!needs.comparesReplicas && !needs.sources.empty()) {
+            all = {logDirOnHost(origin_, needs.logDir)};
+        }
+
+        Settings defaults;
+        defaults.cleanupPolicy = broker_.settings.cleanupPolicy.empty() ? "" : "delete";
+        if (!origin_.settingsPath.empty()) {
+            all.push_back(origin_.settingsPath);
+        } else if (!differingSettingWords(broker_.settings, defaults).empty()) {
+            all.push_back(settingsOnHost(origin_));
+        }
+        return all;
+    }
+
+    RepairRequest requestFor(const CommandNeeds& needs) const
+    {
+        RepairRequest request = *tried_.step.repair;
+        for (const std::size_t source : needs.sources) {
+            request.replicas.push_back(folderOfCopy(copyOf(source, {}), donorOf(source), hostOf(index_)));
+        }
+
+        // A version that was only assumed must not overrule the metadata log on the host.
+        Settings& settings = request.start.settings;
+        settings.files.clear();
+        if (broker_.settings.releaseSource != SettingSource::Default) {
+            settings.release = broker_.settings.release;
+            settings.releaseSource = SettingSource::Given;
+        }
+        return request;
+    }
+
+    /// --replica excludes --finding, and automatic repairs need no ids where --partition limits them.
+    std::set<std::string> findingIdsFor(const RepairRequest& request) const
+    {
+        std::set<std::string> ids;
+        bool areAllAutomatic = request.lossless;
+        for (const Finding* const problem : tried_.problems) {
+            if (request.ids.contains(problem->id) && brokerOnHost(commands_, problem->logDir) == index_) {
+                ids.insert(problem->id);
+                areAllAutomatic = areAllAutomatic && hasAutomaticRepair(*problem);
+            }
+        }
+        if (!request.replicas.empty() || (areAllAutomatic && !request.partitions.empty())) {
+            return {};
+        }
+        return ids.empty() ? request.ids : ids;
+    }
+
+    /// The words of the tried step are about the whole case, of which this command may be only a part.
+    void limitWordsTo(Action& step, const CommandNeeds& needs, const std::set<std::string>& partitions) const
+    {
+        const auto isInOtherCommand = [&partitions](const Finding* each) {
+            return !each->dir.empty() && !partitions.contains(lastName(each->dir));
+        };
+        if (std::ranges::none_of(tried_.problems, isInOtherCommand)) {
+            return;
+        }
+
+        const bool isInPassing = tried_.step.repair->lossless && needs.sources.empty() &&
+                                 std::ranges::all_of(tried_.problems, isInOtherCommand);
+        if (isInPassing) {
+            step.what = act::RepairInPassing{partitions};
+            step.caveats.clear();
+        } else {
+            step.caveats.emplace_back(caveat::CoversOnly{partitions});
+        }
+    }
+
+    void appendRepairOrRebuilds(Actions& steps, const Action& repair, const std::set<std::string>& partitions) const
+    {
+        std::vector<const Finding*> problems;
+        std::ranges::copy_if(tried_.problems, std::back_inserter(problems), [&](const Finding* each) {
+            return brokerOnHost(commands_, each->logDir) == index_ && partitions.contains(lastName(each->partition()));
+        });
+        const auto pathOnHost = [this](std::size_t logDir) { return logDirOnHost(origin_, logDir); };
+        const Actions rebuilds = segmentRebuildsFor(repair, problems, commands_.subject(), pathOnHost);
+        if (rebuilds.empty()) {
+            steps.push_back(repair);
+        }
+        for (const Action& rebuild : rebuilds) {
+            steps.push_back(withCommand(rebuild, atOrigin(origin_, commandOfStep(rebuild))));
+        }
+    }
+
+    Action repairStep(const CommandNeeds& needs, const std::set<std::string>& partitions, bool namesPartitions) const
+    {
+        Action step = tried_.step;
+        step.brokers = {index_};
+        step.hostOfBroker = index_;
+        step.endsOutage = false;
+        step.changesLogDir = needs.comparesReplicas; // nothing on the host shows whether it has worked, so a check must
+
+        if (namesPartitions) {
+            limitWordsTo(step, needs, partitions);
+        }
+
+        RepairRequest request = requestFor(needs);
+        request.partitions = namesPartitions ? partitions : std::set<std::string>();
+        request.ids = findingIdsFor(request);
+
+        // --accept-loss removes the same corrupt bytes as --finding, whatever the host calls them.
+        const auto isCorruption = [](const Finding* each) { return each->has(Trait::CorruptLog | Trait::CorruptTail); };
+        if (!request.lossless && namesPartitions && !lossesIn(partitions).lost.empty() &&
+            std::ranges::any_of(tried_.problems, isCorruption)) {
+            request.ids.clear();
+            request.acceptLoss = true;
+        }
+        if (request.acceptLoss && (step.rehearsed || !step.lost.empty())) {
+            boundLoss(request, step, partitions);
+        } else if (!request.lossless) {
+            boundRequest(request, lossesIn(partitions));
+        }
+
+        Command command = repairCommand(request, paths(needs)).addOptions(needs.topicSettings);
+        if (needs.comparesReplicas && !request.replicas.empty()) {
+            command.add("--as-peers");
+        }
+        if (request.acceptLoss && request.onlyOffsets.empty()) {
+            // Nobody has seen what this would lose, so nobody can have agreed to it.
+            return stepOn(index_, StepSpec::Hold,
+                          sentence(CORE_TEXT("core", "Send us the plan that this command prints. It changes nothing. "
+                                                     "The repair can lose records, and could not be simulated.")),
+                          command.add("--dry-run"));
+        }
+        setCommand(step, atOrigin(origin_, command));
+        step.repair = std::make_shared<const RepairRequest>(std::move(request));
+        return step;
+    }
+
+    void boundLoss(RepairRequest& request, Action& step, const std::set<std::string>& partitions) const
+    {
+        const RepairPlan losses = lossesIn(partitions);
+        step.lost = losses.lost;
+        if (offsetsLostBy({&losses, 1}).empty()) { // the loss is on another broker, or in another group
+            request.acceptLoss = false;
+            request.lossless = true;
+            step.loses = {};
+            return;
+        }
+
+        boundRequest(request, losses);
+        if (!lossText(losses.lost, {}).empty()) {
+            step.loses = lossText(losses.lost, losses.transactions);
+        }
+    }
+
+    const TriedRepair& tried_;
+    const CaseCommands& commands_;
+    const Case& case_;
+    const std::vector<Origin>& origins_;
+    std::size_t index_;
+    const Broker& broker_;
+    const Origin& origin_;
+    const HostChanges& changes_;
+};
+
+} // namespace
+
+Actions repairOnHosts(const TriedRepair& tried, const CaseCommands& commands, const Assessment& assessment,
+                      const RunContext& context)
+{
+    Actions steps;
+    const std::map<std::size_t, HostChanges> byBroker = changesByBroker(tried, commands);
+
+    // A broker that has only adopted a wrong log start offset goes first, while the damaged replica still proves that.
+    for (const bool changesLogs : {false, true}) {
+        for (const auto& [broker, changes] : byBroker) {
+            if (changes.withChangedLog.empty() != changesLogs) {
+                HostRepair(tried, commands, broker, changes).appendTo(steps, assessment, context);
+            }
+        }
+    }
+    if (!steps.empty()) {
+        steps.back().endsOutage = tried.step.endsOutage;
+    }
+    return withCopiesBeforeChanges(steps);
+}
+
+} // namespace core

@@ -1,0 +1,199 @@
+#include "core/steps/rules/accepted_loss.h"
+
+#include <algorithm>
+
+#include "core/base/escape.h"
+#include "core/health/catalogue/finding_sets.h"
+#include "core/health/permission/permission_of_case.h"
+#include "core/steps/procedure/loss_words.h"
+#include "core/steps/rehearsal/host_repairs.h"
+#include "core/steps/rehearsal/loss_text.h"
+#include "core/steps/rehearsal/repair_bounds.h"
+#include "core/steps/rules/step_parts.h"
+
+namespace core {
+
+namespace {
+
+RepairRequest requestToAcceptLoss(const CaseFacts& ofCase, const std::vector<const Finding*>& problems)
+{
+    RepairRequest request = ofCase.commands().request();
+    request.acceptLoss = true;
+    for (const Finding* const problem : problems) {
+        request.partitions.insert(lastName(problem->partition()));
+    }
+    return request;
+}
+
+RepairPlan lossesWithoutRehearsal(const CaseFacts& ofCase, const std::vector<const Finding*>& problems)
+{
+    RepairPlan losses;
+    losses.lost = lossByAccounts(ofCase.assessment(), problems);
+    return losses;
+}
+
+class LossAcceptance {
+public:
+    LossAcceptance(const CaseFacts& ofCase, ChosenRepairs& repairs)
+        : ofCase_(ofCase)
+        , repairs_(repairs)
+    {
+        // All offsets are one argument, which Linux limits to 128 KiB. The next check lists the other partitions.
+        constexpr std::size_t kMostAcceptedProblems = 400;
+        for (RepairCandidate& candidate : repairs.candidates) {
+            if (candidates_.size() < kMostAcceptedProblems && candidate.hasNoOwnRepair && !candidate.resolved &&
+                ofCase.factsOf(fixOf(candidate)).mayAcceptLoss()) {
+                candidates_.push_back(&candidate);
+            }
+        }
+    }
+
+    void add()
+    {
+        if (candidates_.empty()) {
+            return;
+        }
+        const auto runs = [this](const Finding* each) { return ofCase_.subject().brokerOf(each->logDir).running; };
+        // A rehearsal takes several times as long as the check, and a crash can hit every partition.
+        constexpr std::size_t kMostRehearsedProblems = 100;
+        if (candidates_.size() > kMostRehearsedProblems || std::ranges::any_of(problems(), runs)) {
+            addCommand(lossesWithoutRehearsal(ofCase_, problems()), /*before=*/nullptr, /*after=*/nullptr);
+            return;
+        }
+        rehearseAcceptedLoss(
+            requestToAcceptLoss(ofCase_, problems()), ofCase_.subject(), ofCase_.assessment(), ofCase_.context(),
+            [this](const CaseRepair& before, const CaseRepair& after) { addRehearsed(before, after); });
+    }
+
+private:
+    const Finding& fixOf(const RepairCandidate& candidate) const { return ofCase_.finding(candidate.occurrence->fix); }
+
+    std::vector<const Finding*> problems() const
+    {
+        std::vector<const Finding*> fixes;
+        std::ranges::transform(candidates_, std::back_inserter(fixes),
+                               [this](const RepairCandidate* each) { return &fixOf(*each); });
+        return fixes;
+    }
+
+    void addRehearsed(const CaseRepair& before, const CaseRepair& after)
+    {
+        const RepairPlan losses = lossesBetween(before, after);
+        std::erase_if(candidates_, [&](const RepairCandidate* each) {
+            return std::ranges::count(losses.lost, lastName(fixOf(*each).partition()), &LostRange::dir) == 0;
+        });
+        if (candidates_.empty()) {
+            return;
+        }
+
+        // This rehearsal has not seen the other repairs. Beside them, a preview decides on the start.
+        if (repairs_.steps.empty() && !ofCase_.subject().hasLiveCopy()) {
+            repairs_.permission =
+                permissionAfter(ofCase_.assessment(), {after.current(), refsTo(after.findings()), after.surveys()},
+                                ofCase_.context().withoutProgress());
+        }
+        addCommand(losses, &before, &after);
+    }
+
+    void addCommand(const RepairPlan& losses, const CaseRepair* before, const CaseRepair* after)
+    {
+        std::set<std::size_t> brokers;
+        std::set<std::size_t> incidents;
+        for (RepairCandidate* const candidate : candidates_) {
+            candidate->resolved = true;
+            brokers.insert(ofCase_.subject().logDirs()[fixOf(*candidate).logDir].broker);
+            incidents.insert(candidate->incident);
+        }
+
+        RepairRequest request = requestToAcceptLoss(ofCase_, problems());
+        const Action step{.what = act::AcceptMissingRecords{},
+                          .loses = losses.lost.empty() ? sentence(CORE_TEXT("core", "the records that the plan lists."))
+                                                       : lossText(losses.lost, losses.transactions),
+                          .kind = StepSpec::Repair,
+                          .rehearsed = after != nullptr && repairs_.steps.empty(),
+                          .repair = std::make_shared<const RepairRequest>(request),
+                          .brokers = {brokers.begin(), brokers.end()},
+                          .incidents = {incidents.begin(), incidents.end()},
+                          .lost = losses.lost};
+        if (!ofCase_.commands().isForOrigin()) {
+            boundRequest(request, losses);
+            repairs_.steps.push_back(withCommand(step, ofCase_.commands().repair(request)));
+            return;
+        }
+
+        const Actions onHosts =
+            repairOnHosts({.step = step, .problems = problems(), .before = before, .after = after}, ofCase_.commands(),
+                          ofCase_.assessment(), ofCase_.context().withoutProgress());
+        // A broker that has nothing to accept is not stopped for this.
+        std::ranges::remove_copy_if(onHosts, std::back_inserter(repairs_.steps), [](const Action& each) {
+            return each.repair != nullptr && each.repair->lossless && each.repair->replicas.empty();
+        });
+    }
+
+    const CaseFacts& ofCase_;
+    ChosenRepairs& repairs_;
+    std::vector<RepairCandidate*> candidates_;
+};
+
+} // namespace
+
+void addAcceptanceOfMissingRecords(const CaseFacts& ofCase, ChosenRepairs& repairs)
+{
+    LossAcceptance(ofCase, repairs).add();
+}
+
+void noteWayToGiveUp(Action& advice, const CaseFacts& ofCase, const Finding& finding)
+{
+    if (finding.copyExplains || ofCase.commands().isForOrigin() || ofCase.isReadOnly()) {
+        return;
+    }
+    RepairRequest request = requestToAcceptLoss(ofCase, {&finding});
+    boundRequest(request, lossesWithoutRehearsal(ofCase, {&finding}));
+    advice.caveats.emplace_back(
+        caveat::Quoted{sentence(CORE_TEXT("core", "If no replica or backup has the records, accept the loss: %1"),
+                                {arg::name(escapeName(render(ofCase.commands().repair(request))))})});
+}
+
+void adjust::noteWayToAcceptLoss(const IncidentFacts& incident, Actions& steps)
+{
+    const auto asksForCopy = [](const Action& step) { return step.quotesFix || step.what.is<act::LookForCopy>(); };
+    if (const auto advice = std::ranges::find_if(steps, asksForCopy); advice != steps.end()) {
+        noteWayToGiveUp(*advice, incident.ofCase(), incident.fix());
+    }
+}
+
+Actions give::lookForCopy(const IncidentFacts& incident)
+{
+    using Replicas = act::LookForCopy::Replicas;
+    const CaseFacts& ofCase = incident.ofCase();
+    act::LookForCopy look{.partitions = {}, .replicas = Replicas::OnlyThisOne};
+    for (const Incident* const occurrence : incident.occurrences()) {
+        const Finding& fix = ofCase.finding(occurrence->fix);
+        const FindingFacts facts = ofCase.factsOf(fix);
+        look.partitions.insert(lastName(fix.partition()));
+        if (!facts.isOnlyReplica() && look.replicas != Replicas::Unknown) {
+            look.replicas = facts.isLostForGood() ? Replicas::AllLackThem : Replicas::Unknown;
+        }
+    }
+
+    // A copy is for one partition, and what a customer finds is checked before it is used.
+    if (ofCase.commands().isForOrigin() || incident.repairs().empty() || look.partitions.size() > 1) {
+        return {Action{.what = look, .role = StepRole::OffersLoss}};
+    }
+    Action restore{.what = look, .takesCopy = true, .role = StepRole::OffersLoss};
+    if (kEmptiedPartition.contains(incident.fix().id)) {
+        restore.caveats.emplace_back(
+            caveat::Quoted{sentence(CORE_TEXT("core", "If only your copy lacks the .log files, copy them too."))});
+    }
+    return {withCommand(restore, ofCase.commands().restoreFromCopy(incident.fix()))};
+}
+
+Actions give::checkToAcceptLoss(const IncidentFacts& incident)
+{
+    if (incident.waitsForFirstProblem() && !incident.fix().has(Trait::ComesFirst)) {
+        return fixFirstProblem(incident);
+    }
+    return incident.isOnlyInLiveCopy() ? checkOriginal(incident) : check(incident);
+}
+
+} // namespace core

@@ -1,0 +1,33 @@
+#pragma once
+// The way to a start if records are simply missing, as after a segment was deleted. There is nothing to repair, so the
+// user looks for a copy, and without one accepts the loss. The journal of that command lifts the hold on the start.
+
+#include "core/steps/rules/step_facts.h"
+
+namespace core {
+
+/// Adds the one command that accepts the missing records which the other repairs leave, and which nothing in the case
+/// can supply. It adds none if a rehearsal shows that the command would accept nothing.
+void addAcceptanceOfMissingRecords(const CaseFacts& ofCase, ChosenRepairs& repairs);
+
+/// Adds a caveat with the command that gives up what the finding's replica lacks. It is for a loss that the case does
+/// not show to be final, so it is no step: nobody must run it merely for being next in the list.
+void noteWayToGiveUp(Action& advice, const CaseFacts& ofCase, const Finding& finding);
+
+namespace adjust {
+
+/// Does so for the advice to look for a copy.
+void noteWayToAcceptLoss(const IncidentFacts& incident, Actions& steps);
+
+} // namespace adjust
+
+namespace give {
+
+/// Look for a backup, or for a replica that the case does not know of.
+Actions lookForCopy(const IncidentFacts& incident);
+/// Says which check will give the command that accepts the loss.
+Actions checkToAcceptLoss(const IncidentFacts& incident);
+
+} // namespace give
+
+} // namespace core

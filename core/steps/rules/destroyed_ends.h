@@ -1,0 +1,11 @@
+#pragma once
+// Exports what is still readable of the end of a log, before log recovery removes it.
+
+#include "core/steps/rules/step_facts.h"
+
+namespace core {
+
+/// For the ends of the incident's partitions that a crash has destroyed. There is at most one step for each log dir.
+Actions exportsOfDestroyedEnds(const IncidentFacts& incident);
+
+} // namespace core

@@ -1,0 +1,139 @@
+#include "core/steps/rules/spare_disk.h"
+
+#include <algorithm>
+
+#include "core/base/kafka_names.h"
+#include "core/health/copies/files_read.h"
+#include "core/health/replicas/replica_phrases.h"
+#include "core/health/replicas/unique_records.h"
+#include "core/inventory/file_system.h"
+#include "core/start/start_loss.h"
+#include "core/steps/procedure/wording.h"
+
+namespace core {
+
+namespace {
+
+struct DiskLoad {
+    std::multimap<std::uint64_t, std::string, std::greater<>> partitions; // the largest first
+    std::uint64_t bytes = 0;
+};
+
+DiskLoad loadOfDisk(const CaseLogDir& logDir)
+{
+    DiskLoad load;
+    for (const std::string& dir : userPartitionsIn(*logDir.directory)) {
+        const std::uint64_t bytes = logBytesFrom(*logDir.directory, dir, Offset{0});
+        load.partitions.emplace(bytes, dir);
+        load.bytes += bytes;
+    }
+    return load;
+}
+
+bool hasRootFile(const CaseLogDir& logDir, const char* name)
+{
+    const auto found = logDir.directory->find(name);
+    return found && found.value();
+}
+
+/// Returns how much may move, so that both disks are about equally full afterwards.
+std::uint64_t bytesToEvenOut(const Case& subject, std::size_t full, std::uint64_t bytesOnFull, std::size_t spare)
+{
+    // A metadata.log.dir has no checkpoints, and the broker looks for no partitions there.
+    const CaseLogDir& target = subject.logDirs()[spare];
+    if (spare == full || target.use.state != LogDirUse::State::InUse || !hasRootFile(target, kRecoveryPointFile)) {
+        return 0;
+    }
+
+    const std::optional<FileSystem> from = fileSystemOf(subject, full);
+    const std::optional<FileSystem> to = fileSystemOf(subject, spare);
+    if (from && to) {
+        return from->id == to->id ? 0 : std::min(to->freeBytes, bytesOnFull) / 2;
+    }
+    constexpr std::uint64_t kMuchEmptier = 4;
+    const std::uint64_t bytesOnSpare = loadOfDisk(target).bytes;
+    return bytesOnSpare < bytesOnFull / kMuchEmptier ? (bytesOnFull - bytesOnSpare) / 2 : 0;
+}
+
+/// Without their lines, the partitions would start with a high watermark of 0, and deleted records would reappear. The
+/// broker itself drops the lines that stay behind.
+Command copyCheckpointLines(const std::string& from, const std::string& to, const std::set<std::string>& dirs)
+{
+    std::string names;
+    for (const std::string& dir : dirs) {
+        const PartitionDirName name = parsePartitionDirName(dir).value();
+        names += names.empty() ? "" : "|";
+        for (const char c : name.topic) {
+            names += c == '.' ? std::string("[.]") : std::string(1, c);
+        }
+        names += ' ' + std::to_string(name.partition);
+    }
+    return Command(R"sh(for f in %1/*-offset-checkpoint; do t=%2/"${f##*/}"; p=%3; )sh"
+                   R"sh(if l=$(grep -s " " "$t" | grep -Ev "$p"; grep -E "$p" "$f"); )sh"
+                   R"sh(then (echo 0; echo "$l" | grep -c .; echo "$l") > "$t"; fi; done)sh",
+                   {word::path(from), word::path(to), word::value("^(" + names + ") ")});
+}
+
+Command moveBetweenDisks(const CaseFacts& ofCase, std::size_t full, std::size_t spare,
+                         const std::set<std::string>& dirs)
+{
+    const std::string from = ofCase.commands().pathOfLogDir(full);
+    const std::string to = ofCase.commands().pathOfLogDir(spare);
+    std::vector<std::string> paths;
+    std::ranges::transform(dirs, std::back_inserter(paths), [&from](const auto& dir) { return joinPath(from, dir); });
+
+    // A broker shuts down cleanly on its good disk alone, and would skip the log recovery that these partitions need.
+    const Case& subject = ofCase.subject();
+    const bool mayBeClean =
+        hasRootFile(subject.logDirs()[spare], kCleanShutdownFile) || subject.brokerOf(full).wasRunning();
+    Command command;
+    if (mayBeClean && !hasRootFile(subject.logDirs()[full], kCleanShutdownFile)) {
+        command.andThen(Command("rm -f %1", {word::path(joinPath(to, kCleanShutdownFile))}));
+    }
+    command.andThen(Command("mv %1 %2", {word::paths(paths), word::path(to + '/')}));
+    return command.andThen(copyCheckpointLines(from, to, dirs));
+}
+
+} // namespace
+
+std::optional<Action> moveToSpareDisk(const CaseFacts& ofCase, std::size_t fullLogDir)
+{
+    constexpr std::size_t kMostPartitions = 10;
+    const Case& subject = ofCase.subject();
+    const std::vector<std::size_t>& disks = subject.brokerOf(fullLogDir).logDirs;
+    // The sizes in a partial copy say nothing about the disks.
+    if (disks.size() == 1 || std::ranges::any_of(ofCase.assessment().findings, saysNotSent)) {
+        return std::nullopt;
+    }
+
+    const DiskLoad load = loadOfDisk(subject.logDirs()[fullLogDir]);
+    const auto roomOn = [&](std::size_t disk) { return bytesToEvenOut(subject, fullLogDir, load.bytes, disk); };
+    const std::size_t spare = std::ranges::max(disks, {}, roomOn);
+    const std::uint64_t room = roomOn(spare);
+
+    std::set<std::string> dirs;
+    std::uint64_t moved = 0;
+    for (const auto& [bytes, dir] : load.partitions) {
+        const bool isThere = static_cast<bool>(subject.logDirs()[spare].directory->names(dir));
+        if (bytes > 0 && moved + bytes <= room && dirs.size() < kMostPartitions && !isThere) {
+            dirs.insert(dir);
+            moved += bytes;
+        }
+    }
+    if (dirs.empty()) {
+        return std::nullopt;
+    }
+
+    const Text text = sentence(
+        CORE_TEXT("core", "Kafka does not balance its disks. Move %1 (%2) with the checkpoint lines to the emptier log "
+                          "directory %3."),
+        {arg::text(partitionDirsPhrase(dirs)), arg::fileSize(moved), arg::path(subject.logDirs()[spare].use.path)});
+    Action move{.advice = text, .changesLogDir = true};
+    if (!fileSystemOf(subject, spare)) {
+        move.caveats = {
+            caveat::Quoted{sentence(CORE_TEXT("core", "If df shows no room there, enlarge the full volume instead."))}};
+    }
+    return withCommand(move, moveBetweenDisks(ofCase, fullLogDir, spare, dirs));
+}
+
+} // namespace core

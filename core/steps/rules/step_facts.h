@@ -1,0 +1,257 @@
+#pragma once
+// The facts that the rules in step_rules.cpp read. There is one class for each thing that a rule can be about: a
+// finding, the case, an incident, and one occurrence of an incident. None of them makes a step.
+//
+// An incident has a `cause`, which is the finding that explains the others, and a `fix`, which is the finding whose fix
+// comes first. Where it repeats in other partitions or brokers, the first occurrence speaks for all.
+//
+// Most facts are worked out only when a rule asks, because those about other replicas look at their directories.
+
+#include "core/health/replicas/uncompared_sources.h"
+#include "core/steps/command_lines/case_commands.h"
+#include "core/steps/rehearsal/repair_candidate.h"
+
+namespace core {
+
+/// What the rest of the case means for one finding, above all whether another replica may have its records.
+class FindingFacts {
+public:
+    /// All three must outlive this object.
+    FindingFacts(const Case& subject, const Assessment& assessment, const Finding& finding);
+
+    /// Whether the finding's repair removes corrupt bytes or acknowledged records. That makes final a loss which
+    /// another replica, if there is one, could undo.
+    bool givesUpRecords() const;
+    /// Whether the case shows which brokers have the partition.
+    bool isAssignmentKnown() const;
+    /// Whether the case shows that only one broker has the partition.
+    bool isOnlyReplica() const;
+    /// Returns the brokers that have the partition but are not in the case. Empty if the assignment is unknown.
+    std::vector<std::int32_t> unseenReplicas() const;
+    /// Returns a file that is no part of a compared log, and has batches that the finding's replica lacks.
+    std::optional<UncomparedFile> uncomparedFile() const;
+    /// Whether there is such a broker or such a file.
+    bool hasUncomparedSource() const;
+    /// Whether all replicas were read completely, and none has what this one lacks.
+    bool isLostForGood() const;
+    /// Whether records are missing, rather than only offsets that compaction can have removed.
+    bool isLossProven() const;
+    /// Whether records are missing that only another replica or a backup has, and the finding has no repair.
+    bool lacksRecordsWithoutRepair() const;
+    /// Whether that is so, and the case shows no place that may have them. The user may still know of one.
+    bool mayAcceptLoss() const;
+    /// Whether the finding's repair may give up or hide what a replica has that was not read.
+    bool waitsForReplicas() const;
+    /// Whether the finding is a lost transaction marker that a repair would only make worse.
+    bool isBetterLeft() const;
+
+private:
+    bool repairHidesDamage() const;
+
+    const Case& case_;
+    const Assessment& assessment_;
+    const Finding& finding_;
+};
+
+/// Whether no replica has the incident's missing records, while the corrupt bytes in their place still stop the broker
+/// or its consumers. Removing those bytes is then all that is left to do.
+bool leavesOnlyCorruption(const Case& subject, const Assessment& assessment, const Incident& incident);
+
+/// What holds for all incidents of a case. The comments of IncidentFacts explain the facts that it passes on.
+class CaseFacts {
+public:
+    /// `incidents` has the occurrences of each of Assessment::incidents. The others must outlive this object.
+    CaseFacts(const Case& subject, const AssessOptions& options, const Assessment& assessment,
+              std::vector<Repeats> incidents, const RunContext& context);
+
+    const Case& subject() const { return case_; }
+    const Assessment& assessment() const { return assessment_; }
+    const RunContext& context() const { return context_; }
+    const CaseCommands& commands() const { return commands_; }
+    const std::vector<Repeats>& incidents() const { return incidents_; }
+    const Finding& finding(std::size_t index) const { return assessment_.findings[index]; }
+    FindingFacts factsOf(const Finding& finding) const { return {case_, assessment_, finding}; }
+
+    bool isReadOnly() const { return readOnlyLogDir_ != nullptr; }
+    /// Returns the first log directory that was asked about and is not on disk, or null. Steps for the
+    /// origin change no file at hand, so for them it is always null.
+    const CaseLogDir* readOnlyLogDir() const { return readOnlyLogDir_; }
+    bool hasUnreadFiles() const { return hasUnreadFiles_; }
+    /// Whether all other problems must wait for one, such as an interrupted repair or lost cluster metadata.
+    bool hasProblemThatComesFirst() const;
+    /// Returns the fixes for which the user must change files by hand, as by moving or formatting a log directory.
+    /// Empty if a problem comes first, because the others then wait for the next check anyway.
+    const std::vector<const Finding*>& manualChanges() const { return manualChanges_; }
+
+private:
+    const Case& case_;
+    const Assessment& assessment_;
+    const RunContext& context_;
+    CaseCommands commands_;
+    std::vector<Repeats> incidents_;
+    const CaseLogDir* readOnlyLogDir_;
+    bool hasUnreadFiles_;
+    std::vector<const Finding*> manualChanges_;
+};
+
+/// One incident of the case, with all its occurrences.
+class IncidentFacts {
+public:
+    /// `index` is that in Assessment::incidents. Before the rehearsal, `repairs` is empty. `ofCase` and `repairs` must
+    /// outlive this object.
+    IncidentFacts(const CaseFacts& ofCase, std::size_t index, const ChosenRepairs& repairs);
+
+    const CaseFacts& ofCase() const { return ofCase_; }
+    const Repeats& occurrences() const { return ofCase_.incidents()[index_]; }
+    const Finding& cause() const { return ofCase_.finding(occurrences().front()->cause); }
+    const Finding& fix() const { return ofCase_.finding(occurrences().front()->fix); }
+    /// Returns the first finding about a group or topic that follows from the cause and has steps, or null.
+    const Finding* affectedClient() const;
+
+    // What the incident is, and what the catalogue says about it.
+
+    /// The incident is only informational.
+    bool isNote() const;
+    /// The finding whose fix comes first is itself worse than informational.
+    bool fixesProblem() const { return isProblem(fix()); }
+    /// The files do not prove the cause, and the catalogue says how to confirm it.
+    bool needsConfirmation() const { return cause().confirmFrom != nullptr; }
+    /// The catalogue lists steps for the fix, and the finding has the facts for at least one of them.
+    bool hasCatalogueSteps() const;
+    /// The problem ends by itself once the brokers run.
+    bool endsByItself() const;
+    /// The user must move, edit or delete files, and no repair is worked out before that.
+    bool mustChangeFilesByHand() const;
+    /// The user is advised to change files, as by restoring a backup, but may not be able to.
+    bool mayChangeFilesByHand() const;
+    /// The catalogue's remedy for fix() changes no file. The incident then gets only advice, and no check after it.
+    bool hasNoFixInFiles() const { return fix().repair.verb == RepairVerb::None; }
+    /// `seglens repair` cannot carry out the remedy, so the user gets advice. Also true if hasNoFixInFiles().
+    bool hasOnlyManualFix() const { return !hasRepair(fix()); }
+    /// `seglens repair` can carry out the remedy, and the catalogue's steps, if there are any, include that. Only then
+    /// are commands tried for the incident.
+    bool asksForRepair() const;
+    /// The fix is about topics, groups or open transactions, and so is made with Kafka's tools on a running cluster.
+    bool isFixedOnCluster() const;
+    /// There is an affectedClient().
+    bool affectsClient() const { return affectedClient() != nullptr; }
+
+    // Where missing records can come from, if no repair brings them back.
+
+    /// A command accepts the loss of its missing records.
+    bool acceptsMissingRecords() const;
+    /// Records are missing for certain, and no replica has them.
+    bool lacksRecordsForGood() const;
+    /// Records are missing, and their loss could be accepted on the broker's own files, but not on these.
+    bool lacksRecordsInArchive() const;
+    /// Records are missing, and only the user can rule out compaction, or a broker that still has their files open.
+    bool isLossForUserToConfirm() const;
+    /// Partition directories are missing that no replica has. Only a backup or the broker's start ends that problem.
+    bool lacksPartitionsForGood() const;
+    /// Returns the fix of the first occurrence whose records an uncompared source may have, or null. The partitions of
+    /// one incident can have different replicas, so the first occurrence does not speak for all here.
+    const Finding* firstFixWithUncomparedSource() const;
+    /// Records are missing, and such a source may have some of them.
+    bool lacksRecordsOfUnseenReplica() const;
+    /// Records are missing, no repair restores them, and a broker that lacks them runs, or ran during the copy.
+    bool lacksRecordsOnRunningBroker() const;
+    /// Segments overlap, and a replica outside the case may be able to replace them.
+    bool overlapsBesideUnseenReplica() const;
+
+    // What the rest of the case means for the incident.
+
+    /// It occurs only on brokers that were copied while running, and the commands would change that copy.
+    bool isOnlyInLiveCopy() const;
+    /// A log directory that was asked about is not on disk, as in an archive, so no command can change it.
+    bool isCaseReadOnly() const { return ofCase_.isReadOnly(); }
+    /// Files that a repair depends on could not be read.
+    bool hasUnreadFiles() const { return ofCase_.hasUnreadFiles(); }
+    /// The steps of the first problem, such as finishing an interrupted change, decide what is still to be repaired.
+    bool waitsForFirstProblem() const { return ofCase_.hasProblemThatComesFirst(); }
+    /// The verdict leaves the repairs to the next startup, and this is one that it makes.
+    bool isRepairedByStartup() const;
+    /// For some problem, perhaps for this one, the user must change files by hand.
+    bool hasCaseManualChange() const { return !ofCase_.manualChanges().empty(); }
+    /// That holds for another problem, and not for this one.
+    bool waitsForManualChange() const;
+    /// The incident occurs on a broker whose files are changed by hand.
+    bool isOnBrokerWithManualChange() const;
+
+    /// A server log says that ZooKeeper does not know these files, and the case has the stopped brokers.
+    bool hasLostZooKeeperData() const;
+
+    /// The problem is a log directory that is known not to be in use.
+    bool isOfUnusedLogDir() const;
+    /// In ZooKeeper mode, the cluster has another topic ID than these replicas, and none is known to have the new one.
+    bool mayHaveLostTopicId() const;
+
+    /// meta.properties is there, but this user cannot read it, so it may be intact.
+    bool hasUnreadIdentity() const;
+    /// A KRaft node has lost its meta.properties.
+    bool hasLostKraftIdentity() const;
+    /// Each occurrence is a lost meta.properties, and the case shows what was in it.
+    bool hasLostKnownIdentity() const;
+    /// A log directory is empty, and nothing shows that its node has ever run.
+    bool mayBeNewNode() const;
+
+    // A full disk.
+
+    /// The incident is a full disk, and the case has the broker's files.
+    bool isFullDisk() const;
+    /// Room must be made on some disk of the case, which changes files and which the next check can see.
+    bool isRoomMadeFirst() const;
+    /// That is so, and this incident is another problem.
+    bool waitsForRoom() const { return isRoomMadeFirst() && !isFullDisk(); }
+    /// The incident occurs on a broker with such a disk.
+    bool isOnBrokerWithoutRoom() const;
+
+    // What the rehearsal found. A rule that bars repairs cannot use these, because it is asked before the rehearsal.
+
+    /// Returns the repair commands that end at least a part of the incident.
+    const std::vector<const Action*>& repairs() const { return repairs_; }
+    /// Returns the occurrences that have a repair of their own, and remain after all repairs.
+    std::vector<const RepairCandidate*> unresolved() const;
+    /// The incident has no repair of its own, and is gone after those of the others.
+    bool isEndedByOtherRepairs() const;
+    /// The fix comes from a server log, and the case has repair commands.
+    bool isLoggedBesideRepairs() const;
+    /// A repair gives up records, and it is unknown whether the partition has another replica.
+    bool losesWithoutKnowingReplicas() const;
+    /// An occurrence that no repair ends loses records when the broker starts.
+    bool startLosesWithoutRepair() const;
+
+private:
+    bool lacksRecordsWithoutRepair() const { return ofCase_.factsOf(fix()).lacksRecordsWithoutRepair(); }
+
+    const CaseFacts& ofCase_;
+    std::size_t index_;
+    bool caseHasRepairs_;
+    std::vector<const Action*> repairs_;
+    std::vector<const RepairCandidate*> candidates_;
+};
+
+/// One occurrence of a problem that has a repair of its own.
+class OccurrenceFacts {
+public:
+    /// Both must outlive this object.
+    OccurrenceFacts(const CaseFacts& ofCase, const RepairCandidate& candidate);
+
+    const CaseFacts& ofCase() const { return ofCase_; }
+    const RepairCandidate& candidate() const { return candidate_; }
+    const Finding& fix() const { return ofCase_.finding(candidate_.occurrence->fix); }
+
+    // FindingFacts explains these two.
+    bool isBetterLeft() const { return ofCase_.factsOf(fix()).isBetterLeft(); }
+    bool waitsForReplicas() const { return ofCase_.factsOf(fix()).waitsForReplicas(); }
+
+    /// No repair that loses records was allowed, and a broker outside the case has a replica.
+    bool needsCopyOfUnseenReplica() const;
+    /// The planner refused the last repair that was tried.
+    bool wasRefused() const { return candidate_.refusal.has_value(); }
+
+private:
+    const CaseFacts& ofCase_;
+    const RepairCandidate& candidate_;
+};
+
+} // namespace core

@@ -1,0 +1,51 @@
+#include "core/steps/rules/topic_id_steps.h"
+
+#include <algorithm>
+
+#include "core/base/paragraph.h"
+#include "core/health/log_answers/same_event.h"
+#include "core/health/replicas/replica_phrases.h"
+#include "core/health/replicas/unique_records.h"
+#include "core/steps/rules/only_copy.h"
+#include "core/steps/rules/step_parts.h"
+
+namespace core {
+
+Actions give::adoptNewTopicId(const IncidentFacts& incident)
+{
+    const CaseFacts& ofCase = incident.ofCase();
+    const std::vector<Action::Removal> replicas = partitionDirsOf(incident);
+    std::set<std::string> topics;
+    std::map<std::size_t, std::vector<std::string>> pathsByLogDir;
+    bool mayHavePeers = false;
+    for (const auto& [logDir, dir] : replicas) {
+        topics.insert(parsePartitionDirName(dir).value_or(PartitionDirName{.topic = dir}).topic);
+        pathsByLogDir[logDir].push_back(joinPath(ofCase.commands().pathOfLogDir(logDir), dir));
+        mayHavePeers = mayHavePeers || hasOtherReplica(ofCase.subject(), logDir, dir) != Tri::No;
+    }
+
+    Command move;
+    for (const auto& [logDir, paths] : pathsByLogDir) {
+        move.andThen(Command(R"(for d in %1; do mv "$d/partition.metadata" "$d"/%2; done)",
+                             {word::paths(paths), word::value(kOldTopicIdFile)}));
+    }
+
+    const Text ask =
+        sentence(CORE_TEXT("core", "Skip this step unless %1 was deleted on purpose. In that case, only stop the "
+                                   "broker and move these partition directories out of the log directory."),
+                 {arg::text(partitionDirsPhrase(topics))});
+    const Text adopt = followedBy(
+        sentence(CORE_TEXT("core",
+                           "Move partition.metadata aside. The broker then takes the new ID and keeps all records.")),
+        sentence(
+            mayHavePeers
+                ? CORE_TEXT("core",
+                            "Do this on every stopped replica with the old ID, and only if no replica has the new one.")
+                : ""));
+    return {{.advice = ask, .removes = replicas},
+            give::stopOwnBrokers(incident).front(),
+            withCommand({.advice = adopt, .changesLogDir = true}, move),
+            give::startAfterChange(incident).front()};
+}
+
+} // namespace core
