@@ -251,6 +251,8 @@ ByteBlock BlockMaker::record(const RecordSource& source, const LocatedRecord& lo
     }
     Record record = *read;
     record.offset = located.offset;
+    const auto payloadStart = static_cast<std::uint64_t>(alone.pos.value) + at(kBatchV2, "records");
+    record.pos = source.hasHeader && !source.isDecompressed() ? located.pos - payloadStart : located.pos;
 
     // What a delta adds up to is unknown without its base.
     for (Field& field : tree.children.front().children) {
@@ -262,7 +264,7 @@ ByteBlock BlockMaker::record(const RecordSource& source, const LocatedRecord& lo
         block.time = record.timestamp;
     }
     const BatchRow batch = source.hasHeader ? source.batch : BatchRow{standInFor(record, {}), /*crcValid=*/false};
-    block.isMatch = !filter.empty() && source.hasOffsets && filter.matches(batch, record);
+    block.isMatch = !filter.empty() && source.hasOffsets && filter.matches(batch, record, log.bytes());
 
     const DecodableRecord decodable{tree.children.front(), record, source.bytes, decoder, alone.isControl()};
     block.fields = block.isOpen ? openRecordFields(decodable) : foldedRecordFields(decodable);

@@ -11,6 +11,7 @@
 #include "core/format/control_layout.h"
 #include "core/format/record.h"
 #include "core/query/filter_reading.h"
+#include "core/query/stored_bytes.h"
 #include "core/schema/json_value.h"
 #include "core/segment/txn_outcomes.h"
 #include "core/segment/unverified_records.h"
@@ -163,6 +164,7 @@ struct BatchFilter::Facts {
     Bytes log = {}; // given when asking whether any record may match
     std::optional<std::int16_t> control = {};
     Outcome ofUnreadableFields = Outcome::Maybe;
+    Bytes logOfRecord = {};
 };
 
 BatchFilter::Facts BatchFilter::factsOf(const BatchRow& row)
@@ -195,9 +197,10 @@ bool BatchFilter::mayMatch(Bytes log, const BatchRow& row) const
     return evaluate(facts) != Outcome::No;
 }
 
-BatchFilter::Verdict BatchFilter::judge(const BatchRow& row, const Record& record) const
+BatchFilter::Verdict BatchFilter::judge(const BatchRow& row, const Record& record, Bytes log) const
 {
     Facts facts = factsOf(row);
+    facts.logOfRecord = log;
     facts.record = &record;
     if (const Outcome outcome = evaluate(facts); outcome != Outcome::Maybe) {
         return {.matches = outcome == Outcome::Yes};
@@ -244,6 +247,13 @@ BatchFilter::Outcome BatchFilter::decide(const Step& step, const Facts& facts) c
         if (!isKnown) {
             return Outcome::No;
         }
+    }
+
+    if (step.field == Field::StoredBytes && facts.header != nullptr) {
+        if (facts.record == nullptr) {
+            return beginsInBatch(*step.pattern, facts.log, *facts.header) ? Outcome::Maybe : Outcome::No;
+        }
+        return beginsInRecord(*step.pattern, facts.logOfRecord, *facts.header, *facts.record) ? Outcome::Yes : Outcome::No;
     }
 
     const bool ofRecord = step.field == Field::LogOffset || step.field == Field::Time ||
@@ -372,11 +382,12 @@ private:
         std::string_view text = {};
     };
 
+    friend std::vector<std::string_view> filterFieldNames();
     struct FieldWord {
         std::string_view word;
         Field field;
     };
-    static constexpr std::array<FieldWord, 23> kFieldWords = {{
+    static constexpr std::array<FieldWord, 24> kFieldWords = {{
         {"offset", Field::LogOffset},
         {"position", Field::Byte},
         {"byte", Field::Byte},
@@ -400,6 +411,7 @@ private:
         {"value", Field::Value},
         {"header", Field::Header},
         {"text", Field::AnyText},
+        {"stored-bytes", Field::StoredBytes},
     }};
 
     void next()
@@ -736,7 +748,8 @@ private:
         const bool words = takesWords(field);
         const bool regex = isWord("matches");
         const bool partial = regex || isWord("contains");
-        if (!equal && !unequal && !(field >= Field::Key ? partial : order && !words)) {
+        const bool isAllowed = equal || unequal || (field >= Field::Key ? partial : order && !words);
+        if (field == Field::StoredBytes ? !isWord("contains") : !isAllowed) {
             fail({{CORE_TEXT("core", "“%1” cannot be used with this field.")}, {arg::words(shown())}});
             return;
         }
@@ -893,6 +906,16 @@ private:
     std::optional<Text> fault_;
     std::size_t faultAt_ = 0;
 };
+
+std::vector<std::string_view> filterFieldNames()
+{
+    std::vector<std::string_view> names;
+    names.reserve(BatchFilterParser::kFieldWords.size());
+    for (const auto& field : BatchFilterParser::kFieldWords) {
+        names.push_back(field.word);
+    }
+    return names;
+}
 
 ParsedBatchFilter parseBatchFilter(std::string_view text, ShownZone zone)
 {

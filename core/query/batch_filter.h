@@ -35,13 +35,16 @@ public:
     bool needsOutcome() const;
     /// False only if no record of the batch can match. Decodes nothing.
     bool mayMatch(Bytes log, const BatchRow& row) const;
-    /// `offset` and `time` are the record's own here.
-    bool matches(const BatchRow& row, const Record& record) const { return judge(row, record).matches; }
+    /// `offset` and `time` are the record's own here. Without the `log` of the batch, `stored-bytes` never matches.
+    bool matches(const BatchRow& row, const Record& record, Bytes log = {}) const
+    {
+        return judge(row, record, log).matches;
+    }
     struct Verdict {
         bool matches = false;
         bool unsearched = false; // the answer depends on fields that cannot be read, which count as absent
     };
-    Verdict judge(const BatchRow& row, const Record& record) const;
+    Verdict judge(const BatchRow& row, const Record& record, Bytes log = {}) const;
     /// The time, if the filter is one condition on a time as rows show it. Otherwise null.
     const TimeCondition* onlyTime() const { return steps_.size() == 1 ? steps_.front().time.get() : nullptr; }
     /// A condition on keys, values or headers. `name: content` has both a pattern and a field.
@@ -83,7 +86,8 @@ private:
         Key,     // with a pattern from here on
         Value,
         Header,
-        AnyText
+        AnyText,
+        StoredBytes
     };
     /// A step of the expression in postfix order: a test pushes its outcome, the others work on what was pushed.
     struct Step {
@@ -126,6 +130,7 @@ struct ParsedBatchFilter {
     std::vector<FilterGuess> guesses = {};
 };
 
+std::vector<std::string_view> filterFieldNames();
 /// Knows only the fields of the language, and paths that begin with key or value.
 ParsedBatchFilter parseBatchFilter(std::string_view text, ShownZone zone = ShownZone::Utc);
 /// Also takes any other name, in a comparison or as `name: content`, for a field of the value, key or headers.

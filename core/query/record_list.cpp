@@ -383,7 +383,7 @@ private:
     /// Also counts the record if it could not be searched and lies in [from, to).
     bool matches(const Record& record, std::int64_t index)
     {
-        const BatchFilter::Verdict verdict = filter_.judge(entry_.batch, record);
+        const BatchFilter::Verdict verdict = filter_.judge(entry_.batch, record, entry_.log);
         if (verdict.unsearched) {
             ListPlace place = entry_.place;
             place.index = index;
