@@ -43,6 +43,14 @@ private Q_SLOTS:
         QCOMPARE(ui::keyText(core::KeptKey{.bytes = thousand}), u"1000");
     }
 
+    void noCharacterReversesACell()
+    {
+        const std::string text = {'a', '\xe2', '\x80', '\xae', 'b'};
+        const ui::ListRow row = rowOf(text, R"({"n":")" + text + "\"}", ui::PayloadForm::Json);
+        QCOMPARE(textOf(row.key), u"a\\u202Eb");
+        QCOMPARE(textOf(row.value), u"n: a\\u202Eb");
+    }
+
     void connectsPayloadComesFirst()
     {
         const std::string envelope = R"({"schema":{"type":"struct"},"payload":{"id":7}})";

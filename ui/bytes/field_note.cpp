@@ -103,7 +103,7 @@ QString FieldNote::wholeContent(const FieldRow& row, int panelWidth)
         if (readable.schemaId && row.payload->tree.fault.empty()) {
             caption << tr("likely schema id %1").arg(*readable.schemaId);
         }
-        content = QString::fromStdString(readable.body);
+        content = payloadText(std::as_bytes(std::span(readable.body)), PayloadForm::Lines);
         isCut = readable.truncated;
     } else if (row.content != nullptr && !row.content->isContainer()) {
         caption << row.name;

@@ -36,6 +36,13 @@ std::string compact(std::string_view text)
     return result;
 }
 
+/// The separators of lines and paragraphs, and the codes that embed, override or isolate a direction.
+bool reordersText(QChar character)
+{
+    const char16_t code = character.unicode();
+    return (code >= 0x2028 && code <= 0x202E) || (code >= 0x2066 && code <= 0x2069);
+}
+
 QString escaped(std::string_view text, bool cut, bool keepLines)
 {
     QString result;
@@ -55,7 +62,9 @@ QString escaped(std::string_view text, bool cut, bool keepLines)
             ++at;
             continue;
         }
-        result += QString::fromUtf8(text.data() + at, static_cast<qsizetype>(length));
+        const QString character = QString::fromUtf8(text.data() + at, static_cast<qsizetype>(length));
+        const bool isShownAsCode = character.size() == 1 && reordersText(character.front());
+        result += isShownAsCode ? QStringLiteral("\\u") + formatHex(character.front().unicode(), 4) : character;
         at += length;
     }
     return result;
