@@ -159,8 +159,10 @@ void LessonStage::refreshTabs()
     for (const QString& id : labViewIds()) {
         // A lookup is shown in the tab of the indexes. The diagram is no view, so it has no ViewSpec.
         if (const ViewSpec* spec = findView(id); (offered_.contains(id) && id != u"lookup") || id == view_) {
-            const int tab =
-                tabs_->addTab(spec != nullptr ? QCoreApplication::translate("ui::View", spec->title) : tr("On disk"));
+            const QString title =
+                spec != nullptr ? QCoreApplication::translate("ui::View", spec->title) : tr("On disk");
+            // Compaction is a part of the page Retention, which has a tab too.
+            const int tab = tabs_->addTab(id == u"compaction" ? tr("Compaction") : title);
             tabs_->setTabData(tab, id);
             tabs_->setCurrentIndex(id == view_ ? tab : tabs_->currentIndex());
         }

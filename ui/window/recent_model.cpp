@@ -84,17 +84,12 @@ int RecentModel::rowCount(const QModelIndex& parent) const
 
 QString RecentModel::lineOf(const RecentEntry& entry) const
 {
-    const QString where = shownName(QDir::toNativeSeparators(entry.path));
     if (entry.missing) {
         //: a recent path that is no longer there
-        return tr("%1 · not found").arg(where);
+        return tr("not found");
     }
-    if (!entry.problem) {
-        return tr("%1 · %2").arg(where, whenOf(entry.opened));
-    }
-    const QString said = wordProblem(*entry.problem);
-    //: a recent path, its last verdict, when it was opened
-    return tr("%1 · %2 · %3").arg(where, said, whenOf(entry.opened));
+    //: the last verdict of a recent path, and when it was opened
+    return entry.problem ? tr("%1 · %2").arg(wordProblem(*entry.problem), whenOf(entry.opened)) : whenOf(entry.opened);
 }
 
 QVariant RecentModel::data(const QModelIndex& index, int role) const
@@ -109,9 +104,11 @@ QVariant RecentModel::data(const QModelIndex& index, int role) const
         return shownName(name.isEmpty() ? entry.path : name);
     }
     case Qt::AccessibleTextRole:
-        return tr("%1, %2").arg(data(index, Qt::DisplayRole).toString(), lineOf(entry));
+        return tr("%1, %2").arg(data(index, kShownPathRole).toString(), lineOf(entry));
     case Qt::ToolTipRole:
-        return literalToolTip(shownName(entry.path));
+        return literalToolTip(shownName(entry.path) + u'\n' + lineOf(entry));
+    case kShownPathRole:
+        return shownName(QDir::toNativeSeparators(entry.path));
     case kPathRole:
         return entry.path;
     case kLineRole:

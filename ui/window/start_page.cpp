@@ -37,7 +37,7 @@ constexpr std::array<Question, 6> kQuestions = {{
     {QT_TRANSLATE_NOOP("ui::StartPage", "Why was this data deleted, or not deleted?"), "retention"},
 }};
 
-/// Name above, path and verdict below.
+/// Name and path above, verdict below.
 class RecentDelegate : public QStyledItemDelegate {
 public:
     using QStyledItemDelegate::QStyledItemDelegate;
@@ -59,16 +59,18 @@ public:
         const QIcon sign = look.isValid() ? glyphIcon(static_cast<Look>(look.toInt()))
                                           : icon(QStringLiteral("log"), missing ? Tint::Disabled : Tint::Text2);
         sign.paint(painter, mark);
-        QRect line = row.adjusted(scaled(kRecentTextAt), scaled(6), -scaled(30), -row.height() / 2);
-        const auto draw = [&](int role, const QFont& font, Tint tint) {
-            const QString text =
-                QFontMetrics(font).elidedText(index.data(role).toString(), Qt::ElideMiddle, line.width() - 1);
-            drawElided(painter, line, text, font, tints.color(tint));
-            line.translate(0, line.height());
+        const QRect line = row.adjusted(scaled(kRecentTextAt), scaled(6), -scaled(30), -row.height() / 2);
+        const auto drawName = [&](const QRect& room, int role, const QFont& font, Tint tint) {
+            const QFontMetrics metrics(font);
+            const QString text = metrics.elidedText(index.data(role).toString(), Qt::ElideMiddle, room.width() - 1);
+            drawElided(painter, room, text, font, tints.color(tint));
+            return metrics.horizontalAdvance(text);
         };
         painter->save();
-        draw(Qt::DisplayRole, bold(bodyFont()), missing ? Tint::Text2 : Tint::Text);
-        draw(RecentModel::kLineRole, secondaryFont(), Tint::Text2);
+        const int nameWidth = drawName(line, Qt::DisplayRole, bold(bodyFont()), missing ? Tint::Text2 : Tint::Text);
+        drawName(line.adjusted(nameWidth + scaled(10), 0, 0, 0), RecentModel::kShownPathRole, secondaryFont(), Tint::Text2);
+        drawElided(painter, line.translated(0, line.height()), index.data(RecentModel::kLineRole).toString(),
+                   secondaryFont(), tints.color(Tint::Text2));
         painter->restore();
         if (index.data(RecentModel::kPinnedRole).toBool()) {
             icon(QStringLiteral("pin"), Tint::Text2)

@@ -21,7 +21,7 @@ class Card;
 class RecentModel : public QAbstractListModel {
     Q_OBJECT
 public:
-    enum Role { kPathRole = Qt::UserRole, kLineRole, kLookRole, kMissingRole, kPinnedRole };
+    enum Role { kPathRole = Qt::UserRole, kShownPathRole, kLineRole, kLookRole, kMissingRole, kPinnedRole };
 
     explicit RecentModel(Recent& recent, QObject* parent = nullptr);
     int rowCount(const QModelIndex& parent = {}) const override;

@@ -197,6 +197,17 @@ private Q_SLOTS:
         QCOMPARE(room.player().lesson().title, "Anatomy of a segment");
     }
 
+    void eachTabOfTheFreeLabHasItsOwnName()
+    {
+        Classroom room({ui::kFreeLab});
+        const QTabBar* const tabs = room.child<QTabBar>();
+        QStringList names;
+        for (int tab = 0; tab < tabs->count(); ++tab) {
+            names << tabs->tabText(tab);
+        }
+        QVERIFY(names.contains(u"Retention") && names.removeDuplicates() == 0);
+    }
+
     void theFreeLabBecomesALesson()
     {
         const QTemporaryDir dir;
