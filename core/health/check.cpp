@@ -318,6 +318,14 @@ void glanceAtFiles(CheckContext& context)
     glanceLeaderEpochs(context);
 }
 
+/// A check that skips segments has no single place up to which it has read.
+void tellReach(const PartitionDir& partition, const CheckOptions& options, const std::optional<UnreadPlace>& next)
+{
+    if (options.reached && options.segments == nullptr) {
+        options.reached(partition.dir, next);
+    }
+}
+
 Result<CheckScanned> walkBatches(CheckContext& context, const CheckOptions& options, const RunContext& runContext)
 {
     const PartitionDir& partition = context.partition();
@@ -337,6 +345,10 @@ Result<CheckScanned> walkBatches(CheckContext& context, const CheckOptions& opti
         const Status walked = walkPartitionOnce(
             partition, {std::exchange(next, end), end}, runContext,
             [&](const Segment& segment, const WalkBlock& block) {
+                if (!block.batches.empty() && block.batches.back().crcValid()) {
+                    const BatchHeader& last = block.batches.back().header;
+                    tellReach(partition, options, UnreadPlace{segment.base, last.end(), last.nextOffset()});
+                }
                 return walk.block(segment, block) && !runContext.stopRequested();
             },
             [&](const Segment& segment, const Result<WalkSummary>& summary) { return walk.end(segment, summary); },
@@ -391,6 +403,7 @@ Result<CheckScanned> checkPartition(const PartitionDir& partition, const CheckOp
             return walked.error();
         }
         scanned = walked.value();
+        tellReach(partition, options, std::nullopt);
         checkTieredStorage(context, effective, runContext);
     } else {
         context.tally() = tallyOfNames(partition);

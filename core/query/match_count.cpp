@@ -64,6 +64,22 @@ std::size_t positionsIn(const MatchCount& count)
     return positions;
 }
 
+/// At corrupt bytes, the base offset of their segment stands in, so that too little is claimed rather than too much.
+Offset firstOffsetFrom(const RecordList& list, const ListPlace& place, const RunContext& context)
+{
+    Offset first = place.segment;
+    const auto take = [&first](const ListEntry& entry) {
+        if (entry.kind == ListEntry::Kind::Record) {
+            first = entry.record->offset;
+        }
+        return false;
+    };
+    if (place.pos > 0) {
+        std::ignore = list.read(ListQuery(), place, list.end(), context, take);
+    }
+    return first;
+}
+
 MatchCount countPiece(const RecordList& list, const ListQuery& query, const ListPlace& from, const ListPlace& to,
                       const CountOptions& options, const RunContext& context)
 {
@@ -98,14 +114,20 @@ MatchCount countPiece(const RecordList& list, const ListQuery& query, const List
 
     // Aligning opens the partition, which is needless at the start of a segment.
     const auto atBatch = [&](const ListPlace& place) { return place.pos == 0 ? place : list.aligned(place, context); };
-    if (const Result<ListEdge> edge = list.read(query, atBatch(from), atBatch(to), context, add)) {
+    count.unread = atBatch(to);
+    if (const Result<ListEdge> edge = list.read(query, atBatch(from), count.unread, context, add)) {
         count.unsearched = edge.value().unsearched;
+    }
+    if (options.withPlaces && to != list.end()) {
+        count.unreadOffset = firstOffsetFrom(list, count.unread, context);
     }
     return count;
 }
 
 void addPiece(MatchCount& total, const MatchCount& piece)
 {
+    total.unread = piece.unread;
+    total.unreadOffset = piece.unreadOffset;
     total.rows += piece.rows;
     total.hasGaps = total.hasGaps || piece.hasGaps;
     total.unsearched += piece.unsearched;
@@ -173,6 +195,9 @@ Result<MatchCount> countMatches(const RecordList& list, const ListQuery& query, 
         pieces, quiet,
         [&](std::size_t piece) { return countPiece(list, query, bounds[piece], bounds[piece + 1], options, quiet); },
         [&](std::size_t piece, const MatchCount& counted) {
+            if (context.stopRequested()) { // the piece may be incomplete
+                return false;
+            }
             addPiece(total, counted);
             context.report(piece + 1, pieces);
             if (options.advanced) {

@@ -45,6 +45,8 @@ struct MatchCount {
     /// File positions of the first matches, by the base offset of their segment.
     std::map<std::int64_t, std::vector<std::uint64_t>> positions = {};
     MatchTimes times = {};
+    ListPlace unread = {};                   // where a count that is under way goes on
+    std::optional<Offset> unreadOffset = {}; // the first one there; only with CountOptions::withPlaces
 };
 
 struct CountOptions {

@@ -5,11 +5,14 @@
 #include <atomic>
 
 #include "core/health/assess/assess.h"
+#include "core/health/check.h"
 #include "core/io/lock.h"
+#include "core/query/match_count.h"
 #include "tests/support/bytes.h"
 #include "tests/support/fixtures.h"
 #include "tests/support/paths.h"
 #include "ui/document/document.h"
+#include "ui/document/scope_records.h"
 
 using namespace ui;
 using namespace Qt::StringLiterals;
@@ -76,6 +79,7 @@ private Q_SLOTS:
     void bothStepsTellWhatOneReadingTells_data();
     void bothStepsTellWhatOneReadingTells();
     void anotherShutdownIsJudgedInOnePass();
+    void scansTellHowFarTheyAre();
     void opensAFileOfAPartition();
     void opensALogDirAndItsPartitions();
     void settingsComeFromTheCluster();
@@ -224,6 +228,33 @@ void TestShellDocument::anotherShutdownIsJudgedInOnePass()
     document.check(core::Depth::Decode); // all anew
     settle(document);
     QCOMPARE(titles, (QStringList{u"Checking batches"_s, u"Checking records"_s}));
+}
+
+void TestShellDocument::scansTellHowFarTheyAre()
+{
+    Document document(copyOfDemo() + u"/orders-0"_s);
+    settle(document);
+    std::vector<std::int64_t> offsets;
+    core::CheckOptions check;
+    check.reached = [&](const std::string&, const std::optional<core::UnreadPlace>& next) {
+        if (!next || next->position == document.partition()->segment(next->segment)->log.size) {
+            offsets.push_back(next ? next->offset.value : -1);
+        }
+    };
+    QVERIFY(core::checkPartition(*document.partition(), check, {}, [](const core::Finding&) {}));
+    QCOMPARE(offsets, (std::vector<std::int64_t>{554, 1178, 1700, 2295, 2793, 3369, -1})); // the segments' ends
+
+    // The log has each offset from 0 on, so the first that is not counted equals the count.
+    offsets.clear();
+    std::vector<std::int64_t> counts;
+    core::CountOptions count{.withPlaces = true, .leastPieceBytes = 10'000};
+    count.advanced = [&](const core::MatchCount& soFar) {
+        offsets.push_back(soFar.unreadOffset.value_or(core::Offset{3369}).value);
+        counts.push_back(soFar.rows);
+    };
+    QVERIFY(core::countMatches(*ui::ScopeRecords::of(document).list(), {}, count, {}));
+    QVERIFY(offsets.size() > document.partition()->segments.size());
+    QCOMPARE(offsets, counts);
 }
 
 void TestShellDocument::opensAFileOfAPartition()

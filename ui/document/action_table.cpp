@@ -76,7 +76,6 @@ std::span<const ActionSpec> ActionRegistry::ofWindow()
         {.id = "file.report",
          .text = QT_TR_NOOP("&Report…"),
          .shortcut = "Ctrl+Shift+R",
-         .needs = kDocument,
          .icon = "report"},
         {.id = "file.export",
          .text = QT_TR_NOOP("&Export…"),

@@ -58,8 +58,9 @@ public:
             return true;
         };
         core::CaseProgress progress(size.logBytes, context_);
-        return core::assess(*work_.subject, work_.options, progress.context(),
-                            progress.following(*work_.subject, events));
+        // The repairs are simulated by another job, so damage must not add to the total of this one.
+        events.partition = progress.following(*work_.subject, events).partition;
+        return core::assess(*work_.subject, work_.options, progress.context(), events);
     }
 
 private:
@@ -149,6 +150,7 @@ private:
         }
 
         ReplicaStatus& status = status_[place->second];
+        status.isRead = true;
         if (!status.hasProblem()) {
             const bool hasOpenQuestion = status.look == Look::Info;
             status.look = one.coverage.isComplete() && !hasOpenQuestion ? Look::Ok : Look::Info;

@@ -26,6 +26,7 @@ struct ReplicaStatus {
     std::optional<core::Offset> end = {};
     std::uint64_t identity = 0;                     // of its files when they were read
     std::shared_ptr<const ReplicaShare> share = {}; // null unless all its records were read
+    bool isRead = false;                            // its check has ended
 
     bool hasProblem() const { return look.value_or(Look::Info) < Look::Ok; }
 };
@@ -36,6 +37,7 @@ struct CheckInbox {
     std::mutex mutex;
     std::vector<core::Finding> findings; // of a case, only one that is worse than all before
     ReplicaNews replicas;
+    std::optional<core::UnreadPlace> unread; // of a single replica
 };
 
 struct CaseReading {

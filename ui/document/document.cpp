@@ -16,16 +16,19 @@
 #include "core/io/shared_listings.h"
 #include "core/io/unreadable_pages.h"
 #include "core/segment/open_input.h"
+#include "ui/document/case_check.h"
 #include "ui/document/change_work.h"
 #include "ui/document/demo.h"
+#include "ui/document/job_titles.h"
 #include "ui/document/names.h"
+#include "ui/document/replica_check.h"
+#include "ui/jobs/job_list.h"
 #include "ui/look/words.h"
 
 namespace ui {
 
 namespace {
 
-constexpr int kFindingIntervalMs = 100;
 constexpr int kChangeIntervalMs = 2'000;
 constexpr int kBatchIndexCacheKib = 64 * 1024;
 constexpr std::uint64_t kMostIndexedBytes = std::uint64_t{1} << 32;
@@ -226,12 +229,10 @@ void Document::begin()
 {
     core::forgetUnreadablePages(); // the mount may be back since the path was last open
     checkCache_ = std::make_shared<core::CheckCache>();
+    jobList_ = new JobList(this);
+    connectChecks();
     connect(starts_, &Starts::predicted, this, &Document::refreshVerdict);
-    findingTimer_.setInterval(kFindingIntervalMs);
-    connect(&findingTimer_, &QTimer::timeout, this, &Document::takeFindings);
-    caseTimer_.setInterval(kFindingIntervalMs);
-    connect(&caseTimer_, &QTimer::timeout, this, &Document::takeCaseNews);
-    connect(starts_, &Starts::contextChanged, this, [this] { checkCase(); });
+    connect(starts_, &Starts::contextChanged, this, &Document::checkCaseIfDue);
     changeTimer_.setInterval(kChangeIntervalMs);
     connect(&changeTimer_, &QTimer::timeout, this, &Document::lookForChanges);
     startGlance();
@@ -340,11 +341,23 @@ void Document::fail(const core::Error& error)
     // An error of the system names the path and then the reason.
     const bool namesPath = error.code == core::Errc::Io && args.size() == 2 && localized(args[0]) == shownName(path_);
     failure_ = tr("Can't open %1: %2.").arg(shownName(path_), namesPath ? localized(args[1]) : localized(message));
-    error_ = error;
-    own_ = {};
-    findings_.clear(); // they describe files that can no longer be read
+    openingError_ = error;
+    replicaCheck_->forget(); // its findings describe files that can no longer be read
     setStage(Stage::Failed);
     emit findingsChanged();
+}
+
+void Document::failUnlessResults(const core::Error& error, const std::vector<std::string>& paths)
+{
+    if (hasGlance() || error.code == core::Errc::Cancelled) {
+        fail(error);
+        return;
+    }
+    run<SharedResults>(this, QStringLiteral("glance"), tr("Opening"), std::bind_front(mergeIfResults, paths),
+                       [this, error](const core::Result<SharedResults>& merged) {
+                           mergedResults_ = merged ? merged.value() : nullptr;
+                           fail(merged ? error : merged.error());
+                       });
 }
 
 std::optional<core::Opened> Document::openedArchive() const
@@ -362,13 +375,19 @@ void Document::stop(JobSlot::Life life)
     }
 }
 
+void Document::stop(const QObject* receiver, const QString& slot)
+{
+    if (JobHandle* const job = slots_.value(slotKey(receiver, slot)).first) {
+        job->stop();
+    }
+}
+
 void Document::startGlance(std::optional<core::Opened> known)
 {
     stop(JobSlot::WhileShown);
     changeTimer_.stop();
-    findingTimer_.stop();
-    own_.inbox.reset();
-    filtered_ = false;
+    replicaCheck_->abandon();
+    mergedResults_.reset();
     setStage(Stage::Opening);
     Whereto asked;
     for (const QString& path : paths_) {
@@ -394,7 +413,7 @@ void Document::startGlance(std::optional<core::Opened> known)
         },
         [this, asked](const core::Result<Found>& result) {
             if (!result) {
-                fail(result.error());
+                failUnlessResults(result.error(), asked.paths);
                 return;
             }
             const auto& [now, glance] = result.value();
@@ -414,21 +433,15 @@ void Document::adoptGlance(std::shared_ptr<const Glance> glance)
 {
     glance_ = std::move(glance);
     givenPartition_ = givenPartition_.value_or(core::selectedPartition(glance_->opened));
-    if (std::exchange(mapped_, generation_) != generation_ || !fitsCheckedCase()) {
+    if (std::exchange(mapped_, generation_) != generation_ || !caseCheck_->fitsGlance()) {
         forgetCase();
     }
-    if (isLogDir() && checkedMap_ == nullptr) {
-        checkedMap_ = glance_->map;
-        replicas_.assign(checkedMap_->replicas.size(), {});
+    if (isLogDir()) {
+        caseCheck_->adoptMap(glance_->map);
     }
     fitScope();
-    findings_.clear();
+    replicaCheck_->forget();
     case_ = isLogDir() ? wholeCase_ : nullptr;
-    checkMs_ = 0;
-    error_.reset();
-    own_ = {};
-    depth_ = core::Depth::Walk;
-    collecting_ = false;
     batchIndexes_.clear();
     unreadable_.clear();
     changeReported_ = false;
@@ -522,12 +535,11 @@ void Document::recogniseCase()
                 starts_->adopt(case_->assuming({}));
                 adoptCase();
             } else if (partition() != nullptr) {
-                checkClock_.start();
-                endPass(result.error());
+                replicaCheck_->fail(result.error());
             } else if (result.error().code == core::Errc::Cancelled) {
                 recogniseCase(); // the list of partitions cannot do without it
             } else {
-                endCaseCheck(result.error());
+                caseCheck_->fail(result.error());
             }
         });
 }
@@ -553,11 +565,7 @@ void Document::adoptCase()
     }
     starts_->settingsChanged();
     emit settingsReady();
-    filtered_ = false;
-    if (partition() != nullptr && !filterCase()) {
-        check(core::Depth::Walk);
-    }
-    checkCase();
+    checkWhatIsShown();
 }
 
 void Document::setGivenSettings(core::Settings given)
@@ -604,6 +612,10 @@ void Document::adopt(QObject* receiver, const JobSlot& slot, JobHandle* job)
             slots_.remove(key);
         }
         forget(job);
+    });
+    connect(job, &JobHandle::becameLong, jobList_, [this, job, slot] {
+        jobList_->add(job, job->title().isEmpty() ? titleOfSlot(slot.name) : job->title(),
+                      slot.life == JobSlot::Writing);
     });
     if (!job->title().isEmpty()) {
         jobs_.push_back(job);

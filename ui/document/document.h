@@ -25,10 +25,16 @@
 #include "core/segment/walk.h"
 #include "ui/document/case_problems.h"
 #include "ui/document/case_reading.h"
+#include "ui/document/scan_reach.h"
 #include "ui/document/starts.h"
+#include "ui/document/stored_results.h"
 #include "ui/jobs/job.h"
 
 namespace ui {
+
+class CaseCheck;
+class JobList;
+class ReplicaCheck;
 
 /// What a glance tells: shown within 150 ms, never changed afterwards (a reload makes a new one).
 struct Glance {
@@ -95,6 +101,8 @@ public:
     QString placePath() const; // the partition dir or file on disk, for the status bar
     Stage stage() const { return stage_; }
     QString failure() const { return failure_; } // Failed: one sentence
+    /// Set if the paths are stored results. There are no files to show then, so the stage is Failed.
+    SharedResults mergedResults() const { return mergedResults_; }
 
     const Glance& glance() const { return *glance_; }
     std::shared_ptr<const Glance> sharedGlance() const { return glance_; }
@@ -131,12 +139,16 @@ public:
     std::shared_ptr<const core::ClusterState> cluster() const;
 
     /// Worst first. Grow while checking.
-    const std::vector<core::Finding>& findings() const { return findings_; }
+    const std::vector<core::Finding>& findings() const;
     const core::Verdict& verdict() const { return verdict_; }
-    qint64 checkMs() const { return checkMs_; } // how long the check took
+    qint64 checkMs() const; // how long the check took
 
     core::Coverage coverage() const;
-    core::Depth depth() const { return depth_; } // of the check that runs or ran last
+    core::Depth depth() const; // of the check that runs or ran last
+    /// Of the open replica's check, while it reads or after it was stopped. Nothing: the whole log was read.
+    std::optional<ScanReach> scanReach() const;
+    const CaseCheck& caseCheck() const { return *caseCheck_; }
+    const ReplicaCheck& replicaCheck() const { return *replicaCheck_; }
 
     /// Not in an archive or in memory, so that a repair can be planned.
     bool isOnDisk() const;
@@ -172,17 +184,17 @@ public:
     /// Of the open replica, or else of the whole case. Null until the check has ended; its steps follow later.
     SharedAssessment assessment() const;
     /// That of the whole case, also while a replica is open. Null unless the case was shown since its files changed.
-    SharedAssessment caseAssessment() const { return whole_.assessment; }
+    SharedAssessment caseAssessment() const;
     /// Those of caseAssessment(). After a repair, and until the case is checked again, those that it left alone.
     std::vector<CaseProblem> caseProblems() const;
     /// assessment() is the case's, or a part of it.
-    bool usesCaseAssessment() const { return isLogDir() || filtered_; }
+    bool usesCaseAssessment() const;
     /// The check and the rehearsal of its steps have ended, or were stopped.
     bool isAssessed() const;
     /// The worst problem that the check of the case has found before its end, or null.
-    const core::Finding* worstSoFar() const { return worstSoFar_.empty() ? nullptr : &worstSoFar_.front(); }
+    const core::Finding* worstSoFar() const;
     /// What replicasChecked() refers to; null until the case is shown. Its content is that of caseMap().
-    std::shared_ptr<const CaseMap> checkedMap() const { return checkedMap_; }
+    std::shared_ptr<const CaseMap> checkedMap() const;
 
     /// Increases when earlier results may no longer describe the files. Navigation keeps it.
     quint64 generation() const { return generation_; }
@@ -211,8 +223,8 @@ public:
     void applyChoices();
 
     /// Runs `work` on the pool and calls `done` on the GUI thread. The result is dropped when `receiver` is gone, or
-    /// when it started another task with the same `slot` meanwhile (that one stops the older). An empty title: not
-    /// listed among the jobs. `work` can outlive the receiver and the document.
+    /// when it started another task with the same `slot` meanwhile (that one stops the older). Work that is usually
+    /// instant needs no title (job_titles.h). `work` can outlive the receiver and the document.
     template <class T>
     void run(QObject* receiver, const JobSlot& slot, const QString& title,
              std::function<core::Result<T>(const core::RunContext&)> work,
@@ -238,10 +250,14 @@ public:
     void renewTopicLogs();
     bool isStale() const { return changeReported_; }
 
+    /// Those with a title, which jobStarted() and jobFinished() announce.
     const std::vector<JobHandle*>& jobs() const { return jobs_; }
+    /// All that take or took long enough for the user to notice.
+    JobList& jobList() const { return *jobList_; }
     /// All jobs but those that are Writing, which take a decision of their own.
     void stopAll();
     void stop(JobSlot::Life life);
+    void stop(const QObject* receiver, const QString& slot);
 
 signals:
     void stageChanged();
@@ -250,6 +266,7 @@ signals:
     void settingsReady();   // hasSettings() became true, or the settings changed
     void findingsChanged();
     void verdictChanged();
+    void scanAdvanced(); // scanReach() has changed
     void assessed(); // isAssessed() became true
     void replicasChecked(const ui::ReplicaNews& news);
     void batchIndexReady(core::Offset segment);
@@ -263,28 +280,13 @@ signals:
 private:
     friend struct DocumentProbe; // for tests
 
-    /// One run of assess() and advise().
-    struct Check {
-        enum State : std::uint8_t { None, Reading, Advising, Ended };
-        State state = None;
-        std::shared_ptr<const core::Case> subject = {};
-        core::AssessOptions options = {};
-        std::shared_ptr<CheckInbox> inbox = {}; // also tells this run from an earlier one
-        SharedAssessment assessment = {};
-    };
-    void startPass(core::Depth depth);
-    void endPass(const core::Result<SharedAssessment>& result);
-    void checkCase(bool withRecords = false);
-    void endCaseCheck(const core::Result<SharedAssessment>& result);
-    void takeCaseNews();
+    void connectChecks();
+    bool canCheckCase() const;
+    void checkCaseIfDue();
+    void checkWhatIsShown();
     void forgetCase();
-    bool fitsCheckedCase() const;
-    bool isCaseCheckCurrent() const;
-    bool filterCase();
-    void advise(Check& check, const JobSlot& slot);
     void publishCheck();
     static QString slotKey(const QObject* receiver, const QString& name);
-    void publishFindings();
     void refreshVerdict();
     void begin();
     std::optional<core::Opened> openedArchive() const; // to go on with: nothing is unpacked again
@@ -293,8 +295,8 @@ private:
     void adoptGlance(std::shared_ptr<const Glance> glance);
     void recogniseCase();
     void adoptCase();
-    void takeFindings();
     void fail(const core::Error& error);
+    void failUnlessResults(const core::Error& error, const std::vector<std::string>& paths);
     void setStage(Stage stage);
     void adopt(QObject* receiver, const JobSlot& slot, JobHandle* job);
     void forget(JobHandle* job);
@@ -312,18 +314,12 @@ private:
     std::optional<std::string> givenPartition_; // that the paths name; empty: none
     bool written_ = false;
     std::shared_ptr<const core::Case> wholeCase_;
-    Check whole_;
-    core::StartOptions wholeGiven_;         // what `whole_` is for
-    std::vector<core::Finding> worstSoFar_; // at most one
-    std::optional<core::Error> wholeError_;
+    CaseCheck* caseCheck_ = nullptr;
+    ReplicaCheck* replicaCheck_ = nullptr;
     std::vector<CaseProblem> unchangedProblems_; // of the case before the last change
-    std::shared_ptr<const CaseMap> checkedMap_;
-    std::vector<ReplicaStatus> replicas_; // as in `checkedMap_`
-    QTimer caseTimer_;
-    Check own_;             // of the open replica, while files and choices are the same
-    bool filtered_ = false; // `own_` did not run, and has a part of `whole_`
     Stage stage_ = Stage::Opening;
     QString failure_;
+    SharedResults mergedResults_;
     std::shared_ptr<const Glance> glance_;
     core::Settings settings_;
     core::Settings given_;
@@ -332,19 +328,13 @@ private:
     core::StartOptions::Source source_ = core::StartOptions::Source::Auto;
     std::string pastedLog_;
     std::shared_ptr<const core::Case> case_;
-    std::vector<core::Finding> findings_;
     core::Verdict verdict_;
-    core::Depth depth_ = core::Depth::Walk;
-    qint64 checkMs_ = 0;
-    QElapsedTimer checkClock_;
-    QTimer findingTimer_;
     QTimer changeTimer_;
-    bool collecting_ = false;          // a further check: its findings replace the others when it ends
-    bool withRecords_ = false;         // asked for, whatever the size
-    std::optional<core::Error> error_; // why opening or checking ended early
+    std::optional<core::Error> openingError_;
     bool following_ = false;
     bool changeReported_ = false;
     std::vector<JobHandle*> jobs_;
+    JobList* jobList_ = nullptr;
     QHash<QString, std::pair<JobHandle*, JobSlot::Life>> slots_;
     QCache<qint64, std::shared_ptr<const BatchIndex>> batchIndexes_; // costs in KiB
     QSet<qint64> unreadable_;                                        // segments without an index

@@ -87,10 +87,26 @@ void ShownMatches::start(bool showsProgress)
                 state_ = isWanted ? State::Counted : State::NotCounted;
             } else {
                 state_ = State::Stopped;
+                takeProgress();
             }
             emit changed();
         });
     emit changed();
+}
+
+std::optional<ScanReach> ShownMatches::reach() const
+{
+    const core::PartitionDir* const partition = document_.partition();
+    const bool isStopped = state_ == State::Stopped;
+    const bool isUnfinished = (isStopped || progress_.isActive()) && count_.unread.partition == 0;
+    if (!isFiltered() || !isUnfinished || partition == nullptr || partition->segments.empty()) {
+        return std::nullopt;
+    }
+    if (!count_.unreadOffset) {
+        const core::Offset first = partition->segments.front().base;
+        return ScanReach{isStopped, first, 0, first};
+    }
+    return ScanReach{isStopped, count_.unread.segment, count_.unread.pos, *count_.unreadOffset};
 }
 
 void ShownMatches::takeProgress()

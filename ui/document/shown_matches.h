@@ -7,6 +7,7 @@
 #include <memory>
 
 #include "core/query/match_count.h"
+#include "ui/document/scan_reach.h"
 
 namespace ui {
 
@@ -34,6 +35,8 @@ public:
     bool countsBatches() const { return query_.rows == core::ListQuery::Rows::Batches; }
     /// So far. It has the times of matches only for a filter, and their places only for one on a single partition.
     const core::MatchCount& count() const { return count_; }
+    /// Of a search in one partition that runs or was stopped.
+    std::optional<ScanReach> reach() const;
 
 signals:
     void changed();

@@ -1,16 +1,19 @@
 #include "ui/jobs/job.h"
 
 #include <QCoreApplication>
+#include <QElapsedTimer>
 #include <QPromise>
 #include <QThreadPool>
 #include <QtConcurrentRun>
 
 #include <algorithm>
 #include <atomic>
+#include <mutex>
 #include <utility>
 
 #include "core/base/stop_scope.h"
 #include "core/io/process.h"
+#include "ui/jobs/job_progress.h"
 
 namespace ui {
 
@@ -76,11 +79,21 @@ private:
     std::atomic<State> state_ = State::Queued;
 };
 
+/// Shared by the handle and the work.
+struct JobHandle::Meter {
+    QElapsedTimer clock;
+    std::mutex mutex;
+    JobProgress progress;
+};
+
 JobHandle::JobHandle(QString title, QObject* parent)
     : QObject(parent)
     , title_(std::move(title))
     , turn_(std::make_shared<Turn>())
+    , meter_(std::make_shared<Meter>())
 {
+    meter_->clock.start();
+    connect(&watchdog_, &QTimer::timeout, this, &JobHandle::becameLong, Qt::SingleShotConnection);
     connect(&watchdog_, &QTimer::timeout, this, &JobHandle::checkOnWork);
     connect(this, &JobHandle::finished, &watchdog_, &QTimer::stop);
     connect(&watcher_, &QFutureWatcherBase::progressValueChanged, this, &JobHandle::progressed);
@@ -98,6 +111,26 @@ void JobHandle::abandon()
 {
     stop();
     turn_->skipUnlessBegun();
+}
+
+JobProgress JobHandle::progress() const
+{
+    const std::scoped_lock lock(meter_->mutex);
+    return meter_->progress;
+}
+
+qint64 JobHandle::elapsedMs() const
+{
+    return meter_->clock.elapsed();
+}
+
+std::optional<core::Error> JobHandle::failure() const
+{
+    // Work that only reads may answer a stop with what it has so far.
+    if (mayGiveUp_ && isStopping()) {
+        return core::Error{core::Errc::Cancelled, "stopped"};
+    }
+    return failureOfOutcome();
 }
 
 bool JobHandle::hasResult() const
@@ -119,22 +152,24 @@ void JobHandle::checkOnWork()
 void JobHandle::start(std::function<void(const core::RunContext&)> work)
 {
     watchdog_.start(kWatchdogInterval);
-    watcher_.setFuture(QtConcurrent::run(
-        &jobPool(), [work = std::move(work), token = stop_.get_token(), turn = turn_](QPromise<void>& promise) {
-            if (!turn->begin()) {
-                return;
-            }
-            yieldToUiThread();
-            promise.setProgressRange(0, 1000); // per mille: a byte count does not fit an int
-            core::RunContext context;
-            context.stop = token;
-            context.progress = [&promise](std::uint64_t done, std::uint64_t total) {
-                promise.setProgressValue(total == 0 ? 0 : static_cast<int>(done * 1000 / total));
-            };
-            const core::StopScope scope(context.stop);
-            work(context);
-            turn->end();
-        }));
+    watcher_.setFuture(QtConcurrent::run(&jobPool(), [work = std::move(work), token = stop_.get_token(), turn = turn_,
+                                                      meter = meter_](QPromise<void>& promise) {
+        if (!turn->begin()) {
+            return;
+        }
+        yieldToUiThread();
+        promise.setProgressRange(0, 1000); // per mille: a byte count does not fit an int
+        core::RunContext context;
+        context.stop = token;
+        context.progress = [&promise, meter](std::uint64_t done, std::uint64_t total) {
+            promise.setProgressValue(total == 0 ? 0 : static_cast<int>(done * 1000 / total));
+            const std::scoped_lock lock(meter->mutex);
+            meter->progress.report(done, total, meter->clock.elapsed());
+        };
+        const core::StopScope scope(context.stop);
+        work(context);
+        turn->end();
+    }));
 }
 
 } // namespace ui

@@ -24,6 +24,8 @@ namespace ui {
 /// For the end of the program: waits for the work of all jobs, also of destroyed ones. False if the time ran out.
 bool waitForJobs(std::optional<std::chrono::milliseconds> limit = {});
 
+class JobProgress;
+
 /// What the Jobs panel and the status bar show of a job, whatever its result type.
 class JobHandle : public QObject {
     Q_OBJECT
@@ -31,7 +33,11 @@ public:
     ~JobHandle() override;
 
     QString title() const { return title_; }
-    int perMille() const { return watcher_.progressValue(); } // 0..1000
+    int perMille() const { return watcher_.progressValue(); } // 0..1000, and never falls
+    JobProgress progress() const;
+    qint64 elapsedMs() const;
+    /// Once finished() was emitted: why the work did not come to its end, if it did not.
+    std::optional<core::Error> failure() const;
     bool isRunning() const { return !gaveUp_ && watcher_.isRunning(); }
     void stop() { stop_.request_stop(); }
     bool isStopping() const { return stop_.stop_requested(); }
@@ -42,6 +48,7 @@ public:
 
 signals:
     void progressed(int perMille);
+    void becameLong(); // once, after half a second
     void finished();
 
 protected:
@@ -49,15 +56,18 @@ protected:
     /// No template, because Qt's futures take most of a second to compile for each result type.
     void start(std::function<void(const core::RunContext&)> work);
     bool hasResult() const;
+    virtual std::optional<core::Error> failureOfOutcome() const = 0;
 
 private:
     class Turn;
+    struct Meter;
     void checkOnWork();
 
     QString title_;
     std::stop_source stop_;
     QFutureWatcher<void> watcher_;
     std::shared_ptr<Turn> turn_;
+    std::shared_ptr<Meter> meter_;
     QTimer watchdog_;
     int checksSinceStop_ = 0;
     bool mayGiveUp_ = false;
@@ -92,6 +102,18 @@ public:
     }
 
 private:
+    std::optional<core::Error> failureOfOutcome() const override
+    {
+        if (!outcome()) {
+            return outcome().error();
+        }
+        // A repair that fails still has a result, which says how far it came.
+        if constexpr (requires(const T& result) { result.failureOfJob(); }) {
+            return outcome().value().failureOfJob();
+        }
+        return std::nullopt;
+    }
+
     std::shared_ptr<std::optional<Outcome>> outcome_ = std::make_shared<std::optional<Outcome>>();
 };
 

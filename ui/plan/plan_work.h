@@ -75,6 +75,8 @@ struct ExecutedRepair {
     std::string output;                       // the copy that was written
     std::optional<core::Error> failure;       // why it did not end
     std::vector<std::string> journals = {};   // one for each plan that was begun
+
+    std::optional<core::Error> failureOfJob() const { return failure; }
 };
 ExecutedRepair carryOut(const PlannedRepair& planned, const std::string& backupRoot, const core::RunContext& context);
 

@@ -19,6 +19,15 @@ struct ClusterState;
 class RemoteUploads;
 class TransactionLog;
 
+/// The first byte and offset of a partition that its check has not read yet.
+struct UnreadPlace {
+    Offset segment = {};
+    std::uint64_t position = 0;
+    Offset offset = {};
+};
+/// Gets nothing as the place once the whole log of `dir` is read. Called by any thread.
+using ReachSink = std::function<void(const std::string& dir, const std::optional<UnreadPlace>& next)>;
+
 struct CheckOptions {
     Depth depth = Depth::Walk;
     Settings settings = {};
@@ -42,6 +51,7 @@ struct CheckOptions {
     /// The batches of other closed segments are not read; null: all are. It outlives the check.
     const std::set<Offset>* segments = nullptr;
     bool alwaysReadsActiveSegment = true; // false: only if `segments` has it
+    ReachSink reached = {};
 };
 
 /// Findings stream as they are known: glance ones first, then segment by segment, and last what takes the whole

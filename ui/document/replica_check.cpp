@@ -1,0 +1,272 @@
+#include "ui/document/replica_check.h"
+
+#include <algorithm>
+#include <array>
+#include <set>
+
+#include "core/health/assess/assess.h"
+#include "core/health/assess/case_progress.h"
+#include "core/health/assess/first_glance.h"
+#include "core/io/path.h"
+#include "ui/document/document.h"
+
+namespace ui {
+
+namespace {
+
+/// While a check runs, the window sorts and judges its findings again and again. The others wait for its end.
+constexpr std::size_t kMostEarlyFindings = 1000;
+
+/// Puts the findings into the inbox as they are found, beginning with the problems that a glance shows.
+core::Assessment assessInto(CheckInbox& inbox, const core::Case& subject, const core::AssessOptions& options,
+                            const core::RunContext& context)
+{
+    std::array<std::size_t, 2> told = {}; // notes and problems
+    std::set<std::pair<std::string, std::string>> ofGlance;
+    const auto tell = [&](core::Finding finding) {
+        const std::scoped_lock lock(inbox.mutex);
+        if (!ofGlance.contains({finding.id, finding.file}) &&
+            ++told.at(core::isProblem(finding) ? 1 : 0) <= kMostEarlyFindings) {
+            inbox.findings.push_back(std::move(finding));
+        }
+    };
+
+    const core::CaseSize size = core::sizeOfCase(subject, context);
+    core::glanceFirst(subject, size, context, [&](const core::Finding& finding) {
+        tell(finding);
+        ofGlance.emplace(finding.id, finding.file);
+    });
+
+    // The repairs are simulated by another job, so damage must not add to the total of this one.
+    core::CaseProgress progress(size.logBytes, context);
+    return core::assess(subject, options, progress.context(),
+                        {.early = tell, .partition = progress.following(subject, {}).partition});
+}
+
+core::Result<SharedAssessment> readOpenReplica(const CheckPass& pass, const std::string& dir,
+                                               const core::RunContext& context)
+{
+    core::AssessOptions options = pass.options;
+    options.reached = [inbox = pass.inbox, name = core::lastName(dir)](const std::string& read,
+                                                                       const std::optional<core::UnreadPlace>& next) {
+        const std::scoped_lock lock(inbox->mutex);
+        if (inbox->unread && core::lastName(read) == name) {
+            inbox->unread = next;
+        }
+    };
+    return finishReading(pass, assessInto(*pass.inbox, *pass.subject, options, context), context);
+}
+
+std::optional<core::UnreadPlace> firstPlaceIn(const core::PartitionDir& partition)
+{
+    if (partition.logBytes() == 0) {
+        return std::nullopt;
+    }
+    const core::Offset first = partition.segments.front().base;
+    return core::UnreadPlace{.segment = first, .offset = first};
+}
+
+/// The steps can withhold the fix of a finding (core/steps/follow_steps.h).
+bool haveOtherFixes(std::span<const core::Finding> before, std::span<const core::Finding> after)
+{
+    const auto fixOf = [](const core::Finding& finding) -> const core::Text& { return finding.repair.how; };
+    return !std::ranges::equal(before, after, {}, fixOf, fixOf);
+}
+
+} // namespace
+
+ReplicaCheck::ReplicaCheck(Document& document)
+    : QObject(&document)
+    , document_(document)
+{
+    inboxTimer_.setInterval(kInboxIntervalMs);
+    connect(&inboxTimer_, &QTimer::timeout, this, &ReplicaCheck::takeNews);
+}
+
+bool ReplicaCheck::isLogSmall() const
+{
+    return document_.partition()->logBytes() <= core::AssessOptions::kDecodeLimitBytes;
+}
+
+void ReplicaCheck::start(core::Depth depth)
+{
+    withRecords_ = depth == core::Depth::Decode;
+    const bool lacksOnlyRecords = withRecords_ && hasRead() && assessment_ != nullptr && depth_ == core::Depth::Walk;
+    if (!lacksOnlyRecords) {
+        assessment_.reset();
+    }
+
+    // After a repair nobody waits for a first answer, so one pass is enough.
+    const bool isOnePass = document_.hasWritten() && isLogSmall();
+    clock_.start();
+    startPass(lacksOnlyRecords || isOnePass ? core::Depth::Decode : core::Depth::Walk);
+}
+
+void ReplicaCheck::judgeAgain()
+{
+    assessment_.reset();
+    clock_.start();
+    startPass(hasRead() ? depth_ : core::Depth::Walk);
+}
+
+void ReplicaCheck::startPass(core::Depth depth)
+{
+    pass_ = {document_.subject(), core::AssessOptions::atDepth(depth), std::make_shared<CheckInbox>()};
+    pass_.options.cache = document_.checkCache();
+    unread_ = firstPlaceIn(*document_.partition());
+    pass_.inbox->unread = unread_;
+
+    state_ = CheckState::Reading;
+    depth_ = depth;
+    keepsEarlierFindings_ = !findings_.empty();
+    isPartOfCase_ = false;
+    error_.reset();
+    emit passStarted();
+
+    inboxTimer_.start();
+    document_.run<SharedAssessment>(this, QStringLiteral("check"),
+                                    depth == core::Depth::Walk ? Document::tr("Checking batches")
+                                                               : Document::tr("Checking records"),
+                                    std::bind_front(readOpenReplica, pass_, document_.partition()->dir),
+                                    [this, inbox = pass_.inbox](const core::Result<SharedAssessment>& result) {
+                                        if (inbox == pass_.inbox) { // it is about the files that are shown
+                                            endPass(result);
+                                        }
+                                    });
+}
+
+void ReplicaCheck::takeNews()
+{
+    {
+        const std::scoped_lock lock(pass_.inbox->mutex);
+        unread_ = pass_.inbox->unread;
+    }
+    if (!keepsEarlierFindings_) {
+        addFindingsOfInbox();
+    }
+    emit advanced();
+}
+
+void ReplicaCheck::addFindingsOfInbox()
+{
+    std::vector<core::Finding> fresh;
+    {
+        const std::scoped_lock lock(pass_.inbox->mutex);
+        fresh.swap(pass_.inbox->findings);
+    }
+    if (keepsEarlierFindings_) {
+        std::set<std::pair<std::string, std::string>> known;
+        for (const core::Finding& finding : findings_) {
+            known.emplace(finding.id, finding.file);
+        }
+        std::erase_if(fresh, [&known](const core::Finding& each) { return known.contains({each.id, each.file}); });
+    }
+    if (!fresh.empty()) {
+        std::ranges::move(fresh, std::back_inserter(findings_));
+        core::sortFindings(findings_);
+        emit findingsChanged();
+    }
+}
+
+void ReplicaCheck::endPass(const core::Result<SharedAssessment>& result)
+{
+    inboxTimer_.stop();
+    if (result) {
+        unread_.reset();
+        assessment_ = result.value();
+        findings_ = assessment_->findings;
+        emit findingsChanged();
+    } else if (pass_.inbox != nullptr) {
+        takeNews();
+        addFindingsOfInbox(); // no result will replace the earlier findings, so these join them
+    }
+    if (result && depth_ == core::Depth::Walk && (withRecords_ || isLogSmall())) {
+        startPass(core::Depth::Decode);
+        return;
+    }
+
+    tookMs_ = clock_.elapsed();
+    error_ = result ? std::nullopt : std::optional(result.error());
+    state_ = CheckState::Ended;
+    if (result && !isPartOfCase_) {
+        advise();
+    }
+    emit advanced();
+    emit readingEnded();
+}
+
+void ReplicaCheck::advise()
+{
+    state_ = CheckState::Advising;
+    const auto adopt = [this, inbox = pass_.inbox](const core::Result<SharedAssessment>& result) {
+        if (inbox != pass_.inbox) {
+            return;
+        }
+        state_ = CheckState::Ended;
+        if (result) {
+            takeAdvice(result.value());
+        }
+        emit advised();
+    };
+    document_.run<SharedAssessment>(this, QStringLiteral("check"), titleOfAdvising(*assessment_),
+                                    std::bind_front(adviseAfter, pass_, assessment_), adopt);
+}
+
+void ReplicaCheck::takeAdvice(const SharedAssessment& withSteps)
+{
+    assessment_ = withSteps;
+    if (haveOtherFixes(findings_, assessment_->findings)) {
+        findings_ = assessment_->findings;
+        emit findingsChanged();
+    }
+}
+
+void ReplicaCheck::takeFromCase(const SharedAssessment& part)
+{
+    abandon();
+    isPartOfCase_ = true;
+    error_.reset();
+    depth_ = core::Depth::Decode;
+    clock_.start();
+    endPass(part);
+}
+
+void ReplicaCheck::fail(const core::Error& error)
+{
+    unread_ = firstPlaceIn(*document_.partition());
+    clock_.start();
+    endPass(error);
+}
+
+void ReplicaCheck::abandon()
+{
+    inboxTimer_.stop();
+    state_ = CheckState::Idle;
+    pass_ = {};
+    isPartOfCase_ = false;
+    unread_.reset();
+}
+
+void ReplicaCheck::forget()
+{
+    abandon();
+    depth_ = core::Depth::Walk;
+    assessment_.reset();
+    findings_.clear();
+    error_.reset();
+    tookMs_ = 0;
+}
+
+std::optional<ScanReach> ReplicaCheck::reach() const
+{
+    if (!unread_) {
+        return std::nullopt;
+    }
+    if (state_ == CheckState::Reading) {
+        return ScanReach{.segment = unread_->segment, .position = unread_->position, .offset = unread_->offset};
+    }
+    // Most findings are made at the end of their segment, so one that was read in part counts as not read.
+    return ScanReach{.isStopped = true, .segment = unread_->segment, .offset = unread_->segment};
+}
+
+} // namespace ui

@@ -1,0 +1,45 @@
+#include "ui/document/stored_results.h"
+
+#include <algorithm>
+
+#include "core/case/evidence_kind.h"
+#include "core/io/disk_file.h"
+#include "core/io/saved_text.h"
+#include "core/merge/merge_results.h"
+#include "ui/document/document.h"
+#include "ui/document/start_words.h"
+#include "ui/look/words.h"
+
+namespace ui {
+
+core::Result<SharedResults> mergeIfResults(const std::vector<std::string>& paths, const core::RunContext& context)
+{
+    // One is enough: a host that could not be checked leaves an empty file, and the report must name it.
+    const auto isResult = [](const std::string& path) {
+        const core::Result<core::FileContent> content = core::openDiskFile(path);
+        return content && core::startsAsOwnResult(core::textOf(content.value().bytes()));
+    };
+    if (std::ranges::none_of(paths, isResult)) {
+        return SharedResults();
+    }
+
+    core::Result<core::ClusterReport> merged = core::mergeResults(paths, core::openSavedText, context);
+    if (!merged) {
+        return merged.error();
+    }
+    return std::make_shared<const core::ClusterReport>(std::move(merged).value());
+}
+
+QString summaryOfResults(const core::ClusterReport& merged)
+{
+    const core::Assessment& found = merged.assessment;
+    const bool hasProblem = found.verdict.problem.severity && !found.incidents.empty();
+    QStringList paragraphs{
+        hasProblem ? localized(found.incidents.front().title) : wordProblem(found.verdict.problem),
+        localized(found.summary),
+        Document::tr("These are stored results of seglens check. The report has all incidents and steps.")};
+    paragraphs.removeAll(QString());
+    return paragraphs.join(u"\n\n");
+}
+
+} // namespace ui

@@ -1,0 +1,81 @@
+#include "ui/jobs/job_list.h"
+
+#include <algorithm>
+
+#include "ui/jobs/job_progress.h"
+
+namespace ui {
+
+JobList::JobList(QObject* parent)
+    : QObject(parent)
+{
+    constexpr int kTickMs = 200;
+    ticker_.setInterval(kTickMs);
+    connect(&ticker_, &QTimer::timeout, this, &JobList::measure);
+}
+
+void JobList::add(JobHandle* job, const QString& title, bool changesFiles)
+{
+    constexpr std::size_t kMostRows = 200;
+    if (rows_.size() >= kMostRows) {
+        removeIfEnded(static_cast<std::size_t>(std::ranges::find_if(rows_, &ListedJob::hasEnded) - rows_.begin()));
+    }
+
+    rows_.push_back({job, title, changesFiles});
+    connect(job, &JobHandle::finished, this, [this, job] { end(job); });
+    ticker_.start();
+    measure();
+    emit runningCountChanged();
+}
+
+int JobList::runningCount() const
+{
+    return static_cast<int>(std::ranges::count(rows_, false, &ListedJob::hasEnded));
+}
+
+void JobList::removeIfEnded(std::size_t row)
+{
+    if (row < rows_.size() && rows_[row].hasEnded()) {
+        rows_.erase(rows_.begin() + static_cast<std::ptrdiff_t>(row));
+        emit removed(static_cast<int>(row));
+        emit changed();
+    }
+}
+
+void JobList::measure()
+{
+    for (ListedJob& row : rows_) {
+        if (!row.hasEnded()) {
+            const JobProgress progress = row.job->progress();
+            row.state = row.job->isStopping() ? ListedJob::State::Stopping : ListedJob::State::Running;
+            row.elapsedMs = row.job->elapsedMs();
+            row.percent = progress.percent();
+            row.remainingMs = progress.remainingMs(row.elapsedMs);
+        }
+    }
+    emit changed();
+}
+
+void JobList::end(const JobHandle* job)
+{
+    ListedJob& row = *std::ranges::find_if(rows_, [job](const ListedJob& each) { return each.job == job; });
+    row.job.clear();
+    row.elapsedMs = job->elapsedMs();
+    row.remainingMs.reset();
+    row.failure = job->failure();
+    if (row.failure) {
+        row.state = row.failure->code == core::Errc::Cancelled ? ListedJob::State::Stopped : ListedJob::State::Failed;
+        row.percent = job->progress().percent();
+    } else {
+        row.state = ListedJob::State::Done;
+        row.percent = 100;
+    }
+
+    if (runningCount() == 0) {
+        ticker_.stop();
+    }
+    emit changed();
+    emit runningCountChanged();
+}
+
+} // namespace ui
