@@ -2,6 +2,7 @@
 
 #include <QClipboard>
 #include <QComboBox>
+#include <QFileDialog>
 #include <QJsonArray>
 #include <QJsonDocument>
 #include <QJsonObject>
@@ -11,8 +12,11 @@
 #include <QRegularExpression>
 #include <QTableView>
 
+#include "core/health/model/step_command.h"
 #include "core/report/ticket/finding_list.h"
 #include "core/report/ticket/report_timeline.h"
+#include "tests/cli/cli_run.h"
+#include "tests/support/bytes.h"
 #include "tests/ui/overview/topic_rows.h"
 #include "tests/ui/window_bench.h"
 #include "ui/health/health_list.h"
@@ -22,6 +26,7 @@
 #include "ui/look/language.h"
 #include "ui/look/words.h"
 #include "ui/partitions/partitions_view.h"
+#include "ui/partitions/step_list.h"
 #include "ui/report/report_dialog.h"
 #include "ui/report/report_pdf.h"
 #include "ui/report/report_preview.h"
@@ -86,6 +91,8 @@ private Q_SLOTS:
     void theVerdictBarOffersIt();
     void theSummaryGoesToTheClipboard();
     void chosenPartitionsOfALogDir();
+    void storedResultsAreMerged();
+    void aStepExportsWhatItsCommandWould();
     void findingsAreExported();
     void formulasAreDefused();
     void selectedFindingsAreCopied();
@@ -438,6 +445,57 @@ void TestReportDialog::chosenPartitionsOfALogDir()
     QVERIFY(!all.contains(u"partitions were not checked"_s));
     request.length = core::ReportLength::Standard;
     QVERIFY(!written(request).contains(u"## prices-0"_s)); // nothing is wrong with it
+}
+
+void TestReportDialog::storedResultsAreMerged()
+{
+    const QStringList results{place(u"down.jsonl"_s), place(u"kafka-1.jsonl"_s)};
+    test::writeFile(results[0].toStdString(), {});
+    QFile result(results[1]);
+    QVERIFY(result.open(QIODevice::WriteOnly));
+    result.write(test::runCli({"check", bench_->demo().toStdString(), "--jsonl"}).out.c_str());
+    result.close();
+    bench_->open({});
+    bench_->window().openAll(results);
+    QTRY_VERIFY(bench_->window().actions().action(u"file.report"_s)->isEnabled());
+
+    ReportDialog dialog(bench_->document(), u"en"_s, {}, &bench_->window());
+    dialog.show();
+    QVERIFY(commandOf(dialog).startsWith(u"seglens report --from "_s + results.join(u' ')));
+    QVERIFY(dialog.findChild<ReportPreview*>()->summary().contains(u"orders-0"_s));
+    write({.form = ReportForm::Pdf, .language = u"en"_s, .file = place(u"merged.pdf"_s)});
+    QVERIFY(pagesOf(contentOf(place(u"merged.pdf"_s))) > 0);
+    QVERIFY(write({.form = ReportForm::Json, .file = results[1]}).contains(u"one of the opened results"_s));
+}
+
+void TestReportDialog::aStepExportsWhatItsCommandWould()
+{
+    bench_->open(bench_->demo());
+    core::Step step;
+    step.text = core::sentence("Export them.");
+    core::setCommand(step, core::Command("seglens records %1 --from 3300 --jsonl --payload base64 > end.jsonl",
+                                         {core::word::path(bench_->orders().toStdString())}));
+    const StepList steps(bench_->workspace().context(), bench_->document().assessment(), {&step, 1}, nullptr, nullptr);
+    auto* const button = steps.findChild<QPushButton*>(u"step.export"_s);
+    QVERIFY(button != nullptr);
+    button->click();
+    emit steps.findChild<QFileDialog*>()->fileSelected(place(u"end.jsonl"_s));
+    QTRY_VERIFY(QFile::exists(place(u"end.jsonl"_s)));
+
+    const auto recordsIn = [](const QByteArray& lines) {
+        QJsonArray records;
+        for (const QByteArray& line : lines.split('\n')) {
+            if (const QJsonObject row = QJsonDocument::fromJson(line).object(); row.contains(u"offset")) {
+                records.append(QJsonArray{row[u"offset"], row[u"key"], row[u"value"], row[u"headers"]});
+            }
+        }
+        return records;
+    };
+    const QJsonArray exported = recordsIn(contentOf(place(u"end.jsonl"_s)));
+    QCOMPARE(exported.size(), 3369 - 3300);
+    const test::CliRun command =
+        test::runCli({"records", bench_->orders().toStdString(), "--from", "3300", "--jsonl", "--payload", "base64"});
+    QCOMPARE(exported, recordsIn(command.out.c_str()));
 }
 
 void TestReportDialog::findingsAreExported()

@@ -25,6 +25,7 @@
 #include "ui/document/shown_topic.h"
 #include "ui/log/field_columns.h"
 #include "ui/log/record_saving.h"
+#include "ui/log/step_export.h"
 #include "ui/look/item_menu.h"
 #include "ui/look/payload_text.h"
 #include "ui/look/widgets.h"
@@ -149,6 +150,16 @@ std::optional<core::SearchScope> searchScopeOf(const ExportScope& scope, std::si
     return inOneSegment ? core::SearchScope{first->segment} : core::SearchScope{};
 }
 
+/// The segments whose names say that they have the chosen offsets.
+core::SearchScope segmentsWith(const core::OffsetSet& offsets, const core::PartitionDir& partition)
+{
+    const auto next = std::ranges::upper_bound(partition.segments, offsets.first(), {}, &core::Segment::base);
+    if (next == partition.segments.begin()) {
+        return {};
+    }
+    return {.segment = std::prev(next)->base, .upTo = offsets.spans().back().to};
+}
+
 bool isInScope(const ExportScope& scope, std::size_t partition, const core::SearchHit& hit)
 {
     if (scope.choice) {
@@ -165,6 +176,17 @@ bool isInScope(const ExportScope& scope, std::size_t partition, const core::Sear
     return !scope.places || has(hit.index) || has(core::ListPlace::kWholeBatch);
 }
 
+/// Makes the progress in one partition that of the whole export, in which each has an equal share.
+core::RunContext forOneOf(std::size_t partitions, std::size_t number, const core::RunContext& whole)
+{
+    constexpr std::uint64_t kSteps = 1000;
+    core::RunContext own = whole;
+    own.progress = [&whole, partitions, number](std::uint64_t done, std::uint64_t total) {
+        whole.report(number * kSteps + (total == 0 ? 0 : done * kSteps / total), partitions * kSteps);
+    };
+    return own;
+}
+
 core::Result<Exported> writeRecords(const Glance& glance, const core::RecordList& list, const ExportScope& scope,
                                     std::span<const core::RecordField> columns, const QString& path,
                                     const core::RunContext& context)
@@ -174,7 +196,8 @@ core::Result<Exported> writeRecords(const Glance& glance, const core::RecordList
     }
 
     const bool csv = path.endsWith(u".csv", Qt::CaseInsensitive);
-    const auto format = csv ? core::ExportFormat::Csv : core::ExportFormat::JsonLines;
+    const auto json = scope.exactlyFrom != nullptr ? core::ExportFormat::ExactJsonLines : core::ExportFormat::JsonLines;
+    const auto format = csv ? core::ExportFormat::Csv : json;
     const bool named = glance.partition == nullptr; // each record names its partition
     QSaveFile file(path);
     const auto write = [&file](const std::string& text) { return file.write(text.data(), std::ssize(text)) >= 0; };
@@ -201,10 +224,16 @@ core::Result<Exported> writeRecords(const Glance& glance, const core::RecordList
             return write(
                 core::exportRecord(format, hit, opened.value()->decoder, named ? opened.value()->path : "", columns));
         };
+        const auto search = [&](const core::SearchScope& where) {
+            return core::searchRecords(opened.value()->dir, opened.value()->adapted(scope.filter),
+                                       forOneOf(list.names().size(), number, context), take, where);
+        };
         // A partition that cannot be opened leaves a gap, and the export goes on.
-        const auto gaps = opened ? core::searchRecords(opened.value()->dir, opened.value()->adapted(scope.filter),
-                                                       context, take, *searched)
-                                 : core::SearchGaps{0, opened.error()};
+        auto gaps = opened ? search(scope.choice ? segmentsWith(scope.choice->offsets, opened.value()->dir) : *searched)
+                           : core::SearchGaps{0, opened.error()};
+        if (opened && gaps && scope.choice && done.records == 0) { // their segment may have a wrong name
+            gaps = search(*searched);
+        }
         // Without commit(), QSaveFile discards what was written.
         if (!gaps || context.stopRequested()) {
             return gaps ? core::Error{core::Errc::Cancelled, {}} : gaps.error();
@@ -373,6 +402,13 @@ void RecordActions::exportChoice(const RecordChoice& choice)
     askForExportFile(owner_, tr("Export records"), name, [this, scope](const QString& file) { exportTo(file, scope); });
 }
 
+void RecordActions::exportForStep(const StepExport& wanted)
+{
+    const ExportScope scope{.filter = core::parseBatchFilter(wanted.filter).filter, .exactlyFrom = wanted.list()};
+    askForExportFile(owner_, tr("Export records"), wanted.fileName,
+                     [this, scope](const QString& file) { exportTo(file, scope); });
+}
+
 void RecordActions::askAndExport(const ExportScope& scope)
 {
     askForExportFile(owner_, tr("Export records"), context_.document.title(),
@@ -383,7 +419,8 @@ void RecordActions::exportTo(const QString& file, const ExportScope& scope)
 {
     Document& document = context_.document;
     ScopeRecords& records = ScopeRecords::of(document);
-    std::shared_ptr<const core::RecordList> list = records.shownList();
+    std::shared_ptr<const core::RecordList> list =
+        scope.exactlyFrom != nullptr ? scope.exactlyFrom : records.shownList();
     if (scope.choice) {
         list = scope.choice->isCorrected ? records.correctedList() : records.list();
     }

@@ -16,6 +16,8 @@ class QMenu;
 
 namespace ui {
 
+struct StepExport;
+
 struct RecordAddress {
     core::Offset segment = {};
     core::BatchHeader batch = {};
@@ -29,6 +31,7 @@ struct ExportScope {
     bool readCommitted = false;
     std::shared_ptr<const std::set<core::ListPlace>> places = {}; // only these records or whole batches
     std::optional<RecordChoice> choice = {};                      // only these, whatever the Records page shows
+    std::shared_ptr<const core::RecordList> exactlyFrom = {};     // byte for byte from here, instead of what is shown
 };
 
 class RecordActions : public QObject {
@@ -44,6 +47,8 @@ public:
     void exportReadable(const core::ListPlace& unit);
     /// Asks for a file, and writes exactly these records to it. There must be some.
     void exportChoice(const RecordChoice& choice);
+    /// Asks for a file, and does what the command of a step would do.
+    void exportForStep(const StepExport& wanted);
 
 private:
     /// Empty if everything was read.

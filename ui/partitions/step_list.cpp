@@ -22,6 +22,8 @@
 #include "ui/document/names.h"
 #include "ui/document/selection.h"
 #include "ui/document/verdict_words.h"
+#include "ui/log/record_actions.h"
+#include "ui/log/step_export.h"
 #include "ui/look/elided_label.h"
 #include "ui/look/fonts.h"
 #include "ui/look/icons.h"
@@ -111,12 +113,16 @@ StepList::StepList(const ViewContext& context, SharedAssessment assessment, std:
         needy_ = partitionsNeedingReplica(*assessment_);
     }
 
+    if (const core::Text setUp = core::setUpOf(steps); !setUp.empty()) {
+        column->addWidget(plainLabel(localized(setUp), this));
+    }
+
     int number = 0;
     for (auto step = steps.begin(); step != steps.end();) {
         // The same step in several places is worded once.
         const auto next = std::find_if(step + 1, steps.end(), [step](const core::Step& each) {
-            return each.text != step->text || each.loses != step->loses || each.repair != step->repair ||
-                   each.host != step->host;
+            return each.text != step->text || each.note != step->note || each.loses != step->loses ||
+                   each.repair != step->repair || each.host != step->host;
         });
         if (const core::Text host = core::hostHeadingAt(steps, static_cast<std::size_t>(step - steps.begin()));
             !host.empty()) {
@@ -168,6 +174,10 @@ void StepList::addStep(QBoxLayout& column, std::span<const core::Step> places)
         row->addWidget(helper, 0, Qt::AlignTop);
     }
 
+    if (addExportButtons(column, places)) {
+        return;
+    }
+
     // If a button does what the command does, a copy button is enough. "Show records" does not count, because the
     // command exports the records byte for byte.
     const bool helperDoesIt = helper != nullptr && helper->objectName() != u"step.records";
@@ -180,6 +190,32 @@ void StepList::addStep(QBoxLayout& column, std::span<const core::Step> places)
             column.addWidget(commandLine(place.command, this));
         }
     }
+}
+
+/// Adds a button in place of each command, if all of them are exports that the window can do.
+bool StepList::addExportButtons(QBoxLayout& column, std::span<const core::Step> places)
+{
+    std::vector<StepExport> exports;
+    for (const core::Step& place : places) {
+        std::optional<StepExport> wanted = exportOfCommand(core::commandOfStep(place), context_.document);
+        if (!wanted || assessment_->stepsAreForOrigin) {
+            return false;
+        }
+        exports.push_back(std::move(*wanted));
+    }
+
+    auto* const actions = new RecordActions(context_, this);
+    for (std::size_t i = 0; i < places.size(); ++i) {
+        QPushButton* const button =
+            newButton(this, "step.export", [actions, wanted = exports[i]] { actions->exportForStep(wanted); });
+        button->setText(tr("Export…"));
+        button->setIcon(icon(QStringLiteral("export")));
+        auto* const name = new ElidedLabel(this);
+        name->setText(shownName(exports[i].fileName) + QStringLiteral(".jsonl"));
+        setQuiet(name, secondaryFont());
+        column.addLayout(layRow(nullptr, {button, {name, 1}, copyButton(places[i].command, this)}, {}, scaled(8)));
+    }
+    return true;
 }
 
 /// Adds a button that opens a plan, if the step has one. Returns the text that belongs beside it.

@@ -22,6 +22,7 @@ public:
 private:
     /// `places` is one step, repeated for each place where it is needed.
     void addStep(QBoxLayout& column, std::span<const core::Step> places);
+    bool addExportButtons(QBoxLayout& column, std::span<const core::Step> places);
     QString addPlanButton(QBoxLayout& row, const core::Step& step, const QString& text);
     bool restoresFromCopy(const core::Step& step) const;
     bool leadsToReplica(const core::Step& step) const;

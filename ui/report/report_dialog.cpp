@@ -72,6 +72,10 @@ ReportDialog::ReportDialog(Document& document, const QString& language, std::vec
     payloads_->addItems({tr("Not shown"), tr("Shown as text")});
     length_->addItems({tr("Short, for a ticket comment"), tr("Standard"), tr("Full: every partition and checksum")});
     length_->setCurrentIndex(static_cast<int>(core::ReportLength::Standard));
+    if (document.mergedResults() != nullptr) { // stored results have neither records nor checksums
+        payloads_->setEnabled(false);
+        length_->removeItem(static_cast<int>(core::ReportLength::Full));
+    }
     comment_->setTabChangesFocus(true);
     comment_->setMinimumHeight(4 * fontMetrics().lineSpacing());
     file_->setText(firstFile(document));
@@ -231,7 +235,7 @@ void ReportDialog::lookAtTarget(const QString& file)
         if (found.isDir()) {
             return Target::Folder;
         }
-        if (core::liesIn(QFile::encodeName(file).toStdString(), glance->opened)) {
+        if (glance != nullptr && core::liesIn(QFile::encodeName(file).toStdString(), glance->opened)) {
             return Target::InsideOpened;
         }
         return found.exists() ? Target::File : Target::Free;

@@ -33,7 +33,7 @@ void ReportPreview::setRequest(const ReportRequest& request)
 {
     const bool same = request_ && request_->dirs == request.dirs && request_->backupRoot == request.backupRoot;
     request_ = request;
-    if (same) {
+    if (same || document_.mergedResults() != nullptr) {
         layOut();
     } else {
         load();
@@ -72,12 +72,17 @@ void ReportPreview::layOut()
     pages_.reset();
     page_ = {};
     blocks_.clear();
-    if (report_ != nullptr) {
+    const core::ReportLanguage language = reportLanguage(request_->language);
+    if (document_.mergedResults() != nullptr) {
+        ReportSource source = reportSourceOf(document_, *request_);
+        source.options.length = core::ReportLength::Short;
+        blocks_ = mergedBlocks(source, language);
+        pages_.emplace(blocks_, language);
+    } else if (report_ != nullptr) {
         report_->ticket = request_->ticket.toStdString();
         report_->note = request_->note.toStdString();
         report_->showsPaths = request_->localPaths;
         report_->payload = request_->payloads ? core::PayloadForm::Text : core::PayloadForm::Hidden;
-        const core::ReportLanguage language = reportLanguage(request_->language);
         blocks_ = core::blocksOf(*report_, language);
         pages_.emplace(blocks_, language);
     }

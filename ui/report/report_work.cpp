@@ -4,6 +4,9 @@
 #include "core/case/open_case.h"
 #include "core/case/option_words.h"
 #include "core/io/path.h"
+#include "core/io/path_status.h"
+#include "core/merge/cluster_output.h"
+#include "core/merge/cluster_page.h"
 #include "core/report/ticket/report_file.h"
 #include "core/report/ticket/report_page.h"
 #include "ui/details/bookmarks.h"
@@ -69,6 +72,52 @@ std::string contentOptions(const ReportRequest& request)
     return words + (request.localPaths && request.form != ReportForm::Json ? " --local-paths" : "");
 }
 
+std::vector<std::string> resultFilesOf(const Document& document)
+{
+    std::vector<std::string> files;
+    std::ranges::transform(document.paths(), std::back_inserter(files), encodedName);
+    return files;
+}
+
+QString mergeCommand(const Document& document, ReportRequest request)
+{
+    std::string command = "seglens report --from";
+    for (const std::string& file : resultFilesOf(document)) {
+        command.append(" ").append(core::shellWord(file));
+    }
+    command += " -o " + core::shellWord(encodedName(request.file));
+    request.backupRoot.clear(); // a merge reads no journals
+    return decodedName(request.form == ReportForm::Json ? command : command + contentOptions(request));
+}
+
+core::Status writePages(const std::vector<core::ReportBlock>& blocks, const ReportRequest& request,
+                        const core::RunContext& context)
+{
+    const core::ReportLanguage language = reportLanguage(request.language);
+    const std::string content = request.form == ReportForm::Html  ? core::htmlPage(blocks, language)
+                                : request.form == ReportForm::Pdf ? pdfReport(blocks, language, context).toStdString()
+                                                                  : core::markdownPage(blocks);
+    if (context.stopRequested()) {
+        return core::Error{core::Errc::Cancelled, "cancelled before the report was written"};
+    }
+    return core::writeUserFile(encodedName(request.file), content);
+}
+
+core::Status writeMergedReport(const ReportSource& source, const ReportRequest& request,
+                               const core::RunContext& context)
+{
+    const std::string file = encodedName(request.file);
+    const auto isTarget = [&file](const std::string& result) { return core::isSameFile(result, file); };
+    if (std::ranges::any_of(source.resultFiles, isTarget)) {
+        return core::makeError(core::Errc::Refused, CORE_TEXT("core", "it is one of the opened results"), {});
+    }
+    if (request.form != ReportForm::Json) {
+        return writePages(mergedBlocks(source, reportLanguage(request.language)), request, context);
+    }
+    const auto write = [&source](core::DocumentWriter& json) { core::writeClusterReport(json, *source.merged); };
+    return core::writeUserFile(file, core::jsonDocument("report", write));
+}
+
 } // namespace
 
 QString reportSuffix(ReportForm form)
@@ -93,13 +142,17 @@ ReportSource reportSourceOf(const Document& document, const ReportRequest& reque
         document.depth() == core::Depth::Decode ? std::optional(core::Depth::Decode) : std::nullopt);
     options.check.cache = document.checkCache();
     options.payload = request.payloads ? core::PayloadForm::Text : core::PayloadForm::Hidden;
-    options.bookmarks = reportBookmarks(document, request.dirs);
     options.length = request.length;
     options.ticket = request.ticket.toStdString();
     options.note = request.note.toStdString();
     options.backupRoot = request.backupRoot;
     options.showsPaths = request.localPaths;
     options.forPages = request.form != ReportForm::Json;
+    if (document.mergedResults() != nullptr) {
+        return {nullptr, {}, std::move(options), document.mergedResults(), resultFilesOf(document)};
+    }
+
+    options.bookmarks = reportBookmarks(document, request.dirs);
     std::shared_ptr<const core::Case> subject = document.subject();
     if (core::CaseInput input = document.input(); document.partition() != nullptr && input.paths.size() <= 1) {
         input.paths = {pathOf(document)}; // rather than one of its files
@@ -110,6 +163,9 @@ ReportSource reportSourceOf(const Document& document, const ReportRequest& reque
 
 QString reportCommand(const Document& document, const ReportRequest& request)
 {
+    if (document.mergedResults() != nullptr) {
+        return request.form == ReportForm::Pdf ? QString() : mergeCommand(document, request);
+    }
     const std::vector<std::string> paths = reportedPaths(document, request);
     if (request.form == ReportForm::Pdf || paths.empty()) {
         return {};
@@ -141,6 +197,14 @@ core::ReportLanguage reportLanguage(const QString& language)
     return core::reportLanguage(language.toStdString());
 }
 
+std::vector<core::ReportBlock> mergedBlocks(const ReportSource& source, const core::ReportLanguage& language)
+{
+    const std::vector<core::LocalPath> hidden =
+        source.options.showsPaths ? std::vector<core::LocalPath>() : core::fromCommonFolder(source.resultFiles);
+    return core::clusterBlocks(*source.merged, source.options, core::RunContext().clock(),
+                               core::hidingPaths(language, hidden));
+}
+
 core::Result<core::Report> reportOf(const ReportSource& source, const core::RunContext& context)
 {
     const core::Case subject =
@@ -150,6 +214,9 @@ core::Result<core::Report> reportOf(const ReportSource& source, const core::RunC
 
 core::Status writeReport(const ReportSource& source, const ReportRequest& request, const core::RunContext& context)
 {
+    if (source.merged != nullptr) {
+        return writeMergedReport(source, request, context);
+    }
     const std::string file = encodedName(request.file);
     if (core::liesIn(file, source.subject->inputs().front().opened)) {
         return core::makeError(core::Errc::Refused, CORE_TEXT("core", "%1 is inside the directory being reported on"),
@@ -162,15 +229,7 @@ core::Status writeReport(const ReportSource& source, const ReportRequest& reques
     if (request.form == ReportForm::Json) {
         return core::saveJsonReport(report.value(), file, context);
     }
-    const core::ReportLanguage language = reportLanguage(request.language);
-    const std::vector<core::ReportBlock> blocks = core::blocksOf(report.value(), language);
-    const std::string content = request.form == ReportForm::Html  ? core::htmlPage(blocks, language)
-                                : request.form == ReportForm::Pdf ? pdfReport(blocks, language, context).toStdString()
-                                                                  : core::markdownPage(blocks);
-    if (context.stopRequested()) {
-        return core::Error{core::Errc::Cancelled, "cancelled before the report was written"};
-    }
-    return core::writeUserFile(file, content);
+    return writePages(core::blocksOf(report.value(), reportLanguage(request.language)), request, context);
 }
 
 } // namespace ui

@@ -4,6 +4,8 @@
 #include <QString>
 
 #include "core/report/ticket/report.h"
+#include "core/report/ticket/report_blocks.h"
+#include "ui/document/stored_results.h"
 
 namespace ui {
 
@@ -31,8 +33,10 @@ struct ReportSource {
     std::shared_ptr<const core::Case> subject;
     std::vector<std::string> dirs; // empty: all that is shown
     core::ReportOptions options;
+    SharedResults merged = {}; // instead of `subject`
+    std::vector<std::string> resultFiles = {};
 };
-/// The document must have its settings.
+/// The document must have its settings, or merged results.
 ReportSource reportSourceOf(const Document& document, const ReportRequest& request);
 
 /// The same as a command line; empty where that cannot write it.
@@ -40,6 +44,9 @@ QString reportCommand(const Document& document, const ReportRequest& request);
 
 /// Sentences of a file in this language.
 core::ReportLanguage reportLanguage(const QString& language);
+
+/// The page about `source.merged`. It reads nothing.
+std::vector<core::ReportBlock> mergedBlocks(const ReportSource& source, const core::ReportLanguage& language);
 
 /// Reads, checks and predicts. Blocks: for a job.
 core::Result<core::Report> reportOf(const ReportSource& source, const core::RunContext& context);

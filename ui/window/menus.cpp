@@ -37,7 +37,7 @@ const std::array<MenuSpec, 6> kMenus = {{
     {"file",
      QT_TRANSLATE_NOOP("ui::Menus", "&File"),
      {"file.openFolder", "file.openFile", "file.openPaste", "file.recent", kMenuLine, "file.addFiles", "file.addFolder",
-      "file.loadSchemas", "file.reload", kMenuLine, "file.export", "file.scrub", kMenuLine, "file.newWindow",
+      "file.loadSchemas", "file.reload", kMenuLine, "file.report", "file.export", "file.scrub", kMenuLine, "file.newWindow",
       "file.close", "file.quit"}},
     {"edit",
      QT_TRANSLATE_NOOP("ui::Menus", "&Edit"),

@@ -1,5 +1,5 @@
 #pragma once
-// The menu bar. It has each job once, and none that a page shows as a button. Every command keeps its key and its line
+// The menu bar. It has each job once, and hardly any that a page shows as a button. Every command keeps its key and its line
 // in the Go field, whether a menu lists it or not.
 
 #include <QHash>

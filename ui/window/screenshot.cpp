@@ -109,7 +109,8 @@ void Screenshot::step()
                        .arg(workspace == nullptr ? request_.file : workspace->document().path());
     } else if (window_.lesson() != nullptr) {
         failure_ = window_.lesson()->failure();
-    } else if (workspace != nullptr && workspace->document().stage() == Document::Stage::Failed) {
+    } else if (workspace != nullptr && workspace->document().stage() == Document::Stage::Failed &&
+               workspace->document().mergedResults() == nullptr) {
         failure_ = workspace->document().failure();
     } else if (workspace != nullptr && !request_.view.isEmpty() && workspace->isLoaded() &&
                findView(workspace->page()) != wantedView(request_.view, workspace->document()) &&

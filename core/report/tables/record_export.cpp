@@ -161,7 +161,8 @@ std::string exportRecord(ExportFormat format, const SearchHit& hit, const Intern
 
     const RecordPlace& place = hit.place;
     const Record& record = *hit.record;
-    RecordJson json({.dir = escapeName(dir), .segment = place.segment.value}, decoder, PayloadForm::Decoded);
+    RecordJson json({.dir = escapeName(dir), .segment = place.segment.value}, decoder,
+                    format == ExportFormat::ExactJsonLines ? PayloadForm::Base64 : PayloadForm::Decoded);
     json.beginBatch(place.batch, place.transaction);
     std::string line;
     // The last argument ends the line: it adds one member and closes the object.

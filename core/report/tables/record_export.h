@@ -11,7 +11,11 @@
 
 namespace core {
 
-enum class ExportFormat : std::uint8_t { Csv, JsonLines };
+enum class ExportFormat : std::uint8_t {
+    Csv,
+    JsonLines,
+    ExactJsonLines // as with --payload base64, so that the records can be produced again
+};
 
 /// CSV ends with a column for each of `fields`. JSON has the whole record anyway.
 std::string exportHeading(ExportFormat format, bool withDir = false, std::span<const RecordField> fields = {});

@@ -129,7 +129,8 @@ private Q_SLOTS:
         const QList<QAction*> all = top + below;
         QCOMPARE(QSet<QAction*>(all.begin(), all.end()).size(), all.size());
         QVERIFY(top.size() <= 50 && below.size() <= 20);
-        for (const QString& ofButton : {u"file.report"_s, u"file.follow"_s, u"go.back"_s}) {
+        QVERIFY(top.contains(bench.window().actions().action(u"file.report"_s)));
+        for (const QString& ofButton : {u"file.follow"_s, u"go.back"_s}) {
             QVERIFY2(!all.contains(bench.window().actions().action(ofButton)), qPrintable(ofButton));
         }
     }

@@ -1,0 +1,24 @@
+#pragma once
+// The export that a step asks for, in a form that the window can run itself.
+
+#include <QString>
+
+#include "core/commands/command.h"
+#include "core/query/record_list.h"
+
+namespace ui {
+
+class Document;
+
+struct StepExport {
+    std::vector<std::string> partitionPaths = {};
+    std::string filter = {};
+    QString fileName = {}; // without its suffix
+
+    std::shared_ptr<const core::RecordList> list() const;
+};
+
+/// Nothing unless the command saves records of the shown log dirs, with no option that the window would ignore.
+std::optional<StepExport> exportOfCommand(const core::Command& command, const Document& document);
+
+} // namespace ui
