@@ -15,12 +15,14 @@
 #include "ui/document/names.h"
 #include "ui/document/navigator.h"
 #include "ui/document/preferences.h"
+#include "ui/document/scan_words.h"
 #include "ui/document/scope_records.h"
 #include "ui/document/shown_bookmarks.h"
 #include "ui/document/shown_matches.h"
 #include "ui/document/shown_topic.h"
 #include "ui/log/consumer_warning.h"
 #include "ui/log/field_columns.h"
+#include "ui/log/field_names.h"
 #include "ui/log/follow_bar.h"
 #include "ui/log/record_actions.h"
 #include "ui/log/record_delegate.h"
@@ -167,6 +169,8 @@ LogView::LogView(const ViewContext& context, QWidget* parent)
     connect(&unit_, &SelectedUnit::changed, this, &LogView::followSelection, Qt::QueuedConnection);
     onEvent(this, {QEvent::Show},
             [this] { later_.start(); }); // after the page that was left became a step of the history
+    const auto* const names = new FieldNames(context.document, *model_, this);
+    filter_->setCompletion(std::bind_front(&FieldNames::restOfName, names));
     connectList();
     connectFollowing();
     registerActions();
@@ -205,7 +209,7 @@ void LogView::layOut()
     layColumn(bar_, {countRow_, adviceRow}, {10, 3, 10, 3}, 4);
     setGround(bar_, Tint::Base, Qt::BottomEdge);
     layRow(list_, {{table_, 1}, table_->listScrollBar()});
-    layColumn(this, {filterBar_, bar_, consumerWarning_, correction_, followBar_, {list_, 1}, {bytes_, 1}});
+    layColumn(this, {filterBar_, bar_, correction_, followBar_, {list_, 1}, {bytes_, 1}, consumerWarning_});
     bytes_->hide();
     correction_->setObjectName(QStringLiteral("log.correction"));
     rows_->setObjectName(QStringLiteral("log.mode"));
@@ -682,7 +686,8 @@ void LogView::showReading()
         time != nullptr ? whenWrittenText(*time, count.times, static_cast<int>(count.rows)) : localized(reading_);
     const QString unsearched =
         count.unsearched > 0 ? localized(core::unsearchedValuesNote(count.unsearched)) : QString();
-    readingLabel_->setText(paragraphOf({unsearched, reading}));
+    const QString unread = ScanWords::notSearched(context_.document);
+    readingLabel_->setText(paragraphOf({unsearched, unread.isEmpty() ? reading : unread}));
     timeLinks_->setSearch(search_, model_->listing().query.filter, count.times);
 
     adviceLabel_->setText(otherReading_ ? localized(otherReading_->advice) : QString());
@@ -702,6 +707,9 @@ QString LogView::countSentence() const
     const int number = pluralCount(static_cast<std::uint64_t>(count.rows));
     if (!fault_.empty()) {
         return localized(fault_);
+    }
+    if (matches_.state() == State::Stopped && number > 0 && matches_.isFiltered()) {
+        return tr("Stopped. Matches so far: %1").arg(formatCount(count.rows));
     }
     if (model_->isStopped() || matches_.state() == State::Stopped) {
         return tr("Stopped before all records were read");
@@ -755,9 +763,7 @@ void LogView::showState()
         label->setVisible(!showsBytes_ || !search_.empty());
     }
     count_->setMinimumWidth(reading_.empty() ? 0 : std::min(count_->sizeHint().width(), width() / 3));
-    // Without a filter, only a single partition is counted.
-    const bool hasCount = !showsBytes_ && (!context_.document.isLogDir() || !count_->text().isEmpty());
-    bar_->setVisible(hasCount || !search_.empty() || bar_->isAncestorOf(rows_));
+    bar_->setVisible(!showsBytes_ || !search_.empty() || bar_->isAncestorOf(rows_));
     consumerWarning_->setApplies(!showsBytes_ && model_->listing().query.rows == ListRows::ReadCommitted);
     table_->setPlaceholder(placeholderText());
     context_.actions.refresh();

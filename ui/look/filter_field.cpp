@@ -16,6 +16,7 @@ FilterField::FilterField(QWidget* parent)
     QPalette clear = palette();
     clear.setColor(QPalette::Base, Qt::transparent);
     setPalette(clear);
+    connect(this, &QLineEdit::cursorPositionChanged, this, qOverload<>(&QWidget::update));
 }
 
 void FilterField::setState(State state)
@@ -24,8 +25,22 @@ void FilterField::setState(State state)
     update();
 }
 
+QString FilterField::offeredRest() const
+{
+    const bool isTypingAtEnd = hasFocus() && !hasSelectedText() && cursorPosition() == text().size();
+    return restOf_ && isTypingAtEnd ? restOf_(text()) : QString();
+}
+
 bool FilterField::event(QEvent* event)
 {
+    if (event->type() == QEvent::KeyPress) {
+        const auto* const key = static_cast<QKeyEvent*>(event);
+        const bool accepts = (key->key() == Qt::Key_Tab || key->key() == Qt::Key_Right) && !key->modifiers();
+        if (const QString rest = accepts ? offeredRest() : QString(); !rest.isEmpty()) {
+            insert(rest);
+            return true;
+        }
+    }
     // On X11 a line edit takes Ctrl+E for End, but here it exports the matches.
     if (event->type() == QEvent::ShortcutOverride &&
         static_cast<QKeyEvent*>(event)->keyCombination() == (Qt::CTRL | Qt::Key_E)) {
@@ -51,6 +66,15 @@ void FilterField::paintEvent(QPaintEvent* event)
     }
     painter.end();
     QLineEdit::paintEvent(event);
+
+    if (const QString rest = offeredRest(); !rest.isEmpty()) {
+        const int buttonsWidth = 2 * height();
+        const QRect room = rect().adjusted(cursorRect().center().x() + 1, 0, -buttonsWidth, 0);
+        const QString key = QKeySequence(Qt::Key_Tab).toString(QKeySequence::NativeText);
+        painter.begin(this);
+        painter.setPen(palette().color(QPalette::PlaceholderText));
+        painter.drawText(room, Qt::AlignVCenter, QStringLiteral("%1   (%2)").arg(rest, key));
+    }
 }
 
 } // namespace ui

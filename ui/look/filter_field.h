@@ -3,6 +3,8 @@
 
 #include <QLineEdit>
 
+#include <functional>
+
 namespace ui {
 
 class FilterField : public QLineEdit {
@@ -11,12 +13,17 @@ public:
     enum class State { Empty, Used, Faulty };
     explicit FilterField(QWidget* parent);
     void setState(State state);
+    /// What `restOf` returns for the text stands in grey behind the cursor. Tab or Right accepts it.
+    void setCompletion(std::function<QString(const QString&)> restOf) { restOf_ = std::move(restOf); }
 
 protected:
     bool event(QEvent* event) override;
     void paintEvent(QPaintEvent* event) override;
 
 private:
+    QString offeredRest() const;
+
+    std::function<QString(const QString&)> restOf_;
     State state_ = State::Empty;
 };
 

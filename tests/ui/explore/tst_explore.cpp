@@ -301,6 +301,38 @@ private Q_SLOTS:
         QVERIFY(e.window().banner()->text().startsWith(u"Written: "));
     }
 
+    void theFilterCompletesFieldNames()
+    {
+        Explorer e;
+        const auto completed = [&e](const QString& typed) {
+            auto* const filter = e.child<ui::FilterField>(u"filter"_s);
+            filter->setFocus();
+            filter->setText(typed);
+            QTest::keyClick(filter, Qt::Key_Tab);
+            return filter->text();
+        };
+        QCOMPARE(completed(u"pa"_s), u"pad"_s);
+        QCOMPARE(completed(u"n = 1 and value.pa"_s), u"n = 1 and value.pad"_s);
+        QCOMPARE(completed(u"not off"_s), u"not offset"_s);
+        QCOMPARE(completed(u"key = pa"_s), u"key = pa"_s);
+    }
+
+    void hexLeadsToBytesOutsideTheRecords()
+    {
+        Explorer e;
+        const auto offsetsWith = [&e](qint64 position, qint64 length) {
+            QFile log(e.logPath(0));
+            const QByteArray bytes = log.open(QIODevice::ReadOnly) ? log.readAll().mid(position, length) : QByteArray();
+            e.enter(Qt::Key_K, u"x:"_s + QString::fromLatin1(bytes.toHex(' ')));
+            e.click(e.child<QWidget>(u"log.otherReading"_s));
+            return cells(e.records(), Records::LogOffset);
+        };
+        const auto second = std::ssize(test::SegmentBuilder().batch(Explorer::batch(2)).build());
+        QCOMPARE(offsetsWith(17, 4), u"0"_s);          // a CRC
+        QCOMPARE(offsetsWith(second - 2, 23), u"1"_s); // from a record into the next batch
+        QCOMPARE(offsetsWith(second + 61, 4), u"2"_s); // the magic number of an LZ4 frame
+    }
+
     void theMinimapMarksMatches()
     {
         Explorer e;
