@@ -1,6 +1,8 @@
 // The models of the shell keep Qt's rules, and say what is on disk.
 
 #include <QAbstractItemModelTester>
+
+#include <atomic>
 #include <QPushButton>
 #include <QTreeView>
 #include <QtTest>
@@ -8,6 +10,8 @@
 #include "tests/support/fixtures.h"
 #include "tests/support/paths.h"
 #include "ui/document/recent.h"
+#include "ui/jobs/job_list.h"
+#include "ui/jobs/job_progress.h"
 #include "ui/window/files_model.h"
 #include "ui/window/jobs_panel.h"
 #include "ui/window/start_page.h"
@@ -47,6 +51,8 @@ private Q_SLOTS:
     void filesOfALogDir();
     void oddNamesAreEscaped();
     void jobs();
+    void aJobShowsItsRealEnd();
+    void progressIsKnownOrAbsent();
 };
 
 void TestShellModels::filesOfAPartition()
@@ -148,6 +154,7 @@ void TestShellModels::jobs()
     panel.show();
     auto& list = *panel.findChild<QTreeView*>();
     const QAbstractItemModel& model = *list.model();
+    panel.findChild<QPushButton*>(u"jobs.clear"_s)->click(); // on a slow machine, the check is listed
     QCOMPARE(model.rowCount(), 0);
     document.run<int>(
         this, u"slot"_s, u"Waiting"_s,
@@ -161,7 +168,7 @@ void TestShellModels::jobs()
     document.run<int>(
         this, u"quiet"_s, QString(), [](const core::RunContext&) -> core::Result<int> { return 1; },
         [](const core::Result<int>&) {});
-    QCOMPARE(model.rowCount(), 1); // work without a title is not listed
+    QTRY_COMPARE(model.rowCount(), 1); // instant work is not listed
     list.setCurrentIndex(model.index(0, 0));
     QTest::keyClick(&list, Qt::Key_Delete);
     QCOMPARE(model.rowCount(), 1); // what runs stays
@@ -169,6 +176,56 @@ void TestShellModels::jobs()
     QTRY_VERIFY(model.index(0, 2).data().toString().startsWith(u"Stopped after"_s));
     QTest::mouseClick(panel.findChild<QPushButton*>(u"jobs.clear"_s), Qt::LeftButton);
     QCOMPARE(model.rowCount(), 0);
+}
+
+void TestShellModels::aJobShowsItsRealEnd()
+{
+    Document document(demo());
+    settle(document);
+    QTRY_VERIFY_WITH_TIMEOUT(document.findChildren<ui::JobHandle*>().isEmpty(), 20'000);
+    const auto mayEnd = std::make_shared<std::atomic<bool>>();
+    const auto start = [&](const QString& slot, const QString& title, const core::Result<int>& result) {
+        const auto work = [mayEnd, result](const core::RunContext& context) {
+            context.report(30, 120);
+            while (!*mayEnd && !context.stopRequested()) {
+                QThread::msleep(1);
+            }
+            return result;
+        };
+        document.run<int>(this, slot, title, work, [](const core::Result<int>&) {});
+    };
+    start(u"count"_s, {}, 1);
+    start(u"a"_s, u"Failing"_s, core::Error{core::Errc::Io, "no disk"});
+    start(u"b"_s, u"Partial"_s, 1);
+    const ui::JobList& list = document.jobList();
+    QTRY_COMPARE(list.runningCount(), 3);
+    document.stop(this, u"b"_s);
+    *mayEnd = true;
+    QTRY_COMPARE(list.runningCount(), 0);
+
+    QStringList rows;
+    for (const ui::ListedJob& job : list.rows()) {
+        rows << u"%1: %2 %3"_s.arg(job.title, ui::JobsPanel::stateText(job).section(u' ', 0, 0)).arg(job.percent.value_or(-1));
+    }
+    for (const QString& row : {u"Searching records: Done 100"_s, u"Failing: Failed 25"_s, u"Partial: Stopped 25"_s}) {
+        QVERIFY2(rows.contains(row), qPrintable(rows.join(u'|')));
+    }
+}
+
+void TestShellModels::progressIsKnownOrAbsent()
+{
+    ui::JobProgress progress;
+    QVERIFY(!progress.percent() && !progress.remainingMs(0));
+    progress.report(100, 1000, 5000); // the time before the first report says nothing about the speed
+    progress.report(400, 1000, 6000);
+    QCOMPARE(progress.percent(), std::optional(40));
+    QCOMPARE(progress.remainingMs(6000), std::optional<std::int64_t>(2000));
+    QVERIFY(!progress.remainingMs(60'000));
+
+    progress.report(1000, 1000, 8000);
+    QVERIFY(!progress.percent());
+    progress.report(10, 1000, 9000); // another pass
+    QVERIFY(!progress.percent() && !progress.remainingMs(9000));
 }
 
 QTEST_MAIN(TestShellModels)

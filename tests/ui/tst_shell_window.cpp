@@ -104,6 +104,7 @@ void TestShellWindow::recentListOpens()
     QListView* list = window().startPage()->recentList();
     QTRY_COMPARE(list->model()->rowCount(), 1);
     QVERIFY(list->model()->index(0, 0).data(RecentModel::kLineRole).toString().contains(u"in segment 1700"_s));
+    QVERIFY(!list->model()->index(0, 0).data(RecentModel::kLineRole).toString().contains(bench_->demo()));
     list->setFocus();
     list->setCurrentIndex(list->model()->index(0, 0));
     key(Qt::Key_Return);
@@ -347,7 +348,7 @@ void TestShellWindow::resetLayout()
     window().actions().action(u"view.resetLayout"_s)->trigger();
     QTRY_VERIFY(dockShown("bytes"));
     QVERIFY(!files->isFloating());
-    QCOMPARE(bench_->workspace().timeline()->height(), 122); // with the lane of the groups
+    QCOMPARE(bench_->workspace().timeline()->height(), 140); // with the lane of the groups
     QTRY_COMPARE(fields->width(), 504);
     QVERIFY(!dockShown("files"));
 }

@@ -7,6 +7,7 @@
 #include <QSplitter>
 #include <QStackedWidget>
 
+#include "ui/document/shown_affected.h"
 #include "core/health/catalogue/marks.h"
 #include "core/health/verdict/source_question.h"
 #include "core/report/indexes/index_health.h"
@@ -21,6 +22,7 @@
 #include "ui/document/offered_steps.h"
 #include "ui/document/preferences.h"
 #include "ui/document/range_cause.h"
+#include "ui/document/scan_words.h"
 #include "ui/document/shown_account.h"
 #include "ui/document/start_words.h"
 #include "ui/health/format_line.h"
@@ -44,7 +46,6 @@ namespace ui {
 
 namespace {
 
-constexpr int kProgressMs = 250;
 constexpr int kLateMs = 500; // progress is shown from then on
 
 /// The steps of its incident that are left to the user. Empty for a note, and if a repair or a replica does all.
@@ -100,7 +101,8 @@ HealthView::HealthView(const ViewContext& context, QWidget* parent)
     split_->addWidget(stack_);
     split_->setChildrenCollapsible(false);
     split_->setStretchFactor(split_->indexOf(stack_), 1);
-    layColumn(this, {changed_, strip_, filter_, {split_, 1}, formats_});
+    layColumn(this, {filter_, {split_, 1}, formats_, strip_});
+    changed_->overlayParent(strip_);
     connect(formats_, &FormatLine::loadedChanged, this, &View::loadedChanged);
     connect(split_, &QSplitter::splitterMoved, this, [this] { splitByUser_ = true; });
     connect(list_, &FindingList::heightChanged, this, &HealthView::fitList);
@@ -113,11 +115,13 @@ HealthView::HealthView(const ViewContext& context, QWidget* parent)
     const ShownAccount& account = ShownAccount::of(document);
     const auto takeAccount = [this, &account, &document] {
         model_->setAccount(account.account(),
-                           hasSingleReplica(document) ? OtherCopies::BackupOnly : OtherCopies::ReplicaOrBackup);
+                           hasSingleReplica(document) ? OtherCopies::BackupOnly : OtherCopies::ReplicaOrBackup,
+                           ShownAffected::of(document).ofReplica());
     };
     takeAccount();
     connect(&account, &ShownAccount::changed, this, takeAccount);
     connect(&document, &Document::settingsReady, this, takeAccount);
+    connect(&document, &Document::verdictChanged, this, takeAccount);
     connect(&document, &Document::glanceReady, this, &HealthView::refreshFindings);
     connect(&document, &Document::findingsChanged, this, &HealthView::refreshFindings);
     connect(&document, &Document::stageChanged, this, [this] {
@@ -132,7 +136,7 @@ HealthView::HealthView(const ViewContext& context, QWidget* parent)
     connect(&document, &Document::assessed, this, &HealthView::refreshDetail);
     connect(&progress_, &QTimer::timeout, this, [this] {
         late_ = true;
-        progress_.setInterval(kProgressMs);
+        progress_.stop();
         refreshState();
     });
     connect(&context_.selection, &SelectionModel::changed, this, &HealthView::followSelection);
@@ -470,24 +474,6 @@ void HealthView::refreshDetail()
     }
 }
 
-QString HealthView::checkingSentence() const
-{
-    const Document& document = context_.document;
-    const std::uint64_t total = document.partition() != nullptr ? document.partition()->logBytes() : 0;
-    int perMille = 0;
-    for (const JobHandle* job : document.jobs()) {
-        if (job->title() == Document::tr("Checking batches") || job->title() == Document::tr("Checking records")) {
-            perMille = job->perMille();
-        }
-    }
-    const std::uint64_t done = total / 1000 * static_cast<std::uint64_t>(perMille);
-    int problems = 0;
-    for (const core::Finding& finding : document.findings()) {
-        problems += finding.harmless ? 0 : 1;
-    }
-    return tr("Checking %1 of %2; %Ln finding(s) so far", nullptr, problems).arg(formatBytes(done), formatBytes(total));
-}
-
 void HealthView::refreshState()
 {
     const Document& document = context_.document;
@@ -504,17 +490,14 @@ void HealthView::refreshState()
     const bool partial =
         document.stage() == Document::Stage::Ready && !failed && document.depth() != core::Depth::Decode;
     Banner::Message unknown{.stays = true, .warning = failed};
-    unknown.press = [&opened = context_.document, checking, failed] {
+    unknown.press = [&opened = context_.document, failed] {
         if (failed && isOnFailingDisk(opened)) {
             opened.reload(); // a check alone would not try the failed pages again
             return;
         }
-        checking ? opened.stopAll() : opened.check(failed ? opened.depth() : core::Depth::Decode);
+        opened.check(failed ? opened.depth() : core::Depth::Decode);
     };
-    if (checking && late_) {
-        unknown.text = checkingSentence();
-        unknown.button = tr("Stop");
-    } else if (open) {
+    if (open && ScanWords::notChecked(document).isEmpty()) { // the verdict bar tells of a stop
         constexpr std::size_t kMostListed = 10;
         const std::span gaps(document.verdict().notChecked);
         unknown.text = paragraphOf(localizedAll(gaps.first(std::min(gaps.size(), kMostListed))));
@@ -534,14 +517,14 @@ void HealthView::refreshState()
         sentence = tr("No finding matches the filter.");
     } else if (checked != nullptr && !failed && !checked->verdict.problem.severity && !summary_->listsVerified()) {
         const core::CheckScanned& scanned = checked->scanned;
-        sentence = scanned.records > 0
+        sentence = scanned.records > 0 && !partial
                        ? tr("%Ln segment(s), %1 records read.", nullptr, segments).arg(formatCount(scanned.records))
                        : tr("%Ln segment(s), %1 batches read.", nullptr, segments).arg(formatCount(scanned.batches));
         sentence = model_->allCount() == 0 ? tr("No findings. %1").arg(sentence) : sentence;
-    } else if (checking && late_ && !model_->firstProblem().isValid()) {
+    } else if (checking && late_ && model_->allCount() == 0) {
         sentence = tr("Nothing found so far.");
     }
-    state_->setState(sentence, {});
+    state_->setState(sentence.isEmpty() ? ScanWords::notChecked(document) : sentence, {});
 }
 
 } // namespace ui

@@ -61,7 +61,6 @@ private:
     void chooseExport();
     /// Empty: these files can be repaired.
     QString reasonAgainstPlan() const;
-    QString checkingSentence() const;
 
     FindingModel* model_;
     FindingList* list_;
@@ -79,7 +78,7 @@ private:
     RecordChoice records_; // of the chosen problem
     QuickRebuild* rebuild_ = nullptr;
     QTimer progress_;   // while the document is checked
-    bool late_ = false; // the check takes long enough to tell how far it is
+    bool late_ = false; // the check takes long enough to say that nothing was found so far
     bool updating_ = false;
     bool splitByUser_ = false;
 };

@@ -8,6 +8,7 @@
 #include "ui/look/elided_label.h"
 #include "ui/look/fonts.h"
 #include "ui/look/icons.h"
+#include "ui/look/style_paint.h"
 #include "ui/look/widgets.h"
 
 namespace ui {
@@ -26,6 +27,45 @@ Banner::Banner(QWidget* parent)
     text_->setWrapping();
     layRow(this, {glyph_, {text_, 1}, more_, button_, other_, close_}, {15, 4, 8, 5}, kUsualSpacing);
     onRestyle(this, [this] { refresh(); });
+}
+
+void Banner::overlayParent(const QWidget* footer)
+{
+    overlays_ = true;
+    footer_ = footer;
+    setAttribute(Qt::WA_NoMousePropagation);
+    layout()->setSizeConstraint(QLayout::SetNoConstraint);
+    onEvent(parentWidget(), {QEvent::Resize, QEvent::Show}, [this] { place(); });
+}
+
+void Banner::place()
+{
+    if (!overlays_ || isHidden()) {
+        return;
+    }
+    const int gap = scaled(8);
+    const int footerHeight = footer_ != nullptr && !footer_->isHidden() ? footer_->height() : 0;
+    const QRect area = parentWidget()->rect().adjusted(gap, 0, -gap, -gap - footerHeight);
+
+    // Pages have their buttons in the corners, so a long text wraps. Its height is known once it has its width.
+    constexpr int kWidest = 760;
+    layout()->invalidate();
+    QRect box(0, 0, std::min({sizeHint().width(), scaled(kWidest), area.width()}), height());
+    layout()->setGeometry(box);
+    text_->updateGeometry();
+    layout()->invalidate();
+    box.setHeight(sizeHint().height());
+    box.moveCenter(area.center());
+    box.moveBottom(area.bottom());
+
+    for (const Banner* const other : window()->findChildren<Banner*>()) {
+        const QRect taken(parentWidget()->mapFromGlobal(other->mapToGlobal(QPoint())), other->size());
+        if (other != this && other->isVisible() && taken.intersects(box)) {
+            box.moveBottom(taken.top() - gap);
+        }
+    }
+    setGeometry(box);
+    raise();
 }
 
 void Banner::press(std::function<void()> Message::*what)
@@ -95,6 +135,7 @@ void Banner::refresh()
     glyph_->setPixmap(glyph(Look::Info, scaled(16), devicePixelRatioF()));
     setName(close_, tr("Close this message"));
     setAccessibleName(shown.text);
+    place();
     emit changed();
 }
 
@@ -102,8 +143,14 @@ void Banner::paintEvent(QPaintEvent*)
 {
     const Tints tints = Tints::current();
     QPainter painter(this);
-    painter.fillRect(rect(), messages_.empty() || messages_.front().warning ? tints.background(Look::Slow)
-                                                                            : tints.color(Tint::AccentBackground));
+    const bool warns = messages_.empty() || messages_.front().warning;
+    const QColor ground = warns ? tints.background(Look::Slow) : tints.color(Tint::AccentBackground);
+    if (overlays_) {
+        drawPanel(&painter, rect(), ground, warns ? tints.foreground(Look::Slow) : tints.color(Tint::Accent),
+                  kCornerRadius);
+        return;
+    }
+    painter.fillRect(rect(), ground);
     painter.fillRect(QRect(0, height() - 1, width(), 1), tints.color(Tint::Line));
 }
 

@@ -30,6 +30,9 @@ public:
         bool stays = false;  // when a button is pressed: what it asks may be answered with no
         bool warning = true; // false: plain information
     };
+    /// Makes it lie over the lower edge of its parent, where it moves nothing. It must not be in a layout. It stays above
+    /// `footer`, a sibling, while that is visible.
+    void overlayParent(const QWidget* footer = nullptr);
     void show(Message message);
     /// Shows this message alone, or none if it has no text.
     void replace(Message message);
@@ -47,9 +50,12 @@ protected:
 
 private:
     void refresh();
+    void place();
     void press(std::function<void()> Message::*what); // null: the cross
 
     std::vector<Message> messages_; // the first is shown
+    bool overlays_ = false;
+    const QWidget* footer_ = nullptr;
     QLabel* glyph_;
     ElidedLabel* text_;
     QLabel* more_;

@@ -215,6 +215,8 @@ void drawProgress(QPainter* painter, const QStyleOptionProgressBar& option)
         QRectF done = option.rect.adjusted(2, 2, -2, -2);
         done.setWidth(done.width() * qMin<qreal>(part, 1));
         drawRounded(painter, done, Qt::NoPen, tints.color(Tint::Accent), 2);
+    } else if (option.maximum == option.minimum) { // the share is unknown
+        painter->fillRect(option.rect.adjusted(2, 2, -2, -2), QBrush(tints.color(Tint::Accent), Qt::BDiagPattern));
     }
 }
 

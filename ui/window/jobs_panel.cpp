@@ -5,32 +5,26 @@
 #include <QTreeWidget>
 
 #include "ui/document/document.h"
+#include "ui/jobs/job_list.h"
+#include "ui/look/elided_label.h"
+#include "ui/look/error_words.h"
 #include "ui/look/item_menu.h"
 #include "ui/look/widgets.h"
 #include "ui/look/words.h"
+#include "ui/window/stop_questions.h"
 
 namespace ui {
 
 JobsPanel::JobsPanel(Document& document, QWidget* parent)
     : QWidget(parent)
+    , document_(document)
     , list_(new QTreeWidget(this))
-    , stop_(newButton(this, "jobs.stop",
-                      [this] {
-                          if (Row* const row = current(); row != nullptr && !row->job.isNull()) {
-                              row->stopped = true;
-                              row->job->stop();
-                          }
-                          refresh();
-                      }))
-    , clear_(newButton(this, "jobs.clear", [this] {
-        for (int row = list_->topLevelItemCount() - 1; row >= 0; --row) {
-            clear(row);
-        }
-        refresh();
-    }))
+    , stop_(newButton(this, "jobs.stop", [this] { stopJob(); }))
+    , clear_(newButton(this, "jobs.clear", [this] { clearEnded(); }))
+    , close_(newButton(this, "jobs.close", [this] { emit closeRequested(); }))
 {
     setObjectName(QStringLiteral("jobs"));
-    layColumn(this, {{list_, 1}, layRow(nullptr, {stop_, clear_, boxStretch()}, {12, 8, 12, 8}, 6)});
+    layColumn(this, {{list_, 1}, layRow(nullptr, {stop_, clear_, boxStretch(), close_}, {12, 8, 12, 8}, 6)});
     ItemMenu::of(list_);
     list_->setColumnCount(3);
     list_->setFrameShape(QFrame::NoFrame);
@@ -38,48 +32,57 @@ JobsPanel::JobsPanel(Document& document, QWidget* parent)
     list_->header()->setStretchLastSection(false);
     list_->header()->setSectionResizeMode(QHeaderView::ResizeToContents);
     list_->header()->setSectionResizeMode(0, QHeaderView::Stretch);
-    connect(list_, &QTreeWidget::currentItemChanged, this, &JobsPanel::refresh, Qt::QueuedConnection);
-    connect(&document, &Document::jobStarted, this, &JobsPanel::add);
-    connect(&document, &Document::jobFinished, this, &JobsPanel::end);
-    for (JobHandle* job : document.jobs()) {
-        add(job);
-    }
+    connect(list_, &QTreeWidget::itemSelectionChanged, this, &JobsPanel::refresh, Qt::QueuedConnection);
+    connect(&document.jobList(), &JobList::changed, this, &JobsPanel::refresh);
+    connect(&document.jobList(), &JobList::removed, this, [this](int row) { delete list_->takeTopLevelItem(row); });
     onEvent(list_, {QEvent::LanguageChange, QEvent::Show}, [this] { refresh(); });
 }
 
-void JobsPanel::add(JobHandle* job)
+QString JobsPanel::stateText(const ListedJob& job)
 {
-    constexpr int kMostJobRows = 200;
-    rows_.emplace_front(Row{job}).clock.start();
-    list_->insertTopLevelItem(0, new QTreeWidgetItem({job->title()}));
-    clear(kMostJobRows);
-    connect(job, &JobHandle::progressed, this, &JobsPanel::refresh);
-    refresh();
-}
-
-void JobsPanel::end(const JobHandle* job)
-{
-    for (Row& row : rows_) {
-        if (row.job == job) {
-            row.job.clear();
-            row.tookMs = row.clock.elapsed();
-            row.perMille = row.stopped ? job->perMille() : 1000;
-        }
+    const auto wholeSeconds = [](std::int64_t ms) { return formatDuration((ms + 999) / 1000 * 1000); };
+    switch (job.state) {
+    case ListedJob::State::Running:
+        return job.remainingMs ? tr("%1 left").arg(wholeSeconds(std::max<std::int64_t>(*job.remainingMs, 1)))
+                               : tr("%1 so far").arg(wholeSeconds(job.elapsedMs));
+    case ListedJob::State::Stopping:
+        return tr("Stopping…");
+    case ListedJob::State::Stopped:
+        return tr("Stopped after %1").arg(formatDuration(job.elapsedMs));
+    case ListedJob::State::Failed:
+        return tr("Failed after %1").arg(formatDuration(job.elapsedMs));
+    case ListedJob::State::Done:
+        break;
     }
-    refresh();
+    return tr("Done in %1").arg(formatDuration(job.elapsedMs));
 }
 
-JobsPanel::Row* JobsPanel::current()
+const ListedJob* JobsPanel::jobToStop() const
 {
-    const int row = list_->currentIndex().row();
-    return row >= 0 ? &rows_.at(static_cast<std::size_t>(row)) : nullptr;
+    const std::vector<ListedJob>& jobs = document_.jobList().rows();
+    const QList<QTreeWidgetItem*> selected = list_->selectedItems();
+    const auto job = selected.isEmpty() ? std::ranges::find(jobs, false, &ListedJob::hasEnded)
+                                        : jobs.begin() + list_->indexOfTopLevelItem(selected.front());
+    return job != jobs.end() && !job->hasEnded() ? &*job : nullptr;
 }
 
-void JobsPanel::clear(int row)
+void JobsPanel::stopJob()
 {
-    if (row >= 0 && row < std::ssize(rows_) && rows_[static_cast<std::size_t>(row)].job.isNull()) {
-        delete list_->takeTopLevelItem(row);
-        rows_.erase(rows_.begin() + row);
+    const ListedJob* const listed = jobToStop();
+    if (listed == nullptr || listed->job->isStopping()) {
+        return;
+    }
+    if (listed->changesFiles) {
+        stopOrAsk(document_, window());
+    } else {
+        listed->job->stop();
+    }
+}
+
+void JobsPanel::clearEnded()
+{
+    for (std::size_t row = document_.jobList().rows().size(); row > 0; --row) {
+        document_.jobList().removeIfEnded(row - 1);
     }
 }
 
@@ -88,22 +91,29 @@ void JobsPanel::refresh()
     if (!isVisible()) {
         return;
     }
-    for (int i = 0; i < list_->topLevelItemCount(); ++i) {
-        const Row& row = rows_.at(static_cast<std::size_t>(i));
-        QTreeWidgetItem* const item = list_->topLevelItem(i);
+    const std::vector<ListedJob>& jobs = document_.jobList().rows();
+    for (int row = 0; row < std::ssize(jobs); ++row) {
+        const ListedJob& job = jobs[static_cast<std::size_t>(row)];
+        if (row == list_->topLevelItemCount()) {
+            list_->addTopLevelItem(new QTreeWidgetItem({job.title}));
+        }
+        QTreeWidgetItem* const item = list_->topLevelItem(row);
+        item->setToolTip(0, literalToolTip(job.title));
         //: part of a job that is done, in per cent
-        item->setText(1, tr("%1 %").arg((row.job.isNull() ? row.perMille : row.job->perMille()) / 10));
-        item->setText(2,
-                      !row.job.isNull()
-                          ? (row.stopped ? tr("Stopping…") : tr("Running"))
-                          : (row.stopped ? tr("Stopped after %1") : tr("Done in %1")).arg(formatDuration(row.tookMs)));
+        item->setText(1, job.percent ? tr("%1 %").arg(*job.percent) : QString());
+        item->setText(2, stateText(job));
+        if (job.state == ListedJob::State::Failed) {
+            item->setToolTip(2, literalToolTip(reasonText(*job.failure)));
+        }
     }
+
     list_->setHeaderLabels({tr("Task"), tr("Done"), tr("State")});
     list_->setAccessibleName(tr("Jobs"));
     stop_->setText(tr("Stop"));
-    stop_->setEnabled(current() != nullptr && !current()->job.isNull());
+    stop_->setEnabled(jobToStop() != nullptr);
     clear_->setText(tr("Clear finished"));
-    clear_->setEnabled(std::ranges::any_of(rows_, [](const Row& row) { return row.job.isNull(); }));
+    clear_->setEnabled(std::ranges::any_of(jobs, &ListedJob::hasEnded));
+    close_->setText(tr("Close"));
 }
 
 void JobsPanel::keyPressEvent(QKeyEvent* event)
@@ -112,8 +122,9 @@ void JobsPanel::keyPressEvent(QKeyEvent* event)
         QWidget::keyPressEvent(event);
         return;
     }
-    clear(list_->currentIndex().row());
-    refresh();
+    if (const int row = list_->currentIndex().row(); row >= 0) {
+        document_.jobList().removeIfEnded(static_cast<std::size_t>(row));
+    }
 }
 
 } // namespace ui

@@ -1,13 +1,7 @@
 #pragma once
 // The Jobs panel: what runs, how far it is, Stop; what has ended stays until it is cleared.
 
-#include <QElapsedTimer>
-#include <QPointer>
 #include <QWidget>
-
-#include <deque>
-
-#include "ui/jobs/job.h"
 
 class QPushButton;
 class QTreeWidget;
@@ -15,33 +9,34 @@ class QTreeWidget;
 namespace ui {
 
 class Document;
+struct ListedJob;
 
 class JobsPanel : public QWidget {
     Q_OBJECT
 public:
     JobsPanel(Document& document, QWidget* parent);
 
+    /// "12 s left", "Stopped after 3 s"
+    static QString stateText(const ListedJob& job);
+
+signals:
+    void closeRequested();
+
 protected:
     void keyPressEvent(QKeyEvent* event) override;
 
 private:
-    struct Row {
-        QPointer<JobHandle> job; // null: ended
-        QElapsedTimer clock = {};
-        int perMille = 0;
-        qint64 tookMs = 0;
-        bool stopped = false;
-    };
-    void add(JobHandle* job);
-    void end(const JobHandle* job);
-    Row* current();
-    void clear(int row); // unless it runs
+    /// The selected job if it runs, or without a selection the oldest that does. Otherwise null.
+    const ListedJob* jobToStop() const;
+    void stopJob();
+    void clearEnded();
     void refresh();
 
-    std::deque<Row> rows_; // as in the list: the newest first
+    Document& document_;
     QTreeWidget* list_;
     QPushButton* stop_;
     QPushButton* clear_;
+    QPushButton* close_;
 };
 
 } // namespace ui

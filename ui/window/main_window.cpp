@@ -31,7 +31,9 @@
 #include "ui/document/names.h"
 #include "ui/document/preferences.h"
 #include "ui/document/recent.h"
+#include "ui/document/scan_words.h"
 #include "ui/help/help_page.h"
+#include "ui/jobs/job_list.h"
 #include "ui/lesson/lesson_stage.h"
 #include "ui/lesson/lesson_view.h"
 #include "ui/look/banner.h"
@@ -209,12 +211,8 @@ MainWindow::MainWindow(Preferences& preferences, Recent& recent, QWidget* parent
     auto* const rows = new QWidget(this);
     layColumn(rows, {verdict_, tabRow_});
     verdict_->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Fixed);
-    tabTools_ = addBar(rows, QStringLiteral("bar.tabs")); // up here, no dock or banner moves the tabs
-    auto* const bannerRow = new QWidget(this); // a tool bar would decide itself whether the banner is visible
-    layRow(bannerRow, {banner_});
-    bannerTools_ = addBar(bannerRow, QStringLiteral("bar.banner"));
-    bannerTools_->hide();
-    connect(banner_, &Banner::changed, this, [this] { bannerTools_->setVisible(!banner_->text().isEmpty()); });
+    tabTools_ = addBar(rows, QStringLiteral("bar.tabs")); // up here, no dock moves the tabs
+    banner_->overlayParent(status_);
     connect(&preferences_, &Preferences::changed, this, [this] { updateFontNotice(*banner_); });
     updateFontNotice(*banner_);
     central_->addWidget(start_);
@@ -226,6 +224,8 @@ MainWindow::MainWindow(Preferences& preferences, Recent& recent, QWidget* parent
     commands_ = new WindowActions(*this, *menus_, preferences_, recent_);
     repairs_ = new RepairActions(*this, preferences_);
     connect(layout_, &WindowLayout::changed, commands_, &WindowActions::refreshChecks);
+    connect(layout_, &WindowLayout::changed, banner_, &QWidget::raise); // a dock that opens comes to the top
+    connect(status_, &StatusLine::jobsRequested, this, [this] { layout_->setShown(QStringLiteral("jobs"), true); });
     connect(go_, &GoField::explainRequested, this, [this](const QString& what) {
         if (workspace_ == nullptr || !answerPastedLog(workspace_->context(), what, *workspace_)) {
             explain(what);
@@ -246,8 +246,10 @@ MainWindow::MainWindow(Preferences& preferences, Recent& recent, QWidget* parent
             [this] { workspace_->selection().visit({}, {}, QStringLiteral("overview")); });
     connect(verdict_, &VerdictBar::checkRequested, this, [this] {
         Document& document = workspace_->document();
-        if (!document.verdict().notChecked.empty() && document.assessment() != nullptr && overview() == nullptr &&
-            document.coverage().unreadable.empty()) {
+        if (!ScanWords::notChecked(document).isEmpty()) {
+            document.check(document.depth()); // what it has read is not read again
+        } else if (!document.verdict().notChecked.empty() && document.assessment() != nullptr &&
+                   overview() == nullptr && document.coverage().unreadable.empty()) {
             document.check(core::Depth::Decode);
         } else {
             document.reload();
@@ -361,9 +363,7 @@ void MainWindow::fitBars()
 {
     constexpr int kToolsWidth = 920; // with less, the breadcrumb of a partition is cut off
     const int menus = menuBar_->sizeHint().width();
-    const bool ofCase = workspace_ != nullptr && workspace_->document().hasGlance() &&
-                        workspace_->document().caseMap().brokers.size() > 1; // its breadcrumb is longer
-    const bool joined = width() >= menus + scaled(ofCase ? kToolsWidth * 5 / 4 : kToolsWidth);
+    const bool joined = width() >= menus + scaled(kToolsWidth);
     const bool isNarrow = width() < scaled(kToolsWidth);
     tools_->findChild<QToolButton*>(QStringLiteral("tool.open"))
         ->setToolButtonStyle(joined || isNarrow ? Qt::ToolButtonIconOnly : Qt::ToolButtonTextBesideIcon);
@@ -525,7 +525,12 @@ void MainWindow::refreshLock()
     lock_->setToolTip(sign.toolTip);
     lockIcon_->setToolTip(sign.toolTip);
 
-    // An empty icon keeps its room, so that the Go field does not move.
+    // The sign has room for what a repair makes of it, and an empty icon keeps its room, so that nothing moves.
+    int widest = 0;
+    for (const QString& text : {sign.text, tr("Unchanged"), tr("Writing"), tr("Files changed")}) {
+        widest = std::max(widest, lock_->fontMetrics().size(0, text).width());
+    }
+    lock_->setFixedWidth(widest + 2);
     const int side = scaled(15);
     lockIcon_->setFixedWidth(side);
     lockIcon_->setPixmap(sign.isLocked
@@ -662,6 +667,7 @@ void MainWindow::adoptWorkspace(Workspace* workspace)
     });
     connect(&document, &Document::jobStarted, actions_, &ActionRegistry::refresh);
     connect(&document, &Document::jobFinished, actions_, &ActionRegistry::refresh);
+    connect(&document.jobList(), &JobList::runningCountChanged, actions_, &ActionRegistry::refresh);
     connect(&document, &Document::jobStarted, this, &MainWindow::refreshLock);
     connect(&document, &Document::jobFinished, this, &MainWindow::refreshLock);
     connect(&workspace_->selection(), &SelectionModel::historyChanged, actions_, &ActionRegistry::refresh);
@@ -796,6 +802,12 @@ void MainWindow::refreshVerdict()
     }
     addFollowUps(workspace_->document(), words, place);
     addSourceQuestion(document, place.adds && overview()->showsCheck(), words, place);
+    if (const QString unread = ScanWords::notChecked(document); !unread.isEmpty()) {
+        words.details.prepend(unread);
+        words.adviceText = unread;
+        words.keepsAdvice = true;
+    }
+    place.isProvisional = !document.isAssessed();
     verdict_->setWords(words, place);
     fitBars();
 }

@@ -1,6 +1,6 @@
 #pragma once
-// A window: menu and tool bar, the verdict bar that can't be closed, the banner slot, the start page or the opened path
-// with its docks, the status bar.
+// A window: menu and tool bar, the verdict bar that can't be closed, the start page or the opened path with its docks,
+// the banner that lies over them, the status bar.
 
 #include <QMainWindow>
 
@@ -132,7 +132,6 @@ private:
     RepairActions* repairs_ = nullptr;
     WindowLayout* layout_ = nullptr;
     QToolBar* tools_ = nullptr;
-    QToolBar* bannerTools_ = nullptr;
     QToolBar* tabTools_ = nullptr;
     QWidget* tabRow_ = nullptr;
     Breadcrumb* crumbs_ = nullptr;

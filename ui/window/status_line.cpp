@@ -6,19 +6,23 @@
 
 #include "ui/document/document.h"
 #include "ui/document/record_content.h"
+#include "ui/document/scan_words.h"
 #include "ui/document/selected_unit.h"
 #include "ui/document/selection.h"
+#include "ui/document/shown_matches.h"
+#include "ui/jobs/job_list.h"
 #include "ui/look/elided_label.h"
 #include "ui/look/fonts.h"
+#include "ui/look/link_button.h"
 #include "ui/look/widgets.h"
 #include "ui/look/words.h"
+#include "ui/window/jobs_panel.h"
 #include "ui/window/stop_questions.h"
 
 namespace ui {
 
 namespace {
 
-constexpr int kShowAfterMs = 500; // a job that ends sooner is not worth a flicker
 constexpr int kMostPlaceWidth = 420;
 
 } // namespace
@@ -26,27 +30,27 @@ constexpr int kMostPlaceWidth = 420;
 StatusLine::StatusLine(QWidget* parent)
     : QStatusBar(parent)
     , place_(new ElidedLabel(this))
-    , selected_(new QLabel(this))
-    , task_(new QLabel(this))
+    , selected_(new ElidedLabel(this))
+    , task_(new LinkButton(this))
     , progress_(new QProgressBar(this))
+    , remaining_(new QLabel(this))
     , stop_(new QPushButton(this))
     , depth_(new QLabel(this))
     , zone_(new QLabel(this))
 {
     setSizeGripEnabled(false);
     auto* line = new QWidget(this);
-    layRow(line, {place_, selected_, boxStretch(), task_, progress_, stop_, depth_, zone_}, {10, 0, 8, 0}, 22);
+    layRow(line, {place_, {selected_, 1}, layRow(nullptr, {task_, progress_, remaining_, stop_, depth_}, {}, 8), zone_},
+           {10, 0, 8, 0}, 22);
     place_->setElideMode(Qt::ElideMiddle);
     place_->setSizePolicy(QSizePolicy::Maximum, QSizePolicy::Fixed);
-    progress_->setFixedSize(scaled(110), scaled(10));
-    progress_->setRange(0, 1000);
+    selected_->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Fixed);
     progress_->setTextVisible(false);
+    task_->setObjectName(QStringLiteral("status.jobs"));
     stop_->setObjectName(QStringLiteral("status.stop"));
-    stop_->setFixedHeight(scaled(21));
+    stop_->setSizePolicy(QSizePolicy::Fixed, QSizePolicy::Fixed);
     addWidget(line, 1);
-    jobTimer_.setSingleShot(true);
-    jobTimer_.setInterval(kShowAfterMs);
-    connect(&jobTimer_, &QTimer::timeout, this, &StatusLine::showJob);
+    connect(task_, &LinkButton::clicked, this, &StatusLine::jobsRequested);
     connect(stop_, &QPushButton::clicked, this, [this] {
         if (document_ != nullptr) {
             stopOrAsk(*document_, window());
@@ -66,18 +70,8 @@ void StatusLine::setDocument(Document* document, SelectionModel* selection)
         connect(document, &Document::glanceReady, this, &StatusLine::refresh);
         connect(selection, &SelectionModel::changed, this, &StatusLine::refresh);
         connect(&SelectedUnit::of(*document, *selection), &SelectedUnit::changed, this, &StatusLine::refresh);
-        connect(document, &Document::jobStarted, this, [this] {
-            if (!jobTimer_.isActive() && shown_ == nullptr) {
-                jobTimer_.start();
-            }
-        });
-        connect(document, &Document::jobFinished, this, [this](JobHandle* job) {
-            if (shown_ == job) {
-                shown_ = nullptr;
-                showJob();
-            }
-        });
-        jobTimer_.start();
+        connect(&ShownMatches::of(*document), &ShownMatches::changed, this, &StatusLine::refresh);
+        connect(&document->jobList(), &JobList::changed, this, &StatusLine::showJob);
     }
     refresh();
     showJob();
@@ -133,8 +127,11 @@ QString StatusLine::depthText() const
         return {};
     }
     if (document_->stage() == Document::Stage::Checking) {
-        return document_->depth() == core::Depth::Decode ? tr("Headers checked; reading records")
+        return document_->depth() == core::Depth::Decode ? tr("All CRCs checked; decoding records")
                                                          : tr("Checking batches");
+    }
+    if (!ScanWords::notSearched(*document_).isEmpty()) {
+        return tr("Search stopped");
     }
     const SharedAssessment checked = document_->assessment();
     const auto lacksFiles = [](const core::ReplicaAccount& each) {
@@ -145,7 +142,7 @@ QString StatusLine::depthText() const
     }
     const QString took = formatDuration(document_->checkMs());
     return document_->depth() == core::Depth::Decode ? tr("All records read · %1").arg(took)
-                                                     : tr("Headers checked, records not yet · %1").arg(took);
+                                                     : tr("All CRCs checked, records not decoded · %1").arg(took);
 }
 
 void StatusLine::refresh()
@@ -159,26 +156,42 @@ void StatusLine::refresh()
 
 void StatusLine::showJob()
 {
-    JobHandle* longest =
-        document_ == nullptr || jobTimer_.isActive() || document_->jobs().empty() ? nullptr : document_->jobs().front();
-    if (longest != nullptr && longest != shown_) {
-        connect(longest, &JobHandle::progressed, progress_, &QProgressBar::setValue);
-        progress_->setValue(longest->perMille());
-        task_->setText(longest->title());
+    const int running = document_ != nullptr ? document_->jobList().runningCount() : 0;
+    depth_->setVisible(running == 0);
+    for (QWidget* part : std::initializer_list<QWidget*>{task_, progress_, remaining_, stop_}) {
+        part->setVisible(running > 0);
     }
-    shown_ = longest;
-    for (QWidget* part : std::initializer_list<QWidget*>{task_, progress_, stop_}) {
-        part->setVisible(longest != nullptr);
+    if (running == 0) {
+        return;
     }
+
+    // Stop concerns a change before all else. Otherwise the oldest job that knows its progress says most.
+    const auto rank = [](const ListedJob& job) { return std::tuple(job.hasEnded(), !job.changesFiles, !job.percent); };
+    const ListedJob& shown = *std::ranges::min_element(document_->jobList().rows(), {}, rank);
+    task_->setText(running == 1 ? shown.title : tr("%1 and %2 more").arg(shown.title, formatCount(running - 1)));
+    progress_->setRange(0, shown.percent ? 100 : 0);
+    progress_->setValue(shown.percent.value_or(0));
+    remaining_->setText(JobsPanel::stateText(shown));
 }
 
 void StatusLine::restyle()
 {
     stop_->setText(tr("Stop"));
     progress_->setAccessibleName(tr("Progress"));
-    for (QWidget* part : std::initializer_list<QWidget*>{place_, selected_, task_, depth_, zone_}) {
+    for (QWidget* part : std::initializer_list<QWidget*>{place_, selected_, task_, remaining_, depth_, zone_}) {
         setQuiet(part, secondaryFont());
     }
+    task_->setToolTip(tr("Show all jobs"));
+    stop_->setFont(secondaryFont());
+
+    // The bar is as high with a job as without one.
+    for (QWidget* part : std::initializer_list<QWidget*>{task_, stop_, zone_}) {
+        part->setFixedHeight(std::max(scaled(17), zone_->fontMetrics().height()));
+    }
+    progress_->setFixedSize(scaled(90), scaled(10));
+    constexpr qint64 kWidestMs = 3'599'000;
+    const QString widest = JobsPanel::stateText({.job = {}, .title = {}, .elapsedMs = kWidestMs});
+    remaining_->setFixedWidth(remaining_->fontMetrics().horizontalAdvance(widest) + 2);
     refresh();
 }
 

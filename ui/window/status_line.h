@@ -1,9 +1,9 @@
 #pragma once
-// The status bar: where we are, what is selected, what runs, how deep was read, the time zone.
+// The status bar: where we are, what is selected, what runs, how deep was read, the time zone. A job takes the place
+// of the text on how deep was read, so that Stop is always in the same spot.
 
 #include <QPointer>
 #include <QStatusBar>
-#include <QTimer>
 
 class QLabel;
 class QProgressBar;
@@ -13,7 +13,7 @@ namespace ui {
 
 class Document;
 class ElidedLabel;
-class JobHandle;
+class LinkButton;
 class SelectionModel;
 
 class StatusLine : public QStatusBar {
@@ -28,6 +28,9 @@ public:
     QString selectionText() const;
     QString depthText() const;
 
+signals:
+    void jobsRequested();
+
 private:
     void showJob();
     void restyle();
@@ -35,14 +38,13 @@ private:
     QPointer<Document> document_;
     QPointer<SelectionModel> selection_;
     ElidedLabel* place_;
-    QLabel* selected_;
-    QLabel* task_;
+    ElidedLabel* selected_;
+    LinkButton* task_;
     QProgressBar* progress_;
+    QLabel* remaining_;
     QPushButton* stop_;
     QLabel* depth_;
     QLabel* zone_;
-    QTimer jobTimer_;
-    QPointer<JobHandle> shown_;
 };
 
 } // namespace ui

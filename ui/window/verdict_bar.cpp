@@ -126,7 +126,7 @@ void VerdictBar::refreshSourceQuestion()
     askAgain_->setToolTip(tr("Change your answer about whether the broker was running or had crashed."));
     copied_->setVisible(place_.question == SourceQuestion::Open);
     crashed_->setVisible(place_.question == SourceQuestion::Open);
-    askAgain_->setVisible(place_.question == SourceQuestion::Answered);
+    askAgain_->setVisible(place_.question == SourceQuestion::Answered && !place_.isProvisional);
 }
 
 void VerdictBar::refresh()
@@ -152,7 +152,7 @@ void VerdictBar::refresh()
     settings_->setText(tr("Topic settings"));
     incidents_->setText(tr("%Ln incident(s) in this case", nullptr, static_cast<int>(place_.incidents.size())));
     incidents_->setGlyphs(place_.incidents.mid(0, 3));
-    incidents_->setVisible(!place_.incidents.isEmpty());
+    incidents_->setVisible(!place_.incidents.isEmpty() && !place_.isProvisional);
     primary_->setText(action.text);
     primary_->setFont(bold(bodyFont()));
     primary_->setIcon(action.repairs ? icon(QStringLiteral("wrench"), place_.arrived ? Tint::Disabled : Tint::OnAccent)
@@ -217,8 +217,8 @@ void VerdictBar::fit()
     if (!reportsFirst) {
         offerRoom(report_, place_.reports);
     }
-    offerRoom(startup_, place_.previews && words_.start.look != Look::Info);
-    offerRoom(settings_, words_.namesSettings);
+    offerRoom(startup_, place_.previews && words_.start.look != Look::Info && !place_.isProvisional);
+    offerRoom(settings_, words_.namesSettings && !place_.isProvisional);
     if (!needsAside) { // advice differs between pages, and must not push the buttons away
         offerAside();
     }
@@ -227,7 +227,10 @@ void VerdictBar::fit()
 
 QSize VerdictBar::sizeHint() const
 {
-    return {0, std::max({scaled(kBarHeight), headline_->height() + 2, aside_->isHidden() ? 0 : aside_->height() + 2})};
+    // A second line is reserved, so that a longer verdict does not move the page.
+    const int text = std::max({2 * headline_->fontMetrics().lineSpacing(), headline_->height(),
+                               aside_->isHidden() ? 0 : aside_->height()});
+    return {0, std::max(scaled(kBarHeight), text + 2)};
 }
 
 void VerdictBar::resizeEvent(QResizeEvent* event)

@@ -38,6 +38,7 @@ struct BarPlace {
     QString no = {};
     QString followUp = {}; // follows the headline
     Look followUpLook = Look::Wrong;
+    bool isProvisional = false; // the links wait, because the button that may come would push them aside
 
     bool asks() const { return question == SourceQuestion::Open || question == SourceQuestion::AskedByPage; }
 };

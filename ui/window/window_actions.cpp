@@ -18,6 +18,7 @@
 #include "ui/document/names.h"
 #include "ui/document/preferences.h"
 #include "ui/document/recent.h"
+#include "ui/jobs/job_list.h"
 #include "ui/look/banner.h"
 #include "ui/look/item_menu.h"
 #include "ui/look/language.h"
@@ -129,7 +130,9 @@ void WindowActions::connectAnalyseActions()
 {
     onOpen(
         u"analyse.stop"_s, [this](Workspace& open) { stopOrAsk(open.document(), &window_); },
-        [](Workspace& open) { return !open.document().jobs().empty(); });
+        [](Workspace& open) {
+            return !open.document().jobs().empty() || open.document().jobList().runningCount() > 0;
+        });
     for (std::size_t line = 0; line < core::releaseLines().size(); ++line) {
         const QString id = u"analyse.release."_s + QString::fromStdString(core::releaseLines()[line]);
         onOpen(id, [line](Workspace& open) { open.document().starts().setLine(line); });
@@ -193,7 +196,9 @@ void WindowActions::connectFileActions()
     });
     onOpen(
         u"file.report"_s, [this](Workspace&) { report(); },
-        [isReal](Workspace& open) { return isReal(open) && open.document().hasSettings(); });
+        [isReal](Workspace& open) {
+            return open.document().mergedResults() != nullptr || (isReal(open) && open.document().hasSettings());
+        });
     onOpen(
         u"file.scrub"_s, [this](Workspace& open) { (new ScrubDialog(open.document(), &window_))->open(); }, isReal);
     onOpen(u"file.close"_s, [this](Workspace&) { window_.closePath(); });

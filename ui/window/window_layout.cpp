@@ -151,15 +151,7 @@ void WindowLayout::setWorkspace(Workspace* workspace)
     }
     files_ = nullptr;
     workspace_ = workspace;
-    sawProblem_ = false;
     if (workspace_ != nullptr) {
-        const Document* const document = &workspace_->document();
-        connect(document, &Document::verdictChanged, this, [this, document] {
-            const bool hasProblem = document->partition() != nullptr && document->verdict().problem.severity;
-            if (hasProblem && !std::exchange(sawProblem_, true)) {
-                fitTimeline();
-            }
-        });
         PaneArea* const area = &workspace_->paneArea();
         area->setSizes(paneSizes_);
         connect(area, &PaneArea::sizesDragged, this, [this, area] { paneSizes_ = area->sizes(); });
@@ -170,7 +162,9 @@ void WindowLayout::setWorkspace(Workspace* workspace)
             arrange();
         });
         docks_.value(filesId())->setWidget(files_);
-        docks_.value(jobsId())->setWidget(new JobsPanel(workspace_->document(), docks_.value(jobsId())));
+        auto* const jobs = new JobsPanel(workspace_->document(), docks_.value(jobsId()));
+        connect(jobs, &JobsPanel::closeRequested, this, [this] { setShown(jobsId(), false); });
+        docks_.value(jobsId())->setWidget(jobs);
         for (const ViewSpec& spec : allViews()) {
             if (!isDocked(spec)) {
                 continue;

@@ -40,7 +40,7 @@ public:
     void setShown(const QString& id, bool shown);
     /// Gives the pane with the focus the room of all others, until the next call or another page.
     void toggleEnlarged();
-    bool isTimelineFull() const { return timelineFull_.value_or(!isLow() && sawProblem_); }
+    bool isTimelineFull() const { return timelineFull_.value_or(!isLow()); }
     void setTimelineFull(bool full);
     void resized();
     void fontsChanged(); // sizes begin anew: they grow with the text
@@ -82,7 +82,6 @@ private:
     QString page_;
     std::optional<QString> enlarged_;  // a panel; empty: the page
     std::optional<bool> timelineFull_; // nothing: by the height of the window, if there is a problem to show
-    bool sawProblem_ = false;          // it stays, so that a repair does not move the page
     int filesWidth_ = 0;
     PaneArea::Sizes paneSizes_;
     int filesBeforeDrag_ = 0; // its width, while a separator is dragged

@@ -17,6 +17,7 @@
 #include "ui/document/names.h"
 #include "ui/document/shown_affected.h"
 #include "ui/document/shown_topic.h"
+#include "ui/document/stored_results.h"
 #include "ui/log/log_view.h"
 #include "ui/log/record_actions.h"
 #include "ui/look/fonts.h"
@@ -167,6 +168,7 @@ Workspace::Workspace(std::unique_ptr<Document> document, ActionRegistry& actions
         rebuildTabs();
         selectFirst();
         choosesPage_ = hasNoPage;
+        sinceGlance_.start();
         showOpeningPage();
     });
     connect(document_.get(), &Document::findingsChanged, this, [this] {
@@ -184,7 +186,13 @@ Workspace::Workspace(std::unique_ptr<Document> document, ActionRegistry& actions
     actions.handle(QStringLiteral("analyse.topicSettings"), this, [this] { showTopicSettings(*context_, stack_); });
     connect(selection_.get(), &SelectionModel::pageRequested, this, &Workspace::showPage);
     connect(selection_.get(), &SelectionModel::placeRequested, document_.get(), &Document::openPartition);
-    connect(state_, &StatePage::pressed, document_.get(), &Document::reload);
+    connect(state_, &StatePage::pressed, this, [this] {
+        if (document_->mergedResults() != nullptr) {
+            context_->actions.action(QStringLiteral("file.report"))->trigger();
+        } else {
+            document_->reload();
+        }
+    });
     connect(pages_.get(), &Pages::showRequested, this, [this](const QString& id) {
         if (!PaneArea::holds(id) || leadsToBytesMode(id)) {
             showPage(id);
@@ -314,6 +322,11 @@ void Workspace::showOpeningPage()
     if (!choosesPage_ || document_->partition() == nullptr) {
         return;
     }
+    constexpr int kTimeToAimMs = 500;
+    if (page_ == u"log" && underMouse() && sinceGlance_.hasExpired(kTimeToAimMs)) { // the user may be about to click
+        choosesPage_ = false;
+        return;
+    }
     if (const QString opening = openingPageOf(*document_); opening != page_) {
         const bool hadFocus = isAncestorOf(window()->focusWidget());
         page_.clear(); // so that Back does not lead to the page that is left
@@ -432,6 +445,11 @@ void Workspace::closePage(const QString& id)
 
 void Workspace::refreshState()
 {
+    if (const auto merged = document_->mergedResults()) {
+        state_->setState(summaryOfResults(*merged), tr("Report…"));
+        stack_->setCurrentWidget(state_);
+        return;
+    }
     if (document_->stage() == Document::Stage::Failed) {
         state_->setState(document_->failure(), tr("Try again"));
         stack_->setCurrentWidget(state_);

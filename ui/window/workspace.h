@@ -1,6 +1,7 @@
 #pragma once
 // One opened path in a window: its document, selection and views; the timeline above the page, and the tabs.
 
+#include <QElapsedTimer>
 #include <QHash>
 #include <QWidget>
 
@@ -85,6 +86,7 @@ private:
     QString page_;
     QString wanted_;           // asked for before the glance was there
     Selection chosenByUs_;     // while it is current, nobody has moved
+    QElapsedTimer sinceGlance_;
     bool choosesPage_ = false; // by the verdict, until the user does anything
     bool timelineFull_ = true;
     bool ofLogDir_ = false;

@@ -2,55 +2,18 @@
 
 #include <QAbstractButton>
 #include <QMessageBox>
+#include <QPushButton>
 
-#include <atomic>
-
-#include "core/io/unreadable_pages.h"
+#include "core/health/check_cache.h"
+#include "tests/ui/window/hanging_folder.h"
 #include "tests/ui/window_bench.h"
+#include "ui/log/log_view.h"
 #include "ui/report/report_work.h"
+#include "ui/window/status_line.h"
+#include "ui/window/verdict_bar.h"
 
 using namespace Qt::StringLiterals;
-
-namespace {
-
-/// No read of a small file below the folder returns while this exists.
-class HangingFolder : public core::DiskObserver {
-public:
-    explicit HangingFolder(const QString& folder)
-        : folder_(QFileInfo(folder).canonicalFilePath())
-    {
-        core::setDiskObserver(this);
-    }
-    ~HangingFolder() override
-    {
-        released_ = true;
-        released_.notify_all();
-        ui::waitForJobs();
-        core::setDiskObserver(nullptr);
-    }
-
-    int reads() const { return reads_; }
-    /// Opening a partition samples its neighbours, so it would hang too.
-    void passLaterReads() { passes_ = true; }
-
-    std::uint64_t beforeRead(int fd, core::ByteSpan wanted) override
-    {
-        if (!passes_ && QFile::symLinkTarget(u"/proc/self/fd/%1"_s.arg(fd)).startsWith(folder_)) {
-            ++reads_;
-            released_.wait(false);
-        }
-        return wanted.size();
-    }
-    void afterMapping(int /*fd*/, std::span<std::byte> /*mapping*/) override {}
-
-private:
-    QString folder_;
-    std::atomic<int> reads_ = 0;
-    std::atomic<bool> passes_ = false;
-    std::atomic<bool> released_ = false;
-};
-
-} // namespace
+using test::HangingFolder;
 
 class TestHangingReads : public QObject {
     Q_OBJECT
@@ -96,6 +59,43 @@ private Q_SLOTS:
         QTRY_COMPARE(cancelled, jobs);
         QTRY_VERIFY(bench.window().isLoaded() && bench.document().jobs().empty());
         QCOMPARE(bench.document().title(), u"prices-0"_s);
+    }
+
+    void aStoppedScanSaysWhatWasNotRead()
+    {
+        test::WindowBench bench;
+        const auto stop = [&bench](const std::function<void()>& scan) {
+            QTRY_VERIFY(bench.document().findChildren<ui::JobHandle*>().isEmpty());
+            const HangingFolder hanging(bench.demo());
+            scan();
+            auto* const button = bench.window().findChild<QAbstractButton*>(u"status.stop"_s);
+            QTRY_VERIFY(button->isVisible());
+            button->click();
+        };
+        const auto check = [&bench] {
+            bench.document().checkCache()->clear();
+            bench.document().check(core::Depth::Walk);
+        };
+        const auto advice = [&bench] { return bench.window().verdictBar()->words().adviceText; };
+
+        bench.open(bench.orders());
+        stop(check);
+        QTRY_COMPARE(advice(), u"Stopped. Not read: offsets from 0 on (238 KiB of 238 KiB)."_s);
+        QCOMPARE(bench.window().statusLine()->depthText(), u"Not fully checked"_s);
+        bench.window().verdictBar()->primaryButton()->click();
+        bench.workspace().showPage(u"log"_s);
+        bench.settle();
+        QVERIFY(bench.document().verdict().complete && !bench.document().scanReach());
+
+        stop([&bench] { bench.workspace().pages().filterLog(u"refund"_s); });
+        QTRY_COMPARE(bench.window().statusLine()->depthText(), u"Search stopped"_s);
+        QCOMPARE(bench.window().findChild<ui::LogView*>()->readingText(),
+                 u"Not searched: offsets from 0 on (238 KiB of 238 KiB)."_s);
+
+        bench.open(bench.demo());
+        stop(check);
+        QTRY_VERIFY2(advice().startsWith(u"Stopped. Not read: ") && advice().endsWith(u" and 4 more."),
+                     qPrintable(advice()));
     }
 
     void closingDuringAReportAsks()

@@ -1,5 +1,6 @@
 // No page clips its text, and panes keep their sizes.
 #include <QDockWidget>
+#include <QLineEdit>
 #include <QMenu>
 #include <QMenuBar>
 #include <QTableWidget>
@@ -7,7 +8,10 @@
 #include <QTreeView>
 
 #include "tests/ui/window/clipped_text.h"
+#include "tests/ui/window/hanging_folder.h"
+#include "tests/ui/window/place_recorder.h"
 #include "tests/ui/window_bench.h"
+#include "ui/look/banner.h"
 #include "ui/sheets/sheet_table.h"
 
 using namespace Qt::StringLiterals;
@@ -140,6 +144,70 @@ private Q_SLOTS:
         window.resize(1440, 900);
         QTRY_COMPARE(files->width(), 412);
         QTRY_COMPARE(bytes->height(), 224);
+    }
+
+    void nothingMovesByItself_data()
+    {
+        QTest::addColumn<QSize>("size");
+        QTest::addColumn<int>("percent");
+        QTest::addColumn<QString>("language");
+        QTest::newRow("laptop") << QSize(1366, 768) << 100 << u"en"_s;
+        QTest::newRow("large text") << QSize(1366, 768) << 200 << u"en"_s;
+        QTest::newRow("tall, Chinese") << QSize(1920, 1080) << 100 << u"zh_CN"_s;
+    }
+
+    void nothingMovesByItself()
+    {
+        QFETCH(QSize, size);
+        QFETCH(int, percent);
+        QFETCH(QString, language);
+        test::WindowBench bench;
+        bench.program().preferences().setLanguage(language);
+        bench.program().preferences().setTextPercent(percent);
+        bench.open(bench.orders());
+        ui::MainWindow& window = bench.window();
+        window.resize(size);
+
+        const auto settle = [&] {
+            int quiet = 0; // wrapped labels and docks each take a layout pass
+            QVERIFY(QTest::qWaitFor([&] { return (quiet = window.isLoaded() ? quiet + 1 : 0) > 5; }, 60'000));
+        };
+        QString moves;
+        const auto record = [&](const QString& page, const QString& name, const std::function<void()>& work) {
+            window.showPage(page);
+            settle();
+            test::PlaceRecorder recorder(window);
+            work();
+            settle();
+            if (const QString own = recorder.moves(); !own.isEmpty()) {
+                moves += u"\n%1 on %2:\n%3"_s.arg(name, page, own);
+            }
+        };
+
+        record(u"log"_s, u"scan"_s, [&] {
+            const test::HangingFolder slow(bench.orders());
+            bench.document().reload();
+            QTRY_VERIFY(window.findChild<QWidget*>(u"status.stop"_s)->isVisible());
+        });
+        record(u"log"_s, u"filter"_s, [&] { QTest::keyClicks(window.findChild<QLineEdit*>(u"filter"_s), u"paid"_s); });
+        record(u"log"_s, u"message"_s,
+               [&] { emit bench.workspace().pages().notified(u"A long message. "_s.repeated(12)); });
+        QCOMPARE(test::clippedTexts(*window.banner()), QStringList());
+        record(u"health"_s, u"scan"_s, [&] { bench.document().reload(); });
+        record(u"health"_s, u"repair"_s, [&] {
+            window.findChild<QAbstractButton*>(u"health.rebuild"_s)->click();
+            QTRY_VERIFY_WITH_TIMEOUT(bench.document().hasWritten(), 60'000);
+        });
+        QVERIFY2(moves.isEmpty(), qPrintable(moves));
+    }
+
+    void theMenusOfAClusterShareTheirRow()
+    {
+        test::WindowBench bench;
+        bench.open(QString::fromStdString(test::sourceDir() + "/resources/demo-cluster"));
+        bench.window().resize(1366, 768);
+        QTRY_COMPARE(bench.window().menuWidget()->width(), 1366);
+        QTRY_VERIFY(bench.window().menuBar()->width() < 683);
     }
 
     void badgesMoveNoTab()
