@@ -73,6 +73,19 @@ std::int64_t takeNumber(Bytes& packed)
     return value;
 }
 
+/// Passes over one argument without unpacking it, and returns its key.
+std::string_view skipPackedArg(Bytes& packed)
+{
+    const auto head = takeRecord<PackedArg>(packed);
+    const std::string_view key(head.keyBytes != 0 ? takeRecord<const char*>(packed) : "", head.keyBytes);
+    takeNumber(packed);
+    takeBytes(packed, static_cast<std::size_t>(takeNumber(packed)));
+    if (head.hasNested) {
+        takeBytes(packed, takeRecord<PackedText>(packed).argBytes);
+    }
+    return key;
+}
+
 } // namespace
 
 TextArgs::TextArgs() noexcept = default;
@@ -170,9 +183,15 @@ std::vector<TextArg> TextArgs::list() const
 
 std::optional<TextArg> TextArgs::find(std::string_view key) const
 {
-    std::vector<TextArg> args = list();
-    const auto found = std::ranges::find(args, key, &TextArg::key);
-    return found == args.end() ? std::nullopt : std::optional(std::move(*found));
+    for (Bytes rest = bytes(); !rest.empty();) {
+        const Bytes from = rest;
+        if (skipPackedArg(rest) == key) {
+            TextArgs found;
+            found.store(from.first(from.size() - rest.size()));
+            return std::move(found.list().front());
+        }
+    }
+    return std::nullopt;
 }
 
 void TextArgs::append(const TextArgs& more)
