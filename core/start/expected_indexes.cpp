@@ -39,6 +39,7 @@ ExpectedIndexesBuilder::ExpectedIndexesBuilder(const Segment& segment, const Set
     , fileBytes_(segment.log.size)
     , interval_(indexIntervalOf(settings))
     , bytesPerSample_(segment.log.size / samples)
+    , traffic_(segment.base, segment.log.size)
     , end_(segment.base)
 {
     sincePeak_.peak.maxTimestamp = {-1};
@@ -53,18 +54,22 @@ void ExpectedIndexesBuilder::take(const WalkBlock& block)
 
     for (const WalkedBatch& batch : block.batches) {
         const BatchHeader& header = batch.header;
-        const bool fitsIndex = header.lastOffset >= end_ && header.pos.value <= INT32_MAX &&
-                               static_cast<std::uint64_t>(header.lastOffset - base_) <= INT32_MAX;
-        if (expected_.isCorrupt || !batch.crcValid() || !fitsIndex) {
+        if (header.pos.value > INT32_MAX) {
             expected_.isCorrupt = true;
             return;
         }
 
-        takeTimestamp(header);
-        if (static_cast<std::uint64_t>(header.pos.value) - indexedPosition_ > interval_) {
-            addEntries(header);
+        // A corrupt batch got its entry when it was written, but its offsets and its time are no longer known.
+        const bool isUsable = batch.crcValid() && static_cast<std::uint64_t>(header.lastOffset - base_) <= INT32_MAX;
+        expected_.isCorrupt = expected_.isCorrupt || !isUsable || header.lastOffset < end_;
+        if (isUsable) {
+            takeTimestamp(header);
+            traffic_.take(header);
         }
-        end_ = header.nextOffset();
+        end_ = isUsable ? header.nextOffset() : end_ + 1;
+        if (static_cast<std::uint64_t>(header.pos.value) - indexedPosition_ > interval_) {
+            addEntries(header.pos);
+        }
         expected_.logBytes = header.end();
     }
 }
@@ -84,11 +89,11 @@ void ExpectedIndexesBuilder::takeTimestamp(const BatchHeader& header)
     sincePeak_.largestInside = std::max(sincePeak_.largestInside, header.maxTimestamp);
 }
 
-void ExpectedIndexesBuilder::addEntries(const BatchHeader& header)
+void ExpectedIndexesBuilder::addEntries(FilePos position)
 {
-    indexedPosition_ = static_cast<std::uint64_t>(header.pos.value);
+    indexedPosition_ = static_cast<std::uint64_t>(position.value);
     ++entriesSincePeak_;
-    addEntry(expected_.offsets, header.lastOffset, header.pos.value);
+    addEntry(expected_.offsets, end_ + -1, position.value);
     if (const BatchHeader& peak = sincePeak_.peak; peak.maxTimestamp > indexedTime_) {
         indexedTime_ = peak.maxTimestamp;
         addEntry(expected_.times, peak.lastOffset, indexedTime_.value);
@@ -130,8 +135,18 @@ void ExpectedIndexesBuilder::endStall()
     }
 }
 
+std::shared_ptr<const ExpectedIndexes> ExpectedIndexesBuilder::walk(const FileContent& log, const RunContext& context)
+{
+    const auto walked = walkLog(log, {}, context.withoutProgress(), [this](const WalkBlock& block) {
+        take(block);
+        return true;
+    });
+    return walked ? finish() : nullptr;
+}
+
 std::shared_ptr<const ExpectedIndexes> ExpectedIndexesBuilder::finish()
 {
+    expected_.traffic = traffic_.finish();
     endStall();
     if (sincePeak_.peak.maxTimestamp > indexedTime_) {
         expected_.closingTime = sincePeak_.peak.maxTimestamp;
@@ -143,8 +158,9 @@ void ExpectedIndexesBuilder::finishInto(SegmentSummaries& summaries, const FileC
 {
     const std::shared_ptr<const ExpectedIndexes> expected = finish();
     const std::size_t samples = expected->offsets.samples.size() + expected->times.samples.size();
-    const std::size_t bytes =
-        sizeof(ExpectedIndexes) + samples * sizeof(ExpectedIndex::Sample) + expected->stalls.size() * sizeof(TimeStall);
+    const std::size_t bytes = sizeof(ExpectedIndexes) + samples * sizeof(ExpectedIndex::Sample) +
+                              expected->stalls.size() * sizeof(TimeStall) +
+                              expected->traffic.points.size() * sizeof(TrafficPoint);
     summaries.keep(log, expected, bytes, inputsOfExpectedIndexes(base_, interval_));
 }
 

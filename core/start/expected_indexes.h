@@ -1,12 +1,13 @@
 #pragma once
 // The part of a segment's summary (segment/segment_summaries.h) for the density chart: where a rebuild would write the
-// entries of the offset index and the time index. It takes about 3 KiB, however large the segment is.
+// entries of the offset index and the time index. It takes about 5 KiB, however large the segment is.
 
 #include <memory>
 #include <vector>
 
 #include "core/segment/settings.h"
 #include "core/segment/walk.h"
+#include "core/segment/walked_traffic.h"
 
 namespace core {
 
@@ -38,13 +39,14 @@ struct TimeStall {
 };
 
 struct ExpectedIndexes {
-    bool isCorrupt = false;     // a rebuild would stop early, so the other members tell nothing
+    bool isCorrupt = false;     // a rebuild would stop early, whereas the samples go on behind the damage
     std::uint64_t logBytes = 0; // without an incomplete or preallocated end
     ExpectedIndex offsets = {};
     ExpectedIndex times = {};
     /// The time index gets this further entry when the segment is closed.
     std::optional<TimestampMs> closingTime = {};
     std::vector<TimeStall> stalls = {}; // the longest few, the longest first
+    WalkedTraffic traffic = {};         // stands in for a faulty time index
 };
 
 /// Follows a walk that has every batch of one segment.
@@ -55,12 +57,14 @@ public:
     ExpectedIndexesBuilder(const Segment& segment, const Settings& settings, std::uint64_t samples = kUsualSamples);
 
     void take(const WalkBlock& block);
-    std::shared_ptr<const ExpectedIndexes> finish();
+    /// Does the whole walk, for a log that has no summary. Null if it was stopped.
+    std::shared_ptr<const ExpectedIndexes> walk(const FileContent& log, const RunContext& context);
     void finishInto(SegmentSummaries& summaries, const FileContent& log);
 
 private:
+    std::shared_ptr<const ExpectedIndexes> finish();
     void takeTimestamp(const BatchHeader& header);
-    void addEntries(const BatchHeader& header);
+    void addEntries(FilePos position);
     void addEntry(ExpectedIndex& index, Offset offset, std::int64_t key) const;
     void endStall();
 
@@ -69,6 +73,7 @@ private:
     std::uint64_t interval_;
     std::uint64_t bytesPerSample_;
     ExpectedIndexes expected_;
+    TrafficFollower traffic_;
     Offset end_;
     std::uint64_t indexedPosition_ = 0;
     TimestampMs indexedTime_ = {-1};

@@ -103,19 +103,12 @@ void DensityPlot::drawGrid(QPainter& painter, IndexFile file) const
     const Tints tints = Tints::current();
     const QRectF lane = laneOf(file);
     const double textHeight = QFontMetricsF(smallFont()).height();
-    const auto label = [&](double height) {
-        const double y = std::min(std::max(yOf(file, height), lane.top() + scaled(4)), lane.bottom() - 2);
-        drawElided(&painter, {0, y - textHeight, lane.left() - 8, 2 * textHeight},
-                   localized(core::densityArg(picture().ceiling * height)), smallFont(), tints.color(Tint::Text2),
-                   Qt::AlignRight);
-    };
-    label(0);
-    label(1);
-    if (lane.height() > 3 * textHeight) {
-        label(0.5);
+    for (const double density : picture().gridDensities(0.8 * textHeight / std::max(lane.height(), 1.0))) {
+        const double y = std::round(yOf(file, picture().heightOf(density)));
+        drawElided(&painter, {0, y - textHeight, lane.left() - 8, 2 * textHeight}, localized(core::densityArg(density)),
+                   smallFont(), tints.color(Tint::Text2), Qt::AlignRight);
+        painter.fillRect(QRectF(lane.left(), y, lane.width(), 1), faded(tints.color(Tint::Line), 0.5F));
     }
-
-    painter.fillRect(QRectF(lane.left(), lane.top(), lane.width(), 1), faded(tints.color(Tint::Line), 0.6F));
     painter.fillRect(QRectF(lane.left(), lane.bottom(), lane.width(), 1), tints.color(Tint::LineStrong));
 }
 
@@ -185,6 +178,7 @@ void DensityPlot::drawStalls(QPainter& painter) const
 void DensityPlot::drawOverBars(QPainter& painter, IndexFile file) const
 {
     constexpr double kWideBar = 12;
+    constexpr std::size_t kFewWrongBars = 8;
     const Tints tints = Tints::current();
     const auto column = [&](double left, double right, double height) {
         return QRectF(QPointF(std::round(left), yOf(file, height)), QPointF(std::round(right), yOf(file, 0)));
@@ -199,7 +193,10 @@ void DensityPlot::drawOverBars(QPainter& painter, IndexFile file) const
         painter.fillRect(column(border - 1, border, 1), tints.color(Tint::Line));
     }
     for (const core::IndexPicture::Bar& bar : picture().of(file).wrong) {
-        painter.fillRect(column(bar.left, bar.right, picture().heightOfWrong(bar)), tints.foreground(Look::Wrong));
+        // A single wrong entry is a line through the lane. Many must leave the density in sight.
+        const double height =
+            picture().of(file).wrong.size() <= kFewWrongBars ? 1 : std::max(picture().heightOf(bar), 0.5);
+        painter.fillRect(column(bar.left, bar.right, height), tints.foreground(Look::Wrong));
     }
 }
 
@@ -208,7 +205,7 @@ void DensityPlot::drawExpected(QPainter& painter, IndexFile file) const
 {
     painter.save();
     painter.setRenderHint(QPainter::Antialiasing);
-    painter.setPen(QPen(Tints::current().color(Tint::Text), 1.3));
+    painter.setPen(QPen(Tints::current().color(Tint::Text), 1.4, Qt::SolidLine, Qt::FlatCap));
     for (const std::vector<core::IndexPicture::Point>& outline : picture().outlinesOf(picture().of(file).expected)) {
         for (std::size_t at = 1; at < outline.size(); ++at) {
             painter.drawLine(QLineF(outline[at - 1].x, yOf(file, outline[at - 1].height), outline[at].x,
@@ -262,16 +259,16 @@ void DensityPlot::drawBoxLabel(QPainter& painter, const core::IndexPicture::Box&
     const QString title = localized(box.label);
     const double titleWidth = std::min(room, lineHeight + 4 + advanceOf(title, bold(smallFont())));
     QString detail = tr("scans up to %1").arg(formatRoundBytes(box.bytes));
-    if (advanceOf(detail, smallFont()) + 12 > room) {
+    // A faulty time index can also make a lookup pass over its segment, so nothing is said about its scans.
+    if (box.file == IndexFile::TimeIndex || advanceOf(detail, smallFont()) + 12 > room) {
         detail = formatRoundBytes(box.bytes);
     }
 
-    // A faulty time index can also make a lookup pass over its segment, so nothing is said about its scans.
-    const bool hasDetail = box.file == IndexFile::OffsetIndex && laneOf(box.file).height() >= 4 * lineHeight;
+    const bool hasDetail = laneOf(box.file).height() >= 5 * lineHeight;
     const double width = std::max(titleWidth, hasDetail ? advanceOf(detail, smallFont()) : 0);
     QRectF label(0, 0, std::min(width + 12, room), (hasDetail ? 2 : 1) * lineHeight + 3);
     label.moveCenter(
-        {(box.left + box.right) / 2, std::min(yOf(box.file, 0.34), yOf(box.file, 0) - 3 - label.height() / 2)});
+        {(box.left + box.right) / 2, std::min(middleOf(box.file), yOf(box.file, 0) - 3 - label.height() / 2)});
     drawRounded(&painter, label, Qt::NoPen, tints.color(Tint::Base), 3);
     marks_.push_back({label, Chosen{box.row, box.file}});
 
@@ -337,6 +334,69 @@ void DensityPlot::drawPins(QPainter& painter)
     }
 }
 
+/// A label with a headline lies on the area. The others stand above the line, which they explain.
+QRectF DensityPlot::placeOfReason(const core::IndexPicture::Stretch& stretch, IndexFile file, QSizeF size) const
+{
+    QRectF place({}, size);
+    place.moveCenter({(stretch.left + stretch.right) / 2, middleOf(file)});
+    place.moveLeft(std::max(plot_.left(), std::min(place.left(), plot_.right() - size.width())));
+    if (core::wordsOfDensity(stretch.reason).headline.empty()) {
+        double highest = 0;
+        for (const core::IndexPicture::Bar& bar : picture().of(file).expected) {
+            if (bar.right > place.left() && bar.left < place.right()) {
+                highest = std::max(highest, picture().heightOf(bar));
+            }
+        }
+        place.moveTop(std::max(yOf(file, 1), yOf(file, highest) - size.height() - scaled(4)));
+    }
+    return place;
+}
+
+/// The widest stretches get labels where findings leave room. The tool tip explains them all.
+void DensityPlot::drawReasons(QPainter& painter, IndexFile file) const
+{
+    constexpr int kMostLabelsOfReason = 4;
+    const Tints tints = Tints::current();
+    const double lineHeight = scaled(kPinSize) - 2;
+    std::vector<core::IndexPicture::Stretch> stretches = picture().of(file).stretches;
+    std::ranges::stable_sort(stretches, std::greater(), [](const auto& each) { return each.right - each.left; });
+    std::vector<QRectF> taken;
+    std::ranges::transform(marks_, std::back_inserter(taken), &Mark::area);
+
+    std::map<core::DensityReason, int> tried;
+    for (const core::IndexPicture::Stretch& stretch : stretches) {
+        if (stretch.right - stretch.left < 3 || ++tried[stretch.reason] > kMostLabelsOfReason) {
+            continue;
+        }
+        const core::DensityReasonWords words = core::wordsOfDensity(stretch.reason);
+        const QString headline = laneOf(file).height() >= 5 * lineHeight ? localized(words.headline) : QString();
+        const QString label = localized(words.label);
+        const QSizeF size(std::max(advanceOf(headline, bold(smallFont())), advanceOf(label, smallFont())) + 10,
+                          (headline.isEmpty() ? 1 : 2) * lineHeight + 3);
+        const QRectF place = placeOfReason(stretch, file, size);
+        if (std::ranges::any_of(taken, [&place](const QRectF& other) { return other.intersects(place); })) {
+            continue;
+        }
+
+        taken.push_back(place);
+        const QRectF line(place.left(), place.bottom() - lineHeight - 2, place.width(), lineHeight);
+        drawRounded(&painter, place, Qt::NoPen, tints.color(Tint::Base), 3);
+        drawElided(&painter, line.translated(0, -lineHeight), headline, bold(smallFont()), tints.color(Tint::Text2),
+                   Qt::AlignHCenter);
+        drawElided(&painter, line, label, smallFont(), tints.color(Tint::Text2), Qt::AlignHCenter);
+    }
+}
+
+void DensityPlot::drawCursors(QPainter& painter, IndexFile file) const
+{
+    for (const auto& [x, tint] : {std::pair(content_.cursor, Tint::Accent), std::pair(crosshair_, Tint::Text)}) {
+        if (x && *x >= plot_.left() && *x <= plot_.right()) {
+            painter.fillRect(QRectF(std::round(*x), yOf(file, 1), 1, laneOf(file).height()),
+                             Tints::current().color(tint));
+        }
+    }
+}
+
 void DensityPlot::drawForeground(QPainter* painter, const QRectF&)
 {
     marks_.clear();
@@ -347,11 +407,7 @@ void DensityPlot::drawForeground(QPainter* painter, const QRectF&)
         drawOverBars(*painter, file);
         drawExpected(*painter, file);
         drawHoles(*painter, file);
-        // Without a cursor, the first comparison is false.
-        if (const std::optional<double> x = content_.cursor; x >= plot_.left() && x <= plot_.right()) {
-            painter->fillRect(QRectF(std::round(*x), yOf(file, 1), 1, laneOf(file).height()),
-                              Tints::current().color(Tint::Accent));
-        }
+        drawCursors(*painter, file);
     }
 
     drawStalls(*painter);
@@ -361,6 +417,9 @@ void DensityPlot::drawForeground(QPainter* painter, const QRectF&)
         }
     }
     drawPins(*painter);
+    for (const IndexFile file : core::kSparseIndexes) {
+        drawReasons(*painter, file);
+    }
     if (hasFocus() && window()->testAttribute(Qt::WA_KeyboardFocusChange)) {
         drawFocus(painter, viewport()->rect(), false);
     }

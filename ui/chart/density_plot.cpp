@@ -13,6 +13,7 @@
 
 #include <algorithm>
 #include <cmath>
+#include <set>
 
 #include "ui/chart/gap_plot.h"
 #include "ui/look/fonts.h"
@@ -40,6 +41,7 @@ DensityPlot::DensityPlot(QWidget* parent)
         }
     }
     onToolTip(viewport(), [this](const QPoint& point) { return tipAt(point); });
+    onEvent(viewport(), {QEvent::Leave}, [this] { emit aimEnded(); });
     onRestyle(this, [this] { arrange(); });
 }
 
@@ -48,6 +50,22 @@ void DensityPlot::setContent(Content content)
     content_ = std::move(content);
     hasTxnLane_ = std::ranges::count(picture().pins, IndexFile::TxnIndex, &Picture::Pin::file) > 0;
     arrange();
+}
+
+void DensityPlot::setCrosshair(std::optional<double> x)
+{
+    if (std::exchange(crosshair_, x) != x) {
+        viewport()->update();
+    }
+}
+
+void DensityPlot::aimAt(const QPointF& point)
+{
+    if (plot_.contains(point)) {
+        emit aimed(point.x(), fileAt(point.y()));
+    } else {
+        emit aimEnded();
+    }
 }
 
 void DensityPlot::arrange()
@@ -135,7 +153,7 @@ double DensityPlot::yOf(IndexFile file, double height) const
 /// The y of the pins of this kind of index file.
 double DensityPlot::middleOf(IndexFile file) const
 {
-    return std::round(file == IndexFile::TxnIndex ? plot_.bottom() + scaled(kCaptionHeight) / 2.0 : yOf(file, 0.42));
+    return std::round(file == IndexFile::TxnIndex ? plot_.bottom() + scaled(kCaptionHeight) / 2.0 : yOf(file, 0.28));
 }
 
 IndexFile DensityPlot::fileAt(double y) const
@@ -176,6 +194,14 @@ QString DensityPlot::summary() const
     for (const Picture::Stall& stall : picture().stalls) {
         parts << localized(stall.note.paragraph());
     }
+    std::set<core::DensityReason> reasons;
+    for (const Picture::Lane& lane : picture().lanes) {
+        for (const Picture::Stretch& stretch : lane.stretches) {
+            if (reasons.insert(stretch.reason).second) {
+                parts << localized(core::wordsOfDensity(stretch.reason).label);
+            }
+        }
+    }
     parts.removeAll(QString());
     return parts.mid(0, 20).join(QStringLiteral("; "));
 }
@@ -207,6 +233,16 @@ QString DensityPlot::tipAt(const QPointF& point) const
         }
     }
 
+    // Time entries are written with offset entries, so the reasons of the offset index hold for them too.
+    for (const IndexFile lane : {IndexFile::OffsetIndex, file}) {
+        for (const Picture::Stretch& stretch : picture().of(lane).stretches) {
+            if (!isCaption && point.x() >= stretch.left && point.x() <= stretch.right) {
+                lines << localized(core::wordsOfDensity(stretch.reason).explanation);
+            }
+        }
+    }
+    lines.removeDuplicates();
+
     const auto stall = std::ranges::find_if(picture().stalls, [&](const Picture::Stall& each) {
         return isCaption || (point.x() >= each.left - 3 && point.x() <= each.right + 3);
     });
@@ -231,6 +267,7 @@ void DensityPlot::mouseMoveEvent(QMouseEvent* event)
         pressedX_ = event->position().x();
         emit panned(moved);
     }
+    aimAt(event->position());
 }
 
 void DensityPlot::mouseReleaseEvent(QMouseEvent* event)
@@ -261,6 +298,7 @@ void DensityPlot::wheelEvent(QWheelEvent* event)
         // One notch of the wheel is 120. A factor below 1 zooms in.
         emit zoomed(event->position().x(), std::pow(1.4, -turn.y() / 120.0));
     }
+    aimAt(event->position());
     event->accept();
 }
 

@@ -5,6 +5,7 @@
 // Qt Charts draws the actual density as an area. The grid is painted behind it, and these in front:
 // - the line of the expected density
 // - wrong entries, and stalls of the time index
+// - the reasons of unusual stretches
 // - boxes, where a faulty index leaves offsets without entries
 // - holes, where the log has no bytes
 // - pins, for index files with a finding
@@ -33,6 +34,8 @@ public:
     explicit DensityPlot(QWidget* parent);
 
     void setContent(Content content);
+    void setCrosshair(std::optional<double> x);
+    std::optional<double> crosshair() const { return crosshair_; }
     const core::IndexPicture& picture() const { return content_.picture; }
     QString summary() const override;
     /// Where the pin's glyph is.
@@ -43,6 +46,8 @@ public:
 signals:
     void faultChosen(std::size_t row, core::IndexFile file);
     void placeChosen(double x, core::IndexFile file);
+    void aimed(double x, core::IndexFile file);
+    void aimEnded();
     void zoomed(double x, double factor); // the factor 0 asks for the whole partition
     void panned(double pixels);
 
@@ -63,6 +68,7 @@ private:
         Chosen file;
     };
 
+    void aimAt(const QPointF& point);
     void arrange();
     void fillSeries(core::IndexFile file);
     double yOf(core::IndexFile file, double height) const;
@@ -84,6 +90,9 @@ private:
     void drawBox(QPainter& painter, const core::IndexPicture::Box& box) const;
     void drawBoxLabel(QPainter& painter, const core::IndexPicture::Box& box);
     void drawPins(QPainter& painter);
+    void drawReasons(QPainter& painter, core::IndexFile file) const;
+    QRectF placeOfReason(const core::IndexPicture::Stretch& stretch, core::IndexFile file, QSizeF size) const;
+    void drawCursors(QPainter& painter, core::IndexFile file) const;
 
     Content content_;
     static constexpr int kTitleHeight = 22;
@@ -95,6 +104,7 @@ private:
     QRectF plot_; // both lanes with their captions
     bool hasTxnLane_ = false;
     std::vector<Mark> marks_; // as last drawn
+    std::optional<double> crosshair_;
     std::optional<double> pressedX_;
     bool dragged_ = false;
 };

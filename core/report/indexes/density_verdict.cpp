@@ -71,7 +71,9 @@ public:
         }
         DensityVerdict verdict{.headline = headline(),
                                .isHealthy = count(DensityState::Faulty) + count(DensityState::Unknown) == 0};
-        for (const Text& detail : {harm_.empty() ? Text() : harm_.front(), uncompared(), reason(), scans()}) {
+        // After the sentence about a harm, the reason for the density would read as the cause of that harm.
+        for (const Text& detail :
+             {harm_.empty() ? Text() : harm_.front(), uncompared(), harm_.empty() ? reason() : Text(), scans()}) {
             if (!detail.empty()) {
                 verdict.details.push_back(detail);
             }
@@ -115,17 +117,12 @@ private:
 
     Text reason() const
     {
-        if (count(DensityState::Sparser) > 0 && hasAppends_) {
-            return sentence(CORE_TEXT(
-                "core",
-                "Before Kafka 3.9.1 and in 4.0.0, followers and the cleaner write one entry for many batches."));
-        }
         if (count(DensityState::Sparser) > 0) {
-            return sentence(CORE_TEXT("core", "Likely cause: a larger index.interval.bytes, or a follower or the "
-                                              "cleaner before Kafka 3.9.1 or in 4.0.0."));
+            return wordsOfDensity(hasAppends_ ? DensityReason::EntriesForAppends : DensityReason::LargerInterval)
+                .explanation;
         }
         if (count(DensityState::Denser) > 0) {
-            return sentence(CORE_TEXT("core", "Likely cause: a smaller index.interval.bytes when it was written."));
+            return wordsOfDensity(DensityReason::SmallerInterval).explanation;
         }
         if (!hasEntries_ && count(DensityState::AsExpected) == segments_) {
             return sentence(CORE_TEXT("core", "These batches need no entries."));
@@ -223,10 +220,19 @@ std::optional<DensityRemark> remarkOnSegment(const SegmentIndexHealth& segment, 
         return DensityRemark{sentence(CORE_TEXT("core", "Stalled, but valid")),
                              sentence(CORE_TEXT("core", "A rebuild does not change it."))};
     }
-    if (densityStateOf(segment.of(IndexFile::OffsetIndex), offsets) == DensityState::Sparser) {
-        return DensityRemark{sentence(CORE_TEXT("core", "Sparser, but valid")), entries};
+    if (const std::optional<DensityReason> reason = reasonOfDifference(segment, profile, IndexFile::OffsetIndex)) {
+        return DensityRemark{wordsOfDensity(*reason).headline,
+                             reason == DensityReason::SmallerInterval ? Text() : entries};
     }
     return std::nullopt;
+}
+
+std::optional<std::size_t> dueEntriesOfWorstFile(const SegmentIndexHealth& segment, const IndexProfile& profile)
+{
+    const IndexFile which = segment.worstFile();
+    const IndexFileHealth& file = segment.of(which);
+    const bool lacksEntries = file.hasProblem() && (file.entries == 0 || file.worst()->isCutOff());
+    return lacksEntries && which != IndexFile::TxnIndex ? profile.of(which).expectedEntries : std::nullopt;
 }
 
 Text followedBySentence(const Text& first, const Text& second)
@@ -274,12 +280,28 @@ DensityVerdicts judgeDensity(const IndexHealth& health, const ProfileOfRow& prof
         earlierTime = std::max(earlierTime, profile.lastIndexedTime);
         if (std::optional<DensityRemark> remark = remarkOnSegment(segment, profile)) {
             verdicts.remarks[segment.base] = std::move(*remark);
+        } else if (const std::optional<std::size_t> due = dueEntriesOfWorstFile(segment, profile)) {
+            verdicts.dueEntries[segment.base] = *due;
         }
     }
 
     verdicts.files = {offsets.verdict(), times.verdict()};
     std::ranges::stable_sort(verdicts.stalls, std::greater(), &StallNote::bytes);
     return verdicts;
+}
+
+std::optional<DensityReason> reasonOfDifference(const SegmentIndexHealth& segment, const IndexProfile& profile,
+                                                IndexFile file)
+{
+    switch (densityStateOf(segment.of(file), profile.of(file))) {
+    case DensityState::Denser:
+        return DensityReason::SmallerInterval;
+    case DensityState::Sparser:
+        return segment.of(IndexFile::OffsetIndex).hasEntriesForAppends() ? DensityReason::EntriesForAppends
+                                                                         : DensityReason::LargerInterval;
+    default:
+        return std::nullopt;
+    }
 }
 
 double entriesPerMib(double entries, double bytes)

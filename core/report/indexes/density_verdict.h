@@ -4,6 +4,7 @@
 
 #include <map>
 
+#include "core/report/indexes/density_reason.h"
 #include "core/report/indexes/index_profile.h"
 
 namespace core {
@@ -37,6 +38,8 @@ struct DensityVerdicts {
     std::vector<StallNote> stalls = {}; // the longest first
     /// By base offset: what a table of index health says instead of the words for the segment's worst file.
     std::map<Offset, DensityRemark> remarks = {};
+    /// By base offset: how many entries the segment's worst file should have, if it is missing or cut off.
+    std::map<Offset, std::size_t> dueEntries = {};
 
     const DensityVerdict& of(IndexFile file) const { return files.at(static_cast<std::size_t>(file)); }
     /// The headline and the details, and for the time index its longest stall.
@@ -45,6 +48,10 @@ struct DensityVerdicts {
 
 /// `earlierTime` is the largest timestamp of any segments before those of `health`.
 DensityVerdicts judgeDensity(const IndexHealth& health, const ProfileOfRow& profileOf, TimestampMs earlierTime = {-1});
+
+/// Why a valid index has more or fewer entries than a rebuilt one. Nothing if it has about as many, or is faulty.
+std::optional<DensityReason> reasonOfDifference(const SegmentIndexHealth& segment, const IndexProfile& profile,
+                                                IndexFile file);
 
 double entriesPerMib(double entries, double bytes);
 /// With decimals only where a whole number would say too little.

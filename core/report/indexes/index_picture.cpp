@@ -1,6 +1,7 @@
 // PictureMaker goes through the segments in sight, and turns each into shapes:
 //   - bars for the gaps of the offset index and the time index, as high as their entries per MiB of log, and the same
 //     for a rebuilt index. A segment whose profile has not been read yet gets one bar of its average;
+//   - a stretch with its reason where a valid index is unusually dense or sparse;
 //   - a box where a faulty index is the cause of a gap;
 //   - a pin for each index file with a finding, unless a box already has that label.
 // Narrow bars are joined into columns. At the end, the scale is fitted to them.
@@ -18,7 +19,7 @@ using PictureBar = IndexPicture::Bar;
 
 constexpr double kNarrowestFinding = 5; // pixels
 /// In a segment of fewer pixels, offsets are placed linearly: asking the axis for each gap would cost too much.
-constexpr double kLinearBelow = 100;
+constexpr double kLinearBelow = 24;
 
 bool touches(const PictureBar& before, const PictureBar& bar)
 {
@@ -31,18 +32,6 @@ void joinBars(PictureBar& bar, const PictureBar& next)
     bar.entries += next.entries;
     bar.bytes += next.bytes;
     bar.largestGap = std::max(bar.largestGap, next.largestGap);
-}
-
-/// The next number whose half is round too.
-double roundCeiling(double density)
-{
-    const double power = std::pow(10.0, std::floor(std::log10(density)));
-    for (const double factor : {1.2, 1.6, 2.0, 2.4, 3.0, 4.0, 5.0, 6.0, 8.0}) {
-        if (factor * power >= density) {
-            return factor * power;
-        }
-    }
-    return 10 * power;
 }
 
 /// The parts of the bars that lie outside the hole.
@@ -98,6 +87,7 @@ public:
         for (const IndexFile file : kSparseIndexes) {
             if (profile != nullptr) {
                 addProfile(profile->of(file), file);
+                addReasons(*profile, file);
             } else if (segment.logBytes > 0) {
                 addAverage(file);
             }
@@ -141,31 +131,35 @@ public:
             }
         }
         std::ranges::stable_sort(picture_.pins, {}, &IndexPicture::Pin::severity);
-        picture_.ceiling = roundCeiling(highestDensity() * 1.04);
-
-        for (IndexPicture::Lane& lane : picture_.lanes) {
-            for (PictureBar& bar : lane.actual) {
-                const PictureBar* const expected = barAt(lane.expected, (bar.left + bar.right) / 2);
-                bar.isFarBelowLine = bar.entries > 0 && expected != nullptr && expected->density() > 4 * bar.density();
-            }
-        }
+        widenScale();
         return std::move(picture_);
     }
 
 private:
-    /// A wrong entry or a restart can leave a tiny gap. Such a peak is cut off, so that it does not flatten the rest.
-    double highestDensity() const
+    /// A wrong entry or a restart can leave a tiny gap, and a faulty index a huge one. The scale follows neither.
+    void widenScale()
     {
-        double highest = 0;
-        for (const IndexPicture::Lane& lane : picture_.lanes) {
-            for (const std::vector<PictureBar>* const bars : {&lane.actual, &lane.expected}) {
-                for (const PictureBar& bar : *bars) {
-                    const bool isSliver = bar.right - bar.left < axis_.pitch / 3;
-                    highest = std::max(highest, isSliver ? 0 : std::min(bar.density(), densityLimit_));
+        constexpr double kMargin = 1.6;
+        constexpr double kLowestDensity = 0.1;
+        const IndexPicture::Lane& lane = picture_.of(IndexFile::OffsetIndex);
+        for (const std::vector<PictureBar>* const bars : {&lane.actual, &lane.expected}) {
+            for (const PictureBar& bar : *bars) {
+                const bool isSliver = bar.right - bar.left < axis_.pitch / 3;
+                if (isSliver || bar.entries < 1 || bar.bytes <= 0) {
+                    continue;
+                }
+                picture_.ceiling = std::max(picture_.ceiling, std::min(bar.density(), densityLimit_) * kMargin);
+
+                const double decade = std::pow(10.0, std::floor(std::log10(std::max(bar.density(), kLowestDensity))));
+                const auto coversBar = [&bar](const IndexPicture::Box& box) {
+                    return box.left < bar.right && bar.left < box.right;
+                };
+                if (decade < picture_.floor &&
+                    (bars == &lane.expected || std::ranges::none_of(picture_.boxes, coversBar))) {
+                    picture_.floor = decade / kMargin;
                 }
             }
         }
-        return highest > 0 ? std::max(highest, 0.1) : legalDensity_;
     }
 
     double xOf(std::int64_t offset) const
@@ -234,6 +228,63 @@ private:
         }
     }
 
+    void addStretch(IndexFile file, const IndexPicture::Stretch& stretch)
+    {
+        std::vector<IndexPicture::Stretch>& all = laneOf(file).stretches;
+        if (!all.empty() && all.back().reason == stretch.reason &&
+            stretch.left <= all.back().right + 1.5 * axis_.pitch) {
+            all.back().right = stretch.right;
+        } else {
+            all.push_back(stretch);
+        }
+    }
+
+    /// Batches below the interval leave gaps of at most two intervals, so a longer one proves a large batch.
+    bool provesLargeBatches(double bytesPerEntry) const
+    {
+        constexpr std::int64_t kDefaultInterval = 4096; // a smaller interval does not make a batch large
+        return bytesPerEntry > 2.5 * static_cast<double>(std::max(interval_, kDefaultInterval));
+    }
+
+    std::optional<DensityReason> reasonOfColumn(const PictureBar& expected, IndexFile file) const
+    {
+        if (file == IndexFile::OffsetIndex) {
+            const bool isSparse = provesLargeBatches(expected.bytes / std::max(expected.entries, 1.0));
+            return isSparse ? std::optional(DensityReason::LargeBatches) : std::nullopt;
+        }
+        const PictureBar* const offsets =
+            barAt(picture_.of(IndexFile::OffsetIndex).expected, (expected.left + expected.right) / 2);
+        const bool isSparser = offsets != nullptr && expected.density() < offsets->density() / 2;
+        return isSparser ? std::optional(DensityReason::RepeatedTimestamps) : std::nullopt;
+    }
+
+    /// Only the comparison with an intact log tells a reason. Missing entries and stalls have labels of their own.
+    void addReasons(const IndexProfile& profile, IndexFile file)
+    {
+        const DensityProfile& density = profile.of(file);
+        const bool hasStall = file == IndexFile::TimeIndex && !profile.stalls.empty();
+        if (!density.expectedEntries || density.hasFaultyGap || hasStall || segment_->logBytes == 0) {
+            return;
+        }
+        if (const std::optional<DensityReason> reason = reasonOfDifference(*segment_, profile, file)) {
+            addStretch(file, {left_, right_, *reason});
+            return;
+        }
+        const DensityProfile& offsets = profile.of(IndexFile::OffsetIndex);
+        if (offsets.expectedEntries == 0U && offsets.entries == 0) {
+            const bool isLarge = provesLargeBatches(static_cast<double>(offsets.longestScan));
+            addStretch(file, {left_, right_, isLarge ? DensityReason::LargeBatches : DensityReason::BelowInterval});
+            return;
+        }
+
+        const std::vector<PictureBar>& columns = laneOf(file).expected;
+        for (auto bar = std::ranges::upper_bound(columns, left_, {}, &PictureBar::right); bar != columns.end(); ++bar) {
+            if (const std::optional<DensityReason> reason = reasonOfColumn(*bar, file)) {
+                addStretch(file, {std::max(bar->left, left_), bar->right, *reason});
+            }
+        }
+    }
+
     void addAverage(IndexFile file)
     {
         const std::size_t entries = segment_->of(file).entries;
@@ -248,7 +299,8 @@ private:
     PictureBar widenedBarOf(const IndexSpan& span) const
     {
         PictureBar bar = barOf(span);
-        bar.left = std::min(bar.left, axis_.right - kNarrowestFinding);
+        const double centred = std::max(axis_.left, (bar.left + bar.right - kNarrowestFinding) / 2);
+        bar.left = std::min({bar.left, centred, axis_.right - kNarrowestFinding});
         bar.right = std::max(bar.right, bar.left + kNarrowestFinding);
         return bar;
     }
@@ -361,36 +413,49 @@ bool isSegmentInSight(const SegmentIndexHealth& segment, const IndexAxis& axis)
 
 } // namespace
 
-double IndexPicture::heightOf(const Bar& bar) const
+double IndexPicture::heightOf(double density) const
 {
-    return std::clamp(bar.density() / ceiling, bar.isFarBelowLine ? 0.08 : 0.0, 1.0);
+    constexpr double kLeastHeight = 0.03; // a sparse index must not look absent
+    return density > 0 ? std::clamp(std::log(density / floor) / std::log(ceiling / floor), kLeastHeight, 1.0) : 0;
 }
 
-double IndexPicture::heightOfWrong(const Bar& bar) const
+std::vector<double> IndexPicture::gridDensities(double leastHeight) const
 {
-    return std::max(heightOf(bar), 0.75);
+    std::vector<double> densities;
+    for (auto power = static_cast<int>(std::ceil(std::log10(floor))); power <= std::log10(ceiling); ++power) {
+        const double density = std::pow(10.0, power);
+        if (densities.empty() || heightOf(density) - heightOf(densities.back()) >= leastHeight) {
+            densities.push_back(density);
+        }
+    }
+    return densities;
 }
 
 std::vector<std::vector<IndexPicture::Point>> IndexPicture::outlinesOf(const std::vector<Bar>& bars) const
 {
-    constexpr double kSlope = 1.5; // pixels on each side of a step
+    // Pixels on each side of a step. Single gaps are steps, whereas averages of many form a curve.
+    constexpr double kSlopeOfGap = 1.5;
+    constexpr double kSlopeOfAverage = 4;
+    constexpr double kCliff = 0.3; // a higher step has no slope, as where an index ends
     constexpr double kInvisibleStep = 0.004;
     std::vector<std::vector<Point>> outlines;
     for (std::size_t at = 0; at < bars.size(); ++at) {
         const Bar& bar = bars[at];
         const bool isFirst = at == 0 || !touches(bars[at - 1], bar);
         const bool isLast = at + 1 == bars.size() || !touches(bar, bars[at + 1]);
-        const double slope = std::min(kSlope, (bar.right - bar.left) / 2);
+        const double slope = std::min(bar.entries > 2 ? kSlopeOfAverage : kSlopeOfGap, (bar.right - bar.left) / 2);
         if (isFirst) {
             outlines.emplace_back();
         }
 
         std::vector<Point>& outline = outlines.back();
-        const double right = isLast ? bar.right : bar.right - slope;
+        const auto isCliffTo = [&](const Bar& other) { return std::abs(heightOf(other) - heightOf(bar)) > kCliff; };
+        const double left = isFirst || isCliffTo(bars[at - 1]) ? bar.left : bar.left + slope;
+        const double right = isLast || isCliffTo(bars[at + 1]) ? bar.right : bar.right - slope;
         if (!isFirst && std::abs(outline.back().height - heightOf(bar)) < kInvisibleStep) {
             outline.back().x = right;
         } else {
-            outline.push_back({isFirst ? bar.left : bar.left + slope, heightOf(bar)});
+            outline.push_back({left, heightOf(bar)});
             outline.push_back({right, heightOf(bar)});
         }
     }

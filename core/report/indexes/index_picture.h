@@ -25,14 +25,19 @@ struct IndexPicture {
         double bytes = 0;
         std::int64_t largestGap = 0; // 0: not known
         std::int64_t offset = 0;     // the first that it stands for
-        bool isFarBelowLine = false; // it keeps a visible height, so that a sparse index does not look absent
 
         double density() const { return entriesPerMib(entries, bytes); }
+    };
+    struct Stretch { // valid, but unusually dense or sparse
+        double left = 0;
+        double right = 0;
+        DensityReason reason = DensityReason::LargeBatches;
     };
     struct Lane { // each list goes from left to right
         std::vector<Bar> actual;
         std::vector<Bar> expected;
         std::vector<Bar> wrong; // over the actual ones
+        std::vector<Stretch> stretches;
     };
     struct Stall {
         double left = 0;
@@ -72,14 +77,16 @@ struct IndexPicture {
     std::vector<Hole> holes;
     std::vector<Pin> pins;       // worst first
     std::vector<double> borders; // between segments that are wide enough
-    double ceiling = 1;          // entries per MiB at the top of both lanes
+    double floor = 6;            // entries per MiB at the bottom of both lanes, whose scale is logarithmic
+    double ceiling = 3000;       // and at their top
     bool isEstimated = false;    // a segment has only its average, from the file sizes
 
     const Lane& of(IndexFile file) const { return lanes.at(static_cast<std::size_t>(file)); }
     /// From 0 to 1.
-    double heightOf(const Bar& bar) const;
-    /// A wrong entry must be seen, even where the density is low.
-    double heightOfWrong(const Bar& bar) const;
+    double heightOf(double density) const;
+    double heightOf(const Bar& bar) const { return heightOf(bar.density()); }
+    /// The powers of ten on the scale, rising. Some are left out if they would be less than `leastHeight` apart.
+    std::vector<double> gridDensities(double leastHeight) const;
     /// The upper edge of each run of bars that touch.
     std::vector<std::vector<Point>> outlinesOf(const std::vector<Bar>& bars) const;
 };

@@ -61,7 +61,8 @@ public:
             findExpected(partition, segment);
         }
 
-        const std::uint64_t logBytes = expected_ ? expected_->logBytes : segment.log.size;
+        const bool isComparable = expected_ && !expected_->isCorrupt;
+        const std::uint64_t logBytes = isComparable ? expected_->logBytes : segment.log.size;
         const auto hasFinding = [this](IndexFile file) { return !health_.of(file).faults.empty(); };
         profile_.isPlain =
             logBytes == segment.log.size && profile_.stalls.empty() && std::ranges::none_of(kSparseIndexes, hasFinding);
@@ -75,9 +76,13 @@ public:
             profile_.lastIndexedTime = gaps.timeIndex().at(entries - 1).timestamp;
         }
 
-        if (expected_) {
+        if (isComparable) {
             compareOffsetIndex(gaps.offsetIndex());
             compareTimeIndex(gaps.timeIndex(), segment.isActive());
+        } else if (expected_ && expected_->logBytes > 0) {
+            // The valid batches of a corrupt log still give a line, though no number to judge the index by.
+            profile_.of(IndexFile::OffsetIndex).expected = spansOf(expected_->offsets);
+            profile_.of(IndexFile::TimeIndex).expected = spansOf(expected_->times);
         }
         return std::move(profile_);
     }
@@ -98,17 +103,11 @@ private:
         const bool wantsLog = !expected_ || wantsDetail;
         profile_.lacksLog = wantsLog && segment.log.size > request_.mostLogBytes;
         if (wantsLog && !profile_.lacksLog) {
-            ExpectedIndexesBuilder builder(segment, settings_, kFineSamples);
-            const auto walked = walkLog(log.value(), {}, context_.withoutProgress(), [&](const WalkBlock& block) {
-                builder.take(block);
-                return true;
-            });
-            expected_ = walked ? builder.finish() : nullptr;
+            expected_ = ExpectedIndexesBuilder(segment, settings_, kFineSamples).walk(log.value(), context_);
             profile_.logBytesRead = segment.log.size;
         }
 
         if (!expected_ || expected_->isCorrupt) {
-            expected_ = nullptr;
             return;
         }
         for (const TimeStall& stall : expected_->stalls) {
@@ -189,6 +188,10 @@ private:
             return (health_.base + at.relativeOffset).value;
         };
         for (const ExpectedIndex::Sample& sample : index.samples) {
+            const bool isInPlace = offsetOf(sample) > offsetOf(before) && offsetOf(sample) < health_.end.value;
+            if (expected_->isCorrupt && !isInPlace) { // no checksum covers a batch's base offset
+                continue;
+            }
             const std::int64_t bytes = sample.position - before.position;
             const double entries = sample.entries - before.entries;
             append(spans, {.from = offsetOf(before), .to = offsetOf(sample), .bytes = bytes, .entries = entries});

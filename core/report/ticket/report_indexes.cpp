@@ -114,8 +114,8 @@ private:
         const IndexPicture::Lane& lane = picture_.of(file);
         const double bottom = yOf(file, 0);
         out_ += svgText(0, yOf(file, 0.75) + 4, language_.text(nameOfIndex(file)), kQuietInk.light);
-        for (const double height : {0.0, 0.5, 1.0}) {
-            out_ += svgText(kChartLeft - 6, yOf(file, height) + 4, translated(densityArg(picture_.ceiling * height)),
+        for (const double density : picture_.gridDensities(12.0 / kChartLane)) {
+            out_ += svgText(kChartLeft - 6, yOf(file, picture_.heightOf(density)) + 4, translated(densityArg(density)),
                             kQuietInk.light, R"( text-anchor="end")");
         }
 
@@ -124,7 +124,7 @@ private:
                                 pointsOf(outline, file), bottom, kChartBar.light);
         }
         for (const IndexPicture::Bar& bar : lane.wrong) {
-            const double top = std::round(yOf(file, picture_.heightOfWrong(bar)));
+            const double top = std::round(yOf(file, 1));
             out_ += svgBox({bar.left, bar.right}, top, bottom - top, coloursOf(Severity::Wrong).foreground.light);
         }
         for (const IndexPicture::Box& box : picture_.boxes) {

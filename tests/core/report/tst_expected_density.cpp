@@ -6,6 +6,7 @@
 #include "core/health/check.h"
 #include "core/report/indexes/gap_histogram.h"
 #include "core/report/indexes/index_picture.h"
+#include "core/report/indexes/segment_traffic.h"
 #include "core/segment/segment_summaries.h"
 #include "tests/support/checked.h"
 #include "tests/support/fixtures.h"
@@ -51,6 +52,14 @@ struct Densities {
         picture = indexPicture(health, profileOf, verdicts.stalls, 4096, {.to = end, .right = 600, .pixelOf = pixelOf});
     }
 
+    /// Of the first segment.
+    SegmentTraffic traffic(TrafficRequest request) const
+    {
+        request.end = health.segments.front().end;
+        request.points = 16;
+        return readTraffic(partition, {}, std::array{request}, context).value().front();
+    }
+
     QString says(IndexFile file) const { return QString::fromStdString(english(verdicts.paragraphOf(file))); }
 
     QTemporaryDir folder;
@@ -87,13 +96,15 @@ test::FileMap filesOfOldBroker(const std::string& dir)
 class TestExpectedDensity : public QObject {
     Q_OBJECT
 private Q_SLOTS:
-    void aHealthyIndexIsLevelAndFillsItsAxis()
+    void aHealthyIndexIsLevelOnALogarithmicAxis()
     {
         Densities densities(recordsAtSeconds().files());
         QCOMPARE(densities.says(IndexFile::OffsetIndex), u"As expected. A fetch scans at most 5070 bytes.");
-        QCOMPARE(densities.picture.ceiling, 240);
+        const IndexPicture& picture = densities.picture;
+        QCOMPARE(picture.gridDensities(0), (std::vector<double>{10, 100, 1000}));
+        QCOMPARE(picture.heightOf(1000) - picture.heightOf(100), picture.heightOf(100) - picture.heightOf(10));
         for (const IndexPicture::Lane& lane : densities.picture.lanes) {
-            QVERIFY(!lane.actual.empty() && lane.expected.size() == lane.actual.size());
+            QVERIFY(lane.stretches.empty() && !lane.actual.empty() && lane.expected.size() == lane.actual.size());
             for (const IndexPicture::Bar& bar : lane.actual) {
                 QCOMPARE(bar.density(), 1048576.0 / 5070);
             }
@@ -198,6 +209,83 @@ private Q_SLOTS:
         const Densities densities(recordsAtSeconds().indexOptions({.interval = 500'000}).files());
         QCOMPARE(densities.health.faulty, 0U);
         QVERIFY(densities.says(IndexFile::OffsetIndex).contains(u"a larger index.interval.bytes"));
+    }
+
+    void anUnusualStretchHasItsReason()
+    {
+        test::PartitionBuilder builder;
+        test::SegmentBuilder& segment = builder.segment();
+        for (int offset = 0; offset < 290; ++offset) {
+            segment.records(1, offset >= 100 && offset < 150 ? 20'000 : 2000);
+        }
+        builder.segment().records(10, 10);
+        const auto stretchesOf = [](const test::PartitionBuilder& made) {
+            return Densities(made.files()).picture.of(IndexFile::OffsetIndex).stretches;
+        };
+        const std::vector<IndexPicture::Stretch> stretches = stretchesOf(builder); // two pixels for each offset
+        QCOMPARE(stretches.size(), 2U);
+        QCOMPARE(stretches[0].reason, DensityReason::LargeBatches);
+        QVERIFY(std::abs(stretches[0].left - 200) <= 12 && std::abs(stretches[0].right - 300) <= 12);
+        QCOMPARE(stretches[1].reason, DensityReason::BelowInterval);
+        QCOMPARE(stretchesOf(builder.indexOptions({.interval = 100})).at(0).reason, DensityReason::SmallerInterval);
+        QCOMPARE(stretchesOf(builder.indexOptions({.interval = 50'000})).at(0).reason, DensityReason::LargerInterval);
+    }
+
+    void theExpectedLineGoesOnBehindCorruptBatches()
+    {
+        const test::PartitionBuilder builder = recordsAtSeconds();
+        test::FileMap files = builder.files();
+        files.at(builder.path(0, ".log")).at(500'000) ^= std::byte{0x55};
+        for (const Densities densities(files); const IndexPicture::Lane& lane : densities.picture.lanes) {
+            QVERIFY(barAt(lane.expected, 500) != nullptr && lane.stretches.empty());
+            QCOMPARE(barAt(lane.expected, 500)->density(), 1048576.0 / 5070);
+        }
+    }
+
+    void theIndexAndTheWalkGiveTheSameRateAndPause()
+    {
+        const test::PartitionBuilder builder =
+            recordsAtSeconds([](int offset) { return offset + (offset < 130 ? 0 : 50) + (offset < 300 ? 0 : 40); });
+        const Densities withoutLog(builder.files());
+        QVERIFY(QFile::remove(withoutLog.folder.filePath(QString::fromStdString(builder.path(0, ".log")))));
+        test::FileMap files = builder.files();
+        files.at(builder.path(0, ".timeindex")).resize(100 * kTimeEntryBytes);
+        const Densities cutOff(files);
+        QCOMPARE(cutOff.traffic({}).kind, SegmentTraffic::Kind::Unknown);
+        QVERIFY(withoutLog.traffic({}).points.size() < 20);
+
+        for (const SegmentTraffic& traffic :
+             {withoutLog.traffic({}), cutOff.traffic({.hasFaultyTimeIndex = true, .isChecked = true})}) {
+            QCOMPARE(traffic.pauses.size(), 1U); // 41 of 489 seconds are less than a tenth
+            QCOMPARE(traffic.pauses[0].before.offset, Offset{130});
+            QCOMPARE(traffic.pauses[0].ms(), 51'000);
+            QCOMPARE(traffic.points[1].time - traffic.points[0].time,
+                     1000 * (traffic.points[1].offset - traffic.points[0].offset));
+            QCOMPARE(traffic.points.back().time, TimestampMs{kNoon + 489'000});
+        }
+    }
+
+    void timestampsThatTellNoRateGiveNone()
+    {
+        const auto kindOf = [](const std::function<int(int)>& secondOf) {
+            return Densities(recordsAtSeconds(secondOf).files()).traffic({.isChecked = true}).kind;
+        };
+        using enum SegmentTraffic::Kind;
+        QCOMPARE(kindOf([](int offset) { return offset / 13; }), Unknown); // 31 time entries
+        QCOMPARE(kindOf([](int offset) { return offset % 100; }), OutOfOrder);
+        QCOMPARE(kindOf([](int offset) { return offset == 398 ? 9000 : offset; }), OutOfOrder);
+        QCOMPARE(kindOf([](int offset) { return offset % 50 == 49 ? offset - 40 : offset; }), Rate); // late ones
+    }
+
+    void aCompactedSegmentShowsWhatIsLeft()
+    {
+        test::PartitionBuilder builder;
+        builder.segment().gap(30).records(10).gap(40).records(15);
+        builder.segment(100).records(1);
+        const SegmentTraffic traffic = Densities(builder.files()).traffic({.mayBeCompacted = true, .isChecked = true});
+        QCOMPARE(traffic.kind, SegmentTraffic::Kind::Compacted);
+        QCOMPARE(traffic.points.back().offset, Offset{100});
+        QCOMPARE(traffic.points.back().records, 25);
     }
 
     void aRecordIsNamedOnlyIfItCausedTheStall()
