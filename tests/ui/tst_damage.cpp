@@ -180,10 +180,10 @@ private Q_SLOTS:
         QTest::keyClick(canvas, Qt::Key_Home);
         QTest::keyClick(canvas, Qt::Key_Space);
         QCOMPARE(canvas->selected(), std::optional(ui::ValueRange{0, 49}));
-        clickButton(*canvas, u"range.report"_s);
+        clickButton(*canvas->parentWidget(), u"range.report"_s);
         QTRY_COMPARE(ui::reportBookmarks(broken.shown->document(), {}).size(), 1U);
         QCOMPARE(ui::reportBookmarks(broken.shown->document(), {}).front().note, "Offsets 0 – 48");
-        clickButton(*canvas, u"range.export"_s);
+        clickButton(*canvas->parentWidget(), u"range.export"_s);
         QTRY_VERIFY(broken.shown->window->findChild<QFileDialog*>() != nullptr);
         auto* dialog = broken.shown->window->findChild<QFileDialog*>();
         const QString file = broken.temporary.filePath(u"range.jsonl"_s);

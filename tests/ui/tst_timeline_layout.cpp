@@ -2,7 +2,7 @@
 
 #include <limits>
 
-#include "ui/timeline/timeline_layout.h"
+#include "ui/timeline/rate_bars.h"
 
 using core::Finding;
 using core::Severity;
@@ -58,7 +58,6 @@ TimelineData data()
         glance.lastTimestamp = core::TimestampMs{kDay + i * kHour + kHour / 2};
         glance.offsetEntries = 10;
     }
-    glances[2].offsetZeroTail = 30;
     return ui::timelineData(threeSegments(), glances, core::Offset{400});
 }
 
@@ -118,8 +117,6 @@ void TestTimelineLayout::readsTheGlance()
     QCOMPARE(read.segments[2].end, 400);
     QVERIFY(read.segments[2].active);
     QCOMPARE(read.bytes, 4500U);
-    QCOMPARE(read.segments[2].indexes[0].hollow, 0.75);
-    QCOMPARE(read.segments[0].indexes[1].form, ui::IndexState::Form::Absent);
     QCOMPARE(read.epochs.size(), 2U);
     QCOMPARE(read.epochs[0].to, 150);
     QCOMPARE(read.epochs[1].to, 400);
@@ -208,6 +205,7 @@ void TestTimelineLayout::timeAxisNeverFalls()
         QVERIFY(axis.placeOf(offset) >= before);
         before = axis.placeOf(offset);
     }
+    QCOMPARE(axis.segmentRange(1).span(), axis.segmentRange(0).span());
 }
 
 void TestTimelineLayout::axesGoThereAndBack_data()
@@ -250,11 +248,11 @@ void TestTimelineLayout::findingsBecomeMarks()
     QCOMPARE(read.marks[1].offset, 299); // what the index says lies outside its segment
     QCOMPARE(read.marks[2].offset, 300);
     QCOMPARE(read.segments[1].worst, std::optional(Look::Loss));
-    QCOMPARE(read.segments[1].indexes[0].form, ui::IndexState::Form::Broken);
+    QVERIFY(read.segments[1].indexFinding);
     QCOMPARE(read.segments[0].worst, std::nullopt);
     addFindings(read, {}); // taken anew
     QVERIFY(read.marks.empty());
-    QCOMPARE(read.segments[1].indexes[0].form, ui::IndexState::Form::Fine);
+    QVERIFY(!read.segments[1].indexFinding);
 }
 
 void TestTimelineLayout::mergesMarksAndKeepsTheWorst()
@@ -397,7 +395,7 @@ void TestTimelineLayout::lanesLieBelowEachOther()
         QVERIFY(full.isFull());
         int bottom = 0;
         for (const TimelineLane lane : {TimelineLane::Markers, TimelineLane::Ruler, TimelineLane::Segments,
-                                        TimelineLane::Findings, TimelineLane::Epochs, TimelineLane::Indexes}) {
+                                        TimelineLane::Findings, TimelineLane::Epochs, TimelineLane::Transactions}) {
             QVERIFY(full.band(lane).top >= bottom);
             QVERIFY(full.band(lane).height > 0);
             bottom = full.band(lane).bottom();

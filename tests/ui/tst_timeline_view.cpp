@@ -9,6 +9,9 @@
 #include "tests/support/fixtures.h"
 #include "tests/ui/open_menu.h"
 #include "tests/ui/opened_partition.h"
+#include "tests/ui/window/painted_text.h"
+#include "ui/look/elided_label.h"
+#include "ui/timeline/consumer_lane.h"
 #include "ui/timeline/timeline_view.h"
 
 using namespace Qt::StringLiterals;
@@ -42,6 +45,21 @@ test::FileMap files(bool damaged)
     return made;
 }
 
+/// Two segments of 200 batches with ten records. A record comes each 100 ms, but each 10 ms from 2500 to 2999.
+test::FileMap burst()
+{
+    PartitionBuilder builder;
+    std::int64_t time = 1'699'963'200'000; // 2023-11-14 12:00:00
+    for (int number = 0; number < 2; ++number) {
+        test::SegmentBuilder& segment = builder.segment();
+        for (int batch = 0; batch < 200; ++batch) {
+            const std::int64_t step = number == 1 && batch >= 50 && batch < 100 ? 10 : 100;
+            segment.timestamps(std::exchange(time, time + 10 * step), step).records(10, 500);
+        }
+    }
+    return builder.files();
+}
+
 class Shown {
 public:
     explicit Shown(bool damaged = true, int height = 226)
@@ -61,6 +79,16 @@ public:
     QPoint centre(const TimelineItem& item) { return canvas().itemRect(item)->center().toPoint(); }
     void click(const TimelineItem& item) { QTest::mouseClick(&canvas(), Qt::LeftButton, {}, centre(item)); }
     void key(int code) { QTest::keyClick(&canvas(), static_cast<Qt::Key>(code)); }
+    QString figures() { return view.findChild<ui::ElidedLabel*>(u"range.figures"_s)->text(); }
+    /// Of the lowest such text; null if the canvas paints none.
+    QRect boxOf(const QString& text)
+    {
+        QRect box;
+        for (const test::PaintedText& each : test::paintedTexts(canvas())) {
+            box = each.text == text && each.box.top() > box.top() ? each.box : box;
+        }
+        return box;
+    }
 
     OpenedPartition opened;
     TimelineView view;
@@ -89,7 +117,11 @@ private Q_SLOTS:
     void aRenamedSegmentStandsAtItsBatches();
     void aStripCoversNoLabelOfABatch();
     void clickOnFindingSelectsIt();
-    void clickOnIndexSelectsTheFile();
+    void thePeakLeadsToItsRecords();
+    void aDraggedRangeSnapsToBatches();
+    void aStoppedScanLeavesItsRestMarked();
+    void aStopStaysUnderItsSegment();
+    void noPinCoversTheLabelOfAnIndex();
     void followsTheSelection();
     void wheelZoomsAtThePointer();
     void dragSelectsAndItsButtonZooms();
@@ -187,13 +219,67 @@ void TestTimelineView::clickOnFindingSelectsIt()
     QVERIFY(shown.canvas().choice().mark.has_value());
 }
 
-void TestTimelineView::clickOnIndexSelectsTheFile()
+void TestTimelineView::thePeakLeadsToItsRecords()
+{
+    Shown shown(burst());
+    for (const auto kind : {TimelineAxisKind::Offset, TimelineAxisKind::Bytes, TimelineAxisKind::Time}) {
+        shown.canvas().setAxis(kind);
+        shown.canvas().select({});
+        QTRY_VERIFY(shown.view.isLoaded());
+        QTest::mouseClick(&shown.canvas(), Qt::LeftButton, {}, shown.boxOf(u"peak 100/s"_s).center());
+        const ValueRange peak = shown.canvas().selected().value_or(ValueRange());
+        QVERIFY(std::abs(peak.from - 2500) <= 100 && std::abs(peak.to - 3000) <= 100);
+        QTRY_VERIFY2(shown.figures().contains(u"14 Nov 12:04:"), qPrintable(shown.figures()));
+    }
+    const ValueRange places = shown.canvas().axis().placesOf({2600, 2900});
+    QVERIFY(std::abs(places.to - places.from - 3000) <= 2); // milliseconds
+}
+
+void TestTimelineView::aDraggedRangeSnapsToBatches()
+{
+    Shown shown(burst());
+    const auto at = [&](int offset) { return QPoint(qRound(shown.canvas().scale().pixelOf(offset)), 60); };
+    QTest::mousePress(&shown.canvas(), Qt::LeftButton, {}, at(1005));
+    dragTo(shown.canvas(), at(1985)); // near the border of the segments
+    QTest::mouseRelease(&shown.canvas(), Qt::LeftButton, {}, at(1985));
+    QTRY_COMPARE(shown.canvas().selected(), std::optional(ValueRange{1000, 2000}));
+    const QRegularExpression figures(u"^1,?000 record.* · 5.. KiB · 14 Nov 12:01:40 to 12:03:19 · 1 min 39 s$"_s);
+    QVERIFY2(shown.figures().contains(figures), qPrintable(shown.figures()));
+}
+
+void TestTimelineView::aStoppedScanLeavesItsRestMarked()
 {
     Shown shown;
-    shown.click({TimelineLane::Indexes, 2 * ui::kIndexKinds + 1});
-    QCOMPARE(shown.opened.selection.current().file, u"00000000000000000048.timeindex"_s);
-    shown.click({TimelineLane::Indexes, 2 * ui::kIndexKinds + 2}); // absent: its segment
-    QCOMPARE(shown.opened.selection.current().file, u"00000000000000000048.log"_s);
+    shown.canvas().setUnread(ui::UnreadPart{.from = 30, .isStopped = true});
+    QVERIFY(shown.boxOf(u"Not read from offset 30"_s).left() > shown.canvas().scale().pixelOf(30));
+}
+
+void TestTimelineView::aStopStaysUnderItsSegment()
+{
+    test::FileMap content = burst();
+    content.at(PartitionBuilder().path(0, ".log")).end()[-20] ^= std::byte{0x55};
+    Shown shown(content);
+    QTRY_VERIFY(shown.view.isLoaded() && !shown.canvas().marks().empty());
+    shown.click({TimelineLane::Findings, shown.canvas().marks().front().mark});
+    const std::vector<ui::FetchSign> signs = shown.view.findChild<ui::ConsumerLane*>()->signs();
+    const auto stop = std::ranges::find_if(signs, [](const ui::FetchSign& each) { return !each.labels.empty(); });
+    QVERIFY(stop != signs.end());
+    QVERIFY((stop->box | stop->labels.front().box).right() <= shown.canvas().scale().pixelOf(2000));
+}
+
+void TestTimelineView::noPinCoversTheLabelOfAnIndex()
+{
+    test::FileMap content = burst();
+    content.erase(PartitionBuilder().path(0, ".timeindex"));
+    Shown shown(content, 100);
+    shown.canvas().showOffsets({100, 1500});
+    QTRY_VERIFY(shown.view.isLoaded() && !shown.canvas().scene().bricks.empty());
+    const QRect label = shown.boxOf(u"Missing time index"_s);
+    const QImage image = shown.canvas().grab().toImage();
+    QVERIFY(!label.isNull());
+    for (int x = label.left(); x < label.right(); ++x) {
+        QVERIFY(image.pixelColor(x, label.center().y()) != ui::Tints::current().color(ui::Tint::Accent));
+    }
 }
 
 void TestTimelineView::followsTheSelection()
@@ -250,7 +336,7 @@ void TestTimelineView::dragSelectsAndItsButtonZooms()
     QTest::mouseRelease(&canvas, Qt::LeftButton, {}, to);
     QCOMPARE(canvas.selected(), std::optional(ValueRange{24, 48}));
     QCOMPARE(canvas.scale().range(), whole);
-    QTest::mouseClick(canvas.findChild<QPushButton*>(u"range.zoom"_s), Qt::LeftButton);
+    QTest::mouseClick(shown.view.findChild<QPushButton*>(u"range.zoom"_s), Qt::LeftButton);
     QVERIFY(!canvas.selected());
     QVERIFY(std::abs(canvas.scale().range().from - 24) <= 1);
     QVERIFY(std::abs(canvas.scale().range().to - 48) <= 1);
@@ -299,10 +385,7 @@ void TestTimelineView::keysWalkItemsAndLanes()
     shown.key(Qt::Key_Down);
     QCOMPARE(shown.canvas().currentItem(), std::optional(TimelineItem{TimelineLane::Epochs, 0}));
     shown.key(Qt::Key_Down);
-    QCOMPARE(shown.canvas().currentItem()->lane, TimelineLane::Indexes);
-    shown.key(Qt::Key_Down);
-    shown.key(Qt::Key_Down);
-    QCOMPARE(shown.canvas().currentItem()->row % ui::kIndexKinds, 2U);
+    QCOMPARE(shown.canvas().currentItem()->lane, TimelineLane::Epochs); // there are no transactions
     for (int i = 0; i < 8; ++i) {
         shown.key(Qt::Key_Up);
     }

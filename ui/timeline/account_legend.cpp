@@ -139,6 +139,13 @@ AccountLegend::AccountLegend(QWidget* parent)
     layRow(this, {boxStretch()}, {}, 10)->setSizeConstraint(QLayout::SetNoConstraint);
 }
 
+void AccountLegend::shareRow()
+{
+    isIndented_ = false;
+    setSizePolicy(QSizePolicy::Maximum, QSizePolicy::Fixed);
+    layout()->setSpacing(4);
+}
+
 bool AccountLegend::isNeededFor(const core::Account& account)
 {
     const std::vector<core::SumPart> sum = core::sumParts(account);
@@ -149,7 +156,9 @@ bool AccountLegend::isNeededFor(const core::Account& account)
 void AccountLegend::setAccount(const core::Account* account)
 {
     auto* const row = static_cast<QBoxLayout*>(layout());
-    row->setContentsMargins(TimelinePainter::gutter() - scaled(kFateInset), 0, 8, 2);
+    if (isIndented_) {
+        row->setContentsMargins(TimelinePainter::gutter() - scaled(kFateInset), 0, 8, 2);
+    }
     const auto sum = account != nullptr ? core::sumParts(*account) : std::vector<core::SumPart>();
 
     // Buttons are reused, and hidden when there are too many.

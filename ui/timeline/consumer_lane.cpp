@@ -155,6 +155,12 @@ void ConsumerLane::setGroups(std::vector<core::GroupMark> groups)
     update();
 }
 
+void ConsumerLane::setComplete(bool isComplete)
+{
+    isComplete_ = isComplete;
+    update();
+}
+
 void ConsumerLane::setLogEnd(std::optional<std::int64_t> logEnd)
 {
     logEnd_ = logEnd;
@@ -294,6 +300,10 @@ void ConsumerLane::paintEvent(QPaintEvent* /*event*/)
 {
     QPainter painter(this);
     TimelinePainter::paintLaneName(painter, tr("Consumers"), height() - scaled(3));
+    if (isEmpty() && isComplete_) {
+        drawElided(&painter, rect().adjusted(TimelinePainter::gutter(), 0, 0, -scaled(3)),
+                   tr("no committed offsets in these files"), smallFont(), Tints::current().color(Tint::Disabled));
+    }
     painter.setRenderHint(QPainter::Antialiasing);
     const std::vector<FetchSign> placed = signs();
     const std::vector<Flag> shown = flagsBeside(placed);

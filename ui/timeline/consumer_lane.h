@@ -38,6 +38,8 @@ public:
     void setLogEnd(std::optional<std::int64_t> logEnd);
     /// The same findings as the canvas has.
     void setFindings(std::span<const core::Finding> findings);
+    /// The groups were looked for, so an empty lane says that there are none.
+    void setComplete(bool isComplete);
     bool isEmpty() const { return groups_.empty() && faults_.empty(); }
     std::vector<FetchSign> signs() const;
     /// The flags in view, from left to right.
@@ -73,6 +75,7 @@ private:
     const TimelineCanvas& canvas_;
     std::vector<core::GroupMark> groups_;
     std::vector<FetchFault> faults_;
+    bool isComplete_ = false;
     bool startupFails_ = false;
     std::optional<std::int64_t> logEnd_;
     std::size_t focused_ = 0; // in flags()

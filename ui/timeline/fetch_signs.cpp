@@ -52,14 +52,33 @@ std::optional<core::FetchEffect> selectedEffectOf(const FetchFault& fault, const
     return *core::effectOnArrival(ahead);
 }
 
+/// The pixels of the segment in which a fetch stops. After corrupt bytes at its end, the offset is the next one's base.
+QLineF segmentOfStop(const core::FetchEffect& effect, const FetchFault& fault, const TimelineScene& timeline)
+{
+    std::optional<std::size_t> row = fault.segment ? timeline.data.segmentOf(fault.segment->value) : std::nullopt;
+    const auto hasStop = [&] {
+        return row && offsetsOf(timeline.data, {TimelineLane::Segments, *row}).contains(effect.from.value);
+    };
+    if (!hasStop()) {
+        row = timeline.data.segmentAt(effect.from.value);
+    }
+    const ValueRange places = hasStop() ? timeline.axis.segmentRange(*row) : timeline.axis.range();
+    return {timeline.scale.pixelOf(places.from), 0, timeline.scale.pixelOf(places.to), 0};
+}
+
 /// Nothing if it is out of view.
-std::optional<FetchSign> signOfEffect(const core::FetchEffect& effect, const TimelineScene& timeline, int height)
+std::optional<FetchSign> signOfEffect(const core::FetchEffect& effect, const FetchFault& fault,
+                                      const TimelineScene& timeline, int height)
 {
     const auto pixelOf = [&timeline](core::Offset offset) {
         return timeline.pixelOf(std::clamp(offset.value, timeline.data.from, timeline.data.to));
     };
     FetchSign sign{.effect = effect};
-    const double left = pixelOf(effect.from);
+    double left = pixelOf(effect.from);
+    if (!sign.isSkip()) {
+        const QLineF segment = segmentOfStop(effect, fault, timeline);
+        left = std::min(left, std::max(segment.x1(), segment.x2() - scaled(kStopBarWidth) - 1));
+    }
     const double end = pixelOf(sign.isSkip() ? effect.resumesAt : effect.to);
     if (end < timeline.scale.left() || left > timeline.scale.right() + 1) {
         return std::nullopt;
@@ -95,6 +114,7 @@ struct SignLabelRoom {
     std::span<const FetchSign> all;
     double left = 0;
     double right = 0;
+    std::optional<QLineF> segment = {}; // under which the label should stay
 
     bool coversOtherProblem(const FetchSign::Label& label) const
     {
@@ -116,11 +136,17 @@ struct SignLabelRoom {
         return label;
     }
 
+    bool belongsBefore(const FetchSign::Label& after) const
+    {
+        return segment && after.box.right() > segment->x2() &&
+               sign.box.left() - segment->x1() > segment->x2() - sign.box.right();
+    }
+
     /// The first wording that fits after the sign or before it. If none does, `fallback` is pushed into the lane.
     FetchSign::Label place(const std::vector<FetchSign::Label>& wordings, FetchSign::Label fallback) const
     {
         for (const FetchSign::Label& after : wordings) {
-            if (fits(after)) {
+            if (fits(after) && !belongsBefore(after)) {
                 return after;
             }
             if (FetchSign::Label before = movedBeforeSign(after); fits(before)) {
@@ -129,6 +155,9 @@ struct SignLabelRoom {
         }
 
         // A label may cover the signs of its own problem. Over those of another, it would seem to describe them.
+        if (belongsBefore(fallback) && movedBeforeSign(fallback).box.left() >= left) {
+            fallback = movedBeforeSign(fallback);
+        }
         fallback.box.moveLeft(std::max(std::min(fallback.box.left(), right - fallback.box.width()), left));
         if (coversOtherProblem(fallback)) {
             fallback.box = {sign.box.topLeft(), QSizeF(0, 0)}; // the tooltip and screen readers still have the sentence
@@ -173,13 +202,14 @@ std::vector<FetchSign::Label> labelsOfSign(const FetchSign& sign, std::span<cons
 {
     const double left = TimelinePainter::gutter();
     const double right = scene.canvas.width();
-    const SignLabelRoom room{.sign = sign, .all = all, .left = left, .right = right};
+    SignLabelRoom room{.sign = sign, .all = all, .left = left, .right = right};
     const QString remark = scene.startupFails ? SignWords::tr("once the broker runs") : QString();
 
     if (sign.isSkip() && sign.effect.isExact) {
         return labelsOfExactSkip(room, remark);
     }
     if (!sign.isSkip() && !fault.isOfIndex) {
+        room.segment = segmentOfStop(sign.effect, fault, scene.canvas.scene());
         return {labelOfCorruptLog(room, fault, remark)};
     }
 
@@ -187,12 +217,14 @@ std::vector<FetchSign::Label> labelsOfSign(const FetchSign& sign, std::span<cons
     return {room.place({sentence}, sentence)};
 }
 
-/// So that labels stand beside a tangle of signs, and not in it.
+/// So that labels stand beside a tangle of signs, and not in it. That of a stop stays at its bar, because an arrow
+/// from there leads into the next segment.
 FetchSign widenedOverNeighbours(FetchSign sign, std::span<const FetchSign> all)
 {
     const double gap = scaled(kSignLabelGap);
     for (const FetchSign& other : all) {
-        if (other.box.intersects(sign.box.adjusted(-gap, 0, gap, 0))) {
+        const bool leadsAway = !sign.isSkip() && other.isSkip() && other.finding == sign.finding;
+        if (!leadsAway && other.box.intersects(sign.box.adjusted(-gap, 0, gap, 0))) {
             sign.box |= other.box;
         }
     }
@@ -238,7 +270,8 @@ std::vector<FetchFault> fetchFaultsOf(std::span<const core::Finding> findings)
         const auto [row, isNew] = rows.try_emplace(finding.consumers.get(), faults.size());
         if (isNew) {
             faults.push_back({.effects = finding.consumers,
-                              .isOfIndex = finding.has(core::Trait::OffsetIndex | core::Trait::TxnIndex)});
+                              .isOfIndex = finding.has(core::Trait::OffsetIndex | core::Trait::TxnIndex),
+                              .segment = finding.segment});
         }
         faults[row->second].findings.push_back(i);
     }
@@ -258,7 +291,7 @@ std::vector<FetchSign> placeFetchSigns(std::span<const FetchFault> faults, const
         const std::optional<core::FetchEffect> selected = selectedEffectOf(fault, scene.canvas);
         for (const core::FetchEffect& effect : fault.effects->ranges) {
             std::optional<FetchSign> sign =
-                hasSign(effect) ? signOfEffect(effect, timeline, scene.height) : std::nullopt;
+                hasSign(effect) ? signOfEffect(effect, fault, timeline, scene.height) : std::nullopt;
             if (!sign) {
                 continue;
             }

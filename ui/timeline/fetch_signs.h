@@ -19,6 +19,7 @@ struct FetchFault {
     std::shared_ptr<const core::ConsumerEffects> effects = {};
     std::vector<std::size_t> findings = {};
     bool isOfIndex = false; // so it misleads only a fetch that starts there
+    std::optional<core::Offset> segment = {};
 };
 
 struct FetchSign {

@@ -14,8 +14,6 @@ class TimelineCanvas;
 class MatchLane : public QWidget {
     Q_OBJECT
 public:
-    static constexpr int kHeight = 22; // at a text size of 100 %
-
     /// A few pixels of the axis, and the matches in them.
     struct Bar {
         double left = 0;

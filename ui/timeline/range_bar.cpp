@@ -16,6 +16,7 @@
 #include "ui/details/bookmarks.h"
 #include "ui/document/document.h"
 #include "ui/log/record_actions.h"
+#include "ui/look/elided_label.h"
 #include "ui/look/fonts.h"
 #include "ui/look/harm_paint.h"
 #include "ui/look/style_paint.h"
@@ -37,9 +38,12 @@ RangeBar::RangeBar(const ViewContext& context, QWidget* picture, bool zooms)
     , context_(context)
     , records_(new RecordActions(context, picture))
     , label_(new QLabel(this))
+    , figures_(new ElidedLabel(this))
 {
     setObjectName(QStringLiteral("range"));
-    layRow(this, {label_, boxGap(6), show_, export_, report_, zoom_}, {10, 3, 4, 3}, 6);
+    figures_->setObjectName(QStringLiteral("range.figures"));
+    label_->setTextInteractionFlags(Qt::TextSelectableByMouse);
+    layRow(this, {label_, boxGap(6), {figures_, 1}, show_, export_, report_, zoom_}, {10, 3, 4, 3}, 6);
     zoom_->setVisible(zooms);
     hide();
 }
@@ -64,7 +68,7 @@ QPushButton* RangeBar::addButton(const char* name, Use use)
     return button;
 }
 
-void RangeBar::setRange(const std::optional<ValueRange>& range, double pixel)
+void RangeBar::present(const std::optional<ValueRange>& range)
 {
     // When the bar hides, its focus goes back to the picture, and not to the next widget of the window.
     if (!range && isAncestorOf(focusWidget()) && isVisible()) {
@@ -82,9 +86,22 @@ void RangeBar::setRange(const std::optional<ValueRange>& range, double pixel)
                                        std::pair(report_, tr("Add to report")), std::pair(zoom_, tr("Zoom in"))}) {
         button->setText(text);
         button->setFont(secondaryFont());
-        button->setFixedHeight(scaled(24));
+        button->setFixedHeight(scaled(22));
     }
+}
 
+void RangeBar::setRange(const std::optional<ValueRange>& range, const QString& figures, const QRect& place)
+{
+    present(range);
+    figures_->setText(figures);
+    figures_->setFont(secondaryFont());
+    setGeometry(place);
+}
+
+void RangeBar::setRange(const std::optional<ValueRange>& range, double pixel)
+{
+    present(range);
+    figures_->hide();
     layout()->activate();
     adjustSize();
     move(std::max(0, std::min(static_cast<int>(pixel) - width() / 2, parentWidget()->width() - width() - 8)),

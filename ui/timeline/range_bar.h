@@ -14,6 +14,7 @@ class QPushButton;
 
 namespace ui {
 
+class ElidedLabel;
 class RecordActions;
 
 class RangeBar : public QWidget {
@@ -24,6 +25,8 @@ public:
 
     /// Centres the bar at `pixel`. `to` is exclusive. Without a range, the bar is hidden.
     void setRange(const std::optional<ValueRange>& range, double pixel);
+    /// The same in a fixed place, with the range's figures. The buttons stay where they are when those change.
+    void setRange(const std::optional<ValueRange>& range, const QString& figures, const QRect& place);
     /// `source` returns the replica that has a range, as for Document::openPartition(), or nothing for the open one.
     void setSource(std::function<QString(const ValueRange&)> source) { source_ = std::move(source); }
 
@@ -37,6 +40,7 @@ protected:
 private:
     using Use = void (RangeBar::*)(const ValueRange&);
     QPushButton* addButton(const char* name, Use use);
+    void present(const std::optional<ValueRange>& range);
     void showRecords(const ValueRange& range);
     void exportRecords(const ValueRange& range);
     void addToReport(const ValueRange& range);
@@ -47,6 +51,7 @@ private:
     std::function<QString(const ValueRange&)> source_;
     RecordActions* records_;
     QLabel* label_;
+    ElidedLabel* figures_;
     QPushButton* show_ = addButton("range.show", &RangeBar::showRecords);
     QPushButton* export_ = addButton("range.export", &RangeBar::exportRecords);
     QPushButton* report_ = addButton("range.report", &RangeBar::addToReport);

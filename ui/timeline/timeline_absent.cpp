@@ -116,11 +116,7 @@ void TimelinePainter::holes(const TimelineBand& band)
 
 void TimelinePainter::lead()
 {
-    const TimelineBand& lane = scene_.lanes.band(TimelineLane::Segments);
-    // The boxes are as high as those of the segments, which leave a row for their notes in a full timeline.
-    const int noteRow = scene_.lanes.isFull() ? scaled(18) : 0;
-    const TimelineBand band{lane.top + 3, lane.height - 3 - noteRow};
-
+    const TimelineBand band = scene_.boxes();
     for (std::size_t row = 0; row < scene_.data.lead.size(); ++row) {
         const AbsentRange& range = scene_.data.lead[row];
         const QRectF box = scene_.leadBox(row, band);
@@ -134,7 +130,7 @@ void TimelinePainter::lead()
         }
 
         const bool deleted = range.fate.state == core::OffsetState::Deleted;
-        const QRectF first(box.left() + 6, box.center().y() - scaled(14), box.width() - scaled(14), scaled(16));
+        const QRectF first(box.left() + 6, labelTop(box), box.width() - scaled(14), scaled(16));
         //: the offsets before the first segment
         write(first, deleted ? tr("Deleted") : tr("Tiered"), boldFont_, inkOf(range.fate));
         write(first.translated(0, scaled(14)),

@@ -48,6 +48,9 @@ TimelineCanvas::TimelineCanvas(QWidget* parent)
 
 void TimelineCanvas::setData(TimelineData data, bool grown)
 {
+    for (std::size_t row = 0; grown && row < std::min(data.segments.size(), data_.segments.size()); ++row) {
+        data.segments[row].traffic = data_.segments[row].traffic;
+    }
     data_ = std::move(data);
     axis_ = TimelineAxis(data_, axis_.kind());
     range_ = axis_.range();
@@ -113,6 +116,27 @@ void TimelineCanvas::setRolls(std::span<const core::SegmentRoll> rolls)
         }
     }
     update();
+}
+
+void TimelineCanvas::setTraffic(const TrafficBySegment& traffic)
+{
+    addTraffic(data_, traffic);
+    if (axis_.kind() == TimelineAxisKind::Time) { // the traffic places the offsets, and the same ones stay in sight
+        const std::optional<ValueRange> shown = isZoomed() ? std::optional(offsets()) : std::nullopt;
+        axis_ = TimelineAxis(data_, axis_.kind());
+        range_ = axis_.range();
+        const double left = shown ? axis_.pixelOf(scale(), shown->from) : 0;
+        const double right = shown ? axis_.pixelOf(scale(), shown->to, true) : 0;
+        range_ = right > left ? rangeBetween(scale(), left, right, axis_.range()) : range_;
+    }
+    refresh();
+}
+
+void TimelineCanvas::setUnread(const std::optional<UnreadPart>& unread)
+{
+    if (std::exchange(unread_, unread) != unread) {
+        update();
+    }
 }
 
 void TimelineCanvas::select(const std::optional<ValueRange>& offsets)
@@ -212,7 +236,7 @@ TimelineScene TimelineCanvas::scene() const
     return {.data = data_,
             .axis = axis_,
             .scale = scale(),
-            .lanes = TimelineLanes(height(), scaled(kPercent), !data_.transactions.empty(), data_.epochs.size() > 1),
+            .lanes = TimelineLanes(height(), scaled(kPercent), data_.epochs.size() > 1),
             .marks = merged_,
             .choice = choice_,
             .current = hasFocus() ? current_ : std::nullopt,
@@ -222,7 +246,10 @@ TimelineScene TimelineCanvas::scene() const
             .level = level_,
             .bricks = bricks_,
             .opened = opened_,
-            .titles = titles_};
+            .titles = titles_,
+            .rates = rates_,
+            .peak = peak_,
+            .unread = unread_};
 }
 
 /// After a change of the data, the range or the size.
@@ -234,6 +261,8 @@ void TimelineCanvas::refresh()
     // A glyph must not lie on another one.
     merged_ = mergeMarks(data_.marks, axis_, scale(), scaled(TimelinePainter::kGlyph) + 1);
     findLevel();
+    rates_ = rateBars(data_, axis_, scale(), level_);
+    peak_ = peakOfRates(rates_);
     update();
     emit rangeChanged();
 }
@@ -253,12 +282,9 @@ std::optional<TimelineItem> TimelineCanvas::itemAt(const QPointF& place) const
             merged_, [&](const MergedMark& one) { return std::abs(one.pixel - place.x()) <= half; });
         return mark == merged_.end() ? std::nullopt : std::optional(TimelineItem{*lane, mark->mark});
     }
-    if (*lane == TimelineLane::Segments || *lane == TimelineLane::Indexes) {
+    if (*lane == TimelineLane::Segments) {
         const auto row = data_.segmentAt(axis_.offsetAt(now.scale, place.x()));
-        const auto kind = static_cast<std::size_t>((place.y() - band.top) / band.height * kIndexKinds);
-        return row ? std::optional(
-                         TimelineItem{*lane, *lane == TimelineLane::Segments ? *row : *row * kIndexKinds + kind})
-                   : std::nullopt;
+        return row ? std::optional(TimelineItem{*lane, *row}) : std::nullopt;
     }
     // Transactions overlap: the height in their lane tells which one is meant.
     using State = core::TransactionSpan::State;
@@ -355,8 +381,6 @@ QString TimelineCanvas::itemText(const TimelineItem& item) const
         return localized(core::spanText(data_.transactions[item.row]));
     case TimelineLane::Segments:
         return timelineWords::segment(data_.segments[item.row]);
-    case TimelineLane::Indexes:
-        return timelineWords::index(data_.segments[item.row / kIndexKinds], item.row % kIndexKinds);
     case TimelineLane::Findings: {
         const TimelineMark& mark = data_.marks[item.row];
         const auto merged = std::ranges::find(merged_, item.row, &MergedMark::mark);
@@ -417,14 +441,9 @@ void TimelineCanvas::moveItem(int step)
         }
         return;
     }
-    TimelineItem next = *current_;
-    // The three indexes of a segment lie above each other.
-    const std::size_t stride = next.lane == TimelineLane::Indexes ? kIndexKinds : 1;
-    if (step < 0 && next.row < stride) {
-        return;
+    if (step >= 0 || current_->row > 0) {
+        setCurrent({current_->lane, step < 0 ? current_->row - 1 : current_->row + 1});
     }
-    next.row = step < 0 ? next.row - stride : next.row + stride;
-    setCurrent(next);
 }
 
 void TimelineCanvas::moveLane(int step)
@@ -433,22 +452,11 @@ void TimelineCanvas::moveLane(int step)
         moveItem(0);
         return;
     }
-    if (current_->lane == TimelineLane::Indexes) {
-        const auto kind = static_cast<int>(current_->row % kIndexKinds) + step;
-        if (kind >= 0 && kind < static_cast<int>(kIndexKinds)) {
-            setCurrent({current_->lane, current_->row - current_->row % kIndexKinds + static_cast<std::size_t>(kind)});
-            return;
-        }
-    }
     const TimelineLanes lanes = scene().lanes;
     for (int lane = static_cast<int>(current_->lane) + step;
          lane >= 0 && lane <= static_cast<int>(TimelineLane::Transactions); lane += step) {
         auto next = nearestIn(static_cast<TimelineLane>(lane));
         if (next && lanes.band(next->lane).height > 0) {
-            if (next->lane == TimelineLane::Indexes) {
-                next->row -= next->row % kIndexKinds;
-                next->row += step < 0 ? kIndexKinds - 1 : 0;
-            }
             setCurrent(*next);
             return;
         }
@@ -520,6 +528,7 @@ void TimelineCanvas::wheelEvent(QWheelEvent* event)
         const std::optional<double> damage = steps > 0 ? damageNear(x) : std::nullopt;
         zoomAt(damage.value_or(x), std::pow(kWheelFactor, -steps));
     }
+    emit aimed(aimAt(event->position()));
     event->accept();
 }
 
@@ -538,6 +547,8 @@ void TimelineCanvas::mousePressEvent(QMouseEvent* event)
 void TimelineCanvas::mouseMoveEvent(QMouseEvent* event)
 {
     if (!pressed_ || !(event->buttons() & Qt::LeftButton)) {
+        setCursor(scene().peakBox().contains(event->position()) ? Qt::PointingHandCursor : Qt::ArrowCursor);
+        emit aimed(aimAt(event->position()));
         emit hovered(lineAt(event->position()));
         return;
     }
@@ -546,14 +557,14 @@ void TimelineCanvas::mouseMoveEvent(QMouseEvent* event)
     if (!dragging_) {
         return;
     }
+    emit aimed(std::nullopt);
     const TimelineScale now = scale();
     if (panning_) {
         setRange(rangeBetween({panStart_, now.left(), now.width()}, now.left() - distance, now.right() - distance,
                               axis_.range()));
         return;
     }
-    const auto [from, to] =
-        std::minmax({axis_.offsetAt(now.valueAt(pressed_->x())), axis_.offsetAt(now.valueAt(event->position().x()))});
+    const auto [from, to] = std::minmax({borderNear(pressed_->x()), borderNear(event->position().x())});
     select(ValueRange{from, to});
 }
 
@@ -565,6 +576,11 @@ void TimelineCanvas::mouseReleaseEvent(QMouseEvent* event)
     const QPointF from = *pressed_;
     pressed_.reset();
     if (dragging_) {
+        emit rangeChanged(); // isSelecting() has ended
+        return;
+    }
+    if (scene().peakBox().contains(from)) {
+        selectPeak();
         return;
     }
     select(std::nullopt);
@@ -635,6 +651,7 @@ void TimelineCanvas::contextMenuEvent(QContextMenuEvent* event)
 void TimelineCanvas::leaveEvent(QEvent* event)
 {
     QWidget::leaveEvent(event);
+    emit aimed(std::nullopt);
     emit hovered({});
 }
 
@@ -666,6 +683,9 @@ void TimelineCanvas::keyPressEvent(QKeyEvent* event)
         zoomTo(static_cast<TimelineLevel>(event->key() - Qt::Key_1),
                choice_.offset && offsets().contains(*choice_.offset) ? *choice_.offset
                                                                      : axis_.offsetAt(scale(), focusPixel()));
+        break;
+    case Qt::Key_P:
+        selectPeak();
         break;
     case Qt::Key_Space:
         selectCurrent(false);
@@ -717,6 +737,9 @@ void TimelineCanvas::focusOutEvent(QFocusEvent* event)
 
 QString TimelineCanvas::lineAt(const QPointF& place) const
 {
+    if (scene().peakBox().contains(place)) {
+        return tr("The highest write rate in view, in records. Click to select them (P).");
+    }
     if (const std::optional<Target> target = targetAt(place)) {
         return target->words;
     }

@@ -8,6 +8,7 @@
 #include <optional>
 #include <vector>
 
+#include "ui/timeline/crosshair.h"
 #include "ui/timeline/timeline_painter.h"
 
 namespace ui {
@@ -28,6 +29,9 @@ public:
     /// Once after setData().
     void setTransactions(std::vector<core::TransactionSpan> spans);
     void setRolls(std::span<const core::SegmentRoll> rolls);
+    /// The other segments keep theirs.
+    void setTraffic(const TrafficBySegment& traffic);
+    void setUnread(const std::optional<UnreadPart>& unread);
     void setBookmarks(std::vector<std::int64_t> offsets);
     const std::vector<std::int64_t>& bookmarks() const { return bookmarks_; }
     const TimelineData& data() const { return data_; }
@@ -41,6 +45,9 @@ public:
     /// The offsets that were dragged over; `to` is exclusive.
     const std::optional<ValueRange>& selected() const { return selected_; }
     void select(const std::optional<ValueRange>& offsets);
+    /// The offsets in view that were written fastest.
+    void selectPeak();
+    bool isSelecting() const { return pressed_ && dragging_ && !panning_; }
     void zoomToSelected();
 
     TimelineScale scale() const;
@@ -89,6 +96,8 @@ signals:
     void menuRequested(const QPoint& globalPos, qint64 offset, const QString& description);
     void rangeChanged(); // what is shown, or what is selected
     void hovered(const QString& line);
+    /// Nothing: the pointer has left the segments.
+    void aimed(const std::optional<ui::Crosshair::Aim>& aim);
     void landed();
 
 protected:
@@ -128,6 +137,8 @@ private:
         QString words = {};
     };
     std::optional<Target> targetAt(const QPointF& place) const;
+    std::optional<Crosshair::Aim> aimAt(const QPointF& place) const;
+    std::int64_t borderNear(double pixel) const;
     bool stepBrick(int step);
     void paintBookmarks(QPainter& painter) const;
     void refresh();
@@ -155,6 +166,9 @@ private:
     std::vector<core::Text> sentences_;                          // of the findings
     std::vector<core::Text> titles_;
     std::vector<MergedMark> merged_;
+    std::vector<RateBar> rates_;
+    std::optional<RatePeak> peak_;
+    std::optional<UnreadPart> unread_;
     std::vector<std::int64_t> bookmarks_;
     TimelineChoice choice_;
     std::optional<TimelineItem> current_;

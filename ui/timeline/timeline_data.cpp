@@ -16,19 +16,8 @@ namespace ui {
 namespace {
 
 constexpr std::int64_t kMost = std::int64_t{1} << 62;
-constexpr std::int64_t kGapTimes = 20;  // medians that a gap must be long to be cut
-constexpr std::int64_t kCutShownAs = 2; // medians that a cut gap takes
 constexpr std::size_t kMostCuts = 16;   // lines that are drawn
 constexpr double kMarkerReach = 0.25;   // of the range: markers so far outside it make it wider
-
-IndexState stateOf(const std::optional<core::DirEntry>& file, std::size_t entries, std::size_t zeroTail)
-{
-    if (!file) {
-        return {};
-    }
-    const std::size_t all = entries + zeroTail;
-    return {IndexState::Form::Fine, all == 0 ? 0 : static_cast<double>(zeroTail) / static_cast<double>(all)};
-}
 
 std::optional<std::int64_t> calendarTime(const std::optional<core::TimestampMs>& time)
 {
@@ -79,7 +68,8 @@ void takeCorruption(std::vector<core::HarmedRange>& harms, const core::Account& 
     };
     const bool read = account.count(core::OffsetState::Present) == 0;
     std::erase_if(harms, [&](const core::HarmedRange& range) {
-        return range.harm == core::Harm::Corrupt ? read && isCorrupt(range.from) : range.harm == core::Harm::Missing;
+        const bool isHole = range.harm == core::Harm::Missing && range.to <= account.end().value;
+        return range.harm == core::Harm::Corrupt ? read && isCorrupt(range.from) : isHole;
     });
     for (const core::AccountRange& range : account.ranges) {
         if (const std::optional<core::Harm> harm = core::harmOfBytes(range.state)) {
@@ -101,6 +91,13 @@ void takeAbsent(TimelineData& data)
         } else {
             data.lead.push_back(range);
         }
+    }
+
+    // In a partition that has long been in use, it goes without saying that retention has deleted the beginning.
+    constexpr std::int64_t kTurnovers = 100;
+    if (data.lead.size() == 1 && data.lead.front().fate.state == core::OffsetState::Deleted &&
+        data.account->byRetention && data.from / kTurnovers > data.to - data.from && data.segments.size() > 1) {
+        data.lead.clear();
     }
 }
 
@@ -227,9 +224,6 @@ TimelineData timelineData(const core::PartitionDir& partition, std::span<const c
         segment.bytes = from.log.size;
         segment.firstTime = calendarTime(glance.firstTimestamp);
         segment.lastTime = calendarTime(glance.lastTimestamp);
-        segment.indexes = {stateOf(from.index, glance.offsetEntries, glance.offsetZeroTail),
-                           stateOf(from.timeIndex, glance.timeEntries, glance.timeZeroTail),
-                           stateOf(from.txnIndex, glance.txnEntries, 0)};
         data.bytes = static_cast<std::uint64_t>(saturated(data.bytes)) + std::min<std::uint64_t>(segment.bytes, kMost);
         for (const auto& time : {segment.firstTime, segment.lastTime}) {
             if (time) {
@@ -274,11 +268,7 @@ void addFindings(TimelineData& data, std::span<const core::Finding> findings, co
     for (TimelineSegment& segment : data.segments) {
         segment.worst.reset();
         segment.indexFinding.reset();
-        for (IndexState& index : segment.indexes) {
-            if (index.form == IndexState::Form::Broken) {
-                index.form = IndexState::Form::Fine;
-            }
-        }
+        segment.hasFaultyTimeIndex = false;
     }
     for (std::size_t i = 0; i < findings.size(); ++i) {
         if (witnesses.contains(i)) {
@@ -289,17 +279,13 @@ void addFindings(TimelineData& data, std::span<const core::Finding> findings, co
         const auto at = finding.segment ? data.segmentOf(finding.segment->value) : std::nullopt;
         TimelineSegment* segment = at ? &data.segments[*at] : nullptr;
         const std::optional<core::IndexFile> file = core::indexFileOf(finding.file);
-        IndexState* const index =
-            segment != nullptr && file ? &segment->indexes.at(static_cast<std::size_t>(*file)) : nullptr;
+        const bool ofIndex = segment != nullptr && file;
         if (segment != nullptr && look < Look::Ok) {
             segment->worst = std::min(segment->worst.value_or(look), look);
-            if (index != nullptr && !segment->indexFinding) {
+            if (ofIndex && !segment->indexFinding) {
                 segment->indexFinding = i;
             }
-            if (index != nullptr && index->form == IndexState::Form::Fine) {
-                index->form = IndexState::Form::Broken;
-                index->isUnreadable = finding.has(core::Trait::ReadError);
-            }
+            segment->hasFaultyTimeIndex = segment->hasFaultyTimeIndex || file == core::IndexFile::TimeIndex;
         }
         const std::optional<core::Offset> named =
             finding.places.empty() || (finding.has(core::Trait::OffsetGap) && finding.places.front().length == 0)
@@ -311,7 +297,7 @@ void addFindings(TimelineData& data, std::span<const core::Finding> findings, co
         const std::uint64_t unlisted = finding.count > places ? finding.count - places : 0;
         for (std::size_t place = 0; place < places; ++place) {
             const std::uint64_t count = 1 + (place + 1 == places ? unlisted : 0);
-            TimelineMark mark{elsewhere, look, i, place, count, std::hash<std::string>()(finding.id), index != nullptr};
+            TimelineMark mark{elsewhere, look, i, place, count, std::hash<std::string>()(finding.id), ofIndex};
             if (place < finding.places.size()) {
                 const core::FindingPlace& where = finding.places[place];
                 mark.placed = segment != nullptr || where.offset.has_value();
@@ -324,7 +310,7 @@ void addFindings(TimelineData& data, std::span<const core::Finding> findings, co
                 }
             }
             if (segment != nullptr && !named) { // what a damaged index says may lie anywhere
-                const std::int64_t last = index != nullptr ? std::max(segment->base, segment->end - 1) : segment->end;
+                const std::int64_t last = ofIndex ? std::max(segment->base, segment->end - 1) : segment->end;
                 mark.offset = std::clamp(mark.offset, segment->base, last);
             }
             mark.offset = std::clamp(mark.offset, data.from, data.to);
@@ -357,6 +343,20 @@ void addHarms(TimelineData& data, core::TimelineRow log, std::shared_ptr<const c
     }
     nameLogStart(data);
     endSegments(data);
+}
+
+void addTraffic(TimelineData& data, const TrafficBySegment& traffic)
+{
+    data.lastTime.reset();
+    for (TimelineSegment& segment : data.segments) {
+        if (const auto found = traffic.find(segment.base); found != traffic.end()) {
+            segment.traffic = found->second;
+        }
+        if (segment.hasTraffic(core::SegmentTraffic::Kind::Rate)) {
+            segment.lastTime = segment.traffic->points.back().time.value;
+        }
+        data.lastTime = std::max({data.lastTime, segment.firstTime, segment.lastTime});
+    }
 }
 
 void addStart(TimelineData& data, const core::StartLoss* loss)
@@ -393,9 +393,11 @@ TimelineAxis::TimelineAxis(const TimelineData& data, TimelineAxisKind kind)
         if (kind == TimelineAxisKind::Offset) {
             knots_.push_back({segment.base, segment.base, segment.base});
             knots_.push_back({segment.end, segment.end, segment.end});
+            segments_.push_back({segment.base, segment.end});
         } else if (kind == TimelineAxisKind::Bytes) {
             knots_.push_back({segment.base, bytes, bytes});
             bytes = saturated(static_cast<std::uint64_t>(bytes) + static_cast<std::uint64_t>(saturated(segment.bytes)));
+            segments_.push_back({knots_.back().place, bytes});
             knots_.push_back({segment.end, bytes, bytes});
         }
     }
@@ -434,48 +436,6 @@ TimelineAxis::TimelineAxis(const TimelineData& data, TimelineAxisKind kind)
                   std::max(range_.to, whole.to + room({whole.to, last}))};
     }
     range_ = TimelineScale(range_, 0, 1).range(); // a scale widens a range of one value
-}
-
-void TimelineAxis::addTimes(const TimelineData& data)
-{
-    // Times never fall along the axis: what is dated before its predecessors stands where they end.
-    std::int64_t time = data.firstTime.value_or(0);
-    for (std::size_t row = 0; row < data.segments.size(); ++row) {
-        const TimelineSegment& segment = data.segments[row];
-        time = std::max(time, segment.firstTime.value_or(time));
-        knots_.push_back({segment.base, 0, time});
-
-        // Without a time index, a dated segment reaches to the next one.
-        const bool reachesNext = !segment.lastTime && segment.firstTime && row + 1 < data.segments.size();
-        const std::optional<std::int64_t> last = reachesNext ? data.segments[row + 1].firstTime : segment.lastTime;
-        time = std::max(time, last.value_or(time));
-        knots_.push_back({segment.end, 0, time});
-    }
-    std::vector<std::int64_t> lengths;
-    for (std::size_t i = 1; i < knots_.size(); ++i) {
-        if (knots_[i].value > knots_[i - 1].value) {
-            lengths.push_back(knots_[i].value - knots_[i - 1].value);
-        }
-    }
-    std::int64_t median = 0;
-    if (!lengths.empty()) {
-        const auto middle = lengths.begin() + static_cast<std::ptrdiff_t>((lengths.size() - 1) / 2);
-        std::ranges::nth_element(lengths, middle);
-        median = *middle;
-    }
-
-    for (std::size_t i = 1; i < knots_.size(); ++i) {
-        std::int64_t length = knots_[i].value - knots_[i - 1].value;
-        const bool cut = length / kGapTimes > median;
-        if (cut) {
-            length = median * kCutShownAs;
-        }
-        knots_[i].place =
-            saturated(static_cast<std::uint64_t>(knots_[i - 1].place) + static_cast<std::uint64_t>(length));
-        if (cut && knots_[i].place > knots_[i - 1].place) {
-            cuts_.push_back({knots_[i - 1].place, knots_[i].place});
-        }
-    }
 }
 
 std::int64_t TimelineAxis::along(std::int64_t x, std::int64_t Knot::*given, std::int64_t Knot::*wanted) const

@@ -14,6 +14,7 @@
 #include "core/health/catalogue/finding.h"
 #include "core/insight/segment_roll.h"
 #include "core/query/close_up.h"
+#include "core/report/indexes/segment_traffic.h"
 #include "core/report/sheets/transaction_spans.h"
 #include "core/report/ticket/report_timeline.h"
 #include "core/segment/partition.h"
@@ -27,15 +28,15 @@ namespace ui {
 
 enum class TimelineAxisKind { Offset, Time, Bytes };
 
-inline constexpr std::size_t kIndexKinds = 3; // offset, time and transaction index
+/// By base offset.
+using TrafficBySegment = std::map<std::int64_t, std::shared_ptr<const core::SegmentTraffic>>;
 
-/// One index file of a segment.
-struct IndexState {
-    enum class Form { Absent, Fine, Broken };
-    Form form = Form::Absent;
-    double hollow = 0; // part of the file that is a zero tail
-    bool isUnreadable = false; // why it is Broken
-    friend bool operator==(const IndexState&, const IndexState&) = default;
+/// What a scan has not read: all from this offset on.
+struct UnreadPart {
+    std::int64_t from = 0;
+    bool isStopped = false;
+    bool isOfSearch = false; // or else of the check
+    friend bool operator==(const UnreadPart&, const UnreadPart&) = default;
 };
 
 /// The first offsets of the segments whose names are wrong, by these names.
@@ -48,12 +49,14 @@ struct TimelineSegment {
     std::optional<std::int64_t> firstTime = {};
     std::optional<std::int64_t> lastTime = {};
     bool active = false;
-    std::array<IndexState, kIndexKinds> indexes = {};
+    bool hasFaultyTimeIndex = false;
     std::optional<Look> worst = {};               // of its findings, harmless ones left out
     std::optional<std::size_t> indexFinding = {}; // the worst about one of its indexes
     std::optional<core::SegmentRoll> roll = {};
     std::optional<std::int64_t> wrongName = {};
+    std::shared_ptr<const core::SegmentTraffic> traffic = {}; // null until it is read
 
+    bool hasTraffic(core::SegmentTraffic::Kind kind) const { return traffic != nullptr && traffic->kind == kind; }
     std::int64_t name() const { return wrongName.value_or(base); }
 };
 
@@ -137,6 +140,9 @@ void addFindings(TimelineData& data, std::span<const core::Finding> findings,
 /// the account if there is one.
 void addHarms(TimelineData& data, core::TimelineRow log, std::shared_ptr<const core::Account> account = {});
 
+/// Also corrects the last time of a segment whose time index is faulty.
+void addTraffic(TimelineData& data, const TrafficBySegment& traffic);
+
 /// Adds a marker where the next start cuts the log. Null: nothing is known of it.
 void addStart(TimelineData& data, const core::StartLoss* loss);
 
@@ -158,12 +164,18 @@ public:
     /// The offset that covers the pixel.
     std::int64_t offsetAt(const TimelineScale& scale, double pixel) const;
     ValueRange placesOf(const ValueRange& offsets) const { return {placeOf(offsets.from), placeOf(offsets.to)}; }
-    ValueRange segmentRange(std::size_t row) const { return {knots_[row * 2].place, knots_[row * 2 + 1].place}; }
+    ValueRange segmentRange(std::size_t row) const { return segments_[row]; }
     /// Time: milliseconds at a place; the others: the place itself.
     std::int64_t valueAt(std::int64_t place) const;
     std::int64_t placeOfValue(std::int64_t value) const { return along(value, &Knot::value, &Knot::place); }
     /// Stretches of places that stand for more time than their length says.
     const std::vector<ValueRange>& cuts() const { return cuts_; }
+    /// The cuts, and the segments that got a width which their times do not give them.
+    struct Unscaled {
+        ValueRange places = {};
+        std::optional<std::int64_t> firstTime = {}; // of such a segment
+    };
+    const std::vector<Unscaled>& unscaled() const { return unscaled_; }
 
 private:
     struct Knot { // places and values never fall
@@ -171,14 +183,18 @@ private:
         std::int64_t place = 0;
         std::int64_t value = 0;
     };
+    // In time_axis.cpp:
     void addTimes(const TimelineData& data);
+    void addInnerKnots(std::span<const core::TrafficPoint> points, const Knot& end);
     /// What is `wanted` of the point between two knots whose `given` is `x`.
     std::int64_t along(std::int64_t x, std::int64_t Knot::*given, std::int64_t Knot::*wanted) const;
 
     TimelineAxisKind kind_ = TimelineAxisKind::Offset;
-    std::vector<Knot> knots_; // two a segment: its start and its end
+    std::vector<Knot> knots_; // at least the start and the end of each segment
+    std::vector<ValueRange> segments_;
     ValueRange range_;
     std::vector<ValueRange> cuts_;
+    std::vector<Unscaled> unscaled_;
 };
 
 } // namespace ui

@@ -56,7 +56,6 @@ std::size_t rowsOf(const TimelineData& data, TimelineLane lane)
 {
     const std::map<TimelineLane, std::size_t> rows = {{TimelineLane::Epochs, data.epochs.size()},
                                                       {TimelineLane::Segments, data.segments.size()},
-                                                      {TimelineLane::Indexes, data.segments.size() * kIndexKinds},
                                                       {TimelineLane::Transactions, data.transactions.size()},
                                                       {TimelineLane::Findings, data.marks.size()},
                                                       {TimelineLane::Ruler, 0}};
@@ -85,17 +84,17 @@ ValueRange placesOf(const TimelineData& data, const TimelineAxis& axis, const Ti
     return row ? axis.segmentRange(*row) : axis.placesOf(offsetsOf(data, item));
 }
 
-TimelineLanes::TimelineLanes(int height, int textPercent, bool withTransactions, bool withEpochs)
+TimelineLanes::TimelineLanes(int height, int textPercent, bool withEpochs)
     : full_(height >= kFullHeight * textPercent / 100)
 {
     const auto set = [&](TimelineLane lane, int top, int size) {
         bands_[static_cast<std::size_t>(lane)] = {top * textPercent / 100, size * textPercent / 100};
     };
-    int bottom = std::max(height * 100 / textPercent, 60) - 5;
+    int bottom = std::max(height * 100 / textPercent, 60) - 4;
     if (full_) {
         for (const auto& [lane, size] :
-             {std::pair(TimelineLane::Transactions, withTransactions ? 18 : 0), std::pair(TimelineLane::Indexes, 15),
-              std::pair(TimelineLane::Epochs, withEpochs ? 16 : 0), std::pair(TimelineLane::Findings, 20)}) {
+             {std::pair(TimelineLane::Transactions, 16), std::pair(TimelineLane::Epochs, withEpochs ? 16 : 0),
+              std::pair(TimelineLane::Findings, 20)}) {
             set(lane, bottom - size, size);
             bottom -= size > 0 ? size + 3 : 0;
         }
@@ -234,11 +233,15 @@ std::vector<RulerTick> rulerTicks(const TimelineAxis& axis, const TimelineScale&
 {
     std::vector<RulerTick> ticks;
     std::int64_t from = scale.range().from;
-    for (const ValueRange& cut : axis.cuts()) {
+    for (const auto& [cut, firstTime] : axis.unscaled()) {
         if (cut.to <= from || cut.from >= scale.range().to) {
             continue;
         }
         addTicks(ticks, axis, scale, {from, std::max(from, cut.from)}, pixelsEach);
+        const double pixel = scale.exactPixel(cut.from);
+        if (firstTime && (ticks.empty() || pixel >= ticks.back().pixel + pixelsEach / 2)) {
+            ticks.push_back({pixel, *firstTime});
+        }
         from = cut.to;
     }
     if (from < scale.range().to) {
@@ -251,7 +254,7 @@ std::int64_t tickDistance(std::span<const RulerTick> ticks)
 {
     std::int64_t least = 0;
     for (std::size_t i = 1; i < ticks.size(); ++i) {
-        const std::int64_t distance = ticks[i].value - ticks[i - 1].value;
+        const std::int64_t distance = std::abs(ticks[i].value - ticks[i - 1].value);
         least = least == 0 ? distance : std::min(least, distance);
     }
     return least;
@@ -283,35 +286,6 @@ double segmentsInView(const TimelineData& data, const TimelineAxis& axis, const 
     };
     return static_cast<double>(rows.last - rows.first - 1) + hidden(rows.last - 1, scale.right()) -
            hidden(rows.first, scale.left());
-}
-
-std::vector<RateBar> rateBars(const TimelineData& data, const TimelineAxis& axis, const TimelineScale& scale)
-{
-    std::vector<RateBar> bars;
-    double offsets = 0;
-    double ms = 0;
-    const SegmentRows rows = shownSegments(data, axis, scale);
-    for (std::size_t row = rows.first; row < rows.last; ++row) {
-        const TimelineSegment& segment = data.segments[row];
-        if (bars.empty() || bars.back().right - bars.back().left >= RateBar::kBarPixels) {
-            bars.push_back({scale.pixelOf(axis.segmentRange(row).from)});
-            offsets = ms = 0;
-        }
-        RateBar& bar = bars.back();
-        bar.right = scale.pixelOf(axis.segmentRange(row).to);
-        // The pause before the next segment counts too.
-        const auto until = std::max(segment.lastTime,
-                                    row + 1 == data.segments.size() ? std::nullopt : data.segments[row + 1].firstTime);
-        if (segment.firstTime && until && *until > *segment.firstTime) {
-            offsets += static_cast<double>(segment.end - segment.base);
-            ms += static_cast<double>(*until - *segment.firstTime);
-            bar.perSecond = 1000 * offsets / ms;
-        }
-        if (segment.worst) {
-            bar.worst = std::min(bar.worst.value_or(Look::Info), *segment.worst);
-        }
-    }
-    return bars;
 }
 
 BrickPlace::BrickPlace(const core::Brick& brick, const TimelineAxis& axis, const TimelineScale& scale)

@@ -1,6 +1,6 @@
 #pragma once
 // Where things of the timeline stand: lanes from top to bottom, marks that lie too close merged into one, labels that
-// don't cover each other, round values of the ruler, segments too narrow for a box gathered into bars.
+// don't cover each other, round values of the ruler.
 
 #include <cstdint>
 #include <optional>
@@ -12,21 +12,18 @@
 
 namespace ui {
 
-enum class TimelineLane { Markers, Ruler, Segments, Findings, Epochs, Indexes, Transactions };
+enum class TimelineLane { Markers, Ruler, Segments, Findings, Epochs, Transactions };
 /// What the lane of the segments shows at a zoom.
 enum class TimelineLevel { Partition, Segments, Batches, Batch };
 
 /// Something of the timeline that keys walk and a click selects. Rows: of groupMarkers(), of the epochs, of the
-/// segments, of the segments times kIndexKinds, of the transactions, of the marks.
+/// segments, of the transactions, of the marks.
 struct TimelineItem {
     TimelineLane lane = TimelineLane::Segments;
     std::size_t row = 0;
-    /// The row of the segment that it is, or that it is an index of.
     std::optional<std::size_t> segment() const
     {
-        return lane == TimelineLane::Segments  ? row
-               : lane == TimelineLane::Indexes ? std::optional(row / kIndexKinds)
-                                               : std::nullopt;
+        return lane == TimelineLane::Segments ? std::optional(row) : std::nullopt;
     }
     friend bool operator==(const TimelineItem&, const TimelineItem&) = default;
 };
@@ -48,14 +45,14 @@ class TimelineLanes {
 public:
     static constexpr int kFullHeight = 150; // at a text size of 100 %
 
-    TimelineLanes(int height, int textPercent, bool withTransactions = false, bool withEpochs = true);
+    TimelineLanes(int height, int textPercent, bool withEpochs = true);
 
     const TimelineBand& band(TimelineLane lane) const { return bands_[static_cast<std::size_t>(lane)]; }
     std::optional<TimelineLane> laneAt(int y) const;
     bool isFull() const { return full_; }
 
 private:
-    TimelineBand bands_[7];
+    TimelineBand bands_[6];
     bool full_ = false;
 };
 
@@ -113,16 +110,6 @@ SegmentRows shownSegments(const TimelineData& data, const TimelineAxis& axis, co
 
 /// How many segments are in view; those at the edges count in part.
 double segmentsInView(const TimelineData& data, const TimelineAxis& axis, const TimelineScale& scale);
-
-/// Neighbouring segments, at least kBarPixels wide together.
-struct RateBar {
-    static constexpr double kBarPixels = 2;
-    double left = 0;
-    double right = 0;
-    double perSecond = 0; // offsets; 0: their timestamps do not tell
-    std::optional<Look> worst = {};
-};
-std::vector<RateBar> rateBars(const TimelineData& data, const TimelineAxis& axis, const TimelineScale& scale);
 
 /// Within a brick, equal distances stand for equal numbers of bytes.
 struct BrickPlace {

@@ -2,8 +2,9 @@
 //
 // stage() chooses by the level, and the functions follow in this order:
 //   Partition  partition()  bars of the write rate, with the days below them
-//   Segments   segments()   a box for each segment, with its base offset, its size and why it was rolled
-//   Batches    batches()    a box ("brick") for each batch, with a pin above it if the offset index points to it, and
+//   Segments   segments()   a box for each segment, with its base offset, its size, its write rate and why it was
+//   rolled Batches    batches()    a box ("brick") for each batch, with a pin above it if the offset index points to
+//   it, and
 //                           a line below it for the outcome of its transaction
 //   Batch      openBatch()  the header and the records ("parts") in one row, and their fields or bytes in another
 //
@@ -33,7 +34,7 @@ namespace {
 
 constexpr int kPinHeight = 11;
 constexpr int kNoteRow = 18;    // the height of the row of days or roll reasons below the segments
-constexpr int kRoomyStage = 60; // a lane of at least this height has that row
+constexpr int kRoomyStage = 68; // a lane of at least this height has that row
 constexpr int kLeastDamageWidth = 9;
 constexpr int kHarmStrip = 6;
 
@@ -60,23 +61,6 @@ void paintCross(QPainter& painter, QPointF centre, double reach, const QColor& i
 bool isProblemLook(Look look)
 {
     return look < Look::Ok;
-}
-
-struct ShownRate {
-    QString unit;
-    double value = 0;
-};
-
-/// In the shortest unit of time in which the rate is at least 10, or else per hour.
-ShownRate shownRate(double perSecond)
-{
-    if (perSecond >= 10) {
-        return {TimelinePainter::tr("Records/s"), perSecond};
-    }
-    if (perSecond * 60 >= 10) {
-        return {TimelinePainter::tr("Records/min"), perSecond * 60};
-    }
-    return {TimelinePainter::tr("Records/h"), perSecond * 3600};
 }
 
 QColor outcomeInk(core::TxnOutcome outcome, const Tints& tints)
@@ -138,6 +122,15 @@ void avoidDamage(SegmentLabelRoom& room, const QRectF& damage, double labelWidth
     }
 }
 
+/// The finding about the whole of one of the segment's index files, if there is one.
+std::optional<std::size_t> findingOfWholeIndex(const TimelineScene& scene, const TimelineSegment& segment)
+{
+    const bool ofWholeFile = std::ranges::any_of(scene.data.marks, [&segment](const TimelineMark& mark) {
+        return mark.finding == segment.indexFinding && !mark.placed;
+    });
+    return ofWholeFile && segment.indexFinding < scene.titles.size() ? segment.indexFinding : std::nullopt;
+}
+
 std::span<const AffectedRange> missableIn(const TimelineData& data, const TimelineSegment& segment)
 {
     const auto first = std::ranges::partition_point(
@@ -173,6 +166,13 @@ const OpenBatch* TimelineScene::insideOf(const core::Brick& brick) const
     return &*found;
 }
 
+TimelineBand TimelineScene::boxes() const
+{
+    const TimelineBand& lane = lanes.band(TimelineLane::Segments);
+    const bool hasNotes = lane.height >= scaled(kRoomyStage) && level <= TimelineLevel::Segments;
+    return {lane.top + 3, lane.height - 3 - (hasNotes ? scaled(kNoteRow) : 0)};
+}
+
 TimelineBand TimelineScene::parts() const
 {
     const TimelineBand& band = lanes.band(TimelineLane::Segments);
@@ -198,13 +198,14 @@ void TimelinePainter::stage()
 
 void TimelinePainter::partition()
 {
-    TimelineBand band = scene_.lanes.band(TimelineLane::Segments);
-    if (band.height >= scaled(kRoomyStage) && scene_.axis.kind() != TimelineAxisKind::Time) {
-        band.height -= scaled(kNoteRow - 2);
-        days({band.bottom(), scaled(kNoteRow - 2)});
+    const TimelineBand band = scene_.boxes();
+    const bool hasNotes = band.bottom() < scene_.lanes.band(TimelineLane::Segments).bottom();
+    if (hasNotes && scene_.axis.kind() != TimelineAxisKind::Time) {
+        days({band.bottom(), scaled(kNoteRow)});
     }
 
-    rates(rateBars(scene_.data, scene_.axis, scene_.scale), band);
+    rateColumns(band);
+    rateNames();
     holes(band);
     missableStrips(band);
     harms({band.bottom() - scaled(kHarmStrip), scaled(kHarmStrip)});
@@ -246,44 +247,6 @@ void TimelinePainter::days(const TimelineBand& band)
     }
 }
 
-void TimelinePainter::rates(std::span<const RateBar> bars, const TimelineBand& band)
-{
-    std::vector<double> known;
-    for (const RateBar& bar : bars) {
-        if (bar.perSecond > 0) {
-            known.push_back(bar.perSecond);
-        }
-    }
-    std::ranges::sort(known);
-
-    // A single burst must not flatten the rest, so the scale is limited to three times the 90th percentile.
-    const double most = known.empty() ? 0 : std::min(known.back(), 3 * known[known.size() * 9 / 10]);
-    const double unknownShare = known.empty() ? 0.6 : 0; // without any rate, all bars have the same height
-    for (const RateBar& bar : bars) {
-        const double share = bar.perSecond > 0 ? std::min(1.0, bar.perSecond / most) : unknownShare;
-        const double height = std::max(2.0, std::round(share * (band.height - 2)));
-        const double left = std::round(bar.left);
-        const double width = std::round(bar.right) - left;
-        const QRectF box(left, band.bottom() - height, std::max(1.0, width > 4 ? width - 1 : width), height);
-        painter_.fillRect(box, bar.worst ? tints_.foreground(*bar.worst) : tints_.color(Tint::SegmentOutline));
-    }
-
-    if (known.empty()) {
-        name(timelineWords::laneName(TimelineLane::Segments), band);
-        return;
-    }
-
-    // The top of the scale is a line, with its value in the gutter, which lies outside the clipped area.
-    const ShownRate top = shownRate(most);
-    name(top.unit, {band.top + scaled(10), band.height - scaled(10)});
-    painter_.fillRect(QRectF(scene_.scale.left(), band.top + 1, scene_.scale.width(), 1), tints_.color(Tint::Line));
-    painter_.save();
-    painter_.setClipping(false);
-    write(QRectF(0, band.top - 2, scene_.scale.left() - 5, scaled(12)),
-          formatCount(std::llround(std::min(top.value, 1e15))), font_, tints_.color(Tint::Text2), Qt::AlignRight);
-    painter_.restore();
-}
-
 /// Draws the pattern of each damaged range. A faulty index is left out, because it does not damage the records and
 /// the glyph of its segment already shows it.
 void TimelinePainter::harms(const TimelineBand& band)
@@ -319,7 +282,7 @@ void TimelinePainter::segments()
 {
     const TimelineBand& lane = scene_.lanes.band(TimelineLane::Segments);
     const bool roomy = lane.height >= scaled(kRoomyStage);
-    const TimelineBand band{lane.top + 3, lane.height - 3 - (roomy ? scaled(kNoteRow) : 0)};
+    const TimelineBand band = scene_.boxes();
     const TimelineBand notes{band.bottom() + 1, scaled(kNoteRow)};
     const SegmentRows rows = shownSegments(scene_.data, scene_.axis, scene_.scale);
 
@@ -327,6 +290,8 @@ void TimelinePainter::segments()
     std::vector<QRectF> boxes;
     for (std::size_t row = rows.first; row < rows.last; ++row) {
         boxes.push_back(segmentBox(row, band));
+        rateArea(row, boxes.back());
+        pauses(scene_.data.segments[row], boxes.back());
         missable(scene_.data.segments[row], boxes.back());
     }
     holes(band);
@@ -353,7 +318,7 @@ void TimelinePainter::segments()
         }
     }
 
-    name(timelineWords::laneName(TimelineLane::Segments), band);
+    rateNames();
     if (inferred || explained) {
         name(inferred ? tr("Likely roll") : tr("Rolled by"), notes);
     }
@@ -384,7 +349,15 @@ void TimelinePainter::missable(const TimelineSegment& segment, const QRectF& box
             continue;
         }
         paintedTo = part.right();
-        painter_.fillRect(part.adjusted(0, 1, part.width() > 2 ? -1 : 0, -1), tints_.background(range.look));
+        const QRectF inside = part.adjusted(0, 1, part.width() > 2 ? -1 : 0, -1);
+        painter_.fillRect(inside, tints_.background(range.look));
+        if (const auto row = scene_.data.segmentAt(segment.base); row && inside.width() > scaled(kGlyph)) {
+            painter_.save();
+            painter_.setClipRect(inside, Qt::IntersectClip);
+            painter_.setOpacity(0.6);
+            rateArea(*row, box);
+            painter_.restore();
+        }
         missableWords(range, segment, box, part);
     }
 }
@@ -394,8 +367,7 @@ void TimelinePainter::missableWords(const AffectedRange& range, const TimelineSe
                                     QRectF part)
 {
     const QColor ink = tints_.foreground(range.look);
-    const QString size =
-        segment.active ? tr("%1 · active").arg(formatBytes(segment.bytes)) : formatBytes(segment.bytes);
+    const QString size = timelineWords::segmentSize(segment);
     double ownStart = std::max(box.left(), scene_.scale.left());
     const bool followsDamage = std::ranges::any_of(scene_.data.harms, [&](const core::HarmedRange& each) {
         return core::takesRecords(each.harm) && each.to > segment.base && each.from < range.offsets.to.value;
@@ -411,7 +383,7 @@ void TimelinePainter::missableWords(const AffectedRange& range, const TimelineSe
     }
 
     part.setLeft(std::max(part.left(), ownEnd) + 6);
-    const QRectF second(part.left(), box.center().y(), part.width() - 3, scaled(16));
+    const QRectF second(part.left(), labelTop(box) + scaled(14), part.width() - 3, scaled(16));
     const int glyphRoom = segment.indexFinding ? scaled(kGlyph) + 4 : 0;
     const QRectF first = second.translated(0, -scaled(14)).adjusted(0, 0, -glyphRoom, 0);
     const QString count = localized(range.count);
@@ -438,13 +410,19 @@ void TimelinePainter::missableStrips(const TimelineBand& band)
     }
 }
 
+/// In a high box, the two lines of a label leave the lower part to the write rate.
+double TimelinePainter::labelTop(const QRectF& box)
+{
+    return std::min(box.center().y() - scaled(15), box.top() + scaled(4));
+}
+
 void TimelinePainter::segmentLabels(std::size_t row, QRectF box)
 {
     const TimelineSegment& segment = scene_.data.segments[row];
     const bool roomy = scene_.lanes.band(TimelineLane::Segments).height >= scaled(kRoomyStage);
     const int size = scaled(kGlyph);
     box = box.intersected(QRectF(scene_.scale.left(), box.top(), scene_.scale.width(), box.height()));
-    const QRectF firstLine(box.left() + 6, box.center().y() - scaled(14), box.width() - 9, scaled(16));
+    const QRectF firstLine(box.left() + 6, labelTop(box), box.width() - 9, scaled(16));
     SegmentLabelRoom room{.first = firstLine, .second = firstLine.translated(0, scaled(14))};
 
     // A segment with a finding takes its colour if it is too narrow for a glyph. Only a finding about an index gets a
@@ -485,18 +463,20 @@ void TimelinePainter::segmentLabels(std::size_t row, QRectF box)
         }
         return write(line, text, font, tints_.color(Tint::Text));
     };
-    if (box.width() < size || !label(room.first, formatSegment(segment.name()), boldFont_)) {
+    // Neighbours differ only in their last digits, so those are enough where the whole name has no room.
+    const QString whole = formatSegment(segment.name());
+    const QString brief = u'…' + whole.right(std::max<qsizetype>(5, formatSegment(segment.end - segment.base).size()));
+    if (box.width() < size || !(label(room.first, whole, boldFont_) || label(room.first, brief, boldFont_))) {
         return;
     }
-    const QString bytes = formatBytes(segment.bytes);
-    //: size of the active segment in the timeline
-    if (!segment.active ||
-        !(label(room.second, tr("%1 · active").arg(bytes), font_) || label(room.second, tr("active"), font_))) {
-        label(room.second, bytes, font_);
+    const QString bytes = timelineWords::segmentSize(segment);
+    if (!label(room.second, bytes, font_)) {
+        label(room.second, segment.active ? tr("active") : formatBytes(segment.bytes), font_);
     }
 
     // A low lane has no row for the reason of the roll, so it follows the size.
-    const bool isPlain = !segment.worst && missableIn(scene_.data, segment).empty();
+    const bool hasPause = segment.traffic != nullptr && !segment.traffic->pauses.empty();
+    const bool isPlain = !segment.worst && !hasPause && missableIn(scene_.data, segment).empty();
     if (segment.roll && !roomy && isPlain && segment.roll->reason != core::RollReason::Unknown) {
         room.second.setLeft(room.second.left() + QFontMetricsF(font_).horizontalAdvance(bytes) + 6);
         roll(*segment.roll, room.second.adjusted(0, 0, -2, 0));
@@ -536,21 +516,15 @@ void TimelinePainter::batches()
         name(tr("Batches"), band);
     }
 
-    // Behind the batches lie their segments. A finding about a whole index file is written across the row of pins.
+    // Behind the batches lie their segments. A finding about a whole index file tints the row of pins.
     const SegmentRows rows = shownSegments(scene_.data, scene_.axis, scene_.scale);
     for (std::size_t row = rows.first; row < rows.last && !single; ++row) {
         const TimelineSegment& segment = scene_.data.segments[row];
         QRectF box = places(scene_.axis.segmentRange(row), pins);
         painter_.fillRect(QRectF(box.left(), band.top + band.height / 3.0, box.width(), band.height / 3.0),
                           tints_.color(Tint::Alternate));
-        const bool ofWholeFile = std::ranges::any_of(scene_.data.marks, [&segment](const TimelineMark& mark) {
-            return mark.finding == segment.indexFinding && !mark.placed;
-        });
-        if (ofWholeFile && *segment.indexFinding < scene_.titles.size()) {
-            const Look look = segment.worst.value_or(Look::Wrong);
-            painter_.fillRect(box, tints_.background(look));
-            write(box.adjusted(10, 0, -10, 0), localized(scene_.titles[*segment.indexFinding]), boldFont_,
-                  tints_.foreground(look), Qt::AlignHCenter);
+        if (findingOfWholeIndex(scene_, segment)) {
+            painter_.fillRect(box, tints_.background(segment.worst.value_or(Look::Wrong)));
         }
         if (row > 0) {
             painter_.fillRect(QRectF(std::round(box.left()) - 1, lane.top, 1, lane.height), tints_.color(Tint::Text2));
@@ -595,6 +569,31 @@ void TimelinePainter::batches()
         paintWrongEntries(painter_, scene_.data.marks, each, box.left(), pins, tints_);
         if (isBrickChosen(scene_, each)) {
             drawRounded(&painter_, box.adjusted(-1, 0, 1, 0), QPen(tints_.color(Tint::Accent), 2), Qt::NoBrush, 2);
+        }
+    }
+    if (!single) {
+        indexFaultLabels(pins);
+    }
+}
+
+/// On a plain ground, because the pins can be dense.
+void TimelinePainter::indexFaultLabels(const TimelineBand& pins)
+{
+    const SegmentRows rows = shownSegments(scene_.data, scene_.axis, scene_.scale);
+    for (std::size_t row = rows.first; row < rows.last; ++row) {
+        const TimelineSegment& segment = scene_.data.segments[row];
+        const std::optional<std::size_t> finding = findingOfWholeIndex(scene_, segment);
+        if (!finding) {
+            continue;
+        }
+        const QString title = localized(scene_.titles[*finding]);
+        const QRectF box = places(scene_.axis.segmentRange(row), pins);
+        const double spare = (box.width() - QFontMetricsF(boldFont_).horizontalAdvance(title)) / 2 - scaled(8);
+        if (spare > 0) {
+            const Look look = segment.worst.value_or(Look::Wrong);
+            const QRectF label = box.adjusted(spare, -1, -spare, 2);
+            drawRounded(&painter_, label, Qt::NoPen, tints_.background(look), 2);
+            write(label, title, boldFont_, tints_.foreground(look), Qt::AlignHCenter);
         }
     }
 }

@@ -20,17 +20,8 @@ constexpr double kTextInset = 5;
 constexpr int kLeastTickPixels = 96;
 constexpr double kLabelGap = 6;
 constexpr double kLabelInset = 4;
-constexpr int kIndexLine = 4;
-constexpr int kIndexStep = 5;
 
-constexpr std::array kNamedLanes = {TimelineLane::Findings, TimelineLane::Epochs, TimelineLane::Indexes,
-                                    TimelineLane::Transactions};
-
-QRectF indexLineIn(const QRectF& box, std::size_t kind)
-{
-    return {box.left(), box.top() + scaled(kIndexStep) * static_cast<double>(kind), box.width(),
-            1.0 * scaled(kIndexLine)};
-}
+constexpr std::array kNamedLanes = {TimelineLane::Findings, TimelineLane::Epochs, TimelineLane::Transactions};
 
 Qt::PenStyle penOf(TimelineMarkerKind kind)
 {
@@ -109,7 +100,6 @@ void TimelinePainter::paint(const QRectF& exposed)
         batchNotes(*noted);
     } else if (scene_.lanes.isFull()) {
         epochs();
-        indexes();
         transactions();
         for (const TimelineLane lane : kNamedLanes) {
             name(timelineWords::laneName(lane), scene_.lanes.band(lane));
@@ -117,6 +107,9 @@ void TimelinePainter::paint(const QRectF& exposed)
     }
     belowLogStart();
     cuts();
+    if (scene_.unread && scene_.level != TimelineLevel::Batch) {
+        unread(*scene_.unread);
+    }
     painter_.setClipping(false);
     lead();
     if (noted == nullptr) {
@@ -205,7 +198,9 @@ std::vector<RulerTick> TimelinePainter::ticks() const
     const double each = scaled(kLeastTickPixels);
     const TimelineAxisKind kind = scene_.axis.kind();
     if (scene_.level < (kind == TimelineAxisKind::Offset ? TimelineLevel::Batch : TimelineLevel::Batches)) {
-        return rulerTicks(scene_.axis, scene_.scale, each);
+        const double widestOffset = QFontMetricsF(font_).horizontalAdvance(formatOffset(scene_.data.to));
+        return rulerTicks(scene_.axis, scene_.scale,
+                          kind == TimelineAxisKind::Offset ? std::max(each, widestOffset + scaled(36)) : each);
     }
     std::vector<RulerTick> ticks;
     for (const core::Brick& brick : scene_.bricks) {
@@ -462,6 +457,10 @@ void TimelinePainter::findings()
             scene_.boxOf(*hole, band).width() > scaled(kLeastTickPixels)) {
             continue; // it has its own label
         }
+        if (!full && scene_.level == TimelineLevel::Segments && scene_.data.marks[mark.mark].ofIndex &&
+            mark.count == 1) {
+            continue; // its segment shows it, and the ruler needs its numbers
+        }
         const QString title = counted ? localizedSource(core::harmLook(*counted).counted)
                                             .arg(formatCount(range->offsets.size()))
                               : finding < scene_.titles.size() ? localized(scene_.titles[finding])
@@ -514,65 +513,10 @@ std::optional<QRectF> TimelinePainter::itemRect(const TimelineScene& scene, cons
     switch (item.lane) {
     case TimelineLane::Markers:
         return box.adjusted(-6, 0, 2, 0);
-    case TimelineLane::Indexes:
-        return indexLineIn(box, item.row % kIndexKinds);
     case TimelineLane::Findings:
         return QRectF(left - half, band.middle() - half, 2 * half, 2 * half);
     default:
         return box;
-    }
-}
-
-void TimelinePainter::indexes()
-{
-    const TimelineBand& band = scene_.lanes.band(TimelineLane::Indexes);
-    const SegmentRows rows = shownSegments(scene_.data, scene_.axis, scene_.scale);
-    double drawnTo = -1e9;
-    for (std::size_t row = rows.first; row < rows.last; ++row) {
-        const TimelineSegment& segment = scene_.data.segments[row];
-        const QRectF box = places(scene_.axis.segmentRange(row), band);
-        const bool bad = segment.worst.has_value();
-        if (box.right() < drawnTo + 1 && !bad) {
-            continue; // narrower than a pixel, and nothing to see
-        }
-        drawnTo = box.right();
-        const double gap = box.width() > 4 ? 0.5 : 0;
-        for (std::size_t kind = 0; kind < kIndexKinds; ++kind) {
-            indexLine(segment.indexes[kind], indexLineIn(box, kind).adjusted(gap, 0, -gap, 0), segment.worst);
-        }
-    }
-}
-
-void TimelinePainter::indexLine(const IndexState& state, const QRectF& line, std::optional<Look> worst)
-{
-    const QColor outline = tints_.color(Tint::SegmentOutline);
-    switch (state.form) {
-    case IndexState::Form::Absent: {
-        QPen pen(tints_.color(Tint::LineStrong), 1, Qt::CustomDashLine);
-        pen.setDashPattern({1, 3});
-        painter_.setPen(pen);
-        const double y = std::floor(line.center().y()) + 0.5;
-        painter_.drawLine(QPointF(line.left() + 1, y), QPointF(line.right() - 1, y));
-        break;
-    }
-    case IndexState::Form::Broken: {
-        painter_.fillRect(line, tints_.background(worst.value_or(Look::Wrong)));
-        QPen stripes(tints_.foreground(worst.value_or(Look::Wrong)), line.height(), Qt::CustomDashLine, Qt::FlatCap);
-        stripes.setDashPattern({0.75, 0.5}); // a line is too thin for a hatch brush
-        painter_.setPen(stripes);
-        painter_.drawLine(QPointF(line.left(), line.center().y()), QPointF(line.right(), line.center().y()));
-        break;
-    }
-    case IndexState::Form::Fine: {
-        const double full = line.width() * (1 - state.hollow);
-        painter_.fillRect(QRectF(line.left(), line.top(), std::max(full, 1.0), line.height()), outline);
-        if (state.hollow > 0) {
-            painter_.setPen(QPen(outline, 1));
-            painter_.setBrush(Qt::NoBrush);
-            painter_.drawRect(line.adjusted(0.5, 0.5, -0.5, -0.5));
-        }
-        break;
-    }
     }
 }
 

@@ -49,6 +49,9 @@ struct TimelineScene {
     std::span<const core::Brick> bricks = {}; // in view; none above the level of batches
     std::span<const OpenBatch> opened = {};
     std::span<const core::Text> titles = {}; // of the findings
+    std::span<const RateBar> rates = {};
+    std::optional<RatePeak> peak = {};
+    std::optional<UnreadPart> unread = {};
 
     double pixelOf(std::int64_t offset) const { return bounded(axis.pixelOf(scale, offset)); }
     double bounded(double pixel) const { return std::clamp(pixel, scale.left() - 40, scale.right() + 40); }
@@ -63,6 +66,10 @@ struct TimelineScene {
     QRectF leadBox(std::size_t row, const TimelineBand& band) const;
     /// Null if none is drawn there.
     const AbsentRange* absentAt(const QPointF& place) const;
+    /// The part of the lane Segments that their boxes take.
+    TimelineBand boxes() const;
+    /// Where the gutter names the peak of the write rate. Null if it does not.
+    QRectF peakBox() const;
     /// The rows of an open batch.
     TimelineBand parts() const;
     TimelineBand fields() const;
@@ -98,19 +105,26 @@ private:
     void stage();
     void partition();
     void days(const TimelineBand& band);
-    void rates(std::span<const RateBar> bars, const TimelineBand& band);
     void segments();
     QRectF segmentBox(std::size_t row, const TimelineBand& band);
     void missable(const TimelineSegment& segment, const QRectF& box);
     void missableWords(const AffectedRange& range, const TimelineSegment& segment, const QRectF& box, QRectF part);
     void missableStrips(const TimelineBand& band);
+    static double labelTop(const QRectF& box);
     void segmentLabels(std::size_t row, QRectF box);
     void roll(const core::SegmentRoll& roll, const QRectF& room);
     void harms(const TimelineBand& band);
+    // The write rate: timeline_rate.cpp.
+    void rateNames();
+    void rateColumns(const TimelineBand& band);
+    void rateArea(std::size_t row, const QRectF& box);
+    void pauses(const TimelineSegment& segment, const QRectF& box);
+    void unread(const UnreadPart& part); // timeline_unread.cpp
     // The offsets that no segment has: timeline_absent.cpp.
     void holes(const TimelineBand& band);
     void lead();
     void batches();
+    void indexFaultLabels(const TimelineBand& pins);
     void brick(const core::Brick& brick, const QRectF& box);
     void outcome(const core::Brick& brick, const QRectF& box);
     void pin(double x, const TimelineBand& band);
@@ -130,10 +144,8 @@ private:
     std::vector<RulerTick> ticks() const;
     void ruler();
     void epochs();
-    void indexes();
     void transactions();
     void transaction(const core::TransactionSpan& span, const QRectF& box);
-    void indexLine(const IndexState& state, const QRectF& line, std::optional<Look> worst);
     void belowLogStart();
     void cuts();
     void markers();

@@ -4,6 +4,7 @@
 #include <QApplication>
 #include <QClipboard>
 #include <QMenu>
+#include <QPointer>
 #include <QStatusTipEvent>
 #include <QToolButton>
 
@@ -29,12 +30,15 @@
 #include "ui/timeline/account_legend.h"
 #include "ui/timeline/axis_button.h"
 #include "ui/timeline/consumer_lane.h"
+#include "ui/timeline/crosshair_overlay.h"
 #include "ui/timeline/match_lane.h"
 #include "ui/timeline/painted_log.h"
 #include "ui/timeline/range_bar.h"
+#include "ui/timeline/range_gauge.h"
 #include "ui/timeline/sign_legend.h"
 #include "ui/timeline/timeline_overview.h"
 #include "ui/timeline/topic_timeline.h"
+#include "ui/timeline/traffic_feed.h"
 
 namespace ui {
 
@@ -43,7 +47,8 @@ namespace {
 constexpr int kHeaderHeight = 30;
 constexpr int kCompactHeight = 98; // of the header and the canvas
 constexpr int kExpandedHeight = 226;
-constexpr int kSumHeight = 22;
+constexpr int kUsualHeight = 116; // with more room for the write rate, in a window of kHighWindow
+constexpr int kHighWindow = 820;
 constexpr int kZoomButton = 26;
 
 constexpr std::array<const char*, 3> kAxisActions = {"view.axisOffset", "view.axisTime", "view.axisBytes"};
@@ -96,6 +101,7 @@ TimelineView::TimelineView(const ViewContext& context, QWidget* parent)
     , account_(ShownAccount::of(context.document))
     , unit_(SelectedUnit::of(context.document, context.selection))
     , matches_(ShownMatches::of(context.document))
+    , crosshair_(Crosshair::of(context.document))
     , header_(new QWidget(this))
     , name_(new ElidedLabel(header_))
     , summary_(new ElidedLabel(header_))
@@ -105,27 +111,44 @@ TimelineView::TimelineView(const ViewContext& context, QWidget* parent)
     , fit_(newIconButton(header_, "fit", "timeline.fit", [this] { canvas_->fit(); }))
     , zoomIn_(newIconButton(header_, "plus", "timeline.zoomIn", [this] { canvas_->zoomIn(); }))
     , canvas_(new TimelineCanvas(this))
+    , traffic_(new TrafficFeed(context.document, *canvas_))
+    , gauge_(new RangeGauge(context.document, *canvas_))
     , axis_(new AxisButton(*canvas_))
     , matchLane_(new MatchLane(*canvas_, this))
     , consumerLane_(new ConsumerLane(*canvas_, this))
-    , sum_(new AccountLegend(this))
+    , sum_(new AccountLegend(header_))
     , overview_(new TimelineOverview(*canvas_, header_))
     , expand_(newIconButton(header_, "chevron-down", "timeline.expand",
                             [this] { context_.actions.action(QStringLiteral("view.timeline"))->trigger(); }))
-    , range_(new RangeBar(context, canvas_, true))
+    , range_(new RangeBar(context, this, true))
     , topic_(new TopicTimeline(context, this))
 {
     canvas_->setObjectName(QStringLiteral("timeline.canvas"));
     name_->setSizePolicy(QSizePolicy::Maximum, QSizePolicy::Fixed);
-    layRow(header_, {name_, {summary_, 2}, {overview_, 3}, signs_, legend_, zoomOut_, fit_, zoomIn_, expand_},
+    sum_->shareRow();
+    (new CrosshairOverlay(crosshair_, *canvas_))->stackUnder(range_);
+    layRow(header_, {name_, {summary_, 2}, {overview_, 3}, sum_, signs_, legend_, zoomOut_, fit_, zoomIn_, expand_},
            {12, 2, 8, 0}, 8);
     header_->layout()->setSizeConstraint(QLayout::SetNoConstraint);
     header_->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Fixed);
-    layColumn(this, {header_, {canvas_, 1}, matchLane_, consumerLane_, sum_, topic_}, {0, 0, 0, 1});
+    layColumn(this, {header_, {canvas_, 1}, matchLane_, consumerLane_, topic_}, {0, 0, 0, 1});
     matchLane_->hide();
     setGround(this, Tint::Base, Qt::BottomEdge);
     onRestyle(this, [this] { retranslate(); });
+    if (parent != nullptr) {
+        onEvent(parent, {QEvent::Resize}, [self = QPointer(this)] {
+            if (self != nullptr) {
+                self->fitHeight();
+            }
+        });
+    }
 
+    connect(traffic_, &TrafficFeed::loadedChanged, this, &View::loadedChanged);
+    connect(gauge_, &RangeGauge::measured, this, &TimelineView::refreshRange);
+    connect(gauge_, &RangeGauge::measured, this, &View::loadedChanged);
+    connect(canvas_, &TimelineCanvas::aimed, this,
+            [this](const std::optional<Crosshair::Aim>& aim) { aim ? crosshair_.moveTo(*aim) : crosshair_.hide(); });
+    connect(&context.document, &Document::scanAdvanced, this, &TimelineView::takeReach);
     connect(axis_, &AxisButton::clicked, this, &TimelineView::showAxisMenu);
     connect(topic_, &TopicTimeline::heightChanged, this, &TimelineView::fitHeight);
     connect(topic_, &View::loadedChanged, this, &View::loadedChanged);
@@ -152,7 +175,8 @@ TimelineView::TimelineView(const ViewContext& context, QWidget* parent)
             context_.pages.show(QStringLiteral("bytes"));
         }
     });
-    connect(canvas_, &TimelineCanvas::offsetChosen, this, &TimelineView::chooseOffset);
+    connect(canvas_, &TimelineCanvas::offsetChosen, this,
+            [this](qint64 offset) { chooseOffset(crosshair_.snapped({offset}).value); });
     connect(canvas_, &TimelineCanvas::menuRequested, this, &TimelineView::showMenu);
     connect(&context.document, &Document::stageChanged, this, &TimelineView::loadTransactions);
     connect(canvas_, &TimelineCanvas::hovered, this, [this](const QString& line) {
@@ -214,7 +238,8 @@ TimelineView::~TimelineView()
 
 bool TimelineView::isLoaded() const
 {
-    return !canvas_->isFlying() && transactions_ != Loading::Running && !reading_ && !judging_ && topic_->isLoaded();
+    return !canvas_->isFlying() && transactions_ != Loading::Running && !reading_ && !judging_ && topic_->isLoaded() &&
+           traffic_->isLoaded() && gauge_->isLoaded();
 }
 
 void TimelineView::showAxisMenu()
@@ -246,13 +271,16 @@ void TimelineView::reload()
     const QString place = document.hasGlance() ? document.place() : QString();
     const bool isSamePlace = std::exchange(place_, place) == place;
     const bool repaired = isSamePlace && document.hasWritten();
-    if (!isSamePlace) { // otherwise the lane would vanish for a moment
+    if (!isSamePlace) { // otherwise the flags would vanish for a moment
+        consumerLane_->setComplete(false);
         consumerLane_->setGroups({});
     }
     consumerLane_->setLogEnd(document.hasGlance() ? core::valueOf(document.glance().logEnd) : std::nullopt);
     const std::optional<ValueRange> zoom =
         repaired && canvas_->isZoomed() ? std::optional(canvas_->offsets()) : std::nullopt;
     canvas_->setData(std::move(shown));
+    traffic_->restart();
+    takeReach();
     if (zoom) {
         canvas_->showOffsets(*zoom);
     }
@@ -396,7 +424,7 @@ void TimelineView::loadTransactions()
                 if (spans) {
                     canvas_->setTransactions(spans.value().first);
                     consumerLane_->setGroups(spans.value().second);
-                    fitHeight();
+                    consumerLane_->setComplete(true);
                 }
                 emit loadedChanged();
             }
@@ -413,6 +441,8 @@ void TimelineView::showMenu(const QPoint& globalPos, qint64 offset, const QStrin
     menu->addAction(tr("Explain the Offset Lookup"), this, [this, offset] {
         context_.pages.lookUp({GoTarget::Kind::Offset, offset});
     });
+    menu->addAction(tr("Select the Peak of the Write Rate"), canvas_, &TimelineCanvas::selectPeak)
+        ->setEnabled(canvas_->scene().peak.has_value());
     menu->addSeparator();
     menu->addAction(tr("Zoom to the Segment"), this, [this, offset] {
         if (const auto row = canvas_->data().segmentAt(offset)) {
@@ -447,18 +477,26 @@ void TimelineView::takeAccount()
     takeHarms();
     takeFindings(); // the segments may end elsewhere now
     sum_->setAccount(account_.account().get());
-    fitHeight();
+    refreshSigns();
 }
 
 void TimelineView::takeMatches()
 {
-    // While a filter is being changed, the lane stays, or the filter field below it would jump with each key.
-    const std::vector<core::MatchSpread::Cell>& cells = matches_.count().spread.cells();
-    const bool isSearching = matches_.state() == ShownMatches::State::Counting && matches_.isFiltered();
-    matchLane_->setMatches(cells);
-    matchLane_->setVisible(!cells.empty() || (isSearching && !matchLane_->isHidden()));
+    matchLane_->setMatches(matches_.count().spread.cells());
     fitHeight();
     refreshSigns();
+    takeReach();
+}
+
+/// A search is what the user has asked for last, so it comes before the check.
+void TimelineView::takeReach()
+{
+    const std::optional<ScanReach> ofSearch = matches_.isFiltered() ? matches_.reach() : std::nullopt;
+    std::optional<UnreadPart> unread;
+    if (const std::optional<ScanReach> reach = ofSearch ? ofSearch : context_.document.scanReach()) {
+        unread = {.from = reach->offset.value, .isStopped = reach->isStopped, .isOfSearch = ofSearch.has_value()};
+    }
+    canvas_->setUnread(unread);
 }
 
 /// Of a group. One without lag has no next record, so it leads to the last one.
@@ -483,27 +521,27 @@ void TimelineView::setExpanded(bool expanded)
 void TimelineView::fitHeight()
 {
     if (!topic_->isHidden()) {
-        for (QWidget* const lane : std::initializer_list<QWidget*>{matchLane_, consumerLane_, sum_}) {
-            lane->hide();
-        }
+        matchLane_->hide();
+        consumerLane_->hide();
         topic_->fitHeight();
         setFixedHeight(topic_->maximumHeight() + 1); // and the line below it
         return;
     }
 
-    const core::Account* const account = account_.account().get();
-    sum_->setVisible(isInWorkspace() && account != nullptr && AccountLegend::isNeededFor(*account));
-    const bool isSlim = !expanded_ && height() < scaled(kCompactHeight + ConsumerLane::kHeight); // as in a lesson
-    consumerLane_->setVisible(!consumerLane_->isEmpty() && !isSlim);
+    // The matches take the place of the consumers, so that a filter does not move the page. They keep it while the
+    // filter is being changed, or the lane would flicker with each key.
+    const bool isSearching = matches_.state() == ShownMatches::State::Counting && matches_.isFiltered();
+    const bool showsMatches = !matchLane_->offsets().empty() || (isSearching && !matchLane_->isHidden());
+    const bool hasLane = expanded_ || height() >= scaled(kCompactHeight + ConsumerLane::kHeight); // a lesson's is slim
+    const int laneHeight = scaled(ConsumerLane::kHeight);
+    matchLane_->setFixedHeight(laneHeight);
+    consumerLane_->setFixedHeight(laneHeight);
+    matchLane_->setVisible(hasLane && showsMatches);
+    consumerLane_->setVisible(hasLane && !showsMatches && (expanded_ || !consumerLane_->isEmpty()));
 
-    int lanesHeight = 0;
-    for (const auto& [lane, laneHeight] : std::initializer_list<std::pair<QWidget*, int>>{
-             {matchLane_, MatchLane::kHeight}, {consumerLane_, ConsumerLane::kHeight}, {sum_, kSumHeight}}) {
-        lane->setFixedHeight(scaled(laneHeight));
-        lanesHeight += lane->isHidden() ? 0 : scaled(laneHeight);
-    }
     if (expanded_) {
-        setFixedHeight(scaled(*expanded_ ? kExpandedHeight : kCompactHeight) + lanesHeight);
+        const int folded = window()->height() >= scaled(kHighWindow) ? kUsualHeight : kCompactHeight;
+        setFixedHeight(scaled(*expanded_ ? kExpandedHeight : folded) + laneHeight);
     }
 }
 
@@ -516,6 +554,13 @@ void TimelineView::refreshSigns()
         }
     }
     signs_->setSigns(looks, matchLane_->isHidden() || matches_.countsBatches() ? 0 : matches_.count().rows);
+
+    // The letters of the findings are also explained on Health, so their legend gives way first.
+    const core::Account* const account = account_.account().get();
+    sum_->setVisible(isInWorkspace() && account != nullptr && AccountLegend::isNeededFor(*account));
+    constexpr int kTitleAndButtons = 600;
+    const int legends = sum_->sizeHint().width() + signs_->sizeHint().width() + legend_->sizeHint().width();
+    signs_->setVisible(sum_->isHidden() || legends + scaled(kTitleAndButtons) <= width());
 }
 
 void TimelineView::goToNext(const Fate& fate)
@@ -687,17 +732,12 @@ void TimelineView::choose(const TimelineItem& item)
         context_.selection.select(
             selectionOf(context_.document.findings()[mark.finding], mark.place, context_.document.findings()), this);
     } else if (const core::Segment* const files = filesOfRow(partition, shown, item.segment())) {
-        const core::Segment& segment = *files;
-        const auto index = std::array{segment.index, segment.timeIndex, segment.txnIndex}.at(item.row % kIndexKinds);
-        Selection next{
-            .dir = decodedName(partition->dir), .file = decodedName(segment.log.name), .segment = segment.base};
-        if (item.lane == TimelineLane::Indexes && index) {
-            next.file = decodedName(index->name);
-        } else {
-            next.batch = 0;
-            next.offset = core::Offset{offsetsOf(shown, item).from};
-        }
-        context_.selection.select(next, this);
+        context_.selection.select({.dir = decodedName(partition->dir),
+                                   .file = decodedName(files->log.name),
+                                   .segment = files->base,
+                                   .batch = 0,
+                                   .offset = core::Offset{offsetsOf(shown, item).from}},
+                                  this);
     } else { // nothing stands at the end: the last offset before it is meant
         chooseOffset(std::max(std::min(offsetsOf(shown, item).from, shown.to - 1), shown.from));
     }
@@ -723,10 +763,16 @@ void TimelineView::publishSight()
                                  pixelOfTime});
 }
 
+/// The bar covers the lane below the canvas, so that the range itself stays in sight.
+void TimelineView::refreshRange()
+{
+    const int barHeight = scaled(22) + 6;
+    range_->setRange(canvas_->selected(), gauge_->figures(), {4, height() - barHeight, width() - 8, barHeight});
+}
+
 void TimelineView::refreshHeader()
 {
-    const std::optional<ValueRange>& selected = canvas_->selected();
-    range_->setRange(selected, selected ? canvas_->scale().pixelOf(canvas_->axis().placeOf(selected->to)) : 0);
+    refreshRange();
     const TimelineScene scene = canvas_->scene();
     const double middle = (scene.scale.left() + scene.scale.right()) / 2;
     const core::Brick* const brick = scene.level == TimelineLevel::Batch ? scene.brickAt(middle) : nullptr;

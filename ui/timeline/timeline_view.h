@@ -1,5 +1,5 @@
 #pragma once
-// The timeline above the pages: title, axis and zoom buttons, the canvas, and the lanes of matches and groups.
+// The timeline above the pages: title, axis and zoom buttons, the canvas, and a lane of consumers or matches.
 // It follows the document and the selection, and sets the selection. It reads the batches that the canvas wants to
 // show. For a whole topic, a TopicTimeline takes the place of all that.
 
@@ -16,11 +16,13 @@ class ElidedLabel;
 class ConsumerLane;
 class MatchLane;
 class RangeBar;
+class RangeGauge;
 class SelectedUnit;
 class ShownMatches;
 class SignLegend;
 class TimelineOverview;
 class TopicTimeline;
+class TrafficFeed;
 struct Selection;
 
 class TimelineView : public View {
@@ -31,7 +33,7 @@ public:
 
     bool isLoaded() const override;
     TimelineCanvas* canvas() const { return canvas_; }
-    /// From now on the view sets its own height, which depends on the lanes that have something to show.
+    /// From now on the view sets its own height, which never depends on what it shows.
     void setExpanded(bool expanded);
 
 protected:
@@ -49,6 +51,7 @@ private:
     void takeHarms();
     void takeAccount();
     void takeMatches();
+    void takeReach();
     void openRecord(std::int64_t offset);
     void fitHeight();
     void refreshSigns();
@@ -65,11 +68,13 @@ private:
     void takeRolls();
     void publishSight();
     void refreshHeader();
+    void refreshRange();
     void retranslate();
 
     ShownAccount& account_;
     SelectedUnit& unit_;
     ShownMatches& matches_;
+    Crosshair& crosshair_;
     QWidget* header_;
     ElidedLabel* name_;
     ElidedLabel* summary_;
@@ -79,6 +84,8 @@ private:
     QToolButton* fit_;
     QToolButton* zoomIn_;
     TimelineCanvas* canvas_;
+    TrafficFeed* traffic_;
+    RangeGauge* gauge_;
     AxisButton* axis_;
     MatchLane* matchLane_;
     ConsumerLane* consumerLane_;

@@ -54,7 +54,6 @@ QString laneName(TimelineLane lane)
     const QMap<TimelineLane, QString> names = {{TimelineLane::Markers, TimelineViewWords::tr("Markers")},
                                                {TimelineLane::Epochs, TimelineViewWords::tr("Epochs")},
                                                {TimelineLane::Segments, TimelineViewWords::tr("Segments")},
-                                               {TimelineLane::Indexes, TimelineViewWords::tr("Indexes")},
                                                {TimelineLane::Transactions, TimelineViewWords::tr("Transactions")},
                                                {TimelineLane::Findings, TimelineViewWords::tr("Findings")}};
     return names.value(lane);
@@ -131,6 +130,9 @@ QString segment(const TimelineSegment& segment)
                     : TimelineViewWords::tr("%1 · rolled by %2"))
                    .arg(text, roll(*segment.roll));
     }
+    if (const QString note = trafficNote(segment); !note.isEmpty()) {
+        text = TimelineViewWords::tr("%1 · %2").arg(text, note);
+    }
     if (segment.worst) {
         //: a segment, and what its worst finding does: "loses data"
         text = TimelineViewWords::tr("%1 · %2").arg(text, lookName(*segment.worst));
@@ -193,30 +195,6 @@ QString epoch(const TimelineEpoch& epoch)
 {
     return TimelineViewWords::tr("Leader epoch %1: offsets %2 to %3")
         .arg(QString::number(epoch.epoch), formatOffset(epoch.from), formatOffset(epoch.to - 1));
-}
-
-QString index(const TimelineSegment& segment, std::size_t kind)
-{
-    const IndexState& state = segment.indexes.at(kind);
-    const QString name = std::array{TimelineViewWords::tr("Offset index"), TimelineViewWords::tr("Time index"),
-                                    TimelineViewWords::tr("Transaction index")}
-                             .at(kind);
-    const QString base = formatSegment(segment.name());
-    switch (state.form) {
-    case IndexState::Form::Absent:
-        return kind == 2
-                   ? TimelineViewWords::tr("%1 of segment %2: none; one is written only when a transaction was aborted")
-                         .arg(name, base)
-                   : TimelineViewWords::tr("%1 of segment %2: absent").arg(name, base);
-    case IndexState::Form::Broken:
-        return state.isUnreadable ? TimelineViewWords::tr("%1 of segment %2: unreadable").arg(name, base)
-                                  : TimelineViewWords::tr("%1 of segment %2: corrupt").arg(name, base);
-    case IndexState::Form::Fine:
-        break;
-    }
-    return state.hollow > 0 ? TimelineViewWords::tr("%1 of segment %2: %3 % trailing zeros")
-                                  .arg(name, base, QLocale().toString(state.hollow * 100, 'f', 1))
-                            : TimelineViewWords::tr("%1 of segment %2: OK").arg(name, base);
 }
 
 QString finding(const core::Text& text, std::uint64_t count)

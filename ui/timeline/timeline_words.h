@@ -4,7 +4,9 @@
 #include <QString>
 
 #include "core/health/catalogue/finding.h"
-#include "ui/timeline/timeline_layout.h"
+#include "core/report/indexes/nearest_entry.h"
+#include "core/report/indexes/range_figures.h"
+#include "ui/timeline/rate_bars.h"
 
 namespace ui::timelineWords {
 
@@ -20,8 +22,17 @@ ValueRange brickOffsets(const core::Brick& brick);
 QString brickSize(const core::Brick& brick); // "4 records · 301 B"
 QString brick(const core::Brick& brick);
 QString epoch(const TimelineEpoch& epoch);
-QString index(const TimelineSegment& segment, std::size_t kind);
 QString finding(const core::Text& sentence, std::uint64_t count);
 QString lookName(Look look); // "loses data"
+
+// In traffic_words.cpp:
+QString segmentSize(const TimelineSegment& segment); // "845 MiB · active", "12 MiB · 31 % left"
+/// Its pauses, or why it shows no rate. May be empty.
+QString trafficNote(const TimelineSegment& segment);
+QString rate(double perSecond);       // "206/s"
+QString pauseLength(std::int64_t ms); // "2.5 h"
+QString crosshair(const core::NearestEntry& entry, const TimelineData& data, std::span<const RateBar> rates);
+QString range(const ValueRange& offsets, const std::optional<core::RangeFigures>& figures, const TimelineData& data);
+QString unread(const UnreadPart& part);
 
 } // namespace ui::timelineWords

@@ -133,7 +133,7 @@ private Q_SLOTS:
     void aFlagOpensTheRecordOfItsGroup()
     {
         test::Explorer e;
-        QVERIFY(!e.child<ui::ConsumerLane>()->isVisible());
+        QVERIFY(e.child<ui::ConsumerLane>()->isEmpty());
         e.open(QString::fromStdString(test::fixture("internal/4.4.0-groups") + "/orders-1"));
         e.idle();
 
