@@ -14,6 +14,7 @@
 #include "tests/support/fixtures.h"
 #include "tests/support/shown_window.h"
 #include "tests/ui/opened_partition.h"
+#include "tests/ui/window/painted_text.h"
 #include "ui/chart/density_plot.h"
 #include "ui/chart/gap_plot.h"
 #include "ui/document/selected_unit.h"
@@ -25,8 +26,10 @@
 #include "ui/log/record_table.h"
 #include "ui/look/answer_line.h"
 #include "ui/look/elided_label.h"
+#include "ui/look/harm_paint.h"
 #include "ui/look/panel_header.h"
 #include "ui/look/row_table.h"
+#include "ui/timeline/crosshair_overlay.h"
 #include "ui/window/screenshot.h"
 
 using namespace Qt::StringLiterals;
@@ -312,7 +315,7 @@ private Q_SLOTS:
         const QModelIndex cell = segment.siblingAtColumn(ui::IndexHealthModel::kFirstFile + static_cast<int>(file));
         QVERIFY(!segment.siblingAtColumn(ui::IndexHealthModel::kState).data().toString().isEmpty());
         if (finding->harmless) {
-            QCOMPARE(cell.data().toString(), u"Normal"_s);
+            QCOMPARE(cell.data(Qt::AccessibleDescriptionRole).toString(), u"Normal"_s);
             return;
         }
         QVERIFY(hasColour(table->viewport()->grab(table->visualRect(cell)).toImage(), ink));
@@ -358,7 +361,7 @@ private Q_SLOTS:
         core::IndexHealth health{{core::SegmentIndexHealth{}}};
         health.segments[0].files[0].exists = true;
         model.setHealth(std::make_shared<const core::IndexHealth>(health), false);
-        QCOMPARE(model.index(0, 1).data().toString(), u"?"_s);
+        QCOMPARE(model.index(0, 1).data().toString(), u"0 ?"_s);
         QVERIFY(!model.index(0, 1).data(ui::RemarkDelegate::kGlyphRole).isValid());
     }
 
@@ -468,6 +471,66 @@ private Q_SLOTS:
         }
     }
 
+    void theCrosshairSnapsToTheEntryThatAClickSelects()
+    {
+        const Folder folder(orders().files());
+        const Page page(folder);
+        emit page.workspace().selection().sightRequested(kSecond + 700, kSecond + 1100);
+        page.settle();
+        const auto xOf = [&page](std::int64_t offset) {
+            return page.workspace().selection().sight().pixelOf(offset) -
+                   page.plot()->mapTo(page.window.get(), QPoint()).x();
+        };
+        const QPoint before(qRound(xOf(kSecond + 909)), qRound(page.plot()->laneOf({}).center().y()));
+        QMouseEvent move(QEvent::MouseMove, before, before, Qt::NoButton, Qt::NoButton, {});
+        QCoreApplication::sendEvent(page.plot()->viewport(), &move);
+        QTRY_COMPARE(page.plot()->crosshair(), std::optional(xOf(kSecond + 911)));
+
+        const auto* const onTimeline = page.window->findChild<ui::CrosshairOverlay*>();
+        QVERIFY(onTimeline->isVisible());
+        VERIFY_SAYS(onTimeline->figures(), "14 Nov 23:01:51 · 1.0 records/s · 4.7 KiB to the next entry");
+        page.click(page.plot()->viewport(), before);
+        QCOMPARE(page.shown(), u"1209 .index 100"_s);
+    }
+
+    void longOffsetsFitASmallScreenAndShowInFull()
+    {
+        test::PartitionBuilder made;
+        test::SegmentBuilder& segment = made.segment(4'819'869'000);
+        for (int batch = 0; batch < 60; ++batch) {
+            segment.records(3, 500);
+        }
+        const Folder folder(made.files());
+        const Page page(folder);
+        page.window->resize(1366, 768);
+        page.settle();
+        QVERIFY(page.entries()->viewport()->visibleRegion().boundingRect().height() >= 4 * page.entries()->rowHeight(0));
+        QCOMPARE(page.health()->model()->index(0, ui::IndexHealthModel::kFirstFile).data(), u"19"_s);
+
+        page.entries()->selectRow(0);
+        page.settle();
+        const ui::IndexDiagram::Chip chip = page.diagram()->arranged().entries.at(0);
+        QCOMPARE(chip.text, u"…869011"_s);
+        VERIFY_SAYS(test::toolTipAt(*page.diagram(), chip.box.center().toPoint()), "4819869011");
+        VERIFY_SAYS(lastCell(*page.entries()->model(), 0), "to 4819869011");
+    }
+
+    void distantCorruptionIsNotDrawnBesideABatch()
+    {
+        FileMap files = orders().files();
+        test::zeroRange(files.at(pathOf(0, ".log")), 500'000, 8192);
+        const Folder folder(files);
+        const Page page(folder);
+        const QColor ink = ui::Tints::current().foreground(ui::lookOf(core::Harm::Corrupt));
+        const auto showsCorruptionAt = [&](std::int64_t offset) {
+            page.workspace().selection().select({.offset = core::Offset{offset}});
+            page.settle();
+            return hasColour(page.diagram()->grab().toImage(), ink);
+        };
+        QVERIFY(!showsCorruptionAt(50));
+        QVERIFY(showsCorruptionAt(504'000 / std::ssize(test::SegmentBuilder().records(3, 500).log()) * 3));
+    }
+
     void aCutOffIndexIsComparedWithARebuiltOne()
     {
         const Folder folder(damagedOrders());
@@ -482,7 +545,7 @@ private Q_SLOTS:
         page.window->resize(1366, 680);
         page.settle();
         QVERIFY(!gaps->isVisible());
-        page.window->resize(1440, 900);
+        page.window->resize(1440, 980);
         page.settle();
         QVERIFY(gaps->isVisible());
         page.click("indexes.previous");

@@ -16,6 +16,7 @@
 #include "ui/document/document.h"
 #include "ui/look/fonts.h"
 #include "ui/look/widgets.h"
+#include "ui/timeline/crosshair.h"
 
 namespace ui {
 
@@ -59,11 +60,32 @@ IndexChart::IndexChart(const ViewContext& context, QWidget* parent)
     });
 
     connect(plot_, &DensityPlot::faultChosen, this, &IndexChart::faultChosen);
-    connect(plot_, &DensityPlot::placeChosen, this,
-            [this](double x, core::IndexFile file) { emit offsetChosen(core::Offset{sight().offsetAt(x)}, file); });
+    connectCrosshair();
     connect(plot_, &DensityPlot::failed, &context.pages, &Pages::notified);
     context.actions.handle(QStringLiteral("edit.copy"), plot_, [this] { plot_->copy(); });
     onEvent(this, {QEvent::LanguageChange, QEvent::Polish}, [this] { setName(save_, tr("Save as PNG or SVG…")); });
+}
+
+void IndexChart::connectCrosshair()
+{
+    Crosshair* const crosshair = &Crosshair::of(context_.document);
+    connect(crosshair, &Crosshair::moved, this, &IndexChart::drawCrosshair);
+    connect(plot_, &DensityPlot::aimEnded, crosshair, &Crosshair::hide);
+    connect(plot_, &DensityPlot::aimed, this, [this, crosshair](double x, core::IndexFile file) {
+        const double reach = scaled(60);
+        const auto offsetAt = [seen = sight()](double pixel) { return core::Offset{seen.offsetAt(pixel)}; };
+        crosshair->moveTo(
+            {.offset = offsetAt(x), .reach = {offsetAt(x - reach), offsetAt(x + reach) + 1}, .file = file});
+    });
+    connect(plot_, &DensityPlot::placeChosen, this, [this, crosshair](double x, core::IndexFile file) {
+        emit offsetChosen(crosshair->snapped({sight().offsetAt(x)}), file);
+    });
+}
+
+void IndexChart::drawCrosshair()
+{
+    const std::optional<core::NearestEntry>& place = Crosshair::of(context_.document).place();
+    plot_->setCrosshair(place ? std::optional(sight().pixelOf(place->offset.value)) : std::nullopt);
 }
 
 const core::IndexPicture& IndexChart::picture() const
@@ -259,6 +281,7 @@ void IndexChart::drawNow()
     plot_->setContent({core::indexPicture(*health_, profileOf, verdicts_.stalls, interval, axis), verdicts_.files,
                        seen.left, seen.right, interval,
                        cursor ? std::optional(seen.pixelOf(cursor->value)) : std::nullopt, chosen_});
+    drawCrosshair();
     // One detail read runs at a time. Its end draws again, which asks for whatever is lacking by then.
     if (lacksDetail && !readingDetail_) {
         read(std::move(requests), /*detail=*/true);

@@ -57,6 +57,8 @@ private:
 
     /// What the timeline shows, in pixels of this widget. Without a timeline, it is the whole partition.
     TimelineSight sight() const;
+    void connectCrosshair();
+    void drawCrosshair();
     void draw();
     void drawNow();
     void readAgainFrom(core::Offset base);

@@ -10,15 +10,18 @@
 #include "ui/indexes/index_diagram.h"
 
 #include <QKeyEvent>
+#include <QMenu>
 #include <QPainter>
 #include <QPainterPath>
 
 #include <algorithm>
 
 #include "core/segment/txn_outcomes.h"
+#include "ui/indexes/short_offset.h"
 #include "ui/look/fonts.h"
 #include "ui/look/harm_paint.h"
 #include "ui/look/icons.h"
+#include "ui/look/item_menu.h"
 #include "ui/look/style_paint.h"
 #include "ui/look/widgets.h"
 #include "ui/look/words.h"
@@ -30,7 +33,7 @@ namespace {
 using IndexCell = IndexDiagram::Cell;
 using Chip = IndexDiagram::Chip;
 
-constexpr int kGutter = 66;
+constexpr int kGutter = 70;
 constexpr int kChipHeight = 22;
 constexpr int kCellHeight = 34;
 constexpr int kTextLine = 16;
@@ -161,6 +164,10 @@ void drawBatchBox(QPainter& painter, const QRectF& box, const BatchRoles& roles)
 /// "#92 24,596": the number of an entry is quieter than its value.
 void drawNumbered(QPainter& painter, QRectF box, const QString& text, const QFont& font, const QColor& color)
 {
+    if (!text.startsWith(u'#')) {
+        drawElided(&painter, box, text, font, color, Qt::AlignHCenter);
+        return;
+    }
     const QString value = text.section(u' ', 1);
     box.setLeft(box.center().x() - widthOf(text, font) / 2);
     drawElided(&painter, box, text.section(u' ', 0, 0), smallFont(), Tints::current().color(Tint::Text2));
@@ -226,6 +233,67 @@ IndexDiagram::IndexDiagram(QWidget* parent)
     });
     setFocusPolicy(Qt::StrongFocus);
     setGround(this, Tint::Base);
+    onToolTip(this, [this](const QPoint& place) {
+        const std::vector<core::Offset> offsets = offsetsAt(place);
+        QStringList whole;
+        for (const core::Offset offset : offsets) {
+            whole << formatOffset(offset.value);
+        }
+        return whole.join(QStringLiteral(" – "));
+    });
+}
+
+QString IndexDiagram::offsetText(core::Offset offset) const
+{
+    const core::IndexRow* const row = content_.scene.focused();
+    return shortOffset(offset, row != nullptr ? row->offset : content_.segment->base);
+}
+
+/// Of a timestamp, the time of day is enough. Beside long offsets, only a lookup needs the number of the entry.
+QString IndexDiagram::chipText(const core::IndexRow& row) const
+{
+    const bool isTime = content_.scene.file == core::IndexFile::TimeIndex;
+    const QString brief = isTime ? localized(row.values.front()).section(u' ', 1) : offsetText(row.offset);
+    const QString value = brief.isEmpty() ? localized(row.values.front()) : brief;
+    const bool isNumbered = content_.replay != nullptr || offsetText(row.offset) == formatOffset(row.offset.value);
+    return isNumbered ? u'#' + formatCount(row.slot) + u' ' + value : value;
+}
+
+std::vector<core::Offset> IndexDiagram::offsetsAt(const QPointF& place) const
+{
+    const Layout layout = arranged();
+    const auto hits = [&place](const auto& part) { return part.box.contains(place); };
+    if (const auto entry = std::ranges::find_if(layout.entries, hits); entry != layout.entries.end()) {
+        return {content_.scene.rows[entry->number].offset};
+    }
+    const auto cell = std::ranges::find_if(layout.cells, hits);
+    if (cell == layout.cells.end() || !cell->batch) {
+        return {};
+    }
+    if (cell->batch->baseOffset == cell->batch->lastOffset) {
+        return {cell->batch->baseOffset};
+    }
+    return {cell->batch->baseOffset, cell->batch->lastOffset};
+}
+
+void IndexDiagram::contextMenuEvent(QContextMenuEvent* event)
+{
+    std::vector<core::Offset> offsets = offsetsAt(event->pos());
+    if (const core::IndexRow* const row = content_.scene.focused();
+        row != nullptr && event->reason() != QContextMenuEvent::Mouse) {
+        offsets = {row->offset};
+    }
+    if (offsets.empty()) {
+        event->ignore();
+        return;
+    }
+
+    QMenu* const menu = newPopupMenu(this);
+    for (const core::Offset offset : offsets) {
+        menu->addAction(tr("Copy Offset %1").arg(formatOffset(offset.value)), this,
+                        [offset] { copyText(QString::number(offset.value)); });
+    }
+    menu->popup(event->globalPos());
 }
 
 void IndexDiagram::setContent(Content content)
@@ -332,7 +400,7 @@ std::vector<IndexCell> IndexDiagram::cells(std::vector<core::BatchHeader> batche
     const core::IndexScene& scene = content_.scene;
     double least = scaled(60);
     for (const core::BatchHeader& batch : scene.batches) {
-        least = std::max(least, widthOf(tr("to %1").arg(formatOffset(batch.lastOffset.value)), smallFont()) + 12);
+        least = std::max(least, widthOf(tr("to %1").arg(offsetText(batch.lastOffset)), smallFont()) + 10);
     }
 
     // The scene lists the more important batches first, so the last one is dropped until the rest fit.
@@ -356,7 +424,7 @@ std::vector<IndexCell> IndexDiagram::cells(std::vector<core::BatchHeader> batche
 std::vector<Chip> IndexDiagram::entries(const std::vector<IndexCell>& cells, const QRectF& lane) const
 {
     const core::IndexScene& scene = content_.scene;
-    const double gap = scaled(24);
+    const double gap = scaled(content_.replay != nullptr ? 24 : 6); // for the number of a lookup's step
 
     // The focused entry always gets a chip, and another one only if its batch is shown.
     std::vector<Chip> chips;
@@ -364,12 +432,7 @@ std::vector<Chip> IndexDiagram::entries(const std::vector<IndexCell>& cells, con
     for (std::size_t i = 0; i < scene.rows.size(); ++i) {
         const core::IndexRow& row = scene.rows[i];
         if (row.slot == scene.slot || cellOf(cells, row.batch) != nullptr) {
-            // Of a timestamp, the time of day is enough.
-            const QString value = scene.file == core::IndexFile::TimeIndex
-                                      ? localized(row.values.front()).section(u' ', 1)
-                                      : formatOffset(row.offset.value);
-            const QString text =
-                u'#' + formatCount(row.slot) + u' ' + (value.isEmpty() ? localized(row.values.front()) : value);
+            const QString text = chipText(row);
             QRectF box(0, lane.top(), widthOf(text, bold(secondaryFont())) + scaled(faultOf(row) != nullptr ? 30 : 10),
                        lane.height());
             // `row.right` is the correct batch of a wrong entry, and has nothing to do with the right-hand side.
@@ -433,17 +496,40 @@ IndexDiagram::Layout IndexDiagram::arranged() const
     QRectF lane(scaled(kGutter), scaled(6), width() - scaled(kGutter) - 12, scaled(kChipHeight));
     Layout layout;
     layout.comparisons = comparisons(lane);
-    const QRectF logLane(lane.left(), height() - scaled(kCellHeight + 2 * kTextLine + 4), lane.width(),
+    const int linesBelow = content_.replay != nullptr ? 2 : 1; // the positions, and the last step of a lookup
+    const QRectF logLane(lane.left(), height() - scaled(kCellHeight + linesBelow * kTextLine + 6), lane.width(),
                          scaled(kCellHeight));
 
     // Entries are wider than batches. A batch whose entry finds no room is left out too, or it would look unindexed.
     std::vector<core::BatchHeader> batches = content_.scene.batches;
     for (bool isSettled = false; !isSettled;) {
         layout.cells = cells(batches, logLane);
-        layout.entries = entries(layout.cells, lane.translated(0, scaled(searches ? kChipHeight + 6 : 6)));
+        layout.entries = entries(layout.cells, lane.translated(0, scaled(searches ? kChipHeight + 6 : 1)));
         isSettled = std::erase_if(batches, [&](const auto& batch) { return lacksItsEntry(batch, layout); }) == 0;
     }
     return layout;
+}
+
+QRectF IndexDiagram::corruptPartOf(const Cell& cell, std::uint64_t start) const
+{
+    // A mark that is not exact covers whole batches or a corrupt region, rather than a single field.
+    const auto isCorruptAt = [&](std::uint64_t pos) {
+        const FileMark* const marked = pos >= start && pos < cell.end ? markAt(content_.marks, pos, 1) : nullptr;
+        return marked != nullptr && !marked->mark.isExact();
+    };
+    const core::IndexRow* const row = content_.scene.focused();
+    const bool isPointedAt = row != nullptr && row->position && isCorruptAt(static_cast<std::uint64_t>(*row->position));
+    const bool startsCorrupt = isCorruptAt(start);
+    const bool endsCorrupt = isCorruptAt(cell.end - 1);
+    if (isPointedAt || (startsCorrupt && endsCorrupt)) {
+        return cell.box;
+    }
+
+    const double half = cell.box.width() / 2;
+    if (startsCorrupt && start > 0) {
+        return cell.box.adjusted(0, 0, -half, 0);
+    }
+    return endsCorrupt && cell.end < content_.scene.logBytes ? cell.box.adjusted(half, 0, 0, 0) : QRectF();
 }
 
 void IndexDiagram::drawCells(QPainter& painter, const Layout& layout) const
@@ -459,12 +545,9 @@ void IndexDiagram::drawCells(QPainter& painter, const Layout& layout) const
         const std::uint64_t pos = std::exchange(start, cell.end);
         const FileMark* const marked = markAt(content_.marks, pos, cell.end - std::min(pos, cell.end));
         if (!cell.batch) {
-            // A mark that is not exact covers whole batches or a corrupt region, rather than a single field.
-            const bool hidesCorruptData = marked != nullptr && !marked->mark.isExact();
-            if (hidesCorruptData) {
-                paintHarm(painter, box, core::Harm::Corrupt);
-            } else {
-                drawBreak(painter, box);
+            drawBreak(painter, box);
+            if (const QRectF corrupt = corruptPartOf(cell, pos); !corrupt.isNull()) {
+                paintHarm(painter, corrupt, core::Harm::Corrupt);
             }
             continue;
         }
@@ -487,10 +570,10 @@ void IndexDiagram::drawBatchLabel(QPainter& painter, const QRectF& box, const co
 {
     const Tints tints = Tints::current();
     const bool single = batch.baseOffset == batch.lastOffset;
-    drawElided(&painter, box.translated(0, single ? 0 : -scaled(7)), formatOffset(batch.baseOffset.value),
-               bold(smallFont()), tints.color(Tint::Text), Qt::AlignHCenter);
+    drawElided(&painter, box.translated(0, single ? 0 : -scaled(7)), offsetText(batch.baseOffset), bold(smallFont()),
+               tints.color(Tint::Text), Qt::AlignHCenter);
     drawElided(&painter, box.translated(0, scaled(7)),
-               single ? QString() : tr("to %1").arg(formatOffset(batch.lastOffset.value)), smallFont(),
+               single ? QString() : tr("to %1").arg(offsetText(batch.lastOffset)), smallFont(),
                tints.color(Tint::Text2), Qt::AlignHCenter);
 }
 
@@ -656,7 +739,7 @@ void IndexDiagram::paintEvent(QPaintEvent*)
     };
     const QRectF log = layout.cells.front().box;
     const double indexLine =
-        layout.entries.empty() ? scaled(12 + kChipHeight / 2) : layout.entries.front().box.center().y();
+        layout.entries.empty() ? scaled(7 + kChipHeight / 2) : layout.entries.front().box.center().y();
     name(indexLine, tr("Index"));
     name(log.center().y(), tr("Log"));
     name(log.bottom() + 3 + scaled(kTextLine / 2),

@@ -51,6 +51,8 @@ public:
     void setContent(Content content);
     const Content& content() const { return content_; }
     Layout arranged() const;
+    /// The part of a break that stands for corrupt bytes. Null if it has none, or none next to what is shown.
+    QRectF corruptPartOf(const Cell& cell, std::uint64_t start) const;
     /// What the numbered steps of the lookup say, as far as it has come.
     QStringList notes() const;
 
@@ -62,6 +64,7 @@ signals:
 protected:
     void paintEvent(QPaintEvent* event) override;
     void mousePressEvent(QMouseEvent* event) override;
+    void contextMenuEvent(QContextMenuEvent* event) override;
     void keyPressEvent(QKeyEvent* event) override;
 
 private:
@@ -73,6 +76,11 @@ private:
     QString recordNote(const core::RecordPlace& place) const;
     /// Null unless the entry gives wrong results.
     const core::IndexFault* faultOf(const core::IndexRow& row) const;
+
+    QString offsetText(core::Offset offset) const;
+    QString chipText(const core::IndexRow& row) const;
+    /// The offset of the entry there, or the first and the last of the batch.
+    std::vector<core::Offset> offsetsAt(const QPointF& place) const;
 
     std::vector<Cell> cells(std::vector<core::BatchHeader> batches, const QRectF& lane) const;
     bool lacksItsEntry(const core::BatchHeader& batch, const Layout& layout) const;

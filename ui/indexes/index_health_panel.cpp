@@ -80,9 +80,10 @@ void IndexHealthModel::setHealth(std::shared_ptr<const core::IndexHealth> health
     endResetModel();
 }
 
-void IndexHealthModel::setRemarks(std::map<core::Offset, core::DensityRemark> remarks)
+void IndexHealthModel::setVerdicts(const core::DensityVerdicts& verdicts)
 {
-    remarks_ = std::move(remarks);
+    remarks_ = verdicts.remarks;
+    dueEntries_ = verdicts.dueEntries;
     if (!order_.empty()) {
         emit dataChanged(index(0, kState), index(rowCount() - 1, kState));
     }
@@ -100,20 +101,39 @@ QVariant IndexHealthModel::fileData(const core::SegmentIndexHealth& segment, cor
     if (role == RemarkDelegate::kGlyphRole && (marked || (file.exists && judged))) {
         return static_cast<int>(marked ? lookOf(fault->finding.severity) : Look::Ok);
     }
+    if (role == RemarkDelegate::kLookRole && file.hasProblem()) {
+        return static_cast<int>(lookOf(file.worst()->finding.severity));
+    }
+    if (role == Qt::ForegroundRole) {
+        return Tints::current().color(Tint::Text2);
+    }
+    if (role == Qt::DisplayRole && !file.exists) {
+        return marked ? tr("none") : QStringLiteral("–");
+    }
     if (role == Qt::DisplayRole) {
-        if (fault != nullptr && (marked || judged)) {
-            return localized(file.headline);
-        }
-        if (!file.exists) {
-            return QStringLiteral("–");
-        }
-        return judged ? tr("Valid") : QStringLiteral("?");
+        return formatCount(file.entries) + (marked || judged ? QString() : QStringLiteral(" ?"));
+    }
+    if (role == Qt::AccessibleDescriptionRole && (marked || (file.exists && judged))) {
+        return fault != nullptr ? localized(file.headline) : tr("Valid");
     }
     if (role == Qt::ToolTipRole && (fault != nullptr || (file.exists && !judged))) {
         return literalToolTip(fault != nullptr ? localized(fault->finding.sentence)
                                                : tr("Not all entries were checked."));
     }
     return {};
+}
+
+core::DensityRemark IndexHealthModel::stateOf(const core::SegmentIndexHealth& segment) const
+{
+    if (const auto remark = remarks_.find(segment.base); remark != remarks_.end()) {
+        return remark->second;
+    }
+    const core::IndexFileHealth& worst = segment.of(segment.worstFile());
+    if (const auto due = dueEntries_.find(segment.base); due != dueEntries_.end()) {
+        return {worst.headline, core::sentence(CORE_TEXT("core", "%1 expected"),
+                                               {core::arg::count(static_cast<std::int64_t>(due->second))})};
+    }
+    return {worst.headline, worst.detail};
 }
 
 QVariant IndexHealthModel::data(const QModelIndex& index, int role) const
@@ -128,20 +148,18 @@ QVariant IndexHealthModel::data(const QModelIndex& index, int role) const
     if (role == Qt::TextAlignmentRole) {
         return (head(index.column()).alignment | Qt::AlignVCenter).toInt();
     }
+    if (role == Qt::FontRole) {
+        return index.column() == kSegment && worst.hasProblem() ? bold(secondaryFont()) : secondaryFont();
+    }
     if (index.column() == kSegment) {
-        if (role == Qt::DisplayRole) {
-            return formatSegment(segment.base.value);
-        }
-        return role == Qt::FontRole && worst.hasProblem() ? bold(bodyFont()) : QVariant();
+        return role == Qt::DisplayRole ? formatSegment(segment.base.value) : QVariant();
     }
     if (index.column() < kState) {
         return fileData(segment, core::kIndexFiles.at(static_cast<std::size_t>(index.column() - kFirstFile)), role);
     }
 
     // The state column describes the worst index file, or the corrupt log if no index has a problem of its own.
-    const auto remark = remarks_.find(segment.base);
-    const core::DensityRemark words =
-        remark != remarks_.end() ? remark->second : core::DensityRemark{worst.headline, worst.detail};
+    const core::DensityRemark words = stateOf(segment);
     switch (role) {
     case Qt::DisplayRole:
         return ofLog ? tr("Corrupt log") : localized(words.headline);
@@ -154,11 +172,15 @@ QVariant IndexHealthModel::data(const QModelIndex& index, int role) const
         if (worst.hasProblem()) {
             return static_cast<int>(lookOf(worst.worst()->finding.severity));
         }
-        return remark != remarks_.end() ? static_cast<int>(Look::Info) : QVariant();
-    case Qt::FontRole:
-        return secondaryFont();
+        return remarks_.contains(segment.base) ? static_cast<int>(Look::Info) : QVariant();
+    case Qt::ToolTipRole: {
+        QStringList lines{localized(words.headline), localized(words.detail),
+                          worst.worst() != nullptr ? localized(worst.worst()->finding.sentence) : QString()};
+        lines.removeAll(QString());
+        return lines.isEmpty() ? QVariant() : literalToolTip(lines.join(u'\n'));
+    }
     default:
-        return role == Qt::ToolTipRole ? fileData(segment, segment.worstFile(), role) : QVariant();
+        return {};
     }
 }
 
@@ -168,7 +190,7 @@ TableModel::Head IndexHealthModel::head(int column) const
         return column == kSegment ? Head{tr("Segment"), Qt::AlignRight} : Head{{}, Qt::AlignLeft, tr("State")};
     }
     return {QLatin1String(core::suffixOf(core::kIndexFiles.at(static_cast<std::size_t>(column - kFirstFile)))),
-            Qt::AlignHCenter};
+            Qt::AlignRight};
 }
 
 IndexHealthPanel::IndexHealthPanel(const ViewContext& context, QWidget* parent)
@@ -177,6 +199,7 @@ IndexHealthPanel::IndexHealthPanel(const ViewContext& context, QWidget* parent)
     , rebuild_(new QuickRebuild(context, this))
     , header_(new PanelHeader(this))
     , count_(new ElidedLabel(header_))
+    , unit_(new ElidedLabel(header_))
     , table_(new RowTable(this))
     , model_(new IndexHealthModel(this))
     , button_(newButton(this, "indexes.rebuild", [this] { press(); }))
@@ -192,12 +215,14 @@ IndexHealthPanel::IndexHealthPanel(const ViewContext& context, QWidget* parent)
     note_->setObjectName(QStringLiteral("indexes.note"));
 
     header_->add(count_, 1);
+    header_->add(unit_);
     table_->setModel(model_);
     table_->setItemDelegate(new RemarkDelegate(table_));
     table_->setMinimumHeight(1);
     note_->setWrapping(3);
     QBoxLayout* const actions = layRow(nullptr, {button_, plan_, undo_, boxStretch()}, {}, 16);
-    layColumn(this, {header_, {table_, 1}, layColumn(nullptr, {advice_, actions, note_}, {12, 6, 12, 6}, 4), gaps_},
+    // The texts grow upwards, so the button stays where it is.
+    layColumn(this, {header_, {table_, 1}, layColumn(nullptr, {advice_, note_, actions}, {12, 3, 12, 5}, 3), gaps_},
               {1, 0, 0, 0});
     setGround(this, Tint::Base, Qt::LeftEdge);
 
@@ -244,13 +269,14 @@ bool IndexHealthPanel::isLoaded() const
     return advice_->isLoaded() && gaps_->isLoaded();
 }
 
-/// The gaps get what the first rows of the table leave.
+/// The gaps get what the table leaves. The button counts even while there is none, so that no finding folds them.
 void IndexHealthPanel::shareHeight()
 {
-    constexpr int kLeastRows = 5;
-    const int rows = std::min(model_->rowCount(), kLeastRows) * table_->verticalHeader()->defaultSectionSize();
-    gaps_->offerHeight(
-        gaps_->isHidden() ? 0 : table_->height() + gaps_->height() - table_->horizontalHeader()->height() - rows);
+    constexpr int kMostRows = 10;
+    constexpr int kHeadersAndButton = 120;
+    const int rows = std::min(model_->rowCount(), kMostRows) * table_->verticalHeader()->defaultSectionSize();
+    gaps_->offerHeight(gaps_->isHidden() ? 0 : height() - scaled(kHeadersAndButton) - rows);
+    unit_->setVisible(width() >= scaled(440));
 }
 
 void IndexHealthPanel::forgetFile()
@@ -322,6 +348,8 @@ void IndexHealthPanel::refresh()
     header_->setTitle(tr("Index health"));
     count_->setText(countText(quickFiles.size()));
     setQuiet(count_, secondaryFont());
+    unit_->setText(tr("entries in each file"));
+    setQuiet(unit_, secondaryFont());
     refreshTable();
     refreshButtons(quickFiles.size());
     refreshNote(quickFiles.size());
@@ -355,11 +383,22 @@ void IndexHealthPanel::refreshTable()
     table_->setAccessibleName(tr("Index health"));
     table_->horizontalHeader()->setFixedHeight(scaled(27));
     table_->setColumnHidden(IndexHealthModel::kTxnIndex, std::ranges::none_of(health_->segments, hasTxnIndex));
-    // Widths are counted in digits of the fixed font, and the name of a segment with a problem is bold.
-    const int name =
-        QFontMetrics(bold(bodyFont())).horizontalAdvance(formatSegment(health_->segments.back().base.value));
-    table_->setWidths({name / QFontMetrics(fixedFont()).horizontalAdvance(u'0') + 2, 2, 2, 2, 0});
-    table_->verticalHeader()->setDefaultSectionSize(scaled(32));
+
+    // Widths are counted in digits of the fixed font, and what has a problem is bold.
+    const auto digitsFor = [](const QString& text, int more) {
+        return (QFontMetrics(bold(secondaryFont())).horizontalAdvance(text) + more) /
+                   QFontMetrics(fixedFont()).horizontalAdvance(u'0') +
+               1;
+    };
+    std::vector<int> widths{digitsFor(formatSegment(health_->segments.back().base.value), 6)};
+    for (const core::IndexFile file : core::kIndexFiles) {
+        const auto entriesOf = [file](const core::SegmentIndexHealth& each) { return each.of(file).entries; };
+        const std::size_t most = entriesOf(*std::ranges::max_element(health_->segments, {}, entriesOf));
+        widths.push_back(std::max(digitsFor(formatCount(most), scaled(26)), digitsFor(tr("none"), scaled(26))));
+    }
+    widths.push_back(0);
+    table_->setWidths(widths);
+    table_->verticalHeader()->setDefaultSectionSize(scaled(26));
 }
 
 bool IndexHealthPanel::canPlan() const
@@ -395,7 +434,7 @@ void IndexHealthPanel::refreshButtons(std::size_t quickFiles)
     }
     button_->setVisible(rebuilds || undoes || plans || isBusy());
     button_->setFont(bold(bodyFont()));
-    button_->setFixedHeight(scaled(32));
+    button_->setFixedHeight(scaled(30));
 
     offerButton(plan_, rebuilds && plans ? tr("Show plan") : QString());
     offerButton(undo_, rebuild_->canUndo() && !undoes ? tr("Undo") : QString());

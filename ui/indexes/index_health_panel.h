@@ -33,7 +33,7 @@ public:
 
     /// `checked`: everything was read, so a file without findings is healthy.
     void setHealth(std::shared_ptr<const core::IndexHealth> health, bool checked);
-    void setRemarks(std::map<core::Offset, core::DensityRemark> remarks);
+    void setVerdicts(const core::DensityVerdicts& verdicts);
     /// Of each row, its place in IndexHealth::segments. A long list begins with the segments that have findings.
     const std::vector<std::size_t>& order() const { return order_; }
     QVariant data(const QModelIndex& index, int role) const override;
@@ -43,10 +43,12 @@ private:
     int columns() const override { return kColumns; }
     Head head(int column) const override;
     QVariant fileData(const core::SegmentIndexHealth& segment, core::IndexFile which, int role) const;
+    core::DensityRemark stateOf(const core::SegmentIndexHealth& segment) const;
 
     std::shared_ptr<const core::IndexHealth> health_;
     std::vector<std::size_t> order_;
     std::map<core::Offset, core::DensityRemark> remarks_;
+    std::map<core::Offset, std::size_t> dueEntries_;
     bool checked_ = false;
 };
 
@@ -56,7 +58,7 @@ public:
     IndexHealthPanel(const ViewContext& context, QWidget* parent);
 
     void setHealth(std::shared_ptr<const core::IndexHealth> health);
-    void setVerdicts(const core::DensityVerdicts& verdicts) { model_->setRemarks(verdicts.remarks); }
+    void setVerdicts(const core::DensityVerdicts& verdicts) { model_->setVerdicts(verdicts); }
     void showFile(std::size_t row, core::IndexFile file);
     /// The partition is being read again.
     void forgetFile();
@@ -91,6 +93,7 @@ private:
     QuickRebuild* rebuild_;
     PanelHeader* header_;
     ElidedLabel* count_;
+    ElidedLabel* unit_;
     RowTable* table_;
     IndexHealthModel* model_;
     QPushButton* button_;

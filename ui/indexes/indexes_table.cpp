@@ -6,6 +6,8 @@
 
 #include "ui/document/document.h"
 #include "ui/document/step_changes.h"
+#include "ui/indexes/short_offset.h"
+#include "ui/look/elided_label.h"
 #include "ui/look/fonts.h"
 #include "ui/look/icons.h"
 #include "ui/look/style_paint.h"
@@ -19,32 +21,51 @@ constexpr int kPageRows = 64;
 constexpr int kPageJobs = 4;
 constexpr std::size_t kMostEntryRows = 10'000'000;
 
+QString withShortOffsets(core::Text text, core::Offset known)
+{
+    std::vector<core::TextArg> args = text.args.list();
+    for (core::TextArg& arg : args) {
+        if (arg.nested != nullptr) {
+            arg = core::arg::name(withShortOffsets(*arg.nested, known).toStdString());
+        } else if (arg.kind == core::TextArg::Kind::LogOffset) {
+            arg = core::arg::name(shortOffset({arg.number}, known).toStdString());
+        }
+    }
+    text.args = args;
+    return localized(text);
+}
+
 } // namespace
 
 void RemarkDelegate::paint(QPainter* painter, const QStyleOptionViewItem& option, const QModelIndex& index) const
 {
     QStyleOptionViewItem item = option;
     initStyleOption(&item, index);
-    const QString text = std::exchange(item.text, {});
+    const QVariant shortened = index.data(kShortRole);
+    const QString text = shortened.isValid() ? shortened.toString() : item.text;
+    item.text.clear();
     QApplication::style()->drawControl(QStyle::CE_ItemViewItem, &item, painter, item.widget);
+    QRect area = item.rect.adjusted(6, 0, -6, 0);
     if (const QVariant look = index.data(kGlyphRole); look.isValid()) {
         const int size = scaled(16);
-        painter->drawPixmap(QStyle::alignedRect(item.direction, Qt::AlignCenter, {size, size}, item.rect),
+        const Qt::Alignment side = text.isEmpty() ? Qt::AlignHCenter : Qt::AlignRight;
+        painter->drawPixmap(QStyle::alignedRect(item.direction, side | Qt::AlignVCenter, {size, size}, area),
                             glyph(static_cast<Look>(look.toInt()), size, painter->device()->devicePixelRatioF()));
-        return;
+        area.adjust(0, 0, -size - 6, 0);
     }
     const Tints tints = Tints::current();
     const QVariant look = index.data(kLookRole);
-    const QString remark = index.data(kRemarkRole).toString();
-    const bool stacked = !remark.isEmpty() && item.rect.height() >= scaled(32);
     const QFont font = look.isValid() ? bold(item.font) : item.font;
-    QRectF area = QRectF(item.rect).adjusted(6, 0, -6, 0);
     painter->save();
-    drawElided(painter, area.translated(0, stacked ? -scaled(7) : 0), text, font,
+    drawElided(painter, area, text, font,
                look.isValid() ? tints.foreground(static_cast<Look>(look.toInt())) : item.palette.color(QPalette::Text),
                item.displayAlignment & Qt::AlignHorizontal_Mask);
-    area.adjust(stacked ? 0 : QFontMetricsF(font).horizontalAdvance(text) + 12, stacked ? 2 * scaled(8) : 0, 0, 0);
-    drawElided(painter, area, remark, stacked ? smallFont() : item.font, tints.color(Tint::Text2));
+    if (const QString remark = index.data(kRemarkRole).toString(); !remark.isEmpty()) {
+        area.adjust(QFontMetrics(font).horizontalAdvance(text) + 8, 0, 4, 0);
+        if (QFontMetrics(smallFont()).horizontalAdvance(remark) < area.width()) { // otherwise the tool tip has it
+            drawElided(painter, area, remark, smallFont(), tints.color(Tint::Text2));
+        }
+    }
     painter->restore();
 }
 
@@ -116,10 +137,12 @@ QVariant IndexEntriesModel::data(const QModelIndex& index, int role) const
     const core::IndexFault* const fault = segment_->of(file_).faultOf(slot);
     const QVariant look =
         fault == nullptr || fault->finding.harmless ? QVariant() : static_cast<int>(lookOf(fault->finding.severity));
-    const core::IndexRow* const row = role == Qt::DisplayRole || role == Qt::AccessibleTextRole ||
-                                              role == Qt::ToolTipRole || role == RemarkDelegate::kRemarkRole
-                                          ? rowAt(index.row())
-                                          : nullptr;
+    const bool isText = role == Qt::DisplayRole || role == Qt::AccessibleTextRole || role == Qt::ToolTipRole ||
+                        role == RemarkDelegate::kRemarkRole || role == RemarkDelegate::kShortRole;
+    const core::IndexRow* const row = isText ? rowAt(index.row()) : nullptr;
+    if (row != nullptr && isLast && role == Qt::ToolTipRole) {
+        return literalToolTip((localized(row->has) + u'\n' + localized(row->should)).trimmed());
+    }
     switch (role) {
     case Qt::DisplayRole:
         return column == 1                     ? formatCount(slot)
@@ -131,6 +154,8 @@ QVariant IndexEntriesModel::data(const QModelIndex& index, int role) const
         return row != nullptr && column == 0 ? localized(row->effect) : QVariant();
     case RemarkDelegate::kRemarkRole:
         return row != nullptr && isLast ? localized(row->should) : QString();
+    case RemarkDelegate::kShortRole:
+        return row != nullptr && isLast ? withShortOffsets(row->has, row->offset) : QVariant();
     case RemarkDelegate::kLookRole:
         return isLast && fault != nullptr && fault->isWrong() ? look : QVariant();
     case RemarkDelegate::kGlyphRole:

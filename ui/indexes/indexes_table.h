@@ -13,10 +13,15 @@ namespace ui {
 
 class Document;
 
-/// Paints a cell whose text has the colour of a severity, with a quiet remark after or below it.
+/// Paints a cell whose text has the colour of a severity, with a quiet remark or a glyph after it.
 class RemarkDelegate : public QStyledItemDelegate {
 public:
-    enum Role { kLookRole = Qt::UserRole, kRemarkRole, kGlyphRole }; // a Look as int, a text, a Look as int
+    enum Role {
+        kLookRole = Qt::UserRole, // a Look as int
+        kRemarkRole,
+        kGlyphRole, // a Look as int
+        kShortRole  // painted instead of the text, which is still what is copied
+    };
 
     using QStyledItemDelegate::QStyledItemDelegate;
 

@@ -36,6 +36,7 @@ namespace ui {
 
 using core::IndexFile;
 
+constexpr int kLeastBelowChart = 110;
 constexpr int kNarrowWidth = 1340;
 constexpr int kTightWidth = 660; // beside the health panel
 
@@ -67,6 +68,11 @@ IndexesView::IndexesView(const ViewContext& context, QWidget* parent)
     bytes_->setObjectName(QStringLiteral("indexes.bytes"));
     batch_->setObjectName(QStringLiteral("indexes.batch"));
     table_->setObjectName(QStringLiteral("indexes.entries"));
+    for (LinkButton* const link : {bytes_, batch_}) {
+        QSizePolicy policy = link->sizePolicy();
+        policy.setRetainSizeWhenHidden(true);
+        link->setSizePolicy(policy);
+    }
     table_->setModel(model_);
     table_->setItemDelegate(new RemarkDelegate(table_));
     header_->add(subtitle_, 1);
@@ -74,7 +80,7 @@ IndexesView::IndexesView(const ViewContext& context, QWidget* parent)
     effect_->setTinted();
     effect_->layout()->addWidget(aside_);
     auto* const controls = new QWidget(area_->widget());
-    layRow(controls, {files_, {count_, 1}, bytes_, batch_, previous_, next_}, {12, 4, 12, 5}, 10);
+    layRow(controls, {files_, {count_, 1}, bytes_, batch_, previous_, next_}, {12, 4, 12, 5}, 7);
     setGround(controls, Tint::Window, Qt::BottomEdge);
     // Only the entries scroll in a low window, so the chart and the Rebuild button stay in sight.
     layColumn(area_->widget(), {header_, diagram_, effect_, controls, {table_, 1}});
@@ -103,13 +109,19 @@ IndexesView::IndexesView(const ViewContext& context, QWidget* parent)
     connectParts();
 
     Document* const document = &context.document;
-    connect(&ShownAccount::of(*document), &ShownAccount::absentChanged, this, &IndexesView::judge);
+    // The end of a check changes much at once, and the rest of the window has its own work to do then.
+    judgeSoon_.setSingleShot(true);
+    judgeSoon_.setInterval(5);
+    judgeSoon_.callOnTimeout(this, [this] {
+        judge();
+        emit loadedChanged();
+    });
+    connect(&ShownAccount::of(*document), &ShownAccount::absentChanged, &judgeSoon_, qOverload<>(&QTimer::start));
     connect(document, &Document::glanceReady, this, [this] { restart(core::Offset{INT64_MIN}); });
     connect(document, &Document::logGrew, this,
             [this, document] { restart(document->partition()->segments.back().base); });
-    connect(document, &Document::findingsChanged, this, &IndexesView::judge);
-    for (const auto signal : {&Document::stageChanged, &Document::settingsChanged}) {
-        connect(document, signal, this, [this] { isVisible() && health_ != nullptr ? present(health_) : judge(); });
+    for (const auto signal : {&Document::findingsChanged, &Document::stageChanged, &Document::settingsChanged}) {
+        connect(document, signal, &judgeSoon_, qOverload<>(&QTimer::start));
     }
     connect(&context.selection, &SelectionModel::changed, this, [this](const Selection&, QObject* origin) {
         // What the window selects by itself after a reload must not move the page.
@@ -193,12 +205,12 @@ void IndexesView::connectParts()
 bool IndexesView::isLoaded() const
 {
     return !reading_ && !naming_ && !lookup_->isReading() && chart_->isLoaded() && model_->isLoaded() &&
-           panel_->isLoaded();
+           panel_->isLoaded() && !judgeSoon_.isActive();
 }
 
 void IndexesView::showEvent(QShowEvent*)
 {
-    if (stale_) {
+    if (stale_ || judgeSoon_.isActive()) {
         judge();
     } else if (health_ != nullptr) {
         chart_->setHealth(health_);
@@ -213,16 +225,32 @@ void IndexesView::showOnly(Parts parts)
     table_->setVisible(parts == Parts::Entries);
 }
 
-void IndexesView::resizeEvent(QResizeEvent*)
+/// The chart gets what the diagram and a few whole rows of entries leave. A lookup takes its room from those rows.
+void IndexesView::shareHeight()
 {
-    chart_->setFixedHeight(std::clamp(height() / 3, scaled(height() < scaled(360) ? 124 : 150), scaled(300)));
-    diagram_->setFixedHeight(std::clamp(height() * 26 / 100, scaled(156), scaled(210)));
-    panel_->setFixedWidth(std::clamp(std::min(width() - scaled(600), std::max(width() * 35 / 100, scaled(480))),
-                                     scaled(300), scaled(540)));
+    constexpr int kLookupDiagram = 156;
     if (parts_ != Parts::All) {
         chart_->setFixedHeight(height() * 3 / 5);
-        diagram_->setFixedHeight(scaled(parts_ == Parts::Entries ? 210 : 156));
+        diagram_->setFixedHeight(scaled(parts_ == Parts::Entries ? 210 : kLookupDiagram));
+        return;
     }
+
+    constexpr int kBars = 126; // the header, the answer, the buttons and the titles of the columns
+    const bool isHigh = height() >= scaled(600);
+    const int diagram = scaled(isHigh ? 134 : 112);
+    const int rows = (isHigh ? 5 : 4) * table_->verticalHeader()->defaultSectionSize();
+    const int leastChart = scaled(height() < scaled(360) ? 124 : 150);
+    const bool scrollsAnyway = height() - leastChart < scaled(kLeastBelowChart);
+    const int spare = scrollsAnyway ? scaled(190) : height() - diagram - scaled(kBars) - rows;
+    chart_->setFixedHeight(std::clamp(spare, leastChart, scaled(300)));
+    diagram_->setFixedHeight(lookup_->replay() != nullptr ? scaled(kLookupDiagram) : diagram);
+}
+
+void IndexesView::resizeEvent(QResizeEvent*)
+{
+    shareHeight();
+    panel_->setFixedWidth(std::clamp(std::min(width() - scaled(600), std::max(width() * 35 / 100, scaled(480))),
+                                     scaled(300), scaled(540)));
     table_->setMinimumHeight(scaled(72));
     fitPage();
     refresh();
@@ -231,7 +259,7 @@ void IndexesView::resizeEvent(QResizeEvent*)
 /// With large text, the chart alone can fill the page. The other parts then keep a usable size, and the page scrolls.
 void IndexesView::fitPage()
 {
-    const bool scrolls = parts_ == Parts::All && height() - chart_->height() < scaled(110);
+    const bool scrolls = parts_ == Parts::All && height() - chart_->height() < scaled(kLeastBelowChart);
     const bool isStacked = parts_ != Parts::All || (scrolls && width() < scaled(860));
     belowChart_->setDirection(isStacked ? QBoxLayout::TopToBottom : QBoxLayout::LeftToRight);
     panel_->setCompact((height() < scaled(360) && !scrolls) || parts_ != Parts::All);
@@ -240,7 +268,7 @@ void IndexesView::fitPage()
         panel_->setMaximumWidth(QWIDGETSIZE_MAX);
     }
 
-    const int fileHeight = diagram_->height() + scaled(230); // with its header, answer, buttons and a few entries
+    const int fileHeight = scaled(386); // the diagram with its header, answer, buttons and a few entries
     const int panelHeight = isStacked ? scaled(360) : 0;
     area_->setMinimumHeight(scrolls ? fileHeight : 1);
     area_->setMaximumHeight(scrolls ? fileHeight : QWIDGETSIZE_MAX);
@@ -275,6 +303,7 @@ void IndexesView::restart(core::Offset changedFrom)
 void IndexesView::judge()
 {
     Document& document = context_.document;
+    judgeSoon_.stop();
     stale_ = !isVisible() || document.partition() == nullptr;
     if (stale_) {
         return;
@@ -448,6 +477,7 @@ void IndexesView::open(std::size_t segment, core::IndexFocus focus, Then then)
     model_->setFile(shown, focus_.file);
     panel_->showFile(segment, focus_.file);
     chart_->setChosen(segment, focus_.file);
+    shareHeight();
     refresh();
     context_.document.run<core::IndexScene>(
         this, QStringLiteral("scene"), {},
@@ -643,12 +673,12 @@ void IndexesView::refresh()
                     : someWrong  ? tr("%1, %2 wrong").arg(entries, formatCount(file.wrong))
                                  : entries);
     files_->setChosen(static_cast<int>(focus_.file));
-    const int offset = static_cast<int>(formatOffset(segment.end.value).size()) + 2;
-    const int position = static_cast<int>(formatCount(segment.logBytes).size()) + 2;
+    const int offset = static_cast<int>(formatOffset(segment.end.value).size()) + 1;
+    const int position = static_cast<int>(formatCount(segment.logBytes).size()) + 1;
     std::vector<int> widths = focus_.file == IndexFile::OffsetIndex ? std::vector{offset, position, 10, 0}
                               : focus_.file == IndexFile::TimeIndex ? std::vector{24, offset, 0}
                                                                     : std::vector{8, offset, offset, offset, 0};
-    widths.insert(widths.begin(), {2, static_cast<int>(formatCount(file.entries).size()) + 2});
+    widths.insert(widths.begin(), {2, static_cast<int>(formatCount(file.entries).size()) + 1});
     table_->horizontalHeader()->setFixedHeight(scaled(27));
     table_->horizontalHeader()->setSectionResizeMode(QHeaderView::Interactive); // another column stretches now
     table_->setWidths(widths);

@@ -2,6 +2,8 @@
 // The Indexes page: the density chart of the partition, the health of every index file, and one file's entries against
 // the log. It follows the selection, and sets it to entries.
 
+#include <QTimer>
+
 #include <array>
 #include <memory>
 
@@ -59,6 +61,7 @@ private:
     };
 
     void connectParts();
+    void shareHeight();
     void fitPage();
     void restart(core::Offset changedFrom);
     void judge();
@@ -104,6 +107,7 @@ private:
     std::shared_ptr<const core::PartitionDir> partition_; // that the rest is about
     std::optional<core::Offset> base_;
     core::IndexFocus focus_;
+    QTimer judgeSoon_;
     bool stale_ = true;    // the findings changed while the page was hidden
     bool follows_ = true;  // what is shown comes from the selection, not from a choice made here
     bool reading_ = false; // the scene
