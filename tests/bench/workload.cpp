@@ -2,11 +2,13 @@
 
 #include <algorithm>
 #include <array>
+#include <cmath>
 #include <cstdio>
 #include <filesystem>
 #include <fmt/format.h>
 #include <fstream>
 #include <memory>
+#include <numbers>
 #include <stdexcept>
 
 #include "core/base/checksum.h"
@@ -22,6 +24,7 @@ namespace {
 constexpr std::uint64_t kMostSegmentBytes = std::uint64_t{128} << 20;
 constexpr std::uint64_t kIndexInterval = 4096;
 constexpr std::int64_t kFirstTimestamp = 1'741'000'000'000;
+constexpr std::int64_t kMsInDay = 86'400'000;
 constexpr int kTemplates = 32;
 constexpr int kOrderTemplates = 1024; // more than a processor's caches and branch predictor remember
 // Byte positions of record batches 3.
@@ -32,6 +35,7 @@ constexpr std::size_t kCrcCoveredPos = 21;
 constexpr std::ptrdiff_t kInFirstValue = 100;
 constexpr std::size_t kProducerIdPos = 43;
 constexpr std::size_t kBaseSequencePos = 53;
+constexpr std::size_t kRecordCountPos = 57;
 constexpr std::int64_t kProducerId = 4000;
 
 struct Shape {
@@ -44,6 +48,7 @@ struct Shape {
     bool tiny = false;          // records of about a dozen bytes
     std::uint64_t indexInterval = kIndexInterval;
     std::int64_t firstOffset = 0;
+    bool followsDay = false; // the templates grow from one record to `recordsPerBatch`
 };
 
 class OutFile {
@@ -118,7 +123,8 @@ std::vector<test::ByteVector> templates(const Shape& shape)
             batch.producerEpoch = 0;
             batch.baseSequence = 0;
         }
-        for (int n = 0; n < shape.recordsPerBatch; ++n) {
+        const int records = shape.followsDay ? 1 + i * shape.recordsPerBatch / kOrderTemplates : shape.recordsPerBatch;
+        for (int n = 0; n < records; ++n) {
             test::BuiltRecord record;
             if (shape.wholeOrders) {
                 record = orderRecord(state);
@@ -136,12 +142,17 @@ std::vector<test::ByteVector> templates(const Shape& shape)
     return out;
 }
 
+std::int32_t recordsOfTemplate(const test::ByteVector& batch)
+{
+    return core::loadBe<std::int32_t>(batch.data() + kRecordCountPos);
+}
+
 /// A template at its place in the log: offset and times of its own, and the checksum that belongs to them.
 void place(test::ByteVector& batch, std::int64_t baseOffset, std::int64_t baseTimestamp, const Shape& shape)
 {
     core::storeBe<std::int64_t>(batch.data(), baseOffset);
     core::storeBe<std::int64_t>(batch.data() + kBaseTimestampPos, baseTimestamp);
-    core::storeBe<std::int64_t>(batch.data() + kMaxTimestampPos, baseTimestamp + shape.recordsPerBatch - 1);
+    core::storeBe<std::int64_t>(batch.data() + kMaxTimestampPos, baseTimestamp + recordsOfTemplate(batch) - 1);
     if (shape.manyProducers) {
         core::storeBe<std::int64_t>(batch.data() + kProducerIdPos, baseOffset);
     } else if (shape.producer) {
@@ -188,6 +199,21 @@ private:
         return workload_.dir + "/" + core::segmentFileName(base, suffix);
     }
 
+    /// Under load, a producer fills its batches, and sends them sooner.
+    const test::ByteVector& awaitBatch()
+    {
+        if (!shape_.followsDay) {
+            return batches_[workload_.batches % batches_.size()];
+        }
+        constexpr double kAverageLoad = 0.3;
+        const double load = dailyLoad(time_);
+        const double scatter = static_cast<double>(40 + workload_.batches * 37 % 60) / 100;
+        const test::ByteVector& batch = batches_.at(static_cast<std::size_t>(load * load * scatter * kOrderTemplates));
+        const double segments = static_cast<double>(batch.size()) / static_cast<double>(segmentBytes_);
+        time_ += std::llround(segments * kMsInDay / 2 * kAverageLoad / load);
+        return batch;
+    }
+
     void writeSegment(std::uint64_t bytes)
     {
         const core::Offset base{offset_};
@@ -196,21 +222,23 @@ private:
         std::vector<std::byte> timeIndex;
         std::uint64_t pos = 0;
         std::uint64_t sinceEntry = 0;
+        std::int64_t indexedEnd = offset_;
         while (pos < bytes) {
-            test::ByteVector batch = batches_[workload_.batches % batches_.size()];
+            test::ByteVector batch = awaitBatch();
             if (workload_.batches == 0 && shape_.codec == core::CodecId::None && !shape_.tiny) {
                 std::ranges::copy(std::as_bytes(std::span(kRareText)), batch.begin() + kInFirstValue);
             }
-            const std::int64_t timestamp = kFirstTimestamp + offset_;
-            place(batch, offset_, timestamp, shape_);
-            const std::int64_t last = offset_ + shape_.recordsPerBatch - 1;
+            place(batch, offset_, time_, shape_);
+            time_ += recordsOfTemplate(batch);
+            const std::int64_t last = offset_ + recordsOfTemplate(batch) - 1;
             if (sinceEntry > shape_.indexInterval) {
                 const auto relative = static_cast<std::int32_t>(last - base.value);
                 appendEntry(offsetIndex,
                             core::OffsetEntry{core::Offset{last}, relative, static_cast<std::int32_t>(pos)});
                 appendEntry(timeIndex,
-                            core::TimeEntry{core::TimestampMs{kFirstTimestamp + last}, core::Offset{last}, relative});
+                            core::TimeEntry{core::TimestampMs{time_ - 1}, core::Offset{last}, relative});
                 sinceEntry = 0;
+                indexedEnd = last + 1;
             }
             log.write(batch);
             pos += batch.size();
@@ -218,9 +246,10 @@ private:
             offset_ = last + 1;
             ++workload_.batches;
         }
-        if (sinceEntry > workload_.largestBatch || timeIndex.empty()) { // as on closing a segment
+        const bool endsUnindexed = shape_.followsDay ? indexedEnd < offset_ : sinceEntry > workload_.largestBatch;
+        if (endsUnindexed || timeIndex.empty()) { // as on closing a segment
             appendEntry(timeIndex,
-                        core::TimeEntry{core::TimestampMs{kFirstTimestamp + offset_ - 1}, core::Offset{offset_ - 1},
+                        core::TimeEntry{core::TimestampMs{time_ - 1}, core::Offset{offset_ - 1},
                                         static_cast<std::int32_t>(offset_ - 1 - base.value)});
         }
         OutFile(path(base, ".index")).write(offsetIndex);
@@ -235,6 +264,7 @@ private:
     std::vector<test::ByteVector> batches_; // templates
     Workload workload_;
     std::int64_t offset_ = shape_.firstOffset;
+    std::int64_t time_ = kFirstTimestamp + offset_; // of the next record
 };
 
 } // namespace
@@ -301,6 +331,25 @@ Workload writeEvents(const std::string& root, std::uint64_t bytes)
 Workload writeSegments(const std::string& root, const std::string& name, std::uint64_t count, std::uint64_t bytesEach)
 {
     return Writer(root, Shape{name.c_str(), core::CodecId::None, 6, true}, bytesEach).writeSegments(count);
+}
+
+double dailyLoad(std::int64_t timestamp)
+{
+    const double hour = 24 * static_cast<double>(timestamp % kMsInDay) / kMsInDay;
+    const bool isRush = timestamp / kMsInDay % 5 == 2 && hour >= 18 && hour < 19.5;
+    return isRush ? 1 : 0.3 + 0.2 * std::cos((hour - 15) / 12 * std::numbers::pi);
+}
+
+Workload writeDailyTraffic(const std::string& root, std::uint64_t segments, std::uint64_t bytesEach)
+{
+    const Shape shape{.name = "payments",
+                      .codec = core::CodecId::None,
+                      .recordsPerBatch = 60,
+                      .producer = true,
+                      .wholeOrders = true,
+                      .firstOffset = kOldPartitionStart.value,
+                      .followsDay = true};
+    return Writer(root, shape, bytesEach).writeSegments(segments);
 }
 
 Workload writeLargeIndexes(const std::string& root, const std::string& name, std::uint64_t count,

@@ -51,6 +51,11 @@ Workload writeSmallRecords(const std::string& root, const std::string& name, std
 Workload writeSegments(const std::string& root, const std::string& name, std::uint64_t count,
                        std::uint64_t bytesEach = 64 << 10);
 
+/// How busy a shop is at this time: from 0.1 at night to 0.5 in the afternoon, and 1 in a rush on every fifth day.
+double dailyLoad(std::int64_t timestamp);
+/// An old partition that gets two segments a day. Its rate and the sizes of its batches follow dailyLoad().
+Workload writeDailyTraffic(const std::string& root, std::uint64_t segments, std::uint64_t bytesEach);
+
 /// Segments with `bytesEach` of index files: every batch has an entry, so the logs are less than four times as large.
 Workload writeLargeIndexes(const std::string& root, const std::string& name, std::uint64_t count,
                            std::uint64_t bytesEach);

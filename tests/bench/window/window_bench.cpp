@@ -11,6 +11,7 @@
 
 #include <CLI/CLI.hpp>
 #include <algorithm>
+#include <cmath>
 #include <cstdio>
 #include <filesystem>
 #include <fmt/format.h>
@@ -22,6 +23,7 @@
 #include "tests/bench/measure.h"
 #include "tests/bench/reading.h"
 #include "tests/bench/sections.h"
+#include "tests/bench/window/fault_pages.h"
 #include "tests/support/partition_builder.h"
 #include "ui/bytes/byte_rows_view.h"
 #include "ui/bytes/hex_view.h"
@@ -100,6 +102,10 @@ public:
             manySegments();
             zoomLevels();
         }
+        if (wants("rate")) {
+            dailyTraffic(8, sized(std::uint64_t{64} << 20));
+            dailyTraffic(sized(1000), std::uint64_t{512} << 10);
+        }
         if (wants("topic")) {
             wholeTopic();
         }
@@ -121,6 +127,9 @@ public:
         }
         if (wants("bytes")) {
             byteRows();
+        }
+        if (wants("faults")) {
+            timePagesAfterFaults(*window_, std::bind_front(&WindowRun::settle, this), root_, options_);
         }
         if (wants("size")) {
             sizePage();
@@ -429,6 +438,58 @@ private:
         printTimes("  batches after a jump", 50, times);
     }
 
+    /// All that the crosshair has repainted counts: the timeline and both charts.
+    void timeCrosshair(const std::string& name)
+    {
+        auto& plot = child<ui::DensityPlot>();
+        const ui::Crosshair& crosshair = ui::Crosshair::of(document());
+        std::vector<double> times;
+        for (int frame = 0; frame < kFramesPerRepeat * options_.repeats; ++frame) {
+            times.push_back(secondsOf([&] {
+                emit plot.aimed(300 + frame * 37 % 1000, core::IndexFile::OffsetIndex);
+                waitUntil([&crosshair] { return crosshair.isLoaded(); });
+                paint();
+            }));
+            expect(plot.crosshair().has_value(), "the chart lacks the crosshair");
+        }
+        printTimes(name, 16, times);
+    }
+
+    void timeRateFrames()
+    {
+        auto& canvas = child<ui::TimelineCanvas>();
+        for (const auto& [kind, name] :
+             {std::pair(ui::TimelineAxisKind::Time, "time"), std::pair(ui::TimelineAxisKind::Offset, "offset")}) {
+            canvas.setAxis(kind);
+            canvas.fit();
+            settle();
+            timeCrosshair(fmt::format("  frame, moving the crosshair, by {}", name));
+            timeFrames("    zooming the rate under it", *window_->workspace()->timeline(),
+                       [&](int frame) { frame % 10 == 9 ? canvas.fit() : canvas.zoomIn(); });
+        }
+    }
+
+    bool hasDensity() const
+    {
+        const auto* const plot = window_->findChild<ui::DensityPlot*>();
+        return plot != nullptr && !plot->picture().of(core::IndexFile::OffsetIndex).actual.empty();
+    }
+
+    void dailyTraffic(std::uint64_t segments, std::uint64_t bytesEach)
+    {
+        const std::string logDir = root_ + "/daily";
+        const Workload workload = writeDailyTraffic(logDir, segments, bytesEach);
+        markCleanShutdown(logDir);
+        printTimes(fmt::format("{} segments of daily traffic on Indexes", segments), 150,
+                   timesToShow(workload, u"indexes"_s, [this] { return hasDensity(); }));
+        timeEventLoop();
+        expect(child<ui::TimelineCanvas>().scene().peak.has_value(), "the timeline lacks the write rate");
+        timeRateFrames();
+        window_->closePath();
+        settle();
+        std::filesystem::remove_all(logDir);
+    }
+
     void timeIndexFrames()
     {
         auto& plot = child<ui::DensityPlot>();
@@ -452,10 +513,12 @@ private:
         constexpr std::int64_t kTime = 1'741'000'000'000;
         test::FileMap indexes;
         std::int64_t offsets = kOffsetsInGap;
+        std::int64_t time = kTime;
         for (std::int64_t position = 5000; std::cmp_less(position + 5000, bytesEach); offsets += kOffsetsInGap) {
             test::putOffsetEntry(indexes[".index"], offsets, position);
-            test::putTimeEntry(indexes[".timeindex"], kTime + offsets, offsets);
-            position += 4097 + position % 1999;
+            test::putTimeEntry(indexes[".timeindex"], time, offsets);
+            time += std::llround(130 / dailyLoad(time)); // a day for 1 GiB
+            position += 4097 + position % std::llround(6000 * dailyLoad(time));
         }
 
         for (std::int64_t number = 0; number <= segments; ++number) {
@@ -484,20 +547,25 @@ private:
         const std::string dir = root_ + "/full/orders-0";
         const std::uint64_t bytesEach = sized(std::uint64_t{1} << 30);
         writeFullSegments(dir, static_cast<std::int64_t>(sized(1000)), bytesEach);
+        const std::uint64_t kibBefore = processKib("RssAnon:");
         open(dir);
+        const ui::TimelineData& shown = child<ui::TimelineCanvas>().data();
+        const double rateSeconds =
+            secondsOf([&shown] { waitUntil([&shown] { return shown.segments.front().traffic != nullptr; }); });
+        expect(shown.segments.front().hasTraffic(core::SegmentTraffic::Kind::Rate), "the time index gave no rate");
         waitUntil([this] { return document().hasSettings(); });
         document().stopAll();
         settle();
 
-        const std::uint64_t kibBefore = processKib("RssAnon:");
         const double seconds = secondsOf([this] {
             window_->showPage(u"indexes"_s);
-            waitUntil(
-                [this] { return !child<ui::DensityPlot>().picture().of(core::IndexFile::OffsetIndex).actual.empty(); });
+            waitUntil([this] { return hasDensity(); });
             paint();
         });
         printTimes(fmt::format("density of {} unread logs of {} MiB", sized(1000), bytesEach >> 20U), 150, {seconds});
         fmt::print("{:<44} {:7.1f} ms\n", "  refined from all index files", secondsOf([this] { settle(); }) * 1000);
+        fmt::print("{:<44} {:7.1f} ms\n", "  their write rate, after the first draw", rateSeconds * 1000);
+        timeRateFrames();
         timeIndexFrames();
         const std::uint64_t grownKib = processKib("RssAnon:") - std::min(kibBefore, processKib("RssAnon:"));
         fmt::print("{:<44} {:7} MiB  goal   20 MiB\n", "  memory taken meanwhile", grownKib / 1024);
@@ -513,15 +581,11 @@ private:
             writeLargeIndexes(logDir, "orders", sized(1000), sized((std::uint64_t{1} << 30) / 1000 + 1));
         markCleanShutdown(logDir);
         const std::uint64_t before = std::exchange(peakKib_, 0);
-        const auto hasPicture = [this](bool read) {
-            const auto* const plot = window_->findChild<ui::DensityPlot*>();
-            return plot != nullptr && !plot->picture().of(core::IndexFile::OffsetIndex).actual.empty() &&
-                   (!read || !plot->picture().isEstimated);
-        };
-        const std::vector<double> times = timesToShow(workload, u"indexes"_s, [&] { return hasPicture(false); });
+        const std::vector<double> times = timesToShow(workload, u"indexes"_s, [&] { return hasDensity(); });
         printTimes(fmt::format("index chart of {} segments drawn", workload.logs.size()), 150, times);
         fmt::print("{:<44} {:7.1f} ms\n", "  refined from all index files",
-                   secondsOf([&] { waitUntil([&] { return hasPicture(true); }); }) * 1000);
+                   secondsOf([&] { waitUntil([&] { return !child<ui::DensityPlot>().picture().isEstimated; }); }) *
+                       1000);
         timeEventLoop();
         expect(!child<ui::DensityPlot>().picture().of(core::IndexFile::OffsetIndex).expected.empty(),
                "the chart lacks the expected density");
@@ -754,8 +818,8 @@ int runWindowBench(int argc, char** argv)
     arguments.add_option("--dir", parent, "Where to write the workloads");
     std::vector<std::string> only;
     arguments.add_option("--window", only, "Parts to run")
-        ->check(CLI::IsMember(
-            {"timeline", "topic", "absent", "indexes", "partitions", "records", "bytes", "filter", "size"}));
+        ->check(CLI::IsMember({"timeline", "rate", "topic", "absent", "indexes", "partitions", "records", "bytes",
+                               "filter", "size", "faults"}));
     CLI11_PARSE(arguments, argc, argv);
     options.bytes = size << 20U;
 
