@@ -10,6 +10,7 @@
 
 #include "tests/support/checked.h"
 #include "tests/support/walked.h"
+#include "tests/ui/forked_process.h"
 #include "tests/ui/repair_case.h"
 #include "tests/ui/window/painted_text.h"
 #include "ui/bytes/bytes_panel.h"
@@ -302,7 +303,10 @@ private Q_SLOTS:
         const test::PartitionCopy copy;
         copy.appendZeros(test::kTimeIndex, 120);
         const QString shareByGroup = uR"(chown -R 54321:0 "$0" && chmod -R g=u,o= "$0")"_s;
-        QCOMPARE(QProcess::execute(u"sh"_s, {u"-c"_s, shareByGroup, copy.temporary.path()}), 0);
+        test::ForkedProcess shell;
+        shell.start(u"sh"_s, {u"-c"_s, shareByGroup, copy.temporary.path()});
+        QVERIFY(shell.waitForFinished());
+        QCOMPARE(shell.exitCode(), 0);
         const test::Files before = test::filesIn(copy.logDir());
         QCOMPARE(::seteuid(54322), 0);
         const auto backToRoot = qScopeGuard([] { QCOMPARE(::seteuid(0), 0); });

@@ -17,6 +17,7 @@
 #include "core/report/ticket/report_timeline.h"
 #include "tests/cli/cli_run.h"
 #include "tests/support/bytes.h"
+#include "tests/ui/forked_process.h"
 #include "tests/ui/overview/topic_rows.h"
 #include "tests/ui/window_bench.h"
 #include "ui/health/health_list.h"
@@ -209,7 +210,7 @@ void TestReportDialog::pagesOfThePdf()
     if (tool.isEmpty()) {
         QSKIP("pdftotext is not installed.");
     }
-    QProcess reader;
+    test::ForkedProcess reader;
     reader.start(tool, {place(u"en.pdf"_s), u"-"_s});
     QVERIFY(reader.waitForFinished());
     const QString text = QString::fromUtf8(reader.readAllStandardOutput()).remove(QLatin1Char(' '));
@@ -265,7 +266,7 @@ void TestReportDialog::thePdfSplitsNoRowAndHasNoBitmap()
         {Kind::Code, tall}};
     const QByteArray pdf = pdfReport(blocks, {}, {});
     QVERIFY(!pdf.contains("/Image\n") && !pdf.contains("/DCTDecode"));
-    QProcess reader;
+    test::ForkedProcess reader;
     reader.start(u"pdftotext"_s, {u"-layout"_s, u"-"_s, u"-"_s});
     if (!reader.waitForStarted()) {
         QSKIP("pdftotext is not installed.");

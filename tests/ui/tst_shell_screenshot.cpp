@@ -5,6 +5,7 @@
 
 #include <atomic>
 
+#include "tests/ui/forked_process.h"
 #include "tests/ui/window_bench.h"
 #include "ui/sheets/sheet_pages.h"
 #include "ui/window/screenshot.h"
@@ -135,7 +136,7 @@ void TestShellScreenshot::program()
     }
     const QString picture = folder_.filePath(u"program.png"_s);
     const auto run = [&](const QStringList& arguments) {
-        QProcess process;
+        test::ForkedProcess process;
         process.start(program, arguments);
         return process.waitForFinished(60'000) && process.exitStatus() == QProcess::NormalExit
                    ? std::pair(process.exitCode(), QString::fromUtf8(process.readAllStandardError()))

@@ -4,6 +4,7 @@
 #include <QtTest>
 
 #include "tests/support/paths.h"
+#include "tests/ui/forked_process.h"
 
 using namespace Qt::StringLiterals;
 
@@ -133,7 +134,7 @@ void TestShellTranslations::everySentenceIsThere()
     QTemporaryDir folder;
     const QString copy = folder.filePath(u"app_zh_CN.ts"_s);
     QVERIFY(QFile::copy(catalogue("zh_CN"), copy));
-    QProcess lupdate;
+    test::ForkedProcess lupdate;
     const QString root = QString::fromStdString(test::sourceDir());
     lupdate.start(tool, {u"-silent"_s, u"-I"_s, root, u"-extensions"_s, u"h,cpp"_s, u"-locations"_s, u"none"_s,
                          u"-no-ui-lines"_s, u"-tr-function-alias"_s, u"QT_TRANSLATE_NOOP+=CORE_TEXT"_s,
