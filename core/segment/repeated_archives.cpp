@@ -273,7 +273,8 @@ void setLogDirsOf(Opened& input, const std::vector<LogDirSet::Member>& members)
 }
 
 /// Whether `onDisk` is the archive's log dir `packed`, as its broker has left it after the archive was made.
-bool isLaterStateOf(const Directory& onDisk, const Directory& packed, std::int64_t packedAt, bool isOnlyDisk)
+bool isLaterStateOf(const Directory& onDisk, const Directory& packed, std::int64_t packedAt,
+                    std::span<const LogDirSet::Member> allPacked)
 {
     const auto lineOf = [](const Directory& logDir, const char* key) {
         return lineOfFileStarting(logDir, kMetaPropertiesFile, key);
@@ -287,9 +288,14 @@ bool isLaterStateOf(const Directory& onDisk, const Directory& packed, std::int64
         return false;
     }
 
-    const bool isSameDisk = sharesLine("directory.id=") ||
-                            lastName(*onDisk.diskPath()) == lastName(packed.displayPath("")) ||
-                            (isOnlyDisk && lineOf(packed, "directory.id=").empty());
+    // A name does not tell /disk1/kafka from /disk2/kafka.
+    const auto hasItsName = [name = lastName(*onDisk.diskPath())](const Directory& logDir) {
+        return lastName(logDir.displayPath("")) == name;
+    };
+    const auto namesakes =
+        std::ranges::count_if(allPacked, [&](const LogDirSet::Member& each) { return hasItsName(*each.directory); });
+    const bool isSameDisk = sharesLine("directory.id=") || (hasItsName(packed) && namesakes == 1) ||
+                            (allPacked.size() == 1 && lineOf(packed, "directory.id=").empty());
     const Result<std::optional<DirEntry>> watermarks = onDisk.find(kHighWatermarkFile);
     return isSameDisk && watermarks && watermarks.value() && watermarks.value()->mtimeMs > packedAt;
 }
@@ -297,8 +303,8 @@ bool isLaterStateOf(const Directory& onDisk, const Directory& packed, std::int64
 /// Changes nothing and returns false unless the folders among the inputs have a later state of each of its log dirs.
 bool addArchiveToFolders(const Opened& archive, std::int64_t packedAt, const std::vector<Opened*>& inputs)
 {
-    std::vector<LogDirSet::Member> unmatched = packedLogDirsOf(archive);
-    const bool isOnlyDisk = unmatched.size() == 1;
+    const std::vector<LogDirSet::Member> packed = packedLogDirsOf(archive);
+    std::vector<LogDirSet::Member> unmatched = packed;
     std::map<std::size_t, std::vector<LogDirSet::Member>> joined; // by input
     for (std::size_t i = 0; i < inputs.size(); ++i) {
         const Opened& input = *inputs[i];
@@ -310,7 +316,7 @@ bool addArchiveToFolders(const Opened& archive, std::int64_t packedAt, const std
         std::vector<LogDirSet::Member> members = packedLogDirsOf(input);
         for (LogDirSet::Member& member : members) {
             const auto old = std::ranges::find_if(unmatched, [&](const LogDirSet::Member& each) {
-                return isLaterStateOf(*member.directory, *each.directory, packedAt, isOnlyDisk);
+                return isLaterStateOf(*member.directory, *each.directory, packedAt, packed);
             });
             if (old != unmatched.end()) {
                 member.directory = std::make_shared<const LogDirOfTwoArchives>(member.directory, old->directory);

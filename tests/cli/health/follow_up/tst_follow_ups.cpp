@@ -256,6 +256,16 @@ private Q_SLOTS:
         QCOMPARE(followUpsOf("check first.tgz last.tar --depth walk"), allFrom("earlier-archive"));
     }
 
+    void aFolderIsRepairedBesideItsEarlierArchive()
+    {
+        const ClosedTicket ticket("failed-start-truncated");
+        const std::string index = "after/data/orders-0/00000000000000000000.index";
+        const std::vector<std::byte> intact = readFile(index);
+        fs::remove(index);
+        journalOfRun("repair first.tgz after --partition orders-0 --finding idx-missing --depth walk");
+        QVERIFY(readFile(index) == intact);
+    }
+
     void aFormattedDiskTakesItsPartitionsAlong()
     {
         const ClosedTicket ticket("jbod-formatted");
