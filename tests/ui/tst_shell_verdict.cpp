@@ -61,7 +61,7 @@ core::Recommendation actionOf(const std::vector<core::Finding>& findings, bool l
     core::Assessment assessment;
     assessment.findings = findings;
     assessment.coverage = coverageOf(false, live);
-    assessment.steps = {{.kind = core::StepSpec::Start}};
+    assessment.steps = {core::Step(core::Action{.kind = core::StepSpec::Start})};
     assessment.startPermission.brokers = {{.ownStartup = {core::StartState::Safe}, .peers = {core::StartState::Safe}}};
     return core::recommendationOf(assessment);
 }

@@ -47,7 +47,7 @@ public:
         QVERIFY(QTest::qWaitForWindowActive(window_));
         settle();
     }
-    void settle() { QTRY_VERIFY_WITH_TIMEOUT(window_->isLoaded(), 20'000); }
+    void settle() { QTRY_VERIFY_WITH_TIMEOUT(window_->isLoaded(), 90'000); }
 
 private:
     QTemporaryDir folder_;

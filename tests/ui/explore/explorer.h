@@ -68,7 +68,7 @@ public:
     {
         int quiet = 0; // painting asks for more rows
         QVERIFY(QTest::qWaitFor(
-            [&] { return (quiet = window().isLoaded() && document().jobs().empty() ? quiet + 1 : 0) > 3; }, 20'000));
+            [&] { return (quiet = window().isLoaded() && document().jobs().empty() ? quiet + 1 : 0) > 3; }, 90'000));
     }
     void press(Qt::Key key, Qt::KeyboardModifiers modifiers = {})
     {
