@@ -84,6 +84,12 @@ void keepProperty(SettingsFile& file, const std::string& name, const std::string
     file.properties[name] = value;
 }
 
+/// No check reads these, but the printed commands of Kafka's tools depend on them.
+bool isSettingOfTools(const std::string& name)
+{
+    return name == "listener.security.protocol.map" || name == "zookeeper.connect";
+}
+
 /// Step 2. Returns the names of the settings whose value is invalid or a placeholder.
 std::set<std::string> collectProperties(SettingsFile& file)
 {
@@ -96,7 +102,7 @@ std::set<std::string> collectProperties(SettingsFile& file)
 
         if (file.invalid.contains(name) || isUnfilled) {
             unusable.insert(name);
-        } else if (isUsedSetting(name) || name.starts_with("controller.quorum.")) {
+        } else if (isUsedSetting(name) || name.starts_with("controller.quorum.") || isSettingOfTools(name)) {
             // Of controller.quorum.*, the checks also ask whether bootstrap.servers is set.
             keepProperty(file, name, value);
         } else if (file.mistaken.size() < kMostMistakes && !settingMeantBy(name).empty()) {

@@ -127,8 +127,9 @@ private Q_SLOTS:
         const std::string report = run("report -o - " + endsCase("healthy-collector-only") + "/a1.tgz").out;
         QVERIFY2(mentions(report, "sh -s -- -m ") && mentions(report, " prices-0 < seglens-collect"), report.c_str());
 
-        const Json steps = stepsOf(fixture("ticket/gap-dropped") + "/gap-dropped/1.tgz");
-        QVERIFY2(mentions(steps.back().dump(), "orders-1/00000000000000000479.log"), steps.dump().c_str());
+        writeFile("error.txt", ofText("java.io.IOException: Too many open files\n"));
+        const Json steps = stepsOf(fixture("ticket/gap-dropped") + "/gap-dropped/1.tgz error.txt");
+        QVERIFY2(mentions(steps.dump(), "orders-1/00000000000000000479.log"), steps.dump().c_str());
     }
 
     // Each of these forms was run with the tools of that version, and against a listener with SASL.

@@ -120,9 +120,11 @@ class TestCollector : public QObject {
     /// Tells whether Seglens does anything with this name in a broker's server.properties.
     static bool isReadFromBrokerSettings(const std::string& name)
     {
-        // These are read outside the tables: to recognise the file, its placeholders, and a dynamic quorum.
+        // These are read outside the tables: to recognise the file, its placeholders, a dynamic quorum, and SASL or
+        // TLS.
         const std::set<std::string> readElsewhere = {"zookeeper.connect", "config.providers",
-                                                     "controller.quorum.bootstrap.servers"};
+                                                     "controller.quorum.bootstrap.servers",
+                                                     "listener.security.protocol.map"};
         // The table of topic settings also has the broker's defaults for them, most of which begin with "log.".
         const bool isOfBroker = core::isBrokerSettingName(name) || name.starts_with("compression.") ||
                                 name == "producer.id.expiration.ms" || name == "remote.log.storage.system.enable" ||
