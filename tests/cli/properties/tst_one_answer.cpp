@@ -390,6 +390,10 @@ private Q_SLOTS:
         const QString before = QDir::currentPath();
         const auto restore = qScopeGuard([&before] { QDir::setCurrent(before); });
         QVERIFY(QDir::setCurrent(copy.temporary.path()));
+        // Only the journals tell a later check which losses were accepted.
+        const auto restoreState =
+            qScopeGuard([state = qgetenv("XDG_STATE_HOME")] { qputenv("XDG_STATE_HOME", state); });
+        qputenv("XDG_STATE_HOME", copy.temporary.filePath(QStringLiteral("state")).toUtf8());
         const Json first = runCli({"check", "logs", "--json"}).json();
         Json result = first;
         bool lossAnnounced = false;
@@ -408,7 +412,7 @@ private Q_SLOTS:
                 if (!command.empty()) {
                     const auto words = core::piecesOf(command, " ");
                     std::vector<std::string> args(words.begin() + 1, words.end());
-                    args.insert(args.end(), {"--yes", "--backup", "backup"});
+                    args.emplace_back("--yes");
                     const CliRun run = runCli(args);
                     QVERIFY2(run.exitCode == 0, (command + '\n' + run.out + run.err).c_str());
                 }
