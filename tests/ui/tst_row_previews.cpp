@@ -46,7 +46,7 @@ private Q_SLOTS:
     void noCharacterReversesACell()
     {
         const std::string text = {'a', '\xe2', '\x80', '\xae', 'b'};
-        const ui::ListRow row = rowOf(text, R"({"n":")" + text + "\"}", ui::PayloadForm::Json);
+        const ui::ListRow row = rowOf(text, "{\"n\":\"" + text + "\"}", ui::PayloadForm::Json);
         QCOMPARE(textOf(row.key), u"a\\u202Eb");
         QCOMPARE(textOf(row.value), u"n: a\\u202Eb");
     }
