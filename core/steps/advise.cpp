@@ -2,7 +2,7 @@
 //   1. The first of these that applies fills the procedure: a disk with read errors, a replaced disk, the rules for the
 //      brokers' hosts, and the rules for the files at hand (rule_procedure.h).
 //   2. Whichever it was, a doubt about the copy and the rescue of deleted segments fill their own slots.
-//   3. The renderer words the procedure (procedure/render.h).
+//   3. The start is judged with its hold as a fact, and the renderer words the procedure (procedure/render.h).
 //   4. The problems that a copy of a running broker would explain become one question (source_question.h).
 //   5. All other advice is made to agree with the steps (follow_steps.h), and the affected records get their states
 //      after them (affected_after_steps.h).
@@ -159,29 +159,57 @@ CaseProcedures chooseProcedures(const Case& subject, const AssessOptions& option
     return procedures;
 }
 
-} // namespace
-
-void advise(const Case& subject, const AssessOptions& options, Assessment& assessment, const RunContext& context)
+/// Returns all that is to be done, as data.
+CaseProcedures advise(const Case& subject, const AssessOptions& options, Assessment& assessment,
+                      const RunContext& context)
 {
     CaseProcedures procedures = chooseProcedures(subject, options, assessment, context);
     Procedure& procedure = procedures.ofProblems;
     askWhetherCopyIsComplete(procedure, assessment, subject);
     addRescues(procedure, rescuesOf(subject, options, assessment.findings, procedure.isForOrigin));
 
-    // Only a report asks for the origin whenever it is known.
-    const Addressee addressee = options.stepsFor == StepsFor::Origin ? Addressee::Customer : Addressee::User;
     procedure.access = clusterAccessOf(subject);
-    setSteps(assessment, procedure, addressee);
     for (auto& [note, ofNote] : procedures.ofNotes) {
         ofNote.access = procedure.access;
+    }
+    return procedures;
+}
+
+/// Returns the fix of the problem for which the procedure first forbids a start, or null.
+const Finding* findingBehindHold(const Procedure& procedure, const Assessment& assessment)
+{
+    const Actions actions = actionsOf(procedure);
+    const auto hold = std::ranges::find(actions, StepSpec::Hold, &Action::kind);
+    if (hold == actions.end() || assessment.incidents.empty()) {
+        return nullptr;
+    }
+    const Incident& incident = assessment.incidents[hold->incidents.empty() ? 0 : hold->incidents.front()].first;
+    return incident.kind == Incident::Kind::Problem ? &assessment.findings[incident.fix] : nullptr;
+}
+
+void wordProcedures(Assessment& assessment, const CaseProcedures& procedures, const AssessOptions& options)
+{
+    // Only a report asks for the origin whenever it is known.
+    const Addressee addressee = options.stepsFor == StepsFor::Origin ? Addressee::Customer : Addressee::User;
+    setSteps(assessment, procedures.ofProblems, addressee);
+    for (const auto& [note, ofNote] : procedures.ofNotes) {
         assessment.incidents[note].steps = renderSteps(ofNote, addressee);
     }
     for (const std::size_t problem : procedures.endByThemselves) {
         CaseIncident& incident = assessment.incidents[problem];
         incident.why.push_back(assessment.findings[incident.first.fix].repair.how);
     }
+}
 
-    assessment.startPermission = permissionWithSteps(assessment);
+} // namespace
+
+void concludeAssessment(const Case& subject, const AssessOptions& options, Assessment& assessment,
+                        const RunContext& context)
+{
+    const CaseProcedures procedures = advise(subject, options, assessment, context);
+    assessment.startPermission = judgeStartWithHold(assessment, findingBehindHold(procedures.ofProblems, assessment));
+    wordProcedures(assessment, procedures, options);
+
     if (std::ranges::any_of(assessment.findings, &Finding::copyExplains)) {
         askForSource(assessment, brokerNamerOf(subject));
     }
@@ -199,7 +227,7 @@ Assessment assessAndAdvise(const Case& subject, const AssessOptions& options, co
     }
     CaseProgress progress(subject, context);
     Assessment assessment = assess(subject, ofFindings, progress.context(), progress.following(subject, events));
-    advise(subject, options, assessment, progress.context());
+    concludeAssessment(subject, options, assessment, progress.context());
     return assessment;
 }
 

@@ -5,11 +5,12 @@
 
 namespace core {
 
-/// Fills in the steps of the assessment and of its incidents. `options` are those that it was made with.
+/// Fills in the steps and the final permission to start. `options` are those that it was made with.
 /// Where records are lost for good, it also changes which finding is the fix of an incident in the verdict.
-void advise(const Case& subject, const AssessOptions& options, Assessment& assessment, const RunContext& context);
+void concludeAssessment(const Case& subject, const AssessOptions& options, Assessment& assessment,
+                        const RunContext& context);
 
-/// Calls assess(), and then advise() on its result.
+/// Calls assess(), and then concludeAssessment() on its result.
 Assessment assessAndAdvise(const Case& subject, const AssessOptions& options, const RunContext& context,
                            const AssessEvents& events = {});
 

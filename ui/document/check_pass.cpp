@@ -70,7 +70,7 @@ core::Result<SharedAssessment> adviseAfter(const CheckPass& pass, const SharedAs
     for (const core::Finding& finding : advised.findings) {
         progress.expectRepairOf(finding, *pass.subject);
     }
-    core::advise(*pass.subject, options, advised, progress.context());
+    core::concludeAssessment(*pass.subject, options, advised, progress.context());
     if (advised.stepsAreForOrigin) {
         dropRequestsOfRepairs(advised);
     }

@@ -176,17 +176,16 @@ StartPermission permissionAfter(const Assessment& before, const RepairedCase& af
     return judgeStart(facts, after.findings, LoggedFailures::Ignore);
 }
 
-StartPermission permissionWithSteps(const Assessment& assessment)
+StartPermission judgeStartWithHold(const Assessment& assessment, const Finding* heldFor)
 {
     // Beside an unsafe start, a hold only says so again, and may be filed under an intact peer.
-    const auto hold = std::ranges::find(assessment.steps, StepSpec::Hold, &Step::kind);
-    if (hold == assessment.steps.end() || hold->incidents.empty() || assessment.startFacts == nullptr ||
+    if (heldFor == nullptr || assessment.startFacts == nullptr ||
         assessment.startPermission.state() == StartState::Unsafe) {
         return assessment.startPermission;
     }
 
     // A failure that only a server log shows may be over by now.
-    const Finding& fix = assessment.findings[assessment.incidents[hold->incidents.front()].first.fix];
+    const Finding& fix = *heldFor;
     const StartCondition held = {.state = fix.has(Trait::Logged) ? StartState::Unknown : StartState::Unsafe,
                                  .reason = reasonOfFinding(fix)};
 

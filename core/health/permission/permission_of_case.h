@@ -28,9 +28,9 @@ struct RepairedCase {
 /// Returns the permission after a repair. `before` is the assessment from which it was planned. No segment is read.
 StartPermission permissionAfter(const Assessment& before, const RepairedCase& after, const RunContext& context);
 
-/// Returns the permission with one more fact: a step forbids a start for a reason that no finding has, as when the
-/// planner refuses a repair.
-StartPermission permissionWithSteps(const Assessment& assessment);
+/// Judges the start with the one fact that assess() cannot know: the procedure holds a broker for this finding, as when
+/// the planner refuses its repair. Null if it holds none.
+StartPermission judgeStartWithHold(const Assessment& assessment, const Finding* heldFor);
 
 /// Returns the permission of the brokers whose start this incident forbids by itself.
 StartPermission holdsOfIncident(const Assessment& assessment, const Incident& incident);

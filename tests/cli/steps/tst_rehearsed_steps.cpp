@@ -256,7 +256,7 @@ private Q_SLOTS:
     {
         const ClusterBench bench("lossless-step-loses", {"plain-0", "rf2-2"});
         const Json steps = bench.steps();
-        QCOMPARE(steps.size(), 5U); // with a preview, because the other partitions are not here
+        QCOMPARE(steps.size(), 6U); // with a preview and its start, because the other partitions are not here
         QVERIFY(steps[1].at("loses").is_null() && steps[1].at("rehearsed") == true);
         VERIFY_SAYS(steps[2].value("loses", ""), "300 to 319 of rf2-2");
         QVERIFY(!mentions(steps[2].value("loses", ""), "plain-0"));
@@ -533,11 +533,12 @@ private Q_SLOTS:
         for (const Json& step : steps) {
             kinds += step.at("needsCluster") == true ? "" : step.at("kind").get<std::string>() + ' ';
         }
-        QVERIFY2(mentions(kinds, "stop repair check start stop repair ") && kinds.ends_with("check "),
+        QVERIFY2(mentions(kinds, "stop repair check start stop repair ") && kinds.ends_with("check start "),
                  steps.dump(1).c_str());
         const auto stop =
             std::ranges::find(steps, "stop", [](const Json& each) { return each.at("kind").get<std::string>(); });
-        VERIFY_SAYS(stop[0].value("text", ""), "broker 2. While this"); // the warning about availability
+        QCOMPARE(stop[0].value("text", ""), "Stop broker 2.");
+        VERIFY_SAYS(stop[0].value("note", ""), "While this"); // the warning about availability
         QVERIFY(stop[1].at("rehearsed") == false);
         VERIFY_SAYS(stop[1].value("text", ""), "running");
         VERIFY_SAYS(stop[2].value("command", ""), "seglens preview");
@@ -623,7 +624,7 @@ private Q_SLOTS:
         for (core::Finding& finding : found.findings) { // as if the predicted startup had failed before this partition
             finding.cost = {};
         }
-        core::advise(subject, {}, found, {});
+        core::concludeAssessment(subject, {}, found, {});
 
         const auto preview = std::ranges::find(found.steps, core::StepRole::Preview, &core::Step::role);
         QVERIFY(preview != found.steps.end());
