@@ -149,7 +149,7 @@ void TestShellModels::jobs()
 {
     Document document(demo());
     settle(document);
-    QTRY_VERIFY_WITH_TIMEOUT(document.jobs().empty(), 20'000); // the check goes on after the first answer
+    QTRY_VERIFY_WITH_TIMEOUT(document.findChildren<ui::JobHandle*>().isEmpty(), 20'000); // the check goes on after the first answer
     ui::JobsPanel panel(document, nullptr);
     panel.show();
     auto& list = *panel.findChild<QTreeView*>();
@@ -168,12 +168,15 @@ void TestShellModels::jobs()
     document.run<int>(
         this, u"quiet"_s, QString(), [](const core::RunContext&) -> core::Result<int> { return 1; },
         [](const core::Result<int>&) {});
-    QTRY_COMPARE(model.rowCount(), 1); // instant work is not listed
-    list.setCurrentIndex(model.index(0, 0));
+    QCOMPARE(model.rowCount(), 0); // work is not listed before half a second has passed
+    const auto waiting = [&model] { return model.match(model.index(0, 0), Qt::DisplayRole, u"Waiting"_s).value(0); };
+    QTRY_VERIFY(waiting().isValid());
+    list.setCurrentIndex(waiting());
     QTest::keyClick(&list, Qt::Key_Delete);
-    QCOMPARE(model.rowCount(), 1); // what runs stays
+    QVERIFY(waiting().isValid()); // what runs stays
     QTest::mouseClick(panel.findChild<QPushButton*>(u"jobs.stop"_s), Qt::LeftButton);
-    QTRY_VERIFY(model.index(0, 2).data().toString().startsWith(u"Stopped after"_s));
+    QTRY_VERIFY(waiting().siblingAtColumn(2).data().toString().startsWith(u"Stopped after"_s));
+    QTRY_COMPARE(document.jobList().runningCount(), 0);
     QTest::mouseClick(panel.findChild<QPushButton*>(u"jobs.clear"_s), Qt::LeftButton);
     QCOMPARE(model.rowCount(), 0);
 }

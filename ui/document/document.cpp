@@ -614,6 +614,9 @@ void Document::adopt(QObject* receiver, const JobSlot& slot, JobHandle* job)
         forget(job);
     });
     connect(job, &JobHandle::becameLong, jobList_, [this, job, slot] {
+        if (job->title().isEmpty() && job->isStopping()) { // a newer one has replaced it
+            return;
+        }
         jobList_->add(job, job->title().isEmpty() ? titleOfSlot(slot.name) : job->title(),
                       slot.life == JobSlot::Writing);
     });

@@ -17,7 +17,7 @@ FormatLine::FormatLine(const ViewContext& context, QWidget* page)
     , outlier_(new LinkButton(this))
 {
     setObjectName(QStringLiteral("health.formats"));
-    layRow(this, {{text_, 1}, outlier_}, {12, 5, 12, 5}, 8);
+    layRow(this, {{text_, 1}, outlier_}, {12, 1, 12, 0}, 8);
     setGround(this, Tint::Base, Qt::TopEdge);
 
     connect(outlier_, &LinkButton::clicked, this, [this] {
@@ -32,6 +32,7 @@ FormatLine::FormatLine(const ViewContext& context, QWidget* page)
         refresh();
     });
     connect(&context.document, &Document::stageChanged, this, &FormatLine::load);
+    connect(&context.document, &Document::verdictChanged, this, &FormatLine::refresh);
     onEvent(page, {QEvent::Show}, [this] { load(); });
     onRestyle(this, [this] { refresh(); });
     refresh();
@@ -66,7 +67,8 @@ void FormatLine::refresh()
 {
     // The picture of a problem needs the room, but a foreign record may be its cause.
     const bool hasProblem = context_.document.verdict().problem.severity.has_value();
-    setVisible(!note_.sentences.empty() && (!hasProblem || note_.firstOutlier));
+    setVisible(!hasProblem || note_.firstOutlier); // also before the note is read, so that it moves nothing
+    text_->setMinimumHeight(outlier_->sizeHint().height());
     text_->setText(paragraphOf(localizedAll(note_.sentences)));
     setQuiet(text_, bodyFont());
     offerButton(outlier_, note_.firstOutlier ? tr("Show the first of them") : QString());

@@ -148,6 +148,7 @@ FindingDetail::FindingDetail(const ViewContext& context, QWidget* parent)
     connect(stepper_, &Stepper::stepped, this, &FindingDetail::placeWanted);
     connect(&ShownAccount::of(context.document), &ShownAccount::changed, this, &FindingDetail::refresh);
     connect(&context.document, &Document::assessed, this, &FindingDetail::refresh);
+    connect(&context.document, &Document::stageChanged, this, &FindingDetail::refresh);
     connect(picture_, &PlacePicture::bytesChosen, this, [this](quint64 pos, quint64 length) {
         const core::MarkedPlace& place = picture_->place();
         context_.selection.select({.dir = decodedName(finding_->dir),
@@ -423,9 +424,16 @@ void FindingDetail::showButtons(const core::Finding& finding, const core::Accoun
     offerButton(export_, offers_.records ? tr("Export…") : QString());
     export_->setIcon(icon(QStringLiteral("export")));
     offerButton(bytes_, hasBytes ? tr("Show in Bytes") : QString());
-    copy_->setText(tr("Copy picture"));
+    offerButton(copy_, tr("Copy picture"));
     copy_->setIcon(icon(QStringLiteral("copy")));
-    explain_->setText(tr("Explain"));
+    offerButton(explain_, tr("Explain"));
+
+    // The buttons come together, or "Rebuild now" would take the place of one that the user is about to click.
+    if (!context_.document.isAssessed()) {
+        for (QWidget* const button : {rebuild_, plan_, command_, replica_, bytes_, explain_}) {
+            button->hide();
+        }
+    }
     const int lesson = lessonOf(finding);
     offerButton(lesson_, lesson > 0 ? tr("See it happen in lesson %1").arg(lesson) : QString());
     stepper_->setVisible(finding.places.size() > 1);
@@ -473,6 +481,11 @@ void FindingDetail::refresh()
     setQuiet(where_, bodyFont());
     QWidget* const steps = stepsOf(finding);
     offerButton(details_, isAbsent || isPictured || steps != nullptr ? tr("All facts") : QString());
+    if (context_.document.stage() != Document::Stage::Ready) { // the list above still grows, and would move them
+        for (QWidget* const button : {records_, export_, details_, copy_}) {
+            button->hide();
+        }
+    }
     QWidget* const pictured = hasRows ? rowsAt(finding, range) : picture_;
     QWidget* const beside = isPictured ? pictured : steps;
     side_->setCurrentWidget(beside != nullptr && !details_->isChecked() ? beside : factsPage_);

@@ -131,6 +131,7 @@ HealthView::HealthView(const ViewContext& context, QWidget* parent)
         }
         refreshState();
         refreshDetail();
+        fitList();
         emit loadedChanged();
     });
     connect(&document, &Document::assessed, this, &HealthView::refreshDetail);
@@ -346,6 +347,7 @@ void HealthView::fitList()
         return;
     }
 
+    split_->refresh(); // a part that was just shown has no handle yet
     const int rest = std::max(1, total - height - split_->handleWidth());
     if (summaryLeads) {
         const int below = hasDetail ? std::min(scaled(kNoteHeight), rest - summary_->minimumHeight()) : 0;
@@ -508,7 +510,9 @@ void HealthView::refreshState()
     }
     strip_->replace(std::move(unknown));
     filter_->setCounts(model_->shownCount(), model_->allCount());
-    rows_->setVisible(model_->shownCount() > 0);
+    // Notes alone wait for the end of the check, because the list of what was verified then comes above them.
+    const bool isListDue = document.stage() == Document::Stage::Ready || model_->firstProblem().isValid();
+    rows_->setVisible(model_->shownCount() > 0 && isListDue);
     rows_->findChild<FindingCaptions*>()->setVisible(model_->firstProblem().isValid());
     const auto segments = static_cast<int>(document.partition() != nullptr ? document.partition()->segments.size() : 0);
     const auto checked = document.assessment();
@@ -521,7 +525,7 @@ void HealthView::refreshState()
                        ? tr("%Ln segment(s), %1 records read.", nullptr, segments).arg(formatCount(scanned.records))
                        : tr("%Ln segment(s), %1 batches read.", nullptr, segments).arg(formatCount(scanned.batches));
         sentence = model_->allCount() == 0 ? tr("No findings. %1").arg(sentence) : sentence;
-    } else if (checking && late_ && model_->allCount() == 0) {
+    } else if (checking && late_ && !isListDue) {
         sentence = tr("Nothing found so far.");
     }
     state_->setState(sentence.isEmpty() ? ScanWords::notChecked(document) : sentence, {});

@@ -47,7 +47,7 @@ using ListRows = core::ListQuery::Rows;
 
 constexpr int kBytesMode = 3; // the modes before it are those of ListRows
 constexpr int kTypingPauseMs = 250;
-constexpr int kMostReadingLines = 3;
+constexpr int kMostReadingLines = 2;
 constexpr int kWidthForOneRow = 840; // of the filter and all buttons
 
 core::ShownZone zoneOfRows()
@@ -206,7 +206,7 @@ void LogView::layOut()
     setGround(filterBar_, Tint::Window, Qt::BottomEdge);
     countRow_ = layRow(nullptr, {count_, readingLabel_, boxStretch(0), timeLinks_}, {2, 0, 0, 0}, 8);
     QBoxLayout* const adviceRow = layRow(nullptr, {adviceLabel_, otherReadingButton_, boxStretch(0)}, {2, 0, 0, 0}, 8);
-    layColumn(bar_, {countRow_, adviceRow}, {10, 3, 10, 3}, 4);
+    layColumn(bar_, {countRow_, adviceRow}, {10, 0, 10, 0});
     setGround(bar_, Tint::Base, Qt::BottomEdge);
     layRow(list_, {{table_, 1}, table_->listScrollBar()});
     layColumn(this, {filterBar_, bar_, correction_, followBar_, {list_, 1}, {bytes_, 1}, consumerWarning_});
@@ -709,7 +709,7 @@ QString LogView::countSentence() const
         return localized(fault_);
     }
     if (matches_.state() == State::Stopped && number > 0 && matches_.isFiltered()) {
-        return tr("Stopped. Matches so far: %1").arg(formatCount(count.rows));
+        return tr("%1 found, then stopped").arg(formatCount(count.rows));
     }
     if (model_->isStopped() || matches_.state() == State::Stopped) {
         return tr("Stopped before all records were read");
@@ -1002,7 +1002,10 @@ void LogView::retranslate()
     for (QWidget* const button : {followButton_, exportButton_, otherReadingButton_}) {
         button->setFixedHeight(scaled(24));
     }
-    count_->setMinimumHeight(scaled(PanelHeader::kSlimHeight) - 6); // with the margins, as the header of Fields
+    // As high as the header of Fields, which leaves room for a second line about the filter.
+    for (QWidget* const line : {count_, adviceLabel_}) {
+        line->setMinimumHeight(std::max(scaled(PanelHeader::kSlimHeight), kMostReadingLines * QFontMetrics(secondaryFont()).lineSpacing()));
+    }
     count_->setFont(bold(secondaryFont()));
     readingLabel_->setFont(secondaryFont());
     exportButton_->setText(tr("Export…"));

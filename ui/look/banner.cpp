@@ -43,11 +43,12 @@ void Banner::place()
     if (!overlays_ || isHidden()) {
         return;
     }
+    constexpr int kButtonRowHeight = 48; // many pages end with one
     const int gap = scaled(8);
     const int footerHeight = footer_ != nullptr && !footer_->isHidden() ? footer_->height() : 0;
-    const QRect area = parentWidget()->rect().adjusted(gap, 0, -gap, -gap - footerHeight);
+    const QRect area = parentWidget()->rect().adjusted(gap, 0, -gap, -scaled(kButtonRowHeight) - footerHeight);
 
-    // Pages have their buttons in the corners, so a long text wraps. Its height is known once it has its width.
+    // A long text wraps, so its height is known once it has its width.
     constexpr int kWidest = 760;
     layout()->invalidate();
     QRect box(0, 0, std::min({sizeHint().width(), scaled(kWidest), area.width()}), height());

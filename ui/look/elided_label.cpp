@@ -21,7 +21,9 @@ QStringList wrapText(const QString& text, const QFont& font, int width, int line
     QStringList shown;
     QTextLayout layout(text, font);
     QTextOption option;
-    option.setWrapMode(QTextOption::WrapAtWordBoundaryOrAnywhere);
+    // A layout also counts the overhang of the last letter, and would break a text that has the width it asked for.
+    const bool fits = text.size() < width && QFontMetrics(font).horizontalAdvance(text) < width;
+    option.setWrapMode(fits ? QTextOption::NoWrap : QTextOption::WrapAtWordBoundaryOrAnywhere);
     layout.setTextOption(option);
     layout.beginLayout();
     for (QTextLine line = layout.createLine(); line.isValid() && shown.size() < lines; line = layout.createLine()) {

@@ -525,14 +525,15 @@ void MainWindow::refreshLock()
     lock_->setToolTip(sign.toolTip);
     lockIcon_->setToolTip(sign.toolTip);
 
-    // The sign has room for what a repair makes of it, and an empty icon keeps its room, so that nothing moves.
+    // The sign has room for what a repair makes of it, so that nothing moves.
     int widest = 0;
     for (const QString& text : {sign.text, tr("Unchanged"), tr("Writing"), tr("Files changed")}) {
         widest = std::max(widest, lock_->fontMetrics().size(0, text).width());
     }
-    lock_->setFixedWidth(widest + 2);
+    lock_->setFixedWidth(sign.isLocked ? lock_->fontMetrics().size(0, sign.text).width() + 2 : widest + 2);
+    lock_->setAlignment(Qt::AlignTrailing | Qt::AlignVCenter);
     const int side = scaled(15);
-    lockIcon_->setFixedWidth(side);
+    lockIcon_->setFixedWidth(sign.isLocked ? side : 0);
     lockIcon_->setPixmap(sign.isLocked
                              ? icon(QStringLiteral("lock"), Tint::Text2).pixmap(QSize(side, side), devicePixelRatioF())
                              : QPixmap());

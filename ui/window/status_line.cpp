@@ -185,7 +185,7 @@ void StatusLine::restyle()
     stop_->setFont(secondaryFont());
 
     // The bar is as high with a job as without one.
-    for (QWidget* part : std::initializer_list<QWidget*>{task_, stop_, zone_}) {
+    for (QWidget* part : std::initializer_list<QWidget*>{place_, selected_, task_, remaining_, stop_, depth_, zone_}) {
         part->setFixedHeight(std::max(scaled(17), zone_->fontMetrics().height()));
     }
     progress_->setFixedSize(scaled(90), scaled(10));

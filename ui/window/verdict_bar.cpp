@@ -5,6 +5,7 @@
 #include <QPainter>
 #include <QPushButton>
 #include <QResizeEvent>
+#include <QTextLayout>
 
 #include "ui/look/elided_label.h"
 #include "ui/look/fonts.h"
@@ -25,12 +26,58 @@ constexpr int kEdge = 4;
 constexpr int kRoomToWrap = 600;
 constexpr int kMostGapsShown = 20;
 
+/// Only the first sentence is bold. The label measures all of them so, which leaves enough room.
+class VerdictHeadline : public ElidedLabel {
+public:
+    using ElidedLabel::ElidedLabel;
+
+protected:
+    void paintEvent(QPaintEvent* event) override
+    {
+        const QString rest = splitSentence(text()).second;
+        if (rest.isEmpty() || isElided()) {
+            ElidedLabel::paintEvent(event);
+            return;
+        }
+
+        // If it takes two lines anyway, the first sentence gets one of its own.
+        QString first = text().left(text().lastIndexOf(rest));
+        const int firstWidth = fontMetrics().horizontalAdvance(first);
+        const int restWidth = QFontMetrics(bodyFont()).horizontalAdvance(rest);
+        if (firstWidth + restWidth > width() && std::max(firstWidth, restWidth) < width()) {
+            first += QChar::LineSeparator;
+        }
+
+        QTextCharFormat quiet;
+        quiet.setFontWeight(QFont::Normal);
+        quiet.setForeground(Tints::current().color(Tint::Text2));
+        QTextOption option;
+        option.setWrapMode(firstWidth + restWidth <= width() ? QTextOption::NoWrap : QTextOption::WrapAtWordBoundaryOrAnywhere);
+        QTextLayout lines(first + rest, font());
+        lines.setTextOption(option);
+        lines.setFormats({{static_cast<int>(first.size()), static_cast<int>(rest.size()), quiet}});
+
+        int top = 0;
+        lines.beginLayout();
+        for (QTextLine line = lines.createLine(); line.isValid(); line = lines.createLine()) {
+            line.setLineWidth(width());
+            line.setPosition(QPointF(0, top + fontMetrics().ascent() - line.ascent())); // a fallback font is higher
+            top += fontMetrics().lineSpacing();
+        }
+        lines.endLayout();
+
+        QPainter painter(this);
+        painter.setPen(palette().color(QPalette::WindowText));
+        lines.draw(&painter, QPoint(0, (height() - top) / 2));
+    }
+};
+
 } // namespace
 
 VerdictBar::VerdictBar(QWidget* parent)
     : QWidget(parent)
     , glyph_(new QLabel(this))
-    , headline_(new ElidedLabel(this))
+    , headline_(new VerdictHeadline(this))
     , followUp_(new ElidedLabel(this))
     , aside_(new ElidedLabel(this))
     , startup_(new LinkButton(this))

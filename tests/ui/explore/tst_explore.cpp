@@ -328,7 +328,7 @@ private Q_SLOTS:
             return cells(e.records(), Records::LogOffset);
         };
         const auto second = std::ssize(test::SegmentBuilder().batch(Explorer::batch(2)).build());
-        QCOMPARE(offsetsWith(17, 4), u"0"_s);          // a CRC
+        QCOMPARE(offsetsWith(17, 4), u"0 10"_s);       // the CRC of two equal batches
         QCOMPARE(offsetsWith(second - 2, 23), u"1"_s); // from a record into the next batch
         QCOMPARE(offsetsWith(second + 61, 4), u"2"_s); // the magic number of an LZ4 frame
     }

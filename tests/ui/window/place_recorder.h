@@ -50,7 +50,7 @@ private:
     {
         QHash<const QWidget*, QRect> places;
         for (const QWidget* const widget : window_.findChildren<QWidget*>()) {
-            if (!widget->isVisible() || !isControl(*widget)) {
+            if (!widget->isVisible() || !isControl(*widget) || widget->visibleRegion().isEmpty()) {
                 continue;
             }
             const QRect now(widget->mapTo(&window_, QPoint()), widget->size());
