@@ -38,12 +38,14 @@ IndexChart::IndexChart(const ViewContext& context, QWidget* parent)
         return ChartCanvas::Heading{.title = context_.document.title(), .axis = timeline};
     });
 
-    const auto drawOnce = [this] {
-        drawing_ = false;
-        drawNow();
-        emit loadedChanged();
-    };
-    connect(this, &IndexChart::drawRequested, this, drawOnce, Qt::QueuedConnection);
+    connect(this, &IndexChart::drawRequested, this, &IndexChart::drawIfRequested, Qt::QueuedConnection);
+    readSoon_.setSingleShot(true);
+    readSoon_.callOnTimeout(this, [this] {
+        if (health_ != nullptr) {
+            readMore();
+        }
+        draw();
+    });
 
     // The chart has no zoom of its own. It follows the timeline, and passes its gestures on to it.
     SelectionModel* const selection = &context.selection;
@@ -153,7 +155,13 @@ void IndexChart::setHealth(std::shared_ptr<const core::IndexHealth> health)
         logBytesLeft_ = kLogBytesWithoutSummary;
         readAgainFrom({INT64_MIN});
     }
-    readMore();
+
+    // Reading many segments takes all cores, so the window is painted first.
+    constexpr std::size_t kManySegments = 100;
+    constexpr int kPaintMs = 60;
+    if (!readSoon_.isActive()) {
+        readSoon_.start(health_->segments.size() > kManySegments ? kPaintMs : 0);
+    }
     draw();
 }
 
@@ -216,7 +224,26 @@ TimelineSight IndexChart::sight() const
 void IndexChart::draw()
 {
     if (!std::exchange(drawing_, true)) {
+        window()->installEventFilter(this);
         emit drawRequested();
+    }
+}
+
+/// If the window is painted first, the chart must not lag a frame behind the timeline.
+bool IndexChart::eventFilter(QObject* /*watched*/, QEvent* event)
+{
+    if (event->type() == QEvent::UpdateRequest) {
+        drawIfRequested();
+    }
+    return false;
+}
+
+void IndexChart::drawIfRequested()
+{
+    if (std::exchange(drawing_, false)) {
+        window()->removeEventFilter(this);
+        drawNow();
+        emit loadedChanged();
     }
 }
 

@@ -6,6 +6,7 @@
 // What is read of a segment is a profile: its index entries, summed up in buckets of offsets. There are two sets of
 // them: a coarse one for every segment (whole_), and fine ones for the offsets around the view (detail_).
 
+#include <QTimer>
 #include <QWidget>
 
 #include <map>
@@ -29,7 +30,7 @@ public:
     void setChosen(std::size_t row, core::IndexFile file);
     /// The files may have changed, from this segment on.
     void forget(core::Offset from);
-    bool isLoaded() const { return !readingAll_ && !readingDetail_ && !drawing_; }
+    bool isLoaded() const { return !readingAll_ && !readingDetail_ && !drawing_ && !readSoon_.isActive(); }
     const core::IndexPicture& picture() const;
     /// The timestamps of the stall in the caption, of the chosen segment and of the partition, as far as they are
     /// known.
@@ -44,6 +45,7 @@ signals:
 
 protected:
     void resizeEvent(QResizeEvent* event) override;
+    bool eventFilter(QObject* watched, QEvent* event) override;
 
 private:
     using Profiles = std::map<core::Offset, core::IndexProfile>;
@@ -60,6 +62,7 @@ private:
     void connectCrosshair();
     void drawCrosshair();
     void draw();
+    void drawIfRequested();
     void drawNow();
     void readAgainFrom(core::Offset base);
     void readMore();
@@ -78,6 +81,7 @@ private:
     core::Offset readUpTo_ = {-1};         // `whole_` is absent or outdated for the segments after this one
     std::uint64_t logBytesLeft_ = 0;       // to read of the segments that have no summary
     core::DensityVerdicts verdicts_;
+    QTimer readSoon_;
     bool drawing_ = false;
     bool readingAll_ = false;
     bool readingDetail_ = false;

@@ -109,6 +109,9 @@ void FilesModel::build()
     const core::PartitionDir* partition = document_.partition();
     if (partition != nullptr) {
         const QString dir = decodedName(partition->dir);
+        constexpr std::size_t kOtherNodes = 16;
+        nodes_.reserve(partition->segments.size() + partition->files.size() + kOtherNodes);
+        byFile_.reserve(static_cast<qsizetype>(partition->files.size() + kOtherNodes));
         Node top{
             .kind = Kind::Partition, .name = escapedName(partition->dir), .dir = dir, .icon = QStringLiteral("folder")};
         for (const core::NamedFile& file : partition->files) {
@@ -136,10 +139,10 @@ void FilesModel::build()
         // Companions in the order that people name them, not in that of the directory.
         for (const core::FileKind kind : {core::FileKind::Log, core::FileKind::OffsetIndex, core::FileKind::TimeIndex,
                                           core::FileKind::TxnIndex, core::FileKind::ProducerSnapshot}) {
+            const QString shown = QString::fromStdString(std::string(core::kindName(kind)));
             for (const core::NamedFile& file : partition->files) {
                 if (file.name.kind == kind && isCompanion(file)) {
-                    addFile(bySegment_.value(file.name.base->value), file.entry, file.name,
-                            QString::fromStdString(std::string(core::kindName(kind))), dir);
+                    addFile(bySegment_.value(file.name.base->value), file.entry, file.name, shown, dir);
                 }
             }
         }
