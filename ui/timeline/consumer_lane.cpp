@@ -302,7 +302,7 @@ void ConsumerLane::paintEvent(QPaintEvent* /*event*/)
     TimelinePainter::paintLaneName(painter, tr("Consumers"), height() - scaled(3));
     if (isEmpty() && isComplete_) {
         drawElided(&painter, rect().adjusted(TimelinePainter::gutter(), 0, 0, -scaled(3)),
-                   tr("no committed offsets in these files"), smallFont(), Tints::current().color(Tint::Disabled));
+                   tr("no committed offsets found"), smallFont(), Tints::current().color(Tint::Disabled));
     }
     painter.setRenderHint(QPainter::Antialiasing);
     const std::vector<FetchSign> placed = signs();

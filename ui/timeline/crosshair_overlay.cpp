@@ -53,6 +53,9 @@ void CrosshairOverlay::paintEvent(QPaintEvent* /*event*/)
     const double restLeft = QFontMetricsF(bold(smallFont())).horizontalAdvance(number) + 2 * inset;
     const double restWidth = rest.isEmpty() ? 0 : QFontMetricsF(smallFont()).horizontalAdvance(rest) + inset;
     QRectF box(x + 0.5, height() - scaled(23) - 0.5, std::ceil(restLeft + restWidth), scaled(20));
+    if (canvas_.selected()) { // the bar of the range covers the lane
+        box.moveTop(scene.lanes.band(TimelineLane::Ruler).top + 0.5);
+    }
     if (box.right() > width()) {
         box.moveLeft(std::max(0.5, box.left() - box.width()));
     }

@@ -110,6 +110,11 @@ void RangeBar::setRange(const std::optional<ValueRange>& range, double pixel)
 
 void RangeBar::showRecords(const ValueRange& range)
 {
+    // Otherwise Fields would go on showing a record that the list no longer has.
+    if (const core::PartitionDir* const partition = context_.document.partition()) {
+        context_.selection.select(
+            {.dir = QFile::decodeName(partition->dir.c_str()), .offset = core::Offset{range.from}});
+    }
     context_.pages.filterLog(filterOf(range));
 }
 
