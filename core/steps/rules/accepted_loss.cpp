@@ -38,11 +38,19 @@ public:
         : ofCase_(ofCase)
         , repairs_(repairs)
     {
+        // If an unseen replica can restore some partitions of an incident, that comes first.
+        std::set<std::size_t> restoredFirst;
+        for (const RepairCandidate& candidate : repairs.candidates) {
+            if (!candidate.resolved && ofCase.factsOf(fixOf(candidate)).hasUncomparedSource()) {
+                restoredFirst.insert(candidate.incident);
+            }
+        }
+
         // All offsets are one argument, which Linux limits to 128 KiB. The next check lists the other partitions.
         constexpr std::size_t kMostAcceptedProblems = 400;
         for (RepairCandidate& candidate : repairs.candidates) {
             if (candidates_.size() < kMostAcceptedProblems && candidate.hasNoOwnRepair && !candidate.resolved &&
-                ofCase.factsOf(fixOf(candidate)).mayAcceptLoss()) {
+                !restoredFirst.contains(candidate.incident) && ofCase.factsOf(fixOf(candidate)).mayAcceptLoss()) {
                 candidates_.push_back(&candidate);
             }
         }
