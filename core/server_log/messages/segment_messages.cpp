@@ -81,9 +81,10 @@ CORE_TABLE LogMessage kSegmentMessages[] = {
                                   "nothing about the records, and Kafka 2.3 and later no longer make this check. "
                                   "Only Kafka 0.8, or a closed segment for which kafka-dump-log reports this, "
                                   "needs a rebuild."),
-     .fix = CORE_TEXT(
-         "core", "Let startup finish: Kafka 0.9 to 2.2 rebuild the index. Otherwise stop the broker and use seglens "
-                 "rebuild. Do not delete the index files: that forces log recovery, which truncates corrupt segments."),
+     .fix =
+         CORE_TEXT("core", "Let startup finish: Kafka 0.9 to 2.2 rebuild the index. Otherwise stop the broker and use "
+                           "seglens rebuild. Do not delete the index files (xargs rm): that forces log recovery, which "
+                           "truncates corrupt segments."),
      .impact = Impact::Note,
      .endedBy = EndedBy::Rebuild,
      .whenOver =

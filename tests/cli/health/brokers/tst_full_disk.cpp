@@ -268,9 +268,10 @@ private Q_SLOTS:
         QVERIFY(test::mentions(report, "Enlarge the volume"));
         QVERIFY(!test::mentions(report, "stay missing") && !test::mentions(report, "A power failure"));
 
-        const std::string check = "seglens check /var/lib/kafka/kafka-1 ";
-        QVERIFY(test::mentions(report, check));
-        QCOMPARE(report.find(check), report.rfind(check));
+        // One check proves the start, and one closes the ticket.
+        const QString steps = QString::fromStdString(report);
+        QCOMPARE(steps.count(u"seglens check /var/lib/kafka/kafka-1 "), 2);
+        QCOMPARE(steps.count(u"> node-1.start.jsonl"), 1);
     }
 };
 

@@ -193,9 +193,9 @@ private Q_SLOTS:
         for (const char* const name : {"stopped", "unclean-on-controller"}) {
             const ElectionBench bench(name);
             const std::string report = bench.run("report case -o -").out;
-            const std::size_t gate = report.find("after a failed or declined repair, skip only the start");
-            QVERIFY2(report.find("Restore the records") < gate && gate < report.find("Start the brokers."),
-                     report.c_str());
+            const std::size_t gate = report.find("report --from *.start.jsonl");
+            QVERIFY2(report.find("Restore the records") < gate && gate != std::string::npos, report.c_str());
+            QVERIFY2(report.find("can be started\", start them.", gate) != std::string::npos, report.c_str());
         }
     }
 

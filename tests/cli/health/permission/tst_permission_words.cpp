@@ -15,7 +15,8 @@ struct DemoBroker : StepBench {
     DemoBroker() { copyTree(sourceDir() + "/resources/demo", "data"); }
 };
 
-/// Returns the first answer about `data` that lacks the sentence or has `unwanted`, or nothing.
+/// Returns the first answer about `data` that lacks the sentence or has `unwanted`, or nothing. A step quotes the
+/// sentence to wait for without its full stop.
 std::string answerAgainst(const std::string& sentence, const std::string& unwanted)
 {
     writeFile("host.jsonl", ofText(StepBench::run("check data --jsonl").out));
@@ -49,7 +50,7 @@ private Q_SLOTS:
     {
         const DemoBroker demo;
         writeFile("data/orders-0/leader-epoch-checkpoint", ofText("garbage\n"));
-        const std::string wrong = answerAgainst("Do not start broker 1 yet.", "Broker 1 can be started");
+        const std::string wrong = answerAgainst("Do not start broker 1 yet.", "Broker 1 can be started.");
         QVERIFY2(wrong.empty(), wrong.c_str());
         QVERIFY(mentions(StepBench::run("check data").out, "broker 1 yet. A log directory would go offline"));
 
