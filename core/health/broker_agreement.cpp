@@ -62,7 +62,7 @@ Finding failureFinding(const StartPrediction& prediction, const std::string& dir
     finding.phrase("reason", failure.reason);
     if (failure.reason == prediction.incompatible) {
         finding.variant("incompatible");
-    } else if (std::string_view(failure.reason.sentence.many) == kMetadataWithoutSnapshot) {
+    } else if (failure.section == kMetadataSection) {
         finding.advise(kGapInMetadataLog); // a failed startup has removed the files that showed the lost segments
     }
     if (failure.effect == StartFailure::Effect::AbortStart) {

@@ -8,12 +8,6 @@
 
 namespace core {
 
-namespace {
-
-constexpr const char* kMetadataSection = "2.7";
-
-} // namespace
-
 void cleanUpMetadataSnapshots(StartModel& model, Offset logStart)
 {
     // The node makes this test before it deletes any snapshot.
@@ -21,7 +15,10 @@ void cleanUpMetadataSnapshots(StartModel& model, Offset logStart)
         return liveBase(parseFileName(entry.name), FileKind::KraftSnapshot) >= logStart;
     };
     if (logStart > Offset{0} && std::ranges::none_of(model.files(), covers)) {
-        abortStart({{kMetadataWithoutSnapshot}, {arg::offset(logStart.value)}}, kMetadataSection);
+        abortStart(
+            {{CORE_TEXT("core", "The metadata log starts at offset %1, and no snapshot covers the earlier records.")},
+             {arg::offset(logStart.value)}},
+            kMetadataSection);
     }
 
     for (const DirEntry& entry : model.files()) {

@@ -6,8 +6,8 @@
 
 namespace core {
 
-inline constexpr const char* kMetadataWithoutSnapshot =
-    CORE_TEXT("core", "The metadata log starts at offset %1, and no snapshot covers the earlier records.");
+/// The only failure with this section is a log whose beginning no snapshot covers.
+inline constexpr const char* kMetadataSection = "2.7";
 
 inline constexpr const char* kSnapshotAheadReason =
     CORE_TEXT("core", "The metadata log is behind its newest snapshot. The node keeps what the snapshot holds and "

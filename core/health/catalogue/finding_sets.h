@@ -39,6 +39,7 @@ inline constexpr FindingSet kIncompleteReplica{.ids = "replica-incomplete"};
 inline constexpr FindingSet kLostLeaderEpochs{.ids = "lepoch-missing-or-empty"};
 inline constexpr FindingSet kDeletedAtStartup{.ids = "tmp-deleted"};
 inline constexpr FindingSet kJudgedByFacts{.ids = "replica-not-here"};
+inline constexpr FindingSet kGroupBeyondEnd{.ids = "group-offset-beyond-end"};
 inline constexpr FindingSet kLostLastSegment{.ids = "seg-active-missing"};
 
 /// One fault, which is reported for each segment or, where there are many, for all of them together.

@@ -253,7 +253,7 @@ Actions resultsOrFilesOfStartup(const CaseFacts& ofCase, std::span<const StepBro
 {
     const Actions calls = collectorCallsOf(requestsForStartup(ofCase.subject()));
     Actions steps = resultsOfHosts(ofCase, calls, brokers);
-    if (!steps.empty()) {
+    if (!steps.empty() && needsProgramBrought(commandOfStep(steps.front()))) {
         if (calls.empty()) {
             steps.back().caveats.emplace_back(caveat::AboutRequest::HasNoAlternative);
         }

@@ -25,10 +25,19 @@ RepairRequest requestToAcceptLoss(const CaseFacts& ofCase, const std::vector<con
     return request;
 }
 
+/// In a transactional log, the command can lose more than these offsets. It then refuses, and names the others.
 RepairPlan lossesWithoutRehearsal(const CaseFacts& ofCase, const std::vector<const Finding*>& problems)
 {
+    const auto isLost = [](const AccountRange& range) { return isDamage(range.state) && !range.hasCopy(); };
     RepairPlan losses;
-    losses.lost = lossByAccounts(ofCase.assessment(), problems);
+    for (const Finding* const problem : problems) {
+        const CaseDir replica{problem->logDir, lastName(problem->partition())};
+        const Account* const account = accountOfReplica(ofCase.assessment(), replica);
+        const OffsetSet offsets = account != nullptr ? offsetsWhere(*account, isLost) : OffsetSet();
+        for (const OffsetSpan& span : offsets.spans()) {
+            losses.lost.push_back({.from = span.from, .to = span.to, .dir = replica.name});
+        }
+    }
     return losses;
 }
 
@@ -49,9 +58,18 @@ public:
         // All offsets are one argument, which Linux limits to 128 KiB. The next check lists the other partitions.
         constexpr std::size_t kMostAcceptedProblems = 400;
         for (RepairCandidate& candidate : repairs.candidates) {
-            if (candidates_.size() < kMostAcceptedProblems && candidate.hasNoOwnRepair && !candidate.resolved &&
-                !restoredFirst.contains(candidate.incident) && ofCase.factsOf(fixOf(candidate)).mayAcceptLoss()) {
+            const bool isOpen = candidate.hasNoOwnRepair && !candidate.resolved;
+            if (isOpen && candidates_.size() < kMostAcceptedProblems &&
+                ofCase.factsOf(fixOf(candidate)).mayAcceptLoss()) {
                 candidates_.push_back(&candidate);
+            }
+        }
+
+        // If another partition of the incident can be restored, that comes first.
+        for (const std::size_t incident : incidents()) {
+            if (IncidentFacts(ofCase, incident, repairs).lacksRecordsOfUnseenReplica()) {
+                std::erase_if(candidates_,
+                              [incident](const RepairCandidate* each) { return each->incident == incident; });
             }
         }
     }
@@ -68,9 +86,10 @@ public:
             addCommand(lossesWithoutRehearsal(ofCase_, problems()), /*before=*/nullptr, /*after=*/nullptr);
             return;
         }
-        rehearseAcceptedLoss(
-            requestToAcceptLoss(ofCase_, problems()), ofCase_.subject(), ofCase_.assessment(), ofCase_.context(),
-            [this](const CaseRepair& before, const CaseRepair& after) { addRehearsed(before, after); });
+        rehearseAcceptedLoss(requestToAcceptLoss(ofCase_, problems()), ofCase_.subject(), ofCase_.assessment(),
+                             ofCase_.context(), [this](const CaseRepair& before, const CaseRepair& after) {
+                                 addCommand(lossesBetween(before, after), &before, &after);
+                             });
     }
 
 private:
@@ -84,9 +103,17 @@ private:
         return fixes;
     }
 
-    void addRehearsed(const CaseRepair& before, const CaseRepair& after)
+    std::set<std::size_t> incidents() const
     {
-        const RepairPlan losses = lossesBetween(before, after);
+        std::set<std::size_t> all;
+        std::ranges::transform(candidates_, std::inserter(all, all.end()), &RepairCandidate::incident);
+        return all;
+    }
+
+    /// `before` and `after` are the states around the rehearsal, or null.
+    void addCommand(const RepairPlan& losses, const CaseRepair* before, const CaseRepair* after)
+    {
+        // The command names only partitions whose loss it can bound.
         std::erase_if(candidates_, [&](const RepairCandidate* each) {
             return std::ranges::count(losses.lost, lastName(fixOf(*each).partition()), &LostRange::dir) == 0;
         });
@@ -95,33 +122,28 @@ private:
         }
 
         // This rehearsal has not seen the other repairs. Beside them, a preview decides on the start.
-        if (repairs_.steps.empty() && !ofCase_.subject().hasLiveCopy()) {
+        const bool isRehearsed = after != nullptr && repairs_.steps.empty();
+        if (isRehearsed && !ofCase_.subject().hasLiveCopy()) {
             repairs_.permission =
-                permissionAfter(ofCase_.assessment(), {after.current(), refsTo(after.findings()), after.surveys()},
+                permissionAfter(ofCase_.assessment(), {after->current(), refsTo(after->findings()), after->surveys()},
                                 ofCase_.context().withoutProgress());
         }
-        addCommand(losses, &before, &after);
-    }
 
-    void addCommand(const RepairPlan& losses, const CaseRepair* before, const CaseRepair* after)
-    {
         std::set<std::size_t> brokers;
-        std::set<std::size_t> incidents;
         for (RepairCandidate* const candidate : candidates_) {
             candidate->resolved = true;
             brokers.insert(ofCase_.subject().logDirs()[fixOf(*candidate).logDir].broker);
-            incidents.insert(candidate->incident);
         }
 
+        const std::set<std::size_t> served = incidents();
         RepairRequest request = requestToAcceptLoss(ofCase_, problems());
         const Action step{.what = act::AcceptMissingRecords{},
-                          .loses = losses.lost.empty() ? sentence(CORE_TEXT("core", "the records that the plan lists."))
-                                                       : lossText(losses.lost, losses.transactions),
+                          .loses = lossText(losses.lost, losses.transactions),
                           .kind = StepSpec::Repair,
-                          .rehearsed = after != nullptr && repairs_.steps.empty(),
+                          .rehearsed = isRehearsed,
                           .repair = std::make_shared<const RepairRequest>(request),
                           .brokers = {brokers.begin(), brokers.end()},
-                          .incidents = {incidents.begin(), incidents.end()},
+                          .incidents = {served.begin(), served.end()},
                           .lost = losses.lost};
         if (!ofCase_.commands().isForOrigin()) {
             boundRequest(request, losses);
@@ -157,6 +179,9 @@ void noteWayToGiveUp(Action& advice, const CaseFacts& ofCase, const Finding& fin
     }
     RepairRequest request = requestToAcceptLoss(ofCase, {&finding});
     boundRequest(request, lossesWithoutRehearsal(ofCase, {&finding}));
+    if (request.onlyOffsets.empty()) {
+        return;
+    }
     advice.caveats.emplace_back(
         caveat::Quoted{sentence(CORE_TEXT("core", "If no replica or backup has the records, accept the loss: %1"),
                                 {arg::name(escapeName(render(ofCase.commands().repair(request))))})});
@@ -185,7 +210,9 @@ Actions give::lookForCopy(const IncidentFacts& incident)
     }
 
     // A copy is for one partition, and what a customer finds is checked before it is used.
-    if (ofCase.commands().isForOrigin() || incident.repairs().empty() || look.partitions.size() > 1) {
+    const bool canRun = !ofCase.isReadOnly() && !incident.isOnlyInLiveCopy() && !incident.waitsForFirstProblem() &&
+                        (!incident.repairs().empty() || !incident.lacksRecordsOnRunningBroker());
+    if (ofCase.commands().isForOrigin() || !canRun || look.partitions.size() > 1) {
         return {Action{.what = look, .role = StepRole::OffersLoss}};
     }
     Action restore{.what = look, .takesCopy = true, .role = StepRole::OffersLoss};
@@ -200,6 +227,9 @@ Actions give::checkToAcceptLoss(const IncidentFacts& incident)
 {
     if (incident.waitsForFirstProblem() && !incident.fix().has(Trait::ComesFirst)) {
         return fixFirstProblem(incident);
+    }
+    if (incident.isCaseReadOnly()) {
+        return extractFirst(incident);
     }
     return incident.isOnlyInLiveCopy() ? checkOriginal(incident) : check(incident);
 }

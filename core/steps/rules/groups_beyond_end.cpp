@@ -17,8 +17,6 @@ namespace {
 /// The check after the start reports the groups that this limit leaves out.
 constexpr std::size_t kMostResetsOfStep = 8;
 
-constexpr FindingSet kGroupBeyondEnd{.ids = "group-offset-beyond-end"};
-
 /// Returns the offset of the next new record, if the incident's repairs give up the end of this replica.
 std::optional<Offset> endAfterLoss(const IncidentFacts& incident, const Finding& fix)
 {

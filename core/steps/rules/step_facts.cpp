@@ -23,6 +23,7 @@
 #include "core/health/catalogue/origin_findings.h"
 #include "core/health/copies/files_read.h"
 #include "core/health/incident_text.h"
+#include "core/health/replicas/listed_cluster.h"
 #include "core/health/replicas/replica_check.h"
 #include "core/health/replicas/replica_peers.h"
 #include "core/health/replicas/unique_records.h"
@@ -169,7 +170,16 @@ bool FindingFacts::lacksRecordsWithoutRepair() const
     return isAtLeast(finding_.severity, Severity::Loss) && finding_.has(Trait::MissingRecords) && !hasRepair(finding_);
 }
 
+/// A ZooKeeper broker has no file with its assignments, so its user must decide. For a lone partition or a KRaft node
+/// without its metadata log, the rest of the broker's files would tell.
 bool FindingFacts::mayAcceptLoss() const
+{
+    const Broker& broker = case_.brokerOf(finding_.logDir);
+    const bool isWholeZooKeeperBroker = !broker.kraft && broker.nodeId && wholeLogDirInView(case_, broker);
+    return hasNoSourceInCase() && (isWholeZooKeeperBroker || isAssignmentKnown());
+}
+
+bool FindingFacts::hasNoSourceInCase() const
 {
     const std::string dir = lastName(finding_.partition());
     if (!lacksRecordsWithoutRepair() || !isLossProven() || dir.empty() || dir == kClusterMetadataDir) {
@@ -391,18 +401,20 @@ bool IncidentFacts::isLossForUserToConfirm() const
         return each.has(Trait::MayBeHeldOpen) && each.partition() == fix().partition();
     });
     // Where the broker is known to run, the check after the rescue decides.
-    return mayBeHeldOpen ? !lacksRecordsOnRunningBroker() : fix().inferred && fix().has(Trait::OffsetGap);
-}
-
-bool IncidentFacts::lacksRecordsInArchive() const
-{
-    return isCaseReadOnly() && ofCase_.factsOf(fix()).mayAcceptLoss();
+    if (mayBeHeldOpen) {
+        return !lacksRecordsOnRunningBroker();
+    }
+    const FindingFacts ofFix = ofCase_.factsOf(fix());
+    const bool isInferredGap = fix().inferred && fix().has(Trait::OffsetGap);
+    return isInferredGap || (ofFix.hasNoSourceInCase() && !ofFix.mayAcceptLoss());
 }
 
 bool IncidentFacts::lacksRecordsForGood() const
 {
     const FindingFacts ofFix = ofCase_.factsOf(fix());
-    return lacksRecordsWithoutRepair() && ofFix.isLossProven() && ofFix.isLostForGood();
+    // A running broker that may have other replicas is stopped first ("missing while running").
+    return (ofFix.hasNoSourceInCase() && !lacksRecordsOnRunningBroker()) ||
+           (lacksRecordsWithoutRepair() && ofFix.isLossProven() && ofFix.isLostForGood());
 }
 
 bool IncidentFacts::lacksPartitionsForGood() const

@@ -39,6 +39,8 @@ public:
     /// Whether records are missing that only another replica or a backup has, and the finding has no repair.
     bool lacksRecordsWithoutRepair() const;
     /// Whether that is so, and the case shows no place that may have them. The user may still know of one.
+    bool hasNoSourceInCase() const;
+    /// Whether a step may then accept the loss.
     bool mayAcceptLoss() const;
     /// Whether the finding's repair may give up or hide what a replica has that was not read.
     bool waitsForReplicas() const;
@@ -140,11 +142,9 @@ public:
 
     /// A command accepts the loss of its missing records.
     bool acceptsMissingRecords() const;
-    /// Records are missing for certain, and no replica has them.
+    /// Records are missing for certain, and no replica that the case knows of has them.
     bool lacksRecordsForGood() const;
-    /// Records are missing, and their loss could be accepted on the broker's own files, but not on these.
-    bool lacksRecordsInArchive() const;
-    /// Records are missing, and only the user can rule out compaction, or a broker that still has their files open.
+    /// Records are missing, and only the user can rule out compaction, other replicas, or files that are still open.
     bool isLossForUserToConfirm() const;
     /// Partition directories are missing that no replica has. Only a backup or the broker's start ends that problem.
     bool lacksPartitionsForGood() const;

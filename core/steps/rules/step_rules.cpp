@@ -106,8 +106,7 @@ CORE_TABLE StepRule kCaseRules[] = {
     // Records are missing, and no repair restores them. The catalogue says to look for another replica, but the case
     // shows which one to fetch, or that there is none. If that differs between the partitions, the restore comes first.
     {"on an unseen replica", &If::lacksRecordsOfUnseenReplica, {give::stopOwnBrokers, give::fetchCopy, give::check}},
-    // The command that accepts the loss is withheld in these two, and a later check gives it.
-    {"missing in an archive", &If::lacksRecordsInArchive, {give::lookForCopy, give::extractFirst}},
+    // The command that accepts the loss is withheld here, and a later check or a note gives it.
     {"lost for good", &If::lacksRecordsForGood, {give::lookForCopy, give::checkToAcceptLoss}},
     // The replica's own files do not tell which overlapping segment is right, but another replica replaces both.
     {"overlap", &If::overlapsBesideUnseenReplica, {give::stopOwnBrokers, give::fetchCopy, give::check}},

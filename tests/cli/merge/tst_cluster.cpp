@@ -190,7 +190,7 @@ private Q_SLOTS:
         const auto gate = [] { return HostBench::merged("--depth glance")["startPermission"].dump(); };
         QVERIFY2(test::mentions(gate(), "\"unsafe\""), gate().c_str());
         QCOMPARE(HostBench::followRepairs(HostBench::merged()["steps"]), std::string());
-        QVERIFY2(!test::mentions(gate(), "\"unsafe\"") && !test::mentions(gate(), "\"unknown\""), gate().c_str());
+        QVERIFY2(test::Json::parse(gate()).at("state") == "safe", gate().c_str());
     }
 
     void anIndexNeedsNoCopy()

@@ -49,6 +49,9 @@ private Q_SLOTS:
         const std::string report = run("report zk -o -").out;
         QVERIFY2(mentions(report, "--accept-loss --only-offsets 0-2999"), report.c_str());
 
+        // The partition alone says nothing about its broker.
+        QVERIFY(!mentions(stepKinds(stepsOf("zk/data/JMETER_METRICS-0")), "repair"));
+
         const Json steps = stepsOf("zk/data");
         QVERIFY2(mentions(stepKinds(steps), "repair check start"), steps.dump().c_str());
         QVERIFY(mentions(steps.dump(), "--group backend --topic JMETER_METRICS:0 --reset-offsets --to-offset 0 "));

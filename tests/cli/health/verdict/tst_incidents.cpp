@@ -187,8 +187,8 @@ private Q_SLOTS:
              {"torn-12-clean", "torn-12-unclean", "log-empty-active-clean", "seg-log-missing-active-clean"}) {
             const QStringList lines =
                 screenOf({recoveryCase(name), "--config", "retention.ms=-1", "--source", "crashed"});
-            const QStringList fixes = lines.filter(QRegularExpression(u"^ +1\\. "_s));
-            QVERIFY2(fixes.size() == 1 && fixes[0].contains(u"from a replica"_s), qPrintable(lines.join(u'\n')));
+            const QStringList fixes = lines.filter(QRegularExpression(u"^ +\\d\\. .*(from a replica|for a copy)"_s));
+            QVERIFY2(fixes.size() == 1, qPrintable(lines.join(u'\n')));
         }
     }
 

@@ -85,7 +85,8 @@ private Q_SLOTS:
             // A start that only the answer proves safe waits for a preview.
             Json steps = open.at("steps");
             if (open.at("startPermission").at("state") != "safe" &&
-                crashed.at("startPermission").at("state") == "safe") {
+                crashed.at("startPermission").at("state") == "safe" &&
+                !mentions(crashed.at("steps").dump(), "seglens preview")) {
                 QVERIFY(steps.back().at("text").get<std::string>().starts_with("If that says"));
                 steps.erase(steps.size() - 1);
                 QVERIFY(mentions(steps.back().dump(), "seglens preview") && steps.back().at("startsBroker") == false);
