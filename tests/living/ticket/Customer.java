@@ -78,7 +78,8 @@ final class Customer {
     private void runProgramOfFirstMail() throws Exception {
         for (Host host : hosts) {
             host.receive(installation.seglens(), "/srv/seglens");
-            boolean mayGlance = !cluster.isAlive(host.node()) && type(host, PROGRAM + "preview" + PATHS).exitCode() == 0;
+            boolean mayGlance = !cluster.isAlive(host.node())
+                && GOOD_PREVIEW.matcher(type(host, PROGRAM + "preview" + PATHS).output()).find();
             String options = PATHS + (mayGlance ? " --depth glance" : "");
             String result = " --jsonl > " + host.name() + ".jsonl";
             if (hosts.size() == 1) {
