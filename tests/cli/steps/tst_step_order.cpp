@@ -97,13 +97,21 @@ private Q_SLOTS:
         QVERIFY(RecordedCase::has(RecordedCase::steps(), "repair"));
     }
 
-    void aRestoredBackupLeadsToANewCheck()
+    void aBackupIsTriedBeforeAnyRepair()
     {
         const StepBench bench;
         FileMap files = logDirWithMissingIndex();
         files.erase("orders-0/" + segmentName(20, ".log"));
         writeFiles("case", files);
 
+        const Json steps = RecordedCase::steps();
+        QVERIFY2(positionOfStep(steps, "backup") == 1 && steps.at(2).at("kind") == "repair", steps.dump(1).c_str());
+        QVERIFY(mentions(steps.at(1).value("command", ""), "--replica COPY"));
+    }
+
+    void aRestoredBackupLeadsToANewCheck()
+    {
+        const RecordedCase recorded("jbod-first-disk-replaced");
         const Json steps = RecordedCase::steps();
         const std::size_t check = positionOfStep(steps, "repeat this check");
         QVERIFY2(positionOfStep(steps, "backup") < check && check + 1 < steps.size(), steps.dump(1).c_str());
@@ -166,7 +174,7 @@ private Q_SLOTS:
             StepBench::run("report --json --from case/kafka-1.jsonl case/kafka-2.jsonl case/kafka-3.jsonl").json();
 
         std::set<std::string> fetched;
-        const QRegularExpression partition(QStringLiteral("/data/([a-z]\\d-0)"));
+        const QRegularExpression partition(QStringLiteral(" ([a-z]\\d-0)"));
         for (const Json& step : report.at("steps")) {
             const QString command = QString::fromStdString(step.at("kind") == "fetch" ? step.at("command") : "");
             for (const QRegularExpressionMatch& match : partition.globalMatch(command)) {
