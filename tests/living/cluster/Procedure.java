@@ -96,6 +96,8 @@ final class Procedure {
             cluster.stop(List.of(node));
         } else if (command.contains("HOST:PORT") && !cluster.isRunning()) {
             return false; // it belongs to the start
+        } else if (command.endsWith(" --replica COPY")) {
+            return false; // there is no backup
         } else if (!command.isEmpty()) {
             operator.type(command.replace("SERVER_PROPERTIES", cluster.settings(node).toString())
                 .replace("/var/tmp/seglens-rescue", cluster.files().resolveSibling("rescue").toString())
