@@ -110,7 +110,10 @@ std::function<bool(const TimeEntry&)> timeEntryConfirmation(const PartitionDir& 
 bool isOneBitOff(const PartitionDir& partition, const Segment& segment, const OffsetIndexView& index, std::size_t slot)
 {
     const OffsetEntry entry = index.at(slot);
-    const std::optional<std::int64_t> position = rightPositionOf(partition, segment, index, slot);
+    // If only the position is wrong, the offset is in order. A search for any other could scan far.
+    const bool isInOrder = slot + 1 >= index.entries() || entry.offset < index.at(slot + 1).offset;
+    const std::optional<std::int64_t> position =
+        isInOrder ? rightPositionOf(partition, segment, index, slot) : std::nullopt;
     if (position && areOneBitApartInInt32(*position, entry.position)) {
         return true;
     }
