@@ -597,7 +597,8 @@ private:
             line.outcome.state == LineOutcome::State::Over || isIntact(broker) || isRepaired(line.logged);
         const bool isRepairOutdated = history && needsNoRepair && isRepairable(*match.message) &&
                                       match.message->fix != std::string_view(kFixRescue);
-        if (isRepairOutdated || (history && (isTopicIdSettled(line.logged, case_) || isCuredByUpgrade(line.logged)))) {
+        if (isRepairOutdated || (history && match.message == &kCoordinatorLoops) ||
+            (history && (isTopicIdSettled(line.logged, case_) || isCuredByUpgrade(line.logged)))) {
             return CORE_TEXT(
                 "core", "No repair is needed. If the broker logs this again, rerun the check with the new server log.");
         }

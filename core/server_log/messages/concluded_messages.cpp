@@ -122,7 +122,8 @@ CORE_TABLE LogMessage kCoordinatorLoops = {
     .title = CORE_TEXT("core", "Some groups cannot join or commit, because their coordinator never finishes loading"),
     .meaning = CORE_TEXT("core", "The partition has several segments, and all are empty. Kafka before 2.4 can read "
                                  "such a log forever (KAFKA-9065)."),
-    .fix = CORE_TEXT("core", "Stop the broker, and move the files of all segments but the last out of that partition's "
+    .fix = CORE_TEXT("core", "Stop the broker, and move leader-epoch-checkpoint and the files of all segments but the "
+                             "last out of that partition's "
                              "directory. They hold no records. Then start the broker."),
     .fixEffect = FixEffect::StartsBroker,
     .impact = Impact::Problem};

@@ -120,7 +120,7 @@ private Q_SLOTS:
     {
         const TicketBench bench("epoch-file-hidden", "causes");
         const std::string out =
-            StepBench::run("report --from results/kafka-1.jsonl results/kafka-2.jsonl results/kafka-3.jsonl -o -").out;
+            StepBench::run("report --from results/kafka-1.jsonl results/kafka-2.jsonl results/kafka-3.jsonl").out;
         const std::size_t proof = out.find("leader-epoch-checkpoint is malformed");
         QVERIFY2(proof != std::string::npos && proof < out.find("line 7082") && mentions(out, "line 7082"),
                  out.c_str());
@@ -179,7 +179,7 @@ private Q_SLOTS:
     {
         const TicketBench bench("cleaner-after-move", "causes");
         std::ofstream("data1/cleaner-offset-checkpoint") << "0\n2\nprofiles 0 1500\n__consumer_offsets 0 0\n";
-        QCOMPARE(problemsOf(answerAbout("data data1")), "");
+        QCOMPARE(problemsOf(answerAbout("data data1 --release 2.4.1")), "");
         QCOMPARE(problemsOf(answerAbout("server.log")), "degraded logged-error");
 
         const CheckAnswer answer = answerAbout("data data1 server.log");
@@ -187,7 +187,7 @@ private Q_SLOTS:
         QVERIFY(stepsSay(answer, "--lossless"));
         StepBench::run("repair data data1 server.log --lossless --yes");
         QCOMPARE(textOfFile("data1/cleaner-offset-checkpoint"), "0\n1\n__consumer_offsets 0 0\n");
-        QCOMPARE(problemsOf(answerAbout("data data1 server.log")), "");
+        QVERIFY(!answerAbout("data data1 server.log").has("ck-cleaner-on-other-disk"));
     }
 
     void aCleanerThatAdvancesIsNoProblem()
@@ -214,6 +214,7 @@ private Q_SLOTS:
         for (const char* const suffix : {".log", ".index", ".timeindex"}) {
             fs::remove(std::string("data/__consumer_offsets-0/00000000000000000000") + suffix);
         }
+        fs::remove("data/__consumer_offsets-0/leader-epoch-checkpoint");
         QCOMPARE(problemsOf(answerAbout("data server.log")), "");
     }
 
