@@ -436,7 +436,7 @@ void TestUserCases::answers()
             const QString id =
                 QString::fromStdString(question.first).section(u'\n', -1).simplified().section(u' ', 1, 1);
             const QString screen = QString::fromStdString(runCli(command).out);
-            QVERIFY2(screen.section(u'\n', 0, 5).contains(QStringLiteral("\n  ") + id), qPrintable(screen));
+            QVERIFY2(screen.section(u'\n', 0, 6).contains(QStringLiteral("\n  ") + id), qPrintable(screen));
         }
         command.emplace_back("--verbose");
     }

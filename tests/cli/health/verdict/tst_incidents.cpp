@@ -157,14 +157,12 @@ private Q_SLOTS:
                 args.insert(args.end(), {"--now", "2026-12-24T18:00:00Z"});
             }
             QCOMPARE(app::runCli(args, streams), rows == 5 ? 0 : 1);
-            out.resize(rows == 5 ? std::min(out.size(), out.find("\nNOTE")) : out.size()); // notes come on top
+            out.resize(std::min(out.size(), out.find(rows == 5 ? "\nNOTE" : "\n  1. "))); // notes and steps come on top
             qsizetype taken = 0;
             for (const QString& line : QString::fromStdString(out).trimmed().split(u'\n')) {
                 taken += std::max<qsizetype>((line.size() + columns - 1) / columns, 1);
             }
-            const bool showsPermission = mentions(out, "\nDo not start broker") || mentions(out, "can be started.");
-            const int rowsOfPermission = mentions(out, "can be started. The problem stays") ? 2 : 1;
-            QVERIFY2(taken <= rows + (rows != 5 && showsPermission ? rowsOfPermission : 0), out.c_str());
+            QVERIFY2(taken <= rows, out.c_str());
         }
     }
 
@@ -174,7 +172,7 @@ private Q_SLOTS:
         const QStringList lines = screenOf({dir});
         QVERIFY(lines.size() <= 40);
         QVERIFY(hasFacts(headlineIn(lines), {u"WRONG RESULTS"_s, u"orders-0"_s, u"offset 0"_s}));
-        QCOMPARE(lines.at(4), u"  batch-crc-mismatch  orders-0/00000000000000000000.log, position 0"_s);
+        QCOMPARE(lines.at(5), u"  batch-crc-mismatch  orders-0/00000000000000000000.log, position 0"_s);
         QVERIFY(lines.filter(u"seg-empty-only"_s).isEmpty());
         const QStringList empty = screenOf({dir, "--verbose"}).filter(u"seg-empty-only"_s);
         QVERIFY(!empty.isEmpty());
@@ -219,7 +217,7 @@ private Q_SLOTS:
         const QStringList lines = screenOf({dir.path().toStdString()});
         QVERIFY(lines.size() <= 40);
         QVERIFY(headlineIn(lines).contains(u"19 more partitions"_s));
-        QVERIFY(hasFacts(lines.at(lines.indexOf(headlineIn(lines)) + 2),
+        QVERIFY(hasFacts(lines.at(lines.indexOf(headlineIn(lines)) + 3),
                          {u"copy-without-indexes  orders-0"_s, u"19 more"_s}));
     }
 
@@ -254,7 +252,7 @@ private Q_SLOTS:
     {
         const QTemporaryDir dir;
         writeFiles(dir.path().toStdString(), withWrongRecordCount());
-        QVERIFY(screenOf({dir.path().toStdString()}).at(4).contains(u"batch-count-mismatch"_s));
+        QVERIFY(screenOf({dir.path().toStdString()}).at(5).contains(u"batch-count-mismatch"_s));
         QCOMPARE(screenOf({dir.path().toStdString(), "--depth", "walk"}).filter(u"not decoded"_s).size(), 1);
     }
 
