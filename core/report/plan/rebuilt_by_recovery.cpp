@@ -28,12 +28,30 @@ std::vector<std::string> dirsLeftToRecovery(const RepairPlan& plan, const CaseLo
     return dirs;
 }
 
+/// The planner has simulated that recovery, so its summaries tell this without reading the segment again.
+bool getsOtherIndexes(const PartitionDir& files, const Broker& broker, const RunContext& context)
+{
+    if (files.segments.empty()) {
+        return false;
+    }
+    const RebuildRequest request{.segments = {files.segments.back().base},
+                                 .kinds = {IndexKind::OffsetIndex, IndexKind::TimeIndex, IndexKind::TxnIndex},
+                                 .settings = broker.settingsOf(files)};
+    const Result<RepairPlan> rebuild = planRebuild(files, request, context);
+    return !rebuild || !rebuild.value().steps.empty();
+}
+
 } // namespace
 
 AffectedRecords misindexedUntilRecovery(const RepairPlan& plan, const Case& subject, const RunContext& context)
 {
     const std::size_t logDir = subject.indexOf(diskDirectory(plan.rootPath, /*hasRootFiles=*/false).get());
-    const std::vector<std::string> dirs = dirsLeftToRecovery(plan, subject.logDirs()[logDir]);
+    std::vector<std::string> dirs = dirsLeftToRecovery(plan, subject.logDirs()[logDir]);
+    RootsOfCase roots(subject);
+    std::erase_if(dirs, [&](const std::string& dir) {
+        const Result<PartitionDir> files = roots.glance(logDir, dir);
+        return !files || !getsOtherIndexes(files.value(), subject.brokerOf(logDir), context);
+    });
     if (dirs.empty()) {
         return {};
     }
