@@ -80,7 +80,8 @@ std::vector<std::string> commandsBeforeStart(const std::string& answerFile)
     const simdjson::dom::array steps = parser.load(answerFile)["steps"];
     for (const simdjson::dom::element step : steps) {
         std::string_view command;
-        if (step["command"].get(command) == simdjson::SUCCESS && !command.empty()) {
+        // This broker has no copy to restore from.
+        if (step["command"].get(command) == simdjson::SUCCESS && !command.empty() && !command.ends_with(" COPY")) {
             const bool asksFirst = std::string_view(step["kind"]) == "repair";
             commands.push_back(std::string(command) + (asksFirst ? " --yes" : ""));
         }

@@ -159,7 +159,8 @@ void writeCommands(JsonWriter& json, const Report& report)
     json.key("commands").beginArray();
     for (const Step& step : report.assessment->steps) {
         hint += any ? "" : (hint.empty() ? "" : " ") + english(step.text);
-        if (!step.command.empty() && step.kind != StepSpec::Check) {
+        const bool awaitsCopy = step.takesCopy && step.kind != StepSpec::Fetch; // it has a placeholder for that
+        if (!step.command.empty() && step.kind != StepSpec::Check && !awaitsCopy) {
             any = true;
             json.value(step.command);
         }

@@ -159,12 +159,12 @@ private Q_SLOTS:
         test::runCli({"report", drill, "--depth", "walk", "--length", "short", "-o", root + "files.html"});
         for (const char* const name : {"files.html", "results.html"}) {
             const std::string page = test::asText(test::readFile(root + name));
-            const bool merged = name == std::string_view("results.html"); // they leave the repair to a check
+            const bool merged = name == std::string_view("results.html");
             std::size_t at = 0;
             for (const char* const part :
                  {"\"lacked 8500 8799\"", merged ? ">≤300 missing<" : ">300 corrupt<", "\"lacked 8700 8799\"",
                   "\"discardable 8500 8699\"", merged ? ">≤300 at risk<" : ">300 at risk<", "8500–8799",
-                  merged ? "scp -pr" : "Saved by the repair", merged ? "seglens check " : "seglens repair "}) {
+                  merged ? "tar -cf" : "Saved by the repair", "seglens repair "}) {
                 at = page.find(part, at);
                 QVERIFY2(at != std::string::npos, (std::string(name) + part).c_str());
             }
@@ -323,7 +323,7 @@ private Q_SLOTS:
     {
         const TicketCase copy(test::fixture("account/pictured") + "/pictured/data");
         const std::vector<std::string> rows = {"7812–9377", "11810", "2026-12-28 between 12:13 and 13:35 UTC",
-                                               "2026-12-28 between 15:25 and 15:31 UTC"};
+                                               " and between 15:25 and 15:31 UTC"};
         const auto verifySays = [&](const std::string& page, std::vector<std::string> parts) {
             parts.insert(parts.begin() + 1, rows.begin(), rows.end());
             std::size_t at = 0;
