@@ -7,6 +7,7 @@
 #include "core/health/affected/state_after.h"
 #include "core/health/assess/assess.h"
 #include "core/health/replicas/earlier_reading.h"
+#include "core/segment/walk_once.h"
 
 namespace core {
 
@@ -28,15 +29,30 @@ std::vector<std::string> dirsLeftToRecovery(const RepairPlan& plan, const CaseLo
     return dirs;
 }
 
+bool mayHaveMarkersIn(const Segment& segment, const PartitionDir& files, const RunContext& context)
+{
+    bool hasMarker = false;
+    const auto searchOn = [&hasMarker](const WalkBlock& block) {
+        hasMarker = hasMarker ||
+                    std::ranges::any_of(block.batches, [](const WalkedBatch& each) { return each.header.isControl(); });
+        return !hasMarker;
+    };
+    const Result<FileContent> log = openFile(files, segment.log.name);
+    return !log || !walkLogOnce(log.value(), context, searchOn) || hasMarker;
+}
+
 /// The planner has simulated that recovery, so its summaries tell this without reading the segment again.
-bool getsOtherIndexes(const PartitionDir& files, const Broker& broker, const RunContext& context)
+bool mayGetOtherIndexes(const PartitionDir& files, const Broker& broker, const RunContext& context)
 {
     if (files.segments.empty()) {
         return false;
     }
-    const RebuildRequest request{.segments = {files.segments.back().base},
-                                 .kinds = {IndexKind::OffsetIndex, IndexKind::TimeIndex, IndexKind::TxnIndex},
-                                 .settings = broker.settingsOf(files)};
+    // A transaction index depends on the earlier segments too, so only a check can judge it.
+    const Segment& active = files.segments.back();
+    if (active.txnIndex || mayHaveMarkersIn(active, files, context)) {
+        return true;
+    }
+    const RebuildRequest request{.segments = {active.base}, .settings = broker.settingsOf(files)};
     const Result<RepairPlan> rebuild = planRebuild(files, request, context);
     return !rebuild || !rebuild.value().steps.empty();
 }
@@ -50,7 +66,7 @@ AffectedRecords misindexedUntilRecovery(const RepairPlan& plan, const Case& subj
     RootsOfCase roots(subject);
     std::erase_if(dirs, [&](const std::string& dir) {
         const Result<PartitionDir> files = roots.glance(logDir, dir);
-        return !files || !getsOtherIndexes(files.value(), subject.brokerOf(logDir), context);
+        return !files || !mayGetOtherIndexes(files.value(), subject.brokerOf(logDir), context);
     });
     if (dirs.empty()) {
         return {};
