@@ -135,6 +135,7 @@ HealthView::HealthView(const ViewContext& context, QWidget* parent)
         emit loadedChanged();
     });
     connect(&document, &Document::assessed, this, &HealthView::refreshDetail);
+    connect(&document, &Document::assessed, this, &View::loadedChanged);
     connect(&progress_, &QTimer::timeout, this, [this] {
         late_ = true;
         progress_.stop();
@@ -198,9 +199,9 @@ void HealthView::connectActions()
 
 bool HealthView::isLoaded() const
 {
-    const Document::Stage stage = context_.document.stage();
-    return (stage == Document::Stage::Ready && detail_->isLoaded() && formats_->isLoaded() && summary_->isLoaded()) ||
-           stage == Document::Stage::Failed;
+    const Document& document = context_.document;
+    return (document.isAssessed() && detail_->isLoaded() && formats_->isLoaded() && summary_->isLoaded()) ||
+           document.stage() == Document::Stage::Failed;
 }
 
 void HealthView::applyFilter()
