@@ -152,7 +152,7 @@ void TestShellTranslations::chineseStyle()
     static const QRegularExpression touching(u"[\\x{4e00}-\\x{9fff}][A-Za-z0-9]|[A-Za-z0-9][\\x{4e00}-\\x{9fff}]"_s);
     static const QRegularExpression placeholder(u"%(L?n|[1-9])"_s);
     static const QRegularExpression shortcut(u"\\(&.\\)"_s);
-    static const QRegularExpression date(u"^y*年?M月d日( ddd)?$"_s); // a pattern, no sentence
+    static const QRegularExpression date(u"^y*年?M月d日( ddd| HH:mm:ss)?$"_s); // a pattern, no sentence
     static const QRegularExpression otherSpelling(u"\\b(Leader(?! Epoch)|leader [Ee]poch|Follower|Broker)\\b"_s);
     for (const Message& message : readCatalogue(catalogue("zh_CN"))) {
         for (QString form : message.forms) {
