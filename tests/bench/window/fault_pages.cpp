@@ -8,8 +8,10 @@
 #include <map>
 
 #include "core/base/kafka_names.h"
+#include "core/change/executor.h"
 #include "core/io/disk_file.h"
 #include "core/segment/lookup.h"
+#include "core/segment/partition.h"
 #include "tests/bench/measure.h"
 #include "tests/bench/reading.h"
 #include "tests/bench/workload.h"
@@ -66,6 +68,22 @@ std::uint64_t middleBatchOf(const std::string& path)
     return pos;
 }
 
+/// Without these files, the pages would be about other problems than the fault.
+void completeAsStoppedBroker(const fs::path& logDir, const Workload& workload, const std::string& backups)
+{
+    const core::Offset end = kOldPartitionStart + static_cast<std::int64_t>(workload.records);
+    std::ofstream(logDir / core::kCleanShutdownFile).flush();
+    std::ofstream(logDir / core::kMetaPropertiesFile) << "version=0\nbroker.id=1\n";
+    std::ofstream(logDir / core::kRecoveryPointFile) << "0\n1\norders 0 " << end.value << '\n';
+    std::ofstream(workload.dir + "/leader-epoch-checkpoint") << "0\n1\n0 " << kOldPartitionStart.value << '\n';
+
+    const auto files = core::diskDirectory(logDir.string(), /*hasRootFiles=*/true);
+    const core::PartitionDir partition =
+        core::glancePartition(files, "orders-0", core::readRoot(*files).value()).value();
+    const core::RepairPlan snapshots = core::planRebuild(partition, {.kinds = {core::IndexKind::Snapshot}}, {}).value();
+    expect(!core::executeAll({&snapshots, 1}, backups, {}).failure, "the producer snapshots were not written");
+}
+
 double medianOfRuns(std::vector<double> seconds)
 {
     std::ranges::sort(seconds);
@@ -108,8 +126,7 @@ void timePagesAfterFaults(ui::MainWindow& window, const std::function<void()>& s
     constexpr std::uint64_t kSegments = 8;
     const fs::path logDir = root + "/faults";
     const Workload workload = writeOldPartition(logDir, "orders", kSegments, 2 * options.bytes / kSegments);
-    std::ofstream(logDir / core::kCleanShutdownFile).flush();
-    std::ofstream(logDir / core::kRecoveryPointFile) << "0\n0\n";
+    completeAsStoppedBroker(logDir, workload, root + "/backup");
     const std::string& log = workload.logs.at(kSegments / 2);
     const std::uint64_t batch = middleBatchOf(log);
 
