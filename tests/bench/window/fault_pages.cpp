@@ -75,6 +75,7 @@ void completeAsStoppedBroker(const fs::path& logDir, const Workload& workload, c
     std::ofstream(logDir / core::kCleanShutdownFile).flush();
     std::ofstream(logDir / core::kMetaPropertiesFile) << "version=0\nbroker.id=1\n";
     std::ofstream(logDir / core::kRecoveryPointFile) << "0\n1\norders 0 " << end.value << '\n';
+    std::ofstream(logDir / core::kHighWatermarkFile) << "0\n1\norders 0 " << end.value << '\n';
     std::ofstream(workload.dir + "/leader-epoch-checkpoint") << "0\n1\n0 " << kOldPartitionStart.value << '\n';
 
     const auto files = core::diskDirectory(logDir.string(), /*hasRootFiles=*/true);
