@@ -590,10 +590,6 @@
         <translation>检查点超前于日志的分区数</translation>
     </message>
     <message>
-        <source>The broker is running.</source>
-        <translation>broker 正在运行。</translation>
-    </message>
-    <message>
         <source>Base offset of the first segment</source>
         <translation>第一个日志段的基准偏移量</translation>
     </message>
@@ -4348,10 +4344,6 @@
         <translation>若需保证同一个键的顺序，请先消费旧消息。对于压实主题，请将每个键的最新值复制到新主题。</translation>
     </message>
     <message>
-        <source>Restore bootstrap.checkpoint, or move it out of the log directory if the metadata log has records. The file is used only if the metadata log is empty.</source>
-        <translation>恢复 bootstrap.checkpoint；如果元数据日志已有消息，也可以将其移出日志目录。该文件只在元数据日志为空时使用。</translation>
-    </message>
-    <message>
         <source>Unsupported metadata.version</source>
         <translation>不支持的 metadata.version</translation>
     </message>
@@ -4410,10 +4402,6 @@
     <message>
         <source>Second topic ID</source>
         <translation>第二个主题 ID</translation>
-    </message>
-    <message>
-        <source>Back up all nodes. Find a controller whose metadata log has only one ID for {topic}, and check that this ID matches partition.metadata. Keep that controller&apos;s metadata log, and let the other nodes fetch it. Never wipe all copies.</source>
-        <translation>备份所有节点。找到元数据日志中 {topic} 只有一个 ID 的控制器，并确认该 ID 与 partition.metadata 中的一致。保留该控制器的元数据日志，让其他节点从它拉取。切勿清除所有副本。</translation>
     </message>
     <message>
         <source>Two quorums wrote the metadata log: the TopicRecord at offset {offset} (leader {leader}) contradicts the one at offset {firstOffset} (leader {firstLeader}), giving {topic} a different ID.</source>
@@ -4918,14 +4906,6 @@
         <translation>无法读取 partition.metadata</translation>
     </message>
     <message>
-        <source>The file does not contain a valid topic ID. The log directory goes offline or, before Kafka 3.2.1, startup fails.</source>
-        <translation>该文件不含有效的主题 ID。日志目录会离线；在 Kafka 3.2.1 之前则会启动失败。</translation>
-    </message>
-    <message>
-        <source>Stop the broker and run seglens repair --topic-id with the ID from kafka-topics --describe. Do not delete the file on a KRaft broker.</source>
-        <translation>停止 broker，运行 seglens repair --topic-id，并给出 kafka-topics --describe 显示的 ID。不要在 KRaft broker 上删除该文件。</translation>
-    </message>
-    <message>
         <source>A checkpoint file is malformed, typically after a power failure or a manual edit. Depending on the file and the Kafka version, the log directory goes offline, startup fails or the checkpoint is ignored.</source>
         <translation>检查点文件格式错误，常见于断电或手动编辑之后。根据文件和 Kafka 版本的不同，日志目录会离线、启动会失败，或该检查点被忽略。</translation>
     </message>
@@ -4990,20 +4970,12 @@
         <translation>cleaner-offset-checkpoint 中的偏移量不在日志范围内，因此日志压实从日志起始偏移量重新开始。</translation>
     </message>
     <message>
-        <source>No action is needed unless the message repeats. If it does, stop the broker and run seglens repair.</source>
-        <translation>除非这条日志反复出现，否则无需处理。如果反复出现，请停止 broker 并运行 seglens repair。</translation>
-    </message>
-    <message>
         <source>Log compaction gave up on a partition</source>
         <translation>日志压实已放弃某个分区</translation>
     </message>
     <message>
         <source>The log cleaner failed and skips this partition from now on, so the partition keeps growing.</source>
         <translation>日志清理线程出错，此后会跳过该分区，因此分区会不断增长。</translation>
-    </message>
-    <message>
-        <source>Find the cause with seglens check --depth decode and in log-cleaner.log. Fix it and restart the broker.</source>
-        <translation>用 seglens check --depth decode 并结合 log-cleaner.log 查找原因，解决后重启 broker。</translation>
     </message>
     <message>
         <source>The broker stopped while it was replacing segments with their compacted version. It completes the replacement at startup.</source>
@@ -5082,10 +5054,6 @@
         <translation>.txnindex 文件中有无效的索引项。偏移量小于基准偏移量会触发该日志段的日志恢复；未知的版本会导致启动失败。</translation>
     </message>
     <message>
-        <source>Stop the broker and run seglens rebuild --only txnindex. Do not just delete the file: read_committed consumers would see aborted records.</source>
-        <translation>停止 broker 并运行 seglens rebuild --only txnindex。不要直接删除该文件，否则 read_committed 消费者会读到已中止的消息。</translation>
-    </message>
-    <message>
         <source>An index failed its sanity check</source>
         <translation>索引未通过完整性检查</translation>
     </message>
@@ -5120,10 +5088,6 @@
     <message>
         <source>The active segment is empty but its index counts as full. Kafka 1.1.0 to 2.1.0 reject every append. Later versions log a warning and recreate the segment.</source>
         <translation>活跃段为空，但其索引被视为已满。Kafka 1.1.0 至 2.1.0 会拒绝所有写入；更高版本只记录警告并重新创建该日志段。</translation>
-    </message>
-    <message>
-        <source>Upgrade to Kafka 2.1.1 or later, or run seglens repair with --release set to the broker&apos;s version.</source>
-        <translation>升级到 Kafka 2.1.1 或更高版本，或运行 seglens repair 并用 --release 指定 broker 的版本。</translation>
     </message>
     <message>
         <source>Log recovery found an invalid batch</source>
@@ -5164,10 +5128,6 @@
     <message>
         <source>The records do not match the batch header or cannot be decompressed. If the CRC is valid, the batch was written this way and every replica has it.</source>
         <translation>消息与批次头不符或无法解压。如果 CRC 有效，说明该批次写入时就是如此，所有副本都一样。</translation>
-    </message>
-    <message>
-        <source>Find the batch with seglens check --depth decode, and move the consumer past its last offset.</source>
-        <translation>用 seglens check --depth decode 找到该批次，并让消费者跳过它的最后一个偏移量。</translation>
     </message>
     <message>
         <source>A follower or consumer cannot get past this offset. The data comes from the leader, so check the leader&apos;s files.</source>
@@ -9272,10 +9232,6 @@
         <translation>新集群已准备就绪，其中的 {partition} 仍是空的。</translation>
     </message>
     <message>
-        <source>Copy the old files with seglens place --adopt.</source>
-        <translation>用 seglens place --adopt 复制旧文件。</translation>
-    </message>
-    <message>
         <source>The new cluster does not have the old records yet.</source>
         <translation>新集群还没有旧消息。</translation>
     </message>
@@ -9310,10 +9266,6 @@
     <message>
         <source>Deleting records only raises the log start offset, which is stored outside the partition directory. If that offset is lost, the broker serves the deleted records again.</source>
         <translation>删除消息只是提高日志起始偏移量，而该偏移量保存在分区目录之外。如果它丢失，broker 会再次提供已删除的消息。</translation>
-    </message>
-    <message>
-        <source>Carry over the old log start offsets with seglens place --adopt.</source>
-        <translation>用 seglens place --adopt 迁移旧的日志起始偏移量。</translation>
     </message>
     <message>
         <source>Deleted records of {partition} would return, up to offset {logStart}.</source>
@@ -9810,10 +9762,6 @@
     <message>
         <source>ZooKeeper and the log directory have different cluster IDs</source>
         <translation>ZooKeeper 中的集群 ID 与日志目录中的不同</translation>
-    </message>
-    <message>
-        <source>ZooKeeper lost its data and generated a new ID, or zookeeper.connect points to another ensemble or chroot. Either way, ZooKeeper has none of the topics in these files.</source>
-        <translation>ZooKeeper 丢失了数据并生成了新 ID，或者 zookeeper.connect 指向了另一个集群或 chroot。该 ZooKeeper 不知道这些文件中的任何主题。</translation>
     </message>
     <message>
         <source>The configured broker ID differs from the one in the log directory</source>
@@ -10444,10 +10392,6 @@
         <translation>请一起检查所有 broker 的日志目录。</translation>
     </message>
     <message>
-        <source>No other replica has these records, so only a backup can bring them back. The broker can run without them.</source>
-        <translation>没有其他副本保存着这些消息，因此只有备份才能找回它们。没有它们，broker 也可以运行。</translation>
-    </message>
-    <message>
         <source>{source}, the most complete old replica of {partition}, is corrupt, incomplete or unreadable.</source>
         <translation>{source} 是 {partition} 最完整的旧副本，但它已损坏、不完整或无法读取。</translation>
     </message>
@@ -10516,20 +10460,12 @@
         <translation>生产者收到了该批次的错误。异常中指出了原因。</translation>
     </message>
     <message>
-        <source>If only one producer is affected, check its client library and compression. If only one partition is, run seglens check on it.</source>
-        <translation>如果只影响一个生产者，请检查其客户端库和压缩设置。如果只影响一个分区，请对其运行 seglens check。</translation>
-    </message>
-    <message>
         <source>A partition cannot be read at some offset</source>
         <translation>分区在某个偏移量处无法读取</translation>
     </message>
     <message>
         <source>The consumer or follower retries the same offset and makes no progress. A segment or its index may be corrupt.</source>
         <translation>消费者或 follower 会重试同一偏移量而没有进展。某个日志段或其索引可能已损坏。</translation>
-    </message>
-    <message>
-        <source>Run seglens check --depth decode on the leader&apos;s files.</source>
-        <translation>请对 leader 的文件运行 seglens check --depth decode。</translation>
     </message>
     <message>
         <source>The replication of the metadata log failed</source>
@@ -11600,10 +11536,6 @@
         <translation>broker 以新的 ID 返回，且没有其原有分区</translation>
     </message>
     <message>
-        <source>broker.id is not set and the log directory was empty, as in a recreated container, so a new ID was generated. The partitions are still assigned to the old one and have no leader.</source>
-        <translation>未设置 broker.id 且日志目录为空（例如重新创建的容器），因此生成了新的 ID。分区仍分配给旧的 ID，因而没有 leader。</translation>
-    </message>
-    <message>
         <source>The broker loaded no partitions and was assigned the ID %1.</source>
         <translation>broker 没有加载任何分区，并被分配了 ID %1。</translation>
     </message>
@@ -12248,10 +12180,6 @@
         <translation>请升级到 Kafka 2.0 或更高版本，它会拆分这样的日志段。</translation>
     </message>
     <message>
-        <source>The lines before this error name the partition. Check it with seglens check PARTITION --depth decode, fix it, and restart the broker.</source>
-        <translation>该错误之前的几行指出了分区。请用 seglens check PARTITION --depth decode 检查它，修复后重启 broker。</translation>
-    </message>
-    <message>
         <source>A write failed because the file system has no free blocks, inodes or quota. If it holds a log directory, the broker takes that directory offline.</source>
         <translation>文件系统没有空闲的块、inode 或配额，写入失败。如果日志目录位于其上，broker 会使该目录离线。</translation>
     </message>
@@ -12262,10 +12190,6 @@
     <message>
         <source>The broker rejects all batches with that compression type. The library needs glibc, a matching CPU architecture, and a temporary directory that allows execution.</source>
         <translation>broker 会拒绝所有使用该压缩算法的批次。该库需要 glibc、匹配的 CPU 架构，以及允许执行的临时目录。</translation>
-    </message>
-    <message>
-        <source>Restart the broker. If it runs in a container, recreate the container instead, for example with docker compose up -d. If the value does not change, an environment variable or a dynamic setting overrides the file.</source>
-        <translation>请重启 broker。如果它在容器中运行，则必须重新创建容器，例如使用 docker compose up -d。如果该值仍然不变，说明环境变量或动态配置覆盖了该文件。</translation>
     </message>
     <message>
         <source>Once group {group} runs again, verify that its committed offsets advance.</source>
@@ -12328,10 +12252,6 @@
         <translation>集群的元数据是新建的，但 broker 上有更早的分区</translation>
     </message>
     <message>
-        <source>ZooKeeper or the controllers lost their data, or the broker joined another cluster. The topics are unknown there, although their files are on disk.</source>
-        <translation>ZooKeeper 或控制器丢失了数据，或该 broker 加入了另一个集群。这些主题的文件仍在磁盘上，但集群并不认识它们。</translation>
-    </message>
-    <message>
         <source>Retention deleted records of a partition that had just been created, so their timestamps are old</source>
         <translation>保留策略删除了一个刚创建的分区中的消息，可见其时间戳很旧</translation>
     </message>
@@ -12362,18 +12282,6 @@
     <message>
         <source>If the message names a foreign file, such as hs_err_pid123.log, move it out of the partition. Otherwise stop the broker and run seglens repair on the log directory.</source>
         <translation>如果这条日志指向的是无关文件（如 hs_err_pid123.log），请把它移出分区目录。否则请停止 broker，并对日志目录运行 seglens repair。</translation>
-    </message>
-    <message>
-        <source>Check the volume, the node ID and the ZooKeeper or controller address. If a variable or a Helm secret sets the cluster ID, set it to the stored one. Back up the data before you edit meta.properties: a broker can delete partitions that are unknown to its cluster.</source>
-        <translation>请检查卷、节点 ID 以及 ZooKeeper 或控制器的地址。如果集群 ID 来自环境变量或 Helm secret，请把它设为已存储的值。编辑 meta.properties 之前先备份数据：broker 可能删除其集群不认识的分区。</translation>
-    </message>
-    <message>
-        <source>Copy the file from another node, put this node&apos;s own ID into it, and remove directory.id. Kafka 3.7 and later may then serve the partitions only after a second start. Never format a log directory that contains data.</source>
-        <translation>从其他节点复制该文件，写入本节点自己的 ID，并删除 directory.id。Kafka 3.7 及更高版本此后可能要再启动一次才会提供这些分区。切勿格式化含有数据的日志目录。</translation>
-    </message>
-    <message>
-        <source>Compare the topic ID with kafka-topics --describe, and remove the directory only if the topic was deleted or reassigned on purpose. If many topics are gone, the controllers lost their metadata: keep the directories and run seglens check on them.</source>
-        <translation>请用 kafka-topics --describe 核对主题 ID，仅当主题确实是有意删除或重新分配时才删除该目录。如果许多主题都不见了，说明控制器丢失了元数据：请保留这些目录并对其运行 seglens check。</translation>
     </message>
     <message>
         <source>The metadata log creates a topic that already exists, so the controller stops. Two quorums wrote to this log, for example after controllers were added to controller.quorum.voters.</source>
@@ -12478,10 +12386,6 @@
     <message>
         <source>Confirm that a partition of __consumer_offsets has no leader.</source>
         <translation>请确认 __consumer_offsets 的某个分区没有 leader。</translation>
-    </message>
-    <message>
-        <source>Back up the follower&apos;s partition directory. To keep the records, stop the leader and run seglens check on both brokers&apos; log directories, which prints the repair command. Deleting the partition directory or enabling unclean.leader.election.enable lets the follower start, but discards the records.</source>
-        <translation>请备份 follower 的分区目录。要保留这些消息，请停止 leader，并对两个 broker 的日志目录运行 seglens check，它会给出修复命令。删除该目录或启用 unclean.leader.election.enable 可以让 follower 启动，但会丢弃这些消息。</translation>
     </message>
     <message>
         <source>The quorum&apos;s leader is not in this node&apos;s list of voters</source>
@@ -12758,10 +12662,6 @@
     <message>
         <source>The __consumer_offsets or __transaction_state partition for the group or transaction has no reachable leader, or loads slowly because it is not compacted. It is also possible that the topic cannot be created with 3 replicas.</source>
         <translation>该消费者组或事务对应的 __consumer_offsets 或 __transaction_state 分区没有可连接的 leader，或因未被压实而加载缓慢。也可能是该主题无法以 3 个副本创建。</translation>
-    </message>
-    <message>
-        <source>Describe that topic with kafka-topics. If it is missing in a cluster of one or two brokers, lower offsets.topic.replication.factor, transaction.state.log.replication.factor and transaction.state.log.min.isr. Otherwise check that its leaders are running and reachable, and that the topic is being compacted.</source>
-        <translation>请用 kafka-topics 查看该主题。如果在只有一两个 broker 的集群中它不存在，请降低 offsets.topic.replication.factor、transaction.state.log.replication.factor 和 transaction.state.log.min.isr。否则请确认其各个 leader 正在运行且可以连接，并且该主题的日志压实正常。</translation>
     </message>
     <message>
         <source>A request failed inside the broker</source>
@@ -13110,10 +13010,6 @@
     <message>
         <source>The leader was elected uncleanly or lost the end of its log, or the topic was recreated.</source>
         <translation>leader 是通过 unclean 选举产生的，或丢失了日志末尾，或者主题被重建。</translation>
-    </message>
-    <message>
-        <source>Compare Replicas and Isr in kafka-topics --describe, and start or check the brokers that are missing from Isr. If the topic has too few replicas, add some or lower its min.insync.replicas. A lower value makes acknowledged writes less durable.</source>
-        <translation>请比较 kafka-topics --describe 中的 Replicas 和 Isr，并启动或检查 Isr 中缺少的 broker。如果主题的副本太少，请增加副本，或为它降低 min.insync.replicas，但这会降低已确认写入的持久性。</translation>
     </message>
     <message>
         <source>The cluster has no available brokers</source>
@@ -13808,10 +13704,6 @@
         <translation>如要改用 KRaft，请使用 Kafka 3.9 按 Kafka 的迁移流程操作。如果 ZooKeeper 的数据已丢失，可由新集群接管这些消息：参见 seglens explain adoption。</translation>
     </message>
     <message>
-        <source>Keep the -stray directories. With the broker stopped, restore the old __cluster_metadata-0 and its meta.properties. Move any new directory of the same partition out of the log directory. Only then rename the -stray directories back to TOPIC-PARTITION.</source>
-        <translation>保留 -stray 目录。在 broker 停止时恢复旧的 __cluster_metadata-0 及其 meta.properties。先将同一分区的新目录移出日志目录，再把 -stray 目录改回 TOPIC-PARTITION。</translation>
-    </message>
-    <message>
         <source>The controllers have lost the metadata</source>
         <translation>控制器丢失了元数据</translation>
     </message>
@@ -13834,10 +13726,6 @@
     <message>
         <source>The controllers began a new metadata log at {created}. {source} cannot replace it, because it is corrupt or already has records of the new log.</source>
         <translation>控制器于 {created} 创建了新的元数据日志。{source} 已损坏或已含有新日志的消息，因此不能用来代替它。</translation>
-    </message>
-    <message>
-        <source>Stop all nodes, and keep every partition directory, including -stray directories. Check again with a backup of a controller, or with a broker that has stayed down. If you have neither, a new cluster can adopt the records: see seglens explain adoption.</source>
-        <translation>停止所有节点，并保留每个分区目录，包括 -stray 目录。连同控制器的备份或一直未启动的 broker 再次检查。如果都没有，可由新集群接管这些消息：参见 seglens explain adoption。</translation>
     </message>
     <message>
         <source>Log directory from ZooKeeper mode, settings for KRaft</source>
@@ -14268,22 +14156,6 @@
         <translation>日志目录</translation>
     </message>
     <message>
-        <source>Repair %1.</source>
-        <translation>修复 %1。</translation>
-    </message>
-    <message>
-        <source>%1 Nothing is lost, and it can be undone.</source>
-        <translation>%1不会丢失任何数据，并且可以撤销。</translation>
-    </message>
-    <message>
-        <source>%1 This can be undone.</source>
-        <translation>%1此操作可以撤销。</translation>
-    </message>
-    <message>
-        <source>%1 No .log file is changed, and this can be undone.</source>
-        <translation>%1不会改动任何 .log 文件，并且可以撤销。</translation>
-    </message>
-    <message>
         <source>the broker</source>
         <translation>broker</translation>
     </message>
@@ -14436,10 +14308,6 @@
         <translation>在 %1 上：%2</translation>
     </message>
     <message>
-        <source>Fetch %1 from %2 into a new folder outside the log directory.</source>
-        <translation>从 %2 获取 %1，放入日志目录之外的新文件夹。</translation>
-    </message>
-    <message>
         <source>missing in both</source>
         <translation>两者都缺失</translation>
     </message>
@@ -14472,10 +14340,6 @@
     <message>
         <source>not checked: %1</source>
         <translation>未检查：%1</translation>
-    </message>
-    <message>
-        <source>Copy %1 from another replica (%2) to a folder outside the log directory, and pass that folder as COPY. If the copy does not help, the plan says what to do next.</source>
-        <translation>把 %1 从另一个副本（%2）复制到日志目录之外的文件夹，并用该文件夹替换 COPY。如果这份拷贝无法解决问题，修复方案会说明下一步。</translation>
     </message>
     <message>
         <source>Run a full check before a repair that loses records, because another replica may be intact.</source>
@@ -14552,10 +14416,6 @@
         <translation>堆内存或直接内存已耗尽。常见原因有：分区或生产者 ID 相对于堆过多，旧版消费者的拉取需要转换格式，或 TLS 客户端连到了明文监听器。</translation>
     </message>
     <message>
-        <source>No in-sync replica is running, so nobody can read from or write to the partition.</source>
-        <translation>没有正在运行的同步副本，因此该分区既不能读也不能写。</translation>
-    </message>
-    <message>
         <source>The process was ended by a memory limit, a power failure or a shutdown timeout that is too short. Each time, the next startup runs log recovery.</source>
         <translation>内存上限、断电或过短的停止时限终止了进程。每次之后的启动都要执行日志恢复。</translation>
     </message>
@@ -14610,10 +14470,6 @@
     <message>
         <source>Retention uses the timestamps in the records, not the time when they were written.</source>
         <translation>保留策略以消息中的时间戳为准，而不是写入的时间。</translation>
-    </message>
-    <message>
-        <source>Usually the broker was killed, so its preallocated index still ends in zeros. Kafka mistakes these zeros for an entry at the base offset. The message says nothing about the records, and Kafka 2.3 and later no longer make this check.</source>
-        <translation>通常是 broker 被强制终止。此时其预分配的索引仍以零结尾，这些零被读作位于基准偏移量的最后一个索引项。这条日志与消息本身无关，Kafka 2.3 及更高版本不再做此检查。</translation>
     </message>
     <message>
         <source>The leader has deleted the offsets that the follower needs. For a new replica or after a long outage, it is normal for this to happen once.</source>
@@ -14692,10 +14548,6 @@
         <translation>请带着原有数据启动 broker {needed}，因为其他 broker 都没有副本。移除 broker 之前，请先重新分配它的分区。</translation>
     </message>
     <message>
-        <source>If you have repaired the files since this was logged, start the broker and check again with its new server log. Follow the next steps only if the error returns.</source>
-        <translation>如果文件是在记录这条日志之后修复的，请启动 broker，并连同新的服务端日志再次检查。仅当错误再次出现时，才需要执行后续步骤。</translation>
-    </message>
-    <message>
         <source>Restart the broker to bring the log directory back online. Then check again with its new server log.</source>
         <translation>重启 broker，使日志目录恢复在线。然后用其新的服务端日志再次检查。</translation>
     </message>
@@ -14752,10 +14604,6 @@
         <translation>以 root 身份将日志目录交给 broker 的用户。</translation>
     </message>
     <message>
-        <source>Do not start any broker yet. The records at {lost} may be on {others}, so add that log directory and check again. Run seglens repair with --accept-loss only if that directory is gone.</source>
-        <translation>暂时不要启动任何 broker。{lost} 的消息可能在 {others} 上，请加上该日志目录再检查一次。仅当该目录已不存在时，才使用 --accept-loss 运行 seglens repair。</translation>
-    </message>
-    <message>
         <source>Export the records that only {broker} has, starting at offset {offset}.</source>
         <translation>导出从偏移量 {offset} 起、只有 {broker} 才有的消息。</translation>
     </message>
@@ -14804,20 +14652,12 @@
         <translation>无需处理，除非主机曾断电。在那种情况下，对所有日志目录运行 seglens repair 可以保留这些消息。</translation>
     </message>
     <message>
-        <source>Confirm that these are the files that the brokers will use. Ignore this warning if you copied them from brokers that are still running, or if only the processes were killed and all producers use acks=all.</source>
-        <translation>请确认这些就是 broker 启动时要使用的文件。如果这些只是仍在运行的 broker 的拷贝，或者只是进程被杀死且所有生产者都使用 acks=all，则此警告不适用。</translation>
-    </message>
-    <message>
         <source>The records that only {broker} has, starting at offset {offset}.</source>
         <translation>从偏移量 {offset} 起、只有 {broker} 才有的消息。</translation>
     </message>
     <message>
         <source>This replica will truncate to offset {offset} as a follower.</source>
         <translation>它成为 follower 时会截断到偏移量 {offset}。</translation>
-    </message>
-    <message>
-        <source>These records are above this replica&apos;s high watermark, so only producers with acks=1 could have received an acknowledgement. To keep the records, export them with seglens records --from {offset}.</source>
-        <translation>这些消息高于此副本的高水位，因此只有使用 acks=1 的生产者可能收到过确认。如需保留，请用 seglens records --from {offset} 导出。</translation>
     </message>
     <message numerus="yes">
         <source>The metadata log was created at {created} ({age} ago), and does not include %n older partitions found here. Topics in the metadata: {topics}.</source>
@@ -18934,10 +18774,6 @@
         <translation>事务协调器的缺陷，或混用了两个副本的文件。</translation>
     </message>
     <message>
-        <source>Nothing to do on Kafka 2.5 or later. Upgrade an older broker before starting it, because its log recovery can fail here.</source>
-        <translation>Kafka 2.5 及以上版本无需处理。更早版本的日志恢复可能在此失败，请先升级再启动。</translation>
-    </message>
-    <message>
         <source>Missing sequence number</source>
         <translation>缺少序列号</translation>
     </message>
@@ -19054,10 +18890,6 @@
         <translation>事务标记丢失，或批次在其事务结束后才到达。</translation>
     </message>
     <message>
-        <source>Abort the transaction only if kafka-transactions.sh find-hanging (with --topic) lists it on the running cluster. Aborting discards its records, even if the producer committed them.</source>
-        <translation>仅当 kafka-transactions.sh find-hanging（带 --topic）在运行中的集群上列出该事务时才中止它。中止会丢弃其消息，即使生产者已提交。</translation>
-    </message>
-    <message>
         <source>read_committed consumers of {dir} have been blocked at offset {lastStableOffset} for {age}.</source>
         <translation>{dir} 的 read_committed 消费者已在偏移量 {lastStableOffset} 处被阻塞 {age}。</translation>
     </message>
@@ -19072,10 +18904,6 @@
     <message>
         <source>The records of the transaction, even if the producer committed them.</source>
         <translation>该事务的消息，即使生产者已提交。</translation>
-    </message>
-    <message>
-        <source>Abort the transaction only if it is also open on the running leader and __transaction_state no longer tracks it. Use kafka-transactions.sh from Kafka 3.0 or later. Aborting discards its records, even if the producer committed them.</source>
-        <translation>仅当该事务在运行中的 leader 上同样未结束、且 __transaction_state 不再跟踪它时才中止。请使用 Kafka 3.0 或更高版本的 kafka-transactions.sh。中止会丢弃其消息，即使生产者已提交。</translation>
     </message>
     <message>
         <source>Producer {producerId} (epoch {producerEpoch}) has an open transaction from offset {firstOffset}; read_committed consumers wait until it ends.</source>
@@ -19868,10 +19696,6 @@
     <message>
         <source>No partition here has a .log file: they were left out of the copy, or deleted.</source>
         <translation>这里没有任何分区有 .log 文件：它们在复制时被遗漏，或已被删除。</translation>
-    </message>
-    <message>
-        <source>If the .log files are also missing on the broker, keep it stopped and restore them from a backup, or from other replicas if there are any.</source>
-        <translation>如果 broker 上也没有这些文件，请保持其停止，并从备份恢复；如有其他副本，也可从副本恢复。</translation>
     </message>
     <message>
         <source>All .log files were compressed, for example to {example}. The broker does not read such files.</source>
@@ -20892,10 +20716,6 @@
         <translation>偏移量 %1 到 %2 已经提交。</translation>
     </message>
     <message>
-        <source>Kafka 0.9 to 2.2 rebuild the index automatically, so let startup finish. With Kafka 0.8, or if kafka-dump-log reports this error for a closed segment, stop the broker and run seglens rebuild. Do not delete the index files, although many articles advise it (find -name &apos;*.index&apos; | xargs rm). Deleting them forces log recovery, which discards the rest of each segment that has a corrupt batch.</source>
-        <translation>Kafka 0.9 至 2.2 会自行重建索引，等待启动完成即可。如果是 Kafka 0.8，或 kafka-dump-log 对已关闭的日志段报告此错误，请停止 broker 并运行 seglens rebuild。不要按许多文章的建议删除索引文件（find -name &apos;*.index&apos; | xargs rm）：这会触发日志恢复，日志段中损坏批次之后的消息将全部被丢弃。</translation>
-    </message>
-    <message>
         <source>A follower removed committed records</source>
         <translation>follower 删除了已提交的消息</translation>
     </message>
@@ -20922,10 +20742,6 @@
     <message>
         <source>The only replica was on a disk of {broker} that has been replaced or reformatted.</source>
         <translation>唯一的副本位于 {broker} 的一块磁盘上，该磁盘已被更换或重新格式化。</translation>
-    </message>
-    <message>
-        <source>Before the broker starts, copy the directory from the old disk or a backup. If you have neither, the partition starts with an empty log.</source>
-        <translation>在 broker 启动之前，从旧磁盘或备份复制该目录。两者都没有时，分区将从空日志重新开始。</translation>
     </message>
     <message>
         <source>All records of {dir} are lost.</source>
@@ -21018,10 +20834,6 @@
     <message>
         <source>Otherwise a new cluster can adopt the records, which are still in the partition directories.</source>
         <translation>否则可以让新集群接管这些消息，它们仍在分区目录中。</translation>
-    </message>
-    <message>
-        <source>Do not start any node. A single flipped bit explains the corruption, and seglens repair with --restore-bits flips it back.</source>
-        <translation>不要启动任何节点。损坏可由单个比特翻转解释，seglens repair 加上 --restore-bits 可将其翻转回来。</translation>
     </message>
     <message>
         <source>A single flipped bit explains the corruption. Flip it back.</source>
@@ -21196,10 +21008,6 @@
     <message>
         <source>%1 is not a .log or .checkpoint file. seglens fields shows what is in it</source>
         <translation>%1 不是 .log 或 .checkpoint 文件。seglens fields 可以显示其内容</translation>
-    </message>
-    <message>
-        <source>For %1 only, since a repair skips running brokers: %2</source>
-        <translation>仅针对 %1，因为修复会跳过正在运行的 broker：%2</translation>
     </message>
     <message>
         <source>%1 The cluster is already running without %2, which you should bring back first if you can.</source>
@@ -21519,10 +21327,6 @@
         <source>%1 is cut off inside the batch at position %2, so its checksum cannot be verified. Ask for the file itself</source>
         <translation>%1 在物理位置 %2 的批次中间就结束了，无法验证其校验和。请索取文件本身</translation>
     </message>
-    <message>
-        <source>Add the output of kafka-topics.sh --describe to the check, and look for the missing partitions on the broker.</source>
-        <translation>请把 kafka-topics.sh --describe 的输出加入检查，并在 broker 上查找缺少的分区。</translation>
-    </message>
     <message numerus="yes">
         <source>%n partitions of {broker} are in none of these log directories: {partitions}. If their disk is lost, format the new disk and check again before the broker starts.</source>
         <translation>
@@ -21544,10 +21348,6 @@
     <message>
         <source>The broker logged an error but kept running. The error counts as a problem if it kept recurring while the broker was running, or if it has a lasting effect.</source>
         <translation>broker 记录了错误，但仍继续运行。如果该错误在 broker 运行期间反复出现，或其影响仍在持续，则视为问题。</translation>
-    </message>
-    <message>
-        <source>Find or restore the missing partitions before the broker starts.</source>
-        <translation>请在 broker 启动之前找到或恢复缺少的分区。</translation>
     </message>
     <message>
         <source>This copy of {dir} lacks its first segments.</source>
@@ -21666,14 +21466,6 @@
     <message>
         <source>One flipped bit at position %1 is restored, and the CRC matches again.</source>
         <translation>恢复物理位置 %1 处翻转的一个比特，CRC 随即重新匹配。</translation>
-    </message>
-    <message>
-        <source>%1 Do not accept any loss until you have a result from %2, which may have the records.</source>
-        <translation>%1 在得到 %2 的结果之前，不要接受任何丢失，这些消息可能在那里。</translation>
-    </message>
-    <message>
-        <source>Delete any fetched copies, then collect and merge the results again.</source>
-        <translation>删除取得的所有副本，然后重新收集并合并结果。</translation>
     </message>
     <message>
         <source>%1 lists too many segments</source>
@@ -21866,10 +21658,6 @@
     <message>
         <source>Worked cases (中文: add --lang zh_CN)</source>
         <translation>完整案例（英文：加上 --lang en）</translation>
-    </message>
-    <message>
-        <source>%2 does not have %1. Fetch that broker&apos;s top-level files into a new folder outside the log directory, and add an empty directory named after the partition.</source>
-        <translation>%2 上没有 %1。请获取该 broker 的顶层文件，放入日志目录之外的新文件夹，并在其中建一个与分区同名的空目录。</translation>
     </message>
     <message>
         <source>What was done</source>
@@ -22164,10 +21952,6 @@
         <translation>请在服务端日志中确认，broker 停止时并未在删除这些日志段。</translation>
     </message>
     <message>
-        <source>Restore the missing end of the log first, because it may hold the markers of the open transactions. Without those markers, a rebuilt snapshot blocks read_committed consumers. Without a snapshot, these consumers get the records even if the transactions were aborted.</source>
-        <translation>请先恢复缺失的日志末尾，因为其中可能有这些未完成事务的事务标记。缺少这些标记时，重建的快照会阻塞 read_committed 消费者。如果没有快照，即使事务已中止，消费者也会读到这些消息。</translation>
-    </message>
-    <message>
         <source>The journal records the loss in %1. No file was changed.</source>
         <translation>操作日志已记下 %1 中的丢失。没有更改任何文件。</translation>
     </message>
@@ -22202,10 +21986,6 @@
     <message>
         <source>No repair is needed. After startup, the leader advances the high watermark as soon as the in-sync replicas have fetched from it.</source>
         <translation>无需修复。启动后，同步副本一旦从 leader 拉取，leader 就会推进高水位。</translation>
-    </message>
-    <message>
-        <source>%1 Nothing is lost if the remote segments are intact, which Seglens cannot check. This can be undone.</source>
-        <translation>%1只要远程日志段完好，就不会丢失数据，但 Seglens 无法检查这一点。此操作可以撤销。</translation>
     </message>
     <message numerus="yes">
         <source>%n compacted partitions have a replica that lags behind the other replicas&apos; compaction. If it missed tombstones or transaction markers, this comparison cannot detect that. To compare the keys, run seglens check on copies of all replicas.</source>
@@ -22614,10 +22394,6 @@
         <translation>该消息不是消费者期望的格式，或者已损坏：旧版客户端用同样的文字报告 CRC 不匹配。消费者每次都会停在这条消息上。</translation>
     </message>
     <message>
-        <source>Look at the record with seglens find --offset. If it is intact, correct the deserializer, or move the group past that offset, which skips the record.</source>
-        <translation>用 seglens find --offset 查看该消息。如果它完好，请修正反序列化器，或把消费者组移到该偏移量之后，这会跳过该消息。</translation>
-    </message>
-    <message>
         <source>A partition changed while it was recovering from an election</source>
         <translation>分区在选举后的恢复期间发生了变更</translation>
     </message>
@@ -22937,10 +22713,6 @@
         <source>The disk will fill up when the broker fetches its missing replicas.</source>
         <translation>broker 拉取缺失的副本时，磁盘会写满。</translation>
     </message>
-    <message>
-        <source>Stop the broker, and check its log directory together with those of the other replicas. A repair then replaces this replica with an intact one. If no replica is intact, move the files of the outdated segment out of the directory.</source>
-        <translation>停止 broker，并将它的日志目录与其他副本的日志目录一起检查：修复会用完好的副本替换此副本。如果没有完好的副本，请把过时日志段的文件移出该目录。</translation>
-    </message>
     <message numerus="yes">
         <source>Starting the cluster now can discard up to %n acknowledged records of {dir}.</source>
         <translation>
@@ -23200,10 +22972,6 @@
     <message>
         <source>the container&apos;s CLUSTER_ID, or --cluster-id of kafka-storage.sh format</source>
         <translation>容器的 CLUSTER_ID，或 kafka-storage.sh format 的 --cluster-id</translation>
-    </message>
-    <message>
-        <source>This volume has cluster ID %1. Set that ID in %2. Do not edit or delete meta.properties: a broker can delete partitions that are unknown to its cluster.</source>
-        <translation>此卷保存的集群 ID 是 %1。请在以下位置设置该 ID：%2。不要编辑或删除 meta.properties：broker 可能删除集群中没有登记的分区。</translation>
     </message>
     <message>
         <source>Set %1, or mount this broker&apos;s own volume. Do not delete meta.properties: under a new ID the broker does not serve these partitions.</source>
@@ -23508,14 +23276,6 @@
         <translation>它们的分区会离线。但继续运行的 broker 可能在下一次保留策略检查（默认每 5 分钟一次）时删除自己那份缺失的消息。</translation>
     </message>
     <message>
-        <source>Stop %1 now. %2</source>
-        <translation>立即停止 %1。%2</translation>
-    </message>
-    <message>
-        <source>Stop %1 now, and %2 right afterwards. %3</source>
-        <translation>立即停止 %1，随后马上停止 %2。%3</translation>
-    </message>
-    <message>
         <source>Accept the loss of the records that no replica has.</source>
         <translation>对所有副本上都没有的消息，接受其丢失。</translation>
     </message>
@@ -23540,28 +23300,12 @@
         <translation>当前服务端日志的内容（%1）</translation>
     </message>
     <message>
-        <source>If you cannot enlarge the volume, delete %1. The broker does not need them. Copy what you want to keep to another disk first.</source>
-        <translation>如果无法扩容，删除%1。broker 不需要这些文件。需要保留的内容请先复制到其他磁盘。</translation>
-    </message>
-    <message>
-        <source>If you cannot enlarge the volume, remove this broker&apos;s whole copy of %1 (%2). It cannot become leader, and the in-sync replicas have all its records. Do not start the broker before the next check.</source>
-        <translation>如果无法扩容，删除此 broker 上 %1 的整个副本（%2）。它不会被选为 leader，且 ISR 中的副本拥有它的全部消息。下一次检查之前不要启动 broker。</translation>
-    </message>
-    <message>
-        <source>If you cannot enlarge the volume, move %1 (%2) to another disk and leave a symlink. OTHER_DISK is the absolute path of a folder there, outside log.dirs. Do not delete segments.</source>
-        <translation>如果无法扩容，把 %1（%2）移到其他磁盘，并在原处留下符号链接。OTHER_DISK 是该磁盘上一个目录的绝对路径，须位于 log.dirs 之外。不要删除日志段。</translation>
-    </message>
-    <message>
         <source>If you cannot enlarge the volume, limit each partition of %1 to %2, and wait until the broker has deleted the older segments.</source>
         <translation>如果无法扩容，把 %1 的每个分区限制为 %2，并等待 broker 删除较早的日志段。</translation>
     </message>
     <message>
         <source>The oldest records of %1, on all replicas.</source>
         <translation>所有副本上 %1 最早的消息。</translation>
-    </message>
-    <message>
-        <source>If you cannot enlarge the volume, first reassign %1 away from broker %2. The other brokers must be running; start them if they are not. Add the replica again on a broker with free space.</source>
-        <translation>如果无法扩容，在 broker %2 启动之前，通过重分配把 %1 从它上面移除。其他 broker 必须在运行，否则先启动它们。之后在有空间的 broker 上补回副本。</translation>
     </message>
     <message>
         <source>Start broker %1.</source>
@@ -23884,10 +23628,6 @@
         <translation>Kafka 试图使用已被自己关闭、移动或删除的文件</translation>
     </message>
     <message>
-        <source>The replication factor is 1, so only a backup can bring these records back. The broker can run without them.</source>
-        <translation>副本因子为 1，因此只有备份才能找回这些消息。缺少它们，broker 仍可运行。</translation>
-    </message>
-    <message>
         <source>This plan changes no file, so this problem remains:</source>
         <translation>此计划不修改任何文件，因此以下问题仍然存在：</translation>
     </message>
@@ -24046,14 +23786,6 @@
         <translation>如果只是这份拷贝缺少 .log 文件，请补上这些文件：消息就保存在其中。</translation>
     </message>
     <message>
-        <source>This node&apos;s partitions match the metadata of controller {keep}. Back up all nodes. Restore a metadata log that only the quorum of controller {keep} wrote. Then wipe the metadata log of controller {wipe}, and every copy that both quorums wrote. Topics created only under controller {wipe} are lost.</source>
-        <translation>此节点的分区与控制器 {keep} 的元数据一致。请备份所有节点，恢复一份仅由控制器 {keep} 所在仲裁写入的元数据日志，然后清除控制器 {wipe} 的元数据日志以及两个仲裁都写入过的所有拷贝。仅在控制器 {wipe} 下创建的主题会丢失。</translation>
-    </message>
-    <message>
-        <source>In KRaft mode, write version=1, this node&apos;s node.id and the cluster.id that the other nodes have into the file. In ZooKeeper mode, set broker.id to the broker&apos;s old ID and delete the file. An ID above 1000 also needs broker.id.generation.enable=false. Never reformat a log directory that contains data.</source>
-        <translation>在 KRaft 模式下，请在该文件中写入 version=1、此节点的 node.id 以及其他节点所用的 cluster.id。在 ZooKeeper 模式下，请将 broker.id 设为该 broker 原来的 ID 并删除该文件；ID 大于 1000 时还需设置 broker.id.generation.enable=false。切勿重新格式化含有数据的日志目录。</translation>
-    </message>
-    <message>
         <source>Unless the application stores its position elsewhere, make it commit its offsets. To read the skipped records, set auto.offset.reset=earliest.</source>
         <translation>如果应用没有在别处保存偏移量，请让它提交偏移量。要读取被跳过的消息，请设置 auto.offset.reset=earliest。</translation>
     </message>
@@ -24126,28 +23858,12 @@
         <translation>存活探针、服务超时或内存限制过早终止了进程，因此下次启动时必须再次执行日志恢复。</translation>
     </message>
     <message>
-        <source>If the broker was OOMKilled, raise its memory limit. Otherwise give it more time: add a startupProbe or raise failureThreshold in Kubernetes, or raise TimeoutStartSec with systemd. To shorten recovery, raise num.recovery.threads.per.data.dir. Do not delete files.</source>
-        <translation>如果 broker 因 OOMKilled 被终止，请调高其内存限制。否则请给它更多时间：在 Kubernetes 中添加 startupProbe 或调高 failureThreshold，在 systemd 中调高 TimeoutStartSec。要缩短恢复时间，请调高 num.recovery.threads.per.data.dir。不要删除文件。</translation>
-    </message>
-    <message>
         <source>The broker had partitions before. Either log.dirs is not on a persistent volume, is under /tmp or has changed, or the disk was replaced.</source>
         <translation>该 broker 此前有分区。要么 log.dirs 不在持久卷上、位于 /tmp 下或已被更改，要么磁盘已更换。</translation>
     </message>
     <message>
         <source>If the broker had topics before, look for the old volume. Keep log.dirs and ZooKeeper&apos;s data on persistent volumes.</source>
         <translation>如果该 broker 此前有主题，请查找旧卷。请将 log.dirs 和 ZooKeeper 的数据放在持久卷上。</translation>
-    </message>
-    <message>
-        <source>If the old log directory still exists, point log.dirs at it, and keep it on a persistent volume. If it is gone, back up the other replicas first, because partitions without a leader come back empty on all replicas. After that backup, restore the old ID: remove the new meta.properties, set broker.id to the ID that kafka-topics --describe lists under Replicas, and set broker.id.generation.enable=false.</source>
-        <translation>如果旧日志目录还在，请将 log.dirs 指向它，并将其保留在持久卷上。如果已不存在，请先备份其他副本，因为没有 leader 的分区恢复后在所有副本上都会变空。备份之后再恢复旧 ID：删除新的 meta.properties，将 broker.id 设为 kafka-topics --describe 在 Replicas 下列出的 ID，并设置 broker.id.generation.enable=false。</translation>
-    </message>
-    <message>
-        <source>If the partition still has .deleted files, copy them at once, because they hold the records. To prevent another loss, move log.dirs to a local file system. Until then, run seglens check before each startup, and seglens repair if it finds zeros in a time index.</source>
-        <translation>如果该分区仍有 .deleted 文件，请立即复制，因为消息就在其中。为避免再次丢失，请将 log.dirs 移到本地文件系统。在此之前，每次启动前都运行 seglens check；如果发现时间索引中有零值，再运行 seglens repair。</translation>
-    </message>
-    <message>
-        <source>These files need no repair. Let the consumer or follower read the offset again. If the read fails again, check any other replica that it reads from, and then the memory, network cards and proxies in between.</source>
-        <translation>这些文件无需修复。请让消费者或 follower 重新读取该偏移量。如果再次失败，请先检查它所读取的其他副本（如有），再检查沿途的内存、网卡和代理。</translation>
     </message>
     <message>
         <source>A topic cannot be deleted, because its name is too long</source>
@@ -24184,10 +23900,6 @@
     <message>
         <source>If the deletion was not intended, copy the directory that ends in -delete at once. Kafka removes it after file.delete.delay.ms, 60 seconds by default.</source>
         <translation>如果并非有意删除，请立即复制以 -delete 结尾的目录。Kafka 会在 file.delete.delay.ms（默认 60 秒）之后将其删除。</translation>
-    </message>
-    <message>
-        <source>If only one producer is affected, update its client library. If all are, update the broker&apos;s library for that codec. Until then, try another compression.type.</source>
-        <translation>如果只有一个生产者受影响，请更新其客户端库。如果全部受影响，请更新 broker 中该压缩算法的库。在此之前，可尝试其他 compression.type。</translation>
     </message>
     <message>
         <source>Make advertised.listeners reachable from the broker itself, including from inside its container. If a tool with --zookeeper prints this error, give it the same chroot path as zookeeper.connect.</source>
@@ -25188,10 +24900,6 @@
         <translation>日志目录中发生 I/O 错误</translation>
     </message>
     <message>
-        <source>Give seglens check the files of all replicas. Copy the partition from a replica in which these offsets and all later ones are intact. Let the broker replicate the partition again only while another in-sync replica is the running leader. If no replica has the records, copy the valid batches with seglens salvage. Never use salvage on the metadata log.</source>
-        <translation>把所有副本的文件交给 seglens check，并从这些偏移量及其后所有偏移量都完好的副本复制该分区。只有当另一个同步副本是正在运行的 leader 时，才可以让 broker 重新复制该分区。如果没有副本拥有这些消息，请用 seglens salvage 复制有效的批次。切勿对元数据日志使用 salvage。</translation>
-    </message>
-    <message>
         <source>An offset index failed its sanity check</source>
         <translation>偏移量索引未通过完整性检查</translation>
     </message>
@@ -25214,10 +24922,6 @@
     <message>
         <source>An index entry is out of order</source>
         <translation>索引项顺序错误</translation>
-    </message>
-    <message>
-        <source>Give seglens check the partition&apos;s directory. Rebuild the index if only the index is wrong. If offsets go backwards, copy the partition from a replica that has all its offsets intact.</source>
-        <translation>把分区目录交给 seglens check。如果只是索引有误，请重建索引。如果偏移量倒退，请从所有偏移量都完好的副本复制该分区。</translation>
     </message>
     <message>
         <source>An index does not fit segment.index.bytes</source>
@@ -25400,14 +25104,6 @@
         <translation>修复 %1：%2。</translation>
     </message>
     <message>
-        <source>%1 The repair was not simulated because %2. With --lossless, it refuses to lose records.</source>
-        <translation>%1因为%2，此修复未经模拟。加上 --lossless 后，它会拒绝任何丢失消息的方案。</translation>
-    </message>
-    <message>
-        <source>%1 The repair was not simulated because %2, so read its plan before you confirm it.</source>
-        <translation>%1因为%2，此修复未经模拟，请先阅读方案再确认。</translation>
-    </message>
-    <message>
         <source>the outcome of at least one transaction. %1</source>
         <translation>至少一个事务的结果。%1</translation>
     </message>
@@ -25430,18 +25126,6 @@
     <message>
         <source>Once the disk has room, the next check gives the steps for the remaining problems. Do not start a broker before that check.</source>
         <translation>磁盘腾出空间后，下一次检查会给出其余问题的处理步骤。在那次检查之前不要启动任何 broker。</translation>
-    </message>
-    <message>
-        <source>%1 If there is no backup of %2, run %3 so that later checks do not report the loss as a problem.</source>
-        <translation>%1如果没有 %2 的备份，请运行 %3，之后的检查就不再把这次丢失报告为问题。</translation>
-    </message>
-    <message>
-        <source>Before you accept a loss, look for a replica of the partition on another broker. If there is one, copy it here and restore the records from it with %1.</source>
-        <translation>在接受丢失之前，请先查看其他 broker 上是否有该分区的副本。如果有，请将其复制到这里，再用 %1 从中恢复消息。</translation>
-    </message>
-    <message>
-        <source>The simulated repairs left the following problem, so you must fix it by hand. %1 %2</source>
-        <translation>模拟修复之后仍存在以下问题，需要你手动修复。%1%2</translation>
     </message>
     <message>
         <source>Seglens cannot change the files in %1. To get the repair commands, extract or copy the whole partition into a directory, and check that directory instead.</source>
@@ -25668,28 +25352,12 @@
         </translation>
     </message>
     <message>
-        <source>%1 Nothing is lost by this step, and it can be undone.</source>
-        <translation>%1此步骤不会丢失数据，并且可以撤销。</translation>
-    </message>
-    <message>
         <source>the problem in %1</source>
         <translation>%1 中的问题</translation>
     </message>
     <message>
         <source>this problem</source>
         <translation>此问题</translation>
-    </message>
-    <message>
-        <source>Seglens has no safe repair for %1. %2.</source>
-        <translation>Seglens 无法安全地修复%1。%2。</translation>
-    </message>
-    <message>
-        <source>Seglens has no safe repair for %1, because %2.</source>
-        <translation>Seglens 无法安全地修复%1，因为%2。</translation>
-    </message>
-    <message>
-        <source>Do not start any broker until you have backed up the files and decided what to keep. %1</source>
-        <translation>在备份文件并决定保留哪些数据之前，不要启动任何 broker。%1</translation>
     </message>
     <message>
         <source>The source&apos;s compacted log replaces this one, so records that compaction has removed there are removed here too.</source>
@@ -25872,10 +25540,6 @@
         <translation>之前某次修复的操作日志表明，偏移量空缺（{range}）中的消息仍然缺失。</translation>
     </message>
     <message>
-        <source>This broker may start only if the leader of {dir} is running on {others}, and then fetches the partition. Otherwise check the log directories of all these brokers together before you start any of them.</source>
-        <translation>只有 {dir} 的 leader 正在 {others} 上运行时，此 broker 才可以启动，随后它会拉取该分区。否则，在启动其中任何一个 broker 之前，请一起检查所有这些 broker 的日志目录。</translation>
-    </message>
-    <message>
         <source>Check the mount. If the data is gone, this broker must stay stopped until each of its partitions has a leader on another broker.</source>
         <translation>请检查挂载。如果数据已丢失，此 broker 必须保持停止，直到它的每个分区都在其他 broker 上有 leader。</translation>
     </message>
@@ -25984,14 +25648,6 @@
         <translation>暂时不要重新格式化该节点。请用 seglens check 一起检查它和其他节点的日志目录，以得到正确的集群 ID 和步骤。</translation>
     </message>
     <message>
-        <source>For a problem that remains after the startup: %1</source>
-        <translation>如果启动后问题仍然存在：%1</translation>
-    </message>
-    <message>
-        <source>Start a broker that kafka-topics --describe lists under Isr, or in Kafka 4 under Elr, but only with its old ID and data. With an empty or outdated disk it erases the other replicas, so check the files of all brokers and that output together first. An unclean election is the last resort: it discards the records that the new leader lacks.</source>
-        <translation>启动 kafka-topics --describe 在 Isr（Kafka 4 中还有 Elr）下列出的 broker，但它必须带有原来的 ID 和数据。如果它的磁盘是空的或过时的，它会清除其他副本，所以请先将所有 broker 的文件和该输出一起检查。unclean leader 选举是最后的手段：它会丢弃新 leader 缺少的消息。</translation>
-    </message>
-    <message>
         <source>{file} is incomplete. When it replaces the original segment, the records from offset {firstDropped} to the end of that segment are lost.</source>
         <translation>{file} 不完整。它替换原日志段后，从偏移量 {firstDropped} 到该日志段末尾的消息会丢失。</translation>
     </message>
@@ -26024,22 +25680,6 @@
         <translation>该命令成功后，用各节点平时的选项格式化每个节点。下次检查之前不要启动节点。</translation>
     </message>
     <message>
-        <source>Never salvage a metadata log, because a gap in the log stops the node. If a majority of the voters are intact, they must run before this node, which then fetches the log from them. Otherwise, copy the segments from an intact voter over the corrupt ones before any node starts.</source>
-        <translation>切勿抢救元数据日志，因为日志中的空洞会使节点停止。如果多数投票者完好，它们必须先于此节点运行，此节点随后从它们拉取日志。否则，在任何节点启动之前，用完好投票者的日志段覆盖损坏的日志段。</translation>
-    </message>
-    <message>
-        <source>Keep the snapshot: never empty or reformat a single controller. This node must not start before the other controllers. If there are none, restore the missing segments from a backup if you have one.</source>
-        <translation>请保留快照：切勿清空或重新格式化单个控制器。此节点不得先于其他控制器启动。如果没有其他控制器而有备份，请从备份恢复缺失的日志段。</translation>
-    </message>
-    <message>
-        <source>Confirm that the .log files are missing on the node too, and not only in your copy. Then restore them from a backup. Without one, this node may start only while other controllers that have the metadata are running.</source>
-        <translation>请确认 .log 文件在节点上也缺失，而不只是在拷贝中缺失。然后从备份恢复它们。如果没有备份，只有在拥有元数据的其他控制器正在运行时，此节点才可以启动。</translation>
-    </message>
-    <message>
-        <source>Confirm that the .log files are missing on the node too, and not only in your copy. Then restore them from a backup. Without one, this node must not start before the other controllers. Keep the snapshot, and never empty or reformat a single controller.</source>
-        <translation>请确认 .log 文件在节点上也缺失，而不只是在拷贝中缺失。然后从备份恢复它们。如果没有备份，此节点不得先于其他控制器启动。请保留快照，切勿清空或重新格式化单个控制器。</translation>
-    </message>
-    <message>
         <source>This node may start only if other controllers still have the metadata. Otherwise restore the old __cluster_metadata-0 first.</source>
         <translation>只有其他控制器仍有元数据时，此节点才可以启动。否则请先恢复旧的 __cluster_metadata-0。</translation>
     </message>
@@ -26048,24 +25688,8 @@
         <translation>先启动控制器，再启动 broker。</translation>
     </message>
     <message>
-        <source>Stop the brokers and back up their log directories. Correct zookeeper.connect, or restore the data of ZooKeeper or the controllers. Do not create the topics again. Without a backup, give seglens check this log and the complete log directories of all brokers to get the steps, or see seglens explain adoption.</source>
-        <translation>停止 broker 并备份其日志目录。更正 zookeeper.connect，或恢复 ZooKeeper 或控制器的数据。不要重新创建主题。如果没有备份，请将此日志和所有 broker 的完整日志目录交给 seglens check 以得到步骤，或参阅 seglens explain adoption。</translation>
-    </message>
-    <message>
-        <source>Correct zookeeper.connect, or restore ZooKeeper&apos;s dataDir and dataLogDir and keep both on a persistent volume. Do not edit meta.properties or create the topics again. Without a backup, give seglens check this log and the complete log directories of all stopped brokers to get the commands that rebuild ZooKeeper&apos;s data, or see seglens explain adoption.</source>
-        <translation>更正 zookeeper.connect，或恢复 ZooKeeper 的 dataDir 和 dataLogDir，并将两者放在持久卷上。不要编辑 meta.properties，也不要重新创建主题。如果没有备份，请停止所有 broker，将此日志和它们的完整日志目录交给 seglens check，以得到重建 ZooKeeper 数据的命令，或参阅 seglens explain adoption。</translation>
-    </message>
-    <message>
         <source>Do not start a broker while a check still reports this problem, because the startup can discard records.</source>
         <translation>只要检查仍报告此问题，就不要启动任何 broker，因为启动可能丢弃消息。</translation>
-    </message>
-    <message>
-        <source>If zookeeper.connect is wrong, correct it. If ZooKeeper&apos;s dataDir and dataLogDir have a backup, restore it. In both cases, go on with the startup. Do not edit meta.properties or create the topics again.</source>
-        <translation>如果 zookeeper.connect 有误，请更正。如果 ZooKeeper 的 dataDir 和 dataLogDir 有备份，请恢复。这两种情况下都直接跳到启动那一步。不要编辑 meta.properties，也不要重新创建主题。</translation>
-    </message>
-    <message>
-        <source>Otherwise write the topics, the cluster ID and the used producer IDs into a file. This command is made from the files of %1. If the cluster has other brokers, check again with all of them instead.</source>
-        <translation>否则，将主题、集群 ID 和已用的生产者 ID 写入一个文件。此命令根据 %1 的文件生成。如果集群还有其他 broker，请改为带上所有 broker 再次检查。</translation>
     </message>
     <message>
         <source>Load that file into ZooKeeper. ZOOKEEPER_CONNECT is the value of zookeeper.connect. If ZooKeeper has any broker or topic, the command fails and changes nothing; then see seglens explain adoption.</source>
@@ -26234,10 +25858,6 @@
         <translation>除非这些分区已被删除，否则请在 broker 启动之前从其他副本或备份恢复它们。</translation>
     </message>
     <message>
-        <source>%1 If there is no backup of %2, run seglens repair with --accept-loss and a --partition for each, so that later checks do not report the loss as a problem.</source>
-        <translation>%1如果 %2 没有备份，请带上 --accept-loss 运行 seglens repair，并为每个分区加上 --partition，这样以后的检查就不会再把这次丢失报告为问题。</translation>
-    </message>
-    <message>
         <source>Do not start {broker} yet. Once the other brokers run, save the output of kafka-topics.sh --describe in a file, and check again with that file.</source>
         <translation>暂时不要启动 {broker}。其他 broker 运行之后，把 kafka-topics.sh --describe 的输出保存到文件，再加上该文件重新检查。</translation>
     </message>
@@ -26254,20 +25874,8 @@
         <translation>把{nodes} 的元数据日志移入备份，并在原位置放入节点 {otherNode} 的元数据日志的拷贝。</translation>
     </message>
     <message>
-        <source>Move the metadata log of {nodes} into a backup, and put a copy of that of node {otherNode} in its place. The command changes the folders that it names, so run it where all of them are.</source>
-        <translation>把{nodes} 的元数据日志移入备份，并在原位置放入节点 {otherNode} 的元数据日志的拷贝。该命令修改的是它列出的文件夹，因此请在能访问所有这些文件夹的机器上运行。</translation>
-    </message>
-    <message>
-        <source>If those folders are copies, move __cluster_metadata-0 out of the log directory on the host of each of these controllers, and put the new one there. In any case, the user that runs the controller must own the new files.</source>
-        <translation>如果这些文件夹是拷贝，请在上述每个控制器的主机上把 __cluster_metadata-0 移出日志目录，再放入新的。无论哪种情况，新文件都必须属于运行控制器的用户。</translation>
-    </message>
-    <message>
         <source>Do not start any node yet. Give the files of all controllers and brokers, taken while stopped, to one seglens check, and follow its steps.</source>
         <translation>暂时不要启动任何节点。把所有控制器和 broker 在停止状态下的文件交给同一次 seglens check，并按其步骤操作。</translation>
-    </message>
-    <message>
-        <source>This is normal during a rolling restart: a running replica has continued in a later leader epoch, so this one has most likely left the ISR. To be sure, add the output of kafka-topics.sh --describe to the check.</source>
-        <translation>这在滚动重启期间是正常的：一个运行中的副本已在更新的 Leader Epoch 中继续写入，因此该副本很可能已离开 ISR。如需确认，请将 kafka-topics.sh --describe 的输出加入检查。</translation>
     </message>
     <message>
         <source>Copy that file to every host and add it to the paths of each check. Then merge the new results, and follow the steps of that merge.</source>
@@ -26276,14 +25884,6 @@
     <message>
         <source>Once the brokers run again, repeat the check with their current files to see whether further steps are needed.</source>
         <translation>broker 重新运行后，用其当前的文件再次检查，以确认是否还需要后续步骤。</translation>
-    </message>
-    <message>
-        <source>If you have restored any directory, check again. Start %1 without the missing directories only when you are sure that no copy is left. Every check before that startup still reports the loss.</source>
-        <translation>如果恢复了任何目录，请再次检查。只有在确定已没有任何拷贝时，才可在缺少这些目录的情况下启动 %1。在这次启动之前，每次检查仍会报告该丢失。</translation>
-    </message>
-    <message>
-        <source>Otherwise keep all brokers stopped, and check again with the server logs and log directories of all of them, to get the commands that rebuild ZooKeeper&apos;s data. These files show that the cluster has more brokers than were given. If their files are gone, see seglens explain adoption.</source>
-        <translation>否则请让所有 broker 保持停止，并带上所有 broker 的服务器日志和日志目录再次检查，以获得重建 ZooKeeper 数据的命令。这些文件表明，集群的 broker 比所提供的多。如果它们的文件已丢失，请参阅 seglens explain adoption。</translation>
     </message>
     <message>
         <source>Startup continues with an empty log at offset %1.</source>
@@ -26300,10 +25900,6 @@
     <message>
         <source>The broker has a new disk or was restored from a backup, or one of its log directories was not provided.</source>
         <translation>该 broker 换了新磁盘或从备份恢复过，或者它有一个日志目录没有提供。</translation>
-    </message>
-    <message>
-        <source>Back up the replicas, and ask the topic&apos;s owner whether these keys were deleted. If so, produce their tombstones again. If not, export them from this replica with seglens records --from {offset}, and produce them again.</source>
-        <translation>备份各副本，并向主题的负责人确认这些键是否已被删除。如果是，请重新生产它们的墓碑消息。如果不是，请用 seglens records --from {offset} 从此副本导出这些键的消息，再重新生产。</translation>
     </message>
     <message>
         <source>Ask for the metadata log, %2 and other files from %1. The metadata log can contain credentials.</source>
@@ -26332,10 +25928,6 @@
     <message>
         <source>This plan saves those records, but see the warning above.</source>
         <translation>此方案能保住这些消息，但请留意上面的警告。</translation>
-    </message>
-    <message>
-        <source>%1 The same applies to other replicas, which the plan lists.</source>
-        <translation>%1还有其他副本也是如此，方案中会列出。</translation>
     </message>
     <message>
         <source>A field inside the key or value. Its bytes include its name, tag or length, if the format stores one.</source>
@@ -27282,10 +26874,6 @@
         <translation>消费者请求了 %2 的偏移量 %1，而该分区现在从偏移量 %3 开始。消费者已重置消费位置，跳过了被删除的消息。</translation>
     </message>
     <message>
-        <source>First copy the .log.deleted files of %1 out of the log directory. They still have deleted records, and the broker removes them after file.delete.delay.ms (60 seconds by default) or at its next startup.</source>
-        <translation>请先把 %1 的 .log.deleted 文件复制到日志目录之外。其中仍有被删除的消息，broker 会在 file.delete.delay.ms（默认 60 秒）之后或下次启动时删除这些文件。</translation>
-    </message>
-    <message>
         <source>The repair removed %1 of %2.</source>
         <translation>修复移除了 %2 的%1。</translation>
     </message>
@@ -27658,28 +27246,12 @@
         <translation>移走 %1 的这些索引。broker 必须已停止，启动时会重建索引。不会丢失消息。请勿移动其他文件。</translation>
     </message>
     <message>
-        <source>Pack the intact records. Use the seglens-collect of this Seglens version.</source>
-        <translation>打包完好的消息。请使用此版本 Seglens 附带的 seglens-collect。</translation>
-    </message>
-    <message>
-        <source>Copy %1 from %2 to %3, where user %4 must be able to read it.</source>
-        <translation>将 %1 从 %2 复制到 %3，并确保用户 %4 可以读取。</translation>
-    </message>
-    <message>
         <source>Send us the plan that this command prints. It changes nothing. The repair can lose records, and could not be simulated.</source>
         <translation>把此命令输出的计划发给我们。此命令不做任何更改。该修复可能丢失消息，且未能模拟。</translation>
     </message>
     <message>
-        <source>If there is no backup, accept the loss. Later checks then do not report it as a problem.</source>
-        <translation>如果没有备份，请接受丢失。之后的检查不再将其报告为问题。</translation>
-    </message>
-    <message>
         <source>With -m, it can contain credentials.</source>
         <translation>使用 -m 时，归档可能包含凭据。</translation>
-    </message>
-    <message>
-        <source>Run the collector, and send us its archive. These replicas may have the missing records. Adapt the paths if they differ there, and leave out a partition that the broker does not have.</source>
-        <translation>运行收集脚本，并把归档发给我们。这些副本可能保存着缺失的消息。如果那里的路径不同，请相应修改，并去掉该 broker 上没有的分区。</translation>
     </message>
     <message>
         <source>Run the collector again, and send us its archive.</source>
@@ -27698,24 +27270,8 @@
         <translation>重新写入 meta.properties。请先确认挂载的是该节点自己的卷。切勿重新格式化含有数据的日志目录。</translation>
     </message>
     <message>
-        <source>%1 The old directory.id is unknown, so the partitions may have no leader until the broker&apos;s second startup.</source>
-        <translation>%1原来的 directory.id 未知，因此在 broker 第二次启动之前，分区可能没有 leader。</translation>
-    </message>
-    <message>
         <source>Only if this is a new cluster that has never held data, format the node as its user. It can then start. SERVER_PROPERTIES is its server.properties.</source>
         <translation>仅当这是从未保存过数据的新集群时，才以运行该节点的用户格式化它，之后即可启动。SERVER_PROPERTIES 是它的 server.properties。</translation>
-    </message>
-    <message>
-        <source>Only if this is a new node that has never held data, format it as its user. It can then start. CLUSTER_ID is the cluster.id in the meta.properties of the other nodes, and SERVER_PROPERTIES is this node&apos;s server.properties.</source>
-        <translation>仅当这是从未保存过数据的新节点时，才以运行它的用户格式化它，之后即可启动。CLUSTER_ID 是其他节点 meta.properties 中的 cluster.id，SERVER_PROPERTIES 是此节点的 server.properties。</translation>
-    </message>
-    <message>
-        <source>Look for a backup of %1, and tell us if there is one. %2</source>
-        <translation>查找 %1 的备份，如有请告诉我们。%2</translation>
-    </message>
-    <message>
-        <source>Look for a replica on another broker. If there is one, accept no loss, and send us that copy of the partition first.</source>
-        <translation>在其他 broker 上查找副本。如果有，请勿接受丢失，先把该分区副本发给我们。</translation>
     </message>
     <message numerus="yes">
         <source>%n records of %1 are corrupt.</source>
@@ -28032,14 +27588,6 @@
         <translation>如果问题涉及某个分区，请索取该分区：{call}</translation>
     </message>
     <message>
-        <source>Unpack that archive.</source>
-        <translation>解压该归档。</translation>
-    </message>
-    <message>
-        <source>%1 For a check, send us the collector&apos;s archive of each broker.</source>
-        <translation>%1需要检查时，请把每个 broker 上收集脚本生成的归档发给我们。</translation>
-    </message>
-    <message>
         <source>Give the files back to the broker&apos;s user.</source>
         <translation>将文件的属主改回运行 broker 的用户。</translation>
     </message>
@@ -28052,20 +27600,12 @@
         <translation>无需为它单独采取措施。如果问题解决后日志中仍出现这一行，请再次检查。</translation>
     </message>
     <message>
-        <source>Stop {nodes} if still running, and do not start any node yet. With the right cluster ID, a node that lacks its records can be elected and erase them on the other replicas.</source>
-        <translation>停止{nodes}（如果仍在运行），暂时不要启动任何节点。集群 ID 改正后，缺少消息的节点可能当选，并清除其他副本上的这些消息。</translation>
-    </message>
-    <message>
         <source>On {nodes}, move the files with the wrong cluster ID into a backup. They hold no partitions.</source>
         <translation>在{nodes} 上，把集群 ID 有误的文件移入备份。其中不含任何分区。</translation>
     </message>
     <message>
         <source>The check has read every replica since, and found no corrupt data there.</source>
         <translation>本次检查已在那之后读取了每个副本，该处没有损坏的数据。</translation>
-    </message>
-    <message>
-        <source>%1 If no broker is running, start one first.</source>
-        <translation>%1如果没有正在运行的 broker，请先启动一个。</translation>
     </message>
     <message>
         <source>Do not start a broker yet. These steps fix only some of the problems, and the check after them gives the steps for the others.</source>
@@ -28204,10 +27744,6 @@
         <translation>选举可能截断未经比较的副本。请一起检查所有节点的文件。</translation>
     </message>
     <message>
-        <source>An election can truncate replicas on other brokers, if any. Add the output of kafka-topics --describe.</source>
-        <translation>如果还有其他 broker，选举可能截断它们的副本。请加上 kafka-topics --describe 的输出。</translation>
-    </message>
-    <message>
         <source>%1 can be started.</source>
         <translation>%1 可以启动。</translation>
     </message>
@@ -28244,18 +27780,6 @@
         <translation>日志目录为空。</translation>
     </message>
     <message>
-        <source>Preview the startup, and start no broker unless the preview allows it.</source>
-        <translation>预览启动过程。除非预览结果允许，否则不要启动任何 broker。</translation>
-    </message>
-    <message>
-        <source>If seglens preview allows a start: %1</source>
-        <translation>如果 seglens preview 允许启动：%1</translation>
-    </message>
-    <message>
-        <source>These steps do not make it safe to start %1. %2 If nothing more can be saved, the start is your decision. Copy the affected partitions out of the log directories first.</source>
-        <translation>完成这些步骤后，启动 %1 仍不安全。%2如果已无法挽回更多数据，是否启动由你决定。请先把受影响的分区复制到日志目录之外。</translation>
-    </message>
-    <message>
         <source>Start %1.</source>
         <translation>启动 %1。</translation>
     </message>
@@ -28278,10 +27802,6 @@
     <message>
         <source>Change no other file, and start or restart no broker, until our answer allows it.</source>
         <translation>在我们答复允许之前，请勿更改其他文件，也不要启动或重启任何 broker。</translation>
-    </message>
-    <message>
-        <source>Run the collector, and send us its archive. It has {size} of records.</source>
-        <translation>运行收集脚本，并把生成的归档发给我们。其中有 {size} 的消息。</translation>
     </message>
     <message>
         <source>%1 The segments have {size}.</source>
@@ -28310,10 +27830,6 @@
     <message>
         <source>Without its metadata log, a node can drop partitions. Preview all of its directories together.</source>
         <translation>缺少元数据日志的节点可能丢弃分区。请一并预览它的全部目录。</translation>
-    </message>
-    <message>
-        <source>This node is the only voter, so no other node has its metadata log. If you have an intact __cluster_metadata-0, as in a backup or by seglens undo, restore it and check again instead of going on.</source>
-        <translation>此节点是唯一的投票者，没有其他节点持有它的元数据日志。如果能得到完好的 __cluster_metadata-0（例如通过备份或 seglens undo），请恢复它并重新检查，不要继续后面的步骤。</translation>
     </message>
     <message>
         <source>Copy the static program seglens into a lasting folder that user %2 owns, and make it executable. That folder becomes %1 in the commands.</source>
@@ -28376,44 +27892,12 @@
         <translation>如果还要检查数据文件，请在每台 broker 上运行 seglens-collect，或者运行这条命令后再用 seglens report --from 合并：</translation>
     </message>
     <message>
-        <source>Only Seglens on the host can show that the start is safe. %1</source>
-        <translation>只有在该主机上运行 Seglens 才能证明启动是安全的。%1</translation>
-    </message>
-    <message>
-        <source>If you may not run Seglens: %1 Then wait for our answer. %2</source>
-        <translation>如果不允许运行 Seglens：%1然后等待我们的答复。%2</translation>
-    </message>
-    <message>
-        <source>%1 If that is refused, move the file out of the log directory, and keep it.</source>
-        <translation>%1如果命令拒绝执行，请把该文件移出日志目录并保留。</translation>
-    </message>
-    <message>
-        <source>%1 This command covers %2.</source>
-        <translation>%1这条命令处理 %2。</translation>
-    </message>
-    <message>
         <source>This is the only replica, so only a backup can have these records. Follow the steps of the check.</source>
         <translation>这是唯一的副本，因此只有备份中可能有这些消息。请按检查给出的步骤操作。</translation>
     </message>
     <message>
-        <source>The partitions that no host has will start empty. If you find a copy, put it back and merge new results. Go on only if you accept their loss, which every merge reports until the start.</source>
-        <translation>任何主机上都没有的分区将以空日志启动。如果找到备份，请将其放回并合并新的结果。只有接受这些分区的丢失才可继续；启动之前，每次合并都会报告该丢失。</translation>
-    </message>
-    <message>
-        <source>Copy the saved output of kafka-topics --describe to each host, as topics.txt.</source>
-        <translation>将已保存的 kafka-topics --describe 输出复制到每台主机，命名为 topics.txt。</translation>
-    </message>
-    <message>
-        <source>Confirm that the right volume is mounted at %1. If the old data is still somewhere, tell us before you go on.</source>
-        <translation>确认 %1 挂载的是正确的卷。如果旧数据仍在别处，请先告知我们再继续。</translation>
-    </message>
-    <message>
         <source>If you may not run Seglens: Send us this file instead.</source>
         <translation>如果不允许运行 Seglens：请改为把此文件发给我们。</translation>
-    </message>
-    <message>
-        <source>If you may not run Seglens: Send us this archive instead. With -m, it can contain credentials.</source>
-        <translation>如果不允许运行 Seglens：请改为把此归档发给我们。使用 -m 时，其中可能包含凭据。</translation>
     </message>
     <message>
         <source>Format the new disk for this cluster.</source>
@@ -28424,20 +27908,8 @@
         <translation>同样，只有当此命令显示仲裁的 LeaderId 是其他节点时才可继续。</translation>
     </message>
     <message>
-        <source>Send us such a result from %1 too, which may have further records.</source>
-        <translation>请同样发来 %1 的结果，那里可能还有更多消息。</translation>
-    </message>
-    <message>
         <source>Restore the replicas from those copies, which you can delete afterwards.</source>
         <translation>从这些拷贝恢复副本，之后可以删除这些拷贝。</translation>
-    </message>
-    <message>
-        <source>Fetch %1 from %2. Run the first tar in a container with its volumes, and pass the output on, as with kubectl exec -i. The folder needs room for them.</source>
-        <translation>从 %2 获取 %1。在挂载了它的卷的容器中运行第一个 tar，并转发其输出，例如使用 kubectl exec -i。目标文件夹需要有足够的空间。</translation>
-    </message>
-    <message>
-        <source>Fetch %1 from %2. The folder needs room for them, and must be deleted before a second try. Without ssh and passwordless sudo there, copy the same files in another way.</source>
-        <translation>从 %2 获取 %1。目标文件夹需要有足够的空间，重试之前须先删除。如果无法使用 ssh 或对方主机上的免密 sudo，请用其他方式复制同样的文件。</translation>
     </message>
     <message>
         <source>the partitions whose only replica was on this disk</source>
@@ -28476,28 +27948,12 @@
         <translation>此节点是唯一的投票者，但每个 broker 都有一份元数据日志。启动它之前，请一并检查所有节点的日志目录。</translation>
     </message>
     <message>
-        <source>Only a running broker can tell the replica assignment. If one of the others has lost records too, its election can truncate the rest, so this is your decision, best after a copy of their log directories: %1</source>
-        <translation>只有运行中的 broker 才能给出副本分配。如果其他 broker 中也有丢失消息的，它当选后可能截断其余副本，因此是否这样做由你决定，最好先复制它们的日志目录：%1</translation>
-    </message>
-    <message>
         <source>Remove any checkpoint entries that are beyond the log end offset, so that log recovery validates the log.</source>
         <translation>删除超出日志末端偏移量的检查点条目，使日志恢复对日志进行校验。</translation>
     </message>
     <message>
-        <source>%1 Do that as user %2, with the program&apos;s folder on the PATH.</source>
-        <translation>%1 请以用户 %2 的身份执行，并把程序所在的目录加入 PATH。</translation>
-    </message>
-    <message>
         <source>The directory is missing on {broker}, which can be elected. The file lists show records on {others}.</source>
         <translation>{broker} 上缺少该目录，而它可能当选 leader。文件列表显示 {others} 上有消息。</translation>
-    </message>
-    <message>
-        <source>%1 That merge says whether the stopped brokers may start.</source>
-        <translation>%1 该次合并会说明已停止的 broker 是否可以启动。</translation>
-    </message>
-    <message>
-        <source>%1 A node with a new disk (%2) goes last. If it exits, or its partitions get no leader, restart it once.</source>
-        <translation>%1 换了新磁盘的节点（%2）最后启动。如果它退出，或其分区选不出 leader，请将它重启一次。</translation>
     </message>
     <message>
         <source>Do not start %1 yet, and turn off its automatic restart. If it is elected while it is empty, it erases the other replicas.</source>
@@ -28506,14 +27962,6 @@
     <message>
         <source>Give the new disk to the user that runs the other brokers.</source>
         <translation>将新磁盘的属主改为运行其他 broker 的用户。</translation>
-    </message>
-    <message>
-        <source>Go on only if this shows another broker leading every partition that has a replica on %1. Otherwise skip the format and the start, and send us its output.</source>
-        <translation>只有当此命令显示在 %1 上有副本的每个分区都由其他 broker 担任 leader 时才可继续。否则请跳过格式化和启动，并把输出发给我们。</translation>
-    </message>
-    <message>
-        <source>If others lead as described above, start %1. It fetches its replicas. Keep the other brokers running until this command lists no partitions.</source>
-        <translation>如果如上所述由其他节点担任 leader，请启动 %1，它会拉取自己的副本。在此命令不再列出任何分区之前，请保持其他 broker 运行。</translation>
     </message>
     <message>
         <source>Check all files. Send us the file that this command writes. It has no records.</source>
@@ -28528,14 +27976,6 @@
         <translation>再检查一次。seglens preview 允许启动后，先启动控制器。</translation>
     </message>
     <message>
-        <source>If it says no, or you cannot run it, leave out the start, but not the steps after that.</source>
-        <translation>如果预览不允许启动，或你无法运行它，请跳过启动，但仍执行其后的步骤。</translation>
-    </message>
-    <message>
-        <source>The hold above stands only for the lost partitions. If you decide to give them up: %1</source>
-        <translation>上面的“暂勿启动”只是因为那些丢失的分区。如果你决定放弃它们：%1</translation>
-    </message>
-    <message>
         <source>Send us the file that this command writes. It has no records.</source>
         <translation>请把此命令写出的文件发给我们，其中不含消息。</translation>
     </message>
@@ -28546,10 +27986,6 @@
     <message>
         <source>Repair %1 first, or a corrupt leader can truncate the others.</source>
         <translation>请先修复 %1，否则损坏的 leader 可能截断其他副本。</translation>
-    </message>
-    <message>
-        <source>Start %1 only if kafka-topics --describe now shows another broker leading each replicated partition.</source>
-        <translation>仅当 kafka-topics --describe 此刻显示每个多副本分区都由其他 broker 担任 leader 时，才启动 %1。</translation>
     </message>
     <message>
         <source>Node %1</source>
@@ -29422,24 +28858,12 @@
         <translation>log.dirs 此后已被更改。</translation>
     </message>
     <message>
-        <source>If the error persists, compare the ID that seglens info shows with kafka-topics --describe. Move the directory out of the log directory only if its topic was deleted on purpose. Do not remove partition.metadata.</source>
-        <translation>如果错误持续出现，请将 seglens info 显示的 ID 与 kafka-topics --describe 比较。只有主题是被有意删除的，才将该目录移出日志目录。请勿移除 partition.metadata。</translation>
-    </message>
-    <message>
         <source>This is the only replica, so only a backup can have the removed records.</source>
         <translation>这是唯一的副本，因此只有备份中才可能有被移除的消息。</translation>
     </message>
     <message>
-        <source>If the directory contains the partitions, point log.dirs at it. If it is lost+found or belongs to another program, move the log directory into a subdirectory of the volume. Otherwise move the directory out of the log directory.</source>
-        <translation>如果该目录包含分区，请将 log.dirs 指向它。如果它是 lost+found 或属于其他程序，请将日志目录移到该卷的子目录中。否则请将该目录移出日志目录。</translation>
-    </message>
-    <message>
         <source>The ID in partition.metadata is not the one in the request. Either the topic was recreated, or ZooKeeper lost the ID, as after a change with an old tool, or the directory is from another cluster.</source>
         <translation>partition.metadata 中的 ID 与请求中的不一致。可能是主题被重新创建，或 ZooKeeper 丢失了该 ID（例如用旧工具修改之后），或该目录来自其他集群。</translation>
-    </message>
-    <message>
-        <source>Find out whether the topic was deleted on purpose. If not, move only partition.metadata aside on every stopped replica, but never with KRaft or during a migration. If it was, move the directory out of the log directory.</source>
-        <translation>查明该主题是否被有意删除。如果不是，请在每个已停止的副本上仅移走 partition.metadata，但在 KRaft 模式下或迁移期间切勿如此。如果是，请将该目录移出日志目录。</translation>
     </message>
     <message>
         <source>That takes away the only copy of records of %1, and consumers lose them.</source>
@@ -29492,10 +28916,6 @@
     <message>
         <source>Set log.dirs to %1 alone: with both directories, the broker does not start. It then no longer serves the other one.</source>
         <translation>将 log.dirs 仅设为 %1：同时列出两个目录时，broker 无法启动。此后它不再提供另一个目录的数据。</translation>
-    </message>
-    <message>
-        <source>Find out whether %1 was deleted on purpose. If not, go on with the next step. If it was, stop the broker and move these partition directories out of the log directory instead.</source>
-        <translation>查明 %1 是否被有意删除。如果不是，请继续下一步。如果是，请改为停止 broker，并将这些分区目录移出日志目录。</translation>
     </message>
     <message>
         <source>Move partition.metadata aside. The broker then takes the new ID and keeps all records.</source>
@@ -29562,10 +28982,6 @@
         <translation>启动后请重新生产这些消息，已中止的消息和事务标记除外。</translation>
     </message>
     <message>
-        <source>Unless that was done already, produce the exported records again, except aborted records and transaction markers. They get new offsets, and so replace any newer values of the same keys. Then leave the unused directory out of later checks.</source>
-        <translation>重新生产导出的消息（如已生产则跳过），已中止的消息和事务标记除外。它们会获得新的偏移量，因此会取代相同键的较新值。之后的检查不必再包含这个未使用的目录。</translation>
-    </message>
-    <message>
         <source>Segment {segment} of {dir} has a wrong offset index, with unknown effects on consumers.</source>
         <translation>{dir} 的日志段 {segment} 的偏移量索引有误，对消费者的影响未知。</translation>
     </message>
@@ -29630,36 +29046,12 @@
         <translation>请确认 broker 最近使用的是 {current}。</translation>
     </message>
     <message>
-        <source>%1 This needs a running broker. If there is none, run seglens preview first.</source>
-        <translation>%1这需要一个正在运行的 broker。如果没有，请先运行 seglens preview。</translation>
-    </message>
-    <message>
         <source>none of the given files could be read</source>
         <translation>给定的文件均无法读取</translation>
     </message>
     <message>
         <source>Timestamp lookups use the index without validating it.</source>
         <translation>按时间戳查找时直接使用该索引，不做校验。</translation>
-    </message>
-    <message>
-        <source>Start the broker if it is the only one, or if kafka-topics --describe now shows another broker leading each of its replicated partitions.</source>
-        <translation>如果这是唯一的 broker，或 kafka-topics --describe 此刻显示它的每个多副本分区都由其他 broker 担任 leader，就启动它。</translation>
-    </message>
-    <message>
-        <source>If there is no other broker, or kafka-topics --describe now shows others leading each replicated partition: %1</source>
-        <translation>如果没有其他 broker，或 kafka-topics --describe 此刻显示每个多副本分区都由其他 broker 担任 leader：%1</translation>
-    </message>
-    <message>
-        <source>Otherwise, or after an unclean election, first give each host&apos;s check --depth glance --jsonl to seglens report --from.</source>
-        <translation>否则，或在发生过 unclean 选举后，请先把各主机上 check --depth glance --jsonl 的结果交给 seglens report --from。</translation>
-    </message>
-    <message>
-        <source>Preview now.</source>
-        <translation>现在先预览。</translation>
-    </message>
-    <message>
-        <source>This checks again.</source>
-        <translation>用此命令再次检查。</translation>
     </message>
     <message>
         <source>To serve these records again, stop the broker, point log.dirs (KAFKA_LOG_DIRS) to {earlier} only, and set {settings}. Move {current}, which holds the records written since then, to a backup location.</source>
@@ -29758,10 +29150,6 @@
     <message>
         <source>This log will load (Kafka %1, %2).</source>
         <translation>此日志可以加载（Kafka %1，%2）。</translation>
-    </message>
-    <message>
-        <source>Go on only if a preview allows it or says &quot;own files will load&quot;.</source>
-        <translation>仅当预览结果允许启动，或显示“自己的文件可以加载”时，才继续。</translation>
     </message>
     <message>
         <source>%1, but the broker may not become ready</source>
@@ -29906,10 +29294,6 @@
         <translation>若 broker 仍打开着其文件，则可抢救</translation>
     </message>
     <message>
-        <source>No other replica has these records. The broker can run without them.</source>
-        <translation>其他副本都没有这些消息。没有它们，broker 也能运行。</translation>
-    </message>
-    <message>
         <source>Do not stop the broker</source>
         <translation>不要停止 broker</translation>
     </message>
@@ -30044,20 +29428,8 @@
         <translation>要写入 %1 的数据在方案生成后发生了变化，或无法读取</translation>
     </message>
     <message>
-        <source>Check %1 together with the fetched copies and follow the steps shown, but start no broker from here until the next merge.</source>
-        <translation>将 %1 与取得的副本一起检查，并按给出的步骤操作，但从这一步起到下次合并之前，不要启动任何 broker。</translation>
-    </message>
-    <message>
-        <source>Check %1 and follow the steps shown, but start no broker from here until the next merge.</source>
-        <translation>检查 %1，并按给出的步骤操作，但从这一步起到下次合并之前，不要启动任何 broker。</translation>
-    </message>
-    <message>
         <source>Start the controller, and remove its old directory ID from the quorum. That needs a majority of the voters running with their old disks.</source>
         <translation>启动该控制器，并从仲裁中移除它的旧目录 ID。这需要多数投票者正使用原来的磁盘运行。</translation>
-    </message>
-    <message>
-        <source>On controller {node}, the log directory with the metadata log must get the voter&apos;s old directory.id, and no other may have it. seglens check --json on that host names the ID.</source>
-        <translation>在控制器 {node} 上，存放元数据日志的日志目录必须使用该投票者的旧 directory.id，其他目录都不能使用它。在该主机上运行 seglens check --json 可看到此 ID。</translation>
     </message>
     <message>
         <source>Start the broker. It repairs the files itself, but the destroyed records stay lost.</source>
@@ -30094,14 +29466,6 @@
     <message>
         <source>Look at df and dmesg. Enlarge or repair the volume, and run seglens check on it afterwards.</source>
         <translation>请查看 df 和 dmesg。扩容或修复该卷，然后对它运行 seglens check。</translation>
-    </message>
-    <message>
-        <source>Start the broker if the preview says that it can be started. Where its only doubt is replicas that were not compared, it is enough that other brokers lead those partitions.</source>
-        <translation>如果预览表明可以启动，请启动 broker。若唯一的疑虑是有副本未经比较，则只要这些分区正由其他 broker 担任 leader 即可。</translation>
-    </message>
-    <message>
-        <source>If not, or if a repair failed or was declined, leave out the start, but not the steps after that.</source>
-        <translation>如果不是这样，或者有修复失败或被拒绝，请跳过启动，但仍执行其后的步骤。</translation>
     </message>
     <message>
         <source>Do not stop the broker. It has deleted segments open, which this preview counts as lost. Run seglens check for the steps that rescue them.</source>
@@ -30346,10 +29710,6 @@
         <translation>把该结果与其他主机的结果合并，并按合并后的步骤操作。在 Seglens 表示“可以启动”之前，不要启动任何 broker。</translation>
     </message>
     <message>
-        <source>Follow the steps in that report, or send it to us. Start no broker until those steps start it, or Seglens says that it &quot;can be started&quot;.</source>
-        <translation>按该报告中的步骤操作，或把报告发给我们。在这些步骤要求启动或 Seglens 表示“可以启动”之前，不要启动任何 broker。</translation>
-    </message>
-    <message>
         <source>files on a failing disk are not repaired. Run seglens check for the steps that copy them to another disk</source>
         <translation>不会修复故障磁盘上的文件。请运行 seglens check，查看把它们复制到另一块磁盘的步骤</translation>
     </message>
@@ -30488,10 +29848,6 @@
     <message>
         <source>No file shows how far the log had reached.</source>
         <translation>没有文件表明日志曾写到哪里。</translation>
-    </message>
-    <message>
-        <source>They were past these offsets, so they will not read them again by themselves.</source>
-        <translation>它们当时已越过这些偏移量，因此不会自行重新读取。</translation>
     </message>
     <message>
         <source>To do</source>
@@ -30962,12 +30318,1110 @@
         <translation>在另一块磁盘上创建文件夹 %1。</translation>
     </message>
     <message>
-        <source>%1 Any records that a crash has destroyed stay lost. This can be undone.</source>
-        <translation>%1如有消息被崩溃破坏，它们不会恢复。此操作可以撤销。</translation>
-    </message>
-    <message>
         <source>The copy ends in an incomplete batch, so that seglens check finds the loss there.</source>
         <translation>拷贝以不完整的批次结尾，以便 seglens check 在其中发现这次丢失。</translation>
+    </message>
+    <message>
+        <source>Look up that offset with seglens find. If the record is intact, correct the deserializer, or move the group past that offset, which skips the record.</source>
+        <translation>用 seglens find 查找该偏移量。如果消息完好，请修正反序列化器，或将消费者组移到该偏移量之后（这会跳过该消息）。</translation>
+    </message>
+    <message>
+        <source>Check that this internal topic has running, reachable leaders and is being compacted. If it is missing in a cluster of one or two brokers, lower offsets.topic.replication.factor, transaction.state.log.replication.factor and transaction.state.log.min.isr.</source>
+        <translation>确认该内部主题的 leader 正在运行且可以访问，并且日志压实正常。如果集群只有一两个 broker 且该主题不存在，请调低 offsets.topic.replication.factor、transaction.state.log.replication.factor 和 transaction.state.log.min.isr。</translation>
+    </message>
+    <message>
+        <source>Check the leader&apos;s files with the option --depth decode.</source>
+        <translation>使用 --depth decode 选项检查 leader 的文件。</translation>
+    </message>
+    <message>
+        <source>If the broker was OOMKilled, raise its memory limit. Otherwise give it more time (startupProbe or failureThreshold in Kubernetes, TimeoutStartSec with systemd), and raise num.recovery.threads.per.data.dir. Do not delete files.</source>
+        <translation>如果 broker 是因 OOMKilled 终止的，请提高其内存限制。否则请给它更多时间（Kubernetes 的 startupProbe 或 failureThreshold，systemd 的 TimeoutStartSec），并调高 num.recovery.threads.per.data.dir。不要删除文件。</translation>
+    </message>
+    <message>
+        <source>broker.id is not set and the log directory was empty, as in a recreated container, so a new ID was generated. The partitions are still assigned to the old one and have no leader. That ID is listed under Replicas in kafka-topics --describe.</source>
+        <translation>未设置 broker.id 且日志目录为空（例如重新创建的容器），因此生成了新的 ID。分区仍分配给旧的 ID，因而没有 leader。kafka-topics --describe 的 Replicas 中列有旧 ID。</translation>
+    </message>
+    <message>
+        <source>Point log.dirs at the old data, on a persistent volume. If that is gone, back up the other replicas, because leaderless partitions come back empty. Then remove meta.properties, and set the old broker.id and broker.id.generation.enable=false.</source>
+        <translation>将 log.dirs 指向旧数据，并放在持久卷上。如果旧数据已不存在，请先备份其他副本，因为没有 leader 的分区恢复后是空的。然后删除 meta.properties，并设置旧的 broker.id 和 broker.id.generation.enable=false。</translation>
+    </message>
+    <message>
+        <source>ZooKeeper or the controllers lost their data, or the broker joined another cluster. The topics are unknown there, although their files are on disk. With this log and all brokers&apos; complete log directories, a check has the steps to get them back.</source>
+        <translation>ZooKeeper 或控制器丢失了数据，或该 broker 加入了另一个集群。这些主题的文件仍在磁盘上，但集群并不认识它们。将此日志与所有 broker 的完整日志目录一起检查，即可得到找回这些主题的步骤。</translation>
+    </message>
+    <message>
+        <source>Stop the brokers and back up their log directories. Correct zookeeper.connect, or restore the data of ZooKeeper or the controllers. Do not create the topics again. Without a backup, see seglens explain adoption.</source>
+        <translation>停止各 broker 并备份其日志目录。修正 zookeeper.connect，或恢复 ZooKeeper 或控制器的数据。不要重新创建主题。没有备份时，请参阅 seglens explain adoption。</translation>
+    </message>
+    <message>
+        <source>Copy the partition&apos;s remaining .deleted files at once: they hold the records. Then move log.dirs to a local file system. Until that is done, check and repair the time indexes before each startup.</source>
+        <translation>立即复制该分区剩余的 .deleted 文件：消息就在其中。然后将 log.dirs 移到本地文件系统。在此之前，每次启动前都要检查并修复时间索引。</translation>
+    </message>
+    <message>
+        <source>Let the consumer or follower read the offset again: these files need no repair. If that fails, check any other replica that it reads, then the memory, network cards and proxies in between.</source>
+        <translation>让消费者或 follower 重新读取该偏移量：这些文件无需修复。如果仍然失败，请检查它读取的其他副本，再检查中间的内存、网卡和代理。</translation>
+    </message>
+    <message>
+        <source>Stop the broker and repair the partition, giving the topic&apos;s current ID with the option --topic-id. Do not delete the file on a KRaft broker.</source>
+        <translation>停止 broker 并修复该分区，用 --topic-id 选项给出主题当前的 ID。不要在 KRaft broker 上删除该文件。</translation>
+    </message>
+    <message>
+        <source>The file does not contain a valid topic ID. The log directory goes offline or, before Kafka 3.2.1, startup fails. kafka-topics --describe shows the right ID.</source>
+        <translation>该文件不含有效的主题 ID。日志目录会离线；在 Kafka 3.2.1 之前则会启动失败。kafka-topics --describe 会显示正确的 ID。</translation>
+    </message>
+    <message>
+        <source>If the directory contains the partitions, point log.dirs at it. Otherwise move it out of the log directory. For lost+found or another program&apos;s directory, move Kafka&apos;s data into a subdirectory instead.</source>
+        <translation>如果该目录包含各分区，请将 log.dirs 指向它。否则将它移出日志目录。对于 lost+found 或其他程序的目录，请改为将 Kafka 的数据移入一个子目录。</translation>
+    </message>
+    <message>
+        <source>ZooKeeper lost its data and generated a new ID, or zookeeper.connect points to another ensemble or chroot. Either way, ZooKeeper has none of the topics in these files. With this log and all stopped brokers&apos; complete log directories, a check has the commands that rebuild its data.</source>
+        <translation>ZooKeeper 丢失了数据并生成了新 ID，或者 zookeeper.connect 指向了另一个集群或 chroot。该 ZooKeeper 不知道这些文件中的任何主题。将此日志与所有已停止 broker 的完整日志目录一起检查，即可得到重建其数据的命令。</translation>
+    </message>
+    <message>
+        <source>Correct zookeeper.connect, or restore ZooKeeper&apos;s dataDir and dataLogDir and keep both on a persistent volume. Do not edit meta.properties or create the topics again. Without a backup, see seglens explain adoption.</source>
+        <translation>修正 zookeeper.connect，或恢复 ZooKeeper 的 dataDir 和 dataLogDir，并将两者放在持久卷上。不要编辑 meta.properties，也不要重新创建主题。没有备份时，请参阅 seglens explain adoption。</translation>
+    </message>
+    <message>
+        <source>Check the volume, node ID, cluster ID (variable or Helm secret), and ZooKeeper or controller address. Back up the data before you edit meta.properties: a broker can delete partitions unknown to its cluster.</source>
+        <translation>检查卷、节点 ID、集群 ID（变量或 Helm secret）以及 ZooKeeper 或控制器的地址。编辑 meta.properties 之前请先备份数据：broker 可能删除其集群不认识的分区。</translation>
+    </message>
+    <message>
+        <source>Copy another node&apos;s file, put in this node&apos;s ID, and remove directory.id. Kafka 3.7 and later may serve the partitions only after a second start. Never format a log directory that contains data.</source>
+        <translation>复制另一个节点的该文件，填入本节点的 ID，并删除 directory.id。Kafka 3.7 及更高版本可能要到第二次启动后才提供这些分区。切勿格式化含有数据的日志目录。</translation>
+    </message>
+    <message>
+        <source>No action is needed for a single message. If it repeats, stop the broker and run seglens repair.</source>
+        <translation>只出现一次时无需处理。如果反复出现，请停止 broker 并运行 seglens repair。</translation>
+    </message>
+    <message>
+        <source>Find the cause in log-cleaner.log, and by a check with the option --depth decode. Fix it and restart the broker.</source>
+        <translation>查看 log-cleaner.log，并使用 --depth decode 选项进行检查，找出原因。解决后重启 broker。</translation>
+    </message>
+    <message>
+        <source>Back up the follower&apos;s partition directory, stop the leader, and check both brokers&apos; log directories together to get the repair. Deleting the directory or enabling unclean.leader.election.enable lets the follower start, but discards the records.</source>
+        <translation>备份 follower 的分区目录，停止 leader，然后一起检查两个 broker 的日志目录以得到修复命令。删除该目录或启用 unclean.leader.election.enable 能让 follower 启动，但会丢弃这些消息。</translation>
+    </message>
+    <message>
+        <source>No in-sync replica is running, so nobody can read from or write to the partition. kafka-topics --describe lists those that can be elected under Isr and, in Kafka 4, under Elr. Add that output to the check.</source>
+        <translation>没有正在运行的同步副本，因此该分区既不能读也不能写。kafka-topics --describe 在 Isr（Kafka 4 中还有 Elr）下列出可当选的副本。请将该输出加入检查。</translation>
+    </message>
+    <message>
+        <source>Check the files of all replicas together, to restore the records from a replica that is intact. Replicate the partition again only while another in-sync replica is the running leader. Never salvage the metadata log.</source>
+        <translation>一起检查所有副本的文件，以便从完好的副本恢复消息。只有在另一个同步副本作为 leader 运行时，才可重新复制该分区。切勿对元数据日志使用 salvage。</translation>
+    </message>
+    <message>
+        <source>Check the partition that the lines before this error name, with the option --depth decode. Fix it, and restart the broker.</source>
+        <translation>使用 --depth decode 选项检查此错误之前几行提到的分区。修复后重启 broker。</translation>
+    </message>
+    <message>
+        <source>Usually the broker was killed, so its preallocated index still ends in zeros. Kafka mistakes these zeros for an entry at the base offset. The message says nothing about the records, and Kafka 2.3 and later no longer make this check. Only Kafka 0.8, or a closed segment for which kafka-dump-log reports this, needs a rebuild.</source>
+        <translation>通常是 broker 被强制终止。此时其预分配的索引仍以零结尾，这些零被读作位于基准偏移量的最后一个索引项。这条日志与消息本身无关，Kafka 2.3 及更高版本不再做此检查。只有 Kafka 0.8，或 kafka-dump-log 对已关闭的日志段报告此错误时，才需要重建。</translation>
+    </message>
+    <message>
+        <source>Stop the broker and rebuild the transaction index, with the option --only txnindex. Do not just delete the file: read_committed consumers would see aborted records.</source>
+        <translation>停止 broker，并使用 --only txnindex 选项重建事务索引。不要直接删除该文件：read_committed 消费者会看到已中止的消息。</translation>
+    </message>
+    <message>
+        <source>Check the partition&apos;s directory. If offsets go backwards, copy the partition from a replica that has all its offsets intact. Otherwise rebuild the index.</source>
+        <translation>检查该分区的目录。如果偏移量出现回退，请从所有偏移量都完好的副本复制该分区。否则重建索引。</translation>
+    </message>
+    <message>
+        <source>Upgrade to Kafka 2.1.1 or later, or repair the partition with the option --release set to the broker&apos;s version.</source>
+        <translation>升级到 Kafka 2.1.1 或更高版本，或将 --release 选项设为 broker 的版本后修复该分区。</translation>
+    </message>
+    <message>
+        <source>If only one producer is affected, update its client library. Otherwise update the broker&apos;s library for that codec. Until then, try another compression.type.</source>
+        <translation>如果只有一个生产者受影响，请更新其客户端库。否则请更新 broker 中该压缩算法的库。在此之前可以尝试其他 compression.type。</translation>
+    </message>
+    <message>
+        <source>Find the batch by a check with the option --depth decode, and move the consumer past its last offset.</source>
+        <translation>使用 --depth decode 选项进行检查以找到该批次，并将消费者移到其最后一个偏移量之后。</translation>
+    </message>
+    <message>
+        <source>Start or check the brokers that are missing from the partition&apos;s ISR. If the topic has too few replicas, add some or lower its min.insync.replicas, which makes acknowledged writes less durable.</source>
+        <translation>启动或检查不在该分区 ISR 中的 broker。如果主题的副本太少，请增加副本或调低其 min.insync.replicas（这会降低已确认写入的持久性）。</translation>
+    </message>
+    <message>
+        <source>If only one producer is affected, check its client library and compression. Otherwise check the files of the affected partition.</source>
+        <translation>如果只有一个生产者受影响，请检查其客户端库和压缩设置。否则请检查受影响分区的文件。</translation>
+    </message>
+    <message>
+        <source>Copy the old files into the new cluster, as seglens explain adoption describes.</source>
+        <translation>按照 seglens explain adoption 的说明，将旧文件复制到新集群。</translation>
+    </message>
+    <message>
+        <source>Carry over the old log start offsets, as seglens explain adoption describes.</source>
+        <translation>按照 seglens explain adoption 的说明，沿用旧的日志起始偏移量。</translation>
+    </message>
+    <message>
+        <source>If you have repaired the files since this was logged, start the broker and check again with its new server log. The next steps are for an error that returns.</source>
+        <translation>如果在这条日志之后已修复过文件，请启动 broker，并用新的服务端日志再次检查。后续步骤仅用于错误再次出现的情况。</translation>
+    </message>
+    <message>
+        <source>Restart the broker, or recreate its container, as docker compose up does. If the value does not change, an environment variable or a dynamic setting overrides the file.</source>
+        <translation>重启 broker，或重新创建其容器（如 docker compose up）。如果该值没有变化，说明环境变量或动态配置覆盖了该文件。</translation>
+    </message>
+    <message>
+        <source>Move the metadata log of {nodes} into a backup, and replace it with a copy from node {otherNode}. Run this where all the named folders are.</source>
+        <translation>将 {nodes} 的元数据日志移入备份，并用节点 {otherNode} 的一份拷贝替换。请在命令所列文件夹都在的位置运行。</translation>
+    </message>
+    <message>
+        <source>If those folders are copies, move __cluster_metadata-0 out of the log directory on each of these controllers&apos; hosts, and put the new one there. Either way, the controller&apos;s user must own the new files.</source>
+        <translation>如果这些文件夹是拷贝，请在每个相关控制器的主机上将 __cluster_metadata-0 移出日志目录，并放入新的目录。无论哪种情况，新文件都必须属于运行控制器的用户。</translation>
+    </message>
+    <message>
+        <source>Stop the broker, and check all replicas&apos; log directories together, so that a repair can replace this replica. If none is intact, move the files of the outdated segment out of the directory.</source>
+        <translation>停止 broker，并一起检查所有副本的日志目录，以便通过修复替换此副本。如果没有完好的副本，请将过时日志段的文件移出该目录。</translation>
+    </message>
+    <message>
+        <source>If a majority of voters are intact, they must run before this node. Otherwise copy an intact voter&apos;s segments over the corrupt ones before any node starts. Never salvage a metadata log.</source>
+        <translation>如果多数投票者完好，它们必须先于此节点运行。否则，在任何节点启动之前，用完好投票者的日志段覆盖损坏的日志段。切勿对元数据日志使用 salvage。</translation>
+    </message>
+    <message>
+        <source>Abort the transaction only if kafka-transactions.sh find-hanging (with --topic) lists it on the running cluster. Aborting discards its records, even those that the producer committed.</source>
+        <translation>仅当 kafka-transactions.sh find-hanging（带 --topic）在运行中的集群上列出该事务时，才中止它。中止会丢弃其消息，即使生产者已经提交。</translation>
+    </message>
+    <message>
+        <source>Abort the transaction only if it is also open on the running leader and __transaction_state no longer tracks it. Use kafka-transactions.sh from Kafka 3.0 or later. Aborting discards its records, even committed ones.</source>
+        <translation>仅当该事务在运行中的 leader 上也未结束，且 __transaction_state 不再跟踪它时，才中止它。请使用 Kafka 3.0 或更高版本的 kafka-transactions.sh。中止会丢弃其消息，即使已经提交。</translation>
+    </message>
+    <message>
+        <source>Do not start any broker yet. Check again with the log directory of {others}, which may have {lost}. Repair with --accept-loss only if it is gone.</source>
+        <translation>暂时不要启动任何 broker。加上 {others} 的日志目录再次检查，其中可能有{lost}。仅当该目录已不存在时，才用 --accept-loss 修复。</translation>
+    </message>
+    <message>
+        <source>This broker may start only if the leader of {dir} is running on {others}. Otherwise check the log directories of all these brokers together before you start any of them.</source>
+        <translation>仅当 {dir} 的 leader 正在 {others} 上运行时，此 broker 才可以启动。否则，在启动其中任何一个之前，请一起检查所有这些 broker 的日志目录。</translation>
+    </message>
+    <message>
+        <source>This is normal during a rolling restart: a running replica has a later leader epoch, so this one has probably left the ISR. To be sure, add the output of kafka-topics.sh --describe.</source>
+        <translation>这在滚动重启期间是正常的：一个运行中的副本已有更新的 Leader Epoch，因此此副本很可能已离开 ISR。如需确认，请加上 kafka-topics.sh --describe 的输出。</translation>
+    </message>
+    <message>
+        <source>Confirm that these are the files that the brokers will use, and not copies from brokers that still run. Ignore this warning if only the processes were killed and all producers use acks=all.</source>
+        <translation>确认这些就是 broker 将要使用的文件，而不是从仍在运行的 broker 复制的。如果只是进程被终止，且所有生产者都使用 acks=all，可忽略此警告。</translation>
+    </message>
+    <message>
+        <source>To keep the records, export them from offset {offset} on with seglens records. They are above this replica&apos;s high watermark, so only producers with acks=1 could have received an acknowledgement.</source>
+        <translation>如需保留这些消息，请用 seglens records 从偏移量 {offset} 起导出。它们高于此副本的高水位，因此只有 acks=1 的生产者可能收到过确认。</translation>
+    </message>
+    <message>
+        <source>Back up the replicas. If the topic&apos;s owner says that these keys were deleted, produce their tombstones again. Otherwise export them from this replica, starting at offset {offset}, and produce them again.</source>
+        <translation>备份各副本。如果主题的负责人确认这些键已被删除，请重新生产它们的墓碑消息。否则从此副本的偏移量 {offset} 起导出它们，并重新生产。</translation>
+    </message>
+    <message>
+        <source>Keep the snapshot: never empty or reformat a single controller. This node must not start before the other controllers. If there are none, restore the missing segments from a backup where possible.</source>
+        <translation>保留快照：切勿清空或重新格式化单个控制器。此节点不得先于其他控制器启动。如果没有其他控制器，请尽可能从备份恢复缺失的日志段。</translation>
+    </message>
+    <message>
+        <source>If the .log files are also missing on the broker, keep it stopped and restore them from a backup or from other replicas.</source>
+        <translation>如果 broker 上也缺少这些 .log 文件，请让它保持停止，并从备份或其他副本恢复。</translation>
+    </message>
+    <message>
+        <source>Restore the missing end of the log first: it may hold the markers of the open transactions. Without them, a rebuilt snapshot blocks read_committed consumers. Without a snapshot, those can get aborted records.</source>
+        <translation>先恢复日志缺失的末尾：其中可能有未结束事务的标记。没有这些标记，重建的快照会阻塞 read_committed 消费者。没有快照，这些消费者可能读到已中止的消息。</translation>
+    </message>
+    <message>
+        <source>Restore bootstrap.checkpoint, or move it out of the log directory if the metadata log has records. Only an empty metadata log needs the file.</source>
+        <translation>恢复 bootstrap.checkpoint；如果元数据日志中已有消息，也可以将它移出日志目录。只有空的元数据日志才需要该文件。</translation>
+    </message>
+    <message>
+        <source>On controller {node}, give the voter&apos;s old directory.id to the log directory with the metadata log, and to no other. The JSON of a check on that host names the ID.</source>
+        <translation>在控制器 {node} 上，将投票者原来的 directory.id 赋给含有元数据日志的日志目录，其他目录不得使用。在该主机上检查所得的 JSON 中有此 ID。</translation>
+    </message>
+    <message>
+        <source>Back up all nodes. Keep the metadata log of a controller whose only ID for {topic} matches partition.metadata, and let the other nodes fetch it. Never wipe all copies.</source>
+        <translation>备份所有节点。找到 {topic} 只有一个 ID 且与 partition.metadata 一致的控制器，保留其元数据日志，并让其他节点拉取。切勿清除所有拷贝。</translation>
+    </message>
+    <message>
+        <source>Back up all nodes. Restore a metadata log written only by controller {keep}&apos;s quorum, which matches these partitions. Then wipe controller {wipe}&apos;s, and every mixed copy. Topics created only under controller {wipe} are lost.</source>
+        <translation>备份所有节点。恢复一份仅由控制器 {keep} 的仲裁写入的元数据日志，它与这些分区一致。然后清除控制器 {wipe} 的元数据日志以及所有混合写入的拷贝。仅在控制器 {wipe} 下创建的主题会丢失。</translation>
+    </message>
+    <message>
+        <source>If the .log files are missing on the node too, restore them from a backup. Without one, this node may start only while other controllers that have the metadata are running.</source>
+        <translation>如果节点上也缺少这些 .log 文件，请从备份恢复。没有备份时，只有在拥有元数据的其他控制器运行期间，此节点才可以启动。</translation>
+    </message>
+    <message>
+        <source>If the node itself lacks the .log files, restore them from a backup. Without one, it must not start before the other controllers. Keep the snapshot, and never empty or reformat a single controller.</source>
+        <translation>如果节点本身缺少这些 .log 文件，请从备份恢复。没有备份时，它不得先于其他控制器启动。保留快照，切勿清空或重新格式化单个控制器。</translation>
+    </message>
+    <message>
+        <source>With the broker stopped, restore the old __cluster_metadata-0 and its meta.properties. Keep the -stray directories: move new directories of their partitions out of the log directory, and only then rename them back to TOPIC-PARTITION.</source>
+        <translation>在 broker 停止时，恢复旧的 __cluster_metadata-0 及其 meta.properties。保留 -stray 目录：先将这些分区的新目录移出日志目录，然后才将 -stray 目录改回 TOPIC-PARTITION。</translation>
+    </message>
+    <message>
+        <source>Stop all nodes, and keep every partition directory, including -stray directories. Check again with a controller&apos;s backup, or with a broker that has stayed down. If you have neither, see seglens explain adoption.</source>
+        <translation>停止所有节点，并保留每个分区目录，包括 -stray 目录。用控制器的备份或一直未启动的 broker 再次检查。如果两者都没有，请参阅 seglens explain adoption。</translation>
+    </message>
+    <message>
+        <source>For KRaft, write version=1, this node&apos;s node.id and the other nodes&apos; cluster.id into the file. For ZooKeeper, delete it, and set the old broker.id and broker.id.generation.enable=false. Never reformat a log directory that contains data.</source>
+        <translation>KRaft 模式下，将 version=1、本节点的 node.id 和其他节点的 cluster.id 写入该文件。ZooKeeper 模式下，删除该文件，并设置旧的 broker.id 和 broker.id.generation.enable=false。切勿重新格式化含有数据的日志目录。</translation>
+    </message>
+    <message>
+        <source>Check all brokers&apos; files together first: an empty or outdated leader erases the other replicas. Start a broker of the ISR or ELR, with its old ID and data. An unclean election discards records.</source>
+        <translation>先一起检查所有 broker 的文件：空的或过时的 leader 会清除其他副本。再以原有的 ID 和数据启动 ISR 或 ELR 中的一个 broker。unclean 选举会丢弃消息。</translation>
+    </message>
+    <message>
+        <source>If you cannot enlarge the volume, delete %1.</source>
+        <translation>如果无法扩容该卷，请删除%1。</translation>
+    </message>
+    <message>
+        <source>If you cannot enlarge the volume, remove this broker&apos;s whole copy of %1 (%2). Do not start the broker before the next check.</source>
+        <translation>如果无法扩容该卷，请删除此 broker 上 %1 的整个副本（%2）。下次检查之前不要启动该 broker。</translation>
+    </message>
+    <message>
+        <source>If you cannot enlarge the volume, move %1 (%2) to another disk and leave a symlink. Do not delete segments.</source>
+        <translation>如果无法扩容该卷，请将 %1（%2）移到另一块磁盘，并留下符号链接。不要删除日志段。</translation>
+    </message>
+    <message>
+        <source>If you cannot enlarge the volume, first reassign %1 away from broker %2. For that, start the other brokers that are stopped.</source>
+        <translation>如果无法扩容该卷，请先将 %1 从 broker %2 重新分配出去。为此需要启动其他已停止的 broker。</translation>
+    </message>
+    <message>
+        <source>Unless that was done already, produce the exported records again, except aborted records and transaction markers. They get new offsets, and so replace any newer values of the same keys.</source>
+        <translation>如果尚未这样做，请重新生产导出的消息，已中止的消息和事务标记除外。它们会得到新的偏移量，因此会覆盖相同键的较新值。</translation>
+    </message>
+    <message>
+        <source>Only if this is a new node that has never held data, format it as its user. It can then start. CLUSTER_ID is in the other nodes&apos; meta.properties, and SERVER_PROPERTIES is its own server.properties.</source>
+        <translation>仅当这是从未保存过数据的新节点时，才以其用户身份格式化。之后它即可启动。CLUSTER_ID 见其他节点的 meta.properties，SERVER_PROPERTIES 是它自己的 server.properties。</translation>
+    </message>
+    <message>
+        <source>The old directory.id is unknown, so the partitions may have no leader until the broker&apos;s second startup.</source>
+        <translation>原来的 directory.id 未知，因此在 broker 第二次启动之前，这些分区可能没有 leader。</translation>
+    </message>
+    <message>
+        <source>If that is refused, move the file out of the log directory, and keep it.</source>
+        <translation>如果被拒绝，请将该文件移出日志目录并保留。</translation>
+    </message>
+    <message>
+        <source>Correct a wrong zookeeper.connect, or restore ZooKeeper&apos;s dataDir and dataLogDir from a backup. If either is possible, go on with the startup. Do not edit meta.properties or create the topics again.</source>
+        <translation>修正错误的 zookeeper.connect，或从备份恢复 ZooKeeper 的 dataDir 和 dataLogDir。如果其中之一可行，请直接进行启动步骤。不要编辑 meta.properties，也不要重新创建主题。</translation>
+    </message>
+    <message>
+        <source>Otherwise keep all brokers stopped, and check again with the server logs and log directories of all of them, to get the commands that rebuild ZooKeeper&apos;s data.</source>
+        <translation>否则请让所有 broker 保持停止，并用它们全部的服务端日志和日志目录再次检查，以得到重建 ZooKeeper 数据的命令。</translation>
+    </message>
+    <message>
+        <source>Otherwise write the topics, cluster ID and used producer IDs of %1 into a file. If the cluster has other brokers, check again with all of them instead.</source>
+        <translation>否则，将 %1 的主题、集群 ID 和已使用的生产者 ID 写入一个文件。如果集群还有其他 broker，请改为用所有 broker 再次检查。</translation>
+    </message>
+    <message>
+        <source>Set this volume&apos;s cluster ID %1 in %2. Do not edit or delete meta.properties: a broker can delete partitions that are unknown to its cluster.</source>
+        <translation>请将此卷的集群 ID %1 设置到以下位置：%2。不要编辑或删除 meta.properties：broker 可能删除其集群不认识的分区。</translation>
+    </message>
+    <message>
+        <source>The broker does not need them. Copy what you want to keep to another disk first.</source>
+        <translation>broker 不需要这些文件。请先将想保留的内容复制到另一块磁盘。</translation>
+    </message>
+    <message>
+        <source>It cannot become leader, and the in-sync replicas have all its records.</source>
+        <translation>它不可能成为 leader，而且同步副本拥有它的全部消息。</translation>
+    </message>
+    <message>
+        <source>OTHER_DISK is the absolute path of a folder there, outside log.dirs.</source>
+        <translation>OTHER_DISK 是该磁盘上某个文件夹的绝对路径，须位于 log.dirs 之外。</translation>
+    </message>
+    <message>
+        <source>Add the replica again on a broker with free space.</source>
+        <translation>之后在有可用空间的 broker 上重新添加该副本。</translation>
+    </message>
+    <message>
+        <source>Then leave the unused directory out of later checks.</source>
+        <translation>此后的检查不要再包含这个未使用的目录。</translation>
+    </message>
+    <message>
+        <source>These files show that the cluster has more brokers than were given. If their files are gone, see seglens explain adoption.</source>
+        <translation>这些文件表明，集群中还有未提供的 broker。如果它们的文件已不存在，请参阅 seglens explain adoption。</translation>
+    </message>
+    <message>
+        <source>These bytes occur in the log, outside keys and values.</source>
+        <translation>日志中有这些字节，但不在键和值中。</translation>
+    </message>
+    <message>
+        <source>it is one of the opened results</source>
+        <translation>它是已打开的结果文件之一</translation>
+    </message>
+    <message>
+        <source>Its ID was %1, and it used %2.</source>
+        <translation>其 ID 为 %1，使用的目录为 %2。</translation>
+    </message>
+    <message>
+        <source>The loading of %1 had not finished after %2.</source>
+        <translation>%1 的加载在 %2 后仍未完成。</translation>
+    </message>
+    <message>
+        <source>The last %1 passes over %2 all began at offset %3.</source>
+        <translation>对 %2 的最近 %1 轮压实都从偏移量 %3 开始。</translation>
+    </message>
+    <message>
+        <source>Some groups cannot join or commit, because their coordinator has not finished loading</source>
+        <translation>协调器尚未完成加载，部分消费者组无法加入或提交</translation>
+    </message>
+    <message>
+        <source>Loading usually takes seconds. It takes much longer if log compaction has stopped and the partition has grown large.</source>
+        <translation>加载通常只需几秒。如果日志压实已停止且分区变得很大，耗时会长得多。</translation>
+    </message>
+    <message>
+        <source>Wait for &quot;Finished loading&quot; in the server log, because a restart begins the loading again. If the partition is large, look for errors in log-cleaner.log.</source>
+        <translation>等待服务端日志中出现“Finished loading”，因为重启会使加载从头开始。如果分区很大，请查看 log-cleaner.log 中的错误。</translation>
+    </message>
+    <message>
+        <source>Some groups cannot join or commit, because their coordinator never finishes loading</source>
+        <translation>协调器始终无法完成加载，部分消费者组无法加入或提交</translation>
+    </message>
+    <message>
+        <source>The partition has several segments, and all are empty. Kafka before 2.4 can read such a log forever (KAFKA-9065).</source>
+        <translation>该分区有多个日志段，且全部为空。2.4 之前的 Kafka 读取这种日志时可能陷入死循环（KAFKA-9065）。</translation>
+    </message>
+    <message>
+        <source>Its checkpoint does not advance, so it keeps the disk busy and other partitions wait. Usually the partition was moved, and the old disk&apos;s checkpoint still lists it (KAFKA-8362).</source>
+        <translation>其检查点不再前进，因此磁盘持续繁忙，其他分区只能等待。通常是分区已被迁移，而原磁盘的检查点仍列有该分区（KAFKA-8362）。</translation>
+    </message>
+    <message>
+        <source>Check all log directories of this broker together with this log, to find the outdated entry in cleaner-offset-checkpoint.</source>
+        <translation>将此 broker 的所有日志目录与此日志一起检查，以找出 cleaner-offset-checkpoint 中过时的条目。</translation>
+    </message>
+    <message>
+        <source>This host ran a broker of another cluster</source>
+        <translation>此主机运行过另一个集群的 broker</translation>
+    </message>
+    <message>
+        <source>Both the cluster ID and log.dirs have changed since, so those lines are not about this cluster&apos;s data.</source>
+        <translation>此后集群 ID 和 log.dirs 均已改变，因此那些日志行与本集群的数据无关。</translation>
+    </message>
+    <message>
+        <source>If you still need that cluster&apos;s records, check its log directories too.</source>
+        <translation>如果仍需要那个集群的消息，请同时检查其日志目录。</translation>
+    </message>
+    <message>
+        <source>{file} still lists {topicPartition} at offset {cleanerOffset}, but the partition is in {other} and was compacted up to offset {cleanedTo}.</source>
+        <translation>{file} 仍列有 {topicPartition}（偏移量 {cleanerOffset}），但该分区位于 {other}，且已压实到偏移量 {cleanedTo}。</translation>
+    </message>
+    <message>
+        <source>The partition was moved between disks by hand, or by Kafka before 2.7 (KAFKA-8362).</source>
+        <translation>分区曾被手动或由 2.7 之前的 Kafka 在磁盘间迁移（KAFKA-8362）。</translation>
+    </message>
+    <message>
+        <source>Remove the entries of moved partitions from cleaner-offset-checkpoint.</source>
+        <translation>从 cleaner-offset-checkpoint 中删除已迁走分区的条目。</translation>
+    </message>
+    <message>
+        <source>Remove the entries of partitions that are not in this log directory</source>
+        <translation>删除不在此日志目录中的分区的条目</translation>
+    </message>
+    <message>
+        <source>Confirmed in</source>
+        <translation>印证文件</translation>
+    </message>
+    <message>
+        <source>Failed index write</source>
+        <translation>索引写入失败</translation>
+    </message>
+    <message>
+        <source>The broker appends a batch to the log before it writes the index. If that write fails, the producer gets an error, and each retry is stored with the same offsets.</source>
+        <translation>broker 先将批次追加到日志，再写索引。如果索引写入失败，生产者会收到错误，每次重试都以相同的偏移量存储。</translation>
+    </message>
+    <message>
+        <source>{proof} {damage}</source>
+        <translation>{proof}{damage}</translation>
+    </message>
+    <message>
+        <source>Producers cannot write to {dir} since an index write failed.</source>
+        <translation>由于一次索引写入失败，生产者无法写入 {dir}。</translation>
+    </message>
+    <message>
+        <source>The broker cannot load {dir} since an index write failed.</source>
+        <translation>由于一次索引写入失败，broker 无法加载 {dir}。</translation>
+    </message>
+    <message>
+        <source>Consumers of {dir} can read the same offsets twice since an index write failed.</source>
+        <translation>由于一次索引写入失败，{dir} 的消费者可能两次读到相同的偏移量。</translation>
+    </message>
+    <message>
+        <source>Loads since Kafka version</source>
+        <translation>可加载的最低 Kafka 版本</translation>
+    </message>
+    <message>
+        <source>Upgrade the broker to Kafka {fixedIn} or later, and keep it stopped. If you choose a later version, give that to --release.</source>
+        <translation>将 broker 升级到 Kafka {fixedIn} 或更高版本，并保持停止。如果选择更高的版本，请将其传给 --release。</translation>
+    </message>
+    <message>
+        <source>The broker will not start, because its Kafka version rejects a transaction marker in {dir}.</source>
+        <translation>broker 将无法启动，因为其 Kafka 版本拒绝 {dir} 中的一个事务标记。</translation>
+    </message>
+    <message>
+        <source>At least one of the brokers is running.</source>
+        <translation>至少有一个 broker 正在运行。</translation>
+    </message>
+    <message>
+        <source>The broker is running.</source>
+        <translation>broker 正在运行。</translation>
+    </message>
+    <message>
+        <source>One flipped bit in this index entry.</source>
+        <translation>此索引项中有一个比特翻转。</translation>
+    </message>
+    <message>
+        <source>One flipped bit, at position {flippedByte}.</source>
+        <translation>物理位置 {flippedByte} 处有一个比特翻转。</translation>
+    </message>
+    <message>
+        <source>in %1 places</source>
+        <translation>共 %1 处</translation>
+    </message>
+    <message>
+        <source>Some files are incomplete or disagree, as after a crash or in a copy of a running broker.</source>
+        <translation>部分文件不完整或互不一致，崩溃后或在 broker 运行时复制都会如此。</translation>
+    </message>
+    <message>
+        <source>Follow the steps in that report. Start no broker until those steps start it, or Seglens says that it &quot;can be started&quot;.</source>
+        <translation>按照该报告中的步骤操作。在这些步骤要求启动，或 Seglens 表示“可以启动”之前，不要启动任何 broker。</translation>
+    </message>
+    <message>
+        <source>Where the only doubt is replicas that were not compared, it is enough that other brokers lead those partitions.</source>
+        <translation>若唯一的疑问是有副本未经比较，只要这些分区的 leader 在其他 broker 上即可。</translation>
+    </message>
+    <message>
+        <source>Confirm that the right volume is mounted at %1. If the old data is still somewhere, do not go on: it needs a check first.</source>
+        <translation>确认 %1 挂载的是正确的卷。如果旧数据仍在某处，请不要继续：需要先检查旧数据。</translation>
+    </message>
+    <message>
+        <source>Go on only if this shows another broker leading every partition that has a replica on %1. Otherwise skip the format and the start, and add its output to the results.</source>
+        <translation>仅当输出显示，在 %1 上有副本的每个分区都由其他 broker 担任 leader 时，才继续。否则跳过格式化和启动，并将该输出附在结果中。</translation>
+    </message>
+    <message>
+        <source>If you may not run Seglens: Add this file to the check instead.</source>
+        <translation>如果不允许运行 Seglens：请改为将此文件加入检查。</translation>
+    </message>
+    <message>
+        <source>Add such a result from %1, which may have further records.</source>
+        <translation>再附上 %1 的同类结果，那里可能还有更多消息。</translation>
+    </message>
+    <message>
+        <source>Start no broker until the merge says that it can be started.</source>
+        <translation>在合并结果表明可以启动之前，不要启动任何 broker。</translation>
+    </message>
+    <message>
+        <source>Start %1 to learn the replica assignment, best after copying their log directories. This is your decision: one that has lost records too can truncate the rest.</source>
+        <translation>启动 %1 以获知副本分配，最好先复制它们的日志目录。这需要你自行决定：同样丢失了消息的 broker 可能截断其余副本。</translation>
+    </message>
+    <message>
+        <source>Keep the other brokers running until this command lists no partitions.</source>
+        <translation>在此命令不再列出任何分区之前，请让其他 broker 保持运行。</translation>
+    </message>
+    <message>
+        <source>The controller held its elections before it learned that the replica is on a new disk.</source>
+        <translation>控制器在得知该副本位于新磁盘之前就已完成选举。</translation>
+    </message>
+    <message>
+        <source>Restart broker {needed} once more. It came up with the replica on a new disk, and is elected at its next startup.</source>
+        <translation>再重启一次 broker {needed}。它启动时该副本位于新磁盘上，下次启动时即可当选。</translation>
+    </message>
+    <message>
+        <source>Put the directory back, or restore it from a backup, before the broker starts. With KRaft, it may get its leader only at the second startup.</source>
+        <translation>在 broker 启动之前，放回该目录或从备份恢复。在 KRaft 模式下，它可能要到第二次启动才有 leader。</translation>
+    </message>
+    <message>
+        <source>First copy the .log.deleted files of %1 elsewhere: the broker removes their records after file.delete.delay.ms (60 seconds) or at startup. Then correct the producer&apos;s timestamps, or set message.timestamp.type=LogAppendTime.</source>
+        <translation>先将 %1 的 .log.deleted 文件复制到别处：broker 会在 file.delete.delay.ms（60 秒）之后或启动时删除其中的消息。然后修正生产者的时间戳，或设置 message.timestamp.type=LogAppendTime。</translation>
+    </message>
+    <message>
+        <source>Before the broker starts, copy the directory from the old disk or a backup. If you have neither, the partition starts with an empty log. Getting a leader may take a second startup.</source>
+        <translation>在 broker 启动之前，从旧磁盘或备份复制该目录。如果两者都没有，该分区将以空日志启动。可能要到第二次启动才有 leader。</translation>
+    </message>
+    <message>
+        <source>In batches that repeat earlier offsets</source>
+        <translation>位于重复先前偏移量的批次中</translation>
+    </message>
+    <message>
+        <source>They had committed %1.</source>
+        <translation>它们当时已提交%1。</translation>
+    </message>
+    <message>
+        <source>They will not read these records again by themselves.</source>
+        <translation>它们不会自行重新读取这些消息。</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n undecodable records</source>
+        <translation>
+            <numerusform>%n 条无法解码的消息</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Some of the corrupt records may still be readable. To keep them, first save the output of: %1</source>
+        <translation>部分损坏的消息可能仍可读取。如需保留，请先保存以下命令的输出：%1</translation>
+    </message>
+    <message>
+        <source>%1. %2: %3</source>
+        <translation>%1。%2：%3</translation>
+    </message>
+    <message>
+        <source>The entry for offset %1 now points to position %2, not %3.</source>
+        <translation>偏移量 %1 的索引项现在指向物理位置 %2，而不是 %3。</translation>
+    </message>
+    <message>
+        <source>between %1 and %2 UTC</source>
+        <translation>%1 至 %2 UTC 之间</translation>
+    </message>
+    <message>
+        <source>%1 is an earlier archive of the same broker, so it is only compared.</source>
+        <translation>%1 是同一 broker 较早的归档，因此仅用于比较。</translation>
+    </message>
+    <message>
+        <source>were lost here</source>
+        <translation>曾在此丢失</translation>
+    </message>
+    <message numerus="yes">
+        <source>Offsets go backwards in segment {segment}: from position {position} on, %n batches repeat offset {firstOffset}. They were never acknowledged, since the high watermark stayed there.</source>
+        <translation>
+            <numerusform>日志段 {segment} 中的偏移量发生回退：从物理位置 {position} 起，有 %n 个批次重复了偏移量 {firstOffset}。高水位一直停在该处，因此它们从未被确认。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Appends that failed after writing their batch, as when an index cannot be written.</source>
+        <translation>追加操作在写入批次之后失败，例如索引无法写入。</translation>
+    </message>
+    <message>
+        <source>Go on only if it says &quot;can be started&quot; of each stopped broker.</source>
+        <translation>仅当每个已停止的 broker 都显示“可以启动”（can be started）时才继续。</translation>
+    </message>
+    <message>
+        <source>If that says &quot;can be started&quot;, start the broker.</source>
+        <translation>如果显示“可以启动”（can be started），则启动 broker。</translation>
+    </message>
+    <message>
+        <source>If that says &quot;can be started&quot; of all stopped brokers, start them.</source>
+        <translation>如果所有已停止的 broker 都显示“可以启动”（can be started），则启动它们。</translation>
+    </message>
+    <message>
+        <source>If that says &quot;%1&quot;, start it.</source>
+        <translation>如果显示“%1”（can be started），则启动它。</translation>
+    </message>
+    <message>
+        <source>If that says &quot;%1&quot;, start them.</source>
+        <translation>如果显示“%1”（can be started），则启动它们。</translation>
+    </message>
+    <message>
+        <source>In other cases, and after an unclean election, first check all brokers together.</source>
+        <translation>其他情况下，以及发生过 unclean 选举后，请先一并检查所有 broker。</translation>
+    </message>
+    <message>
+        <source>These steps do not make it safe to start %1. If nothing more can be saved, the start is your decision. Copy the affected partitions elsewhere first.</source>
+        <translation>完成这些步骤后，仍不能安全地启动 %1。如果已无法挽回更多数据，是否启动由你决定。请先把受影响的分区复制到别处。</translation>
+    </message>
+    <message>
+        <source>Start %1 without the missing directories only when you are sure that no copy is left. Checks report the loss until then. If you have restored any directory, check again first.</source>
+        <translation>只有确定已没有任何拷贝，才在缺少这些目录的情况下启动 %1。在此之前，检查会一直报告该丢失。如果恢复了任何目录，请先重新检查。</translation>
+    </message>
+    <message>
+        <source>Without that, or after a failed or declined repair, skip only the start.</source>
+        <translation>如果不满足，或有修复失败、被拒绝，则只跳过启动这一步。</translation>
+    </message>
+    <message>
+        <source>Otherwise skip only the start.</source>
+        <translation>否则只跳过启动这一步。</translation>
+    </message>
+    <message>
+        <source>Stop %1 now.</source>
+        <translation>立即停止 %1。</translation>
+    </message>
+    <message>
+        <source>Stop %1 now, and %2 right afterwards.</source>
+        <translation>立即停止 %1，紧接着停止 %2。</translation>
+    </message>
+    <message>
+        <source>Check all files. The file that this command writes has the result, and no records.</source>
+        <translation>检查所有文件。此命令写出的文件包含检查结果，不含消息。</translation>
+    </message>
+    <message>
+        <source>If no broker is running, start one first.</source>
+        <translation>如果没有正在运行的 broker，请先启动一个。</translation>
+    </message>
+    <message>
+        <source>This needs a running broker. If there is none, preview its startup first.</source>
+        <translation>这需要有正在运行的 broker。如果没有，请先预览其启动过程。</translation>
+    </message>
+    <message>
+        <source>This run is for %1 only, since a repair skips running brokers.</source>
+        <translation>修复会跳过正在运行的 broker，因此本次只处理 %1。</translation>
+    </message>
+    <message>
+        <source>This is only for a problem that remains after the startup.</source>
+        <translation>此步骤只适用于启动后仍然存在的问题。</translation>
+    </message>
+    <message>
+        <source>For a check, send us the collector&apos;s archive of each broker.</source>
+        <translation>如需检查，请把收集脚本为每个 broker 生成的归档发给我们。</translation>
+    </message>
+    <message>
+        <source>A check needs the collector&apos;s archive of each broker.</source>
+        <translation>检查需要收集脚本为每个 broker 生成的归档。</translation>
+    </message>
+    <message>
+        <source>No .log file is changed, and this can be undone.</source>
+        <translation>不会改动任何 .log 文件，并且可以撤销。</translation>
+    </message>
+    <message>
+        <source>Any records that a crash has destroyed stay lost. This can be undone.</source>
+        <translation>如有消息被崩溃破坏，它们不会恢复。此操作可以撤销。</translation>
+    </message>
+    <message>
+        <source>Nothing is lost if the remote segments are intact, which Seglens cannot check. This can be undone.</source>
+        <translation>只要远程日志段完好，就不会丢失数据，但 Seglens 无法检查这一点。此操作可以撤销。</translation>
+    </message>
+    <message>
+        <source>Nothing is lost by this step, and it can be undone.</source>
+        <translation>此步骤不会丢失数据，并且可以撤销。</translation>
+    </message>
+    <message>
+        <source>Nothing is lost, and it can be undone.</source>
+        <translation>不会丢失任何数据，并且可以撤销。</translation>
+    </message>
+    <message>
+        <source>The repair was not simulated because %1. With --lossless, it refuses to lose records.</source>
+        <translation>因为%1，此修复未经模拟。加上 --lossless 后，它会拒绝任何丢失消息的方案。</translation>
+    </message>
+    <message>
+        <source>The repair was not simulated because %1, so read its plan before you confirm it.</source>
+        <translation>因为%1，此修复未经模拟，请先阅读方案再确认。</translation>
+    </message>
+    <message>
+        <source>The same applies to other replicas, which the plan lists.</source>
+        <translation>还有其他副本也是如此，方案中会列出。</translation>
+    </message>
+    <message>
+        <source>This command covers %1.</source>
+        <translation>这条命令处理 %1。</translation>
+    </message>
+    <message>
+        <source>the metadata log</source>
+        <translation>元数据日志</translation>
+    </message>
+    <message>
+        <source>Restore %2 of %1, and accept the loss of the rest.</source>
+        <translation>恢复 %1 的 %2，并接受其余消息的丢失。</translation>
+    </message>
+    <message>
+        <source>Repair %1, and accept the loss of what no replica has.</source>
+        <translation>修复 %1，并接受所有副本都没有的消息的丢失。</translation>
+    </message>
+    <message>
+        <source>Restore %1 from the fetched files.</source>
+        <translation>从取回的文件恢复 %1。</translation>
+    </message>
+    <message>
+        <source>Restore %2 from the fetched files, and repair %1.</source>
+        <translation>从取回的文件恢复 %2，并修复 %1。</translation>
+    </message>
+    <message>
+        <source>Repair %1.</source>
+        <translation>修复 %1。</translation>
+    </message>
+    <message>
+        <source>Fetch %1 from %2 (%3).</source>
+        <translation>从 %2 取回 %1（%3）。</translation>
+    </message>
+    <message>
+        <source>Fetch %1 from %2.</source>
+        <translation>从 %2 取回 %1。</translation>
+    </message>
+    <message>
+        <source>Run the first tar in a container with that broker&apos;s volumes, and pass its output on.</source>
+        <translation>在挂载了该 broker 的卷的容器中运行第一个 tar，并把它的输出传过来。</translation>
+    </message>
+    <message>
+        <source>Export the records of %1 that are readable, but unverified. A warning about corrupt data is expected.</source>
+        <translation>导出 %1 中可读但未经校验的消息。出现数据损坏的警告属于正常现象。</translation>
+    </message>
+    <message>
+        <source>This can be undone.</source>
+        <translation>此操作可以撤销。</translation>
+    </message>
+    <message>
+        <source>The results do not show how to repair this host. Check it and follow the steps shown, but start no broker from there.</source>
+        <translation>仅凭检查结果无法确定如何修复这台主机。请检查它并按显示的步骤操作，但不要据此启动任何 broker。</translation>
+    </message>
+    <message>
+        <source>Save the current leaders of all partitions.</source>
+        <translation>保存所有分区当前的 leader。</translation>
+    </message>
+    <message>
+        <source>Copy the saved description of the topics to each host, as topics.txt.</source>
+        <translation>把保存的主题描述复制到每台主机，命名为 topics.txt。</translation>
+    </message>
+    <message>
+        <source>Write a new result.</source>
+        <translation>生成新的检查结果。</translation>
+    </message>
+    <message>
+        <source>Copy the new results of all hosts to this one, and merge them.</source>
+        <translation>把所有主机的新结果复制到这台主机，并合并它们。</translation>
+    </message>
+    <message>
+        <source>Delete the fetched copies, and check all files.</source>
+        <translation>删除取回的拷贝，并检查所有文件。</translation>
+    </message>
+    <message>
+        <source>Check all files.</source>
+        <translation>检查所有文件。</translation>
+    </message>
+    <message>
+        <source>Then merge the results of all hosts.</source>
+        <translation>然后合并所有主机的结果。</translation>
+    </message>
+    <message>
+        <source>Send us a new result from each host.</source>
+        <translation>请把每台主机的新结果发给我们。</translation>
+    </message>
+    <message>
+        <source>Collect and merge the results again.</source>
+        <translation>重新收集并合并结果。</translation>
+    </message>
+    <message>
+        <source>Look for a copy of the partitions that no host has. If you find one, put it back and merge new results.</source>
+        <translation>为所有主机都没有的分区寻找拷贝。如果找到，请放回原处并合并新的结果。</translation>
+    </message>
+    <message>
+        <source>If you decide to give up the lost partitions, start %1. They will start empty.</source>
+        <translation>如果决定放弃丢失的分区，请启动 %1。这些分区启动后为空。</translation>
+    </message>
+    <message>
+        <source>The end of %1 is destroyed from offset %2 on, and no other replica has it.</source>
+        <translation>%1 从偏移量 %2 起的末尾已损毁，其他副本也没有这部分。</translation>
+    </message>
+    <message>
+        <source>The ends of %1 are destroyed, and no other replica has them.</source>
+        <translation>%1 的末尾已损毁，其他副本也没有这些部分。</translation>
+    </message>
+    <message>
+        <source>Do not accept any loss until you have a result from %1, which may have the records.</source>
+        <translation>在拿到 %1 的结果之前不要接受任何丢失，那里可能有这些消息。</translation>
+    </message>
+    <message>
+        <source>Otherwise send us the results.</source>
+        <translation>否则请把结果发给我们。</translation>
+    </message>
+    <message>
+        <source>Otherwise follow its steps.</source>
+        <translation>否则按它给出的步骤操作。</translation>
+    </message>
+    <message>
+        <source>Otherwise skip to the closing check of all files.</source>
+        <translation>否则直接跳到最后对所有文件的检查。</translation>
+    </message>
+    <message>
+        <source>A node with a new disk (%1) goes last. If it exits, or its partitions get no leader, restart it once.</source>
+        <translation>换了新磁盘的节点（%1）最后启动。如果它退出，或它的分区选不出 leader，请重启它一次。</translation>
+    </message>
+    <message>
+        <source>--replica: %1 is from another cluster, with the ID %2</source>
+        <translation>--replica：%1 来自另一个集群，其 ID 为 %2</translation>
+    </message>
+    <message>
+        <source>CLIENT_PROPERTIES is a file with an administrator&apos;s SASL or TLS settings.</source>
+        <translation>CLIENT_PROPERTIES 是包含管理员 SASL 或 TLS 配置的文件。</translation>
+    </message>
+    <message>
+        <source>ZOOKEEPER_CONNECT is the value of zookeeper.connect.</source>
+        <translation>ZOOKEEPER_CONNECT 是 zookeeper.connect 的值。</translation>
+    </message>
+    <message>
+        <source>Look for a backup of %1. The replication factor is 1.</source>
+        <translation>查找 %1 的备份。副本因子为 1。</translation>
+    </message>
+    <message>
+        <source>Look for a backup of %1. No other replica has these records.</source>
+        <translation>查找 %1 的备份。其他副本都没有这些消息。</translation>
+    </message>
+    <message>
+        <source>Look for a copy of %1 on another broker or in a backup.</source>
+        <translation>在其他 broker 上或备份中查找 %1 的拷贝。</translation>
+    </message>
+    <message>
+        <source>If there is one, pass it as COPY, and accept no loss.</source>
+        <translation>如果找到，请将其作为 COPY 传入，不要接受丢失。</translation>
+    </message>
+    <message>
+        <source>If there is one, tell us, and accept no loss.</source>
+        <translation>如果找到，请告诉我们，不要接受丢失。</translation>
+    </message>
+    <message>
+        <source>If there is one, restore from it, and accept no loss.</source>
+        <translation>如果找到，请从中恢复，不要接受丢失。</translation>
+    </message>
+    <message>
+        <source>If there is no copy, accept the loss. The broker can run without these records.</source>
+        <translation>如果没有拷贝，请接受丢失。没有这些消息，broker 也能运行。</translation>
+    </message>
+    <message>
+        <source>If only your copy lacks the .log files, copy them too.</source>
+        <translation>如果只是你的拷贝缺少 .log 文件，请把它们也复制过来。</translation>
+    </message>
+    <message>
+        <source>Copy %1 from another replica (%2) to a folder outside the log directory, and pass that folder as COPY.</source>
+        <translation>将 %1 从另一个副本（%2）复制到日志目录之外的文件夹，并将该文件夹作为 COPY 传入。</translation>
+    </message>
+    <message>
+        <source>If no replica or backup has the records, accept the loss: %1</source>
+        <translation>如果所有副本和备份都没有这些消息，请接受丢失：%1</translation>
+    </message>
+    <message>
+        <source>Do not start any broker until you have backed up the files and decided what to keep. Seglens has no safe repair for %1.</source>
+        <translation>在备份文件并决定保留哪些内容之前，不要启动任何 broker。Seglens 无法安全地修复：%1。</translation>
+    </message>
+    <message>
+        <source>That is because %1.</source>
+        <translation>原因：%1。</translation>
+    </message>
+    <message>
+        <source>The simulated repairs left the following problem, so you must fix it by hand.</source>
+        <translation>模拟修复后仍有以下问题，因此必须手动解决。</translation>
+    </message>
+    <message>
+        <source>Make meta.properties readable for the broker&apos;s user, and run Seglens as that user. The file may be intact.</source>
+        <translation>让 broker 的用户能够读取 meta.properties，并以该用户运行 Seglens。该文件可能是完好的。</translation>
+    </message>
+    <message>
+        <source>Find the cluster.id in another meta.properties of this cluster, or in an old server log. A cluster with only this log directory can take a new one from kafka-storage.sh random-uuid.</source>
+        <translation>在本集群的其他 meta.properties 或旧的服务端日志中找到 cluster.id。只有这一个日志目录的集群可以用 kafka-storage.sh random-uuid 生成新的 ID。</translation>
+    </message>
+    <message>
+        <source>Write version=1, the node.id of this node&apos;s settings and that cluster.id into meta.properties, each on its own line. Never reformat a log directory that contains data.</source>
+        <translation>将 version=1、本节点配置中的 node.id 和该 cluster.id 写入 meta.properties，每项一行。切勿重新格式化包含数据的日志目录。</translation>
+    </message>
+    <message>
+        <source>The partitions may have no leader until the second startup.</source>
+        <translation>在第二次启动之前，分区可能没有 leader。</translation>
+    </message>
+    <message>
+        <source>Only a start can show that it is over.</source>
+        <translation>只有启动才能证明它已经结束。</translation>
+    </message>
+    <message>
+        <source>The answer &quot;Only a start can show that it is over&quot; also allows the start.</source>
+        <translation>结果为“只有启动才能证明它已经结束”时，同样允许启动。</translation>
+    </message>
+    <message>
+        <source>An election can truncate replicas on other brokers, if any. If one is running, add the output of kafka-topics --describe.</source>
+        <translation>如果还有其他 broker，选举可能截断它们的副本。若其中有正在运行的，请加上 kafka-topics --describe 的输出。</translation>
+    </message>
+    <message>
+        <source>Find or restore the missing partitions before the broker starts. If no broker or backup has them, a start is your decision: they begin empty, and their groups need a reset.</source>
+        <translation>请在 broker 启动前找到或恢复缺失的分区。如果所有 broker 和备份都没有它们，是否启动由你决定：这些分区将从空日志开始，其消费者组需要重置。</translation>
+    </message>
+    <message>
+        <source>Create an empty file</source>
+        <translation>创建空文件</translation>
+    </message>
+    <message>
+        <source>The log continues after its snapshot.</source>
+        <translation>日志从其快照之后继续。</translation>
+    </message>
+    <message>
+        <source>seglens repair corrects this log without losing a record.</source>
+        <translation>seglens repair 可以修复此日志，且不丢失任何消息。</translation>
+    </message>
+    <message numerus="yes">
+        <source>seglens repair removes only the corrupt data, and loses at most %n records.</source>
+        <translation>
+            <numerusform>seglens repair 只移除损坏的数据，最多丢失 %n 条消息。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>ZooKeeper&apos;s newest transaction log is empty</source>
+        <translation>ZooKeeper 最新的事务日志为空</translation>
+    </message>
+    <message>
+        <source>ZooKeeper created the file but could not write its header, typically on a full disk. It holds no transaction, so nothing is lost.</source>
+        <translation>ZooKeeper 创建了该文件，但未能写入文件头，通常是因为磁盘已满。其中没有任何事务，因此不会丢失数据。</translation>
+    </message>
+    <message>
+        <source>Make room on ZooKeeper&apos;s disk, move the log.* file with fewer than 16 bytes out of its version-2 folder, and start ZooKeeper. Keep all other files.</source>
+        <translation>为 ZooKeeper 的磁盘腾出空间，将小于 16 字节的 log.* 文件移出其 version-2 文件夹，然后启动 ZooKeeper。保留其他所有文件。</translation>
+    </message>
+    <message>
+        <source>Run the collector again, and check its archive.</source>
+        <translation>再次运行收集脚本，并检查其归档。</translation>
+    </message>
+    <message>
+        <source>Run the collector, and check its archive.</source>
+        <translation>运行收集脚本，并检查其归档。</translation>
+    </message>
+    <message>
+        <source>Change no other file, and start or restart no broker, until that answer allows it.</source>
+        <translation>在该结果允许之前，不要更改其他文件，也不要启动或重启任何 broker。</translation>
+    </message>
+    <message>
+        <source>It has {size} of records.</source>
+        <translation>其中包含 {size} 的消息。</translation>
+    </message>
+    <message>
+        <source>These replicas may have the missing records. Adapt the paths to each host, and leave out a partition that it does not have.</source>
+        <translation>这些副本可能有缺失的消息。请按各主机调整路径，并去掉该主机没有的分区。</translation>
+    </message>
+    <message>
+        <source>Only Seglens on the host can show that the start is safe.</source>
+        <translation>只有在主机上运行 Seglens 才能证明启动是安全的。</translation>
+    </message>
+    <message>
+        <source>Start %1 if it is the only one, or kafka-topics shows other brokers leading all its replicated partitions.</source>
+        <translation>如果没有其他 broker，或 kafka-topics 显示其所有多副本分区的 leader 都在其他 broker 上，则启动 %1。</translation>
+    </message>
+    <message>
+        <source>Start %1 only if kafka-topics shows another broker leading each replicated partition.</source>
+        <translation>仅当 kafka-topics 显示每个多副本分区的 leader 都在其他 broker 上时，才启动 %1。</translation>
+    </message>
+    <message>
+        <source>Go on only if it allows the start or says &quot;own files will load&quot;.</source>
+        <translation>仅当结果允许启动，或显示“自己的文件可以加载”（own files will load）时，才继续。</translation>
+    </message>
+    <message>
+        <source>smaller interval</source>
+        <translation>索引间隔较小</translation>
+    </message>
+    <message>
+        <source>likely a larger interval</source>
+        <translation>索引间隔可能较大</translation>
+    </message>
+    <message>
+        <source>one entry per append</source>
+        <translation>每次追加一个索引项</translation>
+    </message>
+    <message>
+        <source>segment below the interval</source>
+        <translation>日志段小于索引间隔</translation>
+    </message>
+    <message>
+        <source>All batches of this segment start within index.interval.bytes, so none needs an entry.</source>
+        <translation>此日志段的所有批次都在 index.interval.bytes 之内开始，因此都不需要索引项。</translation>
+    </message>
+    <message>
+        <source>large batches</source>
+        <translation>批次较大</translation>
+    </message>
+    <message>
+        <source>Batches here are larger than index.interval.bytes, and a batch gets at most one entry.</source>
+        <translation>这里的批次大于 index.interval.bytes，而每个批次最多只有一个索引项。</translation>
+    </message>
+    <message>
+        <source>timestamps rarely rise</source>
+        <translation>时间戳很少增大</translation>
+    </message>
+    <message>
+        <source>The time index gets an entry only when the largest timestamp has risen.</source>
+        <translation>只有最大时间戳增大后，时间索引才会增加索引项。</translation>
+    </message>
+    <message>
+        <source>%1 expected</source>
+        <translation>应有 %1 个</translation>
+    </message>
+    <message>
+        <source>Denser, but valid</source>
+        <translation>较密集，但有效</translation>
+    </message>
+    <message>
+        <source>The log cleaner compacts the same offsets again and again</source>
+        <translation>日志清理线程反复压实相同的偏移量</translation>
+    </message>
+    <message>
+        <source>Cleaner checkpoint on the wrong disk</source>
+        <translation>清理线程检查点位于错误的磁盘</translation>
+    </message>
+    <message>
+        <source>The log cleaner merges the checkpoints of all log directories. An outdated entry on another disk can win, and the same offsets are then compacted forever.</source>
+        <translation>日志清理线程会合并所有日志目录的检查点。另一块磁盘上过时的条目可能生效，导致相同的偏移量被无休止地压实。</translation>
+    </message>
+    <message>
+        <source>The log cleaner compacts {topicPartition} again and again, so other partitions can stay uncompacted.</source>
+        <translation>日志清理线程反复压实 {topicPartition}，其他分区可能一直得不到压实。</translation>
+    </message>
+    <message>
+        <source>To keep the corrupt records that are still readable, export them first.</source>
+        <translation>如需保留仍可读取的损坏消息，请先导出。</translation>
+    </message>
+    <message>
+        <source>The next step includes a start. Take it only when Seglens has previewed the broker&apos;s files and allows it.</source>
+        <translation>下一步包含启动操作。须经 Seglens 预览该 broker 的文件并允许后才能执行。</translation>
+    </message>
+    <message>
+        <source>The next step includes a start. Take it only if %1 is the only one, or kafka-topics shows other brokers leading all its replicated partitions.</source>
+        <translation>下一步包含启动操作。仅当集群中只有这一个 %1，或 kafka-topics 显示其所有多副本分区的 leader 都在其他 broker 上时才执行。</translation>
+    </message>
+    <message>
+        <source>The next step includes a start. Take it only if kafka-topics shows another broker leading each replicated partition of %1.</source>
+        <translation>下一步包含启动操作。对于 %1，仅当 kafka-topics 显示其每个多副本分区的 leader 都在其他 broker 上时才执行。</translation>
+    </message>
+    <message>
+        <source>This node is the only voter, so no other node has its metadata log. If you have an intact __cluster_metadata-0, as in a backup or by seglens undo, restore it and check again instead.</source>
+        <translation>此节点是唯一的投票者，因此其他节点都没有它的元数据日志。如果你有完好的 __cluster_metadata-0（例如在备份中，或通过 seglens undo），请改为恢复它并重新检查。</translation>
+    </message>
+    <message>
+        <source>Add the output of kafka-topics.sh --describe to the check, and look for the missing partitions on the broker. If they exist nowhere, a start is your decision: they begin empty.</source>
+        <translation>将 kafka-topics.sh --describe 的输出加入检查，并在 broker 上查找缺失的分区。如果哪里都找不到，是否启动由你决定：这些分区将从空日志开始。</translation>
+    </message>
+    <message>
+        <source>The details of all further problems follow the steps.</source>
+        <translation>其余所有问题的详情列在步骤之后。</translation>
+    </message>
+    <message>
+        <source>Turn off any automatic restart.</source>
+        <translation>请关闭自动重启。</translation>
+    </message>
+    <message>
+        <source>Skip this step unless %1 was deleted on purpose. In that case, only stop the broker and move these partition directories out of the log directory.</source>
+        <translation>除非 %1 是被有意删除的，否则跳过此步骤。若是有意删除，只需停止 broker 并将这些分区目录移出日志目录。</translation>
+    </message>
+    <message>
+        <source>Unless the topic was deleted on purpose, move only partition.metadata aside on every stopped replica, but never with KRaft or during a migration. Move a deliberately deleted topic&apos;s directory out of the log directory.</source>
+        <translation>除非主题是被有意删除的，否则只在每个已停止的副本上移走 partition.metadata，但在 KRaft 模式下或迁移期间切勿这样做。对于有意删除的主题，请将其目录移出日志目录。</translation>
+    </message>
+    <message>
+        <source>Keep the directories and check them: many missing topics mean that the controllers lost their metadata. Remove one only if its topic ID was deleted or reassigned on purpose.</source>
+        <translation>请保留这些目录并检查它们：大量主题消失说明控制器丢失了元数据。仅当某个目录的主题 ID 是被有意删除或重新分配的，才删除它。</translation>
+    </message>
+    <message>
+        <source>For a lasting error, compare the ID from seglens info with the topic&apos;s current ID. Do not remove partition.metadata. Only if its topic was deleted on purpose, move the directory out of the log directory.</source>
+        <translation>错误持续出现时，请将 seglens info 显示的 ID 与主题当前的 ID 比较。不要删除 partition.metadata。仅当其主题是被有意删除的，才将该目录移出日志目录。</translation>
+    </message>
+    <message>
+        <source>Do not start any node. A single flipped bit explains the corruption, and a repair with the option --restore-bits flips it back.</source>
+        <translation>不要启动任何节点。损坏由单个比特翻转造成，使用 --restore-bits 选项修复即可将其还原。</translation>
+    </message>
+    <message>
+        <source>Stop {nodes} if still running, and do not start any node yet. With the right cluster ID, a node that lacks its records can be elected and erase them everywhere.</source>
+        <translation>如果 {nodes} 仍在运行，请将其停止，并且暂时不要启动任何节点。集群 ID 正确后，缺少消息的节点可能当选，并在所有副本上清除这些消息。</translation>
+    </message>
+    <message>
+        <source>First confirm that the node&apos;s own volume is mounted, and that no backup has the file.</source>
+        <translation>请先确认已挂载该节点自己的卷，并且备份中没有该文件。</translation>
+    </message>
+    <message>
+        <source>Nothing to do on Kafka 2.4.1 or later. Upgrade an older broker before starting it, because its log recovery can fail here.</source>
+        <translation>Kafka 2.4.1 及更高版本无需处理。更早的 broker 请先升级再启动，因为其日志恢复可能在此处失败。</translation>
+    </message>
+    <message>
+        <source>Confirm with df and dmesg that the disk has free space and no errors. Otherwise enlarge or replace it first.</source>
+        <translation>用 df 和 dmesg 确认磁盘有剩余空间且没有错误。否则请先扩容或更换磁盘。</translation>
+    </message>
+    <message>
+        <source>If the records stay lost, stop and reset group %1. It stands beyond the new end of %2, and can skip new records.</source>
+        <translation>如果这些消息无法找回，请停止并重置消费者组 %1。它的偏移量超出了 %2 的新末端，可能跳过新消息。</translation>
+    </message>
+    <message>
+        <source>If the records stay lost, stop and reset groups %1. They stand beyond the new end of %2, and can skip new records.</source>
+        <translation>如果这些消息无法找回，请停止并重置消费者组 %1。它们的偏移量超出了 %2 的新末端，可能跳过新消息。</translation>
+    </message>
+    <message>
+        <source>Let startup finish: Kafka 0.9 to 2.2 rebuild the index. Otherwise stop the broker and use seglens rebuild. Do not delete the index files (xargs rm): that forces log recovery, which truncates corrupt segments.</source>
+        <translation>请等待启动完成：Kafka 0.9 到 2.2 会重建该索引。其他情况下请停止 broker 并使用 seglens rebuild。不要删除索引文件（xargs rm）：这会强制进行日志恢复，从而截断损坏的日志段。</translation>
+    </message>
+    <message>
+        <source>This is your decision: one that has lost records too can truncate the rest. Copy their log directories first.</source>
+        <translation>这由您决定：如果其中某个 broker 也丢失了消息，它可能截断其余副本。请先复制它们的日志目录。</translation>
+    </message>
+    <message>
+        <source>Stop the broker, and move leader-epoch-checkpoint and the files of all segments but the last out of that partition&apos;s directory. They hold no records. Then start the broker.</source>
+        <translation>停止 broker，将 leader-epoch-checkpoint 以及除最后一个以外的所有日志段的文件移出该分区目录。它们不含任何消息。然后启动 broker。</translation>
     </message>
 </context>
 <context>
@@ -32398,6 +32852,10 @@
         <source>A fetch jumps to %1</source>
         <translation>拉取会跳到 %1</translation>
     </message>
+    <message>
+        <source>no committed offsets found</source>
+        <translation>未找到已提交的偏移量</translation>
+    </message>
 </context>
 <context>
     <name>ui::DeletionSection</name>
@@ -32568,6 +33026,10 @@
     <message>
         <source>Checking partitions</source>
         <translation>正在检查分区</translation>
+    </message>
+    <message>
+        <source>These are stored results of seglens check. The report has all incidents and steps.</source>
+        <translation>这些是 seglens check 保存的结果。报告中有全部故障和步骤。</translation>
     </message>
 </context>
 <context>
@@ -33551,16 +34013,6 @@ should be %3.</source>
         <source>Findings</source>
         <translation>检查结果</translation>
     </message>
-    <message numerus="yes">
-        <source>Checking %1 of %2; %Ln finding(s) so far</source>
-        <translation>
-            <numerusform>正在检查 %1，共 %2；目前有 %Ln 项检查结果</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Stop</source>
-        <translation>停止</translation>
-    </message>
     <message>
         <source>Try again</source>
         <translation>重试</translation>
@@ -34086,6 +34538,10 @@ should be %3.</source>
         <source>%1 is not reached; the broker returns %2</source>
         <translation>读不到 %1；broker 返回 %2</translation>
     </message>
+    <message>
+        <source>Copy Offset %1</source>
+        <translation>复制偏移量 %1</translation>
+    </message>
 </context>
 <context>
     <name>ui::IndexEntriesModel</name>
@@ -34127,6 +34583,10 @@ should be %3.</source>
     <message>
         <source>State</source>
         <translation>状态</translation>
+    </message>
+    <message>
+        <source>none</source>
+        <translation>无</translation>
     </message>
 </context>
 <context>
@@ -34196,6 +34656,14 @@ should be %3.</source>
     <message>
         <source>%1 of %2 have a problem</source>
         <translation>%2 个中有 %1 个存在问题</translation>
+    </message>
+    <message>
+        <source>none</source>
+        <translation>无</translation>
+    </message>
+    <message>
+        <source>entries in each file</source>
+        <translation>各文件的索引项数</translation>
     </message>
 </context>
 <context>
@@ -34349,10 +34817,6 @@ should be %3.</source>
         <translation>正在停止…</translation>
     </message>
     <message>
-        <source>Running</source>
-        <translation>运行中</translation>
-    </message>
-    <message>
         <source>Stopped after %1</source>
         <translation>%1后停止</translation>
     </message>
@@ -34371,6 +34835,86 @@ should be %3.</source>
     <message>
         <source>State</source>
         <translation>状态</translation>
+    </message>
+    <message>
+        <source>%1 left</source>
+        <translation>剩余 %1</translation>
+    </message>
+    <message>
+        <source>%1 so far</source>
+        <translation>已用 %1</translation>
+    </message>
+    <message>
+        <source>Failed after %1</source>
+        <translation>%1 后失败</translation>
+    </message>
+    <message>
+        <source>Close</source>
+        <translation>关闭</translation>
+    </message>
+    <message>
+        <source>Reading settings and metadata</source>
+        <translation>正在读取配置和元数据</translation>
+    </message>
+    <message>
+        <source>Preparing the steps</source>
+        <translation>正在生成步骤</translation>
+    </message>
+    <message>
+        <source>Looking for changed files</source>
+        <translation>正在查找已更改的文件</translation>
+    </message>
+    <message>
+        <source>Measuring the partitions</source>
+        <translation>正在统计分区大小</translation>
+    </message>
+    <message>
+        <source>Reading records</source>
+        <translation>正在读取消息</translation>
+    </message>
+    <message>
+        <source>Searching records</source>
+        <translation>正在搜索消息</translation>
+    </message>
+    <message>
+        <source>Reading bytes</source>
+        <translation>正在读取字节</translation>
+    </message>
+    <message>
+        <source>Reading for the timeline</source>
+        <translation>正在读取时间线数据</translation>
+    </message>
+    <message>
+        <source>Reading transactions</source>
+        <translation>正在读取事务</translation>
+    </message>
+    <message>
+        <source>Reading indexes</source>
+        <translation>正在读取索引</translation>
+    </message>
+    <message>
+        <source>Predicting the next startup</source>
+        <translation>正在预测下次启动</translation>
+    </message>
+    <message>
+        <source>Reading earlier repairs</source>
+        <translation>正在读取修复历史</translation>
+    </message>
+    <message>
+        <source>Previewing the report</source>
+        <translation>正在生成报告预览</translation>
+    </message>
+    <message>
+        <source>Saving a file</source>
+        <translation>正在保存文件</translation>
+    </message>
+    <message>
+        <source>Reading files</source>
+        <translation>正在读取文件</translation>
+    </message>
+    <message>
+        <source>Checking the plan</source>
+        <translation>正在检查方案</translation>
     </message>
 </context>
 <context>
@@ -34499,6 +35043,10 @@ should be %3.</source>
     <message>
         <source>On disk</source>
         <translation>磁盘文件</translation>
+    </message>
+    <message>
+        <source>Compaction</source>
+        <translation>日志压实</translation>
     </message>
 </context>
 <context>
@@ -34874,6 +35422,10 @@ should be %3.</source>
     <message>
         <source>Show as stored</source>
         <translation>按现状显示</translation>
+    </message>
+    <message>
+        <source>%1 found, then stopped</source>
+        <translation>找到 %1 条后停止</translation>
     </message>
 </context>
 <context>
@@ -35685,6 +36237,10 @@ Uses Qt %1.</source>
         <source>Show bytes</source>
         <translation>显示字节</translation>
     </message>
+    <message>
+        <source>Export…</source>
+        <translation>导出…</translation>
+    </message>
 </context>
 <context>
     <name>ui::PlanPartitions</name>
@@ -36253,6 +36809,10 @@ Uses Qt %1.</source>
         <source>The effect on read_committed consumers is unknown.</source>
         <translation>对 read_committed 消费者的影响未知。</translation>
     </message>
+    <message>
+        <source>The records must be recovered from another replica.</source>
+        <translation>这些消息必须从其他副本恢复。</translation>
+    </message>
 </context>
 <context>
     <name>ui::QuestionSection</name>
@@ -36346,22 +36906,18 @@ Uses Qt %1.</source>
         <translation>yyyy年M月d日</translation>
     </message>
     <message>
-        <source>%1 · not found</source>
-        <extracomment>a recent path that is no longer there</extracomment>
-        <translation>%1 · 未找到</translation>
-    </message>
-    <message>
         <source>%1 · %2</source>
+        <extracomment>the last verdict of a recent path, and when it was opened</extracomment>
         <translation>%1 · %2</translation>
-    </message>
-    <message>
-        <source>%1 · %2 · %3</source>
-        <extracomment>a recent path, its last verdict, when it was opened</extracomment>
-        <translation>%1 · %2 · %3</translation>
     </message>
     <message>
         <source>%1, %2</source>
         <translation>%1，%2</translation>
+    </message>
+    <message>
+        <source>not found</source>
+        <extracomment>a recent path that is no longer there</extracomment>
+        <translation>未找到</translation>
     </message>
 </context>
 <context>
@@ -36917,6 +37473,33 @@ Uses Qt %1.</source>
     <message>
         <source>Sort By</source>
         <translation>排序方式</translation>
+    </message>
+</context>
+<context>
+    <name>ui::ScanWords</name>
+    <message>
+        <source>Stopped. All CRCs were checked. Not decoded: offsets from %1 on (%2 of %3).</source>
+        <translation>已停止。所有 CRC 均已校验。未解码：偏移量 %1 及之后（%2，共 %3）。</translation>
+    </message>
+    <message>
+        <source>Stopped. Not read: offsets from %1 on (%2 of %3).</source>
+        <translation>已停止。未读取：偏移量 %1 及之后（%2，共 %3）。</translation>
+    </message>
+    <message>
+        <source>Stopped. Not read: %1.</source>
+        <translation>已停止。未读取：%1。</translation>
+    </message>
+    <message>
+        <source>Stopped. Not read: %1 and %2 more.</source>
+        <translation>已停止。未读取：%1 及另外 %2 个。</translation>
+    </message>
+    <message>
+        <source>Not searched: offsets from %1 on (%2 of %3).</source>
+        <translation>未搜索：偏移量 %1 及之后（%2，共 %3）。</translation>
+    </message>
+    <message>
+        <source>Not searched: the partitions from %1 on (%2 of %3).</source>
+        <translation>未搜索：%1 及之后的分区（%2 个，共 %3 个）。</translation>
     </message>
 </context>
 <context>
@@ -38015,20 +38598,12 @@ Uses Qt %1.</source>
         <translation>%1 · 已选 %2 字节</translation>
     </message>
     <message>
-        <source>Headers checked; reading records</source>
-        <translation>已检查批次头；正在读取消息</translation>
-    </message>
-    <message>
         <source>Checking batches</source>
         <translation>正在检查批次</translation>
     </message>
     <message>
         <source>All records read · %1</source>
         <translation>已读取全部消息 · %1</translation>
-    </message>
-    <message>
-        <source>Headers checked, records not yet · %1</source>
-        <translation>已检查批次头，尚未检查消息 · %1</translation>
     </message>
     <message>
         <source>Stop</source>
@@ -38058,6 +38633,26 @@ Uses Qt %1.</source>
         <source>%1 · 1 byte selected</source>
         <extracomment>%1 is &quot;offset N · byte N&quot;</extracomment>
         <translation>%1 · 已选中 1 字节</translation>
+    </message>
+    <message>
+        <source>%1 and %2 more</source>
+        <translation>%1（另有 %2 项）</translation>
+    </message>
+    <message>
+        <source>Show all jobs</source>
+        <translation>显示所有任务</translation>
+    </message>
+    <message>
+        <source>Search stopped</source>
+        <translation>搜索已停止</translation>
+    </message>
+    <message>
+        <source>All CRCs checked; decoding records</source>
+        <translation>所有 CRC 均已校验；正在解码消息</translation>
+    </message>
+    <message>
+        <source>All CRCs checked, records not decoded · %1</source>
+        <translation>所有 CRC 均已校验，消息未解码 · %1</translation>
     </message>
 </context>
 <context>
@@ -38093,6 +38688,10 @@ Uses Qt %1.</source>
     <message>
         <source>Review the loss…</source>
         <translation>查看损失…</translation>
+    </message>
+    <message>
+        <source>Export…</source>
+        <translation>导出…</translation>
     </message>
 </context>
 <context>
@@ -38160,6 +38759,10 @@ Uses Qt %1.</source>
         <source>%1 · position %2, %3</source>
         <translation>%1 · 物理位置 %2，%3</translation>
     </message>
+    <message>
+        <source>The highest write rate in view, in records. Click to select them (P).</source>
+        <translation>可见范围内的最高写入速率，以消息数计。单击可选中这些消息（P）。</translation>
+    </message>
 </context>
 <context>
     <name>ui::TimelineOverview</name>
@@ -38186,7 +38789,6 @@ Uses Qt %1.</source>
     </message>
     <message>
         <source>%1 · active</source>
-        <extracomment>size of the active segment in the timeline</extracomment>
         <translation>%1 · 活跃段</translation>
     </message>
     <message>
@@ -38237,10 +38839,6 @@ Uses Qt %1.</source>
     <message>
         <source>Segments</source>
         <translation>日志段</translation>
-    </message>
-    <message>
-        <source>Indexes</source>
-        <translation>索引</translation>
     </message>
     <message>
         <source>Findings</source>
@@ -38302,26 +38900,6 @@ Uses Qt %1.</source>
         <translation>Leader Epoch %1：偏移量 %2 至 %3</translation>
     </message>
     <message>
-        <source>Offset index</source>
-        <translation>偏移量索引</translation>
-    </message>
-    <message>
-        <source>Time index</source>
-        <translation>时间索引</translation>
-    </message>
-    <message>
-        <source>Transaction index</source>
-        <translation>事务索引</translation>
-    </message>
-    <message>
-        <source>%1 of segment %2: none; one is written only when a transaction was aborted</source>
-        <translation>日志段 %2 的%1：没有；只有事务中止时才会写入</translation>
-    </message>
-    <message>
-        <source>%1 of segment %2: absent</source>
-        <translation>日志段 %2 的%1：不存在</translation>
-    </message>
-    <message>
         <source>%1 (the worst of %2 here)</source>
         <extracomment>a finding, and that others stand at the same place of the timeline</extracomment>
         <translation>%1（此处 %2 项中最严重的）</translation>
@@ -38366,18 +38944,6 @@ Uses Qt %1.</source>
         <translation>功能受损</translation>
     </message>
     <message>
-        <source>%1 of segment %2: corrupt</source>
-        <translation>日志段 %2 的%1：损坏</translation>
-    </message>
-    <message>
-        <source>%1 of segment %2: %3 % trailing zeros</source>
-        <translation>日志段 %2 的%1：%3 % 是尾部的零</translation>
-    </message>
-    <message>
-        <source>%1 of segment %2: OK</source>
-        <translation>日志段 %2 的%1：完好</translation>
-    </message>
-    <message>
         <source>Reading transactions</source>
         <translation>正在读取事务</translation>
     </message>
@@ -38420,18 +38986,6 @@ Uses Qt %1.</source>
     <message>
         <source>group %1 (+%2)</source>
         <translation>消费者组 %1（+%2）</translation>
-    </message>
-    <message>
-        <source>Records/s</source>
-        <translation>消息/秒</translation>
-    </message>
-    <message>
-        <source>Records/min</source>
-        <translation>消息/分钟</translation>
-    </message>
-    <message>
-        <source>Records/h</source>
-        <translation>消息/小时</translation>
     </message>
     <message>
         <source>Likely roll</source>
@@ -38603,8 +39157,77 @@ Uses Qt %1.</source>
         <translation>本地日志起始偏移量</translation>
     </message>
     <message>
-        <source>%1 of segment %2: unreadable</source>
-        <translation>日志段 %2 的%1：无法读取</translation>
+        <source>Write rate</source>
+        <translation>写入速率</translation>
+    </message>
+    <message>
+        <source>peak %1</source>
+        <translation>峰值 %1</translation>
+    </message>
+    <message>
+        <source>%1 pause</source>
+        <translation>停写 %1</translation>
+    </message>
+    <message>
+        <source>%1/s</source>
+        <translation>%1/秒</translation>
+    </message>
+    <message>
+        <source>%1/min</source>
+        <translation>%1/分钟</translation>
+    </message>
+    <message>
+        <source>%1/h</source>
+        <translation>%1/小时</translation>
+    </message>
+    <message>
+        <source>%1 · %2 % left</source>
+        <translation>%1 · 剩余 %2%</translation>
+    </message>
+    <message>
+        <source>timestamps out of order, so no write rate</source>
+        <translation>时间戳乱序，因此没有写入速率</translation>
+    </message>
+    <message>
+        <source>compaction left %1 % of the offsets</source>
+        <translation>日志压实后剩余 %1% 的偏移量</translation>
+    </message>
+    <message>
+        <source>%1 pause after %2</source>
+        <translation>%2 之后停写 %1</translation>
+    </message>
+    <message>
+        <source>about %1</source>
+        <translation>约 %1</translation>
+    </message>
+    <message>
+        <source>%1 records</source>
+        <translation>%1 条消息</translation>
+    </message>
+    <message>
+        <source>%1 to the next entry</source>
+        <translation>距下一个索引项 %1</translation>
+    </message>
+    <message>
+        <source>Not searched from offset %1</source>
+        <translation>从偏移量 %1 起未搜索</translation>
+    </message>
+    <message>
+        <source>Not read from offset %1</source>
+        <translation>从偏移量 %1 起未读取</translation>
+    </message>
+    <message>
+        <source>Select the Peak of the Write Rate</source>
+        <translation>选中写入速率的峰值</translation>
+    </message>
+    <message>
+        <source>%1 · timestamps out of order</source>
+        <translation>%1 · 时间戳乱序</translation>
+    </message>
+    <message>
+        <source>d MMM HH:mm:ss</source>
+        <extracomment>in QDateTime::toString() form, as in &quot;30 Dec 11:15:45&quot;</extracomment>
+        <translation>M月d日 HH:mm:ss</translation>
     </message>
 </context>
 <context>
@@ -39128,6 +39751,10 @@ Uses Qt %1.</source>
     <message>
         <source>%1 is a top-level file of a log directory.</source>
         <translation>%1 是日志目录的顶层文件。</translation>
+    </message>
+    <message>
+        <source>Report…</source>
+        <translation>报告…</translation>
     </message>
 </context>
 <context>

@@ -22,10 +22,10 @@ Text act::wordsOf(const OffFailingDisk& action, const Wording& wording)
     case OffFailingDisk::MakeFolder:
         return sentence(CORE_TEXT("core", "Create the folder %1 on another disk."), {copy});
     case OffFailingDisk::Copy:
-        return sentence(
-            CORE_TEXT("core", "As the files' owner, copy all that is readable to %1, a new folder on another disk. "
-                              "This must print \"Written to\". Read errors give exit code 3."),
-            {copy});
+        return sentence(CORE_TEXT("core",
+                                  "As the files' owner, copy all that is readable to %1, a new folder on another disk. "
+                                  "This must print \"Written to\". Read errors give exit code 3."),
+                        {copy});
     case OffFailingDisk::PointAtCopy:
         return sentence(CORE_TEXT("core", "Replace %1 with %2 in the broker's settings (log.dirs, metadata.log.dir). "
                                           "Keep the old disk until the broker runs again."),

@@ -56,9 +56,9 @@ Text act::wordsOf(const Preview& /*action*/, const Wording& /*wording*/)
 
 Text act::wordsOf(const ConfirmCopy& /*action*/, const Wording& /*wording*/)
 {
-    return sentence(
-        CORE_TEXT("core", "If this is a copy, first confirm that it is complete: files are missing despite a clean "
-                          "shutdown. Compare the names and sizes with the broker's, and copy again what differs."));
+    return sentence(CORE_TEXT("core",
+                              "If this is a copy, first confirm that it is complete: files are missing despite a clean "
+                              "shutdown. Compare the names and sizes with the broker's, and copy again what differs."));
 }
 
 Text act::wordsOf(const CheckIfChanged& /*action*/, const Wording& /*wording*/)
@@ -89,9 +89,9 @@ Text act::wordsOf(const CheckWholeHost& /*action*/, const Wording& wording)
 Text caveat::wordsOf(const OutageOfStop& /*caveat*/, const Wording& wording)
 {
     if (wording.action.what.is<act::StopTogether>()) {
-        return sentence(
-            CORE_TEXT("core", "Their partitions go offline, but a broker left running can delete its copy of the "
-                              "missing records at its next retention check (every 5 minutes by default)."));
+        return sentence(CORE_TEXT("core",
+                                  "Their partitions go offline, but a broker left running can delete its copy of the "
+                                  "missing records at its next retention check (every 5 minutes by default)."));
     }
 
     Text outage;

@@ -20,9 +20,9 @@ Text act::wordsOf(InRescue action, const Wording& /*wording*/)
             CORE_TEXT("core", "If the broker's container ends with it, run the shell commands on the container's host, "
                               "under the broker's user ID and with the host's path of the log directory."));
     case InRescue::HoldOpen:
-        return sentence(
-            CORE_TEXT("core", "As the broker's user, keep the deleted segments open in a background process. This "
-                              "prints their size, which must fit into the folder at the end of the command."));
+        return sentence(CORE_TEXT("core",
+                                  "As the broker's user, keep the deleted segments open in a background process. This "
+                                  "prints their size, which must fit into the folder at the end of the command."));
     case InRescue::Copy:
         return sentence(CORE_TEXT("core", "Copy them at once. Producers can go on writing."));
     case InRescue::Stop:

@@ -14,6 +14,6 @@ inline constexpr std::uint64_t kMostRehearsedRebuildBytes = std::uint64_t{16} <<
 /// Returns a copy of `repair` for each replica of its `problems`, with the rebuild as its command. Empty if the
 /// partitions are small, if a problem needs more than that, or if there are too many to name.
 Actions segmentRebuildsFor(const Action& repair, std::span<const Finding* const> problems, const Case& subject,
-                                     const std::function<std::string(std::size_t logDir)>& pathOfLogDir);
+                           const std::function<std::string(std::size_t logDir)>& pathOfLogDir);
 
 } // namespace core
