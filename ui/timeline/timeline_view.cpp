@@ -49,6 +49,7 @@ constexpr int kCompactHeight = 98; // of the header and the canvas
 constexpr int kExpandedHeight = 226;
 constexpr int kUsualHeight = 116; // with more room for the write rate, in a window of kHighWindow
 constexpr int kHighWindow = 820;
+constexpr int kLowWindow = 500; // as with large text: the page needs the room of the lane
 constexpr int kZoomButton = 26;
 
 constexpr std::array<const char*, 3> kAxisActions = {"view.axisOffset", "view.axisTime", "view.axisBytes"};
@@ -532,7 +533,8 @@ void TimelineView::fitHeight()
     // filter is being changed, or the lane would flicker with each key.
     const bool isSearching = matches_.state() == ShownMatches::State::Counting && matches_.isFiltered();
     const bool showsMatches = !matchLane_->offsets().empty() || (isSearching && !matchLane_->isHidden());
-    const bool hasLane = expanded_ || height() >= scaled(kCompactHeight + ConsumerLane::kHeight); // a lesson's is slim
+    const bool hasLane = expanded_ ? *expanded_ || window()->height() >= scaled(kLowWindow)
+                                   : height() >= scaled(kCompactHeight + ConsumerLane::kHeight); // a lesson's is slim
     const int laneHeight = scaled(ConsumerLane::kHeight);
     matchLane_->setFixedHeight(laneHeight);
     consumerLane_->setFixedHeight(laneHeight);
@@ -541,7 +543,7 @@ void TimelineView::fitHeight()
 
     if (expanded_) {
         const int folded = window()->height() >= scaled(kHighWindow) ? kUsualHeight : kCompactHeight;
-        setFixedHeight(scaled(*expanded_ ? kExpandedHeight : folded) + laneHeight);
+        setFixedHeight(scaled(*expanded_ ? kExpandedHeight : folded) + (hasLane ? laneHeight : 0));
     }
 }
 
