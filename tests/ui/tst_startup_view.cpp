@@ -178,7 +178,7 @@ void TestStartupView::acknowledgedRecordsAreFetchedFirst()
     QVERIFY2(bench.spoken().contains(u"Do not start any broker yet."_s), qPrintable(bench.spoken()));
 
     bench.document().setStatedSource(core::StartOptions::Source::Crashed);
-    QTRY_VERIFY(bench.spoken().contains(u"copy the partition from a replica"_s));
+    QTRY_VERIFY(bench.spoken().contains(u"Look for a copy of torn-30-unclean-0"_s));
 }
 
 void TestStartupView::tornTailIsTheBrokersWork()
