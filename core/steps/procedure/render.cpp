@@ -136,6 +136,19 @@ private:
     bool looksAtProcesses_ = false;
 };
 
+/// A problem that ends by itself has no steps, not even the checks of the others.
+std::vector<std::size_t> problemsWithWork(std::span<const Step> steps, const std::vector<std::size_t>& problems)
+{
+    std::set<std::size_t> served;
+    for (const Step& step : steps) {
+        if (step.incidents.empty() && step.kind != StepSpec::Check) {
+            return problems;
+        }
+        served.insert(step.incidents.begin(), step.incidents.end());
+    }
+    return served.empty() ? problems : std::vector<std::size_t>(served.begin(), served.end());
+}
+
 } // namespace
 
 std::vector<Step> renderSteps(const Procedure& procedure, Addressee addressee)
@@ -155,9 +168,10 @@ void setSteps(Assessment& assessment, const Procedure& procedure, Addressee addr
 
     assessment.steps = renderSteps(procedure, addressee);
     assessment.stepsAreForOrigin = procedure.isForOrigin;
+    const std::vector<std::size_t> checked = problemsWithWork(assessment.steps, problems);
     for (Step& step : assessment.steps) {
         if (step.incidents.empty()) {
-            step.incidents = problems;
+            step.incidents = step.kind == StepSpec::Check ? checked : problems;
         }
         for (const std::size_t incident : step.incidents) {
             assessment.incidents[incident].steps.push_back(step);

@@ -12,6 +12,7 @@
 
 #include "core/health/model/step_command.h"
 #include "core/steps/procedure/frame_words.h"
+#include "core/steps/procedure/loss_words.h"
 #include "core/steps/procedure/start_words.h"
 #include "core/steps/slots/start_gate.h"
 
@@ -50,8 +51,9 @@ struct ListedAction {
     bool mustFollowRepairs() const
     {
         const auto hasCommand = [](const Action& each) { return !each.command.empty(); };
-        const bool mayChangeFiles =
-            isAfter(StepSpec::Stop) || hasCommand(action) || std::ranges::any_of(earlier, hasCommand);
+        const bool looksForCopy = action.what.is<act::LookForCopy>(); // a repair may give up what that copy has
+        const bool mayChangeFiles = (!looksForCopy && (isAfter(StepSpec::Stop) || hasCommand(action))) ||
+                                    std::ranges::any_of(earlier, hasCommand);
         return mayChangeFiles && !isBefore(StepSpec::Repair);
     }
 };

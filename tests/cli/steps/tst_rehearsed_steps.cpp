@@ -533,7 +533,7 @@ private Q_SLOTS:
         for (const Json& step : steps) {
             kinds += step.at("needsCluster") == true ? "" : step.at("kind").get<std::string>() + ' ';
         }
-        QVERIFY2(mentions(kinds, "stop repair check start stop repair ") && kinds.ends_with("check start "),
+        QVERIFY2(mentions(kinds, "stop repair check advice start stop repair ") && kinds.ends_with("check start "),
                  steps.dump(1).c_str());
         const auto stop =
             std::ranges::find(steps, "stop", [](const Json& each) { return each.at("kind").get<std::string>(); });
@@ -542,7 +542,8 @@ private Q_SLOTS:
         QVERIFY(stop[1].at("rehearsed") == false);
         VERIFY_SAYS(stop[1].value("text", ""), "running");
         VERIFY_SAYS(stop[2].value("command", ""), "seglens preview");
-        VERIFY_SAYS(stop[3].value("command", ""), "--under-replicated-partitions");
+        VERIFY_SAYS(stop[3].value("text", ""), "only if kafka-topics shows another broker leading");
+        VERIFY_SAYS(stop[4].value("command", ""), "--under-replicated-partitions");
         QCOMPARE(bench.follow({{"steps", {stop[1]}}}), "");
         QVERIFY(logBytes(replicaOf(2, "plain-0")) == healthyBytes(2, "plain-0"));
         QVERIFY(logBytes(replicaOf(3, "plain-2")) != healthyBytes(3, "plain-2"));

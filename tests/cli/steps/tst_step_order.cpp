@@ -105,7 +105,7 @@ private Q_SLOTS:
         writeFiles("case", files);
 
         const Json steps = RecordedCase::steps();
-        QVERIFY2(positionOfStep(steps, "backup") == 1 && steps.at(2).at("kind") == "repair", steps.dump(1).c_str());
+        QVERIFY2(positionOfStep(steps, "backup") == 1 && RecordedCase::has(steps, "repair"), steps.dump(1).c_str());
         QVERIFY(mentions(steps.at(1).value("command", ""), "--replica COPY"));
     }
 

@@ -69,7 +69,7 @@ private Q_SLOTS:
     {
         const RecordedCase recorded("twin-topics");
         const std::string screen = RecordedCase::run("check case --limit 1").out;
-        QVERIFY2(mentions(screen, "gone-0: Before this broker starts"), screen.c_str());
+        QVERIFY2(mentions(screen, "Look for a copy of gone-0"), screen.c_str());
     }
 
     void aStoredLossContinuesTheSentence()
