@@ -47,14 +47,6 @@ public:
         : ofCase_(ofCase)
         , repairs_(repairs)
     {
-        // If an unseen replica can restore some partitions of an incident, that comes first.
-        std::set<std::size_t> restoredFirst;
-        for (const RepairCandidate& candidate : repairs.candidates) {
-            if (!candidate.resolved && ofCase.factsOf(fixOf(candidate)).hasUncomparedSource()) {
-                restoredFirst.insert(candidate.incident);
-            }
-        }
-
         // All offsets are one argument, which Linux limits to 128 KiB. The next check lists the other partitions.
         constexpr std::size_t kMostAcceptedProblems = 400;
         for (RepairCandidate& candidate : repairs.candidates) {
@@ -113,6 +105,12 @@ private:
     /// `before` and `after` are the states around the rehearsal, or null.
     void addCommand(const RepairPlan& losses, const CaseRepair* before, const CaseRepair* after)
     {
+        // The command would leave a transaction hanging that a mere start may not, so it is left to a note. A customer
+        // gets no such note, and reads that price in the step.
+        if (!losses.transactions.empty() && !ofCase_.commands().isForOrigin()) {
+            return;
+        }
+
         // The command names only partitions whose loss it can bound.
         std::erase_if(candidates_, [&](const RepairCandidate* each) {
             return std::ranges::count(losses.lost, lastName(fixOf(*each).partition()), &LostRange::dir) == 0;
@@ -178,9 +176,19 @@ void noteWayToGiveUp(Action& advice, const CaseFacts& ofCase, const Finding& fin
         return;
     }
     RepairRequest request = requestToAcceptLoss(ofCase, {&finding});
-    boundRequest(request, lossesWithoutRehearsal(ofCase, {&finding}));
+    RepairPlan losses = lossesWithoutRehearsal(ofCase, {&finding});
+    if (ofCase.factsOf(finding).mayAcceptLoss()) {
+        rehearseAcceptedLoss(
+            request, ofCase.subject(), ofCase.assessment(), ofCase.context(),
+            [&](const CaseRepair& before, const CaseRepair& after) { losses = lossesBetween(before, after); });
+    }
+    boundRequest(request, losses);
     if (request.onlyOffsets.empty()) {
         return;
+    }
+
+    if (!losses.transactions.empty()) {
+        advice.caveats.emplace_back(caveat::Quoted{losses.transactions.front().consequence});
     }
     advice.caveats.emplace_back(
         caveat::Quoted{sentence(CORE_TEXT("core", "If no replica or backup has the records, accept the loss: %1"),

@@ -406,7 +406,7 @@ bool IncidentFacts::isLossForUserToConfirm() const
     }
     const FindingFacts ofFix = ofCase_.factsOf(fix());
     const bool isInferredGap = fix().inferred && fix().has(Trait::OffsetGap);
-    return isInferredGap || (ofFix.hasNoSourceInCase() && !ofFix.mayAcceptLoss());
+    return isInferredGap || ofFix.hasNoSourceInCase();
 }
 
 bool IncidentFacts::lacksRecordsForGood() const
