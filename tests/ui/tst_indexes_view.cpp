@@ -610,7 +610,7 @@ private Q_SLOTS:
         page.settle();
         for (ui::RowTable* const table : {page.entries(), page.health()}) {
             page.child<QScrollArea>("indexes.page")->ensureWidgetVisible(table);
-            QVERIFY(table->visibleRegion().boundingRect().height() >= 2 * table->rowHeight(0));
+            QVERIFY(table->viewport()->visibleRegion().boundingRect().height() >= 2 * table->rowHeight(0));
         }
         page.lookUp(u"1310"_s);
         QCOMPARE(page.child<QLineEdit>()->visibleRegion().boundingRect(), page.child<QLineEdit>()->rect());
