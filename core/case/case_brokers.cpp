@@ -152,9 +152,21 @@ void chooseKafkaVersion(Settings& settings, const std::optional<WriterVersion>& 
 
 void Case::groupBrokers()
 {
+    // Fetched copies come last, and are grouped apart. One with only the partitions that a broker lacks would otherwise
+    // pass for a disk of that broker with a wrong ID.
     std::vector<std::shared_ptr<const Directory>> directories;
-    std::ranges::transform(logDirs_, std::back_inserter(directories), &CaseLogDir::directory);
+    std::vector<std::shared_ptr<const Directory>> copies;
+    for (const CaseLogDir& logDir : logDirs_) {
+        (logDir.isPeerCopy ? copies : directories).push_back(logDir.directory);
+    }
     std::vector<BrokerDirs> groups = groupByBroker(directories, origin_);
+    for (BrokerDirs& donor : groupByBroker(copies, LogDirOrigin::Found)) {
+        for (std::size_t& logDir : donor.logDirs) {
+            logDir += directories.size();
+        }
+        donor.newerSetup.reset();
+        groups.push_back(std::move(donor));
+    }
 
     const std::size_t groupsByIds = groups.size();
     for (const SettingsFile& file : evidence_->settings) {

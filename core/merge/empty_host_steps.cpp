@@ -10,7 +10,7 @@
 #include "core/merge/wiped_hosts.h"
 #include "core/steps/command_lines/case_commands.h"
 #include "core/steps/disks/replaced_disks.h"
-#include "core/steps/procedure/disk_words.h"
+#include "core/steps/procedure/cluster_words.h"
 
 namespace core {
 
@@ -68,7 +68,7 @@ Actions stepsForEmptyHost(const Finding& cause, const HostedLogDir& folder, cons
     // The usual condition of a start needs the very output that this start is for.
     for (Action& step : steps) {
         if (step.kind == StepSpec::Start) {
-            step.what = act::StartForAssignments{sentence(CORE_TEXT("core", "the brokers that have their data"))};
+            step.caveats.emplace_back(caveat::StartIsForAssignments{});
             step.role = StepRole::OwnDecision;
         }
     }

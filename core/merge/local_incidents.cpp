@@ -54,13 +54,18 @@ void fillInMissingTexts(HostIncident& incident)
 /// Takes the host's advice out of the incident. If there is none, the finding's sentence on how to fix it serves.
 Actions takeAdvice(LocalIncident& incident, bool getsRepair)
 {
-    // No repair of the files follows the advice for a server log.
     const Finding& cause = incident.cause();
-    if ((isProblem(cause) && needsNoAction(cause)) || (getsRepair && !cause.has(Trait::Logged))) {
+    if (isProblem(cause) && needsNoAction(cause)) {
         return {};
     }
 
     Actions advice = std::move(incident.advice);
+    // A repair replaces all that precedes the start, except the advice for a server log.
+    if (getsRepair && !cause.has(Trait::Logged)) {
+        std::erase_if(advice, [](const Action& each) { return !each.needsCluster; });
+        return advice;
+    }
+
     const auto isStop = [](const Action& each) { return each.kind == StepSpec::Stop; };
     if (std::ranges::all_of(advice, isStop) && !cause.repair.how.empty()) {
         advice.push_back(adviceOfFix(cause));

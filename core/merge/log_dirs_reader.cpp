@@ -298,7 +298,20 @@ void readFactsForStart(const JsonNode& json, LogDirInfo& info)
     }
 }
 
-/// Whether a shell takes the text for nothing but words, each after a blank. Quotes may be as shellWord() writes them.
+/// Whether the text may begin with an option that no check stores, such as --yes, in any quoting.
+bool mayBeForeignOption(std::string_view text)
+{
+    for (const std::string_view option : {"--release", "--config", "--backup"}) {
+        if (text.starts_with(option)) {
+            return false;
+        }
+    }
+    const std::size_t first = text.find_first_not_of("$'");
+    return first != std::string_view::npos && (text[first] == '-' || text[first] == '\\');
+}
+
+/// Whether a shell takes the text for nothing but words, each after a blank, that are safe to add to a repair. Quotes
+/// may be as shellWord() writes them.
 bool isOnlyShellWords(std::string_view text)
 {
     constexpr std::string_view kUnquoted = "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789_-./,=:+@% ";
@@ -309,6 +322,9 @@ bool isOnlyShellWords(std::string_view text)
         const std::string_view rest = text.substr(i);
         const bool isOutside = quotes == Quotes::None;
         const bool isEscape = isOutside ? rest.starts_with("\\'") : quotes == Quotes::WithEscapes && rest[0] == '\\';
+        if (isOutside && rest[0] == ' ' && mayBeForeignOption(rest.substr(1))) {
+            return false;
+        }
         if (isEscape) {
             ++i;
         } else if (isOutside && rest.starts_with("$'")) {

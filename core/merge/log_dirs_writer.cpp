@@ -319,7 +319,7 @@ void writeLogDir(JsonWriter& json, const ResultLogDir& logDir)
         json.member("unused", true);
     }
 
-    // The merge prints `check` commands for the user to run on a host. With these arguments, such a command gets the
+    // The merge prints commands for the user to run on a host. With these arguments, such a command gets the
     // same server logs and settings as this check.
     if (!info.checkedWith.empty()) {
         json.member("checkedWith", info.checkedWith);

@@ -302,7 +302,7 @@ private:
             if (comparison) {
                 findings = reportPartition(partition, *comparison, logDirs_, localIncidents_, causes, report_);
             } else {
-                chooseRepairOfOnlyReplica(partition, logDirs_, localIncidents_, causes, report_);
+                chooseRepairOfOnlyReplica(partition, logDirs_, localIncidents_, causes);
             }
             affected_.addPartition(partition, comparison ? &*comparison : nullptr, findings);
             followUps_.addPartition(partition);

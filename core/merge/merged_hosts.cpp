@@ -47,13 +47,16 @@ std::vector<std::string> wordsWithoutBackup(const std::string& arguments)
 {
     std::vector<std::string> words(1);
     bool isQuoted = false;
+    bool hasEscapes = true; // all but plain quotes have
+    bool isEscaped = false;
     for (const char c : arguments) {
-        const bool isEscaped = words.back().ends_with('\\') && (!isQuoted || words.back().starts_with(" $"));
         if (c == '\'' && !isEscaped) {
             isQuoted = !isQuoted;
+            hasEscapes = !isQuoted || words.back().ends_with('$');
         } else if (c == ' ' && !isQuoted) {
             words.emplace_back();
         }
+        isEscaped = c == '\\' && hasEscapes && !isEscaped;
         words.back() += c;
     }
     if (const auto backup = std::ranges::find(words, " --backup"); words.end() - backup >= 2) {

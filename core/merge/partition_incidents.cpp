@@ -32,26 +32,6 @@ namespace {
 constexpr std::size_t kMostAdvisedPartitions = 20;
 constexpr std::size_t kMaxTimelines = 1000;
 
-/// Whether a replica may need a repair although its offsets look right. Offsets do not show what a compacted replica
-/// lacks, nor where a lost transaction marker must be written again. The answer is no as soon as one broker runs, so in
-/// a running cluster only the replicas that visibly differ get a repair.
-bool mayDifferInContent(const GatheredPartition& partition, const ReplicaComparison& comparison,
-                        std::span<const Finding> findings)
-{
-    // A marker that some replica still has is copied with the batches around it, which changes no other replica.
-    const bool mayHaveLostMarker =
-        !partition.provenMarkers.empty() ||
-        std::ranges::any_of(comparison.needs, [](const ReplicaNeeds& needs) { return !needs.lost.empty(); }) ||
-        std::ranges::any_of(findings, [](const Finding& finding) { return finding.has(Trait::LostMarker); });
-    const bool restoresCompactedPart = std::ranges::any_of(
-        comparison.needs, [&](const ReplicaNeeds& needs) { return lacksCompactedOffsets(partition, needs); });
-    const auto mayDiffer = [&](const ReplicaState& replica) {
-        return restoresCompactedPart || (replica.transactional && mayHaveLostMarker);
-    };
-    return std::ranges::none_of(partition.replicas, &ReplicaState::running) &&
-           std::ranges::any_of(partition.replicas, mayDiffer);
-}
-
 bool stopsAllReplicas(const Finding& finding)
 {
     return finding.has(Trait::StopsAllReplicas);
@@ -80,7 +60,7 @@ public:
         supersedeObsoleteIncidents();
         addLocalFindings();
 
-        chooseRepairs(report.hosts);
+        chooseRepairs();
 
         for (const Incident& incident : incidentsOf(findings_)) {
             const bool isOfComparison = incident.cause < comparedCount_;
@@ -94,10 +74,10 @@ public:
     }
 
     /// For a partition with one replica, about which a comparison has nothing to report.
-    void runAlone(const ClusterReport& report)
+    void runAlone()
     {
         addLocalFindings();
-        chooseRepairs(report.hosts);
+        chooseRepairs();
     }
 
 private:
@@ -269,8 +249,10 @@ private:
         const auto isRefetched = [&state](const Finding& each) {
             return each.logDir == state.logDir && each.has(Trait::Refetched);
         };
+        // Only log recovery trims the indexes that reach beyond a lost end, which would stop the follower.
+        const bool canFollow = !state.epochs.empty() && (state.hasCrashed() || !state.lostItsEnd());
         return !partition_.isMetadataLog() && needs.electable == false && state.holes.empty() && needs.lost.empty() &&
-               (state.absent || std::ranges::any_of(findings_, isRefetched));
+               (state.absent || (canFollow && std::ranges::any_of(findings_, isRefetched)));
     }
 
     bool asksForRepair(std::size_t replica) const
@@ -290,7 +272,7 @@ private:
     }
 
     /// There are none if advice is enough.
-    void chooseRepairs(std::span<const HostSummary> hosts)
+    void chooseRepairs()
     {
         std::set<std::size_t> asking;
         for (std::size_t i = 0; i < comparison_.needs.size(); ++i) {
@@ -307,19 +289,20 @@ private:
         for (const auto& [incident, replica] : local) {
             byReplica.emplace(replica - partition_.replicas.data(), incident);
         }
-        const bool hasAllResults =
-            std::ranges::count(hosts, HostSummary::Status::NotChecked, &HostSummary::status) == 0;
-        const bool mayLose = partition_.assignment ? partition_.hasAllReplicas()
-                                                   : hasAllResults && hosts.size() > 1 && !partition_.hasLeftOutReplica;
+        const bool mayLose = partition_.assignment && partition_.hasAllReplicas();
 
-        // A replica that has adopted a wrong log start offset gets its own back only beside the others.
+        // A replica whose offsets look right can still lack a marker or a tombstone, but no broker is stopped for that.
+        // One that has adopted a wrong log start offset gets its own back only beside the others.
+        const bool needsContents = doesRepairDependOnContents(partition_, comparison_, findings_);
+        const bool areAllStopped = std::ranges::none_of(partition_.replicas, &ReplicaState::running);
         const bool needsAllReplicas =
-            std::ranges::any_of(findings_, stopsAllReplicas) || mayDifferInContent(partition_, comparison_, findings_);
+            std::ranges::any_of(findings_, stopsAllReplicas) || (needsContents && areAllStopped);
         for (std::size_t i = 0; i < comparison_.needs.size(); ++i) {
             if (!asking.contains(i) && (!needsAllReplicas || onlyLacksEndAsFollower(i))) {
                 continue;
             }
             ReplicaRepair repair = repairOfReplica(partition_, comparison_, i, byReplica, mayLose);
+            repair.isLeftToHost = repair.isLeftToHost || needsContents;
             if (needsAllReplicas || repair.isLeftToHost) {
                 for (const std::size_t donor : allDonorsFor(partition_, i)) {
                     repair.donors.insert(partition_.replicas[donor].logDir);
@@ -418,11 +401,11 @@ std::vector<Finding> reportPartition(const GatheredPartition& partition, const R
 }
 
 void chooseRepairOfOnlyReplica(const GatheredPartition& partition, const HostedLogDirs& logDirs,
-                               LocalIncidents& localIncidents, MergedCauses& causes, const ClusterReport& report)
+                               LocalIncidents& localIncidents, MergedCauses& causes)
 {
     if (!localIncidents.on(partition.name, partition.replicas).empty()) {
         const ReplicaComparison alone = compareReplicas(partition);
-        PartitionReporter(partition, alone, logDirs, localIncidents, causes).runAlone(report);
+        PartitionReporter(partition, alone, logDirs, localIncidents, causes).runAlone();
     }
 }
 

@@ -14,6 +14,6 @@ std::vector<Finding> reportPartition(const GatheredPartition& partition, const R
 
 /// Takes its place for a partition of which the results have fewer than two replicas.
 void chooseRepairOfOnlyReplica(const GatheredPartition& partition, const HostedLogDirs& logDirs,
-                               LocalIncidents& localIncidents, MergedCauses& causes, const ClusterReport& report);
+                               LocalIncidents& localIncidents, MergedCauses& causes);
 
 } // namespace core

@@ -12,6 +12,7 @@
 #include "core/steps/command_lines/case_commands.h"
 #include "core/steps/command_lines/fetch_copies.h"
 #include "core/steps/procedure/cluster_words.h"
+#include "core/steps/procedure/loss_words.h"
 #include "core/steps/rehearsal/loss_text.h"
 #include "core/steps/rehearsal/repair_bounds.h"
 
@@ -208,25 +209,24 @@ private:
         RepairRequest request{.verb = RepairRequest::Verb::Findings, .acceptLoss = true};
         RepairPlan allowed;
         std::vector<LostRange> lost;
-        std::vector<LossBound> ofTransactions;
+        act::LookForCopy onNoReplica{.partitions = {}, .replicas = act::LookForCopy::Replicas::AllLackThem};
         for (const auto& [dir, repair] : losing_) {
             addRestoredRecords(what, repair);
             request.partitions.insert(dir);
             addLostRanges(allowed.lost, dir, repair.bound);
             addLostRanges(lost, dir, repair.lost | repair.replaced);
-            if (repair.hasTransactions) {
-                ofTransactions.push_back({.partition = dir, .transactions = true});
+            if (!repair.lost.empty()) {
+                onNoReplica.partitions.insert(dir);
             }
         }
         boundRequest(request, allowed);
-        std::ranges::copy(ofTransactions, std::back_inserter(request.onlyOffsets));
         what.givenUp = request.partitions;
 
+        if (!onNoReplica.partitions.empty()) {
+            actions_.push_back(host_.action(StepSpec::Own, onNoReplica, {}));
+        }
         Action& action = addRepair(std::move(what), request, commandFor(request));
         action.loses = lossText(lost, /*transactions=*/{});
-        if (!ofTransactions.empty()) {
-            action.caveats.emplace_back(caveat::TransactionsMayChange{});
-        }
     }
 
     void addCheckOnHost()

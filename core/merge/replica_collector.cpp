@@ -123,7 +123,7 @@ void surveyAgain(ResultReplica& replica, const PartitionChecked& checked, const 
     const std::optional<ReplicaState> surveyed = surveyReplica(files, options, context);
     // A shortened list of holes would make the replica seem to have records that it lacks, so a replica with too many
     // is not compared at all. The lists of markers and given-up gaps are simply cut at the same limit. The merge can
-    // then overstate a loss or ask for a needless check, and the check on the host corrects that.
+    // then overstate a loss. The repair plans from the files, so it gives up only what is really lost.
     // Nor is a replica compared whose renamed .log file has the records that it seems to lack.
     const bool hasRenamedLog = !renamedLogsOf(checked.files, options.facts.compacted).empty();
     replica.usable = surveyed && surveyed->holes.size() <= kMaxListedHoles && !hasRenamedLog;
@@ -246,7 +246,7 @@ bool concernsOtherReplicas(const Finding& finding)
 {
     // These problems lose no batch, but their repair depends on the other replicas too: which topic ID is right,
     // whether another replica has the marker, or which of the differing replicas to keep. The merge then has the host
-    // fetch the other replicas before it checks and repairs.
+    // fetch the other replicas before it repairs.
     constexpr Traits kShared = Trait::PartitionMetadata | Trait::ForeignTopicId | Trait::LostMarker | Trait::Replicas;
     return isProblem(finding) && (mayShowLostBatches(finding) || finding.has(kShared));
 }
@@ -317,6 +317,18 @@ std::vector<ResultLogDir> ReplicaCollector::finish(const Assessment& assessment)
         markNewDisks(broker, allDisksAreNew);
         for (const auto& [dir, logDir] : absent.logDirs) {
             addAbsentReplica(broker, dir, logDir);
+        }
+
+        // The merge's commands must also name a disk that has no partition yet.
+        const bool isListed =
+            std::ranges::any_of(broker.logDirs, [this](std::size_t i) { return logDirs_.contains(i); });
+        for (const std::size_t logDir : broker.logDirs) {
+            if (!isListed || logDirs_.contains(logDir) || !case_.logDirs()[logDir].isInView()) {
+                continue;
+            }
+            if (const auto root = readRoot(*case_.logDirs()[logDir].directory); root && root.value()->meta) {
+                entryOf(logDir, *root.value());
+            }
         }
     }
 

@@ -34,7 +34,7 @@ SeenInCorruptBytes seenByHosts(const std::string& partition, std::size_t replica
             const OffsetSet readable =
                 affected->offsetsIn(RecordState::Unverified) | affected->offsetsIn(RecordState::Corrupt);
             seen.mayBeReadable = !readable.empty();
-            seen.lostHere = readable | affected->offsetsIn(RecordState::Gone);
+            seen.lostHere = seen.lostHere | readable | affected->offsetsIn(RecordState::Gone);
         }
     }
     return seen;
@@ -58,17 +58,48 @@ OffsetSet offsetsThatPlanMayList(const ReplicaState& state, const ReplicaCompari
     return OffsetSet(std::move(spans));
 }
 
-OffsetSet offsetsOfProvenMarkers(const GatheredPartition& partition)
-{
-    std::vector<OffsetSpan> spans;
-    spans.reserve(partition.provenMarkers.size());
-    for (const Offset marker : partition.provenMarkers) {
-        spans.push_back({marker, marker + 1});
-    }
-    return OffsetSet(std::move(spans));
-}
-
 } // namespace
+
+bool doesRepairDependOnContents(const GatheredPartition& partition, const ReplicaComparison& comparison,
+                                std::span<const Finding> findings)
+{
+    int wholeReplicas = 0;
+    bool restoresCompactedPart = false;
+    bool dropsOffsets = false;
+    for (const ReplicaNeeds& needs : comparison.needs) {
+        wholeReplicas += !needs.lacksAny() && !needs.divergedAt && !needs.otherTopic ? 1 : 0;
+        restoresCompactedPart = restoresCompactedPart || lacksCompactedOffsets(partition, needs);
+        dropsOffsets = dropsOffsets || !needs.lost.empty() || needs.mustReplaceDivergedEnd;
+    }
+
+    // A marker that some replica still has is copied with the batches around it.
+    const auto isLostMarker = [](const Finding& finding) { return finding.has(Trait::LostMarker); };
+    const bool mayLackMarker = !partition.provenMarkers.empty() || std::ranges::any_of(findings, isLostMarker);
+    const auto hasUnreplacedEnd = [&](const ReplicaState& each) {
+        return each.tail.isCorrupt() && each.end >= comparison.end;
+    };
+    const bool restoresAny = std::ranges::any_of(comparison.needs, &ReplicaNeeds::lacksAny);
+    dropsOffsets = dropsOffsets || (restoresAny && std::ranges::any_of(partition.replicas, hasUnreplacedEnd));
+    const bool changesTransactions =
+        mayLackMarker || (dropsOffsets && std::ranges::any_of(partition.replicas, &ReplicaState::transactional));
+
+    // It takes two witnesses to tell a deleted key from a lost one.
+    const bool mayLoseKeys = restoresCompactedPart && wholeReplicas < 2;
+
+    // Without the topic ID, only a common batch proves that a copy is of the same log.
+    const auto hasId = [](const ReplicaState& each) { return !each.topicId.empty(); };
+    const auto lacksId = [](const ReplicaState& each) { return !each.absent && each.topicId.empty(); };
+    const bool hasLostId = std::ranges::any_of(partition.replicas, hasId) &&
+                           std::ranges::any_of(partition.replicas, lacksId) && restoresAny;
+
+    // The timestamps tell whether the first records were due for deletion. Tiered ones need their leader epochs.
+    const auto lacksBeginning = [](const ReplicaState& each) {
+        const bool lacksEpochs = !each.absent && each.epochs.empty() && each.start > Offset{0};
+        return lacksEpochs || (!each.holes.empty() && !each.holes.front().isCorrupt() &&
+                               each.holes.front().offsets.from <= each.start);
+    };
+    return changesTransactions || mayLoseKeys || hasLostId || std::ranges::any_of(partition.replicas, lacksBeginning);
+}
 
 ReplicaRepair repairOfReplica(const GatheredPartition& partition, const ReplicaComparison& comparison,
                               std::size_t replica, const std::multimap<std::size_t, const HostIncident*>& incidents,
@@ -79,8 +110,8 @@ ReplicaRepair repairOfReplica(const GatheredPartition& partition, const ReplicaC
     const SeenInCorruptBytes seen = seenByHosts(partition.name, replica, incidents);
 
     ReplicaRepair repair{.logDir = state.logDir};
-    repair.hasTransactions = std::ranges::any_of(partition.replicas, &ReplicaState::transactional);
-    repair.hasOnlyRecords = !repair.hasTransactions && !lacksCompactedOffsets(partition, needs);
+    repair.hasOnlyRecords = std::ranges::none_of(partition.replicas, &ReplicaState::transactional) &&
+                            !lacksCompactedOffsets(partition, needs);
 
     // A running replica fetches its end by itself.
     const bool isRestored = needsRestoring(partition, comparison, replica);
@@ -99,7 +130,7 @@ ReplicaRepair repairOfReplica(const GatheredPartition& partition, const ReplicaC
         repair.destroyedFrom = state.end;
     }
     repair.restoresBits = !commonOffsets(nowhere, seen.correctable).empty();
-    repair.lost = nowhere - seen.correctable - offsetsOfProvenMarkers(partition);
+    repair.lost = nowhere - seen.correctable;
     if (needs.mustReplaceDivergedEnd) {
         repair.replaced = OffsetSet({{*needs.divergedAt, state.end}});
     }
@@ -112,9 +143,16 @@ ReplicaRepair repairOfReplica(const GatheredPartition& partition, const ReplicaC
 
     // Valid batches in the wrong place may be the records that seem lost, and a gap in the metadata log stops the node.
     const bool hasMisplacedBatches = std::ranges::any_of(comparison.needs, &ReplicaNeeds::restoreWouldDropBatches);
-    const bool isLossUncertain = !mayLose || hasMisplacedBatches || partition.isMetadataLog();
+    const bool hasBegunEarlier = (!state.epochs.empty() && state.epochs.front().startOffset < state.start) ||
+                                 !seen.lostHere.below(state.start).empty();
+    const bool keepsNothing = comparison.end <= state.start;
+    const bool isLossUncertain =
+        !mayLose || hasMisplacedBatches || partition.isMetadataLog() || hasBegunEarlier || keepsNothing;
     const bool isDamageUnlisted = seen.needsSalvage && !isRestored && nowhere.empty();
-    repair.isLeftToHost = (!repair.bound.empty() && isLossUncertain) || isDamageUnlisted;
+    // A result does not say how far a log without batches had come.
+    const auto losesEnd = [&](const ReplicaNeeds& each) { return !OffsetSet(each.lost).from(comparison.end).empty(); };
+    const bool isEndUnknown = (state.absent || keepsNothing) && std::ranges::any_of(comparison.needs, losesEnd);
+    repair.isLeftToHost = (!repair.bound.empty() && isLossUncertain) || isDamageUnlisted || isEndUnknown;
 
     if (isRestored || !nowhere.empty()) {
         for (const std::size_t donor : donorsFor(partition, comparison, replica)) {

@@ -17,10 +17,9 @@ struct ReplicaRepair {
     std::int64_t restored = 0;         // offsets
     bool hasOnlyRecords = true;        // so each of those offsets is a record
 
-    OffsetSet lost = {};     // no replica has them
-    OffsetSet replaced = {}; // the diverged end
-    OffsetSet bound = {};    // all that the plan may list as lost; empty: the repair is lossless
-    bool hasTransactions = false;
+    OffsetSet lost = {};                      // no replica has them
+    OffsetSet replaced = {};                  // the diverged end
+    OffsetSet bound = {};                     // all that the plan may list as lost; empty: the repair is lossless
     std::optional<Offset> destroyedFrom = {}; // an end that is not known to have been acknowledged
     bool isExported = false;                  // corrupt bytes go without replacement, and may have readable records
     bool restoresBits = false;
@@ -33,6 +32,10 @@ struct ReplicaRepair {
 
 /// By the escaped name of the partition. "" stands for all else in the log dirs.
 using RepairsOfHost = std::map<std::string, ReplicaRepair>;
+
+/// Whether the records themselves decide how the partition can be repaired, or whether it is better left as it is.
+bool doesRepairDependOnContents(const GatheredPartition& partition, const ReplicaComparison& comparison,
+                                std::span<const Finding> findings);
 
 /// `incidents` are those that the hosts have found in the partition, by the index of their replica. `mayLose` is false
 /// if a replica without a result may have further records.

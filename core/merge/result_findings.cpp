@@ -54,9 +54,6 @@ Action adviceOfHost(const JsonNode& json, const Finding& cause)
     if (isPresent(json["startsBroker"])) {
         advice.startsBroker = isTrue(json["startsBroker"]);
     }
-    if (const Text note = storedTextOf(json["note"]); !note.empty()) {
-        advice.caveats.emplace_back(caveat::Quoted{note});
-    }
     recogniseStoredStep(advice);
     return advice;
 }
@@ -86,6 +83,20 @@ OwnRepairs ownRepairOf(const Finding& finding, const JsonNode& repair)
     return own;
 }
 
+/// A lost end needs these after any repair.
+Actions groupResetsAmong(std::span<const JsonNode> steps, const Finding& cause)
+{
+    Actions resets;
+    for (const JsonNode& step : steps.first(std::min(steps.size(), kMaxAdviceOfIncident))) {
+        Action advice = adviceOfHost(step, cause);
+        if (advice.needsCluster && advice.command.find("--reset-offsets") != std::string::npos &&
+            !untrusted::isOverlongCommand(step["command"])) {
+            resets.push_back(std::move(advice));
+        }
+    }
+    return resets;
+}
+
 /// Decides from the host's steps what the incident needs, and keeps them unless they have a repair.
 void takeSteps(HostIncident& incident, const Finding& cause, std::span<const JsonNode> steps)
 {
@@ -106,9 +117,10 @@ void takeSteps(HostIncident& incident, const Finding& cause, std::span<const Jso
 
         // A command that was cut could do something else.
         const bool isCut = kind != "repair" && kind != "check" && untrusted::isOverlongCommand(step["command"]);
-        if (isCut || kind == "repair" || kind == "fetch") {
+        const bool sharesRepair = textOf(step["text"]).starts_with("The repair of an earlier incident");
+        if (isCut || sharesRepair || kind == "repair" || kind == "fetch") {
             incident.need = isCut ? Need::OwnCheck : Need::Repair;
-            incident.advice.clear();
+            incident.advice = groupResetsAmong(steps, cause);
             return;
         }
         if (kind != "advice" && !isAfterStart) {
@@ -241,9 +253,6 @@ void ResultFindings::addIncidentTexts(const JsonNode& incident)
 
     HostIncident& described = incidentOfCause_[cause];
     // The "title" of an incident says what follows from it, whereas that of a finding names its kind.
-    // If orders-0 and orders-1 have the same incident, only orders-0 gets texts and steps here. The report shows only
-    // the texts of the first. But orders-1 also keeps the `need` that add() assumed. That errs on the cautious side: if
-    // its finding has a fix, the report stops the broker and checks the host, even if advice was enough for orders-0.
     // The merge asks about the source once for all hosts, so it takes the title without the host's own question.
     described.consequence = storedTextOf(incident[isPresent(incident["ifCrashed"]) ? "ifCrashed" : "title"]);
     for (const JsonNode& reason : elementsOf(incident["why"])) {
@@ -254,6 +263,16 @@ void ResultFindings::addIncidentTexts(const JsonNode& incident)
     // Earlier versions gave steps to a problem that ends by itself.
     if (!needsNoAction(findings_[cause])) {
         takeSteps(described, findings_[cause], elementsOf(incident["steps"]));
+    }
+
+    // If orders-0 and orders-1 have the same incident, only orders-0 has got texts and steps. The repair that add() has
+    // assumed for orders-1 is in doubt if the host has offered none.
+    for (const JsonNode& other : elementsOf(incident["findings"])) {
+        const auto found = indexAtPosition_.find(naturalOf(other).value_or(*position));
+        if (found != indexAtPosition_.end() && described.need != HostIncident::Need::Repair &&
+            incidentOfCause_[found->second].need == HostIncident::Need::Repair) {
+            incidentOfCause_[found->second].need = HostIncident::Need::OwnCheck;
+        }
     }
 }
 

@@ -744,6 +744,14 @@ private:
                 violate(fmt::format("after a safe start by {}, ", permission.view), *harm, partition);
             }
         }
+        for (const PassedGate& gate : session_.gates) {
+            Halted repaired = damaged_;
+            repaired.files = gate.files;
+            repaired.running = gate.running;
+            if (const auto harm = Truth(healthy_, repaired, partition).harmOfStarting(gate.safe)) {
+                violate("after the gate, ", *harm, partition);
+            }
+        }
     }
 
     void auditHiddenFiles()
@@ -892,10 +900,28 @@ private:
 Verdict simulate(const Script& script, const Workplace& workplace)
 {
     const Halted healthy = live(script);
-    Halted damaged = healthy;
     const auto halt = std::ranges::find(script, "halt", &Event::verb);
-    std::for_each(halt + 1, script.end(), [&](const Event& fault) { applyFault(damaged, fault); });
-    const Session session = operate(damaged, halt->arguments.at("view"), workplace);
+    const auto withFaults = [&](Halted cluster) {
+        std::for_each(halt + 1, script.end(), [&](const Event& fault) { applyFault(cluster, fault); });
+        return cluster;
+    };
+    const Halted damaged = withFaults(healthy);
+
+    Mishap mishap;
+    if (halt->arguments.contains("mishap")) {
+        mishap.kind = halt->arguments.at("mishap");
+    }
+    if (mishap.kind == "ran") {
+        Script earlier(script.begin(), halt);
+        const auto lastWrite = std::ranges::find(earlier.rbegin(), earlier.rend(), "write", &Event::verb);
+        if (lastWrite != earlier.rend()) {
+            earlier.erase(std::prev(lastWrite.base()));
+        }
+        earlier.push_back(*halt);
+        mishap.earlierFiles = withFaults(live(earlier)).files;
+    }
+
+    const Session session = operate(damaged, halt->arguments.at("view"), mishap, workplace);
     return Audit(healthy, damaged, session).verdict();
 }
 

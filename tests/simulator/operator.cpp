@@ -83,6 +83,14 @@ std::string lastNameOf(const std::string& path)
     return path.substr(path.rfind('/') + 1);
 }
 
+/// The operator is the brokers' user, has the program on the path, and keeps all journals in one place.
+std::string asTypedHere(const std::string& command)
+{
+    static const std::regex ofHost(R"(sudo -u \S+ (env PATH=\S+ )?|/\S*/seglens/(?=seglens )| --backup [^ '"]+)");
+    static const std::regex chain(R"(sh -c ['"](seglens .*)['"])");
+    return std::regex_replace(std::regex_replace(command, ofHost, ""), chain, "$1");
+}
+
 bool startsBrokers(const Json& step)
 {
     const std::string text = textOf(step, "text");
@@ -130,7 +138,12 @@ std::string flawOf(const Json& steps)
     bool started = false;
     for (const Json& step : steps) {
         const std::string kind = step.value("kind", "");
-        if (!seen.insert(textOf(step, "text") + textOf(step, "command")).second) {
+        if (kind == "stop") { // each turn has its own gate
+            std::erase_if(seen,
+                          [](const std::string& each) { return each.find("seglens repair") == std::string::npos; });
+        }
+        if (!seen.insert(textOf(step, "host") + textOf(step, "text") + textOf(step, "note") + textOf(step, "command"))
+                 .second) {
             return "a step is printed twice: " + textOf(step, "text");
         }
         if (started && kind == "repair") {
@@ -141,7 +154,9 @@ std::string flawOf(const Json& steps)
             return "a start follows a step that forbids it: " + textOf(step, "text");
         }
         // The preview refuses a start for as long as a hold stands.
-        held = kind == "hold" || (held && !textOf(step, "command").starts_with("seglens preview"));
+        const std::string command = textOf(step, "command");
+        const bool isGate = command.starts_with("seglens preview") || command.starts_with("seglens report --from");
+        held = kind == "hold" || (held && !isGate);
         started = starts || (started && kind != "stop");
     }
     return {};
@@ -202,17 +217,13 @@ public:
     {
         fs::current_path(workplace.dir.parent_path());
         fs::remove_all(workplace.dir);
-        writeTree(case_, cluster.files);
+        replaceCase(cluster.files);
         fs::current_path(workplace.dir);
         ::setenv("XDG_STATE_HOME", (workplace.dir / "state").c_str(), 1);
-        for (const int broker : cluster.running) {
-            for (const std::string& logDir : logDirsOf(cluster.files, broker)) {
-                locks_.emplace(broker, case_ / logDir);
-            }
-        }
+        ::setenv("SEGLENS_CONTAINER", "no", 1);
     }
 
-    Session work()
+    Session work(const Mishap& mishap)
     {
         session_.sawAllHostsAtOnce = view_ == "files" || (view_ == "host" && cluster_.running.empty());
         try {
@@ -233,6 +244,10 @@ public:
             noteAccounts(answer);
             if (view_ != "merged" && answer.contains("verdict")) {
                 session_.listed.emplace().add(answer["verdict"].value("affected", Json::array()));
+            }
+            if (view_ == "merged" && mishap.kind != "none") {
+                followDespite(mishap, answer);
+                std::ranges::copy(problemsOf(answer = check()), std::back_inserter(session_.reported));
             }
             for (int checks = 1; !started_ && follow(answer); ++checks) {
                 started_ = startsUnchecked(stepsOf(answer));
@@ -262,6 +277,85 @@ private:
     void note(const Failed& failure)
     {
         session_.failure = session_.failure.empty() ? failure.what() : session_.failure;
+    }
+
+    void replaceCase(const Files& files)
+    {
+        locks_.clear();
+        fs::remove_all(case_);
+        writeTree(case_, files);
+        for (const int broker : cluster_.running) {
+            for (const std::string& logDir : logDirsOf(files, broker)) {
+                locks_.emplace(broker, case_ / logDir);
+            }
+        }
+    }
+
+    void followDespite(const Mishap& mishap, Json answer)
+    {
+        if (mishap.kind == "ran") {
+            replaceCase(mishap.earlierFiles);
+            answer = check();
+            replaceCase(cluster_.files);
+        }
+        mishap_ = mishap.kind;
+        follow(answer);
+        mishap_.clear();
+    }
+
+    /// All hosts are this one.
+    void fetch(const std::string& command) const
+    {
+        static const std::regex overSsh(R"(^ssh \S+ )");
+        static const std::regex target(R"(mkdir -p (\S+))");
+        typeInShell("a fetch", "{ " + std::regex_replace(command, overSsh, "sh -c ") + "; }");
+
+        std::smatch folder;
+        if (!mishap_.starts_with("copy-") || !std::regex_search(command, folder, target)) {
+            return;
+        }
+        Files copy = readTree(folder[1].str());
+        for (const Partition& partition : cluster_.metadata.partitions) {
+            const Words logs = pathsOf(copy, partition.dir() + "/", ".log");
+            if (logs.empty()) {
+                continue;
+            }
+            test::ByteVector& bytes = copy[logs[cluster_.ledger.size() % logs.size()]].bytes;
+            const std::size_t size = bytes.size();
+            bytes.resize(size / 2);
+            if (mishap_ == "copy-damaged") {
+                bytes.resize(size);
+            }
+        }
+        writeTree(folder[1].str(), copy);
+    }
+
+    /// Merges the results that the steps have had written, and notes whom that allows to start.
+    void passGate()
+    {
+        Words merge{"report", "--from"};
+        std::ranges::move(std::exchange(resultsForStart_, {}), std::back_inserter(merge));
+        show(merge);
+        merge.emplace_back("--json");
+
+        PassedGate gate{{}, {}, filesOfCase()};
+        std::ranges::copy_if(cluster_.running, std::back_inserter(gate.running),
+                             [this](int broker) { return locks_.contains(broker); });
+        for (const Json& broker : Json::parse(run(merge))["startPermission"].value("brokers", Json::array())) {
+            if (broker["state"] != "safe") {
+                return;
+            }
+            gate.safe.push_back(broker["nodeId"]);
+        }
+        session_.gates.push_back(std::move(gate));
+    }
+
+    void writeResultForStart(const Json& step)
+    {
+        const std::string host = textOf(step, "host");
+        Words words = checkOfHost(host.back() - '0');
+        words.insert(words.end(), {"--jsonl", "--depth", "glance"});
+        std::ofstream(resultsForStart_.emplace_back(host + ".start.jsonl")) << seglens(words).out;
     }
 
     /// Steps that know a host's settings keep their backups in a folder beside its log dirs.
@@ -364,9 +458,6 @@ private:
         Words words = checkOf({"case"}, cluster_.brokers);
         if (view_ == "merged") {
             words = {"report", "--from"};
-            if (std::exchange(fetched_, false)) {
-                runInShell("rm -r from-*");
-            }
             for (const int broker : cluster_.brokers) {
                 Words own = checkOfHost(broker);
                 own.emplace_back("--jsonl");
@@ -490,6 +581,11 @@ private:
                 steps = incident["steps"];
             }
         }
+        for (Json& step : steps) {
+            if (step["command"].is_string()) {
+                step["command"] = asTypedHere(step["command"]);
+            }
+        }
         return withoutRescues(steps);
     }
 
@@ -509,20 +605,24 @@ private:
                 });
             }
             for (const int broker : cluster_.brokers) {
-                if (textOf(step, "text")
-                        .ends_with(fmt::format(
-                            "Keep broker {} stopped, and start only the brokers that still have their data.",
-                            broker))) {
+                const std::string spared = fmt::format(
+                    "Keep broker {} stopped, and start only the brokers that still have their data.", broker);
+                if (textOf(step, "text").find(spared) != std::string::npos) {
                     session_.startsLast.push_back(broker);
                 }
             }
             if (command.starts_with("seglens check") && step.value("kind", "") == "hold") {
                 any = followOwnCheck(commandsOf(command)[0]) || any;
             }
-            const bool writesResult = command.find("/seglens check ") != std::string::npos; // as the next check() does
-            if (command.empty() || writesResult || command.starts_with("seglens check") ||
-                command.starts_with("seglens report") || command.starts_with("seglens preview") ||
-                step.value("needsCluster", false) || command.starts_with("find /proc/") ||
+            if (command.starts_with("seglens report --from")) {
+                passGate();
+            } else if (command.ends_with(".start.jsonl")) {
+                writeResultForStart(step);
+            }
+            if (command.empty() || command.starts_with("seglens check") || command.starts_with("seglens report") ||
+                command.starts_with("seglens preview") || step.value("needsCluster", false) ||
+                command.starts_with("find /proc/") ||
+                textOf(step, "text").find("If there is one, pass it as COPY") != std::string::npos ||
                 (command.starts_with("kafka-") && !command.starts_with("kafka-storage"))) {
                 continue;
             }
@@ -543,7 +643,12 @@ private:
         bool any = followed_.insert(command).second;
         const std::size_t announced = session_.announced.size();
         try {
-            if (command.ends_with("/meta.properties")) { // it needs the shell's quoting
+            if (command.starts_with("ssh ")) {
+                fetch(command);
+                return any;
+            }
+            if (command.ends_with("/meta.properties") ||
+                command.starts_with("sh -c ")) { // it needs the shell's quoting
                 undoable_ = false;
                 return runInShell(command).code == 0 && any;
             }
@@ -565,8 +670,11 @@ private:
                 compareLosses(textOf(step, "loses"), std::span(session_.announced).subspan(announced));
             }
         } catch (const Failed& failure) {
-            refused_.insert(command);
-            note(failure);
+            const bool isExcused = !mishap_.empty() && !std::string_view(failure.what()).starts_with("a step");
+            if (!isExcused) {
+                refused_.insert(command);
+                note(failure);
+            }
         }
         return any;
     }
@@ -639,15 +747,7 @@ private:
         if (words[0] == "kafka-storage.sh") {
             formatEmptyDirs(words);
         } else if (words[0] != "seglens") {
-            if (words[0] == "scp") { // all hosts are this one
-                words[0] = "cp";
-                fetched_ = true;
-                std::ranges::for_each(words, [](std::string& word) { word.erase(0, word.find(':') + 1); });
-            }
-            static const std::regex wildcard(R"(\*)"); // scp expands it even in quotes
-            const std::string line =
-                words[0] == "cp" ? std::regex_replace(shellLineOf(words), wildcard, "'*'") : shellLineOf(words);
-            typeInShell(words[0], line);
+            typeInShell(words[0], shellLineOf(words));
             undoable_ = undoable_ && (words[0] == "cp" || words[0] == "mkdir");
         } else if (const auto redirect = std::ranges::find(words, ">"); redirect != words.end()) {
             noteExport(run({words.begin() + 1, redirect}));
@@ -794,15 +894,16 @@ private:
     int copies_ = 0;
     bool started_ = false;
     bool undoable_ = true;
-    bool fetched_ = false;
+    std::string mishap_; // while it lasts
+    Words resultsForStart_;
     Session session_;
 };
 
 } // namespace
 
-Session operate(const Halted& cluster, const std::string& view, const Workplace& workplace)
+Session operate(const Halted& cluster, const std::string& view, const Mishap& mishap, const Workplace& workplace)
 {
-    return Operator(cluster, view, workplace).work();
+    return Operator(cluster, view, workplace).work(mishap);
 }
 
 } // namespace sim

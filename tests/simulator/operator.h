@@ -48,7 +48,21 @@ struct Permission {
 
 inline constexpr const char* kWholeCase = "files";
 
+/// The brokers that the gate of the steps has allowed to start, with the cluster as it was then.
+struct PassedGate {
+    Brokers safe;
+    Brokers running;
+    Files files;
+};
+
+/// What goes wrong while the first steps of a merge are followed. Their commands may then refuse.
+struct Mishap {
+    std::string kind = "none"; // "copy-damaged", "copy-incomplete" or "ran"
+    Files earlierFiles = {};   // for "ran": the results are of these, and the brokers have written more since
+};
+
 struct Session {
+    std::vector<PassedGate> gates = {};
     std::vector<Permission> permissions = {};
     std::vector<Problem> first = {};    // by the first check, above a note
     std::vector<Problem> reported = {}; // by any check
@@ -68,6 +82,6 @@ struct Session {
 
 /// `view`: "files" checks all log dirs together, "merged" merges a check of each host, and "host" checks only the
 /// broker that is down, if the others run.
-Session operate(const Halted& cluster, const std::string& view, const Workplace& workplace);
+Session operate(const Halted& cluster, const std::string& view, const Mishap& mishap, const Workplace& workplace);
 
 } // namespace sim

@@ -66,6 +66,9 @@ constexpr std::string_view kHalt =
     "halt how=stop|stop|kill brokers=all|all|all|all|one first=1..3 unconfirmed=0|0|1|2|3 "
     "view=files|files|files|merged|host";
 
+/// By the remainder of the seed, which leaves the rest of its script as it is.
+constexpr const char* kMishaps[] = {"none", "none", "copy-damaged", "copy-incomplete", "ran"};
+
 constexpr Form kFaults[] = {
     {6, "flip topic=$t brokers=$m aim=any|any|marker|tombstone|header at=0..999 bit=0..9999"},
     {3, "zero topic=$t brokers=$m aim=any|any|marker|tombstone at=0..999 page=512|512|4096"},
@@ -145,6 +148,9 @@ public:
         }
         addEnding();
         add(kHalt);
+        if (script_.back().is("view", "merged")) {
+            script_.back().arguments["mishap"] = kMishaps[seed_ % std::size(kMishaps)];
+        }
         constexpr int kMostDraws = 20; // a cluster without records may have nothing to hit
         const std::size_t halt = script_.size() - 1;
         int wanted = below(12) == 0 ? 0 : 1 + below(5) / 2;

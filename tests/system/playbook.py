@@ -126,17 +126,17 @@ def start_playbook(work, hosts, cleanup):
 
 
 def follow_merged_steps(work, hosts):
-    """Corrupts a batch on broker1. The commands run as printed, with the real scp."""
+    """Corrupts a batch on broker1. The commands run as printed, with the real ssh."""
     names = ("broker1", "broker3")
     (work / "ssh_config").write_text("".join(f"Host {name}\nPort {hosts[name]['ansible_port']}\n" for name in names))
     programs = work / "bin"
     programs.mkdir()
     (programs / "seglens").symlink_to(SEGLENS)
-    (programs / "scp").write_text(
-        f"#!/bin/sh\nexec /usr/bin/scp -F {work}/ssh_config -i {work}/key -o HostName=127.0.0.1 -o User=kafka "
+    (programs / "ssh").write_text(
+        f"#!/bin/sh\nexec /usr/bin/ssh -F {work}/ssh_config -i {work}/key -o HostName=127.0.0.1 -o User=kafka "
         f'-o IdentitiesOnly=yes -o HostKeyAlias=test -o UserKnownHostsFile={work}/known_hosts "$@"\n'
     )
-    (programs / "scp").chmod(0o755)
+    (programs / "ssh").chmod(0o755)
     environment = {"PATH": f"{programs}:/usr/bin:/bin", "XDG_STATE_HOME": work / "state"}
 
     def run(command):
@@ -148,8 +148,6 @@ def follow_merged_steps(work, hosts):
         for step in json.loads(run(command + " --json"))["steps"]:
             if step["kind"] in ("fetch", "repair"):
                 run(step["command"] + (" --yes" if step["kind"] == "repair" else ""))
-            elif step["kind"] == "hold" and step["command"]:
-                follow(step["command"])
 
     log = Path(hosts["broker1"]["seglens_log_dirs"], "orders-0/00000000000000000000.log")
     intact = log.read_bytes()

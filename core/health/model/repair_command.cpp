@@ -85,10 +85,6 @@ std::string lossBoundsText(const std::vector<LossBound>& bounds)
     for (const LossBound& bound : bounds) {
         text += text.empty() ? "" : ",";
         text += bound.partition.empty() ? "" : bound.partition + ':';
-        if (bound.transactions) {
-            text += LossBound::kTransactions;
-            continue;
-        }
         text += bound.repeats > 0 ? std::string(LossBound::kRepeats) + std::to_string(bound.repeats)
                                   : std::to_string(bound.first.value) + '-' + std::to_string(bound.last.value);
     }

@@ -16,8 +16,8 @@ namespace {
 
 /// Tells whether the broker is a voter whose metadata log is missing. It could also be in a metadata.log.dir that was
 /// not given, so it counts as missing only if another node keeps its own among the partitions of a log dir.
-/// The nodes of a cluster are assumed to be configured alike.
-bool isVoterWithoutMetadataLog(const ListedCluster& cluster, const Broker& broker)
+/// The nodes of a cluster are assumed to be configured alike. A fetched copy leaves the other partitions out.
+bool isVoterWithoutMetadataLog(const Case& openedCase, const ListedCluster& cluster, const Broker& broker)
 {
     const bool isVoter =
         cluster.metadata != nullptr && broker.nodeId && cluster.metadata->quorum.voters.contains(*broker.nodeId);
@@ -25,9 +25,9 @@ bool isVoterWithoutMetadataLog(const ListedCluster& cluster, const Broker& broke
         return false;
     }
 
-    return std::ranges::any_of(cluster.listings, [](const auto& entry) {
+    return std::ranges::any_of(cluster.listings, [&openedCase](const auto& entry) {
         const auto& [logDir, listed] = entry;
-        const bool hasOtherPartitions = listed.dirs.size() > 1;
+        const bool hasOtherPartitions = listed.dirs.size() > 1 || openedCase.logDirs()[logDir].isPeerCopy;
         return hasOtherPartitions && listed.has(kClusterMetadataDir);
     });
 }
@@ -68,7 +68,7 @@ void addReplicasOfBroker(LocationsByPartition& located, const Broker& broker, co
     for (const auto& [dir, logDir] : logDirByAbsentPartition) {
         add(dir, {.logDir = logDir, .absent = true});
     }
-    if (isVoterWithoutMetadataLog(cluster, broker) && !isMetadataLogNotSent(openedCase, broker)) {
+    if (isVoterWithoutMetadataLog(openedCase, cluster, broker) && !isMetadataLogNotSent(openedCase, broker)) {
         add(kClusterMetadataDir, {.logDir = broker.logDirs.front(), .absent = true});
     }
 }

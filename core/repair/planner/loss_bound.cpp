@@ -44,9 +44,6 @@ std::optional<LossBound> parseLossBound(std::string_view text)
         text.remove_prefix(colon + 1);
     }
 
-    if (text == LossBound::kTransactions && !partition.empty()) {
-        return LossBound{.partition = partition, .transactions = true};
-    }
     if (text.starts_with(LossBound::kRepeats)) {
         const std::int64_t count = parseEndOfBound(text.substr(LossBound::kRepeats.size())).value_or(Offset{}).value;
         const LossBound bound{.partition = partition, .repeats = static_cast<std::uint64_t>(count)};
@@ -69,7 +66,7 @@ OffsetSet offsetsAllowedIn(const std::string& partition, std::span<const LossBou
 {
     std::vector<OffsetSpan> allowed;
     for (const LossBound& bound : bounds) {
-        if (bound.partition == partition && bound.repeats == 0 && !bound.transactions) {
+        if (bound.partition == partition && bound.repeats == 0) {
             allowed.push_back(offsetsThrough(bound.first, bound.last));
         }
     }
@@ -179,12 +176,7 @@ OffsetsByPartition offsetsLostBy(std::span<const RepairPlan> plans, std::span<co
         std::ranges::for_each(plan.lost, addLoss);
         std::ranges::for_each(plan.givenUp, addLoss);
         for (const ChangedTransaction& transaction : plan.transactions) {
-            const auto allows = [&](const LossBound& bound) {
-                return bound.transactions && bound.partition == partitionOfLoss(transaction.dir, plan);
-            };
-            if (std::ranges::none_of(allowed, allows)) {
-                add(transaction.dir, offsetsThrough(transaction.firstOffset, transaction.lastOffset));
-            }
+            add(transaction.dir, offsetsThrough(transaction.firstOffset, transaction.lastOffset));
         }
     }
 

@@ -138,9 +138,10 @@ Text caveat::wordsOf(const NoAutomaticRestart& /*restart*/, const Wording& /*wor
     return sentence(CORE_TEXT("core", "Turn off any automatic restart."));
 }
 
-Text caveat::wordsOf(const TransactionsMayChange& /*change*/, const Wording& /*wording*/)
+Text caveat::wordsOf(const StartIsForAssignments& /*start*/, const Wording& /*wording*/)
 {
-    return sentence(CORE_TEXT("core", "Before you confirm, read which transactions the plan changes."));
+    return sentence(CORE_TEXT("core", "This is your decision: one that has lost records too can truncate the rest. "
+                                      "Copy their log directories first."));
 }
 
 Text caveat::wordsOf(const AwaitResultsBeforeLoss& awaited, const Wording& /*wording*/)

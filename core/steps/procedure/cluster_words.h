@@ -69,7 +69,7 @@ struct DestroyedEnds {
     Offset from; // in the first of them
 };
 struct NoAutomaticRestart {};
-struct TransactionsMayChange {};
+struct StartIsForAssignments {};
 struct AwaitResultsBeforeLoss {
     Text hosts;
 };
@@ -81,7 +81,7 @@ struct NewDisksStartLast {
 
 Text wordsOf(const DestroyedEnds& ends, const Wording& wording);
 Text wordsOf(const NoAutomaticRestart& restart, const Wording& wording);
-Text wordsOf(const TransactionsMayChange& change, const Wording& wording);
+Text wordsOf(const StartIsForAssignments& start, const Wording& wording);
 Text wordsOf(const AwaitResultsBeforeLoss& awaited, const Wording& wording);
 Text wordsOf(const IfMergeObjects& objection, const Wording& wording);
 Text wordsOf(const IfPreviewObjects& objection, const Wording& wording);

@@ -30,7 +30,7 @@ private Q_SLOTS:
         for (const auto& [index, words] : said) {
             QVERIFY2(mentions(steps.at(index).value("text", ""), words), steps.at(index).dump().c_str());
         }
-        QCOMPARE(QString::fromStdString(steps.dump()).count(u" --replica /srv/kafka/seglens/fetched/"), 3);
+        QCOMPARE(QString::fromStdString(steps.dump()).count(u" --replica /srv/kafka/seglens/fetched/"), 4);
     }
 
     void aCopyFromAnotherClusterIsRefused()

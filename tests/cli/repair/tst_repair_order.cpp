@@ -610,7 +610,7 @@ private Q_SLOTS:
             const std::string out =
                 RecordedCase::run("report --from case/kafka-1.jsonl.gz case/kafka-2.jsonl.gz case/kafka-3.jsonl.gz")
                     .out;
-            QVERIFY2(mentions(out, "On kafka-1: ") && !mentions(out, ".gz"), out.c_str());
+            QVERIFY2(mentions(out, "On kafka-1\n") && !mentions(out, ".gz"), out.c_str());
         }
         const RecordedCase bench("merged-host3-down");
         const std::string out =
@@ -626,12 +626,13 @@ private Q_SLOTS:
         QVERIFY(mentions(result, "seglens repair "));
         test::writeFile("host.jsonl", test::ofText(result));
         const std::string steps = DemoCase::run("report --json --from host.jsonl").json()["steps"].dump();
-        QVERIFY2(!mentions(steps, "seglens repair") && mentions(steps, "seglens check "), steps.c_str());
+        QVERIFY2(mentions(steps, "--partition orders-0 --lossless") && !mentions(steps, "--accept-loss"),
+                 steps.c_str());
     }
 };
 
 QTEST_GUILESS_MAIN(TestRepairOrder)
-#include "core/steps/fill_slots.h"
 #include "core/steps/procedure/frame_words.h"
 #include "core/steps/procedure/render.h"
+#include "core/steps/slots/fill_slots.h"
 #include "tst_repair_order.moc"

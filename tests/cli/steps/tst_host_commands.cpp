@@ -24,6 +24,7 @@ class TestHostCommands : public QObject {
     {
         const std::string script =
             fmt::format(R"(export SEGLENS_CONTAINER=no; sudo() {{ [ $1 = -u ] || shift 2; shift 2; "$@"; }}; )"
+                        R"(ssh() {{ eval "$2"; }}; )"
                         "({}) >out 2>&1 || ! cat out",
                         command);
         return std::system(script.c_str()) == 0;
@@ -148,7 +149,7 @@ private Q_SLOTS:
     {
         const Json steps = stepsOf(recorded("accept-is-lossless") + " --source live-copy");
         QCOMPARE(commandsWith(" repair ", steps).size(), 1U);
-        QCOMPARE(commandsWith("--partition single-0 --accept-loss --only-offsets 2700-2899 ", steps).size(), 1U);
+        QCOMPARE(commandsWith("--accept-loss --only-offsets single-0:2700-2899 ", steps).size(), 1U);
     }
 
     // The zeroed page hits three batches of 15 records from offset 14,235 on.
@@ -216,7 +217,7 @@ private Q_SLOTS:
 
         const Json steps = stepsOf("k1.tgz k2.tgz k3.tgz --source crashed");
         QVERIFY2(commandsWith(" --lossless ", steps).size() == 1, steps.dump().c_str());
-        QVERIFY(succeeds(commandsWith("> broker-", steps).at(0) + " && mv broker-?-for-2.tgz k2/seglens"));
+        QVERIFY(succeeds(commandsWith("ssh ", steps).at(0)));
         QVERIFY(succeeds(commandsWith(" repair ", steps).at(0) + " --yes"));
         QVERIFY(succeeds("cmp intact k2/data/" + segment));
     }

@@ -38,7 +38,8 @@ class TestOriginSteps : public QObject {
     static int shell(const std::string& command)
     {
         QProcess process;
-        const std::string script = R"(export TMPDIR="$PWD/tmp"; sudo() { shift 2; "$@"; }; )" + command;
+        const std::string script =
+            R"(export TMPDIR="$PWD/tmp"; sudo() { shift 2; "$@"; }; ssh() { eval "$2"; }; )" + command;
         process.start(QStringLiteral("sh"), {QStringLiteral("-c"), QString::fromStdString(script)});
         process.waitForFinished(-1);
         return process.exitCode();
@@ -293,7 +294,6 @@ private Q_SLOTS:
         for (const Json& step : stepsOf("1.tgz 2.tgz 3.tgz --source crashed")) {
             if (step["kind"] == "repair") {
                 QVERIFY(contains(step["host"], "broker 2") && !contains(step["command"], "kafka-1/"));
-                QCOMPARE(shell("mv broker-?-for-2.tgz kafka-2/seglens"), 0);
             }
             QVERIFY(step["kind"] == "check" || runStep(step) == 0);
         }
@@ -312,8 +312,7 @@ private Q_SLOTS:
         QVERIFY(!fs::exists("kafka-2" + segment));
 
         for (const Json& step : stepsOf("1.tgz 2.tgz 3.tgz --source crashed")) {
-            QCOMPARE(step["startsBroker"], false);
-            shell("mv *-for-2.tgz kafka-2/seglens; mv *-for-3.tgz kafka-3/seglens");
+            QCOMPARE(step["startsBroker"], contains(step["text"], "\"Brokers 1, 2 and 3 can be started\""));
             QVERIFY(step["kind"] == "check" || runStep(step) == 0);
         }
         QVERIFY(fileText("kafka-2" + segment).starts_with(fileText("kafka-1" + segment)));

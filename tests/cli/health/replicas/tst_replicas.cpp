@@ -329,7 +329,7 @@ private Q_SLOTS:
             fs::remove(copy.node(2) + "/orders-0/00000000000000000000" + suffix);
         }
         const std::string causes = mergedResultsOf(copy).at("causes").dump();
-        QVERIFY2(mentions(causes, "seglens check " + copy.node(2) + "/orders-0 --replica from-host1-"), causes.c_str());
+        QVERIFY2(mentions(causes, "repair " + copy.node(2) + " --partition orders-0 --replica "), causes.c_str());
     }
 
     void mergedStepsCoverEveryPartition()
@@ -339,10 +339,8 @@ private Q_SLOTS:
             flipByte(segmentsIn(copy.node(2) + dir).front(), 100);
         }
         const std::string steps = mergedResultsOf(copy).at("causes").at(0).at("steps").dump();
-        const std::string check = steps.substr(steps.find("seglens check " + copy.node(2)));
-        QVERIFY2(mentions(check, "/orders-0 ") && mentions(check, "/orders-1 ") &&
-                     mentions(check, " --replica from-host1-") && mentions(check, " --replica from-host3-"),
-                 steps.c_str());
+        const std::string fromOneDonor = " --replica seglens-fetched/from-1-for-2 --lossless";
+        QVERIFY2(mentions(steps, " --partition orders-0 --partition orders-1" + fromOneDonor), steps.c_str());
     }
 
     void onlyAReplicaThatCanBeElectedIsALoss()
