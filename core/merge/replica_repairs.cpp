@@ -83,8 +83,12 @@ bool doesRepairDependOnContents(const GatheredPartition& partition, const Replic
     const bool changesTransactions =
         mayLackMarker || (dropsOffsets && std::ranges::any_of(partition.replicas, &ReplicaState::transactional));
 
-    // It takes two witnesses to tell a deleted key from a lost one.
-    const bool mayLoseKeys = restoresCompactedPart && wholeReplicas < 2;
+    // It takes two witnesses to tell a deleted key from a lost one. Batches of another log bring keys of their own.
+    const auto hasForeignBatches = [](const ReplicaState& each) {
+        return std::ranges::any_of(each.holes, &SurveyedHole::holdsForeignBatches);
+    };
+    const bool mayLoseKeys =
+        (restoresCompactedPart && wholeReplicas < 2) || std::ranges::any_of(partition.replicas, hasForeignBatches);
 
     // Without the topic ID, only a common batch proves that a copy is of the same log.
     const auto hasId = [](const ReplicaState& each) { return !each.topicId.empty(); };
@@ -148,7 +152,7 @@ ReplicaRepair repairOfReplica(const GatheredPartition& partition, const ReplicaC
     const bool keepsNothing = comparison.end <= state.start;
     const bool isLossUncertain =
         !mayLose || hasMisplacedBatches || partition.isMetadataLog() || hasBegunEarlier || keepsNothing;
-    const bool isDamageUnlisted = seen.needsSalvage && !isRestored && nowhere.empty();
+    const bool isDamageUnlisted = (seen.needsSalvage || state.absent) && !isRestored && nowhere.empty();
     // A result does not say how far a log without batches had come.
     const auto losesEnd = [&](const ReplicaNeeds& each) { return !OffsetSet(each.lost).from(comparison.end).empty(); };
     const bool isEndUnknown = (state.absent || keepsNothing) && std::ranges::any_of(comparison.needs, losesEnd);

@@ -92,7 +92,8 @@ private:
             }
 
             const bool wasRemoved = looksCopiedWhole && absence.kind == Kind::Assigned && hadRecords(absence);
-            const bool isGoneFromBroker = wasRemoved || absence.kind == Kind::WithItsDisk;
+            const bool mayBeUnfetched = !case_.peerCopies().empty() && !absence.others.empty();
+            const bool isGoneFromBroker = (wasRemoved || absence.kind == Kind::WithItsDisk) && !mayBeUnfetched;
             // A loss has evidence of its own, and is reported whatever is in view. Its message names the broker, so it
             // needs a node ID. A mere question is only asked about a whole log dir: if the user chose some partitions,
             // the absence of the others means nothing.

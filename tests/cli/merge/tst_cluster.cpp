@@ -187,7 +187,8 @@ private Q_SLOTS:
         const std::string said = report.dump(1);
         QVERIFY2(report["cluster"]["severity"] == checked["verdict"]["severity"], said.c_str());
         QVERIFY2(!test::mentions(said, "Nothing is lost"), said.c_str());
-        const std::set<std::string> dependOnContents{"clusters/compacted-from-snapshot", "clusters/marker-lost"};
+        const std::set<std::string> dependOnContents{"clusters/compacted-from-snapshot",
+                                                     "clusters/foreign-page-same-offsets", "clusters/marker-lost"};
         QVERIFY2(dependOnContents.contains(QTest::currentDataTag()) ||
                      !test::mentions(test::stepKinds(report["steps"]), "hold"),
                  said.c_str());
