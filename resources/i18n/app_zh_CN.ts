@@ -31417,7 +31417,7 @@
     </message>
     <message>
         <source>This is your decision: one that has lost records too can truncate the rest. Copy their log directories first.</source>
-        <translation>这由您决定：如果其中某个 broker 也丢失了消息，它可能截断其余副本。请先复制它们的日志目录。</translation>
+        <translation>请自行决定：如果其中某个 broker 也丢失了消息，它可能截断其余副本。请先复制它们的日志目录。</translation>
     </message>
     <message>
         <source>Stop the broker, and move leader-epoch-checkpoint and the files of all segments but the last out of that partition&apos;s directory. They hold no records. Then start the broker.</source>
