@@ -215,7 +215,7 @@ bool StepList::addExportButtons(QBoxLayout& column, std::span<const core::Step> 
         setQuiet(name, secondaryFont());
         column.addLayout(layRow(nullptr, {button, {name, 1}, copyButton(places[i].command, this)}, {}, scaled(8)));
     }
-    return true;
+    return true; // NOLINT(clang-analyzer-cplusplus.NewDeleteLeaks): `actions` has a parent
 }
 
 /// Adds a button that opens a plan, if the step has one. Returns the text that belongs beside it.

@@ -7,7 +7,12 @@ namespace ui {
 Crosshair& Crosshair::of(Document& document)
 {
     auto* const known = document.findChild<Crosshair*>({}, Qt::FindDirectChildrenOnly);
-    return known != nullptr ? *known : *new Crosshair(document);
+    if (known != nullptr) {
+        return *known;
+    }
+    auto* const created = new Crosshair(document);
+    created->setObjectName(QStringLiteral("crosshair"));
+    return *created;
 }
 
 Crosshair::Crosshair(Document& document)
