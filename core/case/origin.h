@@ -3,6 +3,7 @@
 // tells it, or else the settings and the server log do.
 
 #include "core/case/case.h"
+#include "core/commands/cluster_access.h"
 
 namespace core {
 
@@ -23,8 +24,11 @@ struct Origin {
     std::string group = {}; // the numeric ID of the files' group
     bool inContainer = false;
     std::string kafkaTopicsTool = {}; // as in the manifest
+    bool hasProgram = false;          // Seglens is in its work folder already (origin_commands.h)
+
     /// Set by originsOf() if the case has this broker's files twice: the index of the copy that stands for both.
     std::optional<std::size_t> sameHostAs = {};
+    ClusterAccess access = {};
 
     bool isKnown() const { return !pathOfLogDir.empty(); }
 };
@@ -40,6 +44,9 @@ std::string settingOfNode(const Case& subject, std::optional<std::int32_t> nodeI
 /// Returns the name under which steps are grouped: "kafka-2", or "vm (broker 2)" or "broker 2" where the host's name
 /// does not tell the broker from the others. Empty for the only broker if its host is unknown.
 std::string hostLabelOf(std::span<const Origin> origins, std::size_t broker);
+
+/// Returns what Kafka's tools need for the cluster of this case.
+ClusterAccess clusterAccessOf(const Case& subject);
 
 /// Returns the origin of each of Case::brokers().
 std::vector<Origin> originsOf(const Case& subject);
