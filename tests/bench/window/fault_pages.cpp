@@ -35,14 +35,14 @@ void zeroPageIn(const fs::path& path, std::uint64_t pos)
     file.seekp(static_cast<std::streamoff>(pos)) << std::string(4096, '\0');
 }
 
-struct Fault {
+struct Flaw {
     const char* name;
     const char* extension;
     /// `batch` is the position of one in the middle of the segment.
     void (*apply)(const fs::path& file, std::uint64_t batch);
 };
 
-constexpr auto kFaults = std::to_array<Fault>({
+constexpr auto kFaults = std::to_array<Flaw>({
     {"flipped bit in a record", ".log",
      [](const fs::path& file, std::uint64_t batch) { flipBitIn(file, batch + 100); }},
     {"wrong batch length", ".log", [](const fs::path& file, std::uint64_t batch) { flipBitIn(file, batch + 10); }},
@@ -134,7 +134,7 @@ void timePagesAfterFaults(ui::MainWindow& window, const std::function<void()>& s
     fmt::print("the check of {} MiB in {} segments, and each page after it; goal 50 %\n", workload.bytes >> 20U,
                kSegments);
     const fs::path intact = root + "/intact";
-    for (const Fault& fault : kFaults) {
+    for (const Flaw& fault : kFaults) {
         const fs::path file = fs::path(log).replace_extension(fault.extension);
         fs::copy_file(file, intact);
         fault.apply(file, batch);
