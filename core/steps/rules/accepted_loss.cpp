@@ -29,9 +29,13 @@ RepairRequest requestToAcceptLoss(const CaseFacts& ofCase, const std::vector<con
 RepairPlan lossesWithoutRehearsal(const CaseFacts& ofCase, const std::vector<const Finding*>& problems)
 {
     const auto isLost = [](const AccountRange& range) { return isDamage(range.state) && !range.hasCopy(); };
-    RepairPlan losses;
+    std::set<CaseDir> replicas; // each segment of one can have a problem
     for (const Finding* const problem : problems) {
-        const CaseDir replica{problem->logDir, lastName(problem->partition())};
+        replicas.insert({problem->logDir, lastName(problem->partition())});
+    }
+
+    RepairPlan losses;
+    for (const CaseDir& replica : replicas) {
         const Account* const account = accountOfReplica(ofCase.assessment(), replica);
         const OffsetSet offsets = account != nullptr ? offsetsWhere(*account, isLost) : OffsetSet();
         for (const OffsetSpan& span : offsets.spans()) {
@@ -112,8 +116,10 @@ private:
         }
 
         // The command names only partitions whose loss it can bound.
+        std::set<std::string> bounded;
+        std::ranges::transform(losses.lost, std::inserter(bounded, bounded.end()), &LostRange::dir);
         std::erase_if(candidates_, [&](const RepairCandidate* each) {
-            return std::ranges::count(losses.lost, lastName(fixOf(*each).partition()), &LostRange::dir) == 0;
+            return !bounded.contains(lastName(fixOf(*each).partition()));
         });
         if (candidates_.empty()) {
             return;
