@@ -204,7 +204,7 @@ bool StartupView::takeKey(const QKeyEvent& event)
 void StartupView::applyFonts()
 {
     left_->setFixedWidth(std::min(scaled(kSideWidth), width() * kSideLargest / 100));
-    log_->setFixedHeight(scaled(kLogHeight));
+    log_->setFixedHeight(std::min(scaled(kLogHeight), height() * 2 / 5));
     const bool narrow = width() < scaled(1150);
     const bool wide = width() >= scaled(1400);
     table_->setWidths(wide ? std::vector{4, 15, 27, 0, 17} : std::vector{3, 12, narrow ? 15 : 19, 0, 12});

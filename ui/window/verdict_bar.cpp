@@ -52,7 +52,8 @@ protected:
         quiet.setFontWeight(QFont::Normal);
         quiet.setForeground(Tints::current().color(Tint::Text2));
         QTextOption option;
-        option.setWrapMode(firstWidth + restWidth <= width() ? QTextOption::NoWrap : QTextOption::WrapAtWordBoundaryOrAnywhere);
+        option.setWrapMode(firstWidth + restWidth <= width() ? QTextOption::NoWrap
+                                                             : QTextOption::WrapAtWordBoundaryOrAnywhere);
         QTextLayout lines(first + rest, font());
         lines.setTextOption(option);
         lines.setFormats({{static_cast<int>(first.size()), static_cast<int>(rest.size()), quiet}});
@@ -261,8 +262,8 @@ void VerdictBar::fit()
         offerAside();
     }
     offerRoom(followUp_, !place_.followUp.isEmpty());
-    if (!reportsFirst) {
-        offerRoom(report_, place_.reports);
+    if (!reportsFirst) { // it comes and goes with the headline's length, and would move the button before it
+        offerRoom(report_, place_.reports && primary_->isHidden());
     }
     offerRoom(startup_, place_.previews && words_.start.look != Look::Info && !place_.isProvisional);
     offerRoom(settings_, words_.namesSettings && !place_.isProvisional);

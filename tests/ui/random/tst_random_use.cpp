@@ -72,6 +72,9 @@ void countWarning(QtMsgType type, const QMessageLogContext& context, const QStri
     if (text.startsWith(u"This plugin does not support")) { // the offscreen platform has no window manager
         return;
     }
+    if (text.contains(u"OpenType support missing")) { // random bytes can be a script that no installed font has
+        return;
+    }
     warnings += type == QtWarningMsg || type == QtCriticalMsg ? 1 : 0;
     printMessage(type, context, text);
 }
