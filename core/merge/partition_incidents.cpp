@@ -308,6 +308,11 @@ private:
                     repair.donors.insert(partition_.replicas[donor].logDir);
                 }
             }
+            for (const ReplicaState& other : partition_.replicas) {
+                if (other.absent && repair.isLeftToHost && !repair.lost.empty()) {
+                    repair.donors.insert(other.logDir);
+                }
+            }
             for (const auto& [incident, replica] : local) {
                 incident->isPlanned = true;
                 if (replica == &partition_.replicas[i] && repair.changesLog()) {
