@@ -497,7 +497,8 @@ void TestStartupView::largeText()
         return whole.contains(QRect(widget->mapTo(bench.window, QPoint(0, 0)), widget->size()));
     };
     QVERIFY(inside(bench.view->table()));
-    QVERIFY(bench.view->table()->viewport()->height() >= 2 * bench.view->table()->rowHeight(0));
+    // A row wraps only after it was painted, so its own height would depend on timing.
+    QVERIFY(bench.view->table()->viewport()->height() >= 4 * bench.view->table()->fontMetrics().height());
     QVERIFY(inside(bench.window->startSelectors()));
     bench.window->showPage(u"log"_s);
     bench.settle();

@@ -270,6 +270,7 @@ void VerdictBar::fit()
     if (!needsAside) { // advice differs between pages, and must not push the buttons away
         offerAside();
     }
+    layout()->activate(); // or one frame shows a button beside the gap of one that has gone
     updateGeometry();
 }
 
