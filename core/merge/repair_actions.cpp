@@ -99,7 +99,7 @@ private:
         const auto awaitsLoss = [&](const auto& left) {
             return wanted.contains(left.first) && !left.second.lost.empty();
         };
-        if (copy.partitions.empty() && donor.hasCheckpoints && std::ranges::any_of(leftToHost_, awaitsLoss)) {
+        if (copy.partitions.empty() && donor.replicas.size() > 0 && std::ranges::any_of(leftToHost_, awaitsLoss)) {
             copy.partitions.insert(kMetaPropertiesFile);
         }
 
