@@ -212,10 +212,11 @@ void writeReplica(JsonWriter& json, const ResultReplica& replica)
     }
 
     // `givenUp` has the gaps that earlier repairs left in a compacted log, where they need not show as holes.
-    // `indexAhead` says that an index names offsets beyond the log end.
+    // `indexAhead` says that an index names offsets beyond the log end. An absent replica has lost its end too, if its
+    // high watermark is still checkpointed.
     const bool hasGaps = !state.holes.empty() || !replica.givenUp.empty();
     const bool endsEarly = state.lostItsEnd() || state.indexAhead; // includes a corrupt tail on a stopped broker
-    if (present && (hasGaps || endsEarly)) {
+    if (replica.usable && (hasGaps || endsEarly)) {
         writeDamage(json, replica);
     }
     if (replica.assignment) {

@@ -304,13 +304,8 @@ private:
             ReplicaRepair repair = repairOfReplica(partition_, comparison_, i, byReplica, mayLose);
             repair.isLeftToHost = repair.isLeftToHost || needsContents;
             if (needsAllReplicas || repair.isLeftToHost) {
-                for (const std::size_t donor : allDonorsFor(partition_, i)) {
+                for (const std::size_t donor : allDonorsFor(partition_, comparison_, i)) {
                     repair.donors.insert(partition_.replicas[donor].logDir);
-                }
-            }
-            for (const ReplicaState& other : partition_.replicas) {
-                if (other.absent && repair.isLeftToHost && !repair.lost.empty()) {
-                    repair.donors.insert(other.logDir);
                 }
             }
             for (const auto& [incident, replica] : local) {

@@ -95,15 +95,8 @@ private:
             }
         }
 
-        // The host's check accepts a loss only once it has seen that this broker has no copy. The root files show that.
-        const auto awaitsLoss = [&](const auto& left) {
-            return wanted.contains(left.first) && !left.second.lost.empty();
-        };
-        if (copy.partitions.empty() && donor.replicas.size() > 0 && std::ranges::any_of(leftToHost_, awaitsLoss)) {
-            copy.partitions.insert(kMetaPropertiesFile);
-        }
-
-        if (!copy.partitions.empty()) {
+        // A disk that was only formatted has nothing to show.
+        if (donor.replicas.size() > 0) {
             actions_.push_back(fetchAction(copy, hosts_.all[donor.host], host_));
             copies_.push_back(folderOfCopy(copy, hosts_.all[donor.host], host_));
         }

@@ -22,6 +22,7 @@
 #include "core/health/replicas/election_evidence.h"
 #include "core/health/replicas/empty_log_dir.h"
 #include "core/health/replicas/replica_check.h"
+#include "core/health/replicas/replica_glance.h"
 #include "core/health/replicas/uncommitted_end.h"
 #include "core/input/log_dir_set.h"
 #include "core/io/path.h"
@@ -416,15 +417,17 @@ void ReplicaCollector::markNewDisks(const Broker& broker, bool allDisksAreNew)
 
 void ReplicaCollector::addAbsentReplica(const Broker& broker, const std::string& dir, std::size_t logDir)
 {
-    ResultLogDir* const entry = readEntryOf(logDir);
-    if (entry == nullptr) {
+    const std::shared_ptr<const Directory>& directory = case_.logDirs()[logDir].directory;
+    const auto root = readRoot(*directory);
+    if (!root) {
         return;
     }
     const Settings settings = broker.settingsOf(parsePartitionDirName(dir).value_or(PartitionDirName()).topic);
-    entry->replicas.push_back({.partition = escapeName(dir),
-                               .usable = true,
-                               .state = {.absent = true},
-                               .assignment = assignmentIn(case_, broker.cluster.get(), dir, settings)});
+    ResultReplica replica{.partition = escapeName(dir),
+                          .usable = true,
+                          .assignment = assignmentIn(case_, broker.cluster.get(), dir, settings)};
+    replica.state = absentReplica(absentPartition(directory, dir, root.value()), replica.assignment);
+    entryOf(logDir, *root.value()).replicas.push_back(std::move(replica));
 }
 
 } // namespace core

@@ -31423,6 +31423,14 @@
         <source>Stop the broker, and move leader-epoch-checkpoint and the files of all segments but the last out of that partition&apos;s directory. They hold no records. Then start the broker.</source>
         <translation>停止 broker，将 leader-epoch-checkpoint 以及除最后一个以外的所有日志段的文件移出该分区目录。它们不含任何消息。然后启动 broker。</translation>
     </message>
+    <message>
+        <source>Understood as bytes anywhere in a record or its batch.</source>
+        <translation>理解为消息或其批次中任意位置的字节。</translation>
+    </message>
+    <message>
+        <source>Fetch the files that show that %1 has no copy of the lost records.</source>
+        <translation>获取能表明 %1 没有丢失记录副本的文件。</translation>
+    </message>
 </context>
 <context>
     <name>ui::AbsenceCover</name>
@@ -35032,6 +35040,10 @@ should be %3.</source>
     <message>
         <source>My lesson</source>
         <translation>我的课程</translation>
+    </message>
+    <message>
+        <source>Running the lab</source>
+        <translation>正在运行实验</translation>
     </message>
 </context>
 <context>
@@ -39229,6 +39241,10 @@ Uses Qt %1.</source>
         <extracomment>in QDateTime::toString() form, as in &quot;30 Dec 11:15:45&quot;</extracomment>
         <translation>M月d日 HH:mm:ss</translation>
     </message>
+    <message>
+        <source>Clear the range</source>
+        <translation>清除所选范围</translation>
+    </message>
 </context>
 <context>
     <name>ui::TopicList</name>
@@ -39563,6 +39579,14 @@ Uses Qt %1.</source>
     <message>
         <source>The files are repaired.</source>
         <translation>文件已修复。</translation>
+    </message>
+    <message>
+        <source>More</source>
+        <translation>展开</translation>
+    </message>
+    <message>
+        <source>Less</source>
+        <translation>收起</translation>
     </message>
 </context>
 <context>

@@ -38,9 +38,13 @@ Text workOfRepairFromResults(const act::RepairFromResults& repair)
 
 Text act::wordsOf(const FetchFromDonor& fetch, const Wording& /*wording*/)
 {
-    Text text =
-        sentence(fetch.bytes > 0 ? CORE_TEXT("core", "Fetch %1 from %2 (%3).") : CORE_TEXT("core", "Fetch %1 from %2."),
-                 {logsOfCluster(fetch.partitions), arg::path(fetch.donor), arg::fileSize(fetch.bytes)});
+    Text text = sentence(CORE_TEXT("core", "Fetch the files that show that %1 has no copy of the lost records."),
+                         {arg::path(fetch.donor)});
+    if (!fetch.partitions.empty()) {
+        text = sentence(fetch.bytes > 0 ? CORE_TEXT("core", "Fetch %1 from %2 (%3).")
+                                        : CORE_TEXT("core", "Fetch %1 from %2."),
+                        {logsOfCluster(fetch.partitions), arg::path(fetch.donor), arg::fileSize(fetch.bytes)});
+    }
     if (!fetch.isInContainer) {
         return text;
     }
