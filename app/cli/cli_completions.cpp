@@ -2,6 +2,7 @@
 
 #include "app/cli/cli_docs.h"
 #include "app/cli/frame/cli_options.h"
+#include "core/base/shell_word.h"
 
 namespace app {
 
@@ -25,15 +26,7 @@ std::string choicesOf(const OptionSpec& option)
     return words;
 }
 
-/// For a word in single quotes.
-std::string singleQuoted(std::string_view text)
-{
-    std::string out = "'";
-    for (const char c : text) {
-        out += c == '\'' ? std::string("'\\''") : std::string(1, c);
-    }
-    return out + "'";
-}
+using core::singleQuoted;
 
 /// For the specifications of zsh's _arguments: brackets and colons end parts of them.
 std::string zshText(std::string_view text)

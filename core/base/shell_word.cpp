@@ -4,19 +4,32 @@
 
 namespace core {
 
+namespace {
+
+std::string betweenQuotes(const std::string& text, const std::string& innerQuote)
+{
+    std::string quoted = "'";
+    for (const char c : text) {
+        quoted += c == '\'' ? innerQuote : std::string(1, c);
+    }
+    return quoted + "'";
+}
+
+} // namespace
+
 std::string shellWord(const std::string& text)
 {
     constexpr std::string_view kPlain = "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789_-./,=:+@%";
     if (!text.empty() && text.find_first_not_of(kPlain) == std::string::npos) {
         return text;
     }
-    std::string escaped = escapeName(text); // \xNN and \\ mean the same to $'...'
-    const bool simple = escaped == text;
-    std::string quoted = simple ? "'" : "$'";
-    for (const char c : escaped) {
-        quoted += c == '\'' ? (simple ? "'\\''" : "\\'") : std::string(1, c);
-    }
-    return quoted + "'";
+    const std::string escaped = escapeName(text); // \xNN and \\ mean the same to $'...'
+    return escaped == text ? singleQuoted(text) : '$' + betweenQuotes(escaped, "\\'");
+}
+
+std::string singleQuoted(const std::string& text)
+{
+    return betweenQuotes(text, "'\\''");
 }
 
 std::string shellPath(const std::string& path)

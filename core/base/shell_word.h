@@ -11,4 +11,7 @@ std::string shellWord(const std::string& text);
 /// The same for a path, which must not look like an option.
 std::string shellPath(const std::string& path);
 
+/// For text that is printable already. shellWord() would put a backslash into $'...', which dash cannot read.
+std::string singleQuoted(const std::string& text);
+
 } // namespace core

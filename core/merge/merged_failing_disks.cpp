@@ -14,7 +14,7 @@ std::vector<FailingDisk> failingDisksIn(std::span<const HostIncident> incidents,
         const LogDirInfo& info = logDir.info;
         auto disk = std::ranges::find(disks, info.broker.node, &FailingDisk::node);
         if (disk == disks.end()) {
-            StepHost host{
+            ClusterHost host{
                 .origin = info.origin.value_or(Origin()), .label = rawName(logDir.hostName), .broker = logDir.host};
             host.origin.host = host.label;
             disk = disks.insert(disk, {.host = std::move(host),

@@ -67,7 +67,7 @@ std::vector<std::string> wordsWithoutBackup(const std::string& arguments)
 
 ClusterHost hostOfResult(std::size_t index, const std::string& name, std::span<const HostedLogDir> logDirs)
 {
-    ClusterHost host{{.label = rawName(name), .broker = index}};
+    ClusterHost host{.label = rawName(name), .broker = index};
     host.hasOrigin = !logDirs.empty() && std::ranges::all_of(logDirs, [&](const HostedLogDir& each) {
         return each.info.origin && each.info.broker.node && each.info.broker.node == logDirs.front().info.broker.node;
     });

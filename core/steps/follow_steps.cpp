@@ -83,12 +83,6 @@ AdviceGate gateOf(const Assessment& assessment)
     return needsNoProof ? AdviceGate::Open : AdviceGate::Conditional;
 }
 
-bool isGated(const Action& advice)
-{
-    // A server log's advice to format could wipe replicas that the steps restore.
-    return advice.startsBroker || (advice.changesLogDir && advice.fromServerLog);
-}
-
 Text adviceBehind(AdviceGate gate, const Action& advice)
 {
     if (gate == AdviceGate::Closed && isGated(advice)) {

@@ -4,6 +4,7 @@
 // followSteps() rewrites such advice in the assessment itself, so whatever shows a finding needs no rule of its own.
 
 #include "core/health/assessment.h"
+#include "core/steps/slots/start_gate.h"
 
 namespace core {
 
@@ -18,9 +19,7 @@ enum class AdviceGate : std::uint8_t {
 /// Goes by the permission to start, and by the steps if the assessment has them yet.
 AdviceGate gateOf(const Assessment& assessment);
 
-/// Whether a gate can change this advice (fix_advice.h).
-bool isGated(const Action& advice);
-/// Returns the words that may be shown for it.
+/// Returns the words that may be shown for this advice (fix_advice.h).
 Text adviceBehind(AdviceGate gate, const Action& advice);
 /// Applies the gate to the advice with which the answer ends, if it has any.
 void applyGate(AdviceGate gate, LogAnswer& answer);

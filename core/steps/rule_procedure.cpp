@@ -203,7 +203,8 @@ std::optional<CaseProcedures> proceduresByRules(const CaseFacts& facts, const As
         Ending ending = endingWithCheck(commands.check());
         ending.incidentOfList = {note};
         const SlottedActions own = sortIntoSlots({&lists.ofNotes[i], 1}, /*repairs=*/{}, places, ending);
-        all.ofNotes[note] = commands.isForOrigin() ? noteOnHosts(facts, own, places) : noteAtHand(facts, own, places);
+        all.ofNotes[note] =
+            commands.isForOrigin() ? noteOnHosts(facts, own, places) : plainProcedureAtHand(facts, own, places);
     }
     return all;
 }

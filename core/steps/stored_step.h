@@ -2,6 +2,7 @@
 // A stored result has its steps only as strings. This is the one place that reads their meaning back.
 
 #include "core/health/model/step_command.h"
+#include "core/steps/procedure/wording.h"
 
 namespace core {
 
@@ -13,7 +14,9 @@ inline void recogniseStoredStep(Action& step)
     if (step.command.starts_with(kCheck)) {
         setCommand(step, Command("seglens check %1", {word::quoted(step.command.substr(kCheck.size()))}));
     }
-    if (english(step.advice).find("--accept-loss") != std::string::npos) {
+    const auto* const note = step.caveats.empty() ? nullptr : step.caveats.back().as<caveat::Quoted>();
+    if (english(followedBy(step.advice, note != nullptr ? note->text : Text())).find("--accept-loss") !=
+        std::string::npos) {
         step.role = StepRole::OffersLoss;
     }
 }

@@ -11,7 +11,6 @@ enum class StepRole : std::uint8_t {
     PlainStart,          // a start without further advice, whose words follow from its proof
     ConditionOfStart,    // other brokers must lead before the start after it
     OwnDecision,         // says what a start costs that is not safe, and leaves it to the user
-    Extraction,          // extract the archive to get the repair commands
     WithheldAdvice,      // stands for the advice that a hold has left to a later check
     RepairOfPartialCopy, // was written from the damaged segments, and needs no further files
     OffersLoss,          // says how to accept a loss, without being the command that does it

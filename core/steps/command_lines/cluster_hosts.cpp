@@ -2,8 +2,10 @@
 
 #include <algorithm>
 
+#include "core/case/option_words.h"
 #include "core/case/origin_commands.h"
 #include "core/health/model/step_command.h"
+#include "core/steps/command_lines/case_commands.h"
 #include "core/steps/procedure/cluster_words.h"
 #include "core/steps/procedure/frame_words.h"
 
@@ -30,6 +32,56 @@ Action ClusterHost::action(StepSpec::Kind kind, Meaning what, Command command) c
         made.brokers = {*broker};
     }
     return withCommand(std::move(made), placed(std::move(command)));
+}
+
+Settings optionsOnHost(Settings given, const Settings& ofBroker)
+{
+    // A version that was only assumed must not overrule the metadata log on the host.
+    given.files.clear();
+    if (ofBroker.releaseSource != SettingSource::Default) {
+        given.release = ofBroker.release;
+        given.releaseSource = SettingSource::Given;
+    }
+    return given;
+}
+
+ClusterHost hostOfCase(const CaseCommands& commands, std::size_t broker)
+{
+    const Broker& own = commands.subject().brokers()[broker];
+    return {.origin = commands.origins()[broker],
+            .label = hostLabelOf(commands.origins(), broker),
+            .broker = broker,
+            .options =
+                settingWords(commands.afterUpgrade(optionsOnHost(commands.subject().given().settings, own.settings))),
+            .isRunning = own.wasRunning()};
+}
+
+void addForHost(Actions& steps, Action step)
+{
+    const auto same = std::ranges::find_if(steps, [&step](const Action& each) {
+        return each.command == step.command && each.what == step.what && each.advice == step.advice &&
+               each.caveats == step.caveats;
+    });
+    if (same == steps.end()) {
+        steps.push_back(std::move(step));
+    } else if (same->host != step.host) {
+        same->host += ", " + step.host;
+    }
+}
+
+Action resultAction(const ClusterHost& host, bool isOfCluster)
+{
+    Command command = host.onAllFiles(Command(isOfCluster ? "seglens check" : "seglens report"));
+    if (!host.origin.logsPath.empty()) {
+        command.add("%1", {word::path(host.origin.logsPath)});
+    }
+
+    // A merge names each host after its file.
+    const std::string name = host.origin.host.empty() || host.origin.host != host.label
+                                 ? "node-" + std::to_string(host.origin.nodeId.value_or(0))
+                                 : host.origin.host;
+    command.add(isOfCluster ? "--jsonl" : "-o -").outputFile = isOfCluster ? lastName(name) + ".jsonl" : "report.md";
+    return host.action(StepSpec::Check, act::CheckWholeHost{}, std::move(command));
 }
 
 Action previewAction(const ClusterHost& host)
@@ -60,18 +112,29 @@ bool ClusterHosts::isAnyRunning() const
     return std::ranges::any_of(all, &ClusterHost::isRunning);
 }
 
-Command ClusterHosts::connected(Command tool) const
+std::string bootstrapServersOf(std::span<const Origin> origins)
 {
     constexpr std::size_t kMostAddresses = 3;
-    const bool prefersRunning = isAnyRunning();
     std::string addresses;
     std::size_t count = 0;
-    for (const ClusterHost& host : all) {
-        if (!host.origin.address.empty() && host.isRunning == prefersRunning && ++count <= kMostAddresses) {
-            addresses += (addresses.empty() ? "" : ",") + host.origin.address;
+    for (const Origin& origin : origins) {
+        if (!origin.address.empty() && ++count <= kMostAddresses) {
+            addresses += (addresses.empty() ? "" : ",") + origin.address;
         }
     }
-    return all.front().placed(tool.fillIn(kBootstrapServerPlaceholder, addresses));
+    return addresses;
+}
+
+Command ClusterHosts::connected(Command tool) const
+{
+    const bool prefersRunning = isAnyRunning();
+    std::vector<Origin> asked;
+    for (const ClusterHost& host : all) {
+        if (host.isRunning == prefersRunning) {
+            asked.push_back(host.origin);
+        }
+    }
+    return all.front().placed(tool.fillIn(kBootstrapServerPlaceholder, bootstrapServersOf(asked)));
 }
 
 Command describeTopicsCommand(const ClusterHosts& hosts)

@@ -1,12 +1,20 @@
 #pragma once
 // The hosts of a cluster, as far as steps for all of them need to know. They come from archives or from results.
 
+#include "core/case/origin.h"
 #include "core/health/assessment.h"
-#include "core/steps/command_lines/host_frame.h"
+#include "core/health/model/step_command.h"
 
 namespace core {
 
-struct ClusterHost : StepHost {
+class CaseCommands;
+
+struct ClusterHost {
+    Origin origin = {};
+    std::string label = {};                 // as in Action::host
+    std::optional<std::size_t> broker = {}; // as in Action::hostOfBroker
+    std::string options = {};               // that every command needs, such as " --release 2.8.2"
+
     bool isRunning = false;
     bool hasNewDisk = false;
     /// The path of the log dir of each partition that the host has, including the metadata log. Neither is escaped.
@@ -35,10 +43,22 @@ struct ClusterHosts {
     Command connected(Command tool) const;
 };
 
+/// Only if the commands are for the origin.
+ClusterHost hostOfCase(const CaseCommands& commands, std::size_t broker);
+/// Returns those of the user's options that hold on the host too, with the broker's Kafka version.
+Settings optionsOnHost(Settings given, const Settings& ofBroker);
+
+/// Appends the step, or adds its host to one in `steps` that has the same words and command.
+void addForHost(Actions& steps, Action step);
+
 Action previewAction(const ClusterHost& host);
+/// Asks for what Seglens finds on the host: its report, or for a cluster a result to merge. Neither has records.
+Action resultAction(const ClusterHost& host, bool isOfCluster);
 /// The broker's user cannot take files back from root.
 Action ownershipAction(const ClusterHost& host);
 
+/// Names several, because any one broker may be stopped when the command runs.
+std::string bootstrapServersOf(std::span<const Origin> origins);
 Command describeTopicsCommand(const ClusterHosts& hosts);
 
 } // namespace core

@@ -4,6 +4,7 @@
 #include <fmt/format.h>
 
 #include "core/base/kafka_names.h"
+#include "core/base/shell_word.h"
 #include "core/case/origin_commands.h"
 #include "core/health/model/repair_command.h"
 #include "core/io/path.h"
@@ -25,16 +26,6 @@ bool changesFetchedPartition(const Action& action, const act::FetchFromDonor& fe
 std::string numberInFolderOfCopy(const ClusterHost& host)
 {
     return host.origin.nodeId ? std::to_string(*host.origin.nodeId) : fmt::format("host{}", host.broker.value_or(0));
-}
-
-/// The line is printable already. shellWord() would put one with a backslash into $'...', which dash cannot read.
-std::string lineAsOneWord(const std::string& line)
-{
-    std::string quoted = "'";
-    for (const char c : line) {
-        quoted += c == '\'' ? std::string("'\\''") : std::string(1, c);
-    }
-    return quoted + "'";
 }
 
 } // namespace
@@ -79,9 +70,8 @@ Action fetchAction(const CopyFromDonor& copy, const ClusterHost& donor, const Cl
         Command("rm -rf %1 && mkdir -p %1 && tar -xf - -C %1", {word::path(folderOfCopy(copy, donor, receiver))})));
 
     const bool hasName = !donor.origin.host.empty() && !donor.origin.host.starts_with('-');
-    Command both("ssh %1 %2 | %3",
-                 {word::value(hasName ? donor.origin.host : "HOST"), word::quoted(lineAsOneWord(pack)),
-                  word::quoted(receiver.hasOrigin ? unpack : '(' + unpack + ')')});
+    Command both("ssh %1 %2 | %3", {word::value(hasName ? donor.origin.host : "HOST"), word::quoted(singleQuoted(pack)),
+                                    word::quoted(receiver.hasOrigin ? unpack : '(' + unpack + ')')});
     if (receiver.origin.inContainer) {
         both = Command::script(pack + " | " + unpack);
     }

@@ -80,12 +80,12 @@ Turn turnOffDisk(const FailingDisk& disk)
 
 Action resultOfCopiedDisk(const FailingDisk& disk, bool isOfCluster)
 {
-    StepHost host = disk.host;
+    ClusterHost host = disk.host;
     for (const DirToCopy& dir : disk.dirs) {
         std::erase(host.origin.logDirs, dir.from);
         host.origin.logDirs.push_back(dir.to);
     }
-    return actionOffDisk(disk, {OffFailingDisk::WriteResultOfCopy}, commandOfStep(resultStep(host, isOfCluster)));
+    return actionOffDisk(disk, {OffFailingDisk::WriteResultOfCopy}, commandOfStep(resultAction(host, isOfCluster)));
 }
 
 } // namespace

@@ -2,7 +2,7 @@
 // The steps that move a broker off a disk with read errors. They replace those of all other problems.
 
 #include "core/health/catalogue/finding.h"
-#include "core/steps/command_lines/host_frame.h"
+#include "core/steps/command_lines/cluster_hosts.h"
 #include "core/steps/procedure/procedure.h"
 
 namespace core {
@@ -25,7 +25,7 @@ std::string newDirPlaceholder(std::size_t index, std::size_t count);
 /// What one broker has on failing disks.
 struct FailingDisk {
     std::vector<DirToCopy> dirs = {};
-    StepHost host = {};       // if `isForOrigin`, the paths are that host's, and its origin has all log dirs
+    ClusterHost host = {};    // if `isForOrigin`, the paths are that host's, and its origin has all log dirs
     bool isForOrigin = false; // the commands are for an administrator of that host
     std::size_t broker = 0;   // as in Action::brokers
     std::optional<std::int32_t> node = {};

@@ -138,7 +138,7 @@ std::optional<Procedure> procedureForFailingDisks(const CaseCommands& commands, 
         auto disk = std::ranges::find(disks, broker, &FailingDisk::broker);
         if (disk == disks.end()) {
             const bool isCopy = isKnownCopy(subject.logDirs()[logDir]);
-            disk = disks.insert(disk, {.host = commands.isForOrigin() ? hostOfCase(commands, broker) : StepHost(),
+            disk = disks.insert(disk, {.host = commands.isForOrigin() ? hostOfCase(commands, broker) : ClusterHost(),
                                        .isForOrigin = commands.isForOrigin(),
                                        .broker = broker,
                                        .node = brokers[broker].node,

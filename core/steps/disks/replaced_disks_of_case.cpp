@@ -25,7 +25,7 @@ ClusterHost clusterHostOfBroker(const CaseFacts& ofCase, std::size_t index)
 {
     const Case& subject = ofCase.subject();
     const Broker& broker = subject.brokers()[index];
-    ClusterHost host{hostOfCase(ofCase.commands(), index), broker.wasRunning()};
+    ClusterHost host = hostOfCase(ofCase.commands(), index);
 
     for (const auto& [logDir, listed] : listingsOf(subject, broker.logDirs)) {
         const std::string path = logDirOnHost(host.origin, logDir);
@@ -94,11 +94,10 @@ bool addHostsWithoutFiles(ClusterWithNewDisks& cluster, const CaseFacts& ofCase)
 
         std::vector<Origin> origins = ofCase.commands().origins();
         origins.push_back(origin);
-        ClusterHost host{{.origin = origin,
-                          .label = hostLabelOf(origins, origins.size() - 1),
-                          .options = cluster.hosts.all.front().options}};
-        host.hasNewDisk = true;
-        cluster.hosts.all.push_back(std::move(host));
+        cluster.hosts.all.push_back({.origin = origin,
+                                     .label = hostLabelOf(origins, origins.size() - 1),
+                                     .options = cluster.hosts.all.front().options,
+                                     .hasNewDisk = true});
         cluster.disks.push_back({.node = *node, .logDir = origin.logDirs.front()});
     }
     return true;

@@ -42,8 +42,7 @@ std::optional<ClusterHosts> clusterRepairedBy(const Actions& work, const CaseFac
         if (!places[i].proof.isWanted) {
             continue;
         }
-        ClusterHost& host = hosts.all.emplace_back(ClusterHost{hostOfCase(ofCase.commands(), i)});
-        host.isRunning = places[i].running;
+        ClusterHost& host = hosts.all.emplace_back(hostOfCase(ofCase.commands(), i));
         if (hasPeersInSync(*facts, i) && !anyNodeElectsUncleanly(subject)) {
             host.peers = ClusterHost::Peers::MustLead;
         }

@@ -112,31 +112,13 @@ const SlottedAction* firstToNeedRunningBroker(const SlottedActions& actions, con
     return isClusterDown && isStartOpen && first != actions.end() ? &*first : nullptr;
 }
 
-/// Fetched copies prove no start, so the procedure ends before its first one.
-Procedure procedureWithCopies(const SlottedActions& actions, std::vector<StepBroker> places)
-{
-    Procedure procedure{.places = std::move(places)};
-    std::set<std::size_t> waiting;
-    for (const auto& [slot, action] : actions) {
-        if (action.startsBroker || action.needsCluster || !waiting.empty()) {
-            waiting.insert(action.incidents.begin(), action.incidents.end());
-        } else {
-            addToSlot(procedure, slot, action);
-        }
-    }
-    if (!waiting.empty()) {
-        procedure.closing.push_back({.what = act::LeaveStartsToMerge{}, .incidents = {waiting.begin(), waiting.end()}});
-    }
-    return procedure;
-}
-
 } // namespace
 
 Procedure procedureAtHand(const CaseFacts& ofCase, const AssessOptions& options, const SlottedActions& actions,
                           std::vector<StepBroker> places)
 {
     if (!ofCase.subject().peerCopies().empty()) {
-        return procedureWithCopies(actions, std::move(places));
+        return plainProcedureAtHand(ofCase, actions, std::move(places));
     }
 
     const bool isLarge = !actions.empty() && !sizeOfCase(ofCase.subject(), ofCase.context()).isQuickToRead();
@@ -174,15 +156,22 @@ Procedure procedureAtHand(const CaseFacts& ofCase, const AssessOptions& options,
     return procedure;
 }
 
-Procedure noteAtHand(const CaseFacts& ofCase, const SlottedActions& actions, std::vector<StepBroker> places)
+Procedure plainProcedureAtHand(const CaseFacts& ofCase, const SlottedActions& actions, std::vector<StepBroker> places)
 {
-    if (!ofCase.subject().peerCopies().empty()) {
-        return procedureWithCopies(actions, std::move(places));
+    // Fetched copies prove no start, so the procedure ends before its first one.
+    const bool hasCopies = !ofCase.subject().peerCopies().empty();
+    Procedure procedure{.places = std::move(places)};
+    std::set<std::size_t> waiting;
+    for (const auto& [slot, action] : actions) {
+        if (hasCopies && (action.startsBroker || action.needsCluster || !waiting.empty())) {
+            waiting.insert(action.incidents.begin(), action.incidents.end());
+        } else {
+            addToSlot(procedure, slot, action);
+        }
     }
 
-    Procedure procedure{.places = std::move(places)};
-    for (const auto& [slot, action] : actions) {
-        addToSlot(procedure, slot, action);
+    if (!waiting.empty()) {
+        procedure.closing.push_back({.what = act::LeaveStartsToMerge{}, .incidents = {waiting.begin(), waiting.end()}});
     }
     return procedure;
 }

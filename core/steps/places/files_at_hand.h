@@ -9,7 +9,7 @@ namespace core {
 Procedure procedureAtHand(const CaseFacts& ofCase, const AssessOptions& options, const SlottedActions& actions,
                           std::vector<StepBroker> places);
 
-/// The same for a note, whose commands are left as they are.
-Procedure noteAtHand(const CaseFacts& ofCase, const SlottedActions& actions, std::vector<StepBroker> places);
+/// The same with the commands as they are, for a note or beside fetched copies.
+Procedure plainProcedureAtHand(const CaseFacts& ofCase, const SlottedActions& actions, std::vector<StepBroker> places);
 
 } // namespace core

@@ -102,6 +102,20 @@ public:
         return std::move(procedure_);
     }
 
+    /// A lone host keeps its old files beside the new ones, so its own check gives the further steps of an adoption.
+    std::optional<Procedure> forAdoption(const SlottedActions& actions) &&
+    {
+        isAdopting_ = true;
+        for (const auto& [slot, action] : actions) {
+            if (runsCheck(action) && !runsOnlyHere(action)) {
+                addWithoutCheck(slot, action);
+            } else if (!add(slot, action)) {
+                return std::nullopt;
+            }
+        }
+        return std::move(procedure_);
+    }
+
     Actions done() const { return actionsOf(procedure_); }
 
     Procedure closedWith(const Actions& requests) &&
@@ -124,28 +138,14 @@ private:
             return formatsOnHosts(action);
         }
 
-        command.fillIn(kBootstrapServerPlaceholder, bootstrapServers());
+        command.fillIn(kBootstrapServerPlaceholder, bootstrapServersOf(origins_));
         Actions moved;
-        if (const auto parts = paths_.commandsOnHosts(command); parts && !runsOnlyHere(action)) {
+        if (const auto parts = paths_.commandsOnHosts(command); parts && (isAdopting_ || !runsOnlyHere(action))) {
             for (const HostCommand& part : *parts) {
                 moved.push_back(withCommandOnHost(action, part));
             }
         }
         return moved;
-    }
-
-    /// Any one broker may be stopped when the command runs.
-    std::string bootstrapServers() const
-    {
-        constexpr std::size_t kMostAddresses = 3;
-        std::string addresses;
-        std::size_t count = 0;
-        for (const Origin& origin : origins_) {
-            if (!origin.address.empty() && ++count <= kMostAddresses) {
-                addresses += (addresses.empty() ? "" : ",") + origin.address;
-            }
-        }
-        return addresses;
     }
 
     std::vector<const Finding*> causesOf(const Action& step) const
@@ -166,7 +166,7 @@ private:
         std::set<std::size_t> brokers;
         std::set<std::int32_t> emptyNodes;
         for (const Finding* const cause : causesOf(format)) {
-            if (lastName(cause->file) == kMetaPropertiesFile && !cause->has(Trait::Logged)) {
+            if (isAdopting_ || (lastName(cause->file) == kMetaPropertiesFile && !cause->has(Trait::Logged))) {
                 brokers.insert(case_.logDirs()[cause->logDir].broker);
             } else if (const std::optional<std::int32_t> node = emptyNodeOf(*cause)) {
                 emptyNodes.insert(*node);
@@ -212,6 +212,8 @@ private:
         Command command = part.command;
         if (!needsRoot && !part.namesFiles && command.tool != Command::Tool::Seglens) {
             command.user = Command::User::Anyone;
+        } else if (step.movesOut == MovedOut::ForAdoption && !origins_.front().inContainer) {
+            command.user = Command::User::Root; // the broker's user can rarely create a folder beside its log dir
         }
         setCommand(step, atOrigin(step.hostOfBroker ? origins_[*step.hostOfBroker] : Origin(), command));
         return step;
@@ -238,6 +240,7 @@ private:
     HostPaths paths_;
     Procedure procedure_;
     bool hasExplainedCheck_ = false;
+    bool isAdopting_ = false;
 };
 
 /// Whether we must see the files again before a start, because `seglens preview` on each host cannot decide it.
@@ -335,6 +338,10 @@ std::optional<Procedure> procedureOnHosts(const CaseFacts& ofCase, const Slotted
 
     if (const std::optional<ClusterHosts> hosts = clusterRepairedBy(work, ofCase, places)) {
         return std::move(onHosts).forCluster(actions, *hosts);
+    }
+
+    if (places.size() == 1 && std::ranges::count(work, MovedOut::ForAdoption, &Action::movesOut) > 0) {
+        return std::move(onHosts).forAdoption(actions);
     }
 
     const bool waitsForAnswer =

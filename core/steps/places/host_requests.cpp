@@ -11,7 +11,7 @@
 #include "core/health/copies/file_requests.h"
 #include "core/health/model/log_answer.h"
 #include "core/offsets/partial_copy.h"
-#include "core/steps/command_lines/host_frame.h"
+#include "core/steps/command_lines/cluster_hosts.h"
 #include "core/steps/procedure/request_words.h"
 #include "core/steps/procedure/start_words.h"
 #include "core/steps/rules/partial_repairs.h"
@@ -220,7 +220,7 @@ Actions resultsOfHosts(const CaseFacts& ofCase, Actions collectorCalls, std::spa
     Actions steps;
     for (std::size_t i = 0; i < brokers.size(); ++i) {
         if (brokers[i].proof.isWanted) {
-            steps.push_back(resultStep(hostOfCase(ofCase.commands(), i), isOfCluster));
+            steps.push_back(resultAction(hostOfCase(ofCase.commands(), i), isOfCluster));
         }
     }
     if (isOfCluster && steps.size() == 1) {

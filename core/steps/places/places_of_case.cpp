@@ -5,7 +5,7 @@
 #include "core/health/catalogue/adoption_rows.h"
 #include "core/health/permission/judge_start.h"
 #include "core/health/replicas/replica_survey.h"
-#include "core/steps/command_lines/host_frame.h"
+#include "core/steps/command_lines/cluster_hosts.h"
 #include "core/steps/procedure/start_words.h"
 #include "core/steps/slots/stop_warning.h"
 
@@ -161,7 +161,7 @@ void addStartProofs(std::span<StepBroker> brokers, const CaseFacts& ofCase, cons
         proof.isWanted =
             subject.brokers()[i].inView && !subject.brokers()[i].successor && !isSecondCopy && !startsNewCluster;
         proof.isSafeAlready = assessment.startPermission.state() == StartState::Safe;
-        proof.preview = isForOrigin ? previewStep(hostOfCase(ofCase.commands(), i)) : withCommand({}, preview);
+        proof.preview = isForOrigin ? previewAction(hostOfCase(ofCase.commands(), i)) : withCommand({}, preview);
         if (!isForOrigin && std::ranges::any_of(assessment.findings, isLoggedFailedRun)) {
             proof.preview.caveats.emplace_back(caveat::LoggedFailureStays{});
         }

@@ -49,9 +49,14 @@ Text act::wordsOf(const CheckAgain& /*action*/, const Wording& wording)
                                                 : CORE_TEXT("core", "Check again."));
 }
 
-Text act::wordsOf(const Preview& /*action*/, const Wording& /*wording*/)
+Text act::wordsOf(const Preview& /*action*/, const Wording& wording)
 {
-    return sentence(CORE_TEXT("core", "Preview the startup."));
+    // Running brokers take turns, and each turn has the same command.
+    const Action& preview = wording.action;
+    const bool takesTurns = wording.places.size() > 1 && std::ranges::any_of(wording.places, &StepBroker::running);
+    return takesTurns && preview.host.empty() && !preview.brokers.empty()
+               ? sentence(CORE_TEXT("core", "Preview the startup of %1."), {wording.names(preview.brokers)})
+               : sentence(CORE_TEXT("core", "Preview the startup."));
 }
 
 Text act::wordsOf(const ConfirmCopy& /*action*/, const Wording& /*wording*/)

@@ -75,14 +75,10 @@ void addChangesOfLogDir(HostChanges& changes, std::size_t logDir, const RepairOu
             changes.withChangedLog.insert(dir);
         }
     }
-    for (const LostRange& range : now.lost) {
-        if (std::ranges::count(earlier.lost, range) == 0) {
-            changes.losses.lost.push_back(range);
-            changes.partitions[range.dir] = logDir;
-        }
-    }
-    for (std::size_t i = earlier.transactions.size(); i < now.transactions.size(); ++i) {
-        changes.losses.transactions.push_back(now.transactions[i]);
+    const std::size_t known = changes.losses.lost.size();
+    addLossesSince(earlier, now, changes.losses);
+    for (const LostRange& range : std::span(changes.losses.lost).subspan(known)) {
+        changes.partitions[range.dir] = logDir;
     }
 }
 
@@ -235,15 +231,11 @@ public:
     }
 
 private:
-    /// The step is done on the host of the broker `where`, in the turn in which this broker is stopped.
-    Action stepOn(std::size_t where, StepSpec::Kind kind, Text text, Command command = {}) const
+    Action stepOnHost(StepSpec::Kind kind, Text text, Command command) const
     {
-        return withCommand({.advice = std::move(text),
-                            .kind = kind,
-                            .brokers = {index_},
-                            .incidents = tried_.step.incidents,
-                            .hostOfBroker = where},
-                           atOrigin(origins_[where], std::move(command)));
+        Action step = servingRepair(hostOf(index_).action(kind, {}, std::move(command)));
+        step.advice = std::move(text);
+        return step;
     }
 
     CommandNeeds needsOf(const CaseDir& replica, const Assessment& assessment, const RunContext& context) const
@@ -338,7 +330,7 @@ private:
         return differingSettingWords(broker_.settingsOf(name->topic), broker_.settings);
     }
 
-    ClusterHost hostOf(std::size_t broker) const { return {hostOfCase(commands_, broker)}; }
+    ClusterHost hostOf(std::size_t broker) const { return hostOfCase(commands_, broker); }
     ClusterHost donorOf(std::size_t logDir) const { return hostOf(case_.logDirs()[logDir].broker); }
 
     Action servingRepair(Action action) const
@@ -399,8 +391,8 @@ private:
                 continue;
             }
 
-            steps.push_back(stepOn(index_, StepSpec::Export, unverifiedExportText(readable.records),
-                                   unverifiedExportCommand(logDirOnHost(origin_, logDir), dir, readable.offsets)));
+            steps.push_back(stepOnHost(StepSpec::Export, unverifiedExportText(readable.records),
+                                       unverifiedExportCommand(logDirOnHost(origin_, logDir), dir, readable.offsets)));
         }
     }
 
@@ -432,13 +424,7 @@ private:
             request.replicas.push_back(folderOfCopy(copyOf(source, {}), donorOf(source), hostOf(index_)));
         }
 
-        // A version that was only assumed must not overrule the metadata log on the host.
-        Settings& settings = request.start.settings;
-        settings.files.clear();
-        if (broker_.settings.releaseSource != SettingSource::Default) {
-            settings.release = broker_.settings.release;
-            settings.releaseSource = SettingSource::Given;
-        }
+        request.start.settings = optionsOnHost(request.start.settings, broker_.settings);
         return request;
     }
 
@@ -530,10 +516,11 @@ private:
         }
         if (request.acceptLoss && request.onlyOffsets.empty()) {
             // Nobody has seen what this would lose, so nobody can have agreed to it.
-            return stepOn(index_, StepSpec::Hold,
-                          sentence(CORE_TEXT("core", "Send us the plan that this command prints. It changes nothing. "
-                                                     "The repair can lose records, and could not be simulated.")),
-                          command.add("--dry-run"));
+            return stepOnHost(
+                StepSpec::Hold,
+                sentence(CORE_TEXT("core", "Send us the plan that this command prints. It changes nothing. "
+                                           "The repair can lose records, and could not be simulated.")),
+                command.add("--dry-run"));
         }
         setCommand(step, atOrigin(origin_, command));
         step.repair = std::make_shared<const RepairRequest>(std::move(request));

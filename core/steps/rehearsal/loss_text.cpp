@@ -11,6 +11,7 @@
 #include <map>
 #include <set>
 
+#include "core/base/paragraph.h"
 #include "core/health/replicas/replica_findings.h"
 #include "core/health/replicas/replica_phrases.h"
 
@@ -170,8 +171,7 @@ Text lossText(std::span<const LostRange> lost, std::span<const ChangedTransactio
 {
     Text text = lostRecordsText(lost);
     for (const Text& consequence : distinctConsequences(transactions)) {
-        text = text.empty() ? consequence
-                            : sentence(CORE_TEXT("core", "%1 %2"), {arg::text(text), arg::text(consequence)});
+        text = followedBy(text, consequence);
     }
     return text;
 }

@@ -11,14 +11,9 @@
 
 namespace core {
 
-ProblemLocation ProblemLocation::of(const Finding& finding)
-{
-    return {.logDir = finding.logDir, .partition = lastName(finding.partition())};
-}
-
 ProblemKey ProblemKey::of(const Finding& finding)
 {
-    return {.location = ProblemLocation::of(finding), .id = finding.id, .segment = finding.segment};
+    return {.location = {finding.logDir, lastName(finding.partition())}, .id = finding.id, .segment = finding.segment};
 }
 
 OpenProblems::OpenProblems(std::span<const Finding> findings)

@@ -7,25 +7,16 @@
 #include <map>
 #include <set>
 
+#include "core/repair/planner/case_dir.h"
 #include "core/steps/rehearsal/repair_candidate.h"
 
 namespace core {
-
-/// The replica that a finding is about, or the root files of a log directory if `partition` is empty.
-struct ProblemLocation {
-    std::size_t logDir = 0;
-    std::string partition = {}; // "orders-0", without the path that it has in the input
-
-    static ProblemLocation of(const Finding& finding);
-    // NOLINTNEXTLINE(modernize-use-nullptr): it mistakes the 0 of the generated comparison for a pointer
-    friend auto operator<=>(const ProblemLocation&, const ProblemLocation&) = default;
-};
 
 /// Recognises a problem among the new findings that are made after a repair.
 /// Positions and counts can change in a repair, so they are not part of the key. Two findings with one id in one
 /// segment count as one problem, which remains until both are gone.
 struct ProblemKey {
-    ProblemLocation location;
+    CaseDir location;
     std::string id;
     std::optional<Offset> segment;
 

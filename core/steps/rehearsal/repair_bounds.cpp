@@ -8,29 +8,27 @@
 
 namespace core {
 
+void addLossesSince(const RepairOutcome& earlier, const RepairOutcome& now, RepairPlan& losses)
+{
+    std::ranges::copy_if(now.lost, std::back_inserter(losses.lost),
+                         [&earlier](const LostRange& range) { return std::ranges::count(earlier.lost, range) == 0; });
+    for (std::size_t i = earlier.transactions.size(); i < now.transactions.size(); ++i) {
+        losses.transactions.push_back(now.transactions[i]);
+    }
+}
+
 RepairPlan lossesBetween(const CaseRepair& before, const CaseRepair& after)
 {
     const RepairOutcome unchanged;
     RepairPlan losses;
     for (const auto& [logDir, work] : after.work()) {
-        const RepairOutcome& earlier = before.work().contains(logDir) ? before.work().at(logDir).made() : unchanged;
-        const RepairOutcome& now = work.made();
-        std::ranges::copy_if(now.lost, std::back_inserter(losses.lost), [&earlier](const LostRange& range) {
-            return std::ranges::count(earlier.lost, range) == 0;
-        });
-        for (std::size_t i = earlier.transactions.size(); i < now.transactions.size(); ++i) {
-            losses.transactions.push_back(now.transactions[i]);
-        }
+        addLossesSince(before.work().contains(logDir) ? before.work().at(logDir).made() : unchanged, work.made(),
+                       losses);
     }
     return losses;
 }
 
-const Account* accountOfReplica(const Assessment& assessment, const CaseDir& replica)
-{
-    return checkedAccountOf(assessment, {replica.logDir, replica.name});
-}
-
-std::vector<LostRange> lossByAccounts(const Assessment& assessment, const std::vector<const Finding*>& problems)
+AccountedLoss lossByAccounts(const Assessment& assessment, const std::vector<const Finding*>& problems)
 {
     std::set<CaseDir> replicas;
     for (const Finding* const problem : problems) {
@@ -38,19 +36,16 @@ std::vector<LostRange> lossByAccounts(const Assessment& assessment, const std::v
     }
 
     const auto isLost = [](const AccountRange& range) { return isDamage(range.state) && !range.hasCopy(); };
-    std::vector<LostRange> lost;
+    AccountedLoss loss;
     for (const CaseDir& replica : replicas) {
-        const Account* const account = accountOfReplica(assessment, replica);
-        const OffsetSet offsets =
-            account != nullptr && account->onlyRecords ? offsetsWhere(*account, isLost) : OffsetSet();
-        if (offsets.empty()) {
-            return {};
-        }
+        const Account* const account = checkedAccountOf(assessment, replica.key());
+        const OffsetSet offsets = account != nullptr ? offsetsWhere(*account, isLost) : OffsetSet();
+        loss.isAll = loss.isAll && account != nullptr && account->onlyRecords && !offsets.empty();
         for (const OffsetSpan& span : offsets.spans()) {
-            lost.push_back({.from = span.from, .to = span.to, .dir = replica.name});
+            loss.losses.lost.push_back({.from = span.from, .to = span.to, .dir = replica.name});
         }
     }
-    return lost;
+    return loss;
 }
 
 void boundRequest(RepairRequest& request, const RepairPlan& losses)

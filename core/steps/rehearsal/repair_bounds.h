@@ -8,13 +8,15 @@ namespace core {
 
 /// Returns what the requests between two states of a rehearsal lose. Only `lost` and `transactions` are set.
 RepairPlan lossesBetween(const CaseRepair& before, const CaseRepair& after);
+/// The same for one log dir.
+void addLossesSince(const RepairOutcome& earlier, const RepairOutcome& now, RepairPlan& losses);
 
-/// Returns null if the assessment has no account of this replica.
-const Account* accountOfReplica(const Assessment& assessment, const CaseDir& replica);
-
-/// For a repair that cannot be rehearsed: returns the corrupt and missing offsets of the problems' replicas that have
-/// no copy. Empty if the repair may lose anything else, such as the outcome of a transaction or diverged records.
-std::vector<LostRange> lossByAccounts(const Assessment& assessment, const std::vector<const Finding*>& problems);
+/// For a repair that cannot be rehearsed: the corrupt and missing offsets of the problems' replicas that have no copy.
+struct AccountedLoss {
+    RepairPlan losses = {}; // only `lost` is set
+    bool isAll = true;      // false if the repair may also lose the outcome of a transaction, or diverged records
+};
+AccountedLoss lossByAccounts(const Assessment& assessment, const std::vector<const Finding*>& problems);
 
 /// Sets the request's bounds to these losses. Set its partitions first.
 void boundRequest(RepairRequest& request, const RepairPlan& losses);

@@ -132,13 +132,8 @@ std::vector<std::string> partitionsRepairedBy(const RepairEffect& effect)
 /// Whether the command is for some partitions only, so that a step without their names would seem to cover the others.
 bool skipsSomePartition(const RepairEffect& effect)
 {
-    std::set<std::string> served;
-    for (const HelpedProblem& problem : effect.helped) {
-        served.insert(lastName(problem.fix->partition()));
-    }
-    for (const Finding* const fix : effect.ended) {
-        served.insert(lastName(fix->partition()));
-    }
+    const std::vector<std::string> repaired = partitionsRepairedBy(effect);
+    const std::set<std::string> served(repaired.begin(), repaired.end());
 
     // A repair of the root files can serve any partition.
     if (served.contains("")) {

@@ -247,7 +247,8 @@ void RepairTrials::addStep(Action step, const std::set<ProblemKey>& before, cons
         tried.after = &*after;
     }
     if (!after && step.repair->acceptLoss) {
-        step.lost = lossByAccounts(assessment_, tried.problems);
+        const AccountedLoss accounted = lossByAccounts(assessment_, tried.problems);
+        step.lost = accounted.isAll ? accounted.losses.lost : std::vector<LostRange>();
     }
 
     if (commands_.isForOrigin()) {
@@ -343,7 +344,7 @@ std::vector<const Finding*> RepairTrials::creditEndedCandidates(const std::set<P
                                                                 std::set<std::size_t>& incidents)
 {
     // A problem that is new in a replica may be the old one under another id, so nothing counts as ended there.
-    std::set<ProblemLocation> withNewProblem;
+    std::set<CaseDir> withNewProblem;
     for (const ProblemKey& key : problems_.remaining()) {
         if (!before.contains(key)) {
             withNewProblem.insert(key.location);

@@ -3,19 +3,13 @@
 #include "core/case/listed_files.h"
 #include "core/health/model/repair_command.h"
 #include "core/io/path.h"
+#include "core/repair/planner/case_dir.h"
 #include "core/start/start_loss.h"
 #include "core/steps/rehearsal/repair_candidate.h"
 
 namespace core {
 
 namespace {
-
-struct RebuiltReplica {
-    std::size_t logDir = 0;
-    std::string dir = {};
-    // NOLINTNEXTLINE(modernize-use-nullptr): it mistakes the 0 of the generated comparison for a pointer
-    friend auto operator<=>(const RebuiltReplica&, const RebuiltReplica&) = default;
-};
 
 /// A transaction index depends on the segments before it.
 bool needsOnlyItsSegment(const Finding& problem)
@@ -43,15 +37,15 @@ bool needsForcedRecovery(const Finding& problem, const Case& subject)
 }
 
 /// With the segments that were not sent.
-std::uint64_t logBytesOnBroker(const RebuiltReplica& replica, const Case& subject)
+std::uint64_t logBytesOnBroker(const CaseDir& replica, const Case& subject)
 {
     std::uint64_t listedBytes = 0;
-    if (const PartitionOnBroker* const listed = listedPartition(subject, replica.logDir, replica.dir)) {
+    if (const PartitionOnBroker* const listed = listedPartition(subject, replica.logDir, replica.name)) {
         for (const auto& [base, size] : listed->logs) {
             listedBytes += size.value_or(0);
         }
     }
-    return std::max(listedBytes, logBytesFrom(*subject.logDirs()[replica.logDir].directory, replica.dir, Offset{0}));
+    return std::max(listedBytes, logBytesFrom(*subject.logDirs()[replica.logDir].directory, replica.name, Offset{0}));
 }
 
 /// `rebuild` gets only the partition, so what the rest of the case says about its indexes goes into options.
@@ -81,7 +75,7 @@ Actions segmentRebuildsFor(const Action& repair, std::span<const Finding* const>
 
     constexpr std::size_t kMostReplicas = 5;
     constexpr std::size_t kMostSegments = 20;
-    std::map<RebuiltReplica, std::set<Offset>> segmentsByReplica;
+    std::map<CaseDir, std::set<Offset>> segmentsByReplica;
     for (const Finding* const problem : problems) {
         if (!needsOnlyItsSegment(*problem) || needsForcedRecovery(*problem, subject)) {
             return {};
@@ -97,12 +91,12 @@ Actions segmentRebuildsFor(const Action& repair, std::span<const Finding* const>
     std::uint64_t logBytes = 0;
     for (const auto& [replica, segments] : segmentsByReplica) {
         const Settings settings =
-            subject.brokerOf(replica.logDir).settingsOf(parsePartitionDirName(replica.dir)->topic);
-        const std::string path = joinPath(pathOfLogDir(replica.logDir), replica.dir);
+            subject.brokerOf(replica.logDir).settingsOf(parsePartitionDirName(replica.name)->topic);
+        const std::string path = joinPath(pathOfLogDir(replica.logDir), replica.name);
         Action& step = steps.emplace_back(withCommand(repair, rebuildCommandFor(path, segments, settings)));
 
         RepairRequest request = *repair.repair;
-        request.partitions = {replica.dir};
+        request.partitions = {replica.name};
         step.repair = std::make_shared<const RepairRequest>(std::move(request));
         logBytes += logBytesOnBroker(replica, subject);
     }

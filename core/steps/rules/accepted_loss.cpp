@@ -25,26 +25,6 @@ RepairRequest requestToAcceptLoss(const CaseFacts& ofCase, const std::vector<con
     return request;
 }
 
-/// In a transactional log, the command can lose more than these offsets. It then refuses, and names the others.
-RepairPlan lossesWithoutRehearsal(const CaseFacts& ofCase, const std::vector<const Finding*>& problems)
-{
-    const auto isLost = [](const AccountRange& range) { return isDamage(range.state) && !range.hasCopy(); };
-    std::set<CaseDir> replicas; // each segment of one can have a problem
-    for (const Finding* const problem : problems) {
-        replicas.insert({problem->logDir, lastName(problem->partition())});
-    }
-
-    RepairPlan losses;
-    for (const CaseDir& replica : replicas) {
-        const Account* const account = accountOfReplica(ofCase.assessment(), replica);
-        const OffsetSet offsets = account != nullptr ? offsetsWhere(*account, isLost) : OffsetSet();
-        for (const OffsetSpan& span : offsets.spans()) {
-            losses.lost.push_back({.from = span.from, .to = span.to, .dir = replica.name});
-        }
-    }
-    return losses;
-}
-
 class LossAcceptance {
 public:
     LossAcceptance(const CaseFacts& ofCase, ChosenRepairs& repairs)
@@ -79,7 +59,8 @@ public:
         // A rehearsal takes several times as long as the check, and a crash can hit every partition.
         constexpr std::size_t kMostRehearsedProblems = 100;
         if (candidates_.size() > kMostRehearsedProblems || std::ranges::any_of(problems(), runs)) {
-            addCommand(lossesWithoutRehearsal(ofCase_, problems()), /*before=*/nullptr, /*after=*/nullptr);
+            // In a transactional log, the command can lose more. It then refuses, and names the other offsets.
+            addCommand(lossByAccounts(ofCase_.assessment(), problems()).losses, /*before=*/nullptr, /*after=*/nullptr);
             return;
         }
         rehearseAcceptedLoss(requestToAcceptLoss(ofCase_, problems()), ofCase_.subject(), ofCase_.assessment(),
@@ -182,7 +163,7 @@ void noteWayToGiveUp(Action& advice, const CaseFacts& ofCase, const Finding& fin
         return;
     }
     RepairRequest request = requestToAcceptLoss(ofCase, {&finding});
-    RepairPlan losses = lossesWithoutRehearsal(ofCase, {&finding});
+    RepairPlan losses = lossByAccounts(ofCase.assessment(), {&finding}).losses;
     if (ofCase.factsOf(finding).mayAcceptLoss()) {
         rehearseAcceptedLoss(
             request, ofCase.subject(), ofCase.assessment(), ofCase.context(),
@@ -214,10 +195,9 @@ Actions give::lookForCopy(const IncidentFacts& incident)
     using Replicas = act::LookForCopy::Replicas;
     const CaseFacts& ofCase = incident.ofCase();
     act::LookForCopy look{.partitions = {}, .replicas = Replicas::OnlyThisOne};
-    for (const Incident* const occurrence : incident.occurrences()) {
-        const Finding& fix = ofCase.finding(occurrence->fix);
-        const FindingFacts facts = ofCase.factsOf(fix);
-        look.partitions.insert(lastName(fix.partition()));
+    for (const Finding* const fix : incident.fixes()) {
+        const FindingFacts facts = ofCase.factsOf(*fix);
+        look.partitions.insert(lastName(fix->partition()));
         if (!facts.isOnlyReplica() && look.replicas != Replicas::Unknown) {
             look.replicas = facts.isLostForGood() ? Replicas::AllLackThem : Replicas::Unknown;
         }

@@ -5,6 +5,7 @@
 #include "core/commands/kafka_commands.h"
 #include "core/health/affected/known_groups.h"
 #include "core/health/catalogue/finding_sets.h"
+#include "core/health/copies/checked_account.h"
 #include "core/health/incident_text.h"
 #include "core/health/topics/group_findings.h"
 #include "core/steps/procedure/loss_words.h"
@@ -21,7 +22,7 @@ constexpr std::size_t kMostResetsOfStep = 8;
 std::optional<Offset> endAfterLoss(const IncidentFacts& incident, const Finding& fix)
 {
     const CaseDir replica{fix.logDir, lastName(fix.partition())};
-    const Account* const account = accountOfReplica(incident.ofCase().assessment(), replica);
+    const Account* const account = checkedAccountOf(incident.ofCase().assessment(), replica.key());
     if (account == nullptr || account->ranges.empty()) {
         return std::nullopt;
     }

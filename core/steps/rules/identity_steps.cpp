@@ -183,8 +183,8 @@ std::vector<std::string> linesOfLostMetaProperties(const Case& subject, const Fi
 Actions give::writeMetaProperties(const IncidentFacts& incident)
 {
     Actions steps;
-    for (const Incident* const occurrence : incident.occurrences()) {
-        steps.push_back(writeMetaPropertiesStep(incident.ofCase(), incident.ofCase().finding(occurrence->fix)));
+    for (const Finding* const fix : incident.fixes()) {
+        steps.push_back(writeMetaPropertiesStep(incident.ofCase(), *fix));
     }
     return steps;
 }

@@ -195,10 +195,9 @@ std::vector<Action::Removal> partitionDirsOf(const IncidentFacts& incident)
 {
     const Case& subject = incident.ofCase().subject();
     std::vector<Action::Removal> dirs;
-    for (const Incident* const occurrence : incident.occurrences()) {
-        const Finding& fix = incident.ofCase().finding(occurrence->fix);
-        for (const std::string& dir : partitionsOfFix(fix, subject)) {
-            for (const std::size_t logDir : subject.brokerOf(fix.logDir).logDirs) {
+    for (const Finding* const fix : incident.fixes()) {
+        for (const std::string& dir : partitionsOfFix(*fix, subject)) {
+            for (const std::size_t logDir : subject.brokerOf(fix->logDir).logDirs) {
                 if (!dir.empty() && listsPartitionDir(subject.logDirs()[logDir], dir)) {
                     dirs.push_back({.logDir = logDir, .dir = dir});
                 }

@@ -10,6 +10,7 @@
 #include <algorithm>
 
 #include "core/health/catalogue/named_facts.h"
+#include "core/health/copies/checked_account.h"
 #include "core/health/partial_check.h"
 #include "core/health/replicas/replica_phrases.h"
 #include "core/offsets/partial_copy.h"
@@ -42,7 +43,7 @@ std::optional<std::size_t> likelySourceOf(const CaseFacts& ofCase, const CaseDir
     };
     std::optional<std::size_t> unread;
     for (const std::size_t peer : ofCase.subject().brokerOf(replica.logDir).peerLogDirs) {
-        const Account* const account = accountOfReplica(ofCase.assessment(), {peer, replica.name});
+        const Account* const account = checkedAccountOf(ofCase.assessment(), {peer, replica.name});
         if (account == nullptr || !(damaged - offsetsWhere(*account, mayBeIntact)).empty()) {
             continue;
         }
@@ -66,7 +67,7 @@ bool isLostOnEveryReplica(const CaseFacts& ofCase, const Finding& fix, const Off
 
     std::vector<std::int32_t> unknown = facts.unseenReplicas();
     for (const std::size_t peer : ofCase.subject().brokerOf(fix.logDir).peerLogDirs) {
-        if (const Account* const account = accountOfReplica(ofCase.assessment(), {peer, lastName(fix.dir)})) {
+        if (const Account* const account = checkedAccountOf(ofCase.assessment(), {peer, lastName(fix.dir)})) {
             if (!(damaged - offsetsWhere(*account, needsOtherCopy)).empty()) {
                 return false;
             }
@@ -79,7 +80,7 @@ bool isLostOnEveryReplica(const CaseFacts& ofCase, const Finding& fix, const Off
 std::optional<PartialRepair> repairOfPartialCopy(const CaseFacts& ofCase, const CaseDir& replica,
                                                  const std::vector<RepairCandidate*>& candidates)
 {
-    const Account* const account = accountOfReplica(ofCase.assessment(), replica);
+    const Account* const account = checkedAccountOf(ofCase.assessment(), replica.key());
     const auto isInTieredStorage = [](const AccountRange& range) { return needsOtherCopy(range) && range.uploaded; };
     if (account == nullptr || std::ranges::any_of(account->ranges, isInTieredStorage)) {
         return std::nullopt;

@@ -315,6 +315,24 @@ IncidentFacts::IncidentFacts(const CaseFacts& ofCase, std::size_t index, const C
     }
 }
 
+std::vector<const Finding*> IncidentFacts::fixes() const
+{
+    std::vector<const Finding*> all;
+    for (const Incident* const occurrence : occurrences()) {
+        all.push_back(&ofCase_.finding(occurrence->fix));
+    }
+    return all;
+}
+
+std::set<std::size_t> IncidentFacts::brokers() const
+{
+    std::set<std::size_t> all;
+    for (const Finding* const each : fixes()) {
+        all.insert(ofCase_.subject().logDirs()[each->logDir].broker);
+    }
+    return all;
+}
+
 /// Damage to a log can leave a group or topic in need of steps of its own. Those follow the incident's steps, once the
 /// cluster runs. "Client" stands for the group or the topic.
 const Finding* IncidentFacts::affectedClient() const
@@ -383,8 +401,9 @@ bool IncidentFacts::isFixedOnCluster() const
         return step && commandOfStep(*step).has(kBootstrapServerPlaceholder);
     };
     const bool isHeld = !isNote() && ofCase_.assessment().startPermission.state() == StartState::Unsafe;
-    return !fix().has(Trait::DependsOnSettings) ||
-           (isHeld && fix().stepsFrom != nullptr && std::ranges::any_of(fix().stepsFrom->steps, connects));
+    const bool needsBroker = fix().stepsFrom != nullptr ? std::ranges::any_of(fix().stepsFrom->steps, connects)
+                                                        : kafkaCommandOf(fix()).has(kBootstrapServerPlaceholder);
+    return !fix().has(Trait::DependsOnSettings) || (isHeld && needsBroker);
 }
 
 bool IncidentFacts::acceptsMissingRecords() const
@@ -419,11 +438,9 @@ bool IncidentFacts::lacksRecordsForGood() const
 
 bool IncidentFacts::lacksPartitionsForGood() const
 {
-    const auto isGone = [this](const Incident* occurrence) {
-        return ofCase_.factsOf(ofCase_.finding(occurrence->fix)).isLostForGood();
-    };
+    const auto isGone = [this](const Finding* each) { return ofCase_.factsOf(*each).isLostForGood(); };
     return kAbsentReplica.contains(fix().id) && hasNoFixInFiles() && startLosesWithoutRepair() &&
-           std::ranges::all_of(occurrences(), isGone);
+           std::ranges::all_of(fixes(), isGone);
 }
 
 const Finding* IncidentFacts::firstFixWithUncomparedSource() const
@@ -444,10 +461,8 @@ bool IncidentFacts::lacksRecordsOfUnseenReplica() const
 
 bool IncidentFacts::lacksRecordsOnRunningBroker() const
 {
-    const auto isOnRunningBroker = [this](const Incident* occurrence) {
-        return ofCase_.subject().brokerOf(ofCase_.finding(occurrence->fix).logDir).wasRunning();
-    };
-    return lacksRecordsWithoutRepair() && std::ranges::any_of(occurrences(), isOnRunningBroker);
+    const auto runs = [this](std::size_t broker) { return ofCase_.subject().brokers()[broker].wasRunning(); };
+    return lacksRecordsWithoutRepair() && std::ranges::any_of(brokers(), runs);
 }
 
 bool IncidentFacts::overlapsBesideUnseenReplica() const
@@ -487,27 +502,17 @@ bool IncidentFacts::waitsForManualChange() const
 bool IncidentFacts::isOnBrokerWithManualChange() const
 {
     const auto& logDirs = ofCase_.subject().logDirs();
-    for (const Incident* const occurrence : occurrences()) {
-        const std::size_t logDir = ofCase_.finding(occurrence->fix).logDir;
-        // Finding::logDir has no value for "none" and is 0 by default, so this only guards a case without log dirs.
-        if (logDir >= logDirs.size()) {
-            continue;
-        }
-        for (const Finding* const change : ofCase_.manualChanges()) {
-            if (logDirs[change->logDir].broker == logDirs[logDir].broker) {
-                return true;
-            }
-        }
-    }
-    return false;
+    const auto isOnOwnBroker = [&](const Finding* change) {
+        return brokers().contains(logDirs[change->logDir].broker);
+    };
+    return !logDirs.empty() && std::ranges::any_of(ofCase_.manualChanges(), isOnOwnBroker);
 }
 
 bool IncidentFacts::hasLostZooKeeperData() const
 {
     // The first is logged by a broker that refuses to start, and the second concluded for one that had no cluster ID to
     // compare.
-    const std::string message = fix().has(Trait::Logged) ? factOf(fix(), "message").value_or(TextArg()).text : "";
-    const bool isLogged = message == "zookeeper-cluster-changed" || message == "metadata-lost";
+    const bool isLogged = quotesMessage(fix(), "zookeeper-cluster-changed") || quotesMessage(fix(), "metadata-lost");
     return isLogged && !isNote() && isStoppedZooKeeperCluster(ofCase_.subject());
 }
 

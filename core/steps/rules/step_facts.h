@@ -107,6 +107,10 @@ public:
     const Repeats& occurrences() const { return ofCase_.incidents()[index_]; }
     const Finding& cause() const { return ofCase_.finding(occurrences().front()->cause); }
     const Finding& fix() const { return ofCase_.finding(occurrences().front()->fix); }
+    /// Returns the fix of each occurrence.
+    std::vector<const Finding*> fixes() const;
+    /// Returns the brokers of those, as indexes of Case::brokers().
+    std::set<std::size_t> brokers() const;
     /// Returns the first finding about a group or topic that follows from the cause and has steps, or null.
     const Finding* affectedClient() const;
 

@@ -37,18 +37,6 @@ std::size_t roomForUnrepaired(const IncidentFacts& incident)
     return taken < kMostStepsOfOneCause ? kMostStepsOfOneCause - taken : 1;
 }
 
-/// Returns the brokers on which the incident occurs, as indexes of Case::brokers().
-std::set<std::size_t> brokersOfIncident(const IncidentFacts& incident)
-{
-    const CaseFacts& ofCase = incident.ofCase();
-    std::set<std::size_t> brokers;
-    for (const Incident* const occurrence : incident.occurrences()) {
-        const Finding& fix = ofCase.finding(occurrence->fix);
-        brokers.insert(ofCase.subject().logDirs()[fix.logDir].broker);
-    }
-    return brokers;
-}
-
 /// Whether several brokers lack the beginning of a log. Stopping one of them could then get another elected.
 bool isLossSpreadByRollingRestart(const CaseFacts& ofCase)
 {
@@ -67,10 +55,9 @@ std::set<std::size_t> brokersOfEndangeredReplicas(const IncidentFacts& incident)
     const CaseFacts& ofCase = incident.ofCase();
     const bool anyMaySpread = incident.fix().has(Trait::SpreadsIfLeader) && isLossSpreadByRollingRestart(ofCase);
     std::set<std::string> partitions;
-    for (const Incident* const occurrence : incident.occurrences()) {
-        const Finding& fix = ofCase.finding(occurrence->fix);
-        if (fix.has(Trait::StopsAllReplicas) || (anyMaySpread && fix.has(Trait::SpreadsIfLeader))) {
-            partitions.insert(lastName(fix.partition()));
+    for (const Finding* const fix : incident.fixes()) {
+        if (fix->has(Trait::StopsAllReplicas) || (anyMaySpread && fix->has(Trait::SpreadsIfLeader))) {
+            partitions.insert(lastName(fix->partition()));
         }
     }
 
@@ -121,10 +108,9 @@ std::vector<const Finding*> furtherReplicasToExport(const IncidentFacts& inciden
 
     std::set<std::string> partitions{lastName(first.partition())};
     std::vector<const Finding*> fixes;
-    for (const Incident* const occurrence : incident.occurrences()) {
-        const Finding& fix = incident.ofCase().finding(occurrence->fix);
-        if (fix.stepsFrom == first.stepsFrom && partitions.insert(lastName(fix.partition())).second) {
-            fixes.push_back(&fix);
+    for (const Finding* const fix : incident.fixes()) {
+        if (fix->stepsFrom == first.stepsFrom && partitions.insert(lastName(fix->partition())).second) {
+            fixes.push_back(fix);
         }
     }
     return fixes;
@@ -187,7 +173,7 @@ bool isWholeSentence(const TextArg& refusal)
 
 Actions give::stop(const IncidentFacts& incident)
 {
-    std::set<std::size_t> brokers = brokersOfIncident(incident);
+    std::set<std::size_t> brokers = incident.brokers();
     for (const Action* const command : incident.repairs()) {
         brokers.insert(command->brokers.begin(), command->brokers.end());
     }
@@ -199,12 +185,12 @@ Actions give::stop(const IncidentFacts& incident)
 
 Actions give::stopOwnBrokers(const IncidentFacts& incident)
 {
-    return {stopMark(brokersOfIncident(incident))};
+    return {stopMark(incident.brokers())};
 }
 
 Actions give::stopIfRunning(const IncidentFacts& incident)
 {
-    const std::set<std::size_t> brokers = brokersOfIncident(incident);
+    const std::set<std::size_t> brokers = incident.brokers();
     const auto runs = [&incident](std::size_t i) {
         const Broker& broker = incident.ofCase().subject().brokers()[i];
         return incident.ofCase().commands().isForOrigin() ? broker.wasRunning() : broker.running;
@@ -287,7 +273,7 @@ Actions give::checkOriginal(const IncidentFacts& /*incident*/)
 
 Actions give::extractFirst(const IncidentFacts& incident)
 {
-    return {Action{.advice = extractionText(incident.ofCase()), .role = StepRole::Extraction}};
+    return {Action{.advice = extractionText(incident.ofCase())}};
 }
 
 Actions give::grantAccess(const IncidentFacts& /*incident*/)

@@ -131,9 +131,9 @@ CORE_TABLE StepRule kFixRules[] = {
     {"missing while running", &If::lacksRecordsOnRunningBroker, {give::stopOwnBrokers, give::advice, give::check}},
     {"manual fix", &If::hasOnlyManualFix, {give::advice, give::check}},
     // The obstacles. A running broker has moved on since it was copied, so a repaired copy is of no use to it.
-    {"copy of a running broker", &If::isOnlyInLiveCopy, {give::advice, give::checkOriginal}, kBarsRepair},
+    {"copy of a running broker", &If::isOnlyInLiveCopy, {give::checkOriginal, give::advice}, kBarsRepair},
     // A log directory in an archive cannot be changed until it is extracted.
-    {"read-only copy", &If::isCaseReadOnly, {give::advice, give::extractFirst}, kBarsRepair},
+    {"read-only copy", &If::isCaseReadOnly, {give::extractFirst, give::advice}, kBarsRepair},
     // A file that could not be read may have the only copy of records that a repair would give up.
     {"unread files", &If::hasUnreadFiles, {give::grantAccess, give::check}, kBarsRepair},
     // Such as an interrupted repair, which must be finished or undone before anything else is changed.

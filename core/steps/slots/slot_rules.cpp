@@ -78,8 +78,6 @@ constexpr SlotRule kSlotRules[] = {
     // Advice stays behind the export or the fetch that it builds on.
     {Slot::Export, [](const ListedAction& at) { return at.isAfter(StepSpec::Export); }},
     {Slot::Fetch, [](const ListedAction& at) { return at.isAtOrAfter(StepSpec::Fetch); }},
-    // Several problems share the extraction of their archive, so it follows the advice for all of them.
-    {Slot::Fetch, [](const ListedAction& at) { return at.action.role == StepRole::Extraction; }},
     {Slot::Preparation, [](const ListedAction& /*at*/) { return true; }},
 };
 

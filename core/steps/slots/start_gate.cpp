@@ -27,16 +27,11 @@ bool keepsBrokerStopped(const Actions& steps)
     return hasStepThatForbidsStart(steps) || std::ranges::count(steps, StepSpec::Stop, &Action::kind) > 0;
 }
 
-bool isUnsafeAdvice(const Action& step)
-{
-    return step.kind != StepSpec::Start && (step.startsBroker || (step.changesLogDir && step.fromServerLog));
-}
-
 /// Removes the first unsafe advice of the list, and the advice after it, which builds on it. Marks, holds and what
 /// saves records stay.
 void withholdUnsafeAdvice(Actions& steps)
 {
-    const auto firstUnsafe = std::ranges::find_if(steps, isUnsafeAdvice);
+    const auto firstUnsafe = std::ranges::find_if(steps, isGated);
     if (firstUnsafe == steps.end()) {
         return;
     }
@@ -50,6 +45,11 @@ void withholdUnsafeAdvice(Actions& steps)
 }
 
 } // namespace
+
+bool isGated(const Action& advice)
+{
+    return advice.kind != StepSpec::Start && (advice.startsBroker || (advice.changesLogDir && advice.fromServerLog));
+}
 
 bool forbidsStart(const Action& step)
 {

@@ -78,10 +78,15 @@ private Q_SLOTS:
     void theStreamHasEveryFindingOnce()
     {
         const AdvisedTicket ticket("zk-empty-last-isr");
-        const auto fixesIn = [](const char* format) {
-            return QString::fromStdString(StepBench::run(std::string("check case ") + format).out).count(u"\"how\"");
-        };
-        QCOMPARE(fixesIn("--jsonl"), fixesIn("--json"));
+        const CheckAnswer answer = advisedOn("case");
+        QVERIFY(answer.has("replica-log-dir-empty"));
+
+        // The stream has another order, because it prints a finding as soon as it is known.
+        const std::vector<Json> listed = answer.json().at("findings");
+        std::vector<Json> streamed = StepBench::run("check case --jsonl").jsonLines();
+        std::erase_if(streamed, [](const Json& line) { return !line.contains("id"); });
+        QCOMPARE(streamed.size(), listed.size());
+        QVERIFY(std::is_permutation(streamed.begin(), streamed.end(), listed.begin()));
     }
 
     void aLineWithoutACaseKeepsItsFix()
@@ -147,6 +152,15 @@ private Q_SLOTS:
         QCOMPARE(answer.evidence("kraft-topics-lost").at("topicCount"), 1);
         QVERIFY2(mentions(answer.steps().dump(), "--adopt"), answer.steps().dump().c_str());
         QVERIFY(!mentions(answer.json().dump(), "intact voter"));
+    }
+
+    void anAdoptionGetsThePathsOfTheManifest()
+    {
+        const AdvisedTicket ticket("only-voter-loop");
+        const std::string steps = advisedOn("case/a1.tgz").steps().dump();
+        QVERIFY2(mentions(steps, "/srv/kafka/data --adopt /srv/kafka/data-old") &&
+                     mentions(steps, "--config /srv/kafka/config/server.properties") && !mentions(steps, "LOG_DIR"),
+                 steps.c_str());
     }
 
     void aGapOfTheOnlyVoterLeadsToAnAdoption()

@@ -118,6 +118,23 @@ private Q_SLOTS:
         QCOMPARE(steps[check + 1].at("kind"), "repair");
     }
 
+    void aTopicIsChangedAfterTheStartOfAHeldBroker()
+    {
+        const StepBench bench;
+        test::copyTree(test::fixture("ticket/real-names") + "/real-names/data", "case");
+        const Json steps = RecordedCase::steps();
+        const std::size_t change = positionOfStep(steps, "Set cleanup.policy=compact");
+        QVERIFY2(positionOfStep(steps, "Start the broker") < change && change < steps.size(), steps.dump(1).c_str());
+    }
+
+    void anArchiveIsExtractedFirst()
+    {
+        const StepBench bench;
+        writeFiles("case", logDirWithMissingIndex());
+        QCOMPARE(std::system("tar czf case.tgz case"), 0);
+        QCOMPARE(positionOfStep(RecordedCase::steps("case.tgz"), "extract or copy"), 0U);
+    }
+
     void aCaveatWithASecondConditionBecomesANote()
     {
         const auto caveat = [](const char* words) { return core::caveat::Quoted{core::sentence(words)}; };
