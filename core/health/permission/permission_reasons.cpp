@@ -24,7 +24,7 @@ Text reasonOfDoubt(const Finding& finding)
         return sentence(CORE_TEXT("core", "The files can be loaded, but the failure in the server log can recur until "
                                           "its cause is fixed."));
     }
-    return sentence(CORE_TEXT("core", "First settle what seglens check finds, which can cost records: %1."),
+    return sentence(CORE_TEXT("core", "A problem can cost records (%1). Follow the steps of the check first."),
                     {arg::text(findingTitle(finding))});
 }
 
