@@ -78,6 +78,15 @@ public:
         needs_.mustReplaceDivergedEnd = mustReplaceDivergedEnd();
         tieredEnd_ = tieredEndFor(partition_, comparison_, targetIndex_);
 
+        // The sources have no local batch, and tiered storage has all that lies between the target's end and theirs.
+        if (needs_.outdated && newStart >= comparison_.end && tieredEnd_ >= newStart) {
+            needs_.tiered.push_back({target_.end, newStart});
+            if (target_.lostItsEnd() && target_.formerEnd > newStart) {
+                addLost({OffsetSpan{newStart, target_.formerEnd}}, target_.tail.bytes);
+            }
+            return;
+        }
+
         if (startsEmpty || needs_.outdated) {
             // An absent replica's `formerEnd` is its high watermark checkpoint. If that says 950 and the sources end at
             // 900, nothing else shows that 900 to 949 existed. The sources' own high watermarks are left out, because a
@@ -330,13 +339,14 @@ private:
     /// The longest fill that begins at `from`. It is empty if no source has that offset.
     ReplicaFill longestFillFrom(Offset from, const std::vector<Offset>& limits) const
     {
+        // The node ID keeps the choice independent of the order of the paths.
+        const auto rankOf = [this](std::size_t i) { return std::pair(!hasWholeLog(replicas_[i]), replicas_[i].node); };
         ReplicaFill best{.offsets = {from, from}};
         for (std::size_t i = 0; i < replicas_.size(); ++i) {
             const Offset until = std::min(intactUntil(replicas_[i], from), limits[i]);
             // Of two sources that reach equally far, an undamaged one can serve the other ranges too. While `best` is
             // empty, its source is 0 and means nothing. A tie then only replaces it with another empty fill.
-            const bool winsTie =
-                until == best.offsets.to && hasWholeLog(replicas_[i]) && !hasWholeLog(replicas_[best.source]);
+            const bool winsTie = until == best.offsets.to && rankOf(i) < rankOf(best.source);
             if (until > best.offsets.to || winsTie) {
                 best = {.offsets = {from, until}, .source = i};
             }

@@ -5,6 +5,8 @@
 
 #include <algorithm>
 
+#include "core/replicas/tiered_start.h"
+
 namespace core {
 
 namespace {
@@ -14,6 +16,10 @@ constexpr Offset kNoTruncation{INT64_MAX};
 /// The offset from which the partition's history is discarded if this replica is elected.
 Offset truncationIfElected(const ReplicaState& replica, const ReplicaNeeds& needs)
 {
+    if (lacksOnlyUploads(needs)) {
+        return needs.tiered.front().from;
+    }
+
     // The replica has none of the offsets that the other logs have now: it has no directory, or an earlier topic's, or
     // it ends before they start (`outdated`). So everything that a restore would copy to it is discarded, from its
     // first fill on. Without fills, the others have nothing to lose. The old records of an outdated replica are still
@@ -50,7 +56,7 @@ OffsetSet PartitionOutcome::discardable() const
     for (const Lead& lead : leads) {
         lowestCut = std::min(lowestCut, lead.cut.value_or(kNoTruncation));
     }
-    return intact.from(lowestCut);
+    return discardedFrom(lowestCut);
 }
 
 std::optional<Offset> PartitionOutcome::cutIfElected(std::size_t replica) const
@@ -93,6 +99,9 @@ PartitionOutcome outcomeOf(const PartitionReplicas& partition, const ReplicaComp
             outcome.intact = outcome.intact | own;
             outcome.existed = outcome.existed | own | OffsetSet(needs.lost);
         }
+        if (lacksOnlyUploads(needs)) {
+            outcome.uploaded = outcome.uploaded | OffsetSet(needs.tiered);
+        }
     }
 
     for (std::size_t i = 0; i < comparison.needs.size(); ++i) {
@@ -103,7 +112,7 @@ PartitionOutcome outcomeOf(const PartitionReplicas& partition, const ReplicaComp
         const bool willStart = !replica.running && !replica.isCopy();
         if (willStart && needs.electable.value_or(true)) {
             const Offset cut = truncationIfElected(replica, needs);
-            const bool discardsAny = !outcome.intact.from(cut).empty();
+            const bool discardsAny = !outcome.discardedFrom(cut).empty();
             outcome.leads.push_back({.replica = i, .cut = discardsAny ? std::optional(cut) : std::nullopt});
         }
     }

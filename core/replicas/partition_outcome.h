@@ -17,12 +17,15 @@ struct PartitionOutcome {
 
     OffsetSet existed = {};       // by the files of any replica, without the gaps that their accounts explain
     OffsetSet intact = {};        // on at least one replica
+    OffsetSet uploaded = {};      // in tiered storage, after the end of a replica that lacksOnlyUploads()
     Offset acknowledged = {};     // the offsets below it were acknowledged to producers; later ones may have been
     Offset retainedFrom = {};     // retention has deleted the earlier offsets from some replica
     std::vector<Lead> leads = {}; // one for each stopped replica that can be elected
 
     /// The offsets that existed and that no broker's replica has intact. Copies from --replica count in neither set.
     OffsetSet lost() const { return existed - intact; }
+    /// What the replicas discard if they truncate to this offset.
+    OffsetSet discardedFrom(Offset cut) const { return (intact | uploaded).from(cut); }
     /// The intact offsets that at least one order of starting discards.
     OffsetSet discardable() const;
     /// Where the others truncate if this replica is elected; nothing if they lose nothing, or it cannot be.

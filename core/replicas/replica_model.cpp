@@ -14,6 +14,7 @@
 #include "core/replicas/elections.h"
 #include "core/replicas/epoch_history.h"
 #include "core/replicas/find_fills.h"
+#include "core/replicas/tiered_start.h"
 
 namespace core {
 
@@ -304,7 +305,7 @@ bool needsRestoring(const PartitionReplicas& partition, const ReplicaComparison&
     if (isTieredDamage && !needs.outdated) {
         return true;
     }
-    if (needs.fills.empty()) {
+    if (needs.fills.empty() && !lacksOnlyUploads(needs)) {
         return dropsCorruptBytes(partition, state, needs);
     }
 

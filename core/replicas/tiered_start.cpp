@@ -37,6 +37,11 @@ Offset tieredEndFor(const PartitionReplicas& partition, const ReplicaComparison&
     return end;
 }
 
+bool lacksOnlyUploads(const ReplicaNeeds& needs)
+{
+    return needs.outdated && needs.fills.empty() && needs.newLocalStart.has_value();
+}
+
 std::vector<std::size_t> replicasWithSameHistory(const PartitionReplicas& partition,
                                                  const ReplicaComparison& comparison, std::size_t target, Offset offset)
 {

@@ -15,6 +15,10 @@ Offset tieredEndFor(const PartitionReplicas& partition, const ReplicaComparison&
 std::optional<Offset> localStartAfterTiered(const PartitionReplicas& partition, const ReplicaComparison& comparison,
                                             std::size_t target);
 
+/// Whether the replica ends before the other logs start, and those have no local batch left for it. If it is elected,
+/// they still truncate to its end, and so forget what they have in tiered storage.
+bool lacksOnlyUploads(const ReplicaNeeds& needs);
+
 /// Returns the replicas, including `target`, that are of its topic and have its leader epochs below `offset`.
 std::vector<std::size_t> replicasWithSameHistory(const PartitionReplicas& partition,
                                                  const ReplicaComparison& comparison, std::size_t target,

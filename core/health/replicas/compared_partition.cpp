@@ -249,7 +249,7 @@ void ComparedPartition::warnOfDiscard(FindingDraft& draft, std::size_t replica, 
     draft.severity = Severity::Loss;
 
     // The checkpointed high watermarks lag, so records above them may have been acknowledged too.
-    const OffsetSet discarded = outcome_.intact.from(cut);
+    const OffsetSet discarded = outcome_.discardedFrom(cut);
     const OffsetSet acknowledged = discarded.below(outcome_.acknowledged);
     const RecordCount records = recordsOfHistoryAt(discarded);
     draft.variant(acknowledged.empty() ? "discard-unconfirmed" : "discard").plural(records.count);

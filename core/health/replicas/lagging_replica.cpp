@@ -15,6 +15,7 @@
 #include <algorithm>
 
 #include "core/replicas/acks_one.h"
+#include "core/replicas/tiered_start.h"
 
 namespace core {
 
@@ -132,7 +133,9 @@ std::optional<FindingDraft> laggingReplicaFinding(const ComparedPartition& compa
 {
     const ReplicaState& state = compared.state(replica);
     const ReplicaNeeds& needs = compared.needs(replica);
-    const ReplicaFill& lastFill = needs.fills.back();
+    const ReplicaFill lastFill =
+        lacksOnlyUploads(needs) ? ReplicaFill{.offsets = needs.tiered.back(), .source = compared.comparison().reference}
+                                : needs.fills.back();
 
     // There are three cases without a finding:
     //   - `running`: the replica is still fetching.

@@ -130,11 +130,13 @@ void excuseUploadedBeginning(ReplicaState& state, const PartitionDir& files, Rem
     }
 }
 
-/// Looks up how far tiered storage has each replica's log, if offsets would otherwise count as lost. Returns whether it
-/// has any of it.
+/// Looks up how far tiered storage has each replica's log, if offsets would otherwise count as lost or deleted. Returns
+/// whether it has any of it.
 bool addTieredEnds(SurveyedPartition& surveyed, RemoteUploads& uploads, const RunContext& context)
 {
-    const auto hasLoss = [](const ReplicaNeeds& needs) { return !needs.lost.empty(); };
+    const auto hasLoss = [](const ReplicaNeeds& needs) {
+        return !needs.lost.empty() || (needs.outdated && needs.fills.empty());
+    };
     if (std::ranges::none_of(surveyed.comparison.needs, hasLoss)) {
         return false;
     }

@@ -16,6 +16,7 @@
 #include "core/health/replicas/lagging_replica.h"
 #include "core/health/replicas/missing_beginning.h"
 #include "core/health/replicas/overlapping_replica.h"
+#include "core/replicas/tiered_start.h"
 
 namespace core {
 
@@ -33,7 +34,7 @@ std::optional<FindingDraft> lackedRecordsFinding(const ComparedPartition& compar
     // Where a restore replaces a diverged end, the finding about the divergence also covers what the replica lacks.
     // Without fills, no other replica has anything for this one. If it is absent, reportAbsences() reports it.
     const ReplicaNeeds& needs = compared.needs(replica);
-    if (needs.fills.empty() || needs.mustReplaceDivergedEnd) {
+    if ((needs.fills.empty() && !lacksOnlyUploads(needs)) || needs.mustReplaceDivergedEnd) {
         return std::nullopt;
     }
 
