@@ -115,20 +115,26 @@ void BatchVoter::noteBatchOfOther(std::size_t otherVoter, const BatchHeader& bat
     }
 }
 
-void BatchVoter::confirmCurrent()
+void BatchVoter::confirmCurrent(VoterSet confirmers)
 {
     dropLastIfUnchallenged();
-    for (; followedByConfirmed_ < unconfirmed_.size(); ++followedByConfirmed_) {
-        unconfirmed_[followedByConfirmed_].logsAgreeLater = true;
+    // That a third replica agrees from here on says nothing about the one that differed, which may have diverged.
+    if ((confirmers & opponents_) != 0) {
+        for (; followedByConfirmed_ < unconfirmed_.size(); ++followedByConfirmed_) {
+            unconfirmed_[followedByConfirmed_].logsAgreeLater = true;
+        }
+        opponents_ = 0;
     }
     advance();
 }
 
-void BatchVoter::doubtCurrent(std::span<const BatchHeader* const> rivals, bool isBeyondOtherLogs, Offset cleanedBelow)
+void BatchVoter::doubtCurrent(std::span<const BatchHeader* const> rivals, VoterSet opponents, bool isBeyondOtherLogs,
+                              Offset cleanedBelow)
 {
     const BatchHeader batch = *current_;
     UnconfirmedBatches& batches = addUnconfirmed(batch);
     weighRivals(batches, batch, rivals);
+    opponents_ |= opponents;
     if (isBeyondOtherLogs && displacesOthersBatches(batch, cleanedBelow)) {
         batches.displaceOthersBatches = true;
     }

@@ -56,6 +56,14 @@ private:
     bool noElectionExplains() const { return sameEpochAsOthers || checkpointSidesWithOthers || logsAgreeLater; }
 };
 
+/// A set of voters, with one bit for each index. Beyond 64 replicas, several share a bit.
+using VoterSet = std::uint64_t;
+inline constexpr VoterSet kAllVoters = UINT64_MAX;
+constexpr VoterSet onlyVoter(std::size_t index)
+{
+    return VoterSet{1} << (index % 64);
+}
+
 class BatchVoter {
 public:
     /// Starts with the first run of `files` that reaches beyond `from`, and skips segments that lie in `agreed`.
@@ -77,11 +85,13 @@ public:
     /// Tells this voter of a batch of the voter with the index `otherVoter`, as that batch is voted on.
     void noteBatchOfOther(std::size_t otherVoter, const BatchHeader& batch);
 
-    /// Moves on from the current batch, which another replica has too.
-    void confirmCurrent();
-    /// Moves on from the current batch, which no other replica has. `rivals` are their batches at its offsets.
+    /// Moves on from the current batch, which these other voters have too.
+    void confirmCurrent(VoterSet confirmers);
+    /// Moves on from the current batch, which no other replica has. `rivals` are the batches of `opponents` at
+    /// its offsets.
     /// `isBeyondOtherLogs` says that they all end before it. Below `cleanedBelow`, any replica may be compacted.
-    void doubtCurrent(std::span<const BatchHeader* const> rivals, bool isBeyondOtherLogs, Offset cleanedBelow);
+    void doubtCurrent(std::span<const BatchHeader* const> rivals, VoterSet opponents, bool isBeyondOtherLogs,
+                      Offset cleanedBelow);
 
 private:
     /// What lies in its segment between the current batch and the intact one before it.
@@ -118,6 +128,7 @@ private:
 
     std::vector<UnconfirmedBatches> unconfirmed_;
     std::size_t followedByConfirmed_ = 0; // so many of those, from the first on, have `logsAgreeLater`
+    VoterSet opponents_ = 0;              // that have contradicted the others
 };
 
 } // namespace core

@@ -120,7 +120,8 @@ bool voteOnAllBatches(std::vector<BatchVoter>& voters, const OffsetSet& agreed, 
         const BatchHeader& batch = *voters[*owner].current();
 
         // Segments end at different offsets, so the others may have skipped an agreed batch that this voter reads.
-        bool confirmed = coversAllOffsets(agreed, {batch.baseOffset, batch.nextOffset()});
+        VoterSet confirmers = coversAllOffsets(agreed, {batch.baseOffset, batch.nextOffset()}) ? kAllVoters : 0;
+        VoterSet opponents = 0;
         bool othersHaveEnded = true;
         counterparts.clear();
         for (std::size_t i = 0; i < voters.size(); ++i) {
@@ -131,20 +132,20 @@ bool voteOnAllBatches(std::vector<BatchVoter>& voters, const OffsetSet& agreed, 
             other.noteBatchOfOther(*owner, batch); // voters know each other by their index in `voters`
             othersHaveEnded = othersHaveEnded && !other.current();
             if (const BatchHeader* const counterpart = other.counterpartOf(batch)) {
-                confirmed = confirmed || mayBeSameBatch(batch, *counterpart);
+                (mayBeSameBatch(batch, *counterpart) ? confirmers : opponents) |= onlyVoter(i);
                 counterparts.push_back(counterpart);
             }
         }
 
         // Either call moves the voter on to its next batch.
-        if (confirmed) {
-            voters[*owner].confirmCurrent();
+        if (confirmers != 0) {
+            voters[*owner].confirmCurrent(confirmers);
         } else {
             // A voter at its end can still have a counterpart: its last batch, which was voted on just before this one.
             // Without any, all other logs end before the batch. This replica may simply be the longest, or have a
             // misdirected page with high offsets. The flag makes doubtCurrent() tell these apart.
             const bool isBeyondOtherLogs = othersHaveEnded && counterparts.empty();
-            voters[*owner].doubtCurrent(counterparts, isBeyondOtherLogs, cleanedBelow);
+            voters[*owner].doubtCurrent(counterparts, opponents, isBeyondOtherLogs, cleanedBelow);
         }
     }
     return false;
