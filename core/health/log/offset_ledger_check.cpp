@@ -142,9 +142,10 @@ bool OffsetLedgerCheck::isReadable(const BatchHeader& header, bool inSequence)
     if (!at_.any && header.baseOffset < segment.base && header.baseOffset >= Offset{0} && header.pos.value == 0) {
         return at_.misnamed = true;
     }
-    const bool overflows = at_.odd && at_.odd->kind == Kind::Overflow &&
-                           header.lastOffset < segment.nextBase.value_or(checkpointedEnd(context_.partition()));
-    return inSequence || ((overflows || at_.misnamed) && header.baseOffset > before);
+    const bool overflows = at_.odd && at_.odd->kind == Kind::Overflow;
+    const bool hasPlaceInLog =
+        overflows ? header.lastOffset < segment.nextBase.value_or(checkpointedEnd(context_.partition())) : at_.misnamed;
+    return inSequence || (hasPlaceInLog && header.baseOffset > before);
 }
 
 /// Nearly all batches: those that begin where the one before ends, inside the segment.
