@@ -62,7 +62,7 @@ AffectedEntry partCausedBy(std::vector<const Finding*> problems, const AffectedE
         // No finding has a cost while the kind of the last shutdown is unknown.
         const bool isCostKnown = std::ranges::any_of(evidence.problems, hasCost);
         return allIfAny([&](const Finding& each) {
-            return isCostKnown ? hasCost(&each) || makesReplicaStray(each) : each.effect == BrokerEffect::MakesWorse;
+            return isCostKnown ? hasCost(&each) || disownsRecords(each) : each.effect == BrokerEffect::MakesWorse;
         });
     }
     if (entry.state == RecordState::Diverged) {

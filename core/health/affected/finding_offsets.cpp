@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <set>
 
+#include "core/health/affected/start_discard.h"
+
 namespace core {
 
 namespace {
@@ -28,6 +30,7 @@ bool bearsOnState(const Finding& problem, RecordState state)
         return problem.has(Trait::OpenTransaction);
     }
     return isAtLeast(problem.severity, Severity::Loss) || problem.cost.avoidable ||
+           (state == RecordState::Discardable && disownsRecords(problem)) ||
            problem.has(Trait::Replicas | Trait::CorruptLog | Trait::CorruptHeader | Trait::WrongCrc |
                        Trait::MissingRecords | Trait::ReadError);
 }

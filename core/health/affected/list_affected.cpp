@@ -4,7 +4,7 @@
 //   2. what a start can discard (start_discard.h),
 //   3. what only some replicas lack, or have differently,
 //   4. what is intact, but kept from consumers (finding_offsets.h),
-//   5. the rest of a replica that startup sets aside as stray.
+//   5. the rest of a replica that startup sets aside as stray, and what a leader would delete from tiered storage.
 
 #include "core/health/affected/list_affected.h"
 
@@ -90,9 +90,9 @@ public:
     }
 
     /// They come last, because they would take all offsets from the entries that the headline counts.
-    void addStrayReplicas()
+    void addDisownedRecords()
     {
-        const AffectedEntry all = recordsOfStrayReplicas(evidence_);
+        const AffectedEntry all = disownedRecordsOf(evidence_);
         add(all.within(all.offsets - taken_));
     }
 
@@ -303,13 +303,14 @@ void listAffected(Assessment& assessment, const Case& subject, const RunContext&
         lister.addCrashedEnd(std::move(end));
         lister.addDiscardable(discard);
         lister.addWhatProblemsCause();
-        lister.addStrayReplicas();
+        lister.addDisownedRecords();
         AffectedPartition listed = std::move(lister).finish();
 
         if (std::optional<PartitionLoss> sums = sumsOfPartition(listed, discard, evidence)) {
             loss.partitions.push_back(std::move(*sums));
         }
-        if (hasCorruptEnd) { // its incident says how much of it can be exported
+        listed.add(recordsOfVanishedPartition(evidence)); // in no sum, since its incident says "all records"
+        if (hasCorruptEnd) {                              // its incident says how much of it can be exported
             content.divideCorruptEntries(listed, evidence);
         }
         if (!listed.entries.empty() || listed.openEnd) {

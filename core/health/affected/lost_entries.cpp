@@ -8,6 +8,7 @@
 #include <set>
 
 #include "core/base/kafka_names.h"
+#include "core/health/catalogue/finding_sets.h"
 #include "core/health/catalogue/named_facts.h"
 #include "core/health/copies/files_read.h"
 #include "core/health/replicas/surveyed_partition.h"
@@ -258,6 +259,26 @@ std::vector<AffectedEntry> lostEntriesOf(const PartitionEvidence& evidence, cons
                                          const Case& subject)
 {
     return LostEntryFinder(evidence, assessment, subject).find();
+}
+
+AffectedEntry recordsOfVanishedPartition(const PartitionEvidence& evidence)
+{
+    // Retention may have deleted any part of them before, and the directory may be missing only in this copy.
+    AffectedEntry entry{
+        .state = RecordState::Unproven, .bound = CountBound::UpTo, .after = StateAfter::NeedsReplicaOrBackup};
+    if (!evidence.replicas.empty() || evidence.compared != nullptr) {
+        return entry;
+    }
+    for (const Finding* const problem : evidence.problems) {
+        const std::optional<Offset> end =
+            kAbsentReplica.contains(problem->id) ? formerEndOfAbsentReplica(*problem) : std::nullopt;
+        if (end > Offset{}) {
+            entry.replicas.push_back({problem->logDir, OffsetSet({OffsetSpan{Offset{}, *end}})});
+            entry.offsets = entry.offsets | entry.replicas.back().offsets;
+        }
+    }
+    entry.count = entry.offsets.size();
+    return entry;
 }
 
 } // namespace core

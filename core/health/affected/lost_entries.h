@@ -11,4 +11,7 @@ namespace core {
 std::vector<AffectedEntry> lostEntriesOf(const PartitionEvidence& evidence, const Assessment& assessment,
                                          const Case& subject);
 
+/// The records of a partition whose directory no broker in the case has. The count is 0 for any other.
+AffectedEntry recordsOfVanishedPartition(const PartitionEvidence& evidence);
+
 } // namespace core

@@ -62,6 +62,18 @@ DiscardAtStart discardOfRecovery(const StartupDiscard& predicted)
             .isUpperBound = predicted.isUpperBound};
 }
 
+bool makesReplicaStray(const Finding& problem)
+{
+    return problem.severity == Severity::Loss && problem.effect == BrokerEffect::MakesWorse &&
+           (problem.file == kPartitionMetadataFile || kNotAssignedHere.contains(problem.id));
+}
+
+bool orphansRemoteSegments(const Finding& problem)
+{
+    return problem.file == kLeaderEpochFile && problem.effect == BrokerEffect::MakesWorse &&
+           problem.has(Trait::OutlivesFetching);
+}
+
 } // namespace
 
 DiscardFinder::DiscardFinder(const Assessment& assessment, const Case& subject, const RunContext& context)
@@ -114,24 +126,31 @@ bool DiscardFinder::erases(const EmptyNode& node, const PartitionEvidence& evide
     return assignment && erasesOtherReplicas(assignment->state, node.id);
 }
 
-bool makesReplicaStray(const Finding& problem)
+bool disownsRecords(const Finding& problem)
 {
-    return problem.severity == Severity::Loss && problem.effect == BrokerEffect::MakesWorse &&
-           (problem.file == kPartitionMetadataFile || kNotAssignedHere.contains(problem.id));
+    return makesReplicaStray(problem) || orphansRemoteSegments(problem);
 }
 
-AffectedEntry recordsOfStrayReplicas(const PartitionEvidence& evidence)
+AffectedEntry disownedRecordsOf(const PartitionEvidence& evidence)
 {
     AffectedEntry entry{.state = RecordState::Discardable,
                         .bound = evidence.hasOnlyRecords() ? CountBound::Exact : CountBound::UpTo};
     for (const ReplicaAccount* const replica : evidence.replicas) {
-        // A copy on another replica is no protection as long as the empty one can be elected.
-        const auto endangersIt = [replica](const Finding* each) {
-            return each->logDir == replica->logDir && makesReplicaStray(*each) && !each->has(Trait::Refetched);
-        };
-        if (std::ranges::any_of(evidence.problems, endangersIt)) {
-            entry.replicas.push_back({replica->logDir, offsetsWhere(replica->account, isInLogFile)});
-            entry.offsets = entry.offsets | entry.replicas.back().offsets;
+        OffsetSet own;
+        for (const Finding* const problem : evidence.problems) {
+            // A copy on another replica is no protection as long as this one can be elected.
+            if (problem->logDir != replica->logDir || problem->has(Trait::Refetched)) {
+                continue;
+            }
+            if (makesReplicaStray(*problem)) {
+                own = own | offsetsWhere(replica->account, isInLogFile);
+            } else if (orphansRemoteSegments(*problem)) {
+                own = own | offsetsIn(replica->account, OffsetState::Tiered);
+            }
+        }
+        if (!own.empty()) {
+            entry.offsets = entry.offsets | own;
+            entry.replicas.push_back({replica->logDir, std::move(own)});
         }
     }
     entry.count = std::max<std::int64_t>(entry.offsets.size(), 0);

@@ -39,10 +39,11 @@ private:
     std::map<std::string, const StartupDiscard*> worstRecoveries_; // by partition
 };
 
-/// Whether startup sets the replica aside because of this problem, so that it starts empty.
-bool makesReplicaStray(const Finding& problem);
+/// Whether the broker does not take records for its own because of this problem. It sets the replica aside as stray, or
+/// deletes the remote segments whose leader epochs it has lost.
+bool disownsRecords(const Finding& problem);
 
-/// The records of such replicas. They are in no sum of Loss, which counts what is truncated.
-AffectedEntry recordsOfStrayReplicas(const PartitionEvidence& evidence);
+/// Those records. They are in no sum of Loss, which counts what is truncated.
+AffectedEntry disownedRecordsOf(const PartitionEvidence& evidence);
 
 } // namespace core

@@ -173,7 +173,7 @@ private:
         }
         return std::ranges::any_of(checked_->problems, [&entry](const Finding* each) {
             if (entry.state == RecordState::Discardable) {
-                return each->cost.records > 0 || discardedByElection(*each) > 0 || makesReplicaStray(*each);
+                return each->cost.records > 0 || discardedByElection(*each) > 0 || disownsRecords(*each);
             }
             if (entry.state == RecordState::Diverged) {
                 return each->has(Trait::Replicas);

@@ -20,6 +20,7 @@
 #include "core/health/title_in_case.h"
 #include "core/health/verdict/loss_totals.h"
 #include "core/health/verdict/unreadable_words.h"
+#include "core/offsets/affected_records.h"
 
 namespace core {
 
@@ -216,7 +217,12 @@ Text leadingTotal(const Assessment& assessment, const Loss& loss)
     const auto losing = std::ranges::count_if(loss.partitions, hasLost);
     if (losing == 0) {
         const Loss lacked = lackedByReplicas(assessment);
-        return lacked.partitions.size() > 1 ? lackedTotalSentence(lacked) : Text();
+        // A partition that has vanished is in no sum, and is worse than what only some replicas lack.
+        const bool hasAnyVanished =
+            std::ranges::any_of(assessment.verdict.affected().partitions, [](const AffectedPartition& each) {
+                return !each.offsetsIn(RecordState::Unproven).empty();
+            });
+        return lacked.partitions.size() > 1 && !hasAnyVanished ? lackedTotalSentence(lacked) : Text();
     }
     if (losing == 1) {
         return {};

@@ -81,7 +81,7 @@ Text misindexedTotalSentence(const Assessment& assessment, const Incident& incid
 Text totalWithStraysSentence(const Assessment& assessment)
 {
     const std::int64_t truncated = assessment.verdict.loss.total(&PartitionLoss::discarded);
-    if (truncated == 0 || std::ranges::none_of(assessment.findings, makesReplicaStray)) {
+    if (truncated == 0 || std::ranges::none_of(assessment.findings, disownsRecords)) {
         return {};
     }
     const Loss all = sumsOfState(assessment.verdict.affected(), RecordState::Discardable);
