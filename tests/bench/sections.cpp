@@ -27,10 +27,12 @@ std::uint64_t decodeAll(core::Bytes log, const std::vector<core::BatchHeader>& h
     return sum;
 }
 
-void compareWithDumpLog(const Options& options, const Workload& workload)
+void compareWithDumpLog(const Options& options, const std::string& root, int recordsPerBatch, core::CodecId codec)
 {
-    printHeading(fmt::format("Whole runs against kafka-dump-log: {}, records per batch: {}", mib(workload.bytes),
-                             workload.records / workload.batches));
+    // A quarter of the bytes holds about as many compressed records.
+    const bool isCompressed = codec != core::CodecId::None;
+    const Workload workload = writeBatchesOf(recordsPerBatch, codec, root, options.kafkaBytes / (isCompressed ? 4 : 1));
+    printHeading(fmt::format("Whole runs against kafka-dump-log: {} ({})", workload.name, mib(workload.bytes)));
     const auto run = [&](const std::string& script) {
         const ChildRun done = runChild({"bash", "-o", "pipefail", "-c", script, options.seglens, workload.logs.front(),
                                         options.kafkaLibs + "/*", workload.dir});
@@ -41,7 +43,10 @@ void compareWithDumpLog(const Options& options, const Workload& workload)
                       [&] { run(R"(java -cp "$2" org.apache.kafka.tools.DumpLogSegments --files "$1" )" + kafka); }},
                      std::min(options.repeats, 3));
     };
-    against("dump --deep-iteration", R"(dump --deep-iteration "$1")", "--deep-iteration");
+    against("dump --print-data-log", R"(dump --print-data-log "$1")", "--print-data-log");
+    if (isCompressed) { // it lacks the rare text
+        return;
+    }
     against("text search, with grep", fmt::format(R"(find "$3" --limit 1000 --filter 'value contains {}')", kRareText),
             fmt::format("--print-data-log | grep {}", kRareText));
 }
@@ -130,9 +135,9 @@ void measureKafka(const Options& options, const std::string& root)
     if (options.kafkaLibs.empty() || options.seglens.empty()) {
         return;
     }
-    for (const int records : {560, 1}) {
-        compareWithDumpLog(options, writeBatchesOf(records, root, fmt::format("kafka{}", records), options.kafkaBytes));
-    }
+    compareWithDumpLog(options, root, 560, core::CodecId::None);
+    compareWithDumpLog(options, root, 1, core::CodecId::None);
+    compareWithDumpLog(options, root, 560, core::CodecId::Zstd);
 }
 
 } // namespace bench

@@ -289,9 +289,10 @@ std::vector<Workload> writeWorkloads(const std::string& root, std::uint64_t byte
     return out;
 }
 
-Workload writeBatchesOf(int records, const std::string& root, const std::string& name, std::uint64_t bytes)
+Workload writeBatchesOf(int records, core::CodecId codec, const std::string& root, std::uint64_t bytes)
 {
-    return Writer(root, Shape{name.c_str(), core::CodecId::None, records}).write(bytes);
+    const std::string name = fmt::format("{}.{}-per-batch", core::codecName(codec), records);
+    return Writer(root, Shape{name.c_str(), codec, records}, bytes).write(bytes);
 }
 
 Workload writeSmallRecords(const std::string& root, const std::string& name, std::uint64_t records)

@@ -27,8 +27,8 @@ struct Workload {
 /// batches of one record, an eighth in those of six with a producer, the rest compressed by each codec.
 std::vector<Workload> writeWorkloads(const std::string& root, std::uint64_t bytes);
 
-/// One more partition of about `bytes` in batches of `records`, for a reader that takes its time.
-Workload writeBatchesOf(int records, const std::string& root, const std::string& name, std::uint64_t bytes);
+/// A partition of one segment of about `bytes` in batches of `records`, for a reader that takes its time.
+Workload writeBatchesOf(int records, core::CodecId codec, const std::string& root, std::uint64_t bytes);
 
 /// A partition of one segment of about `bytes`, in batches of six records of one producer.
 Workload writeSegment(const std::string& root, const std::string& name, std::uint64_t bytes);
