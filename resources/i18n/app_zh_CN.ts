@@ -2568,10 +2568,6 @@
         </translation>
     </message>
     <message>
-        <source>No finding affects what consumers read after startup.</source>
-        <translation>没有检查结果会影响消费者在启动后读到的内容。</translation>
-    </message>
-    <message>
         <source>Next startup</source>
         <translation>下次启动</translation>
     </message>
@@ -3926,10 +3922,6 @@
     <message>
         <source>First difference</source>
         <translation>第一处差异</translation>
-    </message>
-    <message>
-        <source>A leader change before all records were replicated, or an incomplete restore.</source>
-        <translation>消息尚未全部复制时发生了 leader 切换，或数据还原不完整。</translation>
     </message>
     <message>
         <source>Back up both replicas before starting the brokers. Run seglens compare on them to see which one to keep.</source>
@@ -9672,10 +9664,6 @@
         <translation>在 broker 重启之前，任何主题都不会再被压实，因此启用日志压实的主题和 __consumer_offsets 会持续增长。</translation>
     </message>
     <message>
-        <source>A follower stopped replicating a partition</source>
-        <translation>follower 停止了复制某个分区</translation>
-    </message>
-    <message>
         <source>The replica fetcher hit an error. The partition stays under-replicated until its leader changes or this broker restarts.</source>
         <translation>副本拉取线程遇到错误。在 leader 变更或该 broker 重启之前，该分区一直处于副本不足状态。</translation>
     </message>
@@ -10052,10 +10040,6 @@
         <translation>副本缺少消息</translation>
     </message>
     <message>
-        <source>Batches of this replica are corrupt or missing. Replication only appends, so it never repairs them, and the replica still counts as in sync.</source>
-        <translation>此副本的批次已损坏或缺失。复制只会追加数据，因此不会修复它们，而该副本仍被视为同步副本。</translation>
-    </message>
-    <message>
         <source>Offsets that no replica has</source>
         <translation>所有副本都没有的偏移量</translation>
     </message>
@@ -10178,10 +10162,6 @@
         <translation>
             <numerusform>启动 {broker} 会丢弃 {dir} 中 %n 条已确认消息的唯一一份数据。</numerusform>
         </translation>
-    </message>
-    <message>
-        <source>The leader changed before these records were replicated.</source>
-        <translation>这些消息尚未复制，leader 就已变更。</translation>
     </message>
     <message>
         <source>from %1 to %2</source>
@@ -10466,10 +10446,6 @@
     <message>
         <source>The consumer or follower retries the same offset and makes no progress. A segment or its index may be corrupt.</source>
         <translation>消费者或 follower 会重试同一偏移量而没有进展。某个日志段或其索引可能已损坏。</translation>
-    </message>
-    <message>
-        <source>The replication of the metadata log failed</source>
-        <translation>元数据日志的复制失败</translation>
     </message>
     <message>
         <source>The node stops when it cannot read or append to __cluster_metadata-0, or when its own state conflicts with the quorum&apos;s.</source>
@@ -11044,10 +11020,6 @@
         <translation>在偏移量 %1 处停止：此处日志已损坏。运行 seglens check 查看详情。</translation>
     </message>
     <message>
-        <source>The checkpointed high watermark is %1. Consumers receive records at or after that offset only once those records have been replicated.</source>
-        <translation>检查点中的高水位是 %1。从该处起的消息要在复制完成后消费者才能读到。</translation>
-    </message>
-    <message>
         <source>The segment ends with %1 of zeros.</source>
         <translation>日志段以 %1 的零结尾。</translation>
     </message>
@@ -11590,10 +11562,6 @@
     <message>
         <source>%1 replicas</source>
         <translation>%1 个副本</translation>
-    </message>
-    <message>
-        <source>Replication never repairs this, and the brokers do not notice it.</source>
-        <translation>复制不会修复这一问题，broker 也不会察觉。</translation>
     </message>
     <message>
         <source>Version of the clean shutdown file; 0.</source>
@@ -12968,16 +12936,8 @@
         <translation>follower 落后于 leader 的保留范围，正在重新复制该分区</translation>
     </message>
     <message>
-        <source>If it repeats, the follower is too slow: raise the replication throttle, num.replica.fetchers or the topic&apos;s retention.</source>
-        <translation>如果反复出现，说明 follower 太慢：请提高副本复制限流值、num.replica.fetchers 或该主题的保留期限。</translation>
-    </message>
-    <message>
         <source>A follower fails because the leader&apos;s log starts above its high watermark</source>
         <translation>follower 失败，因为 leader 的日志起始偏移量高于它的高水位</translation>
-    </message>
-    <message>
-        <source>The leader deleted records during a fetch. In old Kafka versions, this race condition stops the follower from replicating.</source>
-        <translation>leader 在一次拉取期间删除了消息。这是旧版 Kafka 的竞态问题，follower 会停止复制。</translation>
     </message>
     <message>
         <source>A consumer stops, because its offset is not in the log</source>
@@ -13106,10 +13066,6 @@
     <message>
         <source>Repeat kafka-reassign-partitions --execute with --additional and a higher --throttle. Remove the throttle with --verify at the end.</source>
         <translation>请加上 --additional 和更高的 --throttle 再次运行 kafka-reassign-partitions --execute。最后用 --verify 解除限流。</translation>
-    </message>
-    <message>
-        <source>A replication throttle is still set</source>
-        <translation>复制限流仍未解除</translation>
     </message>
     <message>
         <source>A throttle stays in effect after the reassignment until someone removes it. It slows down every throttled replica that has to catch up, for example after a restart.</source>
@@ -14208,10 +14164,6 @@
         <translation>此副本离线的时间超过了 delete.retention.ms，或者是从旧拷贝还原的。</translation>
     </message>
     <message>
-        <source>The others have removed the tombstones, so replication never repairs this.</source>
-        <translation>其他副本已清除墓碑消息，因此副本复制永远不会修复此问题。</translation>
-    </message>
-    <message>
         <source>This replica has {keys} that {other} lacks.</source>
         <translation>此副本有 {other} 所没有的 {keys}。</translation>
     </message>
@@ -14550,10 +14502,6 @@
     <message>
         <source>Restart the broker to bring the log directory back online. Then check again with its new server log.</source>
         <translation>重启 broker，使日志目录恢复在线。然后用其新的服务端日志再次检查。</translation>
-    </message>
-    <message>
-        <source>Replication of {where} is impaired. {problem}.</source>
-        <translation>{where} 的副本复制受到干扰。{problem}。</translation>
     </message>
     <message>
         <source>Log compaction has stopped, so the disk will fill up. {problem}.</source>
@@ -17310,10 +17258,6 @@
         <translation>broker 会在不完整的批次之后追加新批次，消费者无法读到这些批次。</translation>
     </message>
     <message>
-        <source>Offsets are missing before the next segment, and replication never fills a gap. Copy the partition from a replica that has these offsets. If there is none, remove the incomplete batch.</source>
-        <translation>下一个日志段之前缺少偏移量，而副本复制不会填补空缺。请从拥有这些偏移量的副本复制该分区。如果没有这样的副本，请移除不完整的批次。</translation>
-    </message>
-    <message>
         <source>Segment ends in zeros</source>
         <translation>日志段末尾为零</translation>
     </message>
@@ -17518,10 +17462,6 @@
     <message>
         <source>Offset gap {range} between segments {previous} and {segment}. The topic is compacted, but nothing shows that this part of the log was cleaned.</source>
         <translation>日志段 {previous} 与 {segment} 之间有偏移量空缺（{range}）。该主题启用了日志压实，但没有迹象表明这部分日志被清理过。</translation>
-    </message>
-    <message>
-        <source>Confirm that another replica has records at these offsets. A follower also replicates any gaps in its leader&apos;s log.</source>
-        <translation>请确认其他副本在这些偏移量上有消息。follower 也会复制 leader 日志中的空缺。</translation>
     </message>
     <message>
         <source>Segment ends in unreadable data</source>
@@ -18202,10 +18142,6 @@
         <translation>broker 停止时，该日志段尚未写入任何消息。</translation>
     </message>
     <message>
-        <source>Replication never fills a gap. Copy the partition from a replica that has these offsets and all later ones intact.</source>
-        <translation>副本复制不会填补空缺。请从这些偏移量及其后所有偏移量都完好的副本复制该分区。</translation>
-    </message>
-    <message>
         <source>Confirm that cleanup.policy has never included compact. If it has, the gap is normal.</source>
         <translation>确认 cleanup.policy 从未包含 compact。如果包含过，该空缺属于正常现象。</translation>
     </message>
@@ -18302,10 +18238,6 @@
         <translation>
             <numerusform>日志段 {segment} 中有 %n 个批次的偏移量溢出（始于物理位置 {position}）：相对偏移量 {distance} 超过 2147483647。必须在该批次之前拆分日志段。</numerusform>
         </translation>
-    </message>
-    <message>
-        <source>Kafka 0.9 to 1.1 replicated a compacted topic from scratch.</source>
-        <translation>Kafka 0.9 至 1.1 从头复制了一个压实主题。</translation>
     </message>
     <message>
         <source>In a compacted topic, the log cleaner cannot clean this segment until it is split.</source>
@@ -18572,10 +18504,6 @@
     <message>
         <source>Topic ID mismatch: partition.metadata has {topicId}, but {other}, in the same topic, has {expectedTopicId}.</source>
         <translation>主题 ID 不一致：partition.metadata 中为 {topicId}，而同一主题的 {other} 为 {expectedTopicId}。</translation>
-    </message>
-    <message>
-        <source>If the cluster does not know this ID, the broker renames the directory to -stray. Older versions delete it or refuse to replicate it.</source>
-        <translation>如果集群中没有此 ID，broker 会把该目录重命名为 -stray。旧版本会删除它或拒绝复制。</translation>
     </message>
     <message>
         <source>Topic ID mismatch: partition.metadata has {topicId}, but kafka-topics shows {expectedTopicId} for topic {topic}.</source>
@@ -19898,10 +19826,6 @@
         </translation>
     </message>
     <message>
-        <source>The last entry is beyond the log end offset, so appends and replication can fail.</source>
-        <translation>最后一个索引项超出了日志末端偏移量，追加和复制可能失败。</translation>
-    </message>
-    <message>
         <source>Time index entry below the base offset</source>
         <translation>时间索引项小于基准偏移量</translation>
     </message>
@@ -20494,10 +20418,6 @@
     <message>
         <source>Someone renamed the .log file of segment %1. The broker reads the name of every .log file as a number, fails on this one and does not start. Restore the original file name.</source>
         <translation>有人重命名了日志段 %1 的 .log 文件。broker 把每个 .log 文件的名字当作数字来解析，遇到这个文件时失败，因而无法启动。请把文件名改回去。</translation>
-    </message>
-    <message>
-        <source>On broker %3, one bit has flipped in the key at offset %2. Replication never compares old batches, so consumers stop there only once this broker is the leader. Restore the batch from another replica.</source>
-        <translation>在 broker %3 上，偏移量 %2 的键中有一位翻转。副本复制从不比对旧批次，所以只有这个 broker 成为 leader 后，消费者才会停在那里。请从另一个副本恢复该批次。</translation>
     </message>
     <message>
         <source>The place</source>
@@ -21654,10 +21574,6 @@
     <message>
         <source>%1 recovered</source>
         <translation>%1 条已恢复</translation>
-    </message>
-    <message>
-        <source>Worked cases (中文: add --lang zh_CN)</source>
-        <translation>完整案例（英文：加上 --lang en）</translation>
     </message>
     <message>
         <source>What was done</source>
@@ -23396,10 +23312,6 @@
         <translation>没有其他副本，所以偏移量 %2 已丢失。空缺会保留下来，但已接受的丢失不再算作问题。去掉这些零之后，消费者可以读到后面的批次。对真实文件，请运行 seglens repair 并加上 --accept-loss。</translation>
     </message>
     <message>
-        <source>All files of segment %1 were deleted. The broker starts without complaint, and consumers skip its records. Compaction leaves gaps too, so confirm with kafka-configs.sh that the topic is not compacted. Then copy the partition from an intact replica, because replication never fills a gap.</source>
-        <translation>日志段 %1 的所有文件都被删除了。broker 照常启动，消费者会跳过其中的消息。日志压实也会留下空缺，因此请先用 kafka-configs.sh 确认该主题未启用压实。然后从完好的副本复制该分区，因为副本复制不会填补空缺。</translation>
-    </message>
-    <message>
         <source>The time index of segment %1 ends in the middle of its last entry. The segment looks older than it is, so a lookup by time can skip its last records, and retention can delete it too early. Rebuild the index before the broker starts. Rebuilding it loses no data.</source>
         <translation>日志段 %1 的时间索引在最后一个索引项的中间结束。该日志段显得比实际更旧，因此按时间查找可能跳过它最后的消息，保留策略也可能过早删除它。请在 broker 启动前重建索引，这不会丢失任何数据。</translation>
     </message>
@@ -23722,10 +23634,6 @@
     <message>
         <source>The metadata log of {broker} has a gap, so the node will not start.</source>
         <translation>{broker} 的元数据日志有缺口，因此该节点无法启动。</translation>
-    </message>
-    <message>
-        <source>Replication to {stuck} is stuck at offset {offset}. Replacing a longer replica with a stuck one would lose all later records.</source>
-        <translation>向 {stuck} 的复制卡在偏移量 {offset}。用卡住的副本替换更长的副本，会丢失之后的所有消息。</translation>
     </message>
     <message>
         <source>A disk fault or a power failure.</source>
@@ -29456,10 +29364,6 @@
         <translation>是否启动任何 broker，都以新结果的合并为准。</translation>
     </message>
     <message>
-        <source>Replication never fills a gap. With the broker stopped, restore the .log file from a backup, or copy the partition from a replica that has these offsets and all later ones intact.</source>
-        <translation>副本复制不会填补空缺。请在 broker 停止时从备份恢复 .log 文件，或从这些偏移量及其后所有偏移量都完好的副本复制该分区。</translation>
-    </message>
-    <message>
         <source>Look at dmesg, df and the mount options. Repair or replace the volume, and run seglens check on it afterwards. Copy a failing disk with ddrescue first.</source>
         <translation>查看 dmesg、df 和挂载选项。修复或更换该卷，然后对其运行 seglens check。磁盘即将损坏时，先用 ddrescue 复制。</translation>
     </message>
@@ -30404,10 +30308,6 @@
     <message>
         <source>No in-sync replica is running, so nobody can read from or write to the partition. kafka-topics --describe lists those that can be elected under Isr and, in Kafka 4, under Elr. Add that output to the check.</source>
         <translation>没有正在运行的同步副本，因此该分区既不能读也不能写。kafka-topics --describe 在 Isr（Kafka 4 中还有 Elr）下列出可当选的副本。请将该输出加入检查。</translation>
-    </message>
-    <message>
-        <source>Check the files of all replicas together, to restore the records from a replica that is intact. Replicate the partition again only while another in-sync replica is the running leader. Never salvage the metadata log.</source>
-        <translation>一起检查所有副本的文件，以便从完好的副本恢复消息。只有在另一个同步副本作为 leader 运行时，才可重新复制该分区。切勿对元数据日志使用 salvage。</translation>
     </message>
     <message>
         <source>Check the partition that the lines before this error name, with the option --depth decode. Fix it, and restart the broker.</source>
@@ -31428,8 +31328,652 @@
         <translation>理解为消息或其批次中任意位置的字节。</translation>
     </message>
     <message>
+        <source>Preview the startup of %1.</source>
+        <translation>预览 %1 的启动。</translation>
+    </message>
+    <message>
+        <source>A problem can cost records (%1). Follow the steps of the check first.</source>
+        <translation>有一个问题可能导致消息丢失（%1）。请先按检查给出的步骤操作。</translation>
+    </message>
+    <message>
+        <source>%1 %2 is %3</source>
+        <translation>%1 %2 即 %3</translation>
+    </message>
+    <message>
+        <source>%1 takes an age such as -2h, a time such as 2025-03-04T14:30Z, or ms since 1970. For a time of day, use --filter &apos;time = 14:30..14:35&apos;</source>
+        <translation>%1 接受相对时间（如 -2h）、时间（如 2025-03-04T14:30Z）或自 1970 年起的毫秒数。如需按一天中的时段筛选，请使用 --filter &apos;time = 14:30..14:35&apos;</translation>
+    </message>
+    <message>
+        <source>no partition matches %1 %2. To list the partitions: %3</source>
+        <translation>没有与 %1 %2 匹配的分区。列出分区：%3</translation>
+    </message>
+    <message>
+        <source>--since is later than --until</source>
+        <translation>--since 晚于 --until</translation>
+    </message>
+    <message>
+        <source>Seglens works on a broker&apos;s files, and does not connect to a cluster. Use Kafka&apos;s own tools for that.</source>
+        <translation>Seglens 处理的是 broker 的文件，不连接集群。此操作请使用 Kafka 自带的工具。</translation>
+    </message>
+    <message>
+        <source>unknown command %1; did you mean %2?</source>
+        <translation>未知命令 %1；是否想用 %2？</translation>
+    </message>
+    <message>
+        <source>a command is required.</source>
+        <translation>需要指定命令。</translation>
+    </message>
+    <message>
+        <source>PATH is required.</source>
+        <translation>需要指定 PATH。</translation>
+    </message>
+    <message>
+        <source>%1 does not take %2.</source>
+        <translation>%1 不接受 %2。</translation>
+    </message>
+    <message>
+        <source>%1 Seglens reads files: LOG_DIR is one of the broker&apos;s log.dirs.</source>
+        <translation>%1Seglens 读取的是文件：LOG_DIR 是 broker 的 log.dirs 之一。</translation>
+    </message>
+    <message>
+        <source>Try:</source>
+        <translation>请尝试：</translation>
+    </message>
+    <message>
+        <source>Only records with a timestamp at or after T, which can also be an age such as -2h</source>
+        <translation>仅列出时间戳不早于 T 的消息；T 也可以是相对时间，如 -2h</translation>
+    </message>
+    <message>
+        <source>Only records with a timestamp at or before T</source>
+        <translation>仅列出时间戳不晚于 T 的消息</translation>
+    </message>
+    <message>
+        <source>Reference time for ages (default: the current time)</source>
+        <translation>计算相对时间的基准（默认：当前时间）</translation>
+    </message>
+    <message>
+        <source>Only this topic; repeatable</source>
+        <translation>仅限此主题；可重复指定</translation>
+    </message>
+    <message>
+        <source>Only this partition, as a number or as TOPIC-N; repeatable</source>
+        <translation>仅限此分区，写作编号或 TOPIC-N；可重复指定</translation>
+    </message>
+    <message>
+        <source>Print only the number of records</source>
+        <translation>仅输出消息条数</translation>
+    </message>
+    <message>
+        <source>Print CSV, including keys, values and headers</source>
+        <translation>输出 CSV，包含键、值和消息头</translation>
+    </message>
+    <message>
+        <source>--output is required, such as -o report.html, or -o - to print Markdown</source>
+        <translation>需要指定 --output，例如 -o report.html，或用 -o - 输出 Markdown</translation>
+    </message>
+    <message>
+        <source>entry %1 is %2</source>
+        <translation>索引项 %1 %2</translation>
+    </message>
+    <message>
+        <source>a negative offset does not count from the end; for that, use --last %1</source>
+        <translation>负的偏移量不表示从末尾倒数；如需倒数，请使用 --last %1</translation>
+    </message>
+    <message>
+        <source>--offset selects one record; to start there, use --from %1</source>
+        <translation>--offset 只选择一条消息；如需从该处开始，请使用 --from %1</translation>
+    </message>
+    <message>
+        <source>--csv cannot be combined with --count, --json or --jsonl</source>
+        <translation>--csv 不能与 --count、--json 或 --jsonl 同时使用</translation>
+    </message>
+    <message>
+        <source>Control records, such as transaction markers, make up %1 of these. --read-committed leaves them out, along with aborted records.</source>
+        <translation>其中有 %1 条是事务标记等控制消息。--read-committed 会排除它们以及已中止的消息。</translation>
+    </message>
+    <message>
+        <source>Some of these records are in corrupt data, and may be wrong. Run seglens check for details.</source>
+        <translation>其中部分消息位于损坏的数据中，可能有误。运行 seglens check 查看详情。</translation>
+    </message>
+    <message>
+        <source>No repair can bring back a deleted segment without a replica. Open a private copy of the files, and find the lost offsets that you would report to the owners of the topic.</source>
+        <translation>没有其他副本，任何修复都无法找回被删除的日志段。请打开这些文件的一份专用拷贝，找出需要告知主题负责人的丢失偏移量。</translation>
+    </message>
+    <message>
+        <source>Only a running broker can abort a transaction. Open a private copy of the files, and find the command that you would run.</source>
+        <translation>只有运行中的 broker 才能中止事务。请打开这些文件的一份专用拷贝，找出应当运行的命令。</translation>
+    </message>
+    <message>
+        <source>Open a private copy of the faulty files in the ordinary window. No broker runs on them, so remove the incomplete batch with the Repair menu. Then come back and check your repair.</source>
+        <translation>在普通窗口中打开故障文件的一份专用拷贝。没有 broker 使用这些文件，因此请通过“修复”菜单移除不完整的批次，然后回到这里检查修复结果。</translation>
+    </message>
+    <message>
+        <source>Open a private copy of the faulty files in the ordinary window. Find the problem, and repair it there. Then come back and check your repair.</source>
+        <translation>在普通窗口中打开故障文件的一份专用拷贝，找出问题并修复，然后回到这里检查修复结果。</translation>
+    </message>
+    <message>
+        <source>On real files</source>
+        <translation>在真实文件上操作</translation>
+    </message>
+    <message>
+        <source>The files in %1 cannot be read.</source>
+        <translation>无法读取 %1 中的文件。</translation>
+    </message>
+    <message>
+        <source>position %1 of %2</source>
+        <translation>%2 的物理位置 %1</translation>
+    </message>
+    <message>
+        <source>the file does not have these bytes</source>
+        <translation>文件中没有这些字节</translation>
+    </message>
+    <message>
+        <source>Gaps of up to</source>
+        <translation>间隔上限</translation>
+    </message>
+    <message>
+        <source>Gaps between index entries</source>
+        <translation>索引项之间的间隔</translation>
+    </message>
+    <message>
+        <source>At the start</source>
+        <translation>开始时</translation>
+    </message>
+    <message>
+        <source>At the peak</source>
+        <translation>峰值时</translation>
+    </message>
+    <message>
+        <source>At the end</source>
+        <translation>结束时</translation>
+    </message>
+    <message>
+        <source>The rest is not shown.</source>
+        <translation>其余部分未显示。</translation>
+    </message>
+    <message>
+        <source>Difference</source>
+        <translation>差异</translation>
+    </message>
+    <message>
+        <source>Timeline</source>
+        <translation>时间线</translation>
+    </message>
+    <message>
+        <source>A fetch that starts at %1 to %2</source>
+        <translation>从 %1 至 %2 开始的拉取</translation>
+    </message>
+    <message>
+        <source>Where</source>
+        <translation>位置</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n offsets</source>
+        <translation>
+            <numerusform>%n 个偏移量</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1. The picture could not be drawn again.</source>
+        <translation>%1。无法重新绘制此图。</translation>
+    </message>
+    <message>
+        <source>%1. Drawn from the files again after it was pinned.</source>
+        <translation>%1。此图在固定之后根据文件重新绘制。</translation>
+    </message>
+    <message>
+        <source>%1. Pinned %2.</source>
+        <translation>%1。固定于 %2。</translation>
+    </message>
+    <message>
+        <source>%1. Pinned %2, before any repair.</source>
+        <translation>%1。固定于 %2，当时尚未修复。</translation>
+    </message>
+    <message>
+        <source>Figures</source>
+        <translation>插图</translation>
+    </message>
+    <message>
+        <source>Figure %1.</source>
+        <translation>图 %1</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n figures are left out, because they show record contents.</source>
+        <translation>
+            <numerusform>有 %n 张图因显示消息内容而未收入。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Write rate</source>
+        <translation>写入速率</translation>
+    </message>
+    <message>
+        <source>bytes written per %1</source>
+        <translation>每 %1写入的字节数</translation>
+    </message>
+    <message>
+        <source>No finding affects what consumers read after startup.</source>
+        <translation>发现的问题都不影响消费者在启动后读到的内容。</translation>
+    </message>
+    <message>
+        <source>A leader change before all records were replicated, or an incomplete restore.</source>
+        <translation>消息尚未全部同步时发生了 leader 切换，或数据还原不完整。</translation>
+    </message>
+    <message>
+        <source>A follower stopped replicating a partition</source>
+        <translation>follower 停止了同步某个分区</translation>
+    </message>
+    <message>
+        <source>Batches of this replica are corrupt or missing. Replication only appends, so it never repairs them, and the replica still counts as in sync.</source>
+        <translation>此副本的批次已损坏或缺失。副本同步只会追加数据，因此不会修复它们，而该副本仍被视为同步副本。</translation>
+    </message>
+    <message>
+        <source>The leader changed before these records were replicated.</source>
+        <translation>这些消息尚未同步，leader 就已变更。</translation>
+    </message>
+    <message>
+        <source>The replication of the metadata log failed</source>
+        <translation>元数据日志的同步失败</translation>
+    </message>
+    <message>
+        <source>The checkpointed high watermark is %1. Consumers receive records at or after that offset only once those records have been replicated.</source>
+        <translation>检查点中的高水位是 %1。从该处起的消息要在同步完成后消费者才能读到。</translation>
+    </message>
+    <message>
+        <source>Replication never repairs this, and the brokers do not notice it.</source>
+        <translation>副本同步不会修复这一问题，broker 也不会察觉。</translation>
+    </message>
+    <message>
+        <source>If it repeats, the follower is too slow: raise the replication throttle, num.replica.fetchers or the topic&apos;s retention.</source>
+        <translation>如果反复出现，说明 follower 太慢：请提高副本同步限流值、num.replica.fetchers 或该主题的保留期限。</translation>
+    </message>
+    <message>
+        <source>The leader deleted records during a fetch. In old Kafka versions, this race condition stops the follower from replicating.</source>
+        <translation>leader 在一次拉取期间删除了消息。这是旧版 Kafka 的竞态问题，follower 会停止同步。</translation>
+    </message>
+    <message>
+        <source>A replication throttle is still set</source>
+        <translation>副本同步限流仍未解除</translation>
+    </message>
+    <message>
+        <source>The others have removed the tombstones, so replication never repairs this.</source>
+        <translation>其他副本已清除墓碑消息，因此副本同步永远不会修复此问题。</translation>
+    </message>
+    <message>
+        <source>Replication of {where} is impaired. {problem}.</source>
+        <translation>{where} 的副本同步受到干扰。{problem}。</translation>
+    </message>
+    <message>
+        <source>Offsets are missing before the next segment, and replication never fills a gap. Copy the partition from a replica that has these offsets. If there is none, remove the incomplete batch.</source>
+        <translation>下一个日志段之前缺少偏移量，而副本同步不会填补空缺。请从拥有这些偏移量的副本复制该分区。如果没有这样的副本，请移除不完整的批次。</translation>
+    </message>
+    <message>
+        <source>Confirm that another replica has records at these offsets. A follower also replicates any gaps in its leader&apos;s log.</source>
+        <translation>请确认其他副本在这些偏移量上有消息。follower 也会同步 leader 日志中的空缺。</translation>
+    </message>
+    <message>
+        <source>Replication never fills a gap. Copy the partition from a replica that has these offsets and all later ones intact.</source>
+        <translation>副本同步不会填补空缺。请从这些偏移量及其后所有偏移量都完好的副本复制该分区。</translation>
+    </message>
+    <message>
+        <source>Kafka 0.9 to 1.1 replicated a compacted topic from scratch.</source>
+        <translation>Kafka 0.9 至 1.1 从头同步了一个压实主题。</translation>
+    </message>
+    <message>
+        <source>If the cluster does not know this ID, the broker renames the directory to -stray. Older versions delete it or refuse to replicate it.</source>
+        <translation>如果集群中没有此 ID，broker 会把该目录重命名为 -stray。旧版本会删除它或拒绝同步。</translation>
+    </message>
+    <message>
+        <source>The last entry is beyond the log end offset, so appends and replication can fail.</source>
+        <translation>最后一个索引项超出了日志末端偏移量，追加和同步可能失败。</translation>
+    </message>
+    <message>
+        <source>On broker %3, one bit has flipped in the key at offset %2. Replication never compares old batches, so consumers stop there only once this broker is the leader. Restore the batch from another replica.</source>
+        <translation>在 broker %3 上，偏移量 %2 的键中有一位翻转。副本同步从不比对旧批次，所以只有这个 broker 成为 leader 后，消费者才会停在那里。请从另一个副本恢复该批次。</translation>
+    </message>
+    <message>
+        <source>Worked cases (中文: add --lang zh_CN)</source>
+        <translation>实战示例（英文：加上 --lang en）</translation>
+    </message>
+    <message>
+        <source>All files of segment %1 were deleted. The broker starts without complaint, and consumers skip its records. Compaction leaves gaps too, so confirm with kafka-configs.sh that the topic is not compacted. Then copy the partition from an intact replica, because replication never fills a gap.</source>
+        <translation>日志段 %1 的所有文件都被删除了。broker 照常启动，消费者会跳过其中的消息。日志压实也会留下空缺，因此请先用 kafka-configs.sh 确认该主题未启用压实。然后从完好的副本复制该分区，因为副本同步不会填补空缺。</translation>
+    </message>
+    <message>
+        <source>Replication to {stuck} is stuck at offset {offset}. Replacing a longer replica with a stuck one would lose all later records.</source>
+        <translation>向 {stuck} 的同步卡在偏移量 {offset}。用卡住的副本替换更长的副本，会丢失之后的所有消息。</translation>
+    </message>
+    <message>
+        <source>Replication never fills a gap. With the broker stopped, restore the .log file from a backup, or copy the partition from a replica that has these offsets and all later ones intact.</source>
+        <translation>副本同步不会填补空缺。请在 broker 停止时从备份恢复 .log 文件，或从这些偏移量及其后所有偏移量都完好的副本复制该分区。</translation>
+    </message>
+    <message>
+        <source>Check the files of all replicas together, to restore the records from a replica that is intact. Replicate the partition again only while another in-sync replica is the running leader. Never salvage the metadata log.</source>
+        <translation>一起检查所有副本的文件，以便从完好的副本恢复消息。只有在另一个同步副本作为 leader 运行时，才可重新同步该分区。切勿对元数据日志使用 salvage。</translation>
+    </message>
+    <message>
+        <source>This copy</source>
+        <translation>当前拷贝</translation>
+    </message>
+    <message>
+        <source>The other copy</source>
+        <translation>另一份拷贝</translation>
+    </message>
+    <message>
+        <source>Only on %1</source>
+        <translation>仅存在于 %1</translation>
+    </message>
+    <message>
+        <source>Only before</source>
+        <translation>仅修复前存在</translation>
+    </message>
+    <message>
+        <source>Only after</source>
+        <translation>仅修复后存在</translation>
+    </message>
+    <message>
+        <source>%1, %2 bytes</source>
+        <translation>%1，%2 字节</translation>
+    </message>
+    <message>
+        <source>computed %1</source>
+        <translation>计算值 %1</translation>
+    </message>
+    <message>
+        <source>File header</source>
+        <translation>文件头</translation>
+    </message>
+    <message>
+        <source>Entry %1</source>
+        <translation>第 %1 项</translation>
+    </message>
+    <message>
+        <source>A read error prevents the comparison of these bytes.</source>
+        <translation>发生读取错误，无法比较这些字节。</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n batches</source>
+        <translation>
+            <numerusform>%n 个批次</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n equal batches</source>
+        <translation>
+            <numerusform>%n 个相同批次</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n lines</source>
+        <translation>
+            <numerusform>%n 行</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n equal lines</source>
+        <translation>
+            <numerusform>%n 行相同</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n equal entries</source>
+        <translation>
+            <numerusform>%n 项相同</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n records missing</source>
+        <translation>
+            <numerusform>缺失 %n 条消息</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Compaction has cleaned this range</source>
+        <translation>此范围已被日志压实清理</translation>
+    </message>
+    <message>
+        <source>Removed by compaction</source>
+        <translation>已被日志压实移除</translation>
+    </message>
+    <message numerus="yes">
+        <source>Lags by %n records</source>
+        <translation>
+            <numerusform>滞后 %n 条消息</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Before the log start offset</source>
+        <translation>位于日志起始偏移量之前</translation>
+    </message>
+    <message>
+        <source>The batch boundaries differ</source>
+        <translation>批次边界不同</translation>
+    </message>
+    <message>
+        <source>Cannot be decoded</source>
+        <translation>无法解码</translation>
+    </message>
+    <message>
+        <source>The segment cannot be read</source>
+        <translation>无法读取日志段</translation>
+    </message>
+    <message>
+        <source>Not present</source>
+        <translation>不存在</translation>
+    </message>
+    <message>
+        <source>The %1 differs: %2 and %3.</source>
+        <translation>%1 不同：%2 和 %3。</translation>
+    </message>
+    <message>
+        <source>log start</source>
+        <translation>日志起点</translation>
+    </message>
+    <message>
+        <source>log end</source>
+        <translation>日志末端</translation>
+    </message>
+    <message>
+        <source>high watermark</source>
+        <translation>高水位</translation>
+    </message>
+    <message>
+        <source>epoch checkpoint</source>
+        <translation>Leader Epoch 检查点</translation>
+    </message>
+    <message>
+        <source>The epoch checkpoints differ at epoch %1.</source>
+        <translation>检查点在 Leader Epoch %1 处不同。</translation>
+    </message>
+    <message>
+        <source>The %1 is equal.</source>
+        <translation>相同项：%1。</translation>
+    </message>
+    <message>
+        <source>The %1 are equal.</source>
+        <translation>相同项：%1。</translation>
+    </message>
+    <message>
+        <source>The logs diverge at offset %1.</source>
+        <translation>日志在偏移量 %1 处分叉。</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n ranges</source>
+        <translation>
+            <numerusform>%n 个范围</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1 differs.</source>
+        <translation>差异：%1。</translation>
+    </message>
+    <message>
+        <source>%1 differ.</source>
+        <translation>差异：%1。</translation>
+    </message>
+    <message>
+        <source>The comparison is incomplete.</source>
+        <translation>比较不完整。</translation>
+    </message>
+    <message>
+        <source>The logs differ where they were compacted.</source>
+        <translation>日志在已压实的部分存在差异。</translation>
+    </message>
+    <message>
+        <source>What both sides have is equal.</source>
+        <translation>两侧共有的内容相同。</translation>
+    </message>
+    <message>
+        <source>No difference.</source>
+        <translation>没有差异。</translation>
+    </message>
+    <message>
+        <source>A file was left out: %1.</source>
+        <translation>已跳过一个文件：%1。</translation>
+    </message>
+    <message>
+        <source>The topic IDs differ.</source>
+        <translation>主题 ID 不同。</translation>
+    </message>
+    <message>
+        <source>Both have the same corrupt bytes.</source>
+        <translation>两侧有相同的损坏字节。</translation>
+    </message>
+    <message>
+        <source>Both lack %1.</source>
+        <translation>两侧都缺失：%1。</translation>
+    </message>
+    <message>
+        <source>%1 lags behind.</source>
+        <translation>%1 存在滞后。</translation>
+    </message>
+    <message>
+        <source>%1 is intact.</source>
+        <translation>%1 完好。</translation>
+    </message>
+    <message>
+        <source>%1 has these records, but has problems too.</source>
+        <translation>%1 有这些消息，但自身也有问题。</translation>
+    </message>
+    <message>
+        <source>Every CRC is valid.</source>
+        <translation>所有 CRC 均有效。</translation>
+    </message>
+    <message>
+        <source>The topic ID is the same.</source>
+        <translation>主题 ID 相同。</translation>
+    </message>
+    <message>
+        <source>%1 has the same bytes there.</source>
+        <translation>%1 在这些位置的字节与之相同。</translation>
+    </message>
+    <message>
+        <source>CRCs valid</source>
+        <translation>CRC 均有效</translation>
+    </message>
+    <message>
+        <source>segments %1 to %2</source>
+        <translation>日志段 %1 至 %2</translation>
+    </message>
+    <message>
+        <source>Corrupt on both</source>
+        <translation>两侧均损坏</translation>
+    </message>
+    <message>
+        <source>No valid batch</source>
+        <translation>无有效批次</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n equal records</source>
+        <translation>
+            <numerusform>%n 条相同消息</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1: %2 and %n more fields differ.</source>
+        <translation>
+            <numerusform>%1：%2 及另外 %n 个字段不同。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1, %2: the length differs.</source>
+        <translation>%1，%2：长度不同。</translation>
+    </message>
+    <message>
+        <source>%1, %2: one bit differs in byte %3.</source>
+        <translation>%1，%2：第 %3 个字节有一个比特不同。</translation>
+    </message>
+    <message numerus="yes">
+        <source>%1, %2: %n bytes differ.</source>
+        <translation>
+            <numerusform>%1，%2：%n 个字节不同。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Compaction has rewritten this batch.</source>
+        <translation>日志压实重写了此批次。</translation>
+    </message>
+    <message>
+        <source>Written in leader epochs %1 and %2.</source>
+        <translation>分别写入于 Leader Epoch %1 和 %2。</translation>
+    </message>
+    <message>
+        <source>Both sides are corrupt.</source>
+        <translation>两侧均已损坏。</translation>
+    </message>
+    <message>
+        <source>Both CRCs are valid, but most replicas agree with %1.</source>
+        <translation>两侧的 CRC 均有效，但多数副本与 %1 一致。</translation>
+    </message>
+    <message>
+        <source>Both CRCs are valid, so they do not tell which side is right.</source>
+        <translation>两侧的 CRC 均有效，无法据此判断哪一侧正确。</translation>
+    </message>
+    <message>
+        <source>Clients that check no CRC get the altered value from %1.</source>
+        <translation>不校验 CRC 的客户端会从 %1 读到被改动的值。</translation>
+    </message>
+    <message numerus="yes">
+        <source>Restore %n records from %1…</source>
+        <translation>
+            <numerusform>从 %1 恢复 %n 条消息…</numerusform>
+        </translation>
+    </message>
+    <message>
         <source>Fetch the files that show that %1 has no copy of the lost records.</source>
-        <translation>获取能表明 %1 没有丢失记录副本的文件。</translation>
+        <translation>取回能表明 %1 上也没有这些丢失消息的文件。</translation>
+    </message>
+    <message>
+        <source>If it finds more records lost than this report does, fetch again before you accept that.</source>
+        <translation>如果它发现丢失的消息比本报告多，请先重新取回，再接受丢失。</translation>
+    </message>
+    <message>
+        <source>The command comes from this host&apos;s result, so read it before you run it.</source>
+        <translation>该命令来自这台主机的结果，运行前请先阅读。</translation>
+    </message>
+    <message>
+        <source>If a repair did not succeed, leave out --depth glance.</source>
+        <translation>如果有修复没有成功，请去掉 --depth glance。</translation>
+    </message>
+    <message>
+        <source>to list at most %1 records, use --limit %1</source>
+        <translation>如需最多列出 %1 条消息，请使用 --limit %1</translation>
+    </message>
+    <message>
+        <source>for a topic, use --topic %1; to search for a text, use --filter %1</source>
+        <translation>如需指定主题，请使用 --topic %1；如需搜索文本，请使用 --filter %1</translation>
+    </message>
+    <message>
+        <source>Open a private copy of the faulty files in the ordinary window. No broker will start on them, so do its work: choose Repair &gt; Other Repairs &gt; Plan Broker Recovery. Then come back and check your repair.</source>
+        <translation>在普通窗口中打开故障文件的一份专用拷贝。不会有 broker 在这些文件上启动，因此请代它完成：选择“修复 &gt; 其他修复 &gt; 查看 broker 日志恢复方案”，然后回到这里检查修复结果。</translation>
+    </message>
+    <message>
+        <source>%1 can be skipped</source>
+        <translation>%1 条可能被跳过</translation>
+    </message>
+    <message>
+        <source>%1 requires a value, such as %1 %2</source>
+        <translation>%1 需要一个值，例如 %1 %2</translation>
     </message>
 </context>
 <context>
@@ -32253,6 +32797,14 @@
         <source>&amp;Enlarge Pane</source>
         <translation>放大窗格(&amp;E)</translation>
     </message>
+    <message>
+        <source>Pin to &amp;Report…</source>
+        <translation>固定到报告(&amp;R)…</translation>
+    </message>
+    <message>
+        <source>Pi&amp;ns…</source>
+        <translation>已固定的图(&amp;N)…</translation>
+    </message>
 </context>
 <context>
     <name>ui::AnswerSection</name>
@@ -32794,6 +33346,34 @@
     <message>
         <source>Compare with (B)</source>
         <translation>比较对象（B）</translation>
+    </message>
+    <message>
+        <source>Comparing…</source>
+        <translation>正在比较…</translation>
+    </message>
+    <message>
+        <source>Comparing the replicas</source>
+        <translation>正在比较副本</translation>
+    </message>
+    <message>
+        <source>The comparison was stopped. To repeat it, choose the other side again.</source>
+        <translation>比较已停止。如需重新比较，请再次选择比较对象。</translation>
+    </message>
+    <message>
+        <source>The comparison failed: %1.</source>
+        <translation>比较失败：%1。</translation>
+    </message>
+    <message>
+        <source>Choose…</source>
+        <translation>选择…</translation>
+    </message>
+    <message>
+        <source>To compare, choose another replica&apos;s folder or one of its files above.</source>
+        <translation>请在上方选择另一个副本的文件夹或其中一个文件进行比较。</translation>
+    </message>
+    <message>
+        <source>Choose</source>
+        <translation>请选择</translation>
     </message>
 </context>
 <context>
@@ -35729,6 +36309,10 @@ Uses Qt %1.</source>
         <source>This disk has read errors. Copy the log directory to another disk, and repair the copy.</source>
         <translation>此磁盘有读取错误。请把日志目录复制到另一块磁盘，再修复拷贝。</translation>
     </message>
+    <message>
+        <source>Offsets %1 to %2 are missing.</source>
+        <translation>偏移量 %1 至 %2 缺失。</translation>
+    </message>
 </context>
 <context>
     <name>ui::MatchLane</name>
@@ -36102,10 +36686,6 @@ Uses Qt %1.</source>
         <translation>此处无需更改。</translation>
     </message>
     <message>
-        <source>The result could not be checked</source>
-        <translation>无法检查结果</translation>
-    </message>
-    <message>
         <source>Checking the result</source>
         <translation>正在检查结果</translation>
     </message>
@@ -36150,6 +36730,10 @@ Uses Qt %1.</source>
     <message>
         <source>This plan loses records.</source>
         <translation>本方案会丢失消息。</translation>
+    </message>
+    <message>
+        <source>The result could not be checked</source>
+        <translation>无法验证修复后的结果</translation>
     </message>
 </context>
 <context>
@@ -36685,6 +37269,10 @@ Uses Qt %1.</source>
         <source>the files are the collector&apos;s copy; the report has the steps for the broker&apos;s host</source>
         <translation>这些文件是收集脚本生成的拷贝；报告中有要在 broker 主机上执行的步骤</translation>
     </message>
+    <message>
+        <source>This step applies to the whole directory.</source>
+        <translation>此步骤作用于整个目录。</translation>
+    </message>
 </context>
 <context>
     <name>ui::PreliminarySection</name>
@@ -36825,6 +37413,18 @@ Uses Qt %1.</source>
         <source>The records must be recovered from another replica.</source>
         <translation>这些消息必须从其他副本恢复。</translation>
     </message>
+    <message>
+        <source>Consumers can skip records, with no error.</source>
+        <translation>消费者可能跳过消息，且不会报错。</translation>
+    </message>
+    <message>
+        <source>The next startup truncates the log, which puts %1 at risk.</source>
+        <translation>下次启动会截断日志，%1面临风险。</translation>
+    </message>
+    <message>
+        <source>The next startup truncates the log.</source>
+        <translation>下次启动会截断日志。</translation>
+    </message>
 </context>
 <context>
     <name>ui::QuestionSection</name>
@@ -36885,6 +37485,10 @@ Uses Qt %1.</source>
     <message>
         <source>Offsets %1 are bookmarked, and the report lists them.</source>
         <translation>偏移量 %1 已加为书签，报告会列出它们。</translation>
+    </message>
+    <message>
+        <source>Pin</source>
+        <translation>固定</translation>
     </message>
 </context>
 <context>
@@ -37291,6 +37895,10 @@ Uses Qt %1.</source>
         <source>Compare batches</source>
         <translation>比较批次</translation>
     </message>
+    <message>
+        <source>Show differences</source>
+        <translation>显示差异</translation>
+    </message>
 </context>
 <context>
     <name>ui::ReportDialog</name>
@@ -37445,6 +38053,22 @@ Uses Qt %1.</source>
         <source>The command line reports on a whole archive, but not on a part of it.</source>
         <translation>命令行可以为整个归档生成报告，但不能只针对其中一部分。</translation>
     </message>
+    <message>
+        <source>Page %1 of %2</source>
+        <translation>第 %1 页，共 %2 页</translation>
+    </message>
+    <message>
+        <source>Written: %1</source>
+        <translation>已写入：%1</translation>
+    </message>
+    <message>
+        <source>%1 could not be written: %2.</source>
+        <translation>无法写入 %1：%2。</translation>
+    </message>
+    <message>
+        <source>The command line writes the report without your figures.</source>
+        <translation>命令行生成的报告不含你固定的图。</translation>
+    </message>
 </context>
 <context>
     <name>ui::ReportPreview</name>
@@ -37459,6 +38083,10 @@ Uses Qt %1.</source>
     <message>
         <source>There is no preview: %1.</source>
         <translation>无法预览：%1。</translation>
+    </message>
+    <message>
+        <source>Preview</source>
+        <translation>预览</translation>
     </message>
 </context>
 <context>
@@ -39827,6 +40455,223 @@ Uses Qt %1.</source>
     <message>
         <source>%1, offsets %2 to %3</source>
         <translation>%1，偏移量 %2 至 %3</translation>
+    </message>
+</context>
+<context>
+    <name>ui::PracticeBar</name>
+    <message>
+        <source>Your copy is in %1.</source>
+        <translation>拷贝位于 %1。</translation>
+    </message>
+    <message>
+        <source>Not repaired yet: %1.</source>
+        <translation>尚未修复：%1。</translation>
+    </message>
+    <message>
+        <source>Repaired. The check finds no problem in your copy.</source>
+        <translation>已修复。检查未在拷贝中发现问题。</translation>
+    </message>
+    <message>
+        <source>Open a fresh copy</source>
+        <translation>打开一份新拷贝</translation>
+    </message>
+    <message>
+        <source>Check my repair</source>
+        <translation>检查修复结果</translation>
+    </message>
+</context>
+<context>
+    <name>ui::Pins</name>
+    <message>
+        <source>Drawing the figure</source>
+        <translation>正在绘图</translation>
+    </message>
+</context>
+<context>
+    <name>ui::CaptionBar</name>
+    <message>
+        <source>Pinned</source>
+        <translation>已固定</translation>
+    </message>
+    <message>
+        <source>Caption: what should the reader see?</source>
+        <translation>图注：希望读者看到什么？</translation>
+    </message>
+    <message>
+        <source>Caption</source>
+        <translation>图注</translation>
+    </message>
+    <message>
+        <source>Done</source>
+        <translation>完成</translation>
+    </message>
+    <message>
+        <source>Report…</source>
+        <translation>报告…</translation>
+    </message>
+    <message>
+        <source>Nothing was pinned: %1.</source>
+        <translation>未能固定：%1。</translation>
+    </message>
+    <message>
+        <source>To pin something, first select a range, a record or bytes.</source>
+        <translation>请先选择要固定的范围、消息或字节。</translation>
+    </message>
+    <message>
+        <source>Pin to the report (Ctrl+B)</source>
+        <translation>固定到报告（Ctrl+B）</translation>
+    </message>
+</context>
+<context>
+    <name>ui::PinActions</name>
+    <message>
+        <source>Offset %1 was moved or removed after it was pinned.</source>
+        <translation>偏移量 %1 在固定之后已被移动或删除。</translation>
+    </message>
+    <message>
+        <source>Save the picture</source>
+        <translation>保存图片</translation>
+    </message>
+    <message>
+        <source>PNG image (*.png);;SVG image (*.svg)</source>
+        <translation>PNG 图片 (*.png);;SVG 图片 (*.svg)</translation>
+    </message>
+    <message>
+        <source>Saving the picture</source>
+        <translation>正在保存图片</translation>
+    </message>
+</context>
+<context>
+    <name>ui::PinCard</name>
+    <message>
+        <source>Drag to reorder. Double-click to show it in the window.</source>
+        <translation>拖动可调整顺序，双击可在窗口中显示。</translation>
+    </message>
+    <message>
+        <source>Caption</source>
+        <translation>图注</translation>
+    </message>
+    <message>
+        <source>Show, copy, save or move</source>
+        <translation>显示、复制、保存或移动</translation>
+    </message>
+    <message>
+        <source>Remove the pin</source>
+        <translation>取消固定</translation>
+    </message>
+    <message>
+        <source>Shows record contents.</source>
+        <translation>含有消息内容。</translation>
+    </message>
+    <message>
+        <source>Left out unless keys, values and headers are shown.</source>
+        <translation>只有显示键、值和消息头时才会收入报告。</translation>
+    </message>
+    <message>
+        <source>Figure %1</source>
+        <translation>图 %1</translation>
+    </message>
+    <message>
+        <source>Left out</source>
+        <translation>未收入</translation>
+    </message>
+    <message>
+        <source>Offset %1</source>
+        <translation>偏移量 %1</translation>
+    </message>
+    <message>
+        <source>No picture</source>
+        <translation>没有图片</translation>
+    </message>
+</context>
+<context>
+    <name>ui::PinList</name>
+    <message>
+        <source>Your evidence</source>
+        <translation>你的证据</translation>
+    </message>
+    <message>
+        <source>To add one, pin a range, a chart or bytes</source>
+        <translation>固定范围、图表或字节即可添加</translation>
+    </message>
+    <message>
+        <source>Select something in the window and press Ctrl+B. It becomes a numbered figure in this report.</source>
+        <translation>在窗口中选中内容并按 Ctrl+B，它就会成为本报告中带编号的插图。</translation>
+    </message>
+    <message>
+        <source>1 figure</source>
+        <translation>1 张图</translation>
+    </message>
+    <message>
+        <source>%1 figures</source>
+        <translation>%1 张图</translation>
+    </message>
+    <message>
+        <source>%1, %2 left out</source>
+        <translation>%1，另有 %2 张未收入</translation>
+    </message>
+    <message>
+        <source>Show in Window</source>
+        <translation>在窗口中显示</translation>
+    </message>
+    <message>
+        <source>Copy Picture</source>
+        <translation>复制图片</translation>
+    </message>
+    <message>
+        <source>Save Picture…</source>
+        <translation>保存图片…</translation>
+    </message>
+    <message>
+        <source>Move Up</source>
+        <translation>上移</translation>
+    </message>
+    <message>
+        <source>Move Down</source>
+        <translation>下移</translation>
+    </message>
+</context>
+<context>
+    <name>ui::DiffView</name>
+    <message>
+        <source>Both sides are empty.</source>
+        <translation>两侧均为空。</translation>
+    </message>
+    <message>
+        <source>The files have changed. Reload them.</source>
+        <translation>文件已变化，请重新加载。</translation>
+    </message>
+    <message>
+        <source>Differences</source>
+        <translation>差异</translation>
+    </message>
+</context>
+<context>
+    <name>ui::DiffPanel</name>
+    <message>
+        <source>%1 of %2</source>
+        <translation>%1 / %2</translation>
+    </message>
+    <message>
+        <source>Previous difference</source>
+        <translation>上一处差异</translation>
+    </message>
+    <message>
+        <source>Next difference</source>
+        <translation>下一处差异</translation>
+    </message>
+</context>
+<context>
+    <name>ui::RestoreBar</name>
+    <message numerus="yes">
+        <source>The plan changes %Ln file(s). It makes a backup first, and can be undone.</source>
+        <translation>
+            <numerusform>该计划将修改 %Ln 个文件。修改前会先备份，修复可以撤销。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>You see the plan before any file changes.</source>
+        <translation>修改任何文件之前会先显示计划。</translation>
     </message>
 </context>
 </TS>
