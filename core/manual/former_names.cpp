@@ -19,7 +19,6 @@ std::span<const FormerNames> formerNames()
         {"first-steps.md#4-read-the-colours", "Absent offsets, Damage, 不存在的偏移量"},
         {"first-steps.md#5-find-the-wrong-index-entry",
          "The index chart, The index against the log, 索引图表, 索引与日志对照"},
-        {"cli.md#3-checking", "glance, walk, decode"},
         {"cli.md#json-output", "In JSON, JSON 输出, sum, holes, unless, correctable"},
         {"cli.md#5-analysing-and-reporting", "Who wrote these records?, 这些记录是谁写的？"},
         {"getting-the-files.md#what-to-ask-a-customer-for", "The collector in full, 收集脚本全文"},

@@ -9,7 +9,6 @@
 #include <QTest>
 
 #include <filesystem>
-#include <map>
 #include <set>
 
 #include "app/cli/cli.h"
@@ -156,24 +155,65 @@ QString commandList(const QStringList& commands)
     return others.size() < commands.size() ? u"All except "_s + others.join(u", ") : commands.join(u", ");
 }
 
-/// The rows of the table of options. Most options are shared, so each meaning is given once.
-QString optionRows()
+/// The commands that have this option with the same meaning.
+QStringList commandsWithOption(const app::OptionSpec& option)
 {
-    using CommandsByMeaning = std::map<QString, QStringList>;
-    std::map<QString, CommandsByMeaning> options;
+    const auto isSame = [&](const app::OptionSpec& other) {
+        return std::string_view(other.name) == option.name && std::string_view(other.help) == option.help;
+    };
+    QStringList names;
+    for (const app::CommandSpec& command : app::commandSpecs()) {
+        if (std::ranges::any_of(command.options, isSame)) {
+            names << QString::fromUtf8(command.name);
+        }
+    }
+    return names;
+}
+
+/// Such an option is listed once, and not under each of its commands.
+bool isSharedOption(const app::OptionSpec& option)
+{
+    constexpr qsizetype kMostRepeats = 6;
+    return commandsWithOption(option).size() > kMostRepeats;
+}
+
+QString ownOptionsTable(const app::CommandSpec& command)
+{
+    QString rows;
+    for (const app::OptionSpec& option : command.options) {
+        if (!isSharedOption(option)) {
+            rows += u"| %1 | %2 |\n"_s.arg(formsOf(option), QString::fromUtf8(option.help));
+        }
+    }
+    return rows.isEmpty() ? QString() : u"\n| Option | Meaning |\n|---|---|\n"_s + rows;
+}
+
+QString sharedOptionsTable()
+{
+    QStringList rows;
     for (const app::CommandSpec& command : app::commandSpecs()) {
         for (const app::OptionSpec& option : command.options) {
-            options[formsOf(option)][QString::fromUtf8(option.help)] << QString::fromUtf8(command.name);
+            if (isSharedOption(option)) {
+                rows << u"| %1 | %2 | %3 |\n"_s.arg(formsOf(option), QString::fromUtf8(option.help),
+                                                    commandList(commandsWithOption(option)));
+            }
         }
     }
+    rows.sort();
+    rows.removeDuplicates();
+    return u"\n| Option | Meaning | Commands |\n|---|---|---|\n"_s + rows.join(QString());
+}
 
-    QString rows;
-    for (const auto& [forms, meanings] : options) {
-        for (const auto& [meaning, commands] : meanings) {
-            rows += u"| %1 | %2 | %3 |\n"_s.arg(forms, commandList(commands), meaning);
-        }
-    }
-    return rows;
+/// From this heading up to the next one. Empty if the page lacks it.
+QString sectionUnder(const QString& heading, const QString& page)
+{
+    return captures(u"(?s)(## %1\n.*?)(?:\n##|\\z)"_s.arg(heading), page).value(0);
+}
+
+/// The table of options is the end of its section.
+QString withOptionsTable(const QString& section, const QString& table)
+{
+    return section.section(u"\n| Option | Meaning |"_s, 0, 0) + table;
 }
 
 } // namespace
@@ -329,8 +369,17 @@ private Q_SLOTS:
 
     void allOptionsAreListed()
     {
-        const QString header = u"| Option | Commands | Meaning |\n|---|---|---|\n"_s;
-        expectPage("cli", sourceText("resources/docs/cli.md").section(header, 0, 0) + header + optionRows());
+        QString page = sourceText("resources/docs/cli.md");
+        for (const app::CommandSpec& command : app::commandSpecs()) {
+            const QString call = u"seglens "_s + QString::fromUtf8(command.name);
+            const QString section = sectionUnder(call, page);
+            QVERIFY2(section.contains(u"\n%1 "_s.arg(call)), qPrintable(u"cli.md has no example of "_s + call));
+            page.replace(section, withOptionsTable(section, ownOptionsTable(command)));
+        }
+
+        const QString shared = sectionUnder(u"Shared options"_s, page);
+        QVERIFY(!shared.isEmpty());
+        expectPage("cli", page.replace(shared, withOptionsTable(shared, sharedOptionsTable())));
     }
 
     void consoleBlocksShowRealOutput()
