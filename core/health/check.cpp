@@ -17,6 +17,7 @@
 #include "core/health/log/tiered_check.h"
 #include "core/health/producers/snapshot_glance.h"
 #include "core/health/producers/txn_index_glance.h"
+#include "core/insight/producer_table.h"
 #include "core/offsets/make_account.h"
 #include "core/offsets/tally_segments.h"
 #include "core/payload/transaction_log.h"
@@ -73,6 +74,9 @@ public:
         }
         if (expectedIndexes_) {
             expectedIndexes_->take(block);
+        }
+        if (producers_) {
+            producers_->take(block);
         }
         std::span<const WalkedBatch> rest = block.batches;
         for (const DamagedRange& range : block.damage) {
@@ -153,6 +157,9 @@ private:
             if (run_.summaries->wantsExpectedIndexes()) {
                 expectedIndexes_.emplace(*segment_, context_.settings());
             }
+            if (run_.summaries->wantsProducers()) {
+                producers_.emplace();
+            }
             // In a log dir, damage that shows only later can make a repair or the startup recover any segment.
             if (context_.partition().root->known || isRecoveryLikely()) {
                 recovery_.emplace(log_, context_.partition(), *segment_, context_.settings(), run_);
@@ -198,6 +205,9 @@ private:
         if (expectedIndexes_) {
             expectedIndexes_->finishInto(*run_.summaries, log_);
         }
+        if (producers_) {
+            producers_->finishInto(*run_.summaries, log_);
+        }
         if (recovery_) {
             recovery_->finish(isRecoveryLikely() ? RecoverySummary::Need::Likely : RecoverySummary::Need::Unlikely);
         }
@@ -212,6 +222,7 @@ private:
         findings_.reset();
         recovery_.reset();
         expectedIndexes_.reset();
+        producers_.reset();
     }
 
     bool wasTruncated(const Segment& segment) const
@@ -300,6 +311,7 @@ private:
     std::optional<SegmentFindings> findings_;
     std::optional<RecoveryFollower> recovery_;
     std::optional<ExpectedIndexesBuilder> expectedIndexes_;
+    std::optional<SegmentProducersBuilder> producers_;
 };
 
 void glanceAtFiles(CheckContext& context)

@@ -6,6 +6,7 @@
 #include <compare>
 #include <cstdint>
 #include <map>
+#include <memory>
 #include <optional>
 #include <vector>
 
@@ -47,6 +48,21 @@ struct ProducerTable {
     std::uint64_t ids = 0; // producer ids that there are; above 100,000 batches of others are left out
     bool full = false;     // then ids is only how many there are at least
     std::map<std::int64_t, std::uint64_t> newByDay = {}; // days since 1970 -> ids whose first batch is of that day
+};
+
+class ProducerCollector;
+
+/// Notes the producers of one segment during another walk, so that producerTable() need not read it again.
+class SegmentProducersBuilder {
+public:
+    SegmentProducersBuilder();
+    ~SegmentProducersBuilder();
+
+    void take(const WalkBlock& block);
+    void finishInto(SegmentSummaries& summaries, const FileContent& log);
+
+private:
+    std::unique_ptr<ProducerCollector> collector_; // null once the segment has too many producers for a summary
 };
 
 /// Headers of all batches with a right checksum; of the first batch of each producer a record too. A segment that

@@ -5,6 +5,7 @@
 //   SegmentOutline    the few batches that matter (segment_outline.h)
 //   RecoverySummary   the indexes and leader epochs that log recovery derives (start/recovery_summary.h)
 //   ExpectedIndexes   how dense a rebuild would make the indexes (start/expected_indexes.h)
+//   SegmentProducers  who wrote how much (insight/producer_table.h)
 //   SegmentFindings   the result of the checks that need every batch (health/frame/segment_findings.h)
 //
 // Parts are found by FileContent::source(), and not by a path. So they follow a file through the overlays of simulated
@@ -31,6 +32,8 @@ struct SummaryLimits {
     std::uint64_t logBytesPerSummary = 1024;
     /// A command that shows no index density saves the time and the memory for it.
     bool withExpectedIndexes = true;
+    /// Only the window lists the producers after a check.
+    bool withProducers = true;
 };
 
 /// Thread-safe.
@@ -44,6 +47,7 @@ public:
     /// Whether a summary of this log is worth making.
     bool wants(const FileContent& log) const;
     bool wantsExpectedIndexes() const { return limits_.withExpectedIndexes; }
+    bool wantsProducers() const { return limits_.withProducers; }
     /// False if no log of this size has a summary, which spares opening it.
     bool mayHave(std::uint64_t logBytes) const;
 

@@ -6,6 +6,7 @@
 #include <fmt/format.h>
 
 #include "core/health/replicas/replica_survey.h"
+#include "core/insight/producer_table.h"
 #include "core/io/disk_file.h"
 #include "core/report/ticket/finding_list.h"
 #include "core/segment/lookup.h"
@@ -153,6 +154,24 @@ std::string surveyOf(const std::string& logDir, core::OffsetSpan digested, const
     return all;
 }
 
+std::string producersIn(const std::string& logDir, const core::RunContext& context)
+{
+    const auto directory = core::diskDirectory(logDir, true);
+    const auto partition = core::glancePartition(directory, "orders-0", core::readRoot(*directory).value()).value();
+    const auto table = core::producerTable(partition, partition.segments, context, [](const core::Error&) {}).value();
+
+    std::string all = fmt::format("{} {}", table.ids, table.newByDay.size());
+    for (const core::ProducerUse& use : table.producers) {
+        all += fmt::format("\n{} {} {} {} {} {} {} {}", use.producerId, use.firstEpoch, use.lastEpoch, use.batches,
+                           use.records, use.bytes, use.mostRecords, use.markers);
+        all += fmt::format(" {} {} {} {} {} {} {}", use.transactional, use.idempotent, use.styles.size(),
+                           use.firstOffset->value, use.lastOffset->value,
+                           use.firstTime.value_or(core::TimestampMs{}).value,
+                           use.lastTime.value_or(core::TimestampMs{}).value);
+    }
+    return all;
+}
+
 /// Empty, or both texts around the place where they part.
 QString differenceOf(const std::string& actual, const std::string& expected)
 {
@@ -190,6 +209,7 @@ private Q_SLOTS:
         const core::RunContext reading{.threads = 1};
         const core::RunContext summarizing = withSummaries();
         checkOf(logDir, {}, summarizing);
+        QCOMPARE(producersIn(logDir, summarizing), producersIn(logDir, reading));
         for (const char* const release : {"4.4", round % 3 == 0 ? "1.1" : "3.7"}) {
             const core::Settings settings{.release = core::parseRelease(release).value(),
                                           .releaseSource = core::SettingSource::Given};
@@ -225,6 +245,16 @@ private Q_SLOTS:
             checkOf(broker.logDir(), settings, context);
             QCOMPARE(excessOf(broker.passes(), {.damaged = 1}), QString());
         }
+    }
+
+    void theProducersAreKnownAfterACheck()
+    {
+        FaultyBroker broker(BrokerFault::TornTail, /*transactional=*/true);
+        const core::RunContext context = withSummaries({});
+        checkOf(broker.logDir(), {}, context);
+        broker.passes();
+        producersIn(broker.logDir(), context);
+        QVERIFY(broker.passes().third < Passes::kGlances);
     }
 
     void aLookupReadsOnlyAroundItsOffset()
