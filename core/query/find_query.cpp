@@ -157,6 +157,22 @@ ParsedBatchFilter parseSearch(std::string_view typed, ShownZone zone)
     return asText;
 }
 
+ParsedBatchFilter parseSearchOfLog(std::string_view typed, ShownZone zone)
+{
+    const std::optional<FindQuery> query = parseFindQuery(typed);
+    const auto bytes = query && query->mode == FindQuery::Mode::Hex ? parseHexBytes(query->text) : std::nullopt;
+    if (!bytes) {
+        return parseSearch(typed, zone);
+    }
+    ParsedBatchFilter parsed =
+        parseBatchFilter(fmt::format("text contains {0} or stored-bytes contains {0}", hexLiteral(*bytes)));
+    if (parsed.fault) { // twice the digits can be too long for a filter
+        return parseSearch(typed, zone);
+    }
+    parsed.reading = sentence(CORE_TEXT("core", "Understood as bytes anywhere in a record or its batch."));
+    return parsed;
+}
+
 ParsedBatchFilter parseFilterOption(std::string_view typed)
 {
     return typed.starts_with('"') ? parseRecordFilter(typed) : parseSearch(typed);

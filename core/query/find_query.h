@@ -22,7 +22,9 @@ ParsedBatchFilter compileQuery(const FindQuery& query, ShownZone zone = ShownZon
 /// Such a query, a filter, one `name: content`, or else plain words without an operator, which are searched for as
 /// text. `zone` is that of the times which are typed as rows show them.
 ParsedBatchFilter parseSearch(std::string_view typed, ShownZone zone = ShownZone::Utc);
-/// The same for --filter, where `"a" or "b"` is an expression and not one text in quotes.
+/// The same where the bytes of the log are on view: x: also finds those of batch headers, framing and compressed data.
+ParsedBatchFilter parseSearchOfLog(std::string_view typed, ShownZone zone);
+/// As parseSearch(), for --filter, where `"a" or "b"` is an expression and not one text in quotes.
 ParsedBatchFilter parseFilterOption(std::string_view typed);
 /// The search as an expression that "and" can follow without changing its meaning. Empty if it has a fault.
 std::string searchAsOperandOfAnd(std::string_view typed);

@@ -29,7 +29,6 @@ constexpr const char* kWithoutQuotesText = CORE_TEXT("core", "There are matches 
 constexpr const char* kAsLiteralText = CORE_TEXT("core", "There are matches if the query is read as literal text.");
 constexpr const char* kAsWholeTimeText =
     CORE_TEXT("core", "There are matches if the time is read as that whole day, minute or second.");
-constexpr const char* kStoredText = CORE_TEXT("core", "These bytes occur in the log, outside keys and values.");
 constexpr const char* kElsewhereText = CORE_TEXT("core", "The content occurs elsewhere in the records.");
 
 bool hasRegexSyntax(std::string_view text)
@@ -69,12 +68,6 @@ std::vector<OtherReading> otherReadings(std::string_view typed)
     const std::optional<FindQuery> prefixed = parseFindQuery(typed);
     std::vector<OtherReading> readings;
 
-    if (prefixed && prefixed->mode == FindQuery::Mode::Hex) {
-        std::string digits = prefixed->text;
-        std::erase(digits, ' ');
-        readings.push_back(
-            {.search = "stored-bytes contains x:" + digits, .advice = sentence(kStoredText), .searchesAll = true});
-    }
     if (prefixed) { // a prefix, or quotes at both ends, take all of the text: key:A-1 && txn, "a" or "b"
         readings.push_back({"filter:" + text, sentence(kAsFilterText)});
     }
@@ -114,8 +107,7 @@ std::optional<OtherReading> nearestReadingWithMatch(std::string_view typed, cons
         };
         const ListQuery query{.filter = parseSearch(reading.search, zone).filter, .rows = rows};
         // A read that fails or is cancelled ends the attempt.
-        if (!list.read(query, {}, list.end(), context, stopAtRecord,
-                       reading.searchesAll ? UINT64_MAX : kBytesSearchedPerReading)) {
+        if (!list.read(query, {}, list.end(), context, stopAtRecord, kBytesSearchedPerReading)) {
             break;
         }
         if (found) {

@@ -6,15 +6,14 @@
 namespace core {
 
 struct OtherReading {
-    std::string search;       // for parseSearch()
-    Text advice;              // a sentence that says that this search has matches
-    bool searchesAll = false; // because a single match anywhere is the usual case
+    std::string search; // for parseSearch()
+    Text advice;        // a sentence that says that this search has matches
 };
 
 /// The nearest first. All of them are valid searches.
 std::vector<OtherReading> otherReadings(std::string_view typed);
 
-/// The first of those that matches a record. Of a large list, mostly only the start is searched.
+/// The first of those that matches a record. Of a large list, only the start is searched.
 std::optional<OtherReading> nearestReadingWithMatch(std::string_view typed, const RecordList& list,
                                                     ListQuery::Rows rows, const RunContext& context,
                                                     ShownZone zone = ShownZone::Utc);

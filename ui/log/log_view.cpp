@@ -14,10 +14,10 @@
 #include "ui/document/log_steps.h"
 #include "ui/document/names.h"
 #include "ui/document/navigator.h"
+#include "ui/document/pins.h"
 #include "ui/document/preferences.h"
 #include "ui/document/scan_words.h"
 #include "ui/document/scope_records.h"
-#include "ui/document/shown_bookmarks.h"
 #include "ui/document/shown_matches.h"
 #include "ui/document/shown_topic.h"
 #include "ui/log/consumer_warning.h"
@@ -91,9 +91,10 @@ LogView::LogView(const ViewContext& context, QWidget* parent)
     , help_(filter_->addAction(icon(QStringLiteral("info")), QLineEdit::TrailingPosition))
     , count_(new ElidedLabel(bar_))
     , readingLabel_(new ElidedLabel(bar_))
-    , adviceLabel_(new ElidedLabel(bar_))
+    , advice_(new QWidget(this))
+    , adviceLabel_(new ElidedLabel(advice_))
     , otherReadingButton_(
-          newButton(bar_, "log.otherReading",
+          newButton(advice_, "log.otherReading",
                     [this] { useSearch(QString::fromStdString(otherReading_.value_or(core::OtherReading()).search)); }))
     , timeLinks_(new TimeLinks(bar_))
     , rows_(new ChoiceButtons(kBytesMode + 1, filterBar_))
@@ -196,6 +197,7 @@ void LogView::layOut()
     setHelpTopic(filter_, QStringLiteral("filters"));
     followButton_->setCheckable(true);
     readingLabel_->setWrapping(kMostReadingLines);
+    adviceLabel_->setWrapping(kMostReadingLines);
     for (ElidedLabel* const label : {count_, readingLabel_, adviceLabel_}) {
         label->setSizePolicy(QSizePolicy::Maximum, QSizePolicy::Fixed);
     }
@@ -204,12 +206,12 @@ void LogView::layOut()
     filterBar_->setObjectName(QStringLiteral("log.filterBar"));
     filterBar_->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Fixed);
     setGround(filterBar_, Tint::Window, Qt::BottomEdge);
-    countRow_ = layRow(nullptr, {count_, readingLabel_, boxStretch(0), timeLinks_}, {2, 0, 0, 0}, 8);
-    QBoxLayout* const adviceRow = layRow(nullptr, {adviceLabel_, otherReadingButton_, boxStretch(0)}, {2, 0, 0, 0}, 8);
-    layColumn(bar_, {countRow_, adviceRow}, {10, 0, 10, 0});
+    countRow_ = layRow(bar_, {count_, readingLabel_, boxStretch(0), timeLinks_}, {12, 0, 10, 0}, 8);
+    layRow(advice_, {boxStretch(0), adviceLabel_, otherReadingButton_, boxStretch(0)}, {12, 6, 10, 6}, 8);
+    setGround(advice_, Tint::AccentBackground, Qt::TopEdge);
     setGround(bar_, Tint::Base, Qt::BottomEdge);
     layRow(list_, {{table_, 1}, table_->listScrollBar()});
-    layColumn(this, {filterBar_, bar_, correction_, followBar_, {list_, 1}, {bytes_, 1}, consumerWarning_});
+    layColumn(this, {filterBar_, bar_, correction_, followBar_, {list_, 1}, {bytes_, 1}, advice_, consumerWarning_});
     bytes_->hide();
     correction_->setObjectName(QStringLiteral("log.correction"));
     rows_->setObjectName(QStringLiteral("log.mode"));
@@ -302,8 +304,7 @@ void LogView::connectList()
     });
     connect(table_->findChild<RecordDelegate*>(), &RecordDelegate::linkClicked, this, &LogView::showIntactCopy);
     connect(&context_.document, &Document::verdictChanged, table_->viewport(), qOverload<>(&QWidget::update));
-    connect(&ShownBookmarks::of(context_.document), &ShownBookmarks::changed, table_->viewport(),
-            qOverload<>(&QWidget::update));
+    connect(&Pins::of(context_.document), &Pins::changed, table_->viewport(), qOverload<>(&QWidget::update));
     connect(&ScopeRecords::of(context_.document), &ScopeRecords::replicasChanged, this, &LogView::changeReplicas);
     connect(table_, &RowTable::rowHovered, this, [this](const QModelIndex& index) {
         Selection place = index.isValid() ? model_->at(index.row()).selection : Selection();
@@ -551,7 +552,7 @@ void LogView::applyListing(bool keepSelection)
     typing_.stop();
     const bool isNewSearch = std::exchange(search_, filter_->text().toStdString()) != filter_->text().toStdString();
     zone_ = zoneOfRows();
-    const core::ParsedBatchFilter parsed = core::parseSearch(search_, zone_);
+    const core::ParsedBatchFilter parsed = core::parseSearchOfLog(search_, zone_);
     const QString askedTime = timeAskedFor(search_, parsed.filter);
     if (isNewSearch) {
         searchTopic_ = topic_.value_or(std::string());
@@ -695,8 +696,7 @@ void LogView::showReading()
         otherReadingButton_->setText(tr("Use that filter"));
         otherReadingButton_->setToolTip(literalToolTip(QString::fromStdString(otherReading_->search)));
     }
-    adviceLabel_->setVisible(otherReading_.has_value());
-    otherReadingButton_->setVisible(otherReading_.has_value());
+    advice_->setVisible(otherReading_.has_value());
 }
 
 QString LogView::countSentence() const
@@ -1003,9 +1003,8 @@ void LogView::retranslate()
         button->setFixedHeight(scaled(24));
     }
     // As high as the header of Fields, which leaves room for a second line about the filter.
-    for (QWidget* const line : {count_, adviceLabel_}) {
-        line->setMinimumHeight(std::max(scaled(PanelHeader::kSlimHeight), kMostReadingLines * QFontMetrics(secondaryFont()).lineSpacing()));
-    }
+    count_->setMinimumHeight(
+        std::max(scaled(PanelHeader::kSlimHeight), kMostReadingLines * QFontMetrics(secondaryFont()).lineSpacing()));
     count_->setFont(bold(secondaryFont()));
     readingLabel_->setFont(secondaryFont());
     exportButton_->setText(tr("Export…"));

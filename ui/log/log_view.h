@@ -147,6 +147,7 @@ private:
     QAction* help_;
     ElidedLabel* count_;
     ElidedLabel* readingLabel_;
+    QWidget* advice_; // below the list, because it arrives late
     ElidedLabel* adviceLabel_;
     QPushButton* otherReadingButton_;
     TimeLinks* timeLinks_;

@@ -1,7 +1,6 @@
 // Find, filters, sorting, menus, export, the side panel and follow mode, driven by keys and clicks.
 
 #include <QClipboard>
-#include <QCryptographicHash>
 #include <QPushButton>
 #include <QRegularExpression>
 #include <QSettings>
@@ -18,7 +17,6 @@
 #include "ui/bytes/hex_view.h"
 #include "ui/log/follow_bar.h"
 #include "ui/look/banner.h"
-#include "ui/report/report_work.h"
 #include "ui/timeline/match_lane.h"
 #include "ui/timeline/timeline_canvas.h"
 
@@ -180,40 +178,6 @@ private Q_SLOTS:
         QVERIFY2(values.contains(u" 1700000000000 ") && values.contains(u"2023-11-14 22:13:20"), qPrintable(values));
     }
 
-    void bookmarksSurviveAndReachTheReport()
-    {
-        Explorer e;
-        e.enter(Qt::Key_G, u"8"_s);
-        e.enter(Qt::Key_B, u"first bad order"_s);
-        e.write(test::SegmentBuilder().gap(7).batch(Explorer::batch(3))); // compacted meanwhile
-        e.open(e.dir());
-        e.press(Qt::Key_5, Qt::ControlModifier | Qt::ShiftModifier);
-        e.press(Qt::Key_Down);
-        QCOMPARE(ui::SelectedUnit::of(e.document(), e.workspace().selection()).unit().place.record, 1);
-        const auto listed = ui::reportSourceOf(e.document(), {}).options.bookmarks;
-        QVERIFY(listed.size() == 1 && listed[0].note == "first bad order" && listed[0].offset == core::Offset{8});
-        QCOMPARE(QDir(e.dir()).entryList(QDir::Files | QDir::Hidden).size(), 2);
-        e.press(Qt::Key_Delete);
-        QVERIFY(ui::reportSourceOf(e.document(), {}).options.bookmarks.empty());
-    }
-
-    void aBookmarkOfTheFirstReleaseOpens()
-    {
-        Explorer e;
-        const auto keyOf = [](const QString& path) {
-            return u"bookmarks/"_s +
-                   QString::fromLatin1(QCryptographicHash::hash(path.toUtf8(), QCryptographicHash::Sha1).toHex());
-        };
-        const QSettings stored(QString::fromStdString(test::dataDir() + "/stored/seglens.conf"), QSettings::IniFormat);
-        QThreadPool::globalInstance()->waitForDone();
-        QSettings().setValue(keyOf(e.orders()), stored.value(keyOf(u"/tmp/seglens-0.1/demo/orders-0"_s)));
-        e.open(e.orders());
-        e.press(Qt::Key_5, Qt::ControlModifier | Qt::ShiftModifier);
-        e.press(Qt::Key_Down);
-        QCOMPARE(e.offset(), 1990);
-        QCOMPARE(ui::reportSourceOf(e.document(), {}).options.bookmarks.at(0).note, "first skipped order");
-    }
-
     void followsAppendsTruncationAndRolls()
     {
         Explorer e;
@@ -324,7 +288,6 @@ private Q_SLOTS:
             QFile log(e.logPath(0));
             const QByteArray bytes = log.open(QIODevice::ReadOnly) ? log.readAll().mid(position, length) : QByteArray();
             e.enter(Qt::Key_K, u"x:"_s + QString::fromLatin1(bytes.toHex(' ')));
-            e.click(e.child<QWidget>(u"log.otherReading"_s));
             return cells(e.records(), Records::LogOffset);
         };
         const auto second = std::ssize(test::SegmentBuilder().batch(Explorer::batch(2)).build());
