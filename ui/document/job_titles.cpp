@@ -22,7 +22,7 @@ constexpr SlotTitle kSlotTitles[] = {
     {QT_TRANSLATE_NOOP("ui::JobsPanel", "Reading bytes"), "pages ranges place inspect"},
     {QT_TRANSLATE_NOOP("ui::JobsPanel", "Reading for the timeline"), "topic closeUp account traffic crosshair gauge"},
     {QT_TRANSLATE_NOOP("ui::JobsPanel", "Reading transactions"), "transactions outcomes outcome"},
-    {QT_TRANSLATE_NOOP("ui::JobsPanel", "Reading indexes"), "whole detail scene gaps advice copies"},
+    {QT_TRANSLATE_NOOP("ui::JobsPanel", "Reading indexes"), "whole detail scene gaps advice copies indexHealth"},
     {QT_TRANSLATE_NOOP("ui::JobsPanel", "Predicting the next startup"), "start starts"},
     {QT_TRANSLATE_NOOP("ui::JobsPanel", "Reading earlier repairs"), "history outlook interrupted details"},
     {QT_TRANSLATE_NOOP("ui::JobsPanel", "Checking the plan"), "preflight step"},

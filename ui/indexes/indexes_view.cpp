@@ -113,7 +113,7 @@ IndexesView::IndexesView(const ViewContext& context, QWidget* parent)
     judgeSoon_.setSingleShot(true);
     judgeSoon_.setInterval(5);
     judgeSoon_.callOnTimeout(this, [this] {
-        judge();
+        judgeAgain();
         emit loadedChanged();
     });
     connect(&ShownAccount::of(*document), &ShownAccount::absentChanged, &judgeSoon_, qOverload<>(&QTimer::start));
@@ -205,7 +205,7 @@ void IndexesView::connectParts()
 bool IndexesView::isLoaded() const
 {
     return !reading_ && !naming_ && !lookup_->isReading() && chart_->isLoaded() && model_->isLoaded() &&
-           panel_->isLoaded() && !judgeSoon_.isActive();
+           panel_->isLoaded() && !judgeSoon_.isActive() && !judging_;
 }
 
 void IndexesView::showEvent(QShowEvent*)
@@ -304,12 +304,46 @@ void IndexesView::judge()
 {
     Document& document = context_.document;
     judgeSoon_.stop();
+    judging_ = false;
     stale_ = !isVisible() || document.partition() == nullptr;
     if (stale_) {
         return;
     }
-    core::IndexHealth health = core::indexHealth(*document.partition(), document.glance().segments,
-                                                 document.glance().logEnd, document.findings());
+    takeJudged(core::indexHealth(*document.partition(), document.glance().segments, document.glance().logEnd,
+                                 document.findings()));
+}
+
+/// Sorting thousands of findings by file takes longer than a frame, so the page keeps what it shows meanwhile.
+void IndexesView::judgeAgain()
+{
+    constexpr std::size_t kManyFindings = 200;
+    Document& document = context_.document;
+    if (health_ == nullptr || !isVisible() || document.partition() == nullptr ||
+        document.findings().size() < kManyFindings) {
+        judge();
+        return;
+    }
+
+    using Judged = std::shared_ptr<core::IndexHealth>;
+    judging_ = true;
+    document.run<Judged>(
+        this, QStringLiteral("indexHealth"), {},
+        [partition = document.sharedPartition(), segments = document.glance().segments, end = document.glance().logEnd,
+         findings = std::make_shared<const std::vector<core::Finding>>(document.findings())](
+            const core::RunContext&) -> core::Result<Judged> {
+            return std::make_shared<core::IndexHealth>(core::indexHealth(*partition, segments, end, *findings));
+        },
+        [this](const core::Result<Judged>& judged) {
+            if (std::exchange(judging_, false) && judged && context_.document.partition() != nullptr) {
+                takeJudged(std::move(*judged.value()));
+            }
+            emit loadedChanged();
+        });
+}
+
+void IndexesView::takeJudged(core::IndexHealth health)
+{
+    Document& document = context_.document;
     if (const ShownAccount& shown = ShownAccount::of(document); shown.account() != nullptr) {
         health.holes.clear(); // the account also has those that are explained, and the timeline's words for them
         for (const AbsentRange& range : shown.absent()) {

@@ -65,6 +65,8 @@ private:
     void fitPage();
     void restart(core::Offset changedFrom);
     void judge();
+    void judgeAgain();
+    void takeJudged(core::IndexHealth health);
     void present(std::shared_ptr<const core::IndexHealth> health);
     void adoptHealth(std::shared_ptr<const core::IndexHealth> health);
     void followSelection();
@@ -111,6 +113,7 @@ private:
     bool stale_ = true;    // the findings changed while the page was hidden
     bool follows_ = true;  // what is shown comes from the selection, not from a choice made here
     bool reading_ = false; // the scene
+    bool judging_ = false; // in a job
     bool naming_ = false;  // copied indexes
     Then then_ = Then::Nothing;
 };

@@ -42,6 +42,18 @@ public:
     using QTabBar::QTabBar;
     QHash<QString, QString> widestTexts; // by page, of those that can get a badge
 
+    /// False if the tab has it already. Each change lays out all tabs, and a check reports many times a second.
+    bool setLabel(int tab, const QString& text, std::optional<Look> look)
+    {
+        const bool hadLook = std::exchange(looks_[tabData(tab).toString()], look) == look;
+        if (hadLook && tabText(tab) == text && tabIcon(tab).isNull() == !look) {
+            return false;
+        }
+        setTabText(tab, text);
+        setTabIcon(tab, look ? glyphIcon(*look) : QIcon());
+        return true;
+    }
+
 protected:
     /// QTabBar asks for every tab after each change to any of them, and measuring text is slow.
     QSize tabSizeHint(int tab) const override
@@ -71,6 +83,7 @@ private:
         return {text + iconSize().width() + kAroundIcon + frame, plain.height()};
     }
 
+    QHash<QString, std::optional<Look>> looks_; // by page
     mutable std::map<std::tuple<QString, QString, bool, bool, bool, int, QFont>, QSize> sizes_;
 };
 
@@ -221,7 +234,7 @@ Workspace::Workspace(std::unique_ptr<Document> document, ActionRegistry& actions
         refreshState();
     });
     onEvent(this, {QEvent::FontChange}, [this] {
-        refreshBadges();
+        fitTabs();
         setTimelineFull(timelineFull_);
     });
 }
@@ -291,6 +304,7 @@ void Workspace::rebuildTabs()
     quiet.unblock();
     timeline_->setVisible(isTimelineShown());
     refreshBadges();
+    fitTabs();
     page_.clear();
     if (canShow(before)) {
         showPage(before);
@@ -468,6 +482,8 @@ void Workspace::refreshState()
 
 void Workspace::refreshBadges()
 {
+    auto* const steady = static_cast<SteadyTabs*>(tabs_);
+    bool hasChanged = false;
     for (int tab = 0; tab < tabs_->count(); ++tab) {
         const ViewSpec* spec = findView(tabs_->tabData(tab).toString());
         const Badge badge = spec->badge ? spec->badge(*document_) : Badge{};
@@ -475,12 +491,14 @@ void Workspace::refreshBadges()
         //: a tab with a count, as in "Health 7"
         const auto counted = [&title](qint64 count) { return tr("%1 %2").arg(title, formatCount(count)); };
         if (spec->badge) {
-            static_cast<SteadyTabs*>(tabs_)->widestTexts[QLatin1String(spec->id)] = badge.count ? counted(99) : title;
+            const QString widest = badge.count ? counted(99) : title;
+            hasChanged |= std::exchange(steady->widestTexts[QLatin1String(spec->id)], widest) != widest;
         }
-        tabs_->setTabText(tab, badge.count > 0 ? counted(*badge.count) : title);
-        tabs_->setTabIcon(tab, badge.look ? glyphIcon(*badge.look) : QIcon());
+        hasChanged |= steady->setLabel(tab, badge.count > 0 ? counted(*badge.count) : title, badge.look);
     }
-    fitTabs();
+    if (hasChanged) {
+        fitTabs();
+    }
 }
 
 void Workspace::fitTabs()

@@ -438,6 +438,9 @@ std::vector<std::vector<IndexPicture::Point>> IndexPicture::outlinesOf(const std
     constexpr double kSlopeOfAverage = 4;
     constexpr double kCliff = 0.3; // a higher step has no slope, as where an index ends
     constexpr double kInvisibleStep = 0.004;
+    std::vector<double> heights(bars.size()); // each takes logarithms
+    std::ranges::transform(bars, heights.begin(), [this](const Bar& bar) { return heightOf(bar); });
+
     std::vector<std::vector<Point>> outlines;
     for (std::size_t at = 0; at < bars.size(); ++at) {
         const Bar& bar = bars[at];
@@ -449,14 +452,14 @@ std::vector<std::vector<IndexPicture::Point>> IndexPicture::outlinesOf(const std
         }
 
         std::vector<Point>& outline = outlines.back();
-        const auto isCliffTo = [&](const Bar& other) { return std::abs(heightOf(other) - heightOf(bar)) > kCliff; };
-        const double left = isFirst || isCliffTo(bars[at - 1]) ? bar.left : bar.left + slope;
-        const double right = isLast || isCliffTo(bars[at + 1]) ? bar.right : bar.right - slope;
-        if (!isFirst && std::abs(outline.back().height - heightOf(bar)) < kInvisibleStep) {
+        const auto isCliffTo = [&](std::size_t other) { return std::abs(heights[other] - heights[at]) > kCliff; };
+        const double left = isFirst || isCliffTo(at - 1) ? bar.left : bar.left + slope;
+        const double right = isLast || isCliffTo(at + 1) ? bar.right : bar.right - slope;
+        if (!isFirst && std::abs(outline.back().height - heights[at]) < kInvisibleStep) {
             outline.back().x = right;
         } else {
-            outline.push_back({left, heightOf(bar)});
-            outline.push_back({right, heightOf(bar)});
+            outline.push_back({left, heights[at]});
+            outline.push_back({right, heights[at]});
         }
     }
     return outlines;
