@@ -330,7 +330,10 @@ void HealthView::fitList()
     const bool summaryLeads = !summary_->isHidden() && !model_->hasProblem();
     stack_->setHidden(summaryLeads && !hasDetail && filter_->isHidden());
 
-    // Beside a problem, the summary has only a line for each follow-up.
+    // Beside a problem, the summary has only a line for each follow-up. It arrives last, so it must not push the list.
+    if (const int place = model_->hasProblem() ? split_->count() - 1 : 0; split_->indexOf(summary_) != place) {
+        split_->insertWidget(place, summary_);
+    }
     const int brief = summaryLeads ? 0 : std::min(summary_->contentHeight(), split_->height() / 5);
     const int total = split_->height() - (brief > 0 ? brief + split_->handleWidth() : 0);
     const int leastRows = total < scaled(kPlaceHeight) ? 1 : 2;
@@ -354,7 +357,7 @@ void HealthView::fitList()
         const int below = hasDetail ? std::min(scaled(kNoteHeight), rest - summary_->minimumHeight()) : 0;
         split_->setSizes({rest - below - (hasDetail ? split_->handleWidth() : 0), height, below});
     } else {
-        split_->setSizes({brief, height, rest});
+        split_->setSizes(model_->hasProblem() ? QList{height, rest, brief} : QList{brief, height, rest});
     }
 }
 

@@ -33,9 +33,16 @@ AnswerLine::AnswerLine(QWidget* parent)
     onRestyle(this, [this] { setAnswer(sentence(), look_); });
 }
 
+void AnswerLine::setTinted()
+{
+    tinted_ = true;
+    layout()->setContentsMargins(kAnswerMargin, 0, kAnswerMargin, 0);
+}
+
 QSize AnswerLine::sizeHint() const
 {
-    return QWidget::sizeHint().expandedTo({0, scaled(tinted_ ? kTintedHeight : kAnswerHeight)});
+    const int twoLines = std::max(scaled(kTintedHeight), 2 * label_->fontMetrics().lineSpacing());
+    return QWidget::sizeHint().expandedTo({0, tinted_ ? twoLines : scaled(kAnswerHeight)});
 }
 
 void AnswerLine::paintEvent(QPaintEvent*)

@@ -19,8 +19,8 @@ public:
     explicit AnswerLine(QWidget* parent);
     void setAnswer(const QString& sentence, std::optional<Look> look = {});
     QString sentence() const;
-    /// Lower, and in the colours of its look, for a line in the middle of a page.
-    void setTinted() { tinted_ = true; }
+    /// Lower, and in the colours of its look, for a line in the middle of a page. A second line moves nothing.
+    void setTinted();
     QSize sizeHint() const override;
 
 protected:

@@ -25,6 +25,7 @@ constexpr int kBarSpacing = 10;
 constexpr int kEdge = 4;
 constexpr int kRoomToWrap = 600;
 constexpr int kMostGapsShown = 20;
+constexpr int kReservedVerdictLines = 2;
 
 /// Only the first sentence is bold. The label measures all of them so, which leaves enough room.
 class VerdictHeadline : public ElidedLabel {
@@ -81,6 +82,7 @@ VerdictBar::VerdictBar(QWidget* parent)
     , headline_(new VerdictHeadline(this))
     , followUp_(new ElidedLabel(this))
     , aside_(new ElidedLabel(this))
+    , more_(new LinkButton(this))
     , startup_(new LinkButton(this))
     , settings_(new LinkButton(this))
     , incidents_(new LinkButton(this))
@@ -93,7 +95,7 @@ VerdictBar::VerdictBar(QWidget* parent)
 {
     setObjectName(QStringLiteral("verdict"));
     auto* row =
-        layRow(this, {glyph_, headline_, followUp_, aside_, boxStretch()}, {kBarMargin, 0, kBarMargin, 1}, kBarSpacing);
+        layRow(this, {glyph_, headline_, followUp_, aside_, more_, boxStretch()}, {kBarMargin, 0, kBarMargin, 1}, kBarSpacing);
     followUp_->setObjectName(QStringLiteral("verdict.followUp"));
     row->setSizeConstraint(QLayout::SetNoConstraint);
     for (const auto& [button, name] :
@@ -109,8 +111,11 @@ VerdictBar::VerdictBar(QWidget* parent)
         button->setObjectName(QString::fromLatin1(name));
         row->addWidget(button);
     }
-    headline_->setWrapping();
-    aside_->setWrapping();
+    more_->setObjectName(QStringLiteral("verdict.more"));
+    connect(more_, &LinkButton::clicked, this, [this] {
+        isUnfolded_ = !isUnfolded_;
+        fit();
+    });
     primary_->setProperty("primary", true);
     connect(primary_, &QPushButton::clicked, this, [this] {
         if (const auto request = offer().request) {
@@ -226,15 +231,40 @@ void VerdictBar::refresh()
     update();
 }
 
-/// The headline is always whole. The rest is shown as far as the line has room for it, and is in the tool tip.
+/// A third line would move the page, so it waits for a click.
 void VerdictBar::fit()
+{
+    const bool hadFocus = more_->hasFocus();
+    headline_->setWrapping(kReservedVerdictLines);
+    aside_->setWrapping(kReservedVerdictLines);
+    more_->hide();
+    shareRoom();
+
+    if (headline_->isElided() || (!aside_->isHidden() && aside_->isElided())) {
+        more_->setText(isUnfolded_ ? tr("Less") : tr("More"));
+        more_->show();
+        if (hadFocus) {
+            more_->setFocus();
+        }
+        if (isUnfolded_) {
+            headline_->setWrapping();
+            aside_->setWrapping();
+        }
+        shareRoom();
+    }
+    layout()->activate(); // or one frame shows a button beside the gap of one that has gone
+    updateGeometry();
+}
+
+/// The headline comes first. The rest is shown as far as the line has room for it, and is in the tool tip.
+void VerdictBar::shareRoom()
 {
     for (QPushButton* const button : findChildren<QPushButton*>(QString(), Qt::FindDirectChildrenOnly)) {
         button->setFixedHeight(scaled(kBarButtonHeight));
     }
     int room = width() - 2 * kBarMargin;
     for (const QWidget* const fixed :
-         std::initializer_list<QWidget*>{glyph_, incidents_, askAgain_, copied_, crashed_, primary_, add_}) {
+         std::initializer_list<QWidget*>{glyph_, more_, incidents_, askAgain_, copied_, crashed_, primary_, add_}) {
         room -= fixed->isHidden() ? 0 : fixed->sizeHint().width() + kBarSpacing;
     }
     const auto take = [&room](ElidedLabel* label, int most) {
@@ -270,14 +300,12 @@ void VerdictBar::fit()
     if (!needsAside) { // advice differs between pages, and must not push the buttons away
         offerAside();
     }
-    layout()->activate(); // or one frame shows a button beside the gap of one that has gone
-    updateGeometry();
 }
 
 QSize VerdictBar::sizeHint() const
 {
     // A second line is reserved, so that a longer verdict does not move the page.
-    const int text = std::max({2 * headline_->fontMetrics().lineSpacing(), headline_->height(),
+    const int text = std::max({kReservedVerdictLines * headline_->fontMetrics().lineSpacing(), headline_->height(),
                                aside_->isHidden() ? 0 : aside_->height()});
     return {0, std::max(scaled(kBarHeight), text + 2)};
 }

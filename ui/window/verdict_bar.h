@@ -82,11 +82,13 @@ private:
     bool showsOnlyQuestion() const { return place_.asks() && words_.look == Look::Info; }
     void refreshSourceQuestion();
     void fit();
+    void shareRoom();
 
     QLabel* glyph_;
     ElidedLabel* headline_;
     ElidedLabel* followUp_;
     ElidedLabel* aside_;
+    LinkButton* more_;
     LinkButton* startup_;
     LinkButton* settings_;
     LinkButton* incidents_;
@@ -98,6 +100,7 @@ private:
     QPushButton* report_;
     VerdictWords words_;
     BarPlace place_;
+    bool isUnfolded_ = false; // the user has asked for more than two lines
 };
 
 } // namespace ui
