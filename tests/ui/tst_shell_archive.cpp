@@ -77,8 +77,11 @@ void TestShellArchive::aPartitionSaysWhereItIs()
     const QString path = write("case-20871.tar.gz", files);
     bench_->open(path);
     QCOMPARE(window().windowTitle(), u"orders-0 in case-20871.tar.gz – Seglens"_s);
-    QCOMPARE(window().banner()->text(),
+    QCOMPARE(window().originBanner()->text(),
              u"These files are in the archive case-20871.tar.gz, which is read-only. Extract it to repair them."_s);
+    const QWidget& banner = *window().originBanner();
+    QVERIFY(banner.isVisible());
+    QTRY_VERIFY(banner.mapTo(&window(), banner.rect().bottomLeft()).y() < window().centralWidget()->y());
     QCOMPARE(document().placePath(), path + u"/case/orders-0"_s);
     QCOMPARE(document().partition()->segments.size(), std::size_t{2});
     QCOMPARE(document().assessment()->scanned.records, std::uint64_t{100});
@@ -128,7 +131,7 @@ void TestShellArchive::theBannerExtractsIt()
     files["server.properties"] = test::ofText("log.dirs=/var/lib/kafka\n");
     files["var/log/kafka/notes.txt"] = test::ofText("The disk was full.\n");
     bench_->open(write("bundle.tar.gz", files));
-    QTest::mouseClick(window().banner()->button(), Qt::LeftButton);
+    QTest::mouseClick(window().originBanner()->button(), Qt::LeftButton);
     auto* dialog = window().findChild<QFileDialog*>();
     QVERIFY(dialog != nullptr);
     emit dialog->fileSelected(folder_.path());
@@ -173,8 +176,8 @@ void TestShellArchive::theCollectorsInvitesNoRepair()
 {
     const std::string ticket = test::fixture("ticket/extract-forgets-origin");
     bench_->open(QString::fromStdString(ticket + "/extract-forgets-origin/second.tgz"));
-    QVERIFY(window().banner()->text().contains(u"collector's copy"));
-    QCOMPARE(window().banner()->button()->text(), u"Report…"_s);
+    QVERIFY(window().originBanner()->text().contains(u"collector's copy"));
+    QCOMPARE(window().originBanner()->button()->text(), u"Report…"_s);
 }
 
 void TestShellArchive::aDroppedOneReplacesTheDemo()
@@ -212,7 +215,7 @@ void TestShellArchive::aCutOneIsShownAndTold()
     QFile file(path);
     QVERIFY(file.resize(file.size() / 2 + 300));
     bench_->open(path);
-    QVERIFY(window().banner()->text().startsWith(u"Not all of cut.tar could be read: "_s));
+    QVERIFY(window().originBanner()->text().startsWith(u"Not all of cut.tar could be read: "_s));
     QVERIFY(!document().glance().partitionDirs.empty());
 }
 

@@ -150,7 +150,7 @@ void TestShellModels::jobs()
     Document document(demo());
     settle(document);
     QTRY_VERIFY_WITH_TIMEOUT(document.findChildren<ui::JobHandle*>().isEmpty(), 20'000); // the check goes on after the first answer
-    ui::JobsPanel panel(document, nullptr);
+    ui::JobsPanel panel(document.jobList(), &document, nullptr);
     panel.show();
     auto& list = *panel.findChild<QTreeView*>();
     const QAbstractItemModel& model = *list.model();

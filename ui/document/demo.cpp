@@ -8,6 +8,7 @@
 #include <QFileInfo>
 #include <QMutex>
 #include <QStandardPaths>
+#include <QTemporaryDir>
 
 namespace ui {
 
@@ -61,13 +62,17 @@ core::Result<QString> prepareDemo(const QString& source, const core::RunContext&
     const bool isCluster = !QFileInfo::exists(source + QStringLiteral("/orders-0"));
     QDirIterator entries(source, QDir::Files | QDir::Dirs | QDir::Hidden | QDir::NoDotAndDotDot,
                          QDirIterator::Subdirectories);
+    QStringList paths;
     while (entries.hasNext()) {
-        const QString from = entries.next();
+        paths << entries.next();
+    }
+    for (std::uint64_t done = 0; const QString& from : std::as_const(paths)) {
+        context.report(done++, static_cast<std::uint64_t>(paths.size()));
         if (context.stopRequested()) {
             return cancelled;
         }
         const QString to = QDir(target).filePath(QDir(source).relativeFilePath(from));
-        const bool ok = entries.fileInfo().isDir()
+        const bool ok = QFileInfo(from).isDir()
                             ? QDir().mkpath(to)
                             : QDir().mkpath(QFileInfo(to).path()) && QFile::copy(from, to) &&
                                   QFile::setPermissions(to, QFile::ReadOwner | QFile::WriteOwner);
@@ -90,6 +95,32 @@ bool isInDemo(const QString& path)
 bool isInDemoCluster(const QString& path)
 {
     return isInDemoCopy(path, QStringLiteral("demo-cluster"));
+}
+
+core::Result<QString> newExerciseFolder()
+{
+    constexpr int kKeptDays = 7;
+    const QDir all(demoCopyPath(QStringLiteral("exercises")));
+    for (const QFileInfo& earlier : all.entryInfoList(QDir::Dirs | QDir::NoDotAndDotDot | QDir::NoSymLinks)) {
+        if (earlier.lastModified().daysTo(QDateTime::currentDateTime()) > kKeptDays) {
+            QDir(earlier.filePath()).removeRecursively();
+        }
+    }
+
+    // Each attempt gets its own path, because a window and journals may still refer to the one before.
+    QDir().mkpath(all.path());
+    QTemporaryDir folder(all.filePath(QStringLiteral("XXXXXX")));
+    folder.setAutoRemove(false);
+    if (!folder.isValid()) {
+        return core::makeError(core::Errc::Io, CORE_TEXT("core", "cannot create %1"),
+                               {core::arg::path(all.path().toStdString())});
+    }
+    return folder.path();
+}
+
+bool isInExercise(const QString& path)
+{
+    return isInDemoCopy(path, QStringLiteral("exercises"));
 }
 
 } // namespace ui

@@ -254,6 +254,8 @@ public:
     const std::vector<JobHandle*>& jobs() const { return jobs_; }
     /// All that take or took long enough for the user to notice.
     JobList& jobList() const { return *jobList_; }
+    /// A window has one list for all its work. It must outlive the document.
+    void listJobsIn(JobList& list) { jobList_ = &list; }
     /// All jobs but those that are Writing, which take a decision of their own.
     void stopAll();
     void stop(JobSlot::Life life);

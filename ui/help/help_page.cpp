@@ -16,6 +16,7 @@
 #include "core/manual/setting_lookup.h"
 #include "core/report/ticket/markup.h"
 #include "ui/document/navigator.h"
+#include "ui/jobs/job_list.h"
 #include "ui/look/fonts.h"
 #include "ui/look/language.h"
 #include "ui/look/widgets.h"
@@ -211,6 +212,8 @@ void HelpPage::load()
     status_ = tr("Reading the log file…");
     scan_ = std::make_unique<Job<std::vector<core::LogMatch>>>(
         status_, [what](const core::RunContext& context) { return core::scanLogFile(what, context); });
+    scan_->allowGivingUp();
+    JobList::watch(scan_.get(), *this);
     connect(scan_.get(), &JobHandle::finished, this, [this] {
         const auto& scanned = scan_->outcome();
         if (scanned) {

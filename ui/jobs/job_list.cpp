@@ -14,6 +14,20 @@ JobList::JobList(QObject* parent)
     connect(&ticker_, &QTimer::timeout, this, &JobList::measure);
 }
 
+JobList* JobList::of(const QObject& owner)
+{
+    auto* const own = owner.findChild<JobList*>(QString(), Qt::FindDirectChildrenOnly);
+    return own != nullptr || owner.parent() == nullptr ? own : of(*owner.parent());
+}
+
+void JobList::watch(JobHandle* job, const QObject& owner)
+{
+    if (JobList* const list = of(owner)) {
+        connect(job, &JobHandle::becameLong, list,
+                [list, job] { list->add(job, job->title(), /*changesFiles=*/false); });
+    }
+}
+
 void JobList::add(JobHandle* job, const QString& title, bool changesFiles)
 {
     constexpr std::size_t kMostRows = 200;
@@ -23,6 +37,8 @@ void JobList::add(JobHandle* job, const QString& title, bool changesFiles)
 
     rows_.push_back({job, title, changesFiles});
     connect(job, &JobHandle::finished, this, [this, job] { end(job); });
+    // Queued, because its owner is half destroyed then.
+    connect(job, &QObject::destroyed, this, &JobList::endDestroyed, Qt::QueuedConnection);
     ticker_.start();
     measure();
     emit runningCountChanged();
@@ -70,7 +86,22 @@ void JobList::end(const JobHandle* job)
         row.state = ListedJob::State::Done;
         row.percent = 100;
     }
+    announceEnd();
+}
 
+/// Closing a document destroys its jobs, which stops them.
+void JobList::endDestroyed()
+{
+    for (ListedJob& row : rows_) {
+        if (row.hasEnded() && (row.state == ListedJob::State::Running || row.state == ListedJob::State::Stopping)) {
+            row.state = ListedJob::State::Stopped;
+        }
+    }
+    announceEnd();
+}
+
+void JobList::announceEnd()
+{
     if (runningCount() == 0) {
         ticker_.stop();
     }

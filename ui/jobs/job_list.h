@@ -29,6 +29,11 @@ class JobList : public QObject {
 public:
     explicit JobList(QObject* parent);
 
+    /// The list of the window that has `owner`. Null outside a window.
+    static JobList* of(const QObject& owner);
+    /// For a job that belongs to no document: lists it there once it has taken half a second.
+    static void watch(JobHandle* job, const QObject& owner);
+
     void add(JobHandle* job, const QString& title, bool changesFiles);
     /// The oldest first, so that a new one moves no other.
     const std::vector<ListedJob>& rows() const { return rows_; }
@@ -43,6 +48,8 @@ signals:
 private:
     void measure();
     void end(const JobHandle* job);
+    void endDestroyed();
+    void announceEnd();
 
     std::vector<ListedJob> rows_;
     QTimer ticker_;

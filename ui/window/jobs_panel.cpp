@@ -15,8 +15,9 @@
 
 namespace ui {
 
-JobsPanel::JobsPanel(Document& document, QWidget* parent)
+JobsPanel::JobsPanel(JobList& jobs, Document* document, QWidget* parent)
     : QWidget(parent)
+    , jobs_(jobs)
     , document_(document)
     , list_(new QTreeWidget(this))
     , stop_(newButton(this, "jobs.stop", [this] { stopJob(); }))
@@ -33,8 +34,8 @@ JobsPanel::JobsPanel(Document& document, QWidget* parent)
     list_->header()->setSectionResizeMode(QHeaderView::ResizeToContents);
     list_->header()->setSectionResizeMode(0, QHeaderView::Stretch);
     connect(list_, &QTreeWidget::itemSelectionChanged, this, &JobsPanel::refresh, Qt::QueuedConnection);
-    connect(&document.jobList(), &JobList::changed, this, &JobsPanel::refresh);
-    connect(&document.jobList(), &JobList::removed, this, [this](int row) { delete list_->takeTopLevelItem(row); });
+    connect(&jobs, &JobList::changed, this, &JobsPanel::refresh);
+    connect(&jobs, &JobList::removed, this, [this](int row) { delete list_->takeTopLevelItem(row); });
     onEvent(list_, {QEvent::LanguageChange, QEvent::Show}, [this] { refresh(); });
 }
 
@@ -59,7 +60,7 @@ QString JobsPanel::stateText(const ListedJob& job)
 
 const ListedJob* JobsPanel::jobToStop() const
 {
-    const std::vector<ListedJob>& jobs = document_.jobList().rows();
+    const std::vector<ListedJob>& jobs = jobs_.rows();
     const QList<QTreeWidgetItem*> selected = list_->selectedItems();
     const auto job = selected.isEmpty() ? std::ranges::find(jobs, false, &ListedJob::hasEnded)
                                         : jobs.begin() + list_->indexOfTopLevelItem(selected.front());
@@ -72,8 +73,8 @@ void JobsPanel::stopJob()
     if (listed == nullptr || listed->job->isStopping()) {
         return;
     }
-    if (listed->changesFiles) {
-        stopOrAsk(document_, window());
+    if (listed->changesFiles && document_ != nullptr) {
+        stopOrAsk(*document_, window());
     } else {
         listed->job->stop();
     }
@@ -81,8 +82,8 @@ void JobsPanel::stopJob()
 
 void JobsPanel::clearEnded()
 {
-    for (std::size_t row = document_.jobList().rows().size(); row > 0; --row) {
-        document_.jobList().removeIfEnded(row - 1);
+    for (std::size_t row = jobs_.rows().size(); row > 0; --row) {
+        jobs_.removeIfEnded(row - 1);
     }
 }
 
@@ -91,7 +92,7 @@ void JobsPanel::refresh()
     if (!isVisible()) {
         return;
     }
-    const std::vector<ListedJob>& jobs = document_.jobList().rows();
+    const std::vector<ListedJob>& jobs = jobs_.rows();
     for (int row = 0; row < std::ssize(jobs); ++row) {
         const ListedJob& job = jobs[static_cast<std::size_t>(row)];
         if (row == list_->topLevelItemCount()) {
@@ -123,7 +124,7 @@ void JobsPanel::keyPressEvent(QKeyEvent* event)
         return;
     }
     if (const int row = list_->currentIndex().row(); row >= 0) {
-        document_.jobList().removeIfEnded(static_cast<std::size_t>(row));
+        jobs_.removeIfEnded(static_cast<std::size_t>(row));
     }
 }
 

@@ -9,12 +9,14 @@ class QTreeWidget;
 namespace ui {
 
 class Document;
+class JobList;
 struct ListedJob;
 
 class JobsPanel : public QWidget {
     Q_OBJECT
 public:
-    JobsPanel(Document& document, QWidget* parent);
+    /// `document` is null when nothing is open.
+    JobsPanel(JobList& jobs, Document* document, QWidget* parent);
 
     /// "12 s left", "Stopped after 3 s"
     static QString stateText(const ListedJob& job);
@@ -32,7 +34,8 @@ private:
     void clearEnded();
     void refresh();
 
-    Document& document_;
+    JobList& jobs_;
+    Document* document_;
     QTreeWidget* list_;
     QPushButton* stop_;
     QPushButton* clear_;

@@ -49,8 +49,9 @@
 #include "ui/partitions/partitions_view.h"
 #include "ui/partitions/pasted_log.h"
 #include "ui/plan/plan_view.h"
+#include "ui/replicas/compare_view.h"
 #include "ui/report/report_work.h"
-#include "ui/sheets/sheet_pages.h"
+#include "ui/timeline/painted_log.h"
 #include "ui/window/breadcrumb.h"
 #include "ui/window/files_panel.h"
 #include "ui/window/go_field.h"
@@ -103,6 +104,18 @@ const core::CaseIncident* problemOfAnyReplica(const Document& document)
         return incident.first.kind == core::Incident::Kind::Problem && std::ranges::any_of(incident.findings, concerns);
     });
     return found != whole->incidents.end() ? &*found : nullptr;
+}
+
+/// A headline names the first damage, which can hide a gap after it. Empty if there is none.
+QString gapAfterCorruption(const Document& document)
+{
+    const std::vector<core::HarmedRange> ranges = paintedLog(document).ranges;
+    const auto corrupt = std::ranges::find(ranges, core::Harm::Corrupt, &core::HarmedRange::harm);
+    const auto gap = std::ranges::find(ranges, core::Harm::Missing, &core::HarmedRange::harm);
+    if (corrupt == ranges.end() || gap == ranges.end() || gap->from < corrupt->from) {
+        return {};
+    }
+    return MainWindow::tr("Offsets %1 to %2 are missing.").arg(formatOffset(gap->from), formatOffset(gap->to - 1));
 }
 
 /// The title of an assessment's first incident may end with what is lost for good. That was judged without the
@@ -196,9 +209,11 @@ MainWindow::MainWindow(Preferences& preferences, Recent& recent, QWidget* parent
     , lock_(new QLabel(this))
     , verdict_(new VerdictBar(this))
     , banner_(new Banner(this))
+    , origin_(new Banner(this))
+    , jobs_(new JobList(this))
     , central_(new QStackedWidget(this))
     , start_(new StartPage(*actions_, recent, !demoSource().isEmpty(), this))
-    , status_(new StatusLine(this))
+    , status_(new StatusLine(*jobs_, this))
 {
     setMinimumSize(kLeastSize);
     resize(kUsualSize.boundedTo(screen()->availableSize() - kFrameAllowance));
@@ -212,6 +227,13 @@ MainWindow::MainWindow(Preferences& preferences, Recent& recent, QWidget* parent
     layColumn(rows, {verdict_, tabRow_});
     verdict_->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Fixed);
     tabTools_ = addBar(rows, QStringLiteral("bar.tabs")); // up here, no dock moves the tabs
+    origin_->setObjectName(QStringLiteral("origin"));
+    auto* const originRow = new QWidget(this);
+    layColumn(originRow, {origin_});
+    QToolBar* const originBar = addBar(originRow, QStringLiteral("bar.origin"));
+    origin_->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Fixed);
+    connect(origin_, &Banner::changed, this, [this, originBar] { originBar->setHidden(origin_->text().isEmpty()); });
+    connect(jobs_, &JobList::runningCountChanged, actions_, &ActionRegistry::refresh);
     banner_->overlayParent(status_);
     connect(&preferences_, &Preferences::changed, this, [this] { updateFontNotice(*banner_); });
     updateFontNotice(*banner_);
@@ -219,8 +241,9 @@ MainWindow::MainWindow(Preferences& preferences, Recent& recent, QWidget* parent
     start_->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Ignored); // while hidden, it must not squeeze the docks
     setCentralWidget(central_);
     setStatusBar(status_);
-    layout_ = new WindowLayout(this);
+    layout_ = new WindowLayout(this, *jobs_);
     layout_->restore();
+    originBar->hide();
     commands_ = new WindowActions(*this, *menus_, preferences_, recent_);
     repairs_ = new RepairActions(*this, preferences_);
     connect(layout_, &WindowLayout::changed, commands_, &WindowActions::refreshChecks);
@@ -326,7 +349,7 @@ void MainWindow::buildToolBar()
     tools_->setFloatable(false);
     const auto addGap = [this](int width) {
         auto* gap = new QWidget(tools_);
-        gap->setFixedSize(width, scaled(40));
+        gap->setFixedSize(width, 40); // with large text, the fields give the height
         tools_->addWidget(gap);
     };
     addGap(10);
@@ -365,6 +388,7 @@ void MainWindow::fitBars()
     const int menus = menuBar_->sizeHint().width();
     const bool joined = width() >= menus + scaled(kToolsWidth);
     const bool isNarrow = width() < scaled(kToolsWidth);
+    selectors_->setKindWanted(!isNarrow && workspace_ != nullptr && workspace_->page() == u"startup");
     tools_->findChild<QToolButton*>(QStringLiteral("tool.open"))
         ->setToolButtonStyle(joined || isNarrow ? Qt::ToolButtonIconOnly : Qt::ToolButtonTextBesideIcon);
     menuBar_->setSizePolicy(joined ? QSizePolicy::Fixed : QSizePolicy::Ignored, QSizePolicy::Fixed);
@@ -488,11 +512,12 @@ void MainWindow::openDemo(Demo demo)
     adoptWorkspace(nullptr);
     demo_ = std::make_unique<Job<QString>>(
         tr("Copying the demo"), [source](const core::RunContext& context) { return prepareDemo(source, context); });
+    JobList::watch(demo_.get(), *this);
     connect(demo_.get(), &JobHandle::finished, this, [this] {
         const core::Result<QString> made = demo_->outcome();
         if (made) {
             open(made.value());
-        } else {
+        } else if (made.error().code != core::Errc::Cancelled) {
             banner_->show({QStringLiteral("demo"),
                            tr("The demo could not be copied: %1.").arg(localized(made.error().message())),
                            {}});
@@ -539,36 +564,50 @@ void MainWindow::refreshLock()
                              : QPixmap());
 }
 
-void MainWindow::tellOfArchive()
+void MainWindow::tellOfOrigin()
 {
-    const core::OpenedArchive* archive = workspace_->document().glance().opened.archive.get();
-    if (archive == nullptr) {
-        return;
+    const core::Opened& opened = workspace_->document().glance().opened;
+    std::vector<Banner::Message> messages;
+    if (workspace_->document().isPrediction()) {
+        messages.push_back({.text = tr("This is a simulation of the log directory after startup. It exists only in "
+                                       "memory and cannot be repaired.")});
     }
-    const QString name = escapedName(archive->name);
-    if (archive->isCollected) {
-        banner_->show({.id = QStringLiteral("archive"),
-                       .text = archiveRefusalText(workspace_->document().glance().opened),
-                       .button = tr("Report…"),
-                       .press = [this] { actions_->action(QStringLiteral("file.report"))->trigger(); },
-                       .stays = true,
-                       .warning = false});
-    } else {
-        banner_->show(
-            {.id = QStringLiteral("archive"),
-             .text = tr("These files are in the archive %1, which is read-only. Extract it to repair them.").arg(name),
-             .button = tr("Extract…"),
-             .press = [this] { repairs_->askToExtract(); },
-             .stays = true});
+    if (const core::OpenedArchive* const archive = opened.archive.get()) {
+        const QString name = escapedName(archive->name);
+        if (archive->isCollected) {
+            messages.push_back({.text = archiveRefusalText(opened),
+                                .button = tr("Report…"),
+                                .press = [this] { actions_->action(QStringLiteral("file.report"))->trigger(); },
+                                .stays = true,
+                                .warning = false});
+        } else {
+            messages.push_back(
+                {.text =
+                     tr("These files are in the archive %1, which is read-only. Extract it to repair them.").arg(name),
+                 .button = tr("Extract…"),
+                 .press = [this] { repairs_->askToExtract(); },
+                 .stays = true});
+        }
+        for (const core::Text& note : archive->notes) {
+            messages.push_back({.text = localized(note)});
+        }
+        if (archive->damage) {
+            messages.push_back(
+                {.text = tr("Not all of %1 could be read: %2.").arg(name, localized(archive->damage->message()))});
+        }
     }
-    int number = 0;
-    for (const core::Text& note : archive->notes) {
-        banner_->show({QStringLiteral("archive.note%1").arg(++number), localized(note), {}});
+
+    // What the user has closed must not come back with the next partition, and move the page.
+    QString all;
+    for (Banner::Message& message : messages) {
+        message.id = message.text;
+        all += message.text;
     }
-    if (archive->damage) {
-        banner_->show({QStringLiteral("archive.damage"),
-                       tr("Not all of %1 could be read: %2.").arg(name, localized(archive->damage->message())),
-                       {}});
+    if (std::exchange(toldOrigin_, all) != all) {
+        origin_->clear();
+        for (const Banner::Message& message : messages) {
+            origin_->show(message);
+        }
     }
 }
 
@@ -587,6 +626,8 @@ void MainWindow::adoptWorkspace(Workspace* workspace)
     releaseWorkspace();
     workspace_ = workspace;
     banner_->clear();
+    origin_->clear();
+    toldOrigin_.clear();
     updateFontNotice(*banner_);
     if (help_ != nullptr) {
         help_->setContext(workspace_ == nullptr ? nullptr : &workspace_->context());
@@ -598,6 +639,7 @@ void MainWindow::adoptWorkspace(Workspace* workspace)
     }
     central_->addWidget(workspace_);
     Document& document = workspace_->document();
+    document.listJobsIn(*jobs_);
     tabRow_->layout()->addWidget(workspace_->tabs());
     crumbs_->setWorkspace(workspace_);
     layout_->setWorkspace(workspace_);
@@ -621,13 +663,7 @@ void MainWindow::adoptWorkspace(Workspace* workspace)
         updateFontNotice(*banner_);
         refreshState();
         layout_->setPage(workspace_->page());
-        if (workspace_->document().isPrediction()) {
-            banner_->show({QStringLiteral("prediction"),
-                           tr("This is a simulation of the log directory after startup. It exists only in memory and "
-                              "cannot be repaired."),
-                           {}});
-        }
-        tellOfArchive();
+        tellOfOrigin();
         if (const core::Opened& input = workspace_->document().glance().opened;
             !input.takenAs.empty() && !workspace_->document().isLogDir() && // the overview says it
             !(input.match == core::Opened::Match::Below && workspace_->selection().canGoBack())) {
@@ -668,7 +704,6 @@ void MainWindow::adoptWorkspace(Workspace* workspace)
     });
     connect(&document, &Document::jobStarted, actions_, &ActionRegistry::refresh);
     connect(&document, &Document::jobFinished, actions_, &ActionRegistry::refresh);
-    connect(&document.jobList(), &JobList::runningCountChanged, actions_, &ActionRegistry::refresh);
     connect(&document, &Document::jobStarted, this, &MainWindow::refreshLock);
     connect(&document, &Document::jobFinished, this, &MainWindow::refreshLock);
     connect(&workspace_->selection(), &SelectionModel::historyChanged, actions_, &ActionRegistry::refresh);
@@ -773,6 +808,9 @@ void MainWindow::refreshVerdict()
         wordCase(*partitions, words, place);
     } else if (result != nullptr && words.look < Look::Ok && !result->incidents.empty()) {
         place.title = headlineOf(result->incidents.front(), *workspace_);
+        if (page == u"replicas" && document.partition() != nullptr) {
+            place.title = paragraphOf({place.title, gapAfterCorruption(document)});
+        }
         words.look = lookOf(result->incidents.front().first.severity);
     } else if (const core::CaseIncident* const shared =
                    page == u"replicas" && words.look >= Look::Ok ? problemOfAnyReplica(document) : nullptr) {
@@ -786,9 +824,10 @@ void MainWindow::refreshVerdict()
         addCaseProblems(document, words, place);
     }
     addPermission(document, words.start);
-    const bool showsPlan = page == u"plan" || page == u"replicas";
+    const bool hasOwnPlan = page == u"replicas" && document.replicasOfPartition().size() > 1;
+    const bool showsPlan = page == u"plan" || hasOwnPlan;
     if ((words.button == Button::ShowFix && (showsPlan || page == u"health")) ||
-        (words.button == Button::Plan && !document.isOnDisk())) {
+        (words.button == Button::Plan && (!document.isOnDisk() || hasOwnPlan))) {
         words.button = Button::None; // the page has it
     }
     place.arrived = showsPlan && words.button == Button::Plan;
@@ -862,7 +901,6 @@ void MainWindow::refreshState()
     tabRow_->setVisible(open && workspace_->tabs()->count() > 1);
     tabTools_->setVisible(!verdict_->isHidden() || !tabRow_->isHidden());
     crumbs_->refresh();
-    selectors_->setKindWanted(open && workspace_->page() == u"startup");
     refreshLock();
     refreshVerdict();
     refreshTitle();
@@ -930,6 +968,7 @@ void MainWindow::openLesson(const LessonRequest& request)
         status_->hide();
         connect(lesson_->stage(), &LessonStage::afterRequested, this, &MainWindow::afterRequested);
         connect(lesson_->stage(), &LessonStage::fileWritten, this, &MainWindow::tellWritten);
+        connect(lesson_, &LessonView::windowRequested, this, &MainWindow::newWindowRequested);
         connect(lesson_, &LessonView::presentingChanged, this, [this](bool presenting) {
             menuBar()->setVisible(!presenting);
             if (help_ != nullptr) {

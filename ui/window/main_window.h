@@ -23,6 +23,7 @@ struct BarPlace;
 class Breadcrumb;
 class GoField;
 class HelpPage;
+class JobList;
 class LessonView;
 class PartitionsView;
 class Preferences;
@@ -72,6 +73,8 @@ public:
     VerdictBar* verdictBar() const { return verdict_; }
     StartSelectors* startSelectors() const { return selectors_; }
     Banner* banner() const { return banner_; }
+    /// Says that the files are in an archive or simulated. That lasts, so it has a row of its own and covers nothing.
+    Banner* originBanner() const { return origin_; }
     StartPage* startPage() const { return start_; }
     StatusLine* statusLine() const { return status_; }
     /// Writes a report in a job; the banner tells how it ended.
@@ -112,7 +115,7 @@ private:
     void wordCase(const PartitionsView& partitions, VerdictWords& words, BarPlace& place) const;
     void refreshTitle();
     void refreshLock();
-    void tellOfArchive();
+    void tellOfOrigin();
     void retranslate();
     void dress(); // in the colours and fonts of now
     void showFinding();
@@ -141,6 +144,9 @@ private:
     QLabel* lock_;
     VerdictBar* verdict_;
     Banner* banner_;
+    Banner* origin_;
+    QString toldOrigin_;
+    JobList* jobs_;
     QStackedWidget* central_;
     StartPage* start_;
     StatusLine* status_;

@@ -40,8 +40,9 @@ void StartSelectors::setDocument(Document* document)
 
 void StartSelectors::setKindWanted(bool wanted)
 {
-    kindWanted_ = wanted;
-    refresh();
+    if (std::exchange(kindWanted_, wanted) != wanted) {
+        refresh();
+    }
 }
 
 void StartSelectors::refresh()

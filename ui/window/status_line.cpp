@@ -27,8 +27,9 @@ constexpr int kMostPlaceWidth = 420;
 
 } // namespace
 
-StatusLine::StatusLine(QWidget* parent)
+StatusLine::StatusLine(JobList& jobs, QWidget* parent)
     : QStatusBar(parent)
+    , jobs_(jobs)
     , place_(new ElidedLabel(this))
     , selected_(new ElidedLabel(this))
     , task_(new LinkButton(this))
@@ -51,11 +52,8 @@ StatusLine::StatusLine(QWidget* parent)
     stop_->setSizePolicy(QSizePolicy::Fixed, QSizePolicy::Fixed);
     addWidget(line, 1);
     connect(task_, &LinkButton::clicked, this, &StatusLine::jobsRequested);
-    connect(stop_, &QPushButton::clicked, this, [this] {
-        if (document_ != nullptr) {
-            stopOrAsk(*document_, window());
-        }
-    });
+    connect(stop_, &QPushButton::clicked, this, &StatusLine::stopJobs);
+    connect(&jobs, &JobList::changed, this, &StatusLine::showJob);
     restyle();
     onRestyle(this, [this] { restyle(); });
     showJob();
@@ -71,7 +69,6 @@ void StatusLine::setDocument(Document* document, SelectionModel* selection)
         connect(selection, &SelectionModel::changed, this, &StatusLine::refresh);
         connect(&SelectedUnit::of(*document, *selection), &SelectedUnit::changed, this, &StatusLine::refresh);
         connect(&ShownMatches::of(*document), &ShownMatches::changed, this, &StatusLine::refresh);
-        connect(&document->jobList(), &JobList::changed, this, &StatusLine::showJob);
     }
     refresh();
     showJob();
@@ -154,9 +151,22 @@ void StatusLine::refresh()
     zone_->setText(zoneName());
 }
 
+void StatusLine::stopJobs()
+{
+    const bool asksFirst = document_ != nullptr && document_->isWriting();
+    for (const ListedJob& listed : jobs_.rows()) {
+        if (!listed.hasEnded() && !asksFirst) {
+            listed.job->stop();
+        }
+    }
+    if (document_ != nullptr) {
+        stopOrAsk(*document_, window());
+    }
+}
+
 void StatusLine::showJob()
 {
-    const int running = document_ != nullptr ? document_->jobList().runningCount() : 0;
+    const int running = jobs_.runningCount();
     depth_->setVisible(running == 0);
     for (QWidget* part : std::initializer_list<QWidget*>{task_, progress_, remaining_, stop_}) {
         part->setVisible(running > 0);
@@ -167,7 +177,7 @@ void StatusLine::showJob()
 
     // Stop concerns a change before all else. Otherwise the oldest job that knows its progress says most.
     const auto rank = [](const ListedJob& job) { return std::tuple(job.hasEnded(), !job.changesFiles, !job.percent); };
-    const ListedJob& shown = *std::ranges::min_element(document_->jobList().rows(), {}, rank);
+    const ListedJob& shown = *std::ranges::min_element(jobs_.rows(), {}, rank);
     task_->setText(running == 1 ? shown.title : tr("%1 and %2 more").arg(shown.title, formatCount(running - 1)));
     progress_->setRange(0, shown.percent ? 100 : 0);
     progress_->setValue(shown.percent.value_or(0));

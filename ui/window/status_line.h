@@ -13,13 +13,14 @@ namespace ui {
 
 class Document;
 class ElidedLabel;
+class JobList;
 class LinkButton;
 class SelectionModel;
 
 class StatusLine : public QStatusBar {
     Q_OBJECT
 public:
-    explicit StatusLine(QWidget* parent = nullptr);
+    StatusLine(JobList& jobs, QWidget* parent);
 
     /// Null when nothing is open.
     void setDocument(Document* document, SelectionModel* selection);
@@ -33,8 +34,10 @@ signals:
 
 private:
     void showJob();
+    void stopJobs();
     void restyle();
 
+    JobList& jobs_;
     QPointer<Document> document_;
     QPointer<SelectionModel> selection_;
     ElidedLabel* place_;

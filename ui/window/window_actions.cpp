@@ -26,6 +26,8 @@
 #include "ui/look/words.h"
 #include "ui/operate/scrub_dialog.h"
 #include "ui/partitions/partitions_view.h"
+#include "ui/pins/pinning.h"
+#include "ui/report/pin_list.h"
 #include "ui/report/report_dialog.h"
 #include "ui/window/files_panel.h"
 #include "ui/window/go_field.h"
@@ -33,8 +35,8 @@
 #include "ui/window/settings_dialog.h"
 #include "ui/window/shortcuts_dialog.h"
 #include "ui/window/start_page.h"
-#include "ui/window/verdict_bar.h"
 #include "ui/window/stop_questions.h"
+#include "ui/window/verdict_bar.h"
 
 namespace ui {
 
@@ -200,13 +202,19 @@ void WindowActions::connectFileActions()
             return open.document().mergedResults() != nullptr || (isReal(open) && open.document().hasSettings());
         });
     onOpen(
+        u"view.pins"_s, [this](Workspace&) { report(/*startsAtPins=*/true); },
+        [isReal](Workspace& open) { return isReal(open) && open.document().hasSettings(); });
+    // A range, a chart or a difference with the focus handles this first.
+    onOpen(
+        u"edit.pin"_s, [](Workspace& open) { pinSelectedBytes(open.context(), &open); }, isReal);
+    onOpen(
         u"file.scrub"_s, [this](Workspace& open) { (new ScrubDialog(open.document(), &window_))->open(); }, isReal);
     onOpen(u"file.close"_s, [this](Workspace&) { window_.closePath(); });
     on(u"file.quit"_s, MainWindow::quit);
     connect(menus_.submenu(u"file.recent"_s), &QMenu::aboutToShow, this, &WindowActions::fillRecentMenu);
 }
 
-void WindowActions::report()
+void WindowActions::report(bool startsAtPins)
 {
     const auto* partitions = qobject_cast<PartitionsView*>(workspace()->view(workspace()->page()));
     ReportDialog dialog(workspace()->document(), currentLanguage(),
@@ -218,6 +226,10 @@ void WindowActions::report()
         request.note = note_;
     }
     dialog.setRequest(request);
+    dialog.connectTo(workspace()->context());
+    if (startsAtPins) {
+        dialog.pins().focusFirst();
+    }
     reportedPath_ = workspace()->document().path();
     const bool accepted = dialog.exec() == QDialog::Accepted;
     ticket_ = dialog.request().ticket;
@@ -267,7 +279,7 @@ void WindowActions::connectViewActions()
     checks_.emplace_back(u"view.timeline"_s, [&layout] { return layout.isTimelineFull(); });
     for (const QString& name : {u"Files"_s, u"Bytes"_s, u"Fields"_s, u"Jobs"_s}) {
         const QString dock = name.toLower();
-        onOpen(u"view.panel"_s + name, [&layout, dock](Workspace&) { layout.setShown(dock, !layout.isShown(dock)); });
+        on(u"view.panel"_s + name, [&layout, dock] { layout.setShown(dock, !layout.isShown(dock)); });
         checks_.emplace_back(u"view.panel"_s + name, [&layout, dock] { return layout.isShown(dock); });
     }
     on(u"view.tints"_s, [this] { preferences_.setFieldTints(!preferences_.fieldTints()); });

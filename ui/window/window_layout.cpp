@@ -83,9 +83,10 @@ QSet<QString> defaultsOf(const QString& page)
 
 } // namespace
 
-WindowLayout::WindowLayout(QMainWindow* window)
+WindowLayout::WindowLayout(QMainWindow* window, JobList& jobs)
     : QObject(window)
     , window_(window)
+    , jobs_(jobs)
     , textSize_(scaled(kWholeInPercent))
 {
     window->installEventFilter(this);
@@ -103,8 +104,7 @@ WindowLayout::WindowLayout(QMainWindow* window)
     }
     addDock(jobsId());
     retranslate();
-    arrange();
-    apply();
+    setWorkspace(nullptr);
 }
 
 QDockWidget* WindowLayout::addDock(const QString& id)
@@ -162,9 +162,6 @@ void WindowLayout::setWorkspace(Workspace* workspace)
             arrange();
         });
         docks_.value(filesId())->setWidget(files_);
-        auto* const jobs = new JobsPanel(workspace_->document(), docks_.value(jobsId()));
-        connect(jobs, &JobsPanel::closeRequested, this, [this] { setShown(jobsId(), false); });
-        docks_.value(jobsId())->setWidget(jobs);
         for (const ViewSpec& spec : allViews()) {
             if (!isDocked(spec)) {
                 continue;
@@ -182,6 +179,9 @@ void WindowLayout::setWorkspace(Workspace* workspace)
             }
         }
     }
+    auto* const jobs = new JobsPanel(jobs_, workspace_ != nullptr ? &workspace_->document() : nullptr, dock(jobsId()));
+    connect(jobs, &JobsPanel::closeRequested, this, [this] { setShown(jobsId(), false); });
+    dock(jobsId())->setWidget(jobs);
     page_.clear();
     arrange();
     apply();
@@ -240,7 +240,7 @@ void WindowLayout::toggleEnlarged()
 
 bool WindowLayout::isShown(const QString& id) const
 {
-    if (workspace_ == nullptr || (PaneArea::holds(id) && workspace_->paneArea().isDrawerClosed())) {
+    if (workspace_ == nullptr ? id != jobsId() : PaneArea::holds(id) && workspace_->paneArea().isDrawerClosed()) {
         return false;
     }
     return shownOn(page_).contains(id);
@@ -320,7 +320,7 @@ void WindowLayout::apply()
     window_->centralWidget()->setVisible(!enlarged_ || enlarged_->isEmpty() || paneIsEnlarged);
     const bool any = workspace_ != nullptr && workspace_->document().hasGlance();
     for (const QString& id : order_) {
-        const bool show = any && shown.contains(id);
+        const bool show = (any || id == jobsId()) && shown.contains(id);
         if (!show || !docks_.value(id)->isVisible()) {
             sized_.remove(id);
         }

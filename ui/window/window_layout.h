@@ -18,6 +18,7 @@ class QMainWindow;
 namespace ui {
 
 class FilesPanel;
+class JobList;
 class PanelHeader;
 class Workspace;
 
@@ -26,7 +27,7 @@ class WindowLayout : public QObject {
 public:
     static constexpr int kNarrowWidth = 1200;
 
-    explicit WindowLayout(QMainWindow* window);
+    WindowLayout(QMainWindow* window, JobList& jobs);
 
     /// Puts the panels of a newly opened path into the docks; null: nothing is open.
     void setWorkspace(Workspace* workspace);
@@ -71,6 +72,7 @@ private:
     void setTitle(const QString& id);
 
     QMainWindow* window_;
+    JobList& jobs_;
     int textSize_ = 0; // per cent that the sizes are for
     Workspace* workspace_ = nullptr;
     FilesPanel* files_ = nullptr;

@@ -32,7 +32,7 @@ class TestFirstScreen : public QObject {
 
     static QString shownText(const ui::MainWindow& window)
     {
-        QStringList texts{window.banner()->text()};
+        QStringList texts{window.banner()->text(), window.originBanner()->text()};
         for (const QWidget* widget : window.findChildren<QWidget*>()) {
             const auto* elided = qobject_cast<const ui::ElidedLabel*>(widget);
             if (widget->isVisible()) {

@@ -11,6 +11,7 @@
 #include "tests/ui/window/hanging_folder.h"
 #include "tests/ui/window/place_recorder.h"
 #include "tests/ui/window_bench.h"
+#include "ui/jobs/job_list.h"
 #include "ui/look/banner.h"
 #include "ui/sheets/sheet_table.h"
 
@@ -190,15 +191,85 @@ private Q_SLOTS:
             QTRY_VERIFY(window.findChild<QWidget*>(u"status.stop"_s)->isVisible());
         });
         record(u"log"_s, u"filter"_s, [&] { QTest::keyClicks(window.findChild<QLineEdit*>(u"filter"_s), u"paid"_s); });
+        record(u"log"_s, u"other reading"_s, [&] {
+            window.findChild<QLineEdit*>(u"filter"_s)->setText(u"pai[d]"_s);
+            QTRY_VERIFY(window.findChild<QWidget*>(u"log.otherReading"_s)->isVisible());
+        });
         record(u"log"_s, u"message"_s,
                [&] { emit bench.workspace().pages().notified(u"A long message. "_s.repeated(12)); });
         QCOMPARE(test::clippedTexts(*window.banner()), QStringList());
+        record(u"indexes"_s, u"scan"_s, [&] { bench.document().reload(); });
         record(u"health"_s, u"scan"_s, [&] { bench.document().reload(); });
         record(u"health"_s, u"repair"_s, [&] {
             window.findChild<QAbstractButton*>(u"health.rebuild"_s)->click();
             QTRY_VERIFY_WITH_TIMEOUT(bench.document().hasWritten(), 60'000);
         });
+
+        // The follow-up of that repair arrives after the next problem is listed.
+        QVERIFY(QFile::remove(bench.orders() + u"/00000000000000000554.index"_s));
+        bench.document().reload();
+        record(u"health"_s, u"follow-up"_s, [&] { bench.document().reload(); });
+        QVERIFY(window.findChild<QWidget*>(u"health.summary"_s)->isVisible());
         QVERIFY2(moves.isEmpty(), qPrintable(moves));
+    }
+
+    void aLongVerdictUnfoldsOnRequest()
+    {
+        ui::VerdictBar bar;
+        bar.resize(900, 40);
+        bar.show();
+        auto* const more = bar.findChild<QAbstractButton*>(u"verdict.more"_s);
+        bar.setWords({}, {.title = u"Short."_s});
+        const int height = bar.sizeHint().height();
+        QVERIFY(!more->isVisible());
+
+        bar.setWords({}, {.title = u"Many records are lost. "_s.repeated(16)});
+        QCOMPARE(bar.sizeHint().height(), height);
+        QVERIFY(more->isVisible());
+        more->click();
+        bar.resize(900, bar.sizeHint().height());
+        QTRY_COMPARE(test::clippedTexts(bar), QStringList());
+    }
+
+    void largeTextLeavesStartupItsWidth()
+    {
+        test::WindowBench bench;
+        bench.program().preferences().setTextPercent(200);
+        bench.open(bench.orders());
+        bench.window().resize(1366, 768);
+        bench.window().showPage(u"startup"_s);
+        bench.settle();
+        const auto* const table = bench.window().findChild<QTableView*>(u"startup.actions"_s);
+        QTRY_VERIFY(table->width() > 1300);
+    }
+
+    void workWithoutADocumentIsListed()
+    {
+        test::WindowBench bench;
+        bench.open(bench.orders());
+        ui::MainWindow& window = bench.window();
+        window.closePath();
+        const ui::JobList& list = *ui::JobList::of(window);
+        const auto wait = [](const core::RunContext& context) -> core::Result<int> {
+            while (!context.stopRequested()) {
+                QThread::msleep(1);
+            }
+            return core::Error{core::Errc::Cancelled, "stopped"};
+        };
+        ui::Job<int> kept(u"Kept"_s, wait);
+        auto dropped = std::make_unique<ui::Job<int>>(u"Dropped"_s, wait);
+        ui::JobList::watch(&kept, *window.centralWidget());
+        ui::JobList::watch(dropped.get(), window);
+        QTRY_COMPARE(list.runningCount(), 2);
+        window.findChild<QAbstractButton*>(u"status.jobs"_s)->click();
+        QTRY_VERIFY(window.layoutOfDocks().panel(u"jobs"_s)->isVisible());
+
+        dropped.reset();
+        window.findChild<QAbstractButton*>(u"status.stop"_s)->click();
+        QTRY_COMPARE(
+            std::ranges::count(std::span(list.rows()).last(2), ui::ListedJob::State::Stopped, &ui::ListedJob::state),
+            2);
+        window.layoutOfDocks().setShown(u"jobs"_s, false);
     }
 
     void theMenusOfAClusterShareTheirRow()
@@ -324,3 +395,4 @@ private Q_SLOTS:
 
 QTEST_MAIN(TestWindowLayout)
 #include "tst_window_layout.moc"
+#include "ui/window/verdict_bar.h"
