@@ -4,10 +4,14 @@
 #include <QTest>
 
 #include <cstring>
+#include <regex>
 
 #include "core/base/checksum.h"
 #include "core/format/batch.h"
 #include "core/format/file_name.h"
+#include "core/steps/procedure/frame_words.h"
+#include "core/steps/procedure/render.h"
+#include "core/steps/slots/fill_slots.h"
 #include "tests/cli/check_answer.h"
 #include "tests/cli/recorded_case.h"
 #include "tests/support/paths.h"
@@ -512,6 +516,8 @@ private Q_SLOTS:
         // Each start is now behind a condition.
         QVERIFY2(mentions(texts(), "allows it.|Start it") && mentions(texts(), "allows it.|Start broker 1"),
                  texts().c_str());
+        const std::string others = std::regex_replace(texts(), std::regex("allows it[.][|]Start"), "");
+        QVERIFY2(!mentions(others, "|Start it") && !mentions(others, "|Start broker"), others.c_str());
     }
 
     /// It would begin the absent partition again at offset 0.
@@ -553,7 +559,9 @@ private Q_SLOTS:
 
         const Json move = RecordedCase::steps();
         QCOMPARE(stepKinds(move), "stop hold advice advice check check start");
-        QCOMPARE(move.at(5).value("command", ""), "seglens preview case"); // the start depends on that
+        QCOMPARE(move.at(5).value("command", ""), "seglens preview case");
+        QVERIFY(mentions(move.at(6).value("text", ""), "can be started") &&
+                move.at(6).value("text", "").starts_with("If that says"));
         QCOMPARE(move.at(4).value("command", ""), "seglens check case");
         QCOMPARE(RecordedCase::follow({{"steps", Json::array({move.at(2)})}}), "");
 
@@ -622,17 +630,16 @@ private Q_SLOTS:
     void mergedResultsTakeOverNoRepair()
     {
         const DemoCase bench;
-        const std::string result = DemoCase::run("check case --jsonl").out;
-        QVERIFY(mentions(result, "seglens repair "));
+        const std::string result = std::regex_replace(
+            DemoCase::run("check case --jsonl").out, std::regex("seglens repair "), "seglens repair --chosen-by-host ");
+        QVERIFY(mentions(result, "--chosen-by-host"));
         test::writeFile("host.jsonl", test::ofText(result));
         const std::string steps = DemoCase::run("report --json --from host.jsonl").json()["steps"].dump();
         QVERIFY2(mentions(steps, "--partition orders-0 --lossless") && !mentions(steps, "--accept-loss"),
                  steps.c_str());
+        QVERIFY2(!mentions(steps, "--chosen-by-host") && mentions(steps, "seglens check "), steps.c_str());
     }
 };
 
 QTEST_GUILESS_MAIN(TestRepairOrder)
-#include "core/steps/procedure/frame_words.h"
-#include "core/steps/procedure/render.h"
-#include "core/steps/slots/fill_slots.h"
 #include "tst_repair_order.moc"

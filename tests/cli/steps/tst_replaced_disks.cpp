@@ -123,7 +123,10 @@ private Q_SLOTS:
         QVERIFY(!dumpHas(steps, "LOG_DIR") && !dumpHas(steps, "KAFKA_USER") && !hasStartStep(steps));
         QVERIFY(dumpHas(steps, "> /srv/kafka/data/meta.properties"));
         QVERIFY(dumpHas(steps, "ssh kafka-3 'sudo -u kafkasvc tar "));
-        QVERIFY(dumpHas(steps, ".start.jsonl"));
+        const auto writesResultOfNewDisk = [](const Json& step) {
+            return dumpHas(step.at("host"), "kafka-2") && dumpHas(step.at("command"), ".start.jsonl");
+        };
+        QVERIFY2(std::ranges::count_if(steps, writesResultOfNewDisk) == 1, steps.dump(1).c_str());
         QVERIFY(
             dumpHas(TicketCluster::check("case/a2.tgz case/topics.txt").steps(), "> /srv/kafka/data/meta.properties"));
     }
@@ -197,9 +200,12 @@ private Q_SLOTS:
         ClusterInPlace::checkHosts("case/topics.txt");
         const Json second = ClusterInPlace::merged();
         QVERIFY(dumpHas(statesByNode(second), "2:unsafe"));
-        QVERIFY2(dumpHas(second.at("steps"), "If you decide to give up the lost partitions") &&
-                     hasStartStep(second.at("steps")),
-                 second.dump().c_str());
+        const Json& steps = second.at("steps");
+        QVERIFY2(steps.at(0).at("kind") == "hold" && dumpHas(steps.at(0), "Look for a copy") && hasStartStep(steps),
+                 steps.dump(1).c_str());
+        for (const Json& step : steps) {
+            QCOMPARE(step.at("startsBroker") == true, dumpHas(step, "If you decide to give up the lost partitions"));
+        }
     }
 
     void stoppedZooKeeperClusterGetsItsAssignments()
@@ -269,6 +275,37 @@ private Q_SLOTS:
 
         QCOMPARE(std::system(R"(sed -i 's/"checkedWith":"/& ; echo/' kafka-?.jsonl)"), 0);
         QVERIFY(!dumpHas(ClusterInPlace::merged().at("steps"), " added"));
+    }
+
+    void shellTextInAResultStaysOutOfTheAdministratorsShell()
+    {
+        const ClusterInPlace bench;
+        ClusterInPlace::takeDrill("healthy");
+        writeFile("case/kafka-1/data/orders-0/00000000000000000000.timeindex", ofText("not an index at all"));
+        ClusterInPlace::checkHosts();
+        const std::string result(asText(readFile("kafka-1.jsonl")));
+        const auto stepsWith = [&result](const char* pointer, const Json& value) {
+            const Json::json_pointer place(pointer);
+            std::string altered;
+            for (const QByteArray& text : QByteArray::fromStdString(result).trimmed().split('\n')) {
+                Json line = Json::parse(text.toStdString());
+                if (line.contains(place)) {
+                    line[place] = value;
+                }
+                altered += line.dump() + '\n';
+            }
+            writeFile("kafka-1.jsonl", ofText(altered));
+            return Json(ClusterInPlace::merged().at("steps"));
+        };
+
+        QVERIFY(dumpHas(stepsWith("/logDirs/0/checkedWith", " --config 'a=; added'"), " --config 'a=; added'"));
+        for (const std::string text : {"; added", "$(added)", "`added`", " > added", "'added", " --yes added"}) {
+            QVERIFY2(!dumpHas(stepsWith("/logDirs/0/checkedWith", " --config a=" + text), "added"), text.c_str());
+        }
+
+        const Json advice{{"kind", "advice"}, {"text", "Look."}, {"command", "seglens --version; added"}};
+        const Json steps = stepsWith("/incidents/0/steps", Json::array({advice}));
+        QVERIFY2(dumpHas(steps, " --version; added'") && dumpHas(steps, "read it before"), steps.dump(1).c_str());
     }
 
     void pipedDescribeMayComeInPieces()
