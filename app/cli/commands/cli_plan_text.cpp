@@ -12,6 +12,7 @@
 #include "core/io/path.h"
 #include "core/offsets/account_text.h"
 #include "core/offsets/affected_names.h"
+#include "core/report/plan/listed_in_plan.h"
 #include "core/report/plan/plan_actions.h"
 #include "core/report/plan/plan_advice.h"
 #include "core/report/plan/startup_loss.h"
@@ -27,7 +28,8 @@ core::StageOptions stageOptionsOf(const Session& session)
 {
     constexpr std::size_t kMostRows = 5;
     const Arguments& arguments = session.arguments();
-    return {.hasCopies = !arguments.replicas.empty(),
+    // With --as-peers, the copies are a part of the case, so the summary knows what they have.
+    return {.hasCopies = !arguments.replicas.empty() && !arguments.asPeers,
             .mostRows = arguments.verbose ? SIZE_MAX : kMostRows,
             .acceptsLoss = arguments.acceptLoss};
 }
@@ -144,10 +146,10 @@ core::Text sumInPlanPhrase(const core::Account& account, const core::AffectedPar
 void printAccountChange(Session& session, const core::PlanSummary::Replica& replica, const core::AffectedRecords& list)
 {
     core::AffectedPartition listed = list.ofReplica(replica.partition(), replica.before.logDir);
-    const core::Text now = sumInPlanPhrase(replica.before.account, listed);
+    const core::Text now = sumInPlanPhrase(core::offsetsBeforePlan(replica, list), listed);
     std::erase_if(listed.entries,
                   [](const core::AffectedEntry& each) { return each.after != core::StateAfter::Unchanged; });
-    core::Text after = sumInPlanPhrase(replica.after, listed);
+    core::Text after = sumInPlanPhrase(core::offsetsAfterPlan(replica, list), listed);
     if (after == now) {
         after = core::sentence(CORE_TEXT("core", "the same"));
     }

@@ -1,6 +1,5 @@
 // The replicas of a partition can disagree about an offset: one has it corrupt but correctable, and another has lost
-// its segment. damagedRanges() lists each offset once, with the best prospect that any replica has for it. To do so, it
-// goes through the prospects from the best to the worst, and skips the offsets that it has already listed.
+// its segment. Each offset of an entry is described once, by the first replica with the best prospect for it.
 
 #include "core/report/plan/damaged_records.h"
 
@@ -44,70 +43,64 @@ bool hasOnlyRecords(std::span<const Account* const> replicas)
     return std::ranges::any_of(replicas, &Account::onlyRecords) && std::ranges::all_of(replicas, agreesOrCannotTell);
 }
 
-/// Collects the damaged ranges of one partition from the accounts of its replicas.
-class PartitionDamage {
+/// Divides the entries of one partition into ranges.
+class EntryRanges {
 public:
-    PartitionDamage(const std::string& partition, std::span<const Account* const> replicas)
+    EntryRanges(const std::string& partition, std::span<const Account* const> replicas)
         : partition_(partition)
         , replicas_(replicas)
+        , onlyRecords_(hasOnlyRecords(replicas))
     {
     }
 
-    std::vector<DamagedRecords> collect() &&
+    void add(const AffectedEntry& entry)
     {
-        addRangesWith(Prospect::Correctable);
-        addRangesWith(Prospect::Elsewhere);
-        addRangesWith(Prospect::NoCopy);
-
-        // What one replica has given up is not lost to the partition while another replica can read it.
-        // The other prospects need no such step: damage that another replica can fill is still listed, as Elsewhere.
-        for (const Account* const replica : replicas_) {
-            covered_ = covered_ | offsetsIn(*replica, OffsetState::Readable);
+        undescribed_ = entry.offsets;
+        if (entry.state == RecordState::Unproven) {
+            describe(Prospect::NoCopy,
+                     [](const AccountRange& range) { return range.unless == AccountRange::Unless::Nothing; });
+        } else if (entry.state == RecordState::GivenUp) {
+            describe(Prospect::GivenUp, [](const AccountRange& range) { return range.state == OffsetState::GivenUp; });
+        } else if (isLost(entry.state)) {
+            describe(Prospect::NoCopy, [](const AccountRange& range) { return isDamage(range.state); });
+        } else {
+            // An entry has only the worst state of its records, so one that a start can discard may be damaged too.
+            for (const Prospect prospect : {Prospect::Correctable, Prospect::Elsewhere}) {
+                describe(prospect, [prospect](const AccountRange& range) {
+                    return isSurelyDamaged(range) && prospectOf(range) == prospect;
+                });
+            }
         }
-        addRangesWith(Prospect::GivenUp);
+    }
 
-        const bool onlyRecords = hasOnlyRecords(replicas_);
-        for (DamagedRecords& range : ranges_) {
-            range.onlyRecords = onlyRecords;
-        }
+    std::vector<DamagedRecords> inOrder() &&
+    {
         std::ranges::sort(ranges_, {}, [](const DamagedRecords& range) { return range.offsets.from; });
         return std::move(ranges_);
     }
 
 private:
-    void addRangesWith(Prospect prospect)
+    void describe(Prospect prospect, const std::function<bool(const AccountRange&)>& applies)
     {
         for (const Account* const replica : replicas_) {
             // Each state is taken alone, so that a corrupt range is not merged with a missing one next to it.
             for (const OffsetState state : {OffsetState::Corrupt, OffsetState::Missing, OffsetState::GivenUp}) {
-                addRangesOf(*replica, state, prospect);
+                const auto matches = [&](const AccountRange& range) { return range.state == state && applies(range); };
+                const OffsetSet offsets = commonOffsets(undescribed_, offsetsWhere(*replica, matches));
+                for (const OffsetSpan& span : offsets.spans()) {
+                    ranges_.push_back(rangeIn(*replica, partition_, span, prospect));
+                    ranges_.back().onlyRecords = onlyRecords_;
+                }
+                undescribed_ = undescribed_ - offsets;
             }
         }
-    }
-
-    void addRangesOf(const Account& replica, OffsetState state, Prospect prospect)
-    {
-        const OffsetSet matching = offsetsWhere(replica, [state, prospect](const AccountRange& range) {
-            const bool isCertain = range.state == OffsetState::GivenUp || isSurelyDamaged(range);
-            return isCertain && range.state == state && prospectOf(range) == prospect;
-        });
-
-        OffsetSet unlisted = matching - covered_;
-        if (prospect == Prospect::NoCopy) { // a replica that was not sent may have them
-            for (const Account* const other : replicas_) {
-                unlisted = unlisted - offsetsIn(*other, OffsetState::NotSent);
-            }
-        }
-        for (const OffsetSpan& span : unlisted.spans()) {
-            ranges_.push_back(rangeIn(replica, partition_, span, prospect));
-        }
-        covered_ = covered_ | matching;
     }
 
     const std::string& partition_;
     std::span<const Account* const> replicas_;
+    bool onlyRecords_;
+    OffsetSet undescribed_; // of the current entry
     std::vector<DamagedRecords> ranges_;
-    OffsetSet covered_; // the offsets that no further range may list
 };
 
 std::map<std::string, std::vector<const Account*>> accountsByPartitionOf(std::span<const ReplicaAccount> replicas)
@@ -117,6 +110,26 @@ std::map<std::string, std::vector<const Account*>> accountsByPartitionOf(std::sp
         accounts[lastName(replica.name)].push_back(&replica.account);
     }
     return accounts;
+}
+
+std::vector<DamagedRecords> rangesOfListedStates(const AffectedRecords& list, std::span<const ReplicaAccount> replicas,
+                                                 bool (*isWanted)(RecordState))
+{
+    std::vector<DamagedRecords> all;
+    for (const auto& [partition, accounts] : accountsByPartitionOf(replicas)) {
+        const AffectedPartition* const listed = list.find(partition);
+        if (listed == nullptr) {
+            continue;
+        }
+        EntryRanges ranges(partition, accounts);
+        for (const AffectedEntry& entry : listed->entries) {
+            if (isWanted(entry.state)) {
+                ranges.add(entry);
+            }
+        }
+        std::ranges::move(std::move(ranges).inOrder(), std::back_inserter(all));
+    }
+    return all;
 }
 
 /// Whether the replica can read all of these offsets.
@@ -208,6 +221,22 @@ Account withLostEnd(Account account, const OffsetSet& lost)
     return account;
 }
 
+Account accountWithDestroyedEnd(const ReplicaAccount& replica, const AffectedPartition& affected)
+{
+    Account account = replica.account;
+    for (const AffectedEntry& entry : affected.entries) {
+        const OffsetSet destroyed = entry.state <= RecordState::Unverified
+                                        ? entry.offsetsOn(replica.logDir).from(replica.account.end())
+                                        : OffsetSet();
+        for (const OffsetSpan& span : destroyed.spans()) {
+            for (AccountRange* const range : account.cutOut(span)) {
+                range->state = entry.state == RecordState::Gone ? OffsetState::Missing : OffsetState::Corrupt;
+            }
+        }
+    }
+    return account;
+}
+
 DamagedRecords rangeIn(const Account& account, std::string partition, OffsetSpan offsets, Prospect prospect)
 {
     DamagedRecords range{.partition = std::move(partition),
@@ -232,13 +261,14 @@ DamagedRecords rangeIn(const Account& account, std::string partition, OffsetSpan
     return range;
 }
 
-std::vector<DamagedRecords> damagedRanges(std::span<const ReplicaAccount> replicas)
+std::vector<DamagedRecords> damagedRanges(const AffectedRecords& list, std::span<const ReplicaAccount> replicas)
 {
-    std::vector<DamagedRecords> ranges;
-    for (const auto& [partition, accounts] : accountsByPartitionOf(replicas)) {
-        std::ranges::move(PartitionDamage(partition, accounts).collect(), std::back_inserter(ranges));
-    }
-    return ranges;
+    return rangesOfListedStates(list, replicas, [](RecordState state) { return state != RecordState::Unproven; });
+}
+
+std::vector<DamagedRecords> suspectedRanges(const AffectedRecords& list, std::span<const ReplicaAccount> replicas)
+{
+    return rangesOfListedStates(list, replicas, [](RecordState state) { return state == RecordState::Unproven; });
 }
 
 std::vector<DamagedRecords> scatteredDamage(std::span<const ReplicaAccount> replicas)

@@ -1,12 +1,13 @@
 #pragma once
-// The records that consumers cannot read, and what can still bring them back. An account (core/offsets/account.h)
-// describes one replica. People ask about partitions, so these functions merge the accounts of a partition's replicas.
-// Plans and reports both list the result, in the words of damage_phrases.h.
+// The records that consumers cannot read, range by range. The list of affected records says which they are, and whether
+// they are lost. The accounts of the replicas (core/offsets/account.h) add whether bytes are left of them, and the
+// times. Plans and reports both list the result, in the words of damage_phrases.h.
 
 #include <span>
 
 #include "core/health/catalogue/finding.h"
 #include "core/offsets/account.h"
+#include "core/offsets/affected_records.h"
 
 namespace core {
 
@@ -50,14 +51,19 @@ bool hasVanished(const Account& account);
 /// without this a repair that gives up the end of a log would seem to have lost nothing.
 Account withLostEnd(Account account, const OffsetSet& lost);
 
+/// An account ends with what the checkpoints vouch for. This adds what the list calls lost beyond that.
+Account accountWithDestroyedEnd(const ReplicaAccount& replica, const AffectedPartition& affected);
+
 /// Describes these offsets with the state of the first one, and with the times that the account has at both ends.
 /// If the offsets reach beyond the account, the state is Present, which stands for "not known to be damaged". Such a
 /// range is worded as plain "17 records".
 DamagedRecords rangeIn(const Account& account, std::string partition, OffsetSpan offsets,
                        DamagedRecords::Prospect prospect = DamagedRecords::Prospect::NoCopy);
 
-/// Returns the damaged and the given-up ranges, by partition and offset. What several replicas lack is listed once.
-std::vector<DamagedRecords> damagedRanges(std::span<const ReplicaAccount> replicas);
+/// Returns the damaged and the given-up ranges that the list has for these replicas, by partition and offset.
+std::vector<DamagedRecords> damagedRanges(const AffectedRecords& list, std::span<const ReplicaAccount> replicas);
+/// The same for the records that only seem to be missing.
+std::vector<DamagedRecords> suspectedRanges(const AffectedRecords& list, std::span<const ReplicaAccount> replicas);
 
 /// Returns the damage that damagedRanges() cannot list, because the accounts only count it: that of a segment with
 /// very many corrupt places or gaps. Each result has `scattered` set.

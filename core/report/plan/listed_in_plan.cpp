@@ -39,7 +39,25 @@ void giveUpRange(std::vector<AccountRange>& ranges, std::size_t index)
     }
 }
 
+AffectedPartition entriesAboveWatermark(const PlanSummary::Replica& replica, const AffectedRecords& list)
+{
+    AffectedPartition own = list.ofReplica(replica.partition(), replica.before.logDir);
+    std::erase_if(own.entries, [](const AffectedEntry& each) { return !each.isAboveWatermark; });
+    return own;
+}
+
 } // namespace
+
+Account offsetsBeforePlan(const PlanSummary::Replica& replica, const AffectedRecords& list)
+{
+    return accountWithDestroyedEnd(replica.before, entriesAboveWatermark(replica, list));
+}
+
+Account offsetsAfterPlan(const PlanSummary::Replica& replica, const AffectedRecords& list)
+{
+    // The next start makes this loss final, whether the plan removes the end or not.
+    return withLostEnd(replica.after, entriesAboveWatermark(replica, list).offsets());
+}
 
 void completeFromList(DamagedRecords& range, const AffectedRecords& list)
 {

@@ -8,7 +8,6 @@
 #include "core/report/plan/plan_remainder.h"
 
 #include <algorithm>
-#include <map>
 
 #include "core/base/shell_word.h"
 #include "core/health/replicas/replica_findings.h"
@@ -16,31 +15,10 @@
 
 namespace core {
 
-namespace {
-
-/// Returns what only seems to be missing after the plan, once for each partition. PlanSummary::remaining has only what
-/// is proven.
-std::vector<DamagedRecords> suspectedRanges(const PlanSummary& summary)
-{
-    std::vector<DamagedRecords> ranges;
-    std::map<std::string, OffsetSet> listedByPartition;
-    for (const PlanSummary::Replica& replica : summary.replicas) {
-        OffsetSet& listed = listedByPartition[replica.partition()];
-        const OffsetSet unlisted = suspectedOffsets(replica.after) - listed;
-        for (const OffsetSpan& span : unlisted.spans()) {
-            ranges.push_back(rangeIn(replica.after, replica.partition(), span));
-        }
-        listed = listed | unlisted;
-    }
-    return ranges;
-}
-
-} // namespace
-
 PlanRemainder::PlanRemainder(const PlanSummary& summary)
     : correctable(withProspect(summary.remaining, DamagedRecords::Prospect::Correctable))
     , elsewhere(withProspect(summary.remaining, DamagedRecords::Prospect::Elsewhere))
-    , suspected(suspectedRanges(summary))
+    , suspected(summary.suspected)
     , withoutCopy(withProspect(summary.remaining, DamagedRecords::Prospect::NoCopy))
     , summary_(summary)
     , lines_(summary)

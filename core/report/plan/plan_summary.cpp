@@ -25,20 +25,15 @@ bool canChangeRecords(const PlanStep& step)
     return step.kind != StepKind::Attributes && (isAboutDirectory || step.file.ends_with(".log") || becomesLogFile);
 }
 
-/// Marks as given up each range that is surely damaged and that neither a correction nor a copy can bring back. These
-/// are the ranges that `remaining` lists with Prospect::NoCopy, so the account stays in step with that list.
-/// isDamage() alone would also take a gap that is only suspected, which damagedOffsets() leaves out.
-void giveUpRangesWithoutCopy(Account& account)
+void giveUpDamageAt(Account& account, OffsetSpan offsets)
 {
-    const OffsetSet surelyDamaged = damagedOffsets(account);
-    for (AccountRange& range : account.ranges) {
-        const bool canBeRecovered = range.correctable || range.hasCopy();
-        if (canBeRecovered || !isDamage(range.state)) {
-            continue;
-        }
-        const OffsetSet doubtful = OffsetSet({range.offsets}) - surelyDamaged;
-        if (doubtful.empty()) {
-            range.state = OffsetState::GivenUp;
+    offsets.to = std::min(offsets.to, account.end());
+    if (offsets.empty()) {
+        return;
+    }
+    for (AccountRange* const range : account.cutOut(offsets)) {
+        if (isDamage(range->state)) {
+            range->state = OffsetState::GivenUp;
         }
     }
 }
@@ -111,8 +106,17 @@ PlanSummary PlanSummary::givingUpTheRest() const
     PlanSummary estimate = *this;
     std::ranges::copy_if(remaining, std::back_inserter(estimate.lost), hasNoCopy);
     std::erase_if(estimate.remaining, hasNoCopy);
+
+    std::map<std::string, std::vector<OffsetSpan>> givenUp;
+    for (const DamagedRecords& range : remaining) {
+        if (hasNoCopy(range)) {
+            givenUp[range.partition].push_back(range.offsets);
+        }
+    }
     for (Replica& replica : estimate.replicas) {
-        giveUpRangesWithoutCopy(replica.after);
+        for (const OffsetSpan& offsets : givenUp[replica.partition()]) {
+            giveUpDamageAt(replica.after, offsets);
+        }
     }
     return estimate;
 }

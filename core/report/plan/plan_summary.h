@@ -92,6 +92,7 @@ struct PlanSummary {
     std::set<std::string> stillRepeating = {};  // the partitions that keep batches which repeat earlier offsets
     bool hasFlippedBit = false;                 // --restore-bits would correct some of `remaining`
     std::vector<DamagedRecords> remaining = {}; // still corrupt or missing afterwards
+    std::vector<DamagedRecords> suspected = {}; // they only seem to be missing afterwards
     /// The "dir/file" of each finding behind `remaining`, or behind `lost` if nothing remains. The summary already
     /// tells of these files, so a brief plan leaves out its omissions about them.
     std::set<std::string> explainedFiles = {};

@@ -3,7 +3,7 @@
 //   1. The losses are those that the plans announce (plan_losses.h).
 //   2. In each replica, the offsets that were corrupt or missing and become readable are recovered. Those that the
 //      planner took from another replica count as copied, and the others as corrected.
-//   3. What the accounts after the plans still show as corrupt or missing remains, as do batches that repeat offsets.
+//   3. What the list after the plans still has as corrupt or missing remains, as do batches that repeat offsets.
 //   4. The findings behind those ranges tell which files are explained, and which brokers may have a copy.
 //   5. The changes to files that none of this accounts for are listed as other fixes (other_fixes.h).
 //
@@ -117,22 +117,20 @@ bool recoversOnlyRecords(const Account& before, const Account& after)
     return after.onlyRecords || after.count(OffsetState::Compacted) == before.count(OffsetState::Compacted);
 }
 
-/// Whether the replica lacks records before the plan.
-bool lacksRecords(const ReplicaAccount& replica, const PlanNotes& notes)
+/// Whether the list has records that the replica lacks before the plan. Records that may just not have reached it yet
+/// are not listed.
+bool lacksRecords(const ReplicaAccount& replica, const AffectedRecords& list)
 {
-    if (!damagedOffsets(replica.account).empty() || hasVanished(replica.account)) {
-        return true;
-    }
-
-    // A suspicion alone is not enough, since the records may just not have reached this replica yet. It counts if the
-    // check has reported it as a loss or a problem. The first suspected span stands for all.
-    const OffsetSet suspected = suspectedOffsets(replica.account);
-    if (suspected.empty()) {
+    const AffectedPartition* const listed = list.find(lastName(replica.name));
+    if (listed == nullptr) {
         return false;
     }
-    const PartitionLoss* const loss = notes.loss.find(lastName(replica.name));
-    const bool isInLossOfCheck = loss != nullptr && !commonOffsets(loss->suspected.offsets, suspected).empty();
-    return isInLossOfCheck || causeOf(notes.problems, replica, suspected.spans().front()) != nullptr;
+    const auto isItsDestroyedEnd = [&replica](const AffectedEntry& entry) {
+        return entry.isAboveWatermark && !entry.offsetsOn(replica.logDir).empty();
+    };
+    const OffsetSet lacking = damagedOffsets(replica.account) | suspectedOffsets(replica.account);
+    return !commonOffsets(lacking, listed->offsets()).empty() ||
+           std::ranges::any_of(listed->entries, isItsDestroyedEnd);
 }
 
 /// Makes one summary, in the steps at the top of this file.
@@ -248,7 +246,8 @@ private:
     {
         for (const auto& [key, before] : accountsBefore_) {
             const OffsetSet lost = losses.offsetsLostBy(key);
-            const bool isAffected = lacksRecords(*before, notes_) || !lost.empty() || !offsetsCopiedTo(*before).empty();
+            const bool isAffected =
+                lacksRecords(*before, notes_.affected) || !lost.empty() || !offsetsCopiedTo(*before).empty();
             if (isAffected) {
                 // If a plan truncates offsets 90 to 99, the account afterwards ends at 90. withLostEnd() appends those
                 // offsets as given up, so that the picture of the replica still shows the loss.
@@ -421,14 +420,36 @@ private:
         return replica;
     }
 
+    /// A partition that was not checked again, as when its records do not change, keeps its entries.
+    AffectedRecords listAfterPlans() const
+    {
+        if (after_ == nullptr) {
+            return notes_.affected;
+        }
+        std::set<std::string> checkedAgain;
+        for (const ReplicaAccount& replica : after_->accounts) {
+            checkedAgain.insert(lastName(replica.name));
+        }
+
+        AffectedRecords list;
+        const auto wasCheckedAgain = [&](const AffectedPartition& each) { return checkedAgain.contains(each.name); };
+        std::ranges::copy_if(after_->verdict.affected().partitions, std::back_inserter(list.partitions),
+                             wasCheckedAgain);
+        std::ranges::remove_copy_if(notes_.affected.partitions, std::back_inserter(list.partitions), wasCheckedAgain);
+        std::ranges::sort(list.partitions, {}, &AffectedPartition::name);
+        return list;
+    }
+
     void addRemainingDamage()
     {
         std::vector<ReplicaAccount> accounts;
         for (const auto& [key, before] : accountsBefore_) {
             accounts.push_back(accountAfter(*before));
         }
+        const AffectedRecords list = listAfterPlans();
+        summary_.suspected = suspectedRanges(list, accounts);
         std::vector<DamagedRecords>& remaining = summary_.remaining;
-        remaining = damagedRanges(accounts);
+        remaining = damagedRanges(list, accounts);
 
         // What these plans or earlier repairs have given up is no longer a problem.
         std::erase_if(remaining,

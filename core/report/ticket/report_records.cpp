@@ -12,23 +12,6 @@ namespace core {
 
 namespace {
 
-/// An account ends with what the checkpoints vouch for, but the picture also shows what a crash has destroyed beyond.
-Account accountWithDestroyedEnd(const ReplicaAccount& replica, const AffectedPartition& affected)
-{
-    Account account = replica.account;
-    for (const AffectedEntry& entry : affected.entries) {
-        const OffsetSet destroyed = entry.state <= RecordState::Unverified
-                                        ? entry.offsetsOn(replica.logDir).from(replica.account.end())
-                                        : OffsetSet();
-        for (const OffsetSpan& span : destroyed.spans()) {
-            for (AccountRange* const range : account.cutOut(span)) {
-                range->state = entry.state == RecordState::Gone ? OffsetState::Missing : OffsetState::Corrupt;
-            }
-        }
-    }
-    return account;
-}
-
 void addLanesOfReplicas(PartitionRecords& records, const Report& report, const Case& subject)
 {
     const auto isDrawn = [&records](const std::string& name) { return name == records.name; };

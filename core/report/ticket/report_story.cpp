@@ -572,7 +572,8 @@ private:
     FrontPage& page_;
     const Report& report_;
     const bool isOfCopy_ = std::ranges::any_of(report_.logDirs, &ReportLogDir::isRepairedCopy);
-    std::vector<DamagedRecords> damaged_ = damagedRanges(report_.assessment->accounts);
+    std::vector<DamagedRecords> damaged_ =
+        damagedRanges(report_.assessment->verdict.affected(), report_.assessment->accounts);
     std::map<Key, RepairedReplica> replicas_;
     std::vector<DamagedRecords> givenUp_; // and still lost
     std::set<std::string> files_;         // that the repairs changed

@@ -167,7 +167,11 @@ private Q_SLOTS:
                                     .onlyRecords = true};
         const std::vector<core::ReplicaAccount> replicas{{.name = "a/t-0", .account = account},
                                                          {.logDir = 1, .name = "b/t-0", .account = account}};
-        std::vector<core::DamagedRecords> ranges = core::damagedRanges(replicas);
+        const core::AffectedEntry entry{.state = core::RecordState::Corrupt,
+                                        .offsets = core::offsetsIn(account, OffsetState::Corrupt),
+                                        .count = 100};
+        const core::AffectedRecords list{.partitions = {{.name = "t-0", .entries = {entry}}}};
+        std::vector<core::DamagedRecords> ranges = core::damagedRanges(list, replicas);
         std::ranges::move(core::scatteredDamage(replicas), std::back_inserter(ranges));
         QCOMPARE(core::english(core::recordsByStatePhrase(ranges)), "100 corrupt records");
     }

@@ -581,6 +581,17 @@ private Q_SLOTS:
         QVERIFY(batchesIn(copy.node(1) + "/orders-0") == batchesIn(donor));
     }
 
+    void withAllPeersOnlyABackupIsLeft()
+    {
+        const DrillCopy copy("healthy", {"orders-0"});
+        for (const int node : {1, 2, 3}) {
+            removeSegment(segmentsIn(copy.node(node) + "/orders-0").at(1));
+        }
+        const CliRun plan = runCli(
+            {"repair", copy.node(1), "--replica", copy.node(2), "--replica", copy.node(3), "--as-peers", "--dry-run"});
+        QVERIFY2(mentions(plan.out, "No broker has these records"), (plan.out + plan.err).c_str());
+    }
+
     void nothingIsGivenUpWhileAHostIsUnread()
     {
         const DrillCopy copy("b2-moved-aside-cold", {"orders-0"});

@@ -76,6 +76,9 @@ private Q_SLOTS:
         fs::copy(files + "/server.properties", ".");
 
         const std::string paths = " data/orders-0 server.properties --source crashed";
+        const std::string plan = StepBench::run("repair data server.properties --lossless --dry-run").out;
+        QVERIFY2(mentions(plan, " readable, 120 lost"), plan.c_str());
+
         const std::string report = StepBench::run("report -o -" + paths).out;
         for (const std::string& text :
              {StepBench::run("check" + paths).out, StepBench::run("preview" + paths).out, report}) {
