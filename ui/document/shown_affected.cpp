@@ -138,6 +138,7 @@ void ShownAffected::catchUp(const Document& document)
     assessment_ = checked;
     records_.reset();
     ofReplica_.reset();
+    offsetsOfPartition_ = {};
     followUps_.clear();
     missable_.clear();
     if (checked == nullptr) {
@@ -158,6 +159,9 @@ void ShownAffected::catchUp(const Document& document)
     records_ = std::make_shared<const core::AffectedRecords>(checked->verdict.affected().onReplica(name, logDir));
     ofReplica_ = std::make_shared<const core::AffectedPartition>(checked->verdict.affected().ofReplica(name, logDir));
     followUps_ = all.of(logDir, name);
+    if (const core::AffectedPartition* const whole = checked->verdict.affected().find(name)) {
+        offsetsOfPartition_ = whole->offsets();
+    }
 
     const core::AffectedPartition* const own = records_->find(name);
     if (own != nullptr) {

@@ -44,6 +44,9 @@ public:
     /// The entries of the open replica. Null until it is checked.
     std::shared_ptr<const core::AffectedPartition> ofReplica() const { return ofReplica_; }
 
+    /// All listed offsets of its partition, on whichever replica their state applies.
+    const core::OffsetSet& offsetsOfPartition() const { return offsetsOfPartition_; }
+
     struct Mark {
         Look look = Look::Wrong;
         core::Text state = {};
@@ -59,6 +62,7 @@ private:
     QString place_;
     std::shared_ptr<const core::AffectedRecords> records_;
     std::shared_ptr<const core::AffectedPartition> ofReplica_;
+    core::OffsetSet offsetsOfPartition_;
     std::vector<core::FollowUp> followUps_;
     std::vector<AffectedRange> missable_;
 };

@@ -17,6 +17,7 @@
 #include "core/health/catalogue/marks.h"
 #include "core/health/consumer_effects.h"
 #include "core/health/incident_text.h"
+#include "core/offsets/affected_names.h"
 #include "core/steps/disks/rescue_steps.h"
 #include "ui/document/health_words.h"
 #include "ui/document/range_cause.h"
@@ -90,14 +91,48 @@ std::optional<core::FetchEffect> skipsOfIndex(const core::Finding& finding)
     return core::misleadsFetches(finding) ? finding.consumers->total(core::FetchEffect::Kind::Skips) : std::nullopt;
 }
 
-QString simulatedEffectText(const core::Finding& finding, const core::AccountRange* range)
+core::AffectedTotal listedAmong(const core::OffsetSet& offsets, const core::AffectedPartition& listed)
+{
+    core::AffectedTotal records;
+    for (const core::AffectedEntry& entry : listed.entries) {
+        if (const core::AffectedEntry part = entry.within(offsets); part.count > 0) {
+            records.add(part);
+        }
+    }
+    return records;
+}
+
+QString skipText(const core::ConsumerEffects& effects, const core::AffectedPartition& listed)
+{
+    std::vector<core::OffsetSpan> spans;
+    for (const core::FetchEffect& effect : effects.ranges) {
+        if (effect.kind == core::FetchEffect::Kind::Skips) {
+            spans.push_back({effect.from, effect.endOfRecords()});
+        }
+    }
+    const std::int64_t records = listedAmong(core::OffsetSet(std::move(spans)), listed).count;
+    return records > 0 ? RowText::tr("Consumers can skip up to %Ln record(s), with no error.", nullptr,
+                                     pluralCount(static_cast<std::uint64_t>(records)))
+                       : RowText::tr("Consumers can skip records, with no error.");
+}
+
+/// The list calls no record at risk that is corrupt already, or that another replica keeps.
+QString truncationText(const core::AffectedPartition& listed)
+{
+    const core::AffectedTotal atRisk = listedAmong(listed.offsetsIn(core::RecordState::Discardable), listed);
+    return atRisk.count > 0 ? RowText::tr("The next startup truncates the log, which puts %1 at risk.")
+                                  .arg(localized(core::boundedRecordsPhrase(atRisk.count, atRisk.bound)))
+                            : RowText::tr("The next startup truncates the log.");
+}
+
+QString simulatedEffectText(const core::Finding& finding, const core::AccountRange* range,
+                            const core::AffectedPartition& listed)
 {
     if (finding.consumers == nullptr) {
         return {};
     }
-    if (const std::optional<core::FetchEffect> skips = skipsOfIndex(finding)) {
-        return RowText::tr("Consumers can skip up to %Ln record(s), with no error.", nullptr,
-                           pluralCount(static_cast<std::uint64_t>(skips->records)));
+    if (skipsOfIndex(finding)) {
+        return skipText(*finding.consumers, listed);
     }
     if (!finding.has(core::Trait::CorruptLog)) {
         const std::vector<core::Text> sentences = core::effectSentences(*finding.consumers);
@@ -115,7 +150,7 @@ QString simulatedEffectText(const core::Finding& finding, const core::AccountRan
 }
 
 /// The gravest consequence that applies: those at startup come first, and then those for consumers.
-QString effectText(const core::Finding& finding, const core::AccountRange* range)
+QString effectText(const core::Finding& finding, const core::AccountRange* range, const core::AffectedPartition& listed)
 {
     if (finding.effect == core::BrokerEffect::WillNotStart) {
         return finding.has(core::Trait::Logged) ? localized(finding.broker) : RowText::tr("The broker will not start.");
@@ -127,13 +162,10 @@ QString effectText(const core::Finding& finding, const core::AccountRange* range
         return localized(finding.sentence);
     }
     if (finding.cost.records > 0) {
-        const int records = pluralCount(finding.cost.records);
-        return finding.cost.isUpperBound
-                   ? RowText::tr("The next startup discards up to %1 records.").arg(formatCount(finding.cost.records))
-                   : RowText::tr("The next startup discards %Ln record(s).", nullptr, records);
+        return truncationText(listed);
     }
 
-    if (QString simulated = simulatedEffectText(finding, range); !simulated.isEmpty()) {
+    if (QString simulated = simulatedEffectText(finding, range, listed); !simulated.isEmpty()) {
         return simulated;
     }
     // The next startup does not truncate the log here, so the corrupt data stays in the consumers' way.
@@ -235,7 +267,9 @@ ProblemRow problemRow(const core::Finding& finding, std::size_t place, const cor
                       const core::Finding* fix, OtherCopies copies, const core::AffectedPartition* listed)
 {
     const core::AccountRange* const range = harmedRange(finding, place, account);
-    ProblemRow row{.problem = problemText(finding, place, range), .effect = effectText(finding, range)};
+    const core::AffectedPartition unchecked;
+    const core::AffectedPartition& affected = listed != nullptr ? *listed : unchecked;
+    ProblemRow row{.problem = problemText(finding, place, range), .effect = effectText(finding, range, affected)};
     if (range != nullptr) {
         row.offsets = rangeText(range->offsets.from.value, range->offsets.to.value);
     } else if (const std::optional<core::FetchEffect> skips = skipsOfIndex(finding)) {
@@ -249,13 +283,8 @@ ProblemRow problemRow(const core::Finding& finding, std::size_t place, const cor
     // If this finding harms no offsets itself, the advice is about those of the finding whose fix comes first.
     const core::AccountRange* const toFix = range == nullptr && fix != nullptr ? harmedRange(*fix, 0, account) : range;
     core::AffectedTotal records;
-    if (toFix != nullptr && listed != nullptr) {
-        const core::OffsetSet offsets = offsetsWithSameFix(range != nullptr ? finding : *fix, *toFix, account);
-        for (const core::AffectedEntry& entry : listed->entries) {
-            if (const core::AffectedEntry part = entry.within(offsets); part.count > 0) {
-                records.add(part);
-            }
-        }
+    if (toFix != nullptr) {
+        records = listedAmong(offsetsWithSameFix(range != nullptr ? finding : *fix, *toFix, account), affected);
     }
     const FixWords words = fixText(fix != nullptr ? *fix : finding, toFix, records, copies);
     row.fix = words.text;

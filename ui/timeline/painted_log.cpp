@@ -19,7 +19,7 @@ core::GroupTable groupsReading(const core::Case& subject, const core::PartitionD
     return core::groupsKnownTo(subject, subject.brokerOf(partition), context);
 }
 
-/// Nothing for damage, which the offset summary draws, and for the records that are only tinted.
+/// Nothing for damage, and for the records that are only tinted.
 std::optional<core::Harm> harmOfIntact(core::RecordState state)
 {
     switch (state) {
@@ -34,16 +34,28 @@ std::optional<core::Harm> harmOfIntact(core::RecordState state)
     }
 }
 
-/// The findings paint a log while it is checked. Afterwards the list has the records at risk, and those that were lost
-/// from the end of the offset summary on.
+/// The findings paint a log while it is checked, and afterwards the list does. The account tells which of the listed
+/// records have left bytes on this replica.
 void paintListed(core::TimelineRow& row, const ShownAffected& affected, const core::Account& account, bool showsRisk)
 {
-    // A hole at the end of the summary has a box of its own, which a joined range would cover.
     const core::Offset end = account.end();
+    // A hole at the end of the summary has a box of its own, which a joined range would cover.
     const bool endsInHole = !account.ranges.empty() && account.ranges.back().state == core::OffsetState::Missing;
+    const bool wasRead = account.count(core::OffsetState::Present) == 0;
+    const core::OffsetSet corrupt =
+        core::commonOffsets(affected.offsetsOfPartition(), core::offsetsIn(account, core::OffsetState::Corrupt));
+    const core::OffsetSet unreadable =
+        core::commonOffsets(affected.offsetsOfPartition(), core::offsetsIn(account, core::OffsetState::Unreadable));
+    const core::OffsetSet badBytes = corrupt | unreadable;
+
     std::erase_if(row.ranges, [&](const core::HarmedRange& range) {
-        const bool isOfIntact = range.harm == core::Harm::AtRisk || range.harm == core::Harm::Blocked;
-        return isOfIntact || (range.harm == core::Harm::Missing && (endsInHole || range.to > end.value));
+        if (range.harm == core::Harm::Corrupt) { // bytes that take no offset stay as the findings have them
+            const core::Offset from{range.from};
+            const auto span = std::ranges::upper_bound(badBytes.spans(), from, {}, &core::OffsetSpan::to);
+            return wasRead && span != badBytes.spans().end() && span->contains(from);
+        }
+        return range.harm == core::Harm::AtRisk || range.harm == core::Harm::Blocked ||
+               (range.harm == core::Harm::Missing && (endsInHole || range.to > end.value));
     });
     const auto add = [&row](core::Harm harm, const core::OffsetSet& offsets) {
         constexpr core::Offset kFarthest{INT64_MAX / 2}; // so that the sum of two cannot overflow
@@ -53,6 +65,8 @@ void paintListed(core::TimelineRow& row, const ShownAffected& affected, const co
         }
     };
 
+    add(core::Harm::Corrupt, corrupt);
+    add(core::Harm::Unreadable, unreadable);
     for (const core::AffectedEntry& entry : affected.ofReplica()->entries) {
         const std::optional<core::Harm> harm = harmOfIntact(entry.state);
         const bool hasBytes = entry.state == core::RecordState::Corrupt || entry.state == core::RecordState::Unverified;

@@ -59,26 +59,6 @@ void addEpochs(TimelineData& data, const std::vector<core::EpochEntry>& entries)
     std::erase_if(data.epochs, [](const TimelineEpoch& epoch) { return epoch.to <= epoch.from; });
 }
 
-/// Corrupt bytes that take no offset stay as the findings have them.
-void takeCorruption(std::vector<core::HarmedRange>& harms, const core::Account& account)
-{
-    const auto isCorrupt = [&account](std::int64_t offset) {
-        const core::AccountRange* const range = account.at(core::Offset{offset});
-        return range != nullptr && core::harmOfBytes(range->state);
-    };
-    const bool read = account.count(core::OffsetState::Present) == 0;
-    std::erase_if(harms, [&](const core::HarmedRange& range) {
-        const bool isHole = range.harm == core::Harm::Missing && range.to <= account.end().value;
-        return range.harm == core::Harm::Corrupt ? read && isCorrupt(range.from) : isHole;
-    });
-    for (const core::AccountRange& range : account.ranges) {
-        if (const std::optional<core::Harm> harm = core::harmOfBytes(range.state)) {
-            harms.push_back({*harm, range.offsets.from.value, range.offsets.to.value});
-        }
-    }
-    harms = core::joinedRanges(std::move(harms));
-}
-
 void takeAbsent(TimelineData& data)
 {
     for (const AbsentRange& range : absentRanges(*data.account, data.from)) {
@@ -338,7 +318,9 @@ void addHarms(TimelineData& data, core::TimelineRow log, std::shared_ptr<const c
     data.lead.clear();
     data.holes.clear();
     if (data.account != nullptr && !data.segments.empty()) {
-        takeCorruption(data.harms, *data.account);
+        std::erase_if(data.harms, [&data](const core::HarmedRange& range) { // they are drawn as holes
+            return range.harm == core::Harm::Missing && range.to <= data.account->end().value;
+        });
         takeAbsent(data);
     }
     nameLogStart(data);

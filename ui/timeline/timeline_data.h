@@ -136,8 +136,8 @@ TimelineData timelineData(const core::PartitionDir& partition, std::span<const c
 void addFindings(TimelineData& data, std::span<const core::Finding> findings,
                  const std::set<std::size_t>& witnesses = {});
 
-/// Takes over the damage, and the log end offset if only the check could find it. What is corrupt or absent comes from
-/// the account if there is one.
+/// Takes over the damage, and the log end offset if only the check could find it. The holes come from the account
+/// if there is one.
 void addHarms(TimelineData& data, core::TimelineRow log, std::shared_ptr<const core::Account> account = {});
 
 /// Also corrects the last time of a segment whose time index is faulty.
