@@ -13,14 +13,12 @@ namespace core {
 /// One value of --only-offsets.
 struct LossBound {
     static constexpr std::string_view kRepeats = "repeats=";
-    static constexpr std::string_view kTransactions = "transactions";
 
     std::string partition = {}; // "orders-0"; empty: the only partition that loses records
     Offset first = {};
     Offset last = {}; // inclusive
     /// If this is not 0, the bound names no offsets, but so many records in batches that repeat earlier offsets.
     std::uint64_t repeats = 0;
-    bool transactions = false; // it names no offsets, but lets the outcome of transactions change
 };
 
 struct RepairRequest {
