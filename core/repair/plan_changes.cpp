@@ -24,9 +24,9 @@ namespace {
 
 constexpr Sentence kOdd{CORE_TEXT("core", "%1 is not a regular file.")};
 
-class Difference {
+class StepFinder {
 public:
-    Difference(const RepairOutcome& outcome, const RunContext& context)
+    StepFinder(const RepairOutcome& outcome, const RunContext& context)
         : outcome_(outcome)
         , context_(context)
         , after_(*outcome.after)
@@ -609,7 +609,7 @@ Result<RepairPlan> planChanges(const RepairOutcome& outcome, const std::string& 
     }
     const auto makePlan = [&]() -> Result<RepairPlan> {
         try {
-            RepairPlan plan = Difference(outcome, context).run(disk.value_or(outcome.after->base().displayPath("")));
+            RepairPlan plan = StepFinder(outcome, context).run(disk.value_or(outcome.after->base().displayPath("")));
             plan.verb = verb;
             plan.command = command;
             return plan;

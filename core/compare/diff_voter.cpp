@@ -1,0 +1,40 @@
+#include "core/compare/diff_voter.h"
+
+#include <algorithm>
+
+#include "core/compare/diff_reader.h"
+#include "core/segment/batch_search.h"
+
+namespace core {
+
+bool DiffVoter::has(const BatchHeader& header, Bytes batch)
+{
+    const Segment* const segment = replica_->segmentOf(header.lastOffset);
+    if (segment == nullptr) {
+        return false;
+    }
+    if (segment != segment_ || header.lastOffset < asked_) {
+        const auto contentOf = [this](const DirEntry& file) {
+            const Result<FileContent> content = openFile(*replica_, file.name);
+            return content ? content.value() : FileContent();
+        };
+        const FileContent index = segment->index ? contentOf(*segment->index) : FileContent();
+        segment_ = segment;
+        log_ = contentOf(segment->log);
+        index_ = OffsetIndexView(index.prefix(OffsetIndexView(index, {}).entries() * kOffsetEntryBytes), segment->base);
+        behind_ = PagesBehind(log_);
+        pos_ = 0;
+    }
+
+    asked_ = header.lastOffset;
+    pos_ = std::min(std::max(pos_, searchStartOf(index_, asked_, {}).position), log_.size());
+    for (auto next = readBatchHeader(log_.bytes(), pos_); next && next->lastOffset < asked_;
+         next = readBatchHeader(log_.bytes(), pos_)) {
+        pos_ = next->end();
+        behind_.reached(pos_);
+    }
+    behind_.reached(pos_);
+    return isEqualBytes(log_.bytes(pos_, batch.size()), batch);
+}
+
+} // namespace core
