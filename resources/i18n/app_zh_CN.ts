@@ -31975,6 +31975,14 @@
         <source>%1 requires a value, such as %1 %2</source>
         <translation>%1 需要一个值，例如 %1 %2</translation>
     </message>
+    <message>
+        <source>--count cannot be combined with --limit 0 or --last 0</source>
+        <translation>--count 不能与 --limit 0 或 --last 0 同时使用</translation>
+    </message>
+    <message>
+        <source>A record is counted once for each replica that has it. To count it once, pass only one directory of each partition.</source>
+        <translation>每条消息在含有它的每个副本中各计一次。如需只计一次，每个分区请只传入一个目录。</translation>
+    </message>
 </context>
 <context>
     <name>ui::AbsenceCover</name>

@@ -442,7 +442,7 @@ private Q_SLOTS:
 
         page.press(page.plot(), Qt::Key_C, Qt::ControlModifier);
         VERIFY_SAYS(QApplication::clipboard()->text(), "Cut off; 1 wrong entry");
-        QVERIFY(page.plot()->save(folder.temporary.filePath(u"chart.svg"_s)));
+        QVERIFY(!QApplication::clipboard()->image().isNull());
     }
 
     void aClickOnTheChartSelectsTheSameOffsetEverywhere()

@@ -396,10 +396,11 @@ void TestReportDialog::theSummaryGoesToTheClipboard()
     inDialog([](QWidget& dialog) {
         auto* const copy = dialog.findChild<QWidget*>(u"report.summary"_s);
         QTRY_VERIFY_WITH_TIMEOUT(copy->isEnabled(), 20'000);
+        QTRY_VERIFY(dialog.findChild<ReportPreview*>()->isLoaded());
         const QImage before = dialog.findChild<ReportPreview*>()->grab().toImage();
         QTest::keyClicks(dialog.findChild<QWidget*>(u"report.ticket"_s), u"CASE-4711"_s);
         QTest::keyClicks(dialog.findChild<QWidget*>(u"report.note"_s), u"since Monday"_s);
-        QVERIFY(dialog.findChild<ReportPreview*>()->grab().toImage() != before);
+        QTRY_VERIFY(dialog.findChild<ReportPreview*>()->grab().toImage() != before);
         QTest::mouseClick(copy, Qt::LeftButton);
         QVERIFY(dialog.isVisible());
     });

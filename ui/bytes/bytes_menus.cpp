@@ -113,7 +113,7 @@ void BytesPanel::showMenu(const QPoint& position)
         menu->addAction(tr("Hexadecimal Addresses"), this, [this](bool on) { hex_->setHexAddresses(on); });
     addresses->setCheckable(true);
     addresses->setChecked(hex_->hasHexAddresses());
-    context_.actions.addTo(*menu, {"view.inspector", "edit.bookmark"});
+    context_.actions.addTo(*menu, {"view.inspector", "edit.pin"});
     menu->popup(hex_->viewport()->mapToGlobal(position));
 }
 
@@ -167,7 +167,7 @@ void FieldsPanel::fillMenu(QMenu* menu, const QModelIndex& index)
     addSaveBytes(*menu, context_, this, source, row.span);
 
     menu->addSeparator();
-    context_.actions.addTo(*menu, {"view.inspector", "edit.bookmark"});
+    context_.actions.addTo(*menu, {"view.inspector", "edit.pin"});
 }
 
 /// A cell shows only the start of long content, but the clipboard gets all of it.

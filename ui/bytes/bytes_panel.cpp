@@ -11,9 +11,9 @@
 #include "ui/document/file_marks.h"
 #include "ui/document/log_steps.h"
 #include "ui/document/names.h"
+#include "ui/document/pins.h"
 #include "ui/document/preferences.h"
 #include "ui/document/record_content.h"
-#include "ui/document/shown_bookmarks.h"
 #include "ui/document/shown_matches.h"
 #include "ui/document/step_changes.h"
 #include "ui/document/unit_path.h"
@@ -23,6 +23,7 @@
 #include "ui/look/icons.h"
 #include "ui/look/widgets.h"
 #include "ui/look/words.h"
+#include "ui/pins/pinning.h"
 
 namespace ui {
 using namespace Qt::StringLiterals;
@@ -76,6 +77,7 @@ BytesPanel::BytesPanel(const ViewContext& context, QWidget* parent)
     header_->add(problemStepper_);
     header_->add(space_);
     header_->add(form_);
+    header_->add(newPinButton(context, header_, "bytes.pin", [this] { pinSelectedBytes(context_, this); }));
     form_->setObjectName(u"bytes.form"_s);
     layRow(note_, {noteGlyph_, {noteText_, 1}, noteButton_}, {12, 1, 12, 1}, 6);
     note_->setMinimumHeight(scaled(24));
@@ -103,7 +105,7 @@ BytesPanel::BytesPanel(const ViewContext& context, QWidget* parent)
     });
     connect(&context.document, &Document::findingsChanged, this, &BytesPanel::showMarks);
     connect(&context.document, &Document::findingsChanged, this, &BytesPanel::showNote);
-    connect(&ShownBookmarks::of(context.document), &ShownBookmarks::changed, this, &BytesPanel::showMarks);
+    connect(&Pins::of(context.document), &Pins::changed, this, &BytesPanel::showMarks);
     connect(&ShownMatches::of(context.document), &ShownMatches::changed, this, [this] {
         hits_ = ShownMatches::of(context_.document).count().positions;
         showMarks();
@@ -534,15 +536,15 @@ void BytesPanel::showMarks()
             changed.push_back({range.pos, range.length});
         }
     }
-    std::vector<ByteSpan> bookmarked;
-    for (const Selection& place : ShownBookmarks::of(context_.document).places()) {
+    std::vector<ByteSpan> pinned;
+    for (const Selection& place : Pins::of(context_.document).places()) {
         if (source_.file != nullptr && place.file == source_.file->file && place.decompressed == source_.isStream() &&
             (!place.decompressed || place.batch == unit_.unit().place.batch)) {
-            bookmarked.push_back({place.pos, std::max<std::uint64_t>(place.length, 1)});
-            marks.push_back({bookmarked.back(), Look::Info});
+            pinned.push_back({place.pos, std::max<std::uint64_t>(place.length, 1)});
+            marks.push_back({pinned.back(), Look::Info});
         }
     }
-    hex_->setBookmarked(std::move(bookmarked));
+    hex_->setPinned(std::move(pinned));
     hex_->setChanged(std::move(changed));
     hex_->setMapMarks(std::move(marks));
 }
@@ -614,9 +616,9 @@ QString BytesPanel::tipAt(std::uint64_t pos)
         return {};
     }
     if (const std::optional<ByteSpan> inner = innerFieldAt(pos)) {
-        return tr("%1 · %2").arg(unit_.unit().content->pathAt(pos, 1),
-                                 tr("position %1, length %Ln", nullptr, pluralCount(inner->length))
-                                     .arg(formatCount(inner->from)));
+        return tr("%1 · %2").arg(
+            unit_.unit().content->pathAt(pos, 1),
+            tr("position %1, length %Ln", nullptr, pluralCount(inner->length)).arg(formatCount(inner->from)));
     }
     const core::Field* const field = unit_.fieldAt(pos, source_.isStream());
     const bool known = field != nullptr && field->pos == leaf->pos && field->length == leaf->length;

@@ -106,8 +106,8 @@ void HexPainter::fit(double width, int perRow, int digits)
 }
 
 void HexPainter::paint(QPainter& painter, const QRect& dirty, const HexLayout& layout,
-                       const std::vector<QString>& titles, HexCache& cache, const HexMarks& marks,
-                       std::uint64_t top, double left)
+                       const std::vector<QString>& titles, HexCache& cache, const HexMarks& marks, std::uint64_t top,
+                       double left)
 {
     painter.fillRect(dirty, tints_.color(Tint::Base));
     painter.translate(-left, 0);
@@ -138,7 +138,7 @@ void HexPainter::paint(QPainter& painter, const QRect& dirty, const HexLayout& l
     for (const ByteSpan& parent : marks.parents) {
         outline(parent, QPen(tints_.color(Tint::LineStrong), 1));
     }
-    for (const ByteSpan& span : marks.bookmarked) {
+    for (const ByteSpan& span : marks.pinned) {
         outline(span, QPen(tints_.color(Tint::Accent), 2, Qt::DotLine));
     }
     outline(marks.hovered, QPen(tints_.color(Tint::Accent), 1));
@@ -272,8 +272,7 @@ void HexPainter::paintTitle(QPainter& painter, const Line& line, const HexLayout
         ground = tints_.background(lookOf(core::Harm::Unreadable));
     }
     const double x = geometry_.byteX(0) - geometry_.pad();
-    const QRectF box(x, line.y + 0.5, geometry_.width() - geometry_.charWidth + geometry_.pad() - x,
-                     rowHeight_ - 1.0);
+    const QRectF box(x, line.y + 0.5, geometry_.width() - geometry_.charWidth + geometry_.pad() - x, rowHeight_ - 1.0);
     painter.fillRect(box, ground);
     if (damaged) {
         painter.drawTiledPixmap(box, hatch_, box.topLeft());

@@ -26,7 +26,7 @@ struct HexMarks {
     ByteSpan hovered;
     std::vector<ByteSpan> wrong;        // by the marks of findings, and the byte that explains a CRC mismatch
     std::vector<ByteSpan> matched;      // by the filter of the Records page
-    std::vector<ByteSpan> bookmarked;   // dashed frames
+    std::vector<ByteSpan> pinned;       // dashed frames
     std::vector<ByteSpan> changed;      // by a step of a lesson: underlined
     std::optional<std::uint64_t> caret; // shown when the view has the focus
     friend bool operator==(const HexMarks&, const HexMarks&) = default;
@@ -50,8 +50,7 @@ public:
 
     /// Paints the rows [first, first + count); `left` is what is scrolled away at the left.
     void paint(QPainter& painter, const QRect& dirty, const HexLayout& layout, const std::vector<QString>& titles,
-               HexCache& cache, const HexMarks& marks, std::uint64_t top,
-               double left);
+               HexCache& cache, const HexMarks& marks, std::uint64_t top, double left);
 
 private:
     struct Line { // a row on its way to the screen

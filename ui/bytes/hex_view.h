@@ -32,7 +32,7 @@ public:
     void resetContent();
     /// Keeps the byte at the top where it is, and folds that the user opened open.
     void setRanges(std::vector<NamedRange> ranges);
-    void setBookmarked(std::vector<ByteSpan> spans) { marks_.bookmarked = std::move(spans); }
+    void setPinned(std::vector<ByteSpan> spans) { marks_.pinned = std::move(spans); }
     void setChanged(std::vector<ByteSpan> spans) { marks_.changed = std::move(spans); }
     void setMapMarks(std::vector<MapMark> marks);
     /// 0: as many as fit.
@@ -89,7 +89,6 @@ signals:
     /// Bytes of the field under the pointer; length 0: none.
     void hovered(quint64 from, quint64 length);
     void foldsChanged();
-    void scrolled();
     void arranged(); // geometry() has changed
 
 protected:

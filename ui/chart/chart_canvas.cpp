@@ -2,11 +2,8 @@
 
 #include <QApplication>
 #include <QClipboard>
-#include <QFileDialog>
 #include <QGraphicsLayout>
-#include <QImageWriter>
 #include <QMimeData>
-#include <QSvgGenerator>
 #include <QtCharts/QValueAxis>
 
 #include "ui/look/widget_picture.h"
@@ -57,45 +54,6 @@ WidgetPicture ChartCanvas::wholePicture()
 {
     const auto [title, axis] = heading_ ? heading_() : Heading{.title = accessibleName()};
     return axis != nullptr ? WidgetPicture(title, {axis, this}) : WidgetPicture(title, {this});
-}
-
-bool ChartCanvas::save(const QString& path)
-{
-    const WidgetPicture picture = wholePicture();
-    if (!path.endsWith(QLatin1String(".svg"), Qt::CaseInsensitive)) {
-        const bool known = QImageWriter::supportedImageFormats().contains(QFileInfo(path).suffix().toLower().toUtf8());
-        return picture.image().save(known ? path : path + QStringLiteral(".png"));
-    }
-
-    QSvgGenerator generator;
-    generator.setFileName(path);
-    generator.setSize(picture.size());
-    generator.setViewBox(QRect({}, picture.size()));
-    generator.setTitle(accessibleName());
-    generator.setDescription(summary());
-    QPainter painter;
-    if (!painter.begin(&generator)) {
-        return false;
-    }
-    picture.paint(painter);
-    return painter.end();
-}
-
-void ChartCanvas::askToSave()
-{
-    QFileDialog* const dialog = newFileDialog(this, tr("Save the chart as an image"), QFileDialog::AnyFile,
-                                              QDir::homePath(), tr("PNG image (*.png);;SVG image (*.svg)"));
-    dialog->setAcceptMode(QFileDialog::AcceptSave);
-    dialog->setDefaultSuffix(QStringLiteral("png"));
-    connect(dialog, &QFileDialog::filterSelected, dialog, [dialog](const QString& filter) {
-        dialog->setDefaultSuffix(filter.contains(u"*.svg") ? QStringLiteral("svg") : QStringLiteral("png"));
-    });
-    connect(dialog, &QFileDialog::fileSelected, this, [this](const QString& path) {
-        if (!save(path)) {
-            emit failed(tr("%1 could not be written.").arg(path));
-        }
-    });
-    dialog->open();
 }
 
 void ChartCanvas::copy()

@@ -1,5 +1,5 @@
 #pragma once
-// What all charts share: a bare Qt chart whose series lie on two hidden axes, and its picture as a file or a copy.
+// What all charts share: a bare Qt chart whose series lie on two hidden axes, and a copy of its picture.
 
 #include <QtCharts/QChartView>
 
@@ -17,22 +17,16 @@ class ChartCanvas : public QChartView {
 public:
     explicit ChartCanvas(QWidget* parent);
 
-    /// What a saved or copied picture has above the chart.
+    /// What a copied picture has above the chart.
     struct Heading {
         QString title;
         QWidget* axis = nullptr; // a widget that shows the x axis; may be null
     };
     void setHeading(std::function<Heading()> heading) { heading_ = std::move(heading); }
 
-    /// Writes the format that the extension names. A name without a known extension gets ".png".
-    bool save(const QString& path);
-    void askToSave();
     void copy();
     /// What the picture says, for the clipboard and screen readers.
     virtual QString summary() const = 0;
-
-signals:
-    void failed(const QString& sentence);
 
 protected:
     void addSeries(QAbstractSeries* series);

@@ -198,13 +198,12 @@ HistoryChart::HistoryChart(QWidget* parent)
     , title_(new QLabel(this))
     , subtitle_(new ElidedLabel(this))
     , listed_(newButton(this, "chart.table", [this] { refresh(); }))
-    , save_(newIconButton(this, "export", "chart.save", [this] { plot_->askToSave(); }))
+    , header_(layRow(nullptr, {title_, {subtitle_, 1}, listed_}, {12, 6, 10, 2}, 8))
     , plot_(new Plot(this))
     , table_(new RowTable(this))
     , model_(new QStandardItemModel(0, 3, this))
 {
-    layColumn(this,
-              {layRow(nullptr, {title_, {subtitle_, 1}, listed_, save_}, {12, 6, 10, 2}, 8), {plot_, 1}, {table_, 1}});
+    layColumn(this, {header_, {plot_, 1}, {table_, 1}});
     setGround(this, Tint::Base);
     table_->setModel(model_);
     table_->setWidths({24, 16, 16});
@@ -214,7 +213,6 @@ HistoryChart::HistoryChart(QWidget* parent)
     plot_->setHeading([this] {
         return ChartCanvas::Heading{.title = title_->text() + QStringLiteral(" · ") + window()->windowTitle()};
     });
-    connect(plot_, &ChartCanvas::failed, subtitle_, &ElidedLabel::setText);
     afterRestyle(this, [this] { refresh(); });
 }
 
@@ -228,13 +226,17 @@ void HistoryChart::setHistory(const QString& title, const QString& subtitle, con
     refresh();
 }
 
+void HistoryChart::addButton(QWidget* button)
+{
+    header_->addWidget(button);
+}
+
 void HistoryChart::refresh()
 {
     title_->setFont(bold(bodyFont()));
     setQuiet(subtitle_, secondaryFont());
     listed_->setText(tr("Table"));
     listed_->setToolTip(tr("Show the data as a table"));
-    setName(save_, tr("Save as PNG or SVG…"));
 
     plot_->setVisible(!listed_->isChecked());
     table_->setVisible(listed_->isChecked());

@@ -1,10 +1,11 @@
 #pragma once
-// An offset over time, as steps. It can be read with the pointer or the keys, shown as a table, and saved.
+// An offset over time, as steps. It can be read with the pointer or the keys, and shown as a table.
 
 #include <QWidget>
 
 #include "core/insight/index_density.h"
 
+class QBoxLayout;
 class QLabel;
 class QPushButton;
 class QStandardItemModel;
@@ -21,6 +22,7 @@ public:
 
     /// `points`: at least two, with rising times. A value holds until the next one.
     void setHistory(const QString& title, const QString& subtitle, const std::vector<core::MinMax>& points);
+    void addButton(QWidget* button);
 
 private:
     class Plot;
@@ -29,7 +31,7 @@ private:
     QLabel* title_;
     ElidedLabel* subtitle_;
     QPushButton* listed_; // checked while the table replaces the plot
-    QWidget* save_;
+    QBoxLayout* header_;
     Plot* plot_;
     RowTable* table_;
     QStandardItemModel* model_;

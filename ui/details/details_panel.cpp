@@ -1,14 +1,12 @@
-// The inspector shows the selected bytes as each data type, and BookmarkList is the other tab. Both follow
+// The inspector shows the selected bytes as each data type. It follows
 // SelectedUnit, which reads the data at the window's selection (a Unit) in the background. A Unit has the `file` and,
 // for a batch, the `stream` of its decompressed records. The main window shows and hides the panel by its object name.
 
 #include "ui/details/details_panel.h"
 
 #include <QEvent>
-#include <QStackedWidget>
 
 #include "core/query/inspect.h"
-#include "ui/details/bookmark_list.h"
 #include "ui/document/preferences.h"
 #include "ui/document/selected_unit.h"
 #include "ui/look/fonts.h"
@@ -22,15 +20,11 @@ DetailsPanel::DetailsPanel(const ViewContext& context, QWidget* parent)
     : View(context, parent)
     , selected_(SelectedUnit::of(context.document, context.selection))
     , header_(new PanelHeader(this))
-    , tabs_(new ChoiceButtons(TabCount, header_))
     , close_(newIconButton(header_, "close", "", [this] { emit context_.pages.hideRequested(objectName()); }))
-    , stack_(new QStackedWidget(this))
-    , inspector_(new RowTable(stack_))
+    , inspector_(new RowTable(this))
     , values_(new QStandardItemModel(0, 2, this))
-    , bookmarks_(new BookmarkList(context, stack_))
 {
     setObjectName(QStringLiteral("details"));
-    header_->add(tabs_);
     header_->addStretch();
     header_->add(close_);
 
@@ -38,27 +32,17 @@ DetailsPanel::DetailsPanel(const ViewContext& context, QWidget* parent)
     inspector_->setModel(values_);
     inspector_->setWidths({18, 0});
     inspector_->setEditTriggers(QAbstractItemView::NoEditTriggers);
-    stack_->addWidget(inspector_);
-    stack_->addWidget(bookmarks_);
-    layColumn(this, {stack_});
+    layColumn(this, {inspector_});
 
-    connect(tabs_, &ChoiceButtons::chose, this, &DetailsPanel::open);
     connect(&selected_, &SelectedUnit::changed, this, &DetailsPanel::refresh);
     connect(&context.preferences, &Preferences::changed, this, &DetailsPanel::refresh);
 
-    // The action of a tab opens it, and closes the panel if that tab is already shown.
-    for (const Tab tab : {Inspector, Bookmarks}) {
-        context.actions.handle(QString::fromLatin1(kDetailsActions[tab].id), this, [this, tab] {
-            if (isVisible() && stack_->currentIndex() == tab) {
-                close_->click();
-            } else {
-                open(tab);
-            }
-        });
-    }
-    context.actions.handle(QStringLiteral("edit.bookmark"), this, [this] {
-        open(Bookmarks);
-        bookmarks_->addAndEdit();
+    context.actions.handle(QStringLiteral("view.inspector"), this, [this] {
+        if (isVisible()) {
+            close_->click();
+        } else {
+            context_.pages.show(objectName());
+        }
     });
 
     retranslate();
@@ -71,21 +55,9 @@ bool DetailsPanel::isLoaded() const
     return !selected_.isLoading() && !inspecting_;
 }
 
-void DetailsPanel::open(int tab)
-{
-    tabs_->setChosen(tab);
-    stack_->setCurrentIndex(tab);
-    context_.pages.show(objectName());
-    if (tab == Bookmarks) {
-        bookmarks_->reload();
-        bookmarks_->setFocus();
-    }
-    refresh();
-}
-
 void DetailsPanel::refresh()
 {
-    if (isVisible() && stack_->currentIndex() == Inspector) {
+    if (isVisible()) {
         inspect();
     }
 }
@@ -134,10 +106,9 @@ void DetailsPanel::inspect()
 
 void DetailsPanel::retranslate()
 {
-    tabs_->setTexts({tr("Inspector"), tr("Bookmarks")});
+    header_->setTitle(tr("Inspector"));
     close_->setAccessibleName(tr("Close"));
     inspector_->setAccessibleName(tr("Inspector"));
-    bookmarks_->reload();
     refresh();
 }
 

@@ -1,5 +1,5 @@
 #pragma once
-// The side panel: the data inspector or the bookmarks. It reads nothing while it is closed.
+// The side panel with the data inspector. It reads nothing while it is closed.
 
 #include <QStandardItemModel>
 
@@ -8,11 +8,8 @@
 #include "ui/document/view.h"
 #include "ui/look/panel_header.h"
 
-class QStackedWidget;
-
 namespace ui {
 
-class BookmarkList;
 class RowTable;
 class SelectedUnit;
 
@@ -20,16 +17,6 @@ inline constexpr auto kDetailsActions = std::to_array<ActionSpec>({
     {.id = "view.inspector",
      .text = QT_TRANSLATE_NOOP("ui::ActionRegistry", "D&ata Inspector"),
      .shortcut = "Ctrl+Shift+4",
-     .needs = Needs::Partition,
-     .whileHidden = true},
-    {.id = "view.bookmarks",
-     .text = QT_TRANSLATE_NOOP("ui::ActionRegistry", "Boo&kmarks"),
-     .shortcut = "Ctrl+Shift+5",
-     .needs = Needs::Partition,
-     .whileHidden = true},
-    {.id = "edit.bookmark",
-     .text = QT_TRANSLATE_NOOP("ui::ActionRegistry", "Add &Bookmark…"),
-     .shortcut = "Ctrl+B",
      .needs = Needs::Partition,
      .whileHidden = true},
 });
@@ -43,20 +30,15 @@ public:
     QWidget* titleBar() override { return header_; }
 
 private:
-    enum Tab { Inspector, Bookmarks, TabCount }; // in the order of kDetailsActions
-    void open(int tab);
     void refresh();
     void inspect();
     void retranslate();
 
     SelectedUnit& selected_;
     PanelHeader* header_;
-    ChoiceButtons* tabs_;
     QToolButton* close_;
-    QStackedWidget* stack_;
     RowTable* inspector_;
     QStandardItemModel* values_;
-    BookmarkList* bookmarks_;
     bool inspecting_ = false;
 };
 

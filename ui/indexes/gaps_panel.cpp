@@ -2,6 +2,7 @@
 
 #include <QToolButton>
 
+#include "core/report/pins/pinned_charts.h"
 #include "ui/chart/gap_plot.h"
 #include "ui/document/document.h"
 #include "ui/look/elided_label.h"
@@ -10,6 +11,7 @@
 #include "ui/look/panel_header.h"
 #include "ui/look/widgets.h"
 #include "ui/look/words.h"
+#include "ui/pins/pinning.h"
 
 namespace ui {
 
@@ -32,6 +34,7 @@ GapsPanel::GapsPanel(const ViewContext& context, QWidget* parent)
                           }))
     , subtitle_(new ElidedLabel(header_))
     , units_(new ChoiceButtons(kGapUnits.size(), header_))
+    , pin_(newPinButton(context, header_, "gaps.pin", [this] { pin(); }))
     , plot_(new GapPlot(this))
     , note_(new ElidedLabel(this))
 {
@@ -39,6 +42,8 @@ GapsPanel::GapsPanel(const ViewContext& context, QWidget* parent)
     qobject_cast<QBoxLayout*>(header_->layout())->insertWidget(0, fold_);
     header_->add(subtitle_, 1);
     header_->add(units_);
+    header_->add(pin_);
+    pinOnShortcut(context, this, pin_);
     layColumn(this, {newRule(QFrame::HLine), header_, plot_, layRow(nullptr, {note_}, {12, 0, 12, 0})});
     setSizePolicy(QSizePolicy::Preferred, QSizePolicy::Fixed);
 
@@ -69,6 +74,7 @@ void GapsPanel::read()
     Document& document = context_.document;
     reading_ =
         !isFolded() && segment_ != nullptr && file_ != core::IndexFile::TxnIndex && document.partition() != nullptr;
+    pin_->setEnabled(false);
     refresh();
     if (!reading_) {
         plot_->setHistogram({});
@@ -85,8 +91,20 @@ void GapsPanel::read()
         [this](const core::Result<core::GapHistogram>& histogram) {
             const bool isWanted = std::exchange(reading_, false);
             plot_->setHistogram(isWanted && histogram ? histogram.value() : core::GapHistogram());
+            pin_->setEnabled(!plot_->histogram().bins.empty());
             emit loadedChanged();
         });
+}
+
+void GapsPanel::pin()
+{
+    if (segment_ != nullptr) {
+        pinFigure(context_, this,
+                  {.kind = Pin::Kind::Chart, .page = QStringLiteral("indexes"), .place = {.offset = segment_->base}},
+                  [histogram = plot_->histogram(), base = segment_->base, file = file_](const core::RunContext&) {
+                      return core::drawGaps(histogram, base, file);
+                  });
+    }
 }
 
 QString GapsPanel::explanation() const
@@ -119,6 +137,7 @@ void GapsPanel::refresh()
     for (QWidget* const part : std::initializer_list<QWidget*>{units_, plot_, note_}) {
         part->setVisible(!isFolded());
     }
+    pin_->setVisible(!isFolded() && canPin(context_.document));
 
     setQuiet(subtitle_, secondaryFont());
     setQuiet(note_, secondaryFont());

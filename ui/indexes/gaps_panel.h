@@ -35,6 +35,7 @@ private:
     bool isFolded() const { return foldedByUser_.value_or(lacksRoom_); }
     void read();
     void refresh();
+    void pin();
     QString explanation() const;
 
     ViewContext context_;
@@ -42,6 +43,7 @@ private:
     QToolButton* fold_;
     ElidedLabel* subtitle_;
     ChoiceButtons* units_;
+    QToolButton* pin_;
     GapPlot* plot_;
     ElidedLabel* note_;
     std::shared_ptr<const core::SegmentIndexHealth> segment_;

@@ -12,10 +12,12 @@
 #include <algorithm>
 #include <cmath>
 
+#include "core/report/pins/pinned_charts.h"
 #include "ui/chart/density_plot.h"
 #include "ui/document/document.h"
 #include "ui/look/fonts.h"
 #include "ui/look/widgets.h"
+#include "ui/pins/pinning.h"
 #include "ui/timeline/crosshair.h"
 
 namespace ui {
@@ -30,7 +32,7 @@ IndexChart::IndexChart(const ViewContext& context, QWidget* parent)
     : QWidget(parent)
     , context_(context)
     , plot_(new DensityPlot(this))
-    , save_(newIconButton(this, "export", "chart.save", [this] { plot_->askToSave(); }))
+    , pin_(newPinButton(context, this, "density.pin", [this] { pin(); }))
 {
     layColumn(this, {plot_});
     plot_->setHeading([this] {
@@ -63,9 +65,46 @@ IndexChart::IndexChart(const ViewContext& context, QWidget* parent)
 
     connect(plot_, &DensityPlot::faultChosen, this, &IndexChart::faultChosen);
     connectCrosshair();
-    connect(plot_, &DensityPlot::failed, &context.pages, &Pages::notified);
     context.actions.handle(QStringLiteral("edit.copy"), plot_, [this] { plot_->copy(); });
-    onEvent(this, {QEvent::LanguageChange, QEvent::Polish}, [this] { setName(save_, tr("Save as PNG or SVG…")); });
+    pinOnShortcut(context, this, pin_);
+}
+
+void IndexChart::pin()
+{
+    if (health_ == nullptr) {
+        return;
+    }
+    const TimelineSight seen = sight();
+    const core::OffsetSpan shown{{seen.from}, {seen.to}};
+    if (shown.empty()) {
+        return;
+    }
+
+    // The figure has the chosen index alone, unless the other has something to show.
+    core::ReportIndexes indexes{
+        .health = *health_, .verdicts = verdicts_, .interval = context_.document.settings().indexIntervalBytes};
+    const core::IndexFile chosen = chosen_ ? chosen_->second : core::IndexFile::OffsetIndex;
+    const bool isOfTime = chosen == core::IndexFile::TimeIndex;
+    const core::IndexFile other = isOfTime ? core::IndexFile::OffsetIndex : core::IndexFile::TimeIndex;
+    if (chosen != core::IndexFile::TxnIndex && verdicts_.of(other).isHealthy &&
+        (isOfTime || picture().stalls.empty())) {
+        indexes.only = chosen;
+    }
+
+    core::shapeIndexPicture(indexes, shown, [&](std::size_t row) -> const core::IndexProfile* {
+        const core::SegmentIndexHealth& segment = health_->segments[row];
+        const auto detail = detail_.find(segment.base);
+        if (detail != detail_.end() && detail->second.from <= std::max(seen.from, segment.base.value) &&
+            detail->second.to >= std::min(seen.to, segment.end.value)) {
+            return &detail->second;
+        }
+        const auto whole = whole_.find(segment.base);
+        return whole != whole_.end() ? &whole->second : nullptr;
+    });
+    pinFigure(
+        context_, this,
+        {.kind = Pin::Kind::Chart, .page = QStringLiteral("indexes"), .place = {.offset = shown.from}, .end = shown.to},
+        [indexes](const core::RunContext&) { return core::drawDensity(indexes); });
 }
 
 void IndexChart::connectCrosshair()
@@ -132,7 +171,7 @@ std::vector<ValueRange> IndexChart::shownTimes() const
 
 void IndexChart::resizeEvent(QResizeEvent*)
 {
-    save_->setGeometry(width() - scaled(32), 0, scaled(24), scaled(24));
+    pin_->setGeometry(width() - scaled(32), 0, scaled(24), scaled(24));
     draw();
 }
 

@@ -17,6 +17,8 @@
 #include "ui/document/selection.h"
 #include "ui/document/view.h"
 
+class QToolButton;
+
 namespace ui {
 
 class DensityPlot;
@@ -67,12 +69,13 @@ private:
     void readAgainFrom(core::Offset base);
     void readMore();
     void judge();
+    void pin();
     void adoptWhole(const Profiles& profiles);
     void read(std::vector<Request> requests, bool detail);
 
     ViewContext context_;
     DensityPlot* plot_;
-    QWidget* save_;
+    QToolButton* pin_;
     std::shared_ptr<const core::IndexHealth> health_;
     std::optional<std::pair<std::size_t, core::IndexFile>> chosen_;
     Profiles whole_;

@@ -297,7 +297,7 @@ void RecordActions::fillMenu(QMenu& menu, const RecordAddress& record)
         ->setEnabled(record.batch.isTransactional());
 
     menu.addSeparator();
-    context_.actions.addTo(menu, {"view.record", "edit.bookmark"});
+    context_.actions.addTo(menu, {"view.record", "edit.pin"});
 }
 
 void RecordActions::followTransaction(const RecordAddress& record)

@@ -15,8 +15,8 @@
 #include "core/segment/unverified_records.h"
 #include "ui/document/file_marks.h"
 #include "ui/document/names.h"
+#include "ui/document/pins.h"
 #include "ui/document/shown_affected.h"
-#include "ui/document/shown_bookmarks.h"
 #include "ui/document/shown_topic.h"
 #include "ui/document/step_changes.h"
 #include "ui/log/record_list_model.h"
@@ -146,10 +146,10 @@ Look signOfRow(const ListRow& row, const Document& document)
     return lookOfRow(row).value_or(row.absent ? Look::Info : Look::Wrong);
 }
 
-bool isBookmarked(const ListRow& row, std::span<const Selection> bookmarks)
+bool isPinned(const ListRow& row, std::span<const Selection> pins)
 {
     const std::optional<core::Offset> first = row.selection.offset;
-    return first && std::ranges::any_of(bookmarks, [&](const Selection& each) {
+    return first && std::ranges::any_of(pins, [&](const Selection& each) {
                return each.file == row.selection.file && each.offset >= first &&
                       each.offset <= row.lastOffset.value_or(*first);
            });
@@ -436,7 +436,7 @@ QVariant RecordListModel::background(const ListRow& row) const
 
 QVariant RecordListModel::decoration(const ListRow& row, int column) const
 {
-    if (column == Key && isBookmarked(row, ShownBookmarks::of(document_).places())) {
+    if (column == Key && isPinned(row, Pins::of(document_).places())) {
         return icon(QStringLiteral("pin"), Tint::Accent);
     }
     if (const core::Finding* const wrong = column == Batch ? wrongHeaderOf(row) : nullptr) {

@@ -112,7 +112,7 @@ void RecordDelegate::paint(QPainter* painter, const QStyleOptionViewItem& option
 
     // The style draws the cell first. Text that is drawn below, with marks or a sign, is taken away from it.
     const bool outcome = index.column() == RecordListModel::Transaction && !cell.text.isEmpty();
-    // The style draws the pin of a bookmark and the key after it.
+    // The style draws the sign of a pin and the key after it.
     const MarkedText* const content = cell.icon.isNull() ? model_.contentAt(index.row(), index.column()) : nullptr;
     const bool isTime = index.column() == RecordListModel::Time;
     const QString text = outcome || isTime || content != nullptr ? std::exchange(cell.text, {}) : QString();

@@ -20,9 +20,13 @@
 
 #include "core/report/ticket/report_file.h"
 #include "ui/document/document.h"
+#include "ui/look/error_words.h"
 #include "ui/look/fonts.h"
 #include "ui/look/language.h"
 #include "ui/look/widgets.h"
+#include "ui/look/words.h"
+#include "ui/report/pin_actions.h"
+#include "ui/report/pin_list.h"
 #include "ui/report/report_preview.h"
 
 namespace ui {
@@ -54,6 +58,7 @@ ReportDialog::ReportDialog(Document& document, const QString& language, std::vec
     , paths_(new QCheckBox(tr("Show local &paths"), this))
     , ticket_(new QLineEdit(this))
     , comment_(new QPlainTextEdit(this))
+    , pins_(new PinList(Pins::of(document), this))
     , file_(new QLineEdit(this))
     , command_(new QLineEdit(this))
     , note_(new QLabel(this))
@@ -74,14 +79,16 @@ ReportDialog::ReportDialog(Document& document, const QString& language, std::vec
     length_->setCurrentIndex(static_cast<int>(core::ReportLength::Standard));
     if (document.mergedResults() != nullptr) { // stored results have neither records nor checksums
         payloads_->setEnabled(false);
+        pins_->hide();
         length_->removeItem(static_cast<int>(core::ReportLength::Full));
     }
     comment_->setTabChangesFocus(true);
-    comment_->setMinimumHeight(4 * fontMetrics().lineSpacing());
+    comment_->setFixedHeight(scaled(68));
     file_->setText(firstFile(document));
     command_->setReadOnly(true);
     command_->setFont(fixedFont());
     note_->setWordWrap(true);
+    note_->setTextFormat(Qt::PlainText);
     setQuiet(note_, secondaryFont());
 
     auto* choose = new QPushButton(tr("Choose…"), this);
@@ -95,8 +102,7 @@ ReportDialog::ReportDialog(Document& document, const QString& language, std::vec
         note_->setText(tr("The summary is on the clipboard."));
     });
     summary->setEnabled(false);
-    connect(preview_, &ReportPreview::changed, this,
-            [this, summary] { summary->setEnabled(!preview_->summary().isEmpty()); });
+    connect(preview_, &ReportPreview::changed, this, [this, summary] { summary->setEnabled(preview_->hasSummary()); });
     write_->setDefault(true);
     write_->setProperty("primary", true);
 
@@ -104,8 +110,8 @@ ReportDialog::ReportDialog(Document& document, const QString& language, std::vec
     auto* grid = new QGridLayout;
     columns->setContentsMargins(20, 18, 20, 16);
     columns->setSpacing(scaled(24));
-    columns->addLayout(grid);
-    columns->addWidget(preview_, 1);
+    columns->addLayout(grid, 12);
+    columns->addLayout(layColumn(nullptr, {{preview_, 1}, {makePageNumber(), 0, Qt::AlignRight}}, {}, 8), 13);
     grid->setVerticalSpacing(scaled(8));
     grid->setColumnMinimumWidth(1, scaled(260));
     grid->setHorizontalSpacing(scaled(16));
@@ -139,8 +145,9 @@ ReportDialog::ReportDialog(Document& document, const QString& language, std::vec
     paths_->setObjectName(QStringLiteral("report.paths"));
     grid->addWidget(paths_, row++, 1, 1, 2);
     add(tr("&Ticket"), QStringLiteral("report.ticket"), ticket_, nullptr);
-    grid->setRowStretch(row, 1);
     add(tr("&Note"), QStringLiteral("report.note"), comment_, nullptr);
+    grid->setRowStretch(row, 1);
+    grid->addWidget(pins_, row++, 0, 1, 3);
     add(tr("F&ile"), QStringLiteral("report.file"), file_, choose);
     add(tr("&Command line"), QStringLiteral("report.command"), command_, copy_);
     grid->addWidget(note_, row, 1, 1, 2);
@@ -151,7 +158,10 @@ ReportDialog::ReportDialog(Document& document, const QString& language, std::vec
     connect(about_, &QComboBox::currentIndexChanged, this, &ReportDialog::refresh);
     connect(form_, &QComboBox::currentIndexChanged, this, &ReportDialog::changeSuffix);
     connect(language_, &QComboBox::currentIndexChanged, this, &ReportDialog::refresh);
-    connect(payloads_, &QComboBox::currentIndexChanged, this, &ReportDialog::refresh);
+    connect(payloads_, &QComboBox::currentIndexChanged, this, [this] {
+        drawStoredPins(document_, request().payloads);
+        refresh();
+    });
     connect(length_, &QComboBox::currentIndexChanged, this, &ReportDialog::refresh);
     connect(paths_, &QCheckBox::toggled, this, &ReportDialog::refresh);
     connect(ticket_, &QLineEdit::textChanged, this, &ReportDialog::refresh);
@@ -161,8 +171,38 @@ ReportDialog::ReportDialog(Document& document, const QString& language, std::vec
     connect(copy_, &QPushButton::clicked, this, [this] { copyText(command_->text()); });
     connect(buttons, &QDialogButtonBox::accepted, this, &QDialog::accept);
     connect(buttons, &QDialogButtonBox::rejected, this, &QDialog::reject);
+    connect(pins_, &PinList::captionEdited, this, &ReportDialog::refresh);
+    connect(pins_, &PinList::figureChosen, preview_, &ReportPreview::showFigure);
+    connect(&Pins::of(document), &Pins::changed, this, &ReportDialog::refresh);
+    drawStoredPins(document, /*allowsContents=*/false);
     refresh();
-    resize(columns->sizeHint());
+    resize(QSize(scaled(1440), scaled(900)).boundedTo(parent != nullptr ? parent->size() : sizeHint()));
+}
+
+QLabel* ReportDialog::makePageNumber()
+{
+    auto* const label = new QLabel(this);
+    setQuiet(label, secondaryFont());
+    connect(preview_, &ReportPreview::changed, label, [this, label] {
+        const int count = preview_->pageCount();
+        label->setText(count == 0 ? QString() : tr("Page %1 of %2").arg(preview_->currentPage() + 1).arg(count));
+    });
+    return label;
+}
+
+void ReportDialog::connectTo(const ViewContext& context)
+{
+    connect(pins_, &PinList::showWanted, this, [this, context](const Pin& pin) {
+        reject();
+        showPinInWindow(context, pin);
+    });
+    connect(pins_, &PinList::saveWanted, this,
+            [this, context](const Pin& pin) { askToSavePinPicture(context, pin, this); });
+    // The dialog covers the window's banner.
+    connect(&context.pages, &Pages::fileWritten, this, [this](const QString& file, const core::Status& written) {
+        note_->setText(written ? tr("Written: %1").arg(shownName(file))
+                               : tr("%1 could not be written: %2.").arg(shownName(file), reasonText(written.error())));
+    });
 }
 
 ReportRequest ReportDialog::request() const
@@ -256,6 +296,7 @@ void ReportDialog::refresh()
     if (wanted.file != targetFile_) {
         lookAtTarget(wanted.file);
     }
+    pins_->setReport(wanted.dirs, wanted.payloads);
     QString note;
     refusal_.clear();
     if (wanted.file.isEmpty()) {
@@ -270,7 +311,7 @@ void ReportDialog::refresh()
         note = tr("The report includes record data around each finding.");
     }
     note_->setText(refusal_.isEmpty() ? note : refusal_);
-    write_->setEnabled(refusal_.isEmpty());
+    write_->setEnabled(refusal_.isEmpty() && !Pins::of(document_).isDrawing());
     language_->setEnabled(wanted.form != ReportForm::Json); // which is for programs
     paths_->setEnabled(wanted.form != ReportForm::Json);
     if (isVisible()) {
@@ -286,6 +327,8 @@ void ReportDialog::refresh()
                    ? tr("The command line writes HTML, Markdown and JSON, but not PDF.")
                    : tr("The command line reports on a whole archive, but not on a part of it.");
         note_->setText(note);
+    } else if (note_->text().isEmpty() && !pins_->cards().empty()) {
+        note_->setText(tr("The command line writes the report without your figures."));
     }
     copy_->setEnabled(!command_->text().isEmpty());
 }

@@ -1,5 +1,5 @@
 #pragma once
-// Asks for a report: form, language, payloads, file; and shows its first page and the same as a command line.
+// Asks for a report: form, language, payloads, pins, file; and shows its pages and the same as a command line.
 
 #include <QDialog>
 
@@ -15,7 +15,9 @@ class QPushButton;
 namespace ui {
 
 class Document;
+class PinList;
 class ReportPreview;
+struct ViewContext;
 
 class ReportDialog : public QDialog {
     Q_OBJECT
@@ -27,6 +29,9 @@ public:
     void setRequest(const ReportRequest& request);
     QString refusal() const { return refusal_; } // why it cannot be written so; empty: it can
     QPushButton* writeButton() const { return write_; }
+    PinList& pins() const { return *pins_; }
+    /// Lets a pin be shown in this window, which closes the dialog, and be saved by it.
+    void connectTo(const ViewContext& context);
 
 protected:
     void showEvent(QShowEvent* event) override;
@@ -39,6 +44,7 @@ private:
     void chooseFile();
     void changeSuffix();
     void refresh();
+    QLabel* makePageNumber();
 
     Document& document_;
     std::vector<std::string> chosen_;
@@ -50,6 +56,7 @@ private:
     QCheckBox* paths_;
     QLineEdit* ticket_;
     QPlainTextEdit* comment_;
+    PinList* pins_;
     QLineEdit* file_;
     QLineEdit* command_;
     QLabel* note_;

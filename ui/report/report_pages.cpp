@@ -326,7 +326,9 @@ private:
         case Kind::Table:
             return addTable(block);
         case Kind::Picture:
-            return addPicture(block);
+            return place(pictureRow(block.text));
+        case Kind::Pinned:
+            return addPinned(block);
         }
     }
 
@@ -357,11 +359,27 @@ private:
         }
     }
 
-    void addPicture(const ReportBlock& block)
+    Row pictureRow(const std::string& svg) const
     {
-        const QSizeF size = QSvgRenderer(QByteArray::fromStdString(block.text)).viewBoxF().size();
-        const auto picture = [svg = block.text](QPainter& painter, const QRectF& area) { drawSvg(painter, svg, area); };
-        place({.before = 10, .backdrop = picture, .leastHeight = size.height() * width_ / size.width()});
+        const QSizeF size = QSvgRenderer(QByteArray::fromStdString(svg)).viewBoxF().size();
+        const auto picture = [svg](QPainter& painter, const QRectF& area) { drawSvg(painter, svg, area); };
+        return {.before = 10, .backdrop = picture, .leastHeight = size.height() * width_ / std::max(size.width(), 1.0)};
+    }
+
+    /// The picture stays on the page of its caption.
+    void addPinned(const ReportBlock& block)
+    {
+        Row picture = block.text.empty() ? Row() : pictureRow(block.text);
+        picture.before = 24;
+        headings_.push_back(picture);
+
+        Row caption = across(
+            {{block.badge, boldType(17)}, {"  " + block.caption, plainType(17)}, {"\n" + block.aside, quietType(14)}},
+            0);
+        caption.padding = 16;
+        caption.backdrop = underline(kPageRule);
+        place(caption);
+        pages_.back().figureTops.push_back(y_ - caption.height() - picture.height());
     }
 
     static qreal headingSize(int level, bool isSection)
@@ -377,6 +395,12 @@ private:
 
     void addHeading(const ReportBlock& block)
     {
+        if (block.style == core::kFiguresStyle && y_ > 0) {
+            flushHeadings();
+            ++page_;
+            y_ = 0;
+        }
+
         // A heading with an id is listed in the contents.
         const bool section = !block.id.empty();
         const Type type = boldType(headingSize(block.level, section));
@@ -674,7 +698,18 @@ ReportPages::ReportPages(std::span<const ReportBlock> blocks, core::ReportLangua
     std::ranges::move(PageSetter(1).set(blocks.subspan(front.size()), context), std::back_inserter(pages_));
 }
 
-void ReportPages::paint(QPainter& painter, std::size_t page, bool numbered) const
+std::vector<qreal> ReportPages::figureTops() const
+{
+    std::vector<qreal> tops;
+    for (std::size_t page = 0; page < pages_.size(); ++page) {
+        for (const qreal top : pages_[page].figureTops) {
+            tops.push_back(static_cast<qreal>(page) + (kBody.top() + top) / kPaper.height());
+        }
+    }
+    return tops;
+}
+
+void ReportPages::paint(QPainter& painter, std::size_t page) const
 {
     painter.save();
     painter.setRenderHint(QPainter::Antialiasing);
@@ -690,10 +725,7 @@ void ReportPages::paint(QPainter& painter, std::size_t page, bool numbered) cons
     for (int line = 0; line < std::min(footer.layout->lineCount(), 2); ++line) {
         footer.drawLine(painter, line, foot + 8 + line * kSmallType.lineHeight());
     }
-    if (numbered) {
-        TextBox(0, kBody.width(), {{language_.text(number), kSmallType}}, Qt::AlignRight)
-            .drawLine(painter, 0, foot + 8);
-    }
+    TextBox(0, kBody.width(), {{language_.text(number), kSmallType}}, Qt::AlignRight).drawLine(painter, 0, foot + 8);
 
     painter.scale(pages_.at(page).scale, pages_[page].scale);
     for (const Drawing& drawing : pages_[page].drawings) {

@@ -22,6 +22,7 @@ public:
     struct Page {
         qreal scale = 1; // a summary is made smaller if it then fits on one page
         std::vector<Drawing> drawings = {};
+        std::vector<qreal> figureTops = {};
     };
 
     /// The pages are incomplete if `context` is stopped.
@@ -29,8 +30,10 @@ public:
                 const core::RunContext& context = {});
 
     std::size_t count() const { return pages_.size(); }
+    /// Where each pinned figure begins, in pages: 2.5 is the middle of the third.
+    std::vector<qreal> figureTops() const;
     /// Paints into (0, 0, kPaper), which is taken to be white.
-    void paint(QPainter& painter, std::size_t page, bool numbered = true) const;
+    void paint(QPainter& painter, std::size_t page) const;
 
 private:
     core::ReportLanguage language_;

@@ -1,23 +1,32 @@
 #pragma once
-// Page 1 of a report as it will be written.
+// All pages of a report as they will be written, one below the other.
 
+#include <QAbstractScrollArea>
 #include <QImage>
-#include <QWidget>
+#include <QTimer>
 
-#include "ui/report/report_pages.h"
+#include <map>
+
 #include "ui/report/report_work.h"
 
 namespace ui {
 
-class ReportPreview : public QWidget {
+class ReportPreview : public QAbstractScrollArea {
     Q_OBJECT
 public:
     ReportPreview(Document& document, QWidget* parent);
 
-    /// The files are only read again if other partitions are asked for.
+    /// Also takes the pins anew. The files are only read again for other partitions, payloads or another length.
     void setRequest(const ReportRequest& request);
-    /// The short form as Markdown; empty until the files are read.
+    bool hasSummary() const;
+    /// The short form as Markdown.
     QString summary() const;
+
+    bool isLoaded() const { return hasSummary() && !isRendering_; }
+    int pageCount() const { return rendered_.count; }
+    int currentPage() const; // from 0
+    /// Scrolls to it, now or as soon as the pages are there.
+    void showFigure(int number);
     QSize sizeHint() const override;
 
 Q_SIGNALS:
@@ -25,18 +34,34 @@ Q_SIGNALS:
 
 protected:
     void paintEvent(QPaintEvent* event) override;
+    void resizeEvent(QResizeEvent* event) override;
+    void scrollContentsBy(int dx, int dy) override;
 
 private:
+    struct Rendered {
+        int count = 0;
+        std::map<int, QImage> pages = {};   // only those around the view
+        std::vector<qreal> figureTops = {}; // see ReportPages
+    };
+
     void load();
-    void layOut();
+    /// The function owns what it needs, so a job can call it.
+    std::function<std::vector<core::ReportBlock>()> blocksAt(core::ReportLength length) const;
+    void renderSoon();
+    void renderPages();
+    void fitScrollBar();
+    bool lacksPageInView() const;
+    QRect paperOf(int page) const; // in the viewport
+    int pitch() const;
 
     Document& document_;
     std::optional<ReportRequest> request_;
-    std::shared_ptr<core::Report> report_;
-    std::vector<core::ReportBlock> blocks_;
-    std::optional<ReportPages> pages_;
-    QImage page_;
-    QString state_; // in place of the page
+    std::shared_ptr<const core::Report> report_;
+    Rendered rendered_;
+    QTimer renderTimer_;
+    bool isRendering_ = false;
+    std::optional<int> wantedFigure_;
+    QString state_; // in place of the pages
 };
 
 } // namespace ui

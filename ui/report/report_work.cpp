@@ -9,9 +9,9 @@
 #include "core/merge/cluster_page.h"
 #include "core/report/ticket/report_file.h"
 #include "core/report/ticket/report_page.h"
-#include "ui/details/bookmarks.h"
 #include "ui/document/document.h"
 #include "ui/document/names.h"
+#include "ui/document/pins.h"
 #include "ui/report/report_pdf.h"
 
 namespace ui {
@@ -135,7 +135,7 @@ QString reportSuffix(ReportForm form)
     return QStringLiteral(".json");
 }
 
-ReportSource reportSourceOf(const Document& document, const ReportRequest& request)
+ReportSource reportSourceOf(Document& document, const ReportRequest& request)
 {
     core::ReportOptions options;
     options.check = core::AssessOptions::atDepth(
@@ -152,7 +152,7 @@ ReportSource reportSourceOf(const Document& document, const ReportRequest& reque
         return {nullptr, {}, std::move(options), document.mergedResults(), resultFilesOf(document)};
     }
 
-    options.bookmarks = reportBookmarks(document, request.dirs);
+    std::ranges::transform(Pins::of(document).list(request.dirs), std::back_inserter(options.pins), reportedPin);
     std::shared_ptr<const core::Case> subject = document.subject();
     if (core::CaseInput input = document.input(); document.partition() != nullptr && input.paths.size() <= 1) {
         input.paths = {pathOf(document)}; // rather than one of its files

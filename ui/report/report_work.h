@@ -37,7 +37,7 @@ struct ReportSource {
     std::vector<std::string> resultFiles = {};
 };
 /// The document must have its settings, or merged results.
-ReportSource reportSourceOf(const Document& document, const ReportRequest& request);
+ReportSource reportSourceOf(Document& document, const ReportRequest& request);
 
 /// The same as a command line; empty where that cannot write it.
 QString reportCommand(const Document& document, const ReportRequest& request);

@@ -48,6 +48,7 @@ private:
     void stepToEvent(int direction);
     void togglePlaying();
     void showHistory();
+    void pinHistory();
 
     OffsetSlider* slider_ = nullptr;
     Stepper* records_ = nullptr;

@@ -12,6 +12,7 @@
 #include <algorithm>
 #include <cmath>
 
+#include "core/report/pins/pinned_charts.h"
 #include "core/size/size_filters.h"
 #include "ui/chart/timeline_scale.h"
 #include "ui/document/selection.h"
@@ -20,6 +21,7 @@
 #include "ui/look/style_paint.h"
 #include "ui/look/widgets.h"
 #include "ui/look/words.h"
+#include "ui/pins/pinning.h"
 #include "ui/size/size_words.h"
 
 namespace ui {
@@ -53,6 +55,7 @@ WriteRateChart::WriteRateChart(const ViewContext& context, QWidget* parent)
     : QWidget(parent)
     , context_(context)
     , peakLink_(new LinkButton(this))
+    , pin_(newPinButton(context, this, "rate.pin", [this] { pin(); }))
 {
     setSpokenValue(this, QAccessible::Chart, [this] { return intervals().empty() ? QString() : describe(current_); });
     setObjectName(QStringLiteral("size.rate"));
@@ -61,6 +64,7 @@ WriteRateChart::WriteRateChart(const ViewContext& context, QWidget* parent)
     setGround(this, Tint::Base, Qt::BottomEdge);
     peakLink_->setObjectName(QStringLiteral("size.peak"));
     peakLink_->hide();
+    pinOnShortcut(context, parent, pin_);
 
     connect(peakLink_, &LinkButton::clicked, this, &WriteRateChart::openPeak);
     connect(&context.selection, &SelectionModel::sightChanged, this, &WriteRateChart::arrange);
@@ -271,7 +275,27 @@ void WriteRateChart::arrange()
         link.moveBottomRight(label.toRect().bottomRight());
     }
     peakLink_->setGeometry(link);
+    pin_->move(width() - scaled(32), 0);
+    pin_->setEnabled(!intervals().empty());
     update();
+}
+
+void WriteRateChart::pin()
+{
+    const std::int64_t intervalMs = answer_->profile.writeRate.intervalMs();
+    core::PinnedSeries series{
+        .title = core::sentence(CORE_TEXT("core", "Write rate")),
+        .subject = core::sentence(CORE_TEXT("core", "bytes written per %1"), {core::arg::duration(intervalMs)})};
+    for (std::size_t i = 0; i < intervals().size(); ++i) {
+        if (!columnOf(i).isEmpty()) {
+            const std::int64_t start = std::min(intervals()[i].start.value, INT64_MAX - intervalMs);
+            series.steps.push_back({start, start + intervalMs, static_cast<std::int64_t>(intervals()[i].storedBytes)});
+        }
+    }
+    if (!series.steps.empty()) {
+        pinFigure(context_, this, {.kind = Pin::Kind::Chart, .page = context_.selection.page()},
+                  [series](const core::RunContext&) { return core::drawSeries(series); });
+    }
 }
 
 void WriteRateChart::openInterval(std::size_t interval)
@@ -342,8 +366,8 @@ void WriteRateChart::paintCaptions(QPainter& painter) const
     const Tints tints = Tints::current();
     const QString scale = tr("Average %1 · one bar is %2")
                               .arg(rateText(averageRate_), formatDuration(answer_->profile.writeRate.intervalMs()));
-    drawElided(&painter, QRectF(plot().left(), 0, plot().width(), scaled(kRateTitleHeight)), scale, smallFont(),
-               tints.color(Tint::Text2), Qt::AlignRight);
+    drawElided(&painter, QRectF(plot().left(), 0, pin_->x() - 4 - plot().left(), scaled(kRateTitleHeight)), scale,
+               smallFont(), tints.color(Tint::Text2), Qt::AlignRight);
 
     const QRectF label = peakLabel();
     if (label.isEmpty()) {

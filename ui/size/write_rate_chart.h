@@ -10,6 +10,8 @@
 #include "core/size/size_answer.h"
 #include "ui/document/view.h"
 
+class QToolButton;
+
 namespace ui {
 
 class LinkButton;
@@ -51,12 +53,14 @@ private:
     void arrange();
     void openInterval(std::size_t interval);
     void openPeak();
+    void pin();
     void paintGrid(QPainter& painter) const;
     void paintBar(QPainter& painter, std::size_t interval) const;
     void paintCaptions(QPainter& painter) const;
 
     ViewContext context_;
     LinkButton* peakLink_;
+    QToolButton* pin_;
     std::shared_ptr<const core::SizeAnswer> answer_;
     std::optional<std::size_t> peak_; // an interval far above the average
     std::int64_t unitMs_ = 1000;      // a second, or an hour for a quiet log

@@ -1,5 +1,5 @@
 // The buttons that appear when the user selects offsets in a picture, which is the timeline or the rows of the Replicas
-// page. Every button goes through addButton(): if another replica has the records, that one is opened first, and the
+// page. All but Pin go through addButton(): if another replica has the records, that one is opened first, and the
 // action waits for glanceReady(), with which the document announces the newly opened files.
 
 #include "ui/timeline/range_bar.h"
@@ -12,15 +12,17 @@
 
 #include <algorithm>
 
-#include "core/segment/lookup.h"
-#include "ui/details/bookmarks.h"
 #include "ui/document/document.h"
 #include "ui/log/record_actions.h"
 #include "ui/look/elided_label.h"
 #include "ui/look/fonts.h"
 #include "ui/look/harm_paint.h"
+#include "ui/look/icons.h"
 #include "ui/look/style_paint.h"
 #include "ui/look/widgets.h"
+#include "ui/pins/pinning.h"
+#include "ui/timeline/range_drawing.h"
+#include "ui/timeline/range_rows.h"
 
 namespace ui {
 
@@ -43,7 +45,7 @@ RangeBar::RangeBar(const ViewContext& context, QWidget* picture, bool zooms)
     setObjectName(QStringLiteral("range"));
     figures_->setObjectName(QStringLiteral("range.figures"));
     label_->setTextInteractionFlags(Qt::TextSelectableByMouse);
-    layRow(this, {label_, boxGap(6), {figures_, 1}, show_, export_, report_, zoom_}, {10, 3, 4, 3}, 6);
+    layRow(this, {label_, boxGap(6), {figures_, 1}, show_, export_, pin_, zoom_}, {10, 3, 4, 3}, 6);
     zoom_->setVisible(zooms);
     hide();
 }
@@ -83,7 +85,7 @@ void RangeBar::present(const std::optional<ValueRange>& range)
     label_->setText(rangeText(range->from, range->to));
     label_->setFont(bold(secondaryFont()));
     for (const auto& [button, text] : {std::pair(show_, tr("Show records")), std::pair(export_, tr("Export…")),
-                                       std::pair(report_, tr("Add to report")), std::pair(zoom_, tr("Zoom in"))}) {
+                                       std::pair(pin_, tr("Pin")), std::pair(zoom_, tr("Zoom in"))}) {
         button->setText(text);
         button->setFont(secondaryFont());
         button->setFixedHeight(scaled(22));
@@ -95,6 +97,8 @@ void RangeBar::setRange(const std::optional<ValueRange>& range, const QString& f
     present(range);
     figures_->setText(figures);
     figures_->setFont(secondaryFont());
+    constexpr int kWidthForOffsets = 800; // with less, the figures need their room
+    label_->setVisible(place.width() >= scaled(kWidthForOffsets));
     setGeometry(place);
 }
 
@@ -125,42 +129,38 @@ void RangeBar::exportRecords(const ValueRange& range)
     records_->addExport(menu, {}, {.filter = core::parseBatchFilter(filterOf(range).toStdString()).filter})->trigger();
 }
 
-/// A report lists the bookmarks, and a bookmark is a position in a file.
-void RangeBar::addToReport(const ValueRange& range)
+QPushButton* RangeBar::addPinButton()
 {
-    const std::shared_ptr<const core::PartitionDir> partition = context_.document.sharedPartition();
-    if (partition == nullptr || partition->segments.empty()) {
+    QPushButton* const button = newButton(this, "range.pin", [this] { pin(); });
+    button->setIcon(icon(QStringLiteral("pin")));
+    button->setAutoDefault(true);
+    button->setVisible(canPin(context_.document));
+    pinOnShortcut(context_, parentWidget(), button);
+    return button;
+}
+
+void RangeBar::pin()
+{
+    const core::PartitionDir* const partition = context_.document.partition();
+    if (partition == nullptr) {
         return;
     }
 
-    const core::Offset first{range.from};
-    context_.document.run<core::LookupResult>(
-        this, QStringLiteral("bookmark"), QString(),
-        [partition, first](const core::RunContext& context) {
-            // Only look up through the index, as a broker does. The "truth" would read the log as well.
-            return core::findOffset(*partition, first, context, {.withTruth = false});
-        },
-        [this, partition, first, range](const core::Result<core::LookupResult>& found) {
-            // The user has opened another partition meanwhile, or the files were read again.
-            if (partition != context_.document.sharedPartition()) {
-                return;
+    const core::OffsetSpan offsets{{range_.from}, {range_.to}};
+    Pin pinned{.kind = Pin::Kind::Range,
+               .place = {.dir = QFile::decodeName(partition->dir.c_str()), .offset = offsets.from},
+               .end = offsets.to};
+    std::vector<core::TimelineRow> replicas;
+    if (const auto* const rows = qobject_cast<RangeRows*>(parentWidget())) {
+        pinned.page = QStringLiteral("replicas");
+        for (const RangeRows::Row& row : rows->rows()) {
+            replicas.push_back(row.log);
+            if (row.log.name.empty()) {
+                replicas.back().name = core::sentence("%1", {core::arg::name(row.caption.toStdString())});
             }
-
-            // The bookmark is at the batch that a fetch would return. If there is none, it is at the end of the
-            // segment.
-            const std::optional<core::RecordPlace> record = found ? found.value().broker : std::nullopt;
-            const core::Segment* const holder = partition->segmentOf(record ? record->segment : first);
-            const core::Segment& segment = holder != nullptr ? *holder : partition->segments.front();
-            const Selection place{.dir = QFile::decodeName(partition->dir.c_str()),
-                                  .file = QFile::decodeName(segment.log.name.c_str()),
-                                  .pos =
-                                      record ? static_cast<std::uint64_t>(record->batch.pos.value) : segment.log.size,
-                                  .offset = first};
-
-            const QString offsets = rangeText(range.from, range.to);
-            saveBookmark(context_.document, {place, tr("Offsets %1").arg(offsets)});
-            emit context_.pages.notified(tr("Offsets %1 are bookmarked, and the report lists them.").arg(offsets));
-        });
+        }
+    }
+    pinFigure(context_, this, pinned, drawingOfRange(context_.document, offsets, std::move(replicas)));
 }
 
 void RangeBar::paintEvent(QPaintEvent*)

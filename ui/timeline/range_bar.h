@@ -43,7 +43,8 @@ private:
     void present(const std::optional<ValueRange>& range);
     void showRecords(const ValueRange& range);
     void exportRecords(const ValueRange& range);
-    void addToReport(const ValueRange& range);
+    QPushButton* addPinButton();
+    void pin();
     void zoom(const ValueRange&) { emit zoomWanted(); }
 
     ViewContext context_;
@@ -54,7 +55,7 @@ private:
     ElidedLabel* figures_;
     QPushButton* show_ = addButton("range.show", &RangeBar::showRecords);
     QPushButton* export_ = addButton("range.export", &RangeBar::exportRecords);
-    QPushButton* report_ = addButton("range.report", &RangeBar::addToReport);
+    QPushButton* pin_ = addPinButton();
     QPushButton* zoom_ = addButton("range.zoom", &RangeBar::zoom);
 };
 

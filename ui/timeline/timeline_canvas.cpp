@@ -467,17 +467,17 @@ void TimelineCanvas::paintEvent(QPaintEvent* event)
 {
     QPainter painter(this);
     TimelinePainter(painter, scene()).paint(event->rect());
-    paintBookmarks(painter);
+    paintPins(painter);
 }
 
-void TimelineCanvas::setBookmarks(std::vector<std::int64_t> offsets)
+void TimelineCanvas::setPins(std::vector<std::int64_t> offsets)
 {
-    bookmarks_ = std::move(offsets);
+    pins_ = std::move(offsets);
     update();
 }
 
 /// A ribbon that hangs from the top of the segments.
-void TimelineCanvas::paintBookmarks(QPainter& painter) const
+void TimelineCanvas::paintPins(QPainter& painter) const
 {
     const TimelineScene shown = scene();
     const double top = shown.lanes.band(TimelineLane::Segments).top;
@@ -485,7 +485,7 @@ void TimelineCanvas::paintBookmarks(QPainter& painter) const
     painter.setRenderHint(QPainter::Antialiasing);
     painter.setPen(Tints::current().color(Tint::Base));
     painter.setBrush(Tints::current().color(Tint::Accent));
-    for (const std::int64_t offset : bookmarks_) {
+    for (const std::int64_t offset : pins_) {
         if (const double x = shown.pixelOf(offset); x >= shown.scale.left() && x <= shown.scale.right()) {
             painter.drawPolygon(QPolygonF({{x - half, top},
                                            {x + half, top},

@@ -32,8 +32,8 @@ public:
     /// The other segments keep theirs.
     void setTraffic(const TrafficBySegment& traffic);
     void setUnread(const std::optional<UnreadPart>& unread);
-    void setBookmarks(std::vector<std::int64_t> offsets);
-    const std::vector<std::int64_t>& bookmarks() const { return bookmarks_; }
+    void setPins(std::vector<std::int64_t> offsets);
+    const std::vector<std::int64_t>& pins() const { return pins_; }
     const TimelineData& data() const { return data_; }
 
     void setAxis(TimelineAxisKind kind);
@@ -140,7 +140,7 @@ private:
     std::optional<Crosshair::Aim> aimAt(const QPointF& place) const;
     std::int64_t borderNear(double pixel) const;
     bool stepBrick(int step);
-    void paintBookmarks(QPainter& painter) const;
+    void paintPins(QPainter& painter) const;
     void refresh();
     void zoomBack();
     std::optional<TimelineItem> itemAt(const QPointF& place) const;
@@ -169,7 +169,7 @@ private:
     std::vector<RateBar> rates_;
     std::optional<RatePeak> peak_;
     std::optional<UnreadPart> unread_;
-    std::vector<std::int64_t> bookmarks_;
+    std::vector<std::int64_t> pins_;
     TimelineChoice choice_;
     std::optional<TimelineItem> current_;
     std::optional<ValueRange> selected_;

@@ -15,10 +15,10 @@
 #include "ui/document/document.h"
 #include "ui/document/names.h"
 #include "ui/document/navigator.h"
+#include "ui/document/pins.h"
 #include "ui/document/preferences.h"
 #include "ui/document/selected_unit.h"
 #include "ui/document/selection.h"
-#include "ui/document/shown_bookmarks.h"
 #include "ui/document/shown_matches.h"
 #include "ui/document/step_changes.h"
 #include "ui/look/elided_label.h"
@@ -169,6 +169,10 @@ TimelineView::TimelineView(const ViewContext& context, QWidget* parent)
     connect(sum_, &AccountLegend::chosen, this, &TimelineView::goToNext);
     connect(&unit_, &SelectedUnit::changed, this, &TimelineView::followSelection);
     connect(&context.document, &Document::settingsReady, this, &TimelineView::takeRolls);
+    QToolButton* const clear = newIconButton(range_, "close", "range.clear", [this] { canvas_->select(std::nullopt); });
+    clear->setSizePolicy(QSizePolicy::Fixed, QSizePolicy::Ignored);
+    onEvent(clear, {QEvent::Polish, QEvent::LanguageChange}, [clear] { setName(clear, tr("Clear the range")); });
+    range_->layout()->addWidget(clear);
     connect(range_, &RangeBar::zoomWanted, canvas_, &TimelineCanvas::zoomToSelected);
     connect(canvas_, &TimelineCanvas::itemChosen, this, &TimelineView::choose);
     connect(canvas_, &TimelineCanvas::problemOpened, this, [this] {
@@ -189,15 +193,15 @@ TimelineView::TimelineView(const ViewContext& context, QWidget* parent)
                                [this, i] { setAxis(static_cast<TimelineAxisKind>(i)); });
     }
     context.actions.handle(QStringLiteral("view.showPlace"), this, [this] { canvas_->fly(); });
-    const ShownBookmarks& bookmarks = ShownBookmarks::of(context.document);
-    connect(&bookmarks, &ShownBookmarks::changed, this, [this, &bookmarks] {
+    const Pins& pins = Pins::of(context.document);
+    connect(&pins, &Pins::changed, this, [this, &pins] {
         std::vector<std::int64_t> offsets;
-        for (const Selection& place : bookmarks.places()) {
+        for (const Selection& place : pins.places()) {
             if (place.offset) {
                 offsets.push_back(place.offset->value);
             }
         }
-        canvas_->setBookmarks(std::move(offsets));
+        canvas_->setPins(std::move(offsets));
     });
     connect(canvas_, &TimelineCanvas::landed, this, &View::loadedChanged);
     connect(&context.document, &Document::glanceReady, this, &TimelineView::reload);
@@ -675,6 +679,9 @@ std::optional<std::size_t> TimelineView::markOf(const Selection& selection) cons
     std::optional<std::size_t> first;
     const std::vector<TimelineMark>& marks = canvas_->data().marks;
     for (std::size_t row = 0; row < marks.size(); ++row) {
+        if (marks[row].finding >= findings.size()) {
+            return std::nullopt; // after a reload, the selection can change before the marks are renewed
+        }
         if (const core::Finding& finding = findings[marks[row].finding]; finding.id == id && finding.file == file) {
             if (finding.places.empty() || core::placeAt(finding, selection.pos) == marks[row].place) {
                 return row;
@@ -761,8 +768,7 @@ void TimelineView::publishSight()
                                      return std::clamp(axis->pixelOf(scale, offset), scale.left() - scale.width(),
                                                        scale.right() + scale.width());
                                  },
-                                 [axis, scale](double pixel) { return axis->offsetAt(scale, pixel); },
-                                 pixelOfTime});
+                                 [axis, scale](double pixel) { return axis->offsetAt(scale, pixel); }, pixelOfTime});
 }
 
 /// The bar covers the lane below the canvas, so that the range itself stays in sight.

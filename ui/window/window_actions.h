@@ -30,7 +30,7 @@ private:
     void connectViewActions();
     void connectGoActions();
     void connectHelpActions();
-    void report();
+    void report(bool startsAtPins = false);
     void fillRecentMenu();
     void movePane(int step);
     std::vector<QWidget*> panes() const;

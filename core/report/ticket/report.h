@@ -17,20 +17,12 @@
 #include "core/report/text/payload_text.h"
 #include "core/report/ticket/local_paths.h"
 #include "core/report/ticket/report_language.h"
+#include "core/report/ticket/report_pins.h"
 #include "core/report/ticket/report_timeline.h"
 #include "core/segment/partition.h"
 #include "core/start/start.h"
 
 namespace core {
-
-/// A place that the author of the report marked. Names and note are raw: the writers escape them.
-struct ReportBookmark {
-    std::string dir = {};  // the partition directory
-    std::string file = {}; // may be empty
-    std::optional<Offset> offset = {};
-    std::optional<FilePos> pos = {};
-    std::string note = {};
-};
 
 enum class ReportLength : std::uint8_t {
     Short, // for a ticket comment
@@ -41,7 +33,7 @@ enum class ReportLength : std::uint8_t {
 struct ReportOptions {
     AssessOptions check = {};
     PayloadForm payload = PayloadForm::Hidden;
-    std::vector<ReportBookmark> bookmarks = {};
+    std::vector<ReportPin> pins = {};
     ReportLength length = ReportLength::Standard;
     std::string ticket = {};
     std::string note = {};
@@ -154,8 +146,8 @@ struct Report {
     ReportLength length = ReportLength::Standard;
     std::string ticket = {};
     std::string note = {};
-    std::vector<ReportBookmark> bookmarks = {};
-    bool hasLogs = false; // of the broker as an application
+    std::vector<ReportPin> pins = {};
+    bool hasLogs = false;         // of the broker as an application
     bool isOfEmptyLogDir = false; // an empty folder was given, and no partition
     bool showsPaths = false;
     std::vector<LocalPath> localPaths = {};

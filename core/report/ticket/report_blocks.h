@@ -25,7 +25,7 @@ struct ReportBlock {
     enum class Kind : std::uint8_t {
         Title,    // the first block. Its row has the subject, the origin, the footer, and the name of the contents.
                   // `aside` is what was read, for the footer of the later pages
-        Heading,  // the one of level 1 begins the evidence
+        Heading,  // one of level 1 begins the evidence or the figures
         Verdict,  // `text` and `loss`, and a sentence per row
         LogLine,  // `aside` says where it is from
         Chain,    // a cause per row, which leads to the next; `id` is that of its evidence
@@ -41,6 +41,7 @@ struct ReportBlock {
         List,   // an item per row, with an aside as an optional second cell
         Pairs,  // rows of label and value
         Table,  // `text` is the caption, and the first row the header
+        Pinned, // a Picture with its number in `badge`, its `caption`, and its origin in `aside`
         Picture // `text` is SVG. Markdown shows `rows` instead, as a table with a header, or else nothing
     };
     Kind kind = Kind::Paragraph;
@@ -55,7 +56,11 @@ struct ReportBlock {
     std::vector<RecordsRow> records = {}; // the first is the header
     std::string aside = {};               // in small print: at the right of a Heading, or at the end of a Paragraph
     std::string mark = {};                // the SVG of a square mark, which a Heading shows instead of its badge
+    std::string caption = {};
 };
+
+/// The style of the Heading that begins the pinned figures, on a page of their own.
+inline constexpr const char* kFiguresStyle = "figures";
 
 /// The first sentence of a step, or the first clause of a long one, which is set in bold, and the rest.
 std::pair<std::string_view, std::string_view> leadAndRest(std::string_view text);
@@ -67,7 +72,7 @@ bool hasLongHeadline(const ReportBlock& verdict);
 std::vector<double> sharesOfLinks(const ReportBlock& chain);
 /// Whether a link is set in bold. Those between the first and the last are not, and neither is a long one.
 bool isStressedLink(const ReportBlock& chain, std::size_t link);
-/// The number of blocks on page 1. It ends before the evidence, or before the repairs and bookmarks of a short report.
+/// The number of blocks on page 1. It ends before the evidence, or before the repairs and figures of a short report.
 std::size_t frontSize(std::span<const ReportBlock> blocks);
 /// The number of blocks before the heading of the steps, or all. Steps for many hosts would make page 1 too small to
 /// read, so they then begin a sheet of their own.

@@ -23,6 +23,7 @@ p{margin:4px 0}a{color:var(--accent)}.place,footer,caption{color:var(--quiet);fo
 .verdict{border-left:6px solid var(--fg);background:var(--bg);padding:18px 26px;margin:20px 0}.verdict strong{font-size:30px;line-height:1.25;display:block}.verdict.long strong{font-size:23px}.verdict strong+strong{color:var(--fg)}
 code,.line{font:12.5px/1.5 "DejaVu Sans Mono",Menlo,Consolas,monospace;color:var(--quiet)}.line{padding-left:12px;border-left:3px solid var(--rule);margin:8px 0}p code{margin-left:6px;display:inline-block}
 .chain{display:flex;margin:12px 0 8px}.chain p{background:var(--shade);border-radius:6px;padding:9px 14px;margin:0;align-content:center}.chain p:last-child{background:var(--bg)}.chain i{flex:0 0 34px;align-self:center;text-align:center;font-style:normal;color:var(--quiet)}
+figure{margin:20px 0;padding-bottom:16px;border-bottom:1px solid var(--rule);break-inside:avoid}figcaption{white-space:pre-wrap}
 .event{padding-left:34px;margin:9px 0}.event .swatch{width:22px;margin:0 12px -3px -34px}
 .badge{color:var(--fg);background:var(--bg);border-radius:4px;padding:1px 7px;font-size:12px;font-weight:700;white-space:nowrap;vertical-align:1px}
 .incident a{font-size:13px;white-space:nowrap}.quote{white-space:pre-wrap;padding-left:12px;border-left:3px solid var(--rule)}ul{margin:4px 0;padding-left:20px}
@@ -137,6 +138,13 @@ std::string htmlCommand(const std::string& command)
     return out.empty() ? out : htmlAround("pre", out);
 }
 
+std::string htmlPinned(const ReportBlock& block)
+{
+    const std::string caption = htmlAround("p", htmlElement("b", block.badge) + " " + htmlEscaped(block.caption));
+    return htmlAround("figure",
+                      block.text + htmlAround("figcaption", caption + htmlElement("p class=\"place\"", block.aside)));
+}
+
 class HtmlWriter {
 public:
     explicit HtmlWriter(std::span<const ReportBlock> blocks)
@@ -238,6 +246,8 @@ private:
             return htmlAround("table class=\"pairs\"", rows);
         case Kind::Table:
             return htmlTable(block);
+        case Kind::Pinned:
+            return htmlPinned(block);
         case Kind::Picture:
             break;
         }
@@ -247,6 +257,9 @@ private:
     /// The anchor is inside the fold, so that following a link unfolds it.
     std::string heading(const ReportBlock& block)
     {
+        if (block.style == kFiguresStyle) {
+            return endOfSection() + htmlElement("h2 class=\"part\"", block.text);
+        }
         if (block.level == 1) {
             return htmlElement("h2 class=\"part\"", block.text) + contents();
         }
@@ -276,7 +289,7 @@ private:
     std::string linkToEvidence(const ReportBlock& block) const
     {
         const auto evidence = std::ranges::find(blocks_, 1, &ReportBlock::level);
-        return evidence == blocks_.end() || block.id.empty()
+        return evidence == blocks_.end() || evidence->style == kFiguresStyle || block.id.empty()
                    ? ""
                    : htmlAppended("a href=\"#" + block.id + "\"", evidence->text);
     }

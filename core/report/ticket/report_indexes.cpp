@@ -21,7 +21,6 @@ constexpr double kChartLeft = 112;
 constexpr double kChartTop = 44;
 constexpr double kChartLane = 72;
 constexpr double kChartLaneGap = 16;
-constexpr double kChartBottom = kChartTop + 2 * kChartLane + kChartLaneGap;
 constexpr double kChartPinRow = 20;
 
 /// Draws an IndexPicture as SVG. Offsets run from left to right. The offset index and the time index have a lane each,
@@ -40,6 +39,51 @@ public:
     std::string write()
     {
         const std::string title = language_.text(sentence(CORE_TEXT("core", "Index density")));
+        if (indexes_.only) {
+            writeVerdict(*indexes_.only);
+        } else {
+            writeTitle(title);
+        }
+
+        writeSegmentNames();
+        for (const IndexFile file : kSparseIndexes) {
+            if (hasLane(file)) {
+                writeLane(file);
+            }
+        }
+        for (const IndexPicture::Hole& hole : picture_.holes) {
+            out_ += fmt::format(
+                R"(<path d="M{:.0f} {}V{}H{:.0f}V{}z" fill="#{:06X}" stroke="#{:06X}" stroke-dasharray="3 2"/>)",
+                hole.left, bottom_, kChartTop, hole.right, bottom_, kPaper.light,
+                hole.isLoss ? coloursOf(Severity::Loss).foreground.light : kQuietInk.light);
+        }
+        for (const IndexPicture::Pin& pin : picture_.pins) {
+            if (hasLane(pin.file)) {
+                writePin(pin);
+            }
+        }
+        for (const IndexPicture::Stall& stall : picture_.stalls) {
+            writeCentred(sentence(CORE_TEXT("core", "Stalled")), {stall.left, stall.right}, IndexFile::TimeIndex,
+                         Severity::Info);
+        }
+
+        const double below = takenIn(IndexFile::TxnIndex).empty() && !indexes_.only ? 0 : kChartPinRow;
+        return svgPicture(title, bottom_ + below + 6,
+                          indexes_.only ? fmt::format(R"(<g font-size="{}">{}</g>)", fontSize_, out_) : out_);
+    }
+
+private:
+    bool hasLane(IndexFile file) const { return indexes_.only.value_or(file) == file; }
+    /// `height` is a share of the lane.
+    double yOf(IndexFile lane, double height) const
+    {
+        return (lane == IndexFile::OffsetIndex ? kChartTop + laneHeight_ : bottom_) - height * laneHeight_;
+    }
+    std::string translated(const TextArg& value) const { return language_.text(cell::asText(value)); }
+    std::vector<Extent>& takenIn(IndexFile lane) { return taken_.at(static_cast<std::size_t>(lane)); }
+
+    void writeTitle(const std::string& title)
+    {
         out_ += svgText(0, 12, title, kInk.light, R"( font-size="13" font-weight="bold")");
         out_ += svgText(kChartLeft, 12, language_.text(sentence(CORE_TEXT("core", "entries per MiB of log"))),
                         kQuietInk.light);
@@ -47,60 +91,47 @@ public:
             out_ += svgText(kPictureWidth, 12, "— " + language_.text(expectedDensityLegend(indexes_.interval)),
                             kInk.light, R"( text-anchor="end")");
         }
-
-        writeSegmentNames();
-        for (const IndexFile file : kSparseIndexes) {
-            writeLane(file);
-        }
-        for (const IndexPicture::Hole& hole : picture_.holes) {
-            out_ += fmt::format(
-                R"(<path d="M{:.0f} {}V{}H{:.0f}V{}z" fill="#{:06X}" stroke="#{:06X}" stroke-dasharray="3 2"/>)",
-                hole.left, kChartBottom, kChartTop, hole.right, kChartBottom, kPaper.light,
-                hole.isLoss ? coloursOf(Severity::Loss).foreground.light : kQuietInk.light);
-        }
-        for (const IndexPicture::Pin& pin : picture_.pins) {
-            writePin(pin);
-        }
-        for (const IndexPicture::Stall& stall : picture_.stalls) {
-            writeCentred(sentence(CORE_TEXT("core", "Stalled")), {stall.left, stall.right}, IndexFile::TimeIndex,
-                         Severity::Info);
-        }
-
-        const double below = takenIn(IndexFile::TxnIndex).empty() ? 0 : kChartPinRow;
-        return svgPicture(title, kChartBottom + below + 6, out_);
     }
 
-private:
-    /// `height` is a share of the lane.
-    static double yOf(IndexFile lane, double height)
+    void writeVerdict(IndexFile file)
     {
-        return (lane == IndexFile::OffsetIndex ? kChartTop + kChartLane : kChartBottom) - height * kChartLane;
+        const Text& verdict = indexes_.verdicts.of(file).headline;
+        const Text both =
+            sentence(CORE_TEXT("core", "%1: %2"), {arg::text(nameOfIndex(file)), arg::afterComma(verdict)});
+        out_ += svgText(kChartLeft, 15, language_.text(verdict.empty() ? nameOfIndex(file) : both), kInk.light,
+                        R"( font-size="15" font-weight="bold")");
+        out_ += svgText(kChartLeft, 35, language_.text(sentence(CORE_TEXT("core", "entries per MiB of log"))),
+                        kQuietInk.light);
+        if (!picture_.of(file).expected.empty()) {
+            out_ += svgText(kPictureWidth, 35, "— " + language_.text(expectedDensityLegend(indexes_.interval)),
+                            kQuietInk.light, R"( text-anchor="end")");
+        }
     }
-    std::string translated(const TextArg& value) const { return language_.text(cell::asText(value)); }
-    std::vector<Extent>& takenIn(IndexFile lane) { return taken_.at(static_cast<std::size_t>(lane)); }
 
     void writeSegmentNames()
     {
-        out_ += svgText(0, kChartTop - 14, language_.text(sentence(CORE_TEXT("core", "Segment"))), kQuietInk.light);
+        const double baseline = indexes_.only ? bottom_ + 19 : kChartTop - 14;
+        out_ += svgText(0, baseline, language_.text(sentence(CORE_TEXT("core", "Segment"))), kQuietInk.light);
 
         // A segment gets a line and its base offset if the label has room.
-        const double from = static_cast<double>(indexes_.health.segments.front().base.value);
-        const double span = static_cast<double>(indexes_.health.segments.back().end.value) - from;
+        const double from = static_cast<double>(indexes_.shown.from.value);
+        const double span = static_cast<double>(indexes_.shown.to.value) - from;
         double freeFrom = 0;
         for (const SegmentIndexHealth& segment : indexes_.health.segments) {
-            const double x =
-                kChartLeft + (static_cast<double>(segment.base.value) - from) / span * (kPictureWidth - kChartLeft);
+            const double x = kChartLeft + std::max(0.0, static_cast<double>(segment.base.value) - from) / span *
+                                              (kPictureWidth - kChartLeft);
             const std::string base = translated(arg::number(segment.base.value));
-            if (x >= freeFrom && x + textWidth(base, 11) + 3 <= kPictureWidth) {
-                out_ += fmt::format(R"(<path d="M{:.1f} {}V{}" stroke="#{:06X}"/>)", x, kChartTop - 24, kChartBottom,
-                                    kIntact.light);
-                out_ += svgText(x + 3, kChartTop - 14, base, kQuietInk.light);
-                freeFrom = x + textWidth(base, 11) + 16;
+            const bool isBefore = segment.base < indexes_.shown.from && segment.end <= indexes_.shown.from;
+            if (!isBefore && x >= freeFrom && x + textWidth(base, fontSize_) + 3 <= kPictureWidth) {
+                out_ += fmt::format(R"(<path d="M{:.1f} {}V{}" stroke="#{:06X}"/>)", x,
+                                    indexes_.only ? kChartTop : kChartTop - 24, bottom_, kIntact.light);
+                out_ += svgText(x + 3, baseline, base, kQuietInk.light);
+                freeFrom = x + textWidth(base, fontSize_) + 16;
             }
         }
     }
 
-    static std::string pointsOf(const std::vector<IndexPicture::Point>& outline, IndexFile lane)
+    std::string pointsOf(const std::vector<IndexPicture::Point>& outline, IndexFile lane) const
     {
         std::string points;
         for (const IndexPicture::Point& point : outline) {
@@ -113,8 +144,10 @@ private:
     {
         const IndexPicture::Lane& lane = picture_.of(file);
         const double bottom = yOf(file, 0);
-        out_ += svgText(0, yOf(file, 0.75) + 4, language_.text(nameOfIndex(file)), kQuietInk.light);
-        for (const double density : picture_.gridDensities(12.0 / kChartLane)) {
+        if (!indexes_.only) {
+            out_ += svgText(0, yOf(file, 0.75) + 4, language_.text(nameOfIndex(file)), kQuietInk.light);
+        }
+        for (const double density : picture_.gridDensities((fontSize_ + 1) / laneHeight_)) {
             out_ += svgText(kChartLeft - 6, yOf(file, picture_.heightOf(density)) + 4, translated(densityArg(density)),
                             kQuietInk.light, R"( text-anchor="end")");
         }
@@ -129,7 +162,7 @@ private:
         }
         for (const IndexPicture::Box& box : picture_.boxes) {
             if (box.file == file) {
-                out_ += hatchedBox("/", box.severity, {box.left, box.right}, yOf(file, 1), kChartLane);
+                out_ += hatchedBox("/", box.severity, {box.left, box.right}, yOf(file, 1), laneHeight_);
                 writeCentred(box.label, {box.left, box.right}, file, box.severity);
             }
         }
@@ -140,17 +173,17 @@ private:
 
     void writeCentred(const Text& label, Extent extent, IndexFile lane, Severity severity)
     {
-        if (!label.empty()) {
+        if (!label.empty() && hasLane(lane)) {
             const std::string words = language_.text(label);
-            writeLabel(words, (extent.left + extent.right - textWidth(words, 11) - 8) / 2, yOf(lane, 0.4), severity,
-                       takenIn(lane));
+            writeLabel(words, (extent.left + extent.right - textWidth(words, fontSize_) - 8) / 2, yOf(lane, 0.4),
+                       severity, takenIn(lane));
         }
     }
 
     /// Returns false, and writes nothing, if the label would leave the chart or touch something in `taken`.
     bool writeLabel(const std::string& words, double left, double middle, Severity severity, std::vector<Extent>& taken)
     {
-        const Extent box{left, left + textWidth(words, 11) + 8};
+        const Extent box{left, left + textWidth(words, fontSize_) + 8};
         if (box.left < kChartLeft || box.right > kPictureWidth || !reserve(taken, box)) {
             return false;
         }
@@ -163,15 +196,15 @@ private:
     void writePin(const IndexPicture::Pin& pin)
     {
         const bool inChart = pin.file != IndexFile::TxnIndex;
-        const double middle = inChart ? std::round(yOf(pin.file, 0.4)) : kChartBottom + kChartPinRow / 2;
+        const double middle = inChart ? std::round(yOf(pin.file, 0.4)) : bottom_ + kChartPinRow / 2;
         std::vector<Extent>& taken = takenIn(pin.file);
 
         // The label goes to the right of the pin, or else to its left. In the chart it can also go one row up.
         const std::string words = (pin.file == IndexFile::TxnIndex ? ".txnindex: " : "") + language_.text(pin.label);
         const bool isBeside = writeLabel(words, pin.x + 7, middle, pin.severity, taken) ||
-                              writeLabel(words, pin.x - textWidth(words, 11) - 15, middle, pin.severity, taken);
+                              writeLabel(words, pin.x - textWidth(words, fontSize_) - 15, middle, pin.severity, taken);
         if (!isBeside && inChart) {
-            writeLabel(words, pin.x - textWidth(words, 11) / 2 - 4, middle - 18, pin.severity, above_);
+            writeLabel(words, pin.x - textWidth(words, fontSize_) / 2 - 4, middle - 18, pin.severity, above_);
         }
 
         // The pin is a diamond on a blank background.
@@ -184,6 +217,9 @@ private:
     const ReportIndexes& indexes_;
     const IndexPicture& picture_;
     const ReportLanguage& language_;
+    double fontSize_ = indexes_.only ? 14 : 11;
+    double laneHeight_ = indexes_.only ? 1.5 * kChartLane : kChartLane;
+    double bottom_ = kChartTop + (indexes_.only ? laneHeight_ : 2 * laneHeight_ + kChartLaneGap);
     std::array<std::vector<Extent>, kIndexFiles.size()> taken_; // by labels and pins, in each lane
     std::vector<Extent> above_;                                 // by labels in the upper row of the chart
     std::string out_;
@@ -194,7 +230,6 @@ private:
 void readIndexPicture(ReportIndexes& indexes, const PartitionDir& partition, const Settings& settings, bool isChecked,
                       std::uint64_t limitBytes, const RunContext& context)
 {
-    constexpr std::size_t kMostPins = 100;
     constexpr std::size_t kBuckets = 2000; // shared among the segments
     constexpr std::uint64_t kLogBytesWithoutSummary = std::uint64_t{256} << 20;
 
@@ -217,9 +252,15 @@ void readIndexPicture(ReportIndexes& indexes, const PartitionDir& partition, con
     const auto profileOf = [&profiles](std::size_t row) { return profiles[row] ? &*profiles[row] : nullptr; };
     indexes.interval = settings.indexIntervalBytes;
     indexes.verdicts = judgeDensity(indexes.health, profileOf);
+    shapeIndexPicture(indexes, {segments.front().base, segments.back().end}, profileOf);
+}
 
-    const std::int64_t from = segments.front().base.value;
-    const std::int64_t to = segments.back().end.value;
+void shapeIndexPicture(ReportIndexes& indexes, OffsetSpan shown, const ProfileOfRow& profileOf)
+{
+    constexpr std::size_t kMostPins = 100;
+    indexes.shown = shown;
+    const std::int64_t from = shown.from.value;
+    const std::int64_t to = shown.to.value;
     const auto pixelOf = [from, to](std::int64_t offset) {
         return kChartLeft +
                static_cast<double>(offset - from) / static_cast<double>(to - from) * (kPictureWidth - kChartLeft);

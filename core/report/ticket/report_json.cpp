@@ -125,13 +125,13 @@ void writePastRepair(JsonWriter& json, const Journal& repair)
     writeObjects(json, "steps", repair.steps, writeRepairStep);
 }
 
-void writeBookmark(JsonWriter& json, const ReportBookmark& bookmark)
+void writeReportedPin(JsonWriter& json, const ReportPin& pin)
 {
-    json.member("dir", unlessEmpty(escapeName(bookmark.dir)));
-    json.member("file", unlessEmpty(escapeName(bookmark.file)));
-    json.member("offset", bookmark.offset ? std::optional(bookmark.offset->value) : std::nullopt);
-    json.member("filePos", bookmark.pos ? std::optional(bookmark.pos->value) : std::nullopt);
-    json.member("note", bookmark.note);
+    json.member("dir", unlessEmpty(escapeName(pin.dir)));
+    json.member("file", unlessEmpty(escapeName(pin.file)));
+    json.member("offset", pin.offset ? std::optional(pin.offset->value) : std::nullopt);
+    json.member("filePos", pin.pos ? std::optional(pin.pos->value) : std::nullopt);
+    json.member("note", pin.caption);
 }
 
 void writeChecksum(JsonWriter& json, const ReportChecksum& checksum)
@@ -182,7 +182,7 @@ void writeTicketMembers(JsonWriter& json, const Report& report)
     writeObjects(json, "repairs", report.repairs, writePastRepair);
     writeFollowUps(json, report.assessment->followUps.get());
     json.member("beforeRepair", unlessEmpty(report.beforeRepair ? english(sentenceOf(*report.beforeRepair)) : ""));
-    writeObjects(json, "bookmarks", report.bookmarks, writeBookmark);
+    writeObjects(json, "bookmarks", allowedPins(report), writeReportedPin);
     writeObjects(json, "checksums", report.checksums, writeChecksum);
     writeSentences(json, "omitted", report.omitted);
 }

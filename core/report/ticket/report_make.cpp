@@ -42,7 +42,7 @@ public:
         report_.length = options_.length;
         report_.ticket = options_.ticket;
         report_.note = options_.note;
-        report_.bookmarks = options_.bookmarks;
+        report_.pins = options_.pins;
         report_.hasLogs = !case_.evidence().logs.empty();
         report_.showsPaths = options_.showsPaths;
         report_.localPaths = localPathsOf(case_, options_.backupRoot);

@@ -116,6 +116,10 @@ std::string markdownBlock(const ReportBlock& block)
                text + markdownBetween(" ", block.loss) + markdownBetween("\n\n", block.aside) + "\n";
     case Kind::Verdict:
         return "**" + text + markdownBetween(" ", block.loss) + "**" + markdownBetween(" ", sentencesOf(block)) + "\n";
+    case Kind::Pinned:
+        return "**" + markdownEscaped(block.badge) + "** " + markdownEscaped(block.caption) + "  \n" +
+               markdownEscaped(block.aside) + (block.rows.empty() ? "\n" : "\n\n") +
+               markdownTable({.rows = block.rows});
     case Kind::Picture:
         return markdownTable({.rows = block.rows});
     case Kind::Event:

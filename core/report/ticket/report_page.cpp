@@ -29,7 +29,7 @@ constexpr std::size_t kListedItems = 20;
 constexpr std::size_t kRangesOnPage = 200;
 
 /// Appends the blocks of a report in reading order; build() is the table of contents. The length of the report decides
-/// how much follows page 1: a short one has only repairs and bookmarks, a standard one cuts each list off after
+/// how much follows page 1: a short one has only repairs and figures, a standard one cuts each list off after
 /// kListedItems, and a full one has everything. Only a full one has the normal states and the appendix, with the facts
 /// about partitions, log directories and settings.
 class PageBuilder {
@@ -48,7 +48,7 @@ public:
         blocks_ = frontBlocks(front, language_, originLanguage);
         if (short_) {
             addRepairs();
-            addBookmarks();
+            addFigures();
             return std::move(blocks_);
         }
 
@@ -62,7 +62,6 @@ public:
         }
         std::ranges::move(allFollowUpsBlocks(*report_.assessment, language_), std::back_inserter(blocks_));
         addRepairs();
-        addBookmarks();
         addNotes();
         addOmissions();
         if (full_) {
@@ -73,6 +72,7 @@ public:
         if (blocks_.back().level == 1) {
             blocks_.pop_back();
         }
+        addFigures();
         return std::move(blocks_);
     }
 
@@ -355,17 +355,7 @@ private:
         noteUnlisted(report_.repairs.size());
     }
 
-    void addBookmarks()
-    {
-        if (!report_.bookmarks.empty()) {
-            section(CORE_TEXT("core", "Bookmarks"), Fold::Open);
-            add(Kind::List);
-        }
-        for (const ReportBookmark& bookmark : report_.bookmarks) {
-            const std::string place = joinedPlace(placeOf(bookmark));
-            blocks_.back().rows.push_back(bookmark.note.empty() ? Cells{place} : Cells{bookmark.note, place});
-        }
-    }
+    void addFigures() { std::ranges::move(figureBlocks(report_, language_), std::back_inserter(blocks_)); }
 
     void addVersions()
     {

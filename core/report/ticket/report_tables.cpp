@@ -91,19 +91,6 @@ std::vector<SheetFact> identityLines(const Report& report)
     return lines;
 }
 
-std::vector<Text> placeOf(const ReportBookmark& bookmark)
-{
-    std::vector<Text> parts = {
-        cell::asText(arg::path(bookmark.file.empty() ? bookmark.dir : joinPath(bookmark.dir, bookmark.file)))};
-    if (bookmark.pos) {
-        parts.push_back(sentence(CORE_TEXT("core", "position %1"), {arg::byte(bookmark.pos->value)}));
-    }
-    if (bookmark.offset) {
-        parts.push_back(sentence(CORE_TEXT("core", "offset %1"), {arg::offset(bookmark.offset->value)}));
-    }
-    return parts;
-}
-
 Text repairTitle(const Journal& repair)
 {
     return sentence(repair.state == ChangeRecord::State::Done

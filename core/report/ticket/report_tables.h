@@ -16,7 +16,6 @@ inline std::int64_t mtimeMsOf(std::int64_t seconds)
 
 /// Path, broker and cluster, as far as known.
 std::vector<SheetFact> identityLines(const Report& report);
-std::vector<Text> placeOf(const ReportBookmark& bookmark);
 
 Text repairTitle(const Journal& repair);
 std::pair<Text, Text> beforeAndAfter(const JournalStep& step);

@@ -84,7 +84,7 @@ private Q_SLOTS:
     void everyElementIsClosed();
     void aDirectoryWithoutRootFilesIsToldSo();
     void placesOfAReport();
-    void bookmarksAndNotesStayText();
+    void captionsAndNotesStayText();
     void oneCorruptBatchAmongBillionsIsVisible();
     void stepsOfSeveralIncidentsAreOneSafeList();
 };
@@ -136,7 +136,8 @@ void TestReportPages::theStartIsPredicted()
     const Json json = jsonOf(report);
     QCOMPARE(json["partitions"][0]["start"]["result"]["logEndOffset"], 49);
     QVERIFY(html(report).contains(QStringLiteral("<svg")));
-    QVERIFY(html(report).contains(u">132 at risk<") && html(report).contains(u"128 of the discarded records are intact"));
+    QVERIFY(html(report).contains(u">132 at risk<") &&
+            html(report).contains(u"128 of the discarded records are intact"));
 }
 
 void TestReportPages::payloadsStayOut()
@@ -246,12 +247,12 @@ void TestReportPages::placesOfAReport()
     QVERIFY(!core::liesIn(place + ".html", inLogDir.value()));
 }
 
-void TestReportPages::bookmarksAndNotesStayText()
+void TestReportPages::captionsAndNotesStayText()
 {
     core::Report report = damaged();
     const std::string hostile = "<script>[x](y)\n# heading\x1b[2J";
     report.ticket = report.note = hostile;
-    report.bookmarks = {{"t-0", "0.log", core::Offset{77}, core::FilePos{4242}, "first bad order " + hostile}};
+    report.pins = {{"t-0", "0.log", core::Offset{77}, core::FilePos{4242}, "first bad order " + hostile}};
     for (const QString& page : {html(report), markdown(report)}) {
         QVERIFY(page.contains(u"first bad order") && page.contains(u"t-0/0.log · position 4242 · offset 77"));
         QVERIFY(!page.contains(u"<script") && !page.contains(u'\x1b'));

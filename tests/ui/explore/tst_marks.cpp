@@ -461,7 +461,7 @@ private Q_SLOTS:
         QVERIFY(w.workspace().selection().current().length < 100);
     }
 
-    void aBookmarkIsMarkedEverywhere()
+    void aPinIsMarkedEverywhere()
     {
         MarkedWindow w;
         w.openPictured("replica");
@@ -470,9 +470,9 @@ private Q_SLOTS:
         QVERIFY(!key.data(Qt::DecorationRole).isValid());
         w.press(Qt::Key_B, Qt::ControlModifier);
         QVERIFY(key.data(Qt::DecorationRole).isValid());
-        QCOMPARE(w.canvas().bookmarks(), std::vector<std::int64_t>{5000});
+        QCOMPARE(w.canvas().pins(), std::vector<std::int64_t>{5000});
         const ui::HexMarks& marks = w.child<ui::HexView>()->marks();
-        QVERIFY(marks.bookmarked == std::vector{marks.selected});
+        QVERIFY(marks.pinned == std::vector{marks.selected});
     }
 
     void recentReturnsToWhereTheUserWas()

@@ -1,0 +1,98 @@
+#include "core/report/ticket/report_pins.h"
+
+#include <algorithm>
+
+#include "core/io/path.h"
+#include "core/report/ticket/report.h"
+
+namespace core {
+
+namespace {
+
+Text placeOfUndrawnPin(const ReportPin& pin)
+{
+    Text place = cell::asText(arg::path(pin.file.empty() ? pin.dir : joinPath(pin.dir, pin.file)));
+    const auto append = [&place](const Text& part) {
+        place = sentence("%1 · %2", {arg::text(place), arg::text(part)});
+    };
+    if (pin.pos) {
+        append(sentence(CORE_TEXT("core", "position %1"), {arg::byte(pin.pos->value)}));
+    }
+    if (pin.offset) {
+        append(sentence(CORE_TEXT("core", "offset %1"), {arg::offset(pin.offset->value)}));
+    }
+    return place;
+}
+
+/// What the figure shows, and which state of the files.
+Text originOfPin(const ReportPin& pin, const PinFigure& figure, std::span<const Journal> repairs)
+{
+    if (figure.svg.empty()) {
+        return sentence(CORE_TEXT("core", "%1. The picture could not be drawn again."),
+                        {arg::text(placeOfUndrawnPin(pin))});
+    }
+
+    const Text dir = pin.dir.empty() ? Text() : cell::asText(arg::path(pin.dir));
+    const TextArg place = arg::text(cell::list({dir, cell::asText(arg::words(figure.subject))}));
+    if (!pin.pinnedMs) {
+        return sentence(CORE_TEXT("core", "%1. Drawn from the files again after it was pinned."), {place});
+    }
+    // The report lists the repairs with their times, so the reader can tell which came first.
+    if (std::ranges::any_of(repairs, [&pin](const Journal& repair) { return repair.startedMs <= *pin.pinnedMs; })) {
+        return sentence(CORE_TEXT("core", "%1. Pinned %2."), {place, arg::time(*pin.pinnedMs)});
+    }
+    const std::string time = englishTime(*pin.pinnedMs);
+    return sentence(CORE_TEXT("core", "%1. Pinned %2, before any repair."),
+                    {place, arg::words(time.substr(0, time.find(' ')))});
+}
+
+} // namespace
+
+PinFigure PinDrawing::in(const ReportLanguage& language) const
+{
+    const auto found = figures.find(language.code);
+    return found != figures.end() ? found->second : PinFigure();
+}
+
+std::vector<ReportPin> allowedPins(const Report& report)
+{
+    std::vector<ReportPin> allowed = report.pins;
+    if (report.payload == PayloadForm::Hidden) {
+        std::erase_if(allowed, [](const ReportPin& pin) { return pin.drawing.showsContents; });
+    }
+    return allowed;
+}
+
+std::vector<ReportBlock> figureBlocks(const Report& report, const ReportLanguage& language)
+{
+    using Kind = ReportBlock::Kind;
+    if (report.pins.empty()) {
+        return {};
+    }
+
+    std::vector<ReportBlock> blocks;
+    blocks.push_back({.kind = Kind::Heading,
+                      .text = language.text(sentence(CORE_TEXT("core", "Figures"))),
+                      .style = kFiguresStyle,
+                      .level = 1});
+
+    const std::vector<ReportPin> allowed = allowedPins(report);
+    for (std::int64_t number = 0; const ReportPin& pin : allowed) {
+        const PinFigure figure = pin.drawing.in(language);
+        blocks.push_back({.kind = Kind::Pinned,
+                          .text = figure.svg,
+                          .rows = figure.table,
+                          .badge = language.text(sentence(CORE_TEXT("core", "Figure %1."), {arg::number(++number)})),
+                          .aside = language.text(originOfPin(pin, figure, report.repairs)),
+                          .caption = pin.caption.empty() ? figure.kind : pin.caption});
+    }
+
+    if (const std::size_t leftOut = report.pins.size() - allowed.size(); leftOut > 0) {
+        const Sentence why{CORE_TEXT_N("core", "%n figures are left out, because they show record contents."),
+                           "%n figure is left out, because it shows record contents."};
+        blocks.push_back({Kind::Aside, language.text(cell::counted(why, leftOut))});
+    }
+    return blocks;
+}
+
+} // namespace core

@@ -1,0 +1,25 @@
+#pragma once
+// What can be done with a pin that exists.
+
+#include <QImage>
+
+#include "ui/document/pins.h"
+#include "ui/document/view.h"
+
+namespace ui {
+
+/// Starts to draw the pins that were stored without their figure. A difference reads two whole logs, so it waits
+/// until the report may show it.
+void drawStoredPins(Document& document, bool allowsContents);
+
+/// In the language of the window.
+core::PinFigure shownFigure(const Pin& pin);
+/// On white paper, whatever the theme. On any thread.
+QImage figureImage(const std::string& svg, int width);
+
+void showPinInWindow(const ViewContext& context, const Pin& pin);
+void copyPinPicture(const Pin& pin);
+/// As PNG or SVG.
+void askToSavePinPicture(const ViewContext& context, const Pin& pin, QWidget* parent);
+
+} // namespace ui

@@ -1,0 +1,54 @@
+#pragma once
+// The pins in the report's dialog, in the order of their figures. Every change is stored at once.
+
+#include <QWidget>
+
+#include "ui/document/pins.h"
+
+class QBoxLayout;
+class QKeyEvent;
+class QLabel;
+class QScrollArea;
+
+namespace ui {
+
+class PinCard;
+
+class PinList : public QWidget {
+    Q_OBJECT
+public:
+    PinList(Pins& pins, QWidget* parent);
+    ~PinList() override;
+
+    /// `dirs` as for Pins::list().
+    void setReport(const std::vector<std::string>& dirs, bool allowsContents);
+    const std::vector<PinCard*>& cards() const { return cards_; }
+    void focusFirst();
+
+signals:
+    void captionEdited();
+    void figureChosen(int number);
+    void showWanted(const ui::Pin& pin);
+    void saveWanted(const ui::Pin& pin);
+
+private:
+    void reload();
+    PinCard* makeCard(const Pin& pin);
+    int rowOf(const PinCard* card) const;
+    void moveCard(PinCard* card, int row);
+    void removeCard(PinCard* card);
+    bool handleKey(PinCard* card, const QKeyEvent& key);
+    void showMenu(PinCard* card, const QPoint& globalPos);
+    void followFocus(const QWidget* focus);
+
+    Pins& pins_;
+    std::vector<std::string> dirs_;
+    bool allowsContents_ = false;
+    QLabel* count_;
+    QScrollArea* area_;
+    QLabel* empty_;
+    QBoxLayout* column_;
+    std::vector<PinCard*> cards_;
+};
+
+} // namespace ui
