@@ -195,7 +195,7 @@ void showAsInRecordList(ByteField& leaf, const DecodableRecord& of)
     const Decoding decoding = of.decoder.schemas().appendJson(json, of.record, partOfField(field));
     std::optional<std::string> shown;
     if (decoding.state == Decoding::State::Plain) {
-        shown = plainPreview(of.origin.subspan(field.pos, field.length), partOfField(field));
+        shown = previewWithGuesses(of.origin.subspan(field.pos, field.length), partOfField(field));
     } else if (decoding.hasValue()) {
         shown = std::move(json);
     }

@@ -16,7 +16,7 @@ namespace core {
 
 namespace {
 
-constexpr std::string_view kCharactersOfNumber = "-0123456789";
+constexpr std::string_view kCharactersOfNumber = "-.0123456789";
 
 /// RE2 matches nothing across a byte that is not UTF-8, so each becomes the character with its number.
 std::string withStrayBytesAsCharacters(std::string_view chars)

@@ -41,7 +41,7 @@ public:
     bool matches(Bytes bytes) const;
     /// False only if no part of `bytes` can match.
     bool mayOccurIn(Bytes bytes) const;
-    /// False only if no whole number in decimal digits can match.
+    /// False only if no number in decimal digits can match.
     bool mayMatchNumber() const { return mayMatchNumber_; }
 
 private:

@@ -7,6 +7,7 @@
 #include "core/format/uuid.h"
 #include "core/payload/cluster_state.h"
 #include "core/payload/record_sentence.h"
+#include "core/query/serde_guess.h"
 
 namespace core {
 
@@ -21,20 +22,6 @@ constexpr std::array<std::string_view, 3> kSubjectFields = {"Name", "TopicName",
 bool hasSizeOfNumber(const std::optional<Bytes>& stored)
 {
     return stored && (stored->size() == sizeof(std::int64_t) || stored->size() == sizeof(std::int32_t));
-}
-
-std::optional<std::int64_t> binaryNumberOf(Bytes stored, RecordPart part)
-{
-    if (!hasSizeOfNumber(stored) || !isBinaryData(textOf(stored))) {
-        return std::nullopt;
-    }
-    // A value of this size is also often a double or a float. Unlike a count, those start with an exponent.
-    const bool isSmall = stored[0] == std::byte{0} || (stored[0] == std::byte{0xff} && stored[1] == std::byte{0xff});
-    if (part == RecordPart::Value && !isSmall) {
-        return std::nullopt;
-    }
-    return stored.size() == sizeof(std::int64_t) ? loadBe<std::int64_t>(stored.data())
-                                                 : loadBe<std::int32_t>(stored.data());
 }
 
 /// Takes these tokens, and the white space before each, off the front of `json`.
@@ -151,6 +138,24 @@ bool matchesInternalRecord(const Pattern& pattern, const InternalRecord& record,
     return pattern.kind() == Pattern::Kind::Equals && subject && hasName(record, subject->root, pattern.text());
 }
 
+/// A windowed key equals the key inside it.
+bool matchesWindowedKey(const Pattern& pattern, Bytes stored)
+{
+    const auto window = pattern.kind() == Pattern::Kind::Equals ? windowedKeyOf(stored) : std::nullopt;
+    return window && matchesShownText(pattern, window->key);
+}
+
+bool matchesBinaryNumber(const Pattern& pattern, Bytes stored, RecordPart part)
+{
+    if (const std::optional<std::int64_t> number = binaryNumberOf(stored, part)) {
+        return matchesShownText(pattern, std::to_string(*number));
+    }
+    // A few digits without a point would occur in most fractions.
+    const bool asksForDouble = pattern.kind() == Pattern::Kind::Equals || pattern.text().find('.') != std::string::npos;
+    const auto digits = asksForDouble && part == RecordPart::Value ? binaryDoubleOf(stored) : std::nullopt;
+    return digits && matchesShownText(pattern, *digits);
+}
+
 } // namespace
 
 std::optional<std::string> plainPreview(Bytes stored, RecordPart part)
@@ -159,6 +164,12 @@ std::optional<std::string> plainPreview(Bytes stored, RecordPart part)
         return std::to_string(*number);
     }
     return envelopeWithPayloadFirst(textOf(stored));
+}
+
+std::optional<std::string> previewWithGuesses(Bytes stored, RecordPart part)
+{
+    const std::optional<std::string> guess = markedGuess(stored, part);
+    return guess ? guess : envelopeWithPayloadFirst(textOf(stored));
 }
 
 bool ShownContent::mayBeInternal(const Record& record) const
@@ -179,6 +190,7 @@ bool ShownContent::mayMatch(const Pattern& pattern, const Record& record) const
     }
     const bool mayShowNumber = hasSizeOfNumber(record.key) || hasSizeOfNumber(record.value);
     return (mayShowNumber && pattern.mayMatchNumber()) || mayBeInternal(record) ||
+           (record.key && matchesWindowedKey(pattern, *record.key)) ||
            schemas().mayHaveSchema(record, RecordPart::Key) || schemas().mayHaveSchema(record, RecordPart::Value);
 }
 
@@ -213,9 +225,11 @@ bool ShownContent::matchesPart(const Pattern& pattern, const Record& record, Rec
                (isString && matchesShownText(pattern, std::string_view(json).substr(1, json.size() - 2)));
     }
 
-    const bool mayBeNumber = decoding.state == Decoding::State::Plain && pattern.mayMatchNumber();
-    const std::optional<std::int64_t> number = mayBeNumber ? binaryNumberOf(*stored, part) : std::nullopt;
-    return number && matchesShownText(pattern, std::to_string(*number));
+    if (decoding.state != Decoding::State::Plain) {
+        return false;
+    }
+    return (part == RecordPart::Key && matchesWindowedKey(pattern, *stored)) ||
+           (pattern.mayMatchNumber() && matchesBinaryNumber(pattern, *stored, part));
 }
 
 } // namespace core

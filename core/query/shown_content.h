@@ -13,6 +13,8 @@ namespace core {
 /// What a row shows instead of a key or value that has no schema. That is the number which Kafka's LongSerializer or
 /// IntegerSerializer wrote, or the JSON of Kafka Connect with its payload before its schema. Nothing for other bytes.
 std::optional<std::string> plainPreview(Bytes stored, RecordPart part);
+/// The same for the window and a terminal, which get more guesses, each with its mark (serde_guess.h).
+std::optional<std::string> previewWithGuesses(Bytes stored, RecordPart part);
 
 class ShownContent {
 public:

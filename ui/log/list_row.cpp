@@ -118,7 +118,7 @@ void addContent(ListRow& row, const core::Record& record, const core::InternalDe
             row.mismatch = decoding.state == core::Decoding::State::Mismatch;
         }
         const bool isPlain = decodes && decoding.state == core::Decoding::State::Plain;
-        if (std::optional<std::string> preview = isPlain ? core::plainPreview(stored, part) : std::nullopt) {
+        if (auto preview = isPlain ? core::previewWithGuesses(stored, part) : std::nullopt) {
             json = std::move(*preview);
             return std::as_bytes(std::span(json));
         }

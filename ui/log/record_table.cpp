@@ -26,6 +26,7 @@ namespace {
 
 constexpr int kScrollSteps = 1'000'000'000;
 constexpr int kMaxFittedCharacters = 28;
+constexpr int kMaxGuessCharacters = 60; // a windowed key ends with its time and its mark
 constexpr int kHeaderRowHeight = 27;
 constexpr int kValueCharacters = 64;
 constexpr int kValueCharactersOfBatch = 14;
@@ -404,7 +405,8 @@ void RecordTable::fitColumns()
 
         for (int column = Model::Key; column < std::ssize(characters_); ++column) {
             if (const MarkedText* const content = column != Model::Value ? model_.contentAt(number, column) : nullptr) {
-                widen(column, std::min<qsizetype>(content->text.size(), kMaxFittedCharacters - 1));
+                const int most = content->text.endsWith(u"?)") ? kMaxGuessCharacters : kMaxFittedCharacters;
+                widen(column, std::min<qsizetype>(content->text.size(), most - 1));
             }
         }
         // Formatting every row would take longer than a frame.

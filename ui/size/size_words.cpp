@@ -65,7 +65,7 @@ QString keyText(const std::optional<core::KeptKey>& key)
     }
 
     const core::Bytes stored = std::as_bytes(std::span(key->bytes));
-    if (const auto preview = key->isCut ? std::nullopt : core::plainPreview(stored, core::RecordPart::Key)) {
+    if (const auto preview = key->isCut ? std::nullopt : core::previewWithGuesses(stored, core::RecordPart::Key)) {
         return payloadText(std::as_bytes(std::span(*preview)), PayloadForm::Text, false);
     }
 

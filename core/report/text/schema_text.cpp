@@ -94,8 +94,9 @@ bool appendSchemaJson(std::string& out, const Record& record, const SchemaDecode
     return any;
 }
 
-void fillDecodedCells(Row& row, const Record& record, const SchemaDecoder& schemas)
+void fillDecodedCells(Row& row, const Record& record, const SchemaDecoder& schemas, bool showsGuesses)
 {
+    const auto previewOf = showsGuesses ? previewWithGuesses : plainPreview;
     for (const RecordPart part : {RecordPart::Key, RecordPart::Value}) {
         std::string& out = row.value();
         const Decoding decoding = schemas.appendJson(out, record, part);
@@ -110,7 +111,7 @@ void fillDecodedCells(Row& row, const Record& record, const SchemaDecoder& schem
 
         const std::optional<Bytes>& stored = part == RecordPart::Key ? record.key : record.value;
         const bool isPlain = stored && decoding.state == Decoding::State::Plain;
-        const std::optional<std::string> preview = isPlain ? plainPreview(*stored, part) : std::nullopt;
+        const std::optional<std::string> preview = isPlain ? previewOf(*stored, part) : std::nullopt;
         appendPayloadText(out, preview ? std::as_bytes(std::span(*preview)) : stored, PayloadForm::Text);
     }
 }

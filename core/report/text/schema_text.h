@@ -13,6 +13,6 @@ namespace core {
 bool appendSchemaJson(std::string& out, const Record& record, const SchemaDecoder& schemas);
 
 /// Key and value for people: the JSON, or else the bytes as text, and what is wrong in brackets.
-void fillDecodedCells(Row& row, const Record& record, const SchemaDecoder& schemas);
+void fillDecodedCells(Row& row, const Record& record, const SchemaDecoder& schemas, bool showsGuesses = false);
 
 } // namespace core
