@@ -180,6 +180,23 @@ BatchFilter::Facts BatchFilter::factsOf(const BatchRow& row)
     return {&header, static_cast<std::uint64_t>(header.pos.value), header.size, flags, row.transaction, nullptr, {}, row.control};
 }
 
+BatchFilter BatchFilter::ofTimes(TimestampMs from, TimestampMs to)
+{
+    BatchFilter filter;
+    filter.steps_.push_back({.field = Field::Time, .low = from.value, .high = to.value});
+    return filter;
+}
+
+BatchFilter BatchFilter::narrowedBy(const BatchFilter& other) const
+{
+    BatchFilter both = *this;
+    both.steps_.insert(both.steps_.end(), other.steps_.begin(), other.steps_.end());
+    if (!empty() && !other.empty()) {
+        both.steps_.push_back({.kind = Step::Kind::And});
+    }
+    return both;
+}
+
 bool BatchFilter::needsOutcome() const
 {
     return std::ranges::any_of(steps_, [](const Step& step) { return step.field == Field::Transaction; });

@@ -25,6 +25,11 @@ namespace core {
 
 class BatchFilter {
 public:
+    /// Matches the records whose timestamp lies in this range. Both ends count.
+    static BatchFilter ofTimes(TimestampMs from, TimestampMs to);
+    /// Matches what both match.
+    BatchFilter narrowedBy(const BatchFilter& other) const;
+
     bool empty() const { return steps_.empty(); } // matches everything
     bool matches(const BatchRow& row) const;
     bool matches(const DamagedRange& range) const;

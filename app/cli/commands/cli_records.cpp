@@ -4,13 +4,18 @@
 
 #include "app/cli/commands/cli_commands.h"
 #include "app/cli/commands/cli_search.h"
+#include "app/cli/commands/record_selection.h"
 #include "app/cli/frame/cli_account.h"
 #include "app/cli/frame/cli_settings.h"
 #include "app/cli/frame/cli_start_options.h"
 #include "app/cli/frame/cli_targets.h"
 #include "core/base/escape.h"
+#include "core/base/shell_word.h"
+#include "core/io/path_status.h"
 #include "core/query/committed_reader.h"
+#include "core/query/find_query.h"
 #include "core/query/last_records.h"
+#include "core/report/tables/record_export.h"
 #include "core/report/tables/record_rows.h"
 #include "core/segment/offset_doubts.h"
 #include "core/segment/walk.h"
@@ -47,13 +52,50 @@ std::vector<std::span<const Found>> chunksOf(std::span<const Found> all)
     return chunks;
 }
 
+core::RecordLook recordLookOf(const Session& session)
+{
+    constexpr std::size_t kWidthForAllColumns = 180; // those before the key take about 105
+    const CliStreams& streams = session.streams();
+    const bool isForPeople = streams.outIsTerminal && session.format() == core::OutputFormat::Text;
+    return {.payload = payloadForm(session.arguments()),
+            .showsGuesses = isForPeople,
+            .isNarrow = isForPeople && streams.columns > 0 && streams.columns < kWidthForAllColumns};
+}
+
+/// To kcat and the console consumer, these offsets mean something else.
+void noteOffsetHabits(Session& session)
+{
+    const Arguments& arguments = session.arguments();
+    if (const std::int64_t start = arguments.from.value_or(arguments.offset.value_or(0)); start < 0) {
+        session.note(CORE_TEXT("core", "a negative offset does not count from the end; for that, use --last %1"),
+                     {core::arg::name(std::to_string(start).substr(1))});
+    } else if (arguments.offset && arguments.limit > std::uint64_t{1}) {
+        session.note(CORE_TEXT("core", "--offset selects one record; to start there, use --from %1"),
+                     {core::arg::name(std::to_string(*arguments.offset))});
+    }
+}
+
+/// After a failure: `records DIR orders` and `records DIR --count 10` take their last word for a path.
+void noteMisreadOperand(Session& session)
+{
+    const std::vector<std::string>& paths = session.arguments().paths;
+    const std::string& word = paths.back();
+    if (paths.size() < 2 || word == "-" || word.find('/') != std::string::npos || core::statusOf(word)) {
+        return;
+    }
+    session.note(word.find_first_not_of("0123456789") == std::string::npos
+                     ? CORE_TEXT("core", "to list at most %1 records, use --limit %1")
+                     : CORE_TEXT("core", "for a topic, use --topic %1; to search for a text, use --filter %1"),
+                 {core::arg::name(core::shellWord(word))});
+}
+
 /// Records between two offsets, at most so many.
 class RecordList {
 public:
-    RecordList(Session& session, core::PayloadForm payload)
+    explicit RecordList(Session& session)
         : session_(session)
-        , format_(session.rowFormat(core::recordColumns()))
-        , payload_(payload)
+        , look_(recordLookOf(session))
+        , format_(session.rowFormat(core::recordColumns(look_)))
         , left_(session.arguments().limit.value_or(kNoLimit))
     {
     }
@@ -77,23 +119,64 @@ public:
         if (!arguments.timestamp.empty()) {
             since_ = readTimeOption(session_, "--timestamp", arguments.timestamp);
         }
-        const bool hasValidOptions = !session_.failed();
-        if (searches == 0) {
-            return hasValidOptions && case_.readSchemaFiles();
+        if (arguments.csv && (arguments.count || !session_.document().isText())) {
+            session_.failUsage(CORE_TEXT("core", "--csv cannot be combined with --count, --json or --jsonl"));
+            return false;
+        }
+        noteOffsetHabits(session_);
+        const core::BatchFilter times = timeFilterOf(session_);
+        if (session_.failed()) {
+            return false;
         }
 
         // Checking the names in a filter opens the inputs. If one is unreadable, the others must still be listed.
-        wanted_ = searchTargetOf(session_, case_);
-        return hasValidOptions && wanted_.has_value();
+        if (searches > 0) {
+            wanted_ = searchTargetOf(session_, case_);
+        }
+        if (searches > 0 ? !wanted_ : !case_.readSchemaFiles()) {
+            return false;
+        }
+        // Only a search hands over single records, which a count and CSV need.
+        if (!times.empty() || (!wanted_ && !printsTable())) {
+            wanted_ = searchAsFilter().narrowedBy(times);
+        }
+        return true;
+    }
+
+    bool printsTable() const { return !session_.arguments().count && !session_.arguments().csv; }
+
+    void printCount()
+    {
+        session_.document().line(std::to_string(matches_));
+        session_.document().member("count", [this](core::JsonWriter& json) { json.value(matches_); });
+        session_.document().flush();
+        if (countsReplicas_) {
+            addNote(core::sentence(CORE_TEXT("core", "A record is counted once for each replica that has it. To count "
+                                                     "it once, pass only one directory of each partition.")));
+        }
+        if (controlRecords_ > 0) {
+            addNote(core::sentence(CORE_TEXT("core",
+                                             "Control records, such as transaction markers, make up %1 of these. "
+                                             "--read-committed leaves them out, along with aborted records."),
+                                   {core::arg::count(controlRecords_)}));
+        }
     }
 
     bool list(const Target& target)
     {
         noteAbsentOffset(target);
+        if (session_.arguments().count && target.file.empty() && target.partition.name) {
+            const core::PartitionDirName& name = *target.partition.name;
+            countsReplicas_ = !counted_.emplace(name.topic, name.partition).second || countsReplicas_;
+        }
         const bool needsTopicNames = session_.document().isText() || wanted_;
         decoder_ = needsTopicNames ? rowDecoderOf(session_, case_, target)
                                    : core::InternalDecoder(topicOf(target), {}, case_.schemasOf(target.partition));
-        beginTable(target);
+        if (printsTable()) {
+            beginTable(target);
+        } else if (session_.arguments().csv && !hasRows_) {
+            writeRows(core::exportHeading(core::ExportFormat::Csv, /*withDir=*/!target.heading().empty()));
+        }
         if (!chooseRange(target) || !chooseLast(target)) {
             return goOn();
         }
@@ -124,7 +207,9 @@ public:
     void warnOfMarks()
     {
         if (marked_) {
-            addNote(core::unverifiedRecordsWarning());
+            addNote(printsTable() ? core::unverifiedRecordsWarning()
+                                  : core::sentence(CORE_TEXT("core", "Some of these records are in corrupt data, and "
+                                                                     "may be wrong. Run seglens check for details.")));
         }
     }
 
@@ -143,6 +228,14 @@ private:
     }
 
     bool goOn() const { return left_ > 0 && !session_.mustEnd(); }
+
+    core::BatchFilter searchAsFilter() const
+    {
+        if (const std::string& hex = session_.arguments().bytes; !hex.empty()) {
+            return core::compileQuery({core::FindQuery::Mode::Hex, hex}).filter;
+        }
+        return wanted_ ? std::get<core::BatchFilter>(*wanted_) : core::BatchFilter();
+    }
 
     void addNote(const core::Text& note)
     {
@@ -250,12 +343,14 @@ private:
                 return goOn();
             }
             if (std::exchange(segment, place.segment) != place.segment) {
-                writer.emplace(core::Bytes(), target.origin(place.segment), format_, range_, decoder_, payload_);
+                writer.emplace(core::Bytes(), target.origin(place.segment), format_, range_, decoder_, look_);
             }
             if (hit.damage != nullptr) {
-                writer->append(out, *hit.damage, left_);
+                if (printsTable()) {
+                    writer->append(out, *hit.damage, left_);
+                }
             } else if (hit.record != nullptr && range_.holds(place.offset.value) && isOfProducer(place.batch)) {
-                writer->append(out, place.batch, hit.crcValid, place.transaction, *hit.record);
+                appendMatch(*writer, out, target, hit);
                 marked_ = marked_ || !hit.crcValid;
                 if (const core::Segment* const own = target.partition.segment(place.segment); own && hit.crcValid) {
                     doubts_.take(target.partition, *own, place.batch);
@@ -270,6 +365,19 @@ private:
         session_.document().flush();
         session_.progress().pieceDone(target.logBytes());
         std::ranges::for_each(notes, [this](const core::Text& note) { addNote(note); });
+    }
+
+    void appendMatch(core::RecordRowWriter& writer, core::TextOut& out, const Target& target,
+                     const core::SearchHit& hit)
+    {
+        ++matches_;
+        controlRecords_ += hit.place.batch.isControl() ? 1 : 0;
+        if (printsTable()) {
+            writer.append(out, hit.place.batch, hit.crcValid, hit.place.transaction, *hit.record);
+        } else if (session_.arguments().csv) {
+            out.text() += core::exportRecord(core::ExportFormat::Csv, hit, decoder_, target.heading());
+            out.lineEnd();
+        }
     }
 
     /// A transaction that is open below the log start offset still blocks consumers, so only --from skips segments.
@@ -318,7 +426,7 @@ private:
     void beginTable(const Target& target)
     {
         const core::Offset logEnd = core::glanceLogEnd(target.partition).value_or(core::Offset{});
-        core::fitRecordRows(format_, target.logBytes(), logEnd.value, decoder_);
+        core::fitRecordRows(format_, target.logBytes(), logEnd.value, decoder_, look_);
         // Of many partitions, most may have no match. So a table among others only begins with its first row.
         waitingTitle_ = target.heading();
         if (waitingTitle_.empty()) {
@@ -357,7 +465,7 @@ private:
         const bool hasTailStart = tail_ && tail_->segment == segment.base;
         const bool serial = hasTailStart || session_.arguments().limit || core::threadCount(context) == 1;
         const core::UnverifiedRecords unverified(target.partition, segment, log.value(), context);
-        core::RecordRowWriter writer(bytes, origin, format_, range_, decoder_, payload_);
+        core::RecordRowWriter writer(bytes, origin, format_, range_, decoder_, look_);
         core::TextOut out(core::kTextPieceBytes, [this](std::string& text) { return write(text); });
         const core::WalkOptions walk{.from = hasTailStart && !consumer_ ? tail_->walkFrom : 0};
         const core::Result<core::WalkSummary> summary =
@@ -392,7 +500,7 @@ private:
     {
         std::erase_if(found_, [this](const Found& each) { return each.pos() < tail_->pos; });
         if (!found_.empty() && found_.front().pos() == tail_->pos) {
-            core::RecordRowWriter writer(log, origin, format_, {tail_->offset.value, range_.to}, decoder_, payload_);
+            core::RecordRowWriter writer(log, origin, format_, {tail_->offset.value, range_.to}, decoder_, look_);
             append(writer, out, std::span(found_).first(1), unverified, left_, session_.context());
             found_.erase(found_.begin());
         }
@@ -435,7 +543,7 @@ private:
         return core::orderedText<core::Done>(
             chunks.size(), context,
             [&](std::size_t i, core::TextOut& out) {
-                core::RecordRowWriter writer(log, origin, format_, range_, decoder_, payload_);
+                core::RecordRowWriter writer(log, origin, format_, range_, decoder_, look_);
                 std::uint64_t left = kNoLimit;
                 append(writer, out, chunks[i], unverified, left, context);
                 return core::Done{};
@@ -449,8 +557,8 @@ private:
 
     Session& session_;
     LazyCase case_{session_};
+    core::RecordLook look_;
     core::RowFormat format_;
-    core::PayloadForm payload_;
     std::optional<core::SearchTarget> wanted_;
     std::optional<core::TimestampMs> since_;
     std::optional<std::int64_t> from_; // as asked for; a consumer can start later
@@ -462,6 +570,10 @@ private:
     std::optional<core::CommittedReader> consumer_; // with --read-committed
     std::string waitingTitle_;                      // of the current table, until it has a row
     bool hasRows_ = false;
+    std::int64_t matches_ = 0;
+    std::int64_t controlRecords_ = 0; // among the matches
+    std::set<std::pair<std::string, std::int32_t>> counted_; // topics and partition numbers
+    bool countsReplicas_ = false;
     std::vector<Found> found_;
     core::OffsetDoubts doubts_;
     std::vector<std::string> notes_;
@@ -473,19 +585,37 @@ private:
 void runRecords(Session& session)
 {
     session.document().beginRows("rows");
-    RecordList records(session, payloadForm(session.arguments()));
+    RecordList records(session);
     const bool wantsRows =
         session.arguments().limit != std::uint64_t{0} && session.arguments().last != std::uint64_t{0};
+    if (!wantsRows && session.arguments().count) {
+        session.failUsage(CORE_TEXT("core", "--count cannot be combined with --limit 0 or --last 0"));
+    }
     if (wantsRows && records.prepare()) {
-        forEachTarget(session, true, [&](const Target& target) { return records.list(target); });
+        PartitionSelection selection(session.arguments());
+        bool wantsMore = true;
+        forEachTarget(session, true, [&](const Target& target) {
+            wantsMore = !selection.takes(target) || records.list(target);
+            return wantsMore;
+        });
+        if (session.failed()) {
+            noteMisreadOperand(session);
+        } else if (wantsMore && !session.mustEnd()) {
+            selection.reportUnmatched(session);
+        }
     }
     session.document().endRows();
+    // The count of a part would pass for the whole.
+    if (session.arguments().count && !session.failed() && !session.mustEnd()) {
+        records.printCount();
+    }
     records.warnOfMarks();
     if (records.isBlank() && session.document().isText() && !session.failed() && !session.mustEnd()) {
         session.note(CORE_TEXT("core", "No records found."));
     }
     // Only for people: a script counts the lines.
-    if (session.streams().outIsTerminal && session.arguments().payload.empty() && !session.failed()) {
+    if (session.streams().outIsTerminal && records.printsTable() && session.arguments().payload.empty() &&
+        !session.failed()) {
         session.print(CORE_TEXT("core", "Add --payload text to see the keys and values."), {}, core::Tone::Dim);
     }
     if (!records.notes().empty()) {

@@ -9,6 +9,7 @@
 
 #include "app/cli/frame/cli_help.h"
 #include "app/cli/frame/cli_options.h"
+#include "app/cli/frame/suggested_command.h"
 #include "core/base/escape.h"
 #include "core/base/typed_value.h"
 #include "core/base/version.h"
@@ -67,23 +68,6 @@ core::Text readNumber(std::string& text)
     }
     text = std::to_string(number);
     return {};
-}
-
-const CommandSpec* commandNamed(std::string_view name)
-{
-    const auto found = std::ranges::find(commandSpecs(), name, &CommandSpec::name);
-    return found == commandSpecs().end() ? nullptr : &*found;
-}
-
-/// The option that a word names, as in "--output", "--output=DIR" and "-o".
-const OptionSpec* optionNamed(const CommandSpec& command, const std::string& word)
-{
-    const std::string name = word.substr(0, word.find('='));
-    const auto option = std::ranges::find_if(command.options, [&](const OptionSpec& each) {
-        return name == std::string("--") + each.name ||
-               (*each.letter != '\0' && word == std::string("-") + each.letter);
-    });
-    return option == command.options.end() ? nullptr : &*option;
 }
 
 /// Whether a word that stands in place of a value is rather an option.
@@ -353,6 +337,9 @@ private:
                                                  "--log-dir, or pass a folder that contains all log directories"),
                                name);
             }
+            if (const OptionSpec* const option = optionNamed(*chosen(), name); option && !option->choices.empty()) {
+                return problem(CORE_TEXT("core", "%1 requires a value, such as %1 %2"), name, option->choices.front());
+            }
             return problem(name.starts_with('-') ? CORE_TEXT("core", "%1 requires a value")
                                                  : CORE_TEXT("core", "%1 can only be given once"),
                            name);
@@ -374,6 +361,33 @@ private:
     Arguments arguments_;
 };
 
+ParsedArguments parseOwnSyntax(std::vector<std::string> words, const Wording& say)
+{
+    const auto word = std::ranges::find_if(words, [](const std::string& arg) { return !arg.starts_with('-'); });
+    const CommandSpec* const command = word == words.end() ? nullptr : commandNamed(*word);
+    if (const core::Text slip = command == nullptr ? core::Text() : checkValues(*command, words); !slip.empty()) {
+        return usageFailure(slip, command, say);
+    }
+    return Parser(words.front(), say).parse(words);
+}
+
+/// The message for a line in another tool's syntax. It ends with our command, so that this is easy to copy.
+std::optional<std::string> answerToHabit(const std::vector<std::string>& words, const Wording& say)
+{
+    const std::optional<SuggestedCommand> suggested = suggestedCommand(words);
+    if (!suggested) {
+        return std::nullopt;
+    }
+    const std::string problem = "seglens: " + core::escapeName(say(suggested->problem));
+    if (suggested->words.empty()) {
+        return problem + '\n';
+    }
+    if (!parseOwnSyntax(suggested->words, say).arguments) {
+        return std::nullopt;
+    }
+    return fmt::format("{} {} {}\n", problem, say(core::sentence(CORE_TEXT("core", "Try:"))), suggested->line);
+}
+
 } // namespace
 
 ParsedArguments parseArguments(const std::vector<std::string>& args, std::string_view usualLanguage)
@@ -386,15 +400,16 @@ ParsedArguments parseArguments(const std::vector<std::string>& args, std::string
     if (words.front() == "help") {
         return helpOn(words, say);
     }
-    const auto word = std::ranges::find_if(words, [](const std::string& arg) { return !arg.starts_with('-'); });
-    const CommandSpec* const command = word == words.end() ? nullptr : commandNamed(*word);
-    if (const core::Text slip = command == nullptr ? core::Text() : checkValues(*command, words); !slip.empty()) {
-        return usageFailure(slip, command, say);
-    }
-    if (words == std::vector<std::string>{"-v"}) {
+    if (words.size() == 1 && (words[0] == "-v" || words[0] == "-V")) {
         words = {"--version"};
     }
-    ParsedArguments parsed = Parser(words.front(), say).parse(words);
+    ParsedArguments parsed = parseOwnSyntax(words, say);
+    // CLI11 takes the -h of `du -h` for a request for help.
+    if (parsed.exitCode != 0 || commandHabitOf(words.front()) != nullptr) {
+        if (std::optional<std::string> answer = answerToHabit(words, say)) {
+            return {.exitCode = 2, .err = std::move(*answer)};
+        }
+    }
     if (std::optional<Arguments>& given = parsed.arguments;
         given && given->reportLanguage.empty() && !given->json && !given->jsonl) {
         given->reportLanguage = usualLanguage;

@@ -16,6 +16,8 @@ struct Arguments {
     // Output.
     bool json = false;
     bool jsonl = false;
+    bool csv = false;
+    bool count = false;
     std::string color = "auto";
     unsigned threads = 0;
     std::string payload = {};
@@ -31,6 +33,9 @@ struct Arguments {
     bool decompressed = false;
     std::optional<std::int64_t> offset = {};
     std::string timestamp = {};
+    std::optional<std::string> since = {};
+    std::optional<std::string> until = {};
+    std::vector<std::string> topics = {};
     std::optional<std::string> key = {};
     std::string bytes = {};
     std::optional<std::string> filter = {};

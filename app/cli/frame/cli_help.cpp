@@ -11,6 +11,7 @@
 #include <fmt/ranges.h>
 #include <numeric>
 
+#include "app/cli/frame/suggested_command.h"
 #include "core/base/pieces.h"
 #include "core/base/shell_word.h"
 #include "core/io/path_status.h"
@@ -83,7 +84,8 @@ constexpr CommandGuide kGuides[] = {
 
     {"info", kInspect, "/var/lib/kafka/orders-0", kOnlyReads},
     {"records", kInspect,
-     "/var/lib/kafka/orders-0 --from 1700 --limit 10 --payload text\n/var/lib/kafka/orders-0 --key customer-7",
+     "/var/lib/kafka/orders-0 --from 1700 --limit 10 --payload text\n/var/lib/kafka/orders-0 --key customer-7\n"
+     "/var/lib/kafka --topic orders --since -2h --count",
      kOnlyReads},
     {"find", kInspect, "/var/lib/kafka/orders-0 --offset 1700 --explain\n/var/lib/kafka/orders-0 --key customer-7",
      kOnlyReads},
@@ -108,22 +110,6 @@ constexpr CommandGuide kGuides[] = {
 /// The commands that the overview lists without --all.
 constexpr std::string_view kFirstCommands[] = {"check", "explain", "report", "repair",    "undo",
                                                "info",  "records", "groups", "retention", "lab"};
-
-struct CommandSynonym {
-    std::string_view word;
-    const char* command;
-};
-
-/// Words that users know from other tools, and the command to suggest for each.
-constexpr CommandSynonym kSynonyms[] = {
-    {"diagnose", "check"},    {"doctor", "check"},   {"fsck", "check"},        {"verify", "check"},
-    {"validate", "check"},    {"scan", "check"},     {"fix", "repair"},        {"restore", "repair"},
-    {"ls", "info"},           {"list", "info"},      {"describe", "info"},     {"cat", "records"},
-    {"consume", "records"},   {"export", "records"}, {"search", "records"},    {"grep", "records"},
-    {"diff", "compare"},      {"tail", "follow"},    {"transactions", "txns"}, {"lag", "groups"},
-    {"du", "monitor"},        {"lesson", "lab"},     {"lessons", "lab"},       {"manual", "explain"},
-    {"version", "--version"},
-};
 
 std::string wrappedHelp(std::string_view text, const std::string& lead = {})
 {
@@ -292,9 +278,14 @@ std::string commandHelp(const CommandSpec& command, const Wording& say)
 core::Text unknownCommandText(const std::string& word)
 {
     std::vector<std::string> names = likelyNames(word, commandSpecs());
-    const auto* const synonym = std::ranges::find(kSynonyms, word, &CommandSynonym::word);
-    if (synonym != std::end(kSynonyms)) {
-        names = {synonym->command};
+    if (const CommandHabit* const habit = commandHabitOf(word); habit != nullptr && habit->command != kNeedsCluster) {
+        names = {std::string(habit->command)};
+    } else if (word == "version") {
+        names = {"--version"};
+    } else if (word == "gui" || word == "ui" || word == "open") {
+        names = {"seglens-gui"};
+    } else if (word.starts_with("completion")) {
+        names = {"seglens explain install"};
     } else if (names.empty() && core::statusOf(word)) { // a path without a command
         names = {"seglens check " + core::shellPath(word)};
     }
@@ -309,7 +300,7 @@ core::Text unknownOptionText(const CommandSpec& command, const std::string& word
     const std::string name = typed.substr(std::min(typed.find_first_not_of('-'), typed.size()));
     const core::Text text = core::sentence(CORE_TEXT("core", "%1 has no option %2"),
                                            {core::arg::name(command.name), core::arg::name(typed)});
-    if (const std::vector<std::string> names = likelyNames(name, command.options); !names.empty()) {
+    if (const std::vector<std::string> names = likelyNames(name, command.options); !names.empty() && name.size() > 1) {
         return core::sentence(kDidYouMean, {core::arg::text(text), eitherOf(names, "--")});
     }
 

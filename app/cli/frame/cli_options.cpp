@@ -1,5 +1,7 @@
 #include "app/cli/frame/cli_options.h"
 
+#include <algorithm>
+
 #include "app/cli/frame/operate_options.h"
 #include "app/cli/frame/option_groups.h"
 
@@ -61,6 +63,24 @@ CommandSpec recordsSpec()
         {"timestamp", "T", &Arguments::timestamp,
          CORE_TEXT("core", "Start at the first record at or after T: ms since 1970, or ISO 8601")},
         {"last", "N", &Arguments::last, CORE_TEXT("core", "Only the last N records of each partition")},
+        {"since", "T", &Arguments::since,
+         CORE_TEXT("core", "Only records with a timestamp at or after T, which can also be an age such as -2h")},
+        {"until", "T", &Arguments::until, CORE_TEXT("core", "Only records with a timestamp at or before T")},
+        {"now", "T", &Arguments::now, CORE_TEXT("core", "Reference time for ages (default: the current time)")},
+        {.name = "topic",
+         .value = "NAME",
+         .target = &Arguments::topics,
+         .help = CORE_TEXT("core", "Only this topic; repeatable"),
+         .list = true},
+        {.name = "partition",
+         .value = "N",
+         .target = &Arguments::partitionNames,
+         .help = CORE_TEXT("core", "Only this partition, as a number or as TOPIC-N; repeatable"),
+         .list = true},
+        {.name = "count", .target = &Arguments::count, .help = CORE_TEXT("core", "Print only the number of records")},
+        {.name = "csv",
+         .target = &Arguments::csv,
+         .help = CORE_TEXT("core", "Print CSV, including keys, values and headers")},
     };
     return {.name = "records",
             .help = CORE_TEXT("core", "List records: all, or by offset, time, key, content or producer"),
@@ -605,6 +625,22 @@ std::span<const CommandSpec> commandSpecs()
         moveSpec(),     adviseSpec(),    scrubSpec(),   explainSpec(), labSpec(),
     };
     return specs;
+}
+
+const CommandSpec* commandNamed(std::string_view name)
+{
+    const auto found = std::ranges::find(commandSpecs(), name, &CommandSpec::name);
+    return found == commandSpecs().end() ? nullptr : &*found;
+}
+
+const OptionSpec* optionNamed(const CommandSpec& command, const std::string& word)
+{
+    const std::string name = word.substr(0, word.find('='));
+    const auto option = std::ranges::find_if(command.options, [&](const OptionSpec& each) {
+        return name == std::string("--") + each.name ||
+               (*each.letter != '\0' && word == std::string("-") + each.letter);
+    });
+    return option == command.options.end() ? nullptr : &*option;
 }
 
 } // namespace app

@@ -43,5 +43,9 @@ struct CommandSpec {
 };
 
 std::span<const CommandSpec> commandSpecs();
+/// Null if there is none.
+const CommandSpec* commandNamed(std::string_view name);
+/// The option that a word names, as in "--output", "--output=DIR" and "-o".
+const OptionSpec* optionNamed(const CommandSpec& command, const std::string& word);
 
 } // namespace app

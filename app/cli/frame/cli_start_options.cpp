@@ -256,7 +256,7 @@ core::Case openCase(Session& session, core::SortedPaths sorted, core::StartOptio
 bool LazyCase::readSchemaFiles(bool filters)
 {
     const Arguments& arguments = session_.arguments();
-    if (!filters && payloadForm(arguments) != core::PayloadForm::Decoded) {
+    if (!filters && !arguments.csv && payloadForm(arguments) != core::PayloadForm::Decoded) {
         if (!arguments.schemas.empty()) {
             session_.note(CORE_TEXT("core", "--schema has no effect without --payload decoded"));
         }

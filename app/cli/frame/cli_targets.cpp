@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "core/base/escape.h"
+#include "core/base/shell_word.h"
 #include "core/input/frozen_dir.h"
 #include "core/io/disk_file.h"
 #include "core/segment/file_roles.h"
@@ -153,6 +154,37 @@ void tell(Session& session, const core::OpenedArchive& archive)
         session.fail(core::makeError(archive.damage->code, CORE_TEXT("core", "%1; the output can be incomplete"),
                                      {core::arg::error(*archive.damage)}, archive.damage->filePos));
     }
+}
+
+/// What to run instead of a command that takes a file, but got a directory. Empty if that is not clear.
+std::string commandForOneFile(const Arguments& arguments, const Opened& opened)
+{
+    const std::vector<std::string>& given = arguments.paths.empty() ? arguments.files : arguments.paths;
+    if (given.size() != 1 || given.front() == "-") {
+        return {};
+    }
+    if (arguments.command == "dump") {
+        return arguments.printDataLog || arguments.deepIteration
+                   ? "seglens records " + core::shellPath(given.front()) + " --payload decoded"
+                   : "seglens batches " + core::shellPath(given.front());
+    }
+    if (opened.what != Opened::What::PartitionDir || opened.archive != nullptr) {
+        return {};
+    }
+
+    const auto partition =
+        core::glancePartition(opened.directory, opened.partitionDir, std::make_shared<const core::RootState>());
+    if (!partition) {
+        return {};
+    }
+    const char* const suffix = arguments.command == "index" ? ".index" : ".log";
+    for (const core::NamedFile& file : partition.value().files) {
+        if (file.entry.name.ends_with(suffix)) {
+            return "seglens " + arguments.command + ' ' +
+                   core::shellPath(core::joinPath(given.front(), file.entry.name));
+        }
+    }
+    return {};
 }
 
 class TargetRun {
@@ -360,6 +392,9 @@ bool refuseManyFiles(Session& session, const OpenedPath& path)
                                      ? CORE_TEXT("core", "%1 contains more than one file; %2 expects a file")
                                      : CORE_TEXT("core", "%1 is a directory; %2 expects a file"),
                                  {core::arg::name(path.shown), core::arg::name(session.arguments().command)}));
+    if (const std::string command = commandForOneFile(session.arguments(), path.opened); !command.empty()) {
+        session.note(session.say(CORE_TEXT("core", "Try:")) + ' ' + command);
+    }
     return true;
 }
 

@@ -3,10 +3,12 @@
 #include <algorithm>
 
 #include "core/payload/record_sentence.h"
+#include "core/query/serde_guess.h"
 #include "core/report/tables/batch_rows.h"
 #include "core/report/text/append.h"
 #include "core/report/text/control_text.h"
 #include "core/report/text/schema_text.h"
+#include "core/schema/value_format.h"
 
 namespace core {
 
@@ -33,6 +35,8 @@ constexpr Column kRecordColumns[] = {
     {"", CORE_TEXT("core", "KEY"), Align::Left},
     {"", CORE_TEXT("core", "VALUE"), Align::Left},
 };
+constexpr std::size_t kHeadersColumn = 13;
+constexpr std::size_t kTransactionColumn = 15;
 constexpr std::size_t kBeforeKey = 16; // columns before KEY
 
 constexpr std::size_t kHashWidth = 9;
@@ -104,10 +108,28 @@ void fillSentence(Row& row, const InternalRecord& record)
     row.text(words).tone(tone);
 }
 
+void fillPayloadCell(Row& row, const std::optional<Bytes>& stored, RecordPart part, const RecordLook& look)
+{
+    const bool mayGuess = look.showsGuesses && look.payload == PayloadForm::Text && stored && schemaIdOf(*stored) == 0;
+    const std::optional<std::string> guess = mayGuess ? markedGuess(*stored, part) : std::nullopt;
+    appendPayloadText(row.value(), guess ? std::as_bytes(std::span(*guess)) : stored, look.payload);
+}
+
+/// Only those that fitRecordRows() gives a width are shown, and the value.
+std::vector<Column> narrowRecordColumns()
+{
+    std::vector<Column> columns(std::begin(kRecordColumns), std::end(kRecordColumns));
+    for (Column& column : std::span(columns).first(kBeforeKey)) {
+        column.whenUsed = true;
+    }
+    return columns;
+}
+
 /// For people. Without payloads they see of a record of Kafka's own topics what it says.
 void fillRecordRow(Row& row, const RowOrigin& origin, const BatchHeader& batch, TxnOutcome transaction,
-                   const Record& record, const InternalDecoder& decoder, PayloadForm payload)
+                   const Record& record, const InternalDecoder& decoder, const RecordLook& look)
 {
+    const PayloadForm payload = look.payload;
     fillPlace(row, origin, batch.pos.value);
     row.absent().absent().absent().absent().absent();
     row.number(record.offset.value);
@@ -132,10 +154,10 @@ void fillRecordRow(Row& row, const RowOrigin& origin, const BatchHeader& batch, 
     if (const auto internal = asBytes ? std::nullopt : decoder.read(record.key, record.value)) {
         fillSentence(row, *internal);
     } else if (payload == PayloadForm::Decoded) {
-        fillDecodedCells(row, record, decoder.schemas());
+        fillDecodedCells(row, record, decoder.schemas(), look.showsGuesses);
     } else {
-        appendPayloadText(row.value(), record.key, payload);
-        appendPayloadText(row.value(), record.value, payload);
+        fillPayloadCell(row, record.key, RecordPart::Key, look);
+        fillPayloadCell(row, record.value, RecordPart::Value, look);
     }
 }
 
@@ -150,9 +172,10 @@ void countRow(TextOut& out, std::uint64_t& left)
 
 } // namespace
 
-std::span<const Column> recordColumns()
+std::span<const Column> recordColumns(const RecordLook& look)
 {
-    return kRecordColumns;
+    static const std::vector<Column> narrow = narrowRecordColumns();
+    return look.isNarrow ? std::span<const Column>(narrow) : std::span<const Column>(kRecordColumns);
 }
 
 void fillUndecodableRow(Row& row, const RowOrigin& origin, const BatchHeader& batch, const DecodeOutcome& outcome)
@@ -188,24 +211,30 @@ Text unverifiedRecordsWarning()
                                       "wrong. Run seglens check for details."));
 }
 
-void fitRecordRows(RowFormat& format, std::uint64_t logBytes, std::int64_t logEnd, const InternalDecoder& decoder)
+void fitRecordRows(RowFormat& format, std::uint64_t logBytes, std::int64_t logEnd, const InternalDecoder& decoder,
+                   const RecordLook& look)
 {
-    format.fit("BATCH AT", std::to_string(logBytes).size());
+    if (!look.isNarrow) {
+        format.fit("BATCH AT", std::to_string(logBytes).size());
+    } else if (look.payload == PayloadForm::Hidden && !decoder.isInternal()) { // two hashes leave room
+        format.fit("KEY BYTES", 1);
+        format.fit("VALUE BYTES", 1);
+    }
     format.fit("OFFSET", std::to_string(std::max<std::int64_t>(logEnd, 0)).size());
     format.fit("TIMESTAMP", kTimeWidth);
     format.fit("KEY", decoder.isInternal() ? kKindWidth : kHashWidth);
 }
 
 RecordRowWriter::RecordRowWriter(Bytes log, RowOrigin origin, const RowFormat& format, OffsetRange range,
-                                 const InternalDecoder& internal, PayloadForm payload)
+                                 const InternalDecoder& internal, RecordLook look)
     : log_(log)
     , origin_(std::move(origin))
     , format_(format)
     , range_(range)
     , internal_(internal)
-    , payload_(payload)
+    , look_(look)
     , row_(format.newRow())
-    , json_(origin_, internal, payload)
+    , json_(origin_, internal, look.payload)
 {
 }
 
@@ -314,10 +343,20 @@ void RecordRowWriter::append(TextOut& out, const BatchHeader& batch, bool crcVal
 void RecordRowWriter::appendLine(TextOut& out, const BatchHeader& batch, bool crcValid, TxnOutcome transaction,
                                  const Record& record)
 {
-    fillRecordRow(row_, origin_, batch, transaction, record, internal_, payload_);
+    fillRecordRow(row_, origin_, batch, transaction, record, internal_, look_);
     format_.append(out.text(), row_);
-    if (!crcValid) { // after the last column, so that the others keep their places
-        out.text().insert(out.text().size() - 1, "  [" + row_.say(CORE_TEXT("core", "unverified")) + ']');
+
+    // After the last column, so that the others keep their places.
+    const auto note = [&out](const std::string& text) { out.text().insert(out.text().size() - 1, "  [" + text + ']'); };
+    if (look_.isNarrow && look_.payload != PayloadForm::Hidden && !record.headers.empty()) {
+        note(row_.cells()[kHeadersColumn].text);
+    }
+    const bool isUncommitted = transaction != TxnOutcome::None && transaction != TxnOutcome::Committed;
+    if (look_.isNarrow && isUncommitted && !batch.isControl()) {
+        note(row_.cells()[kTransactionColumn].text);
+    }
+    if (!crcValid) {
+        note(row_.say(CORE_TEXT("core", "unverified")));
     }
 }
 

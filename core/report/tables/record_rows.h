@@ -12,19 +12,27 @@
 
 namespace core {
 
-std::span<const Column> recordColumns();
+struct RecordLook {
+    PayloadForm payload = PayloadForm::Hidden;
+    bool showsGuesses = false; // of serde_guess.h
+    /// The key and the value follow the timestamp. Headers and an uncommitted state are noted behind them.
+    bool isNarrow = false;
+};
+
+std::span<const Column> recordColumns(const RecordLook& look);
 void fillUndecodableRow(Row& row, const RowOrigin& origin, const BatchHeader& batch, const DecodeOutcome& outcome);
 void fillMissingRecordsRow(Row& row, const RowOrigin& origin, const DamagedRange& range);
 /// For standard error, once, if any record was marked.
 Text unverifiedRecordsWarning();
 /// Widths for people, from what is known before reading.
-void fitRecordRows(RowFormat& format, std::uint64_t logBytes, std::int64_t logEnd, const InternalDecoder& decoder);
+void fitRecordRows(RowFormat& format, std::uint64_t logBytes, std::int64_t logEnd, const InternalDecoder& decoder,
+                   const RecordLook& look);
 
 /// Writes the rows of the batches of one log. Keeps its buffers from batch to batch; one for each thread.
 class RecordRowWriter {
 public:
     RecordRowWriter(Bytes log, RowOrigin origin, const RowFormat& format, OffsetRange range,
-                    const InternalDecoder& internal, PayloadForm payload);
+                    const InternalDecoder& internal, RecordLook look);
 
     /// The records of an intact batch that lie in the range, until `out` stops. `left` counts rows down; at 0 `out` is
     /// stopped.
@@ -53,7 +61,7 @@ private:
     const RowFormat& format_;
     OffsetRange range_;
     const InternalDecoder& internal_;
-    PayloadForm payload_;
+    RecordLook look_;
     Row row_;
     RecordJson json_;
     BatchDecoder decoder_;

@@ -1,9 +1,15 @@
 // `records` with the filters of `find`, and figures that several commands show.
 
 #include <QRegularExpression>
+#include <QTemporaryDir>
 #include <QTest>
 
+#include "app/cli/frame/cli_options.h"
+#include "app/cli/frame/suggested_command.h"
+#include "core/base/pieces.h"
 #include "tests/cli/cli_run.h"
+#include "tests/support/damage.h"
+#include "tests/support/partition_builder.h"
 #include "tests/support/paths.h"
 
 using namespace Qt::StringLiterals;
@@ -27,6 +33,125 @@ class TestRecordFilters : public QObject {
     Q_OBJECT
 
 private Q_SLOTS:
+    void timesSelectEachRecordByItsOwnTimestamp()
+    {
+        constexpr std::int64_t kNoon = 1'741'089'600'000; // 2025-03-04T12:00Z
+        test::PartitionBuilder builder;
+        test::SegmentBuilder& segment = builder.segment();
+        const auto addBatch = [&](std::int64_t firstAge, std::int64_t secondAge) { // in hours
+            segment.batch({.records = {{.value = "a", .timestamp = kNoon - firstAge * 3'600'000},
+                                       {.value = "b", .timestamp = kNoon - secondAge * 3'600'000}}});
+        };
+        addBatch(5, 2);
+        addBatch(4, 0);
+        addBatch(1, 3);
+        const QTemporaryDir folder;
+        test::writeFiles(folder.path().toStdString(), builder.files());
+        const auto offsets = [&](std::vector<std::string> args) {
+            args.insert(args.begin(), {"records", folder.path().toStdString(), "--json", "--now", "2025-03-04T12:00Z"});
+            const test::Json answer = test::runCli(args).json();
+            std::string found = answer.contains("error") ? "error" : "";
+            for (const test::Json& row : answer.at("rows")) {
+                found += row.at("offset").dump();
+            }
+            return found;
+        };
+
+        QCOMPARE(offsets({"--since", "-2h"}), "134");
+        QCOMPARE(offsets({"--until", "2025-03-04T09:00Z"}), "025");
+        QCOMPARE(offsets({"--since", "3h30m", "--until", "1 hour ago"}), "145");
+        QCOMPARE(offsets({"--until", "-4h", "--last", "1"}), "2");
+        QCOMPARE(offsets({"--since", "-2h", "--bytes", "62"}), "13");
+        QCOMPARE(offsets({"--since", "-2h", "--filter", "offset = 0 or offset = 4"}), "4");
+        for (const char* const invalid : {"", "-2", "2x", "99999999999999999999h"}) {
+            QCOMPARE(offsets({"--since", invalid}), "error");
+        }
+    }
+
+    void countsAndCsvHaveTheListedRecords()
+    {
+        const auto run = [](std::vector<std::string> args) {
+            args.insert(args.begin(), {"records", demoPath()});
+            return test::runCli(args);
+        };
+        // The offsets of orders-0 are 0 to 3368, without a gap.
+        QCOMPARE(run({"--topic", "orders", "--count"}).out, "3369\n");
+        QVERIFY(run({"--partition", "orders-0", "--from", "3000", "--count", "--json"}).json().at("count") == 369);
+        QCOMPARE(run({"--topic", "orders,prices", "--partition", "0", "--last", "2", "--count"}).out, "4\n");
+        for (const test::CliRun& mistyped : {run({"--topic", "order", "--count"}), run({"--partition", "1"})}) {
+            QVERIFY(mistyped.exitCode == 2 && mistyped.out.empty());
+        }
+
+        QCOMPARE(run({"--count", "--limit", "0"}).exitCode, 2);
+        QVERIFY(run({demoPath("/prices-0"), "--topic", "prices", "--count"}).err.ends_with("of each partition.\n"));
+
+        const std::string csv = run({"--topic", "orders,prices", "--last", "2", "--csv"}).out;
+        QVERIFY2(csv.starts_with("dir,offset,") && std::ranges::count(csv, '\n') == 5, csv.c_str());
+
+        const test::CliRun negative = run({"--from", "-5", "-n", "1"});
+        QCOMPARE(negative.out, run({"-n", "1"}).out);
+        QVERIFY(negative.err.ends_with("--last 5\n"));
+    }
+
+    void aHabitLeadsToACommandThatWorks()
+    {
+        const std::pair<const char*, const char*> habits[] = {
+            {"tail -5 @/orders-0", "records @/orders-0 --last 5 --payload decoded"},
+            {"count @ orders", "records @ --topic orders --count"},
+            {"du -sh @", "info @"},
+            {"grep -ic paid @/orders-0", "records @/orders-0 --count --filter paid"},
+            {"kafka-consumer-groups.sh --bootstrap-server b:9092 --describe --all-groups", "groups LOG_DIR"},
+            {"rebuild-index @/orders-0 -n", "rebuild @/orders-0 --dry-run"},
+            {"records @ -C -t orders -p 0 -o -3 -e -J",
+             "records @ --topic orders --partition 0 --last 3 --jsonl --payload decoded"},
+            {"records @/orders-0 --offset 7 --max-messages 2 --property print.key=true",
+             "records @/orders-0 --from 7 --limit 2 --payload decoded"},
+            {"records @/orders-0 --from 2025-03-04 --count", "records @/orders-0 --since 2025-03-04 --count"},
+            {"dump --files @/orders-0 --print-data-log --key k", "records @/orders-0 --key k --payload decoded"},
+            {"--files @/orders-0/00000000000000000000.log", "dump --files @/orders-0/00000000000000000000.log"},
+            {"stats @ --topic orders --partition 0", "stats @/orders-0"},
+            {"index @/orders-0", "index @/orders-0/00000000000000000000.index"},
+        };
+        const auto run = [](const char* line) {
+            std::vector<std::string> args;
+            for (QString word :
+                 QString::fromUtf8(line).replace(QLatin1String("LOG_DIR"), QLatin1String("@")).split(u' ')) {
+                args.push_back(word.replace(u'@', QString::fromStdString(demoPath())).toStdString());
+            }
+            return test::runCli(args);
+        };
+        for (const auto& [typed, right] : habits) {
+            const test::CliRun guess = run(typed);
+            QVERIFY2(guess.exitCode >= 2 && guess.out.empty(), typed);
+            QString said = QString::fromStdString(guess.err).remove(QChar(0x27)); // the path may be quoted
+            said.replace(QString::fromStdString(demoPath()), QStringLiteral("@"));
+            QCOMPARE(said.section(QStringLiteral("Try: seglens "), 1).trimmed(), QString::fromUtf8(right));
+            QVERIFY2(run(right).exitCode == 0, right);
+        }
+
+        QCOMPARE(run("-V").out, run("--version").out);
+        for (const char* const unanswerable :
+             {"tail @ --frobnicate", "check @ --yes", "records @ -o 0.log", "rebuild @ --topic orders",
+              "delete-records @", "consumer-groups @ --reset-offsets"}) {
+            QVERIFY2(!QString::fromStdString(run(unanswerable).err).contains(u"Try:"), unanswerable);
+        }
+    }
+
+    void everyHabitNamesWhatExists()
+    {
+        for (const app::CommandHabit& habit : app::commandHabits()) {
+            QVERIFY(habit.command == app::kNeedsCluster || app::commandNamed(habit.command) != nullptr);
+            for (const std::string_view word : core::piecesOf(habit.words, " ")) {
+                QVERIFY2(app::commandNamed(word) == nullptr && app::commandHabitOf(word) == &habit, word.data());
+            }
+        }
+        for (const app::OptionHabit& habit : app::optionHabits()) {
+            const std::string name(habit.ours.substr(0, habit.ours.find(' ')));
+            const auto takesIt = [&](const app::CommandSpec& each) { return app::optionNamed(each, name) != nullptr; };
+            QVERIFY2(!name.starts_with("--") || std::ranges::any_of(app::commandSpecs(), takesIt), name.c_str());
+        }
+    }
+
     void takesWhatARowShows()
     {
         const std::vector<test::Json> refunds = recordsWith({"--filter", "value.state = refunded"});

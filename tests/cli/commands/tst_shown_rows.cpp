@@ -7,6 +7,7 @@
 
 #include "core/query/find_query.h"
 #include "core/query/match_count.h"
+#include "core/query/serde_guess.h"
 #include "tests/cli/cli_run.h"
 #include "tests/cli/scratch_copy.h"
 #include "tests/support/bytes.h"
@@ -119,6 +120,53 @@ private Q_SLOTS:
         const test::Json row =
             test::runCli({"records", counts, "-n", "1", "--payload", "text", "--json"}).json()["rows"][0];
         QVERIFY(row["key"]["base64"] == "AAAAAAAAA+g=");
+    }
+
+    void guessesAreMarkedAndSpareText()
+    {
+        const auto guess = [](const char* hex, core::RecordPart part) {
+            const std::string stored = core::parseHexBytes(hex).value();
+            return QString::fromStdString(core::markedGuess(std::as_bytes(std::span(stored)), part).value_or("none"));
+        };
+        const auto key = [&](const char* hex) { return guess(hex, core::RecordPart::Key); };
+        const auto value = [&](const char* hex) { return guess(hex, core::RecordPart::Value); };
+
+        // 0x18bcfe56800 is 1,700,000,000,000.
+        QCOMPARE(key("61 0000018bcfe56800"), u"a @ 2023-11-14 22:13:20.000 UTC (window?)");
+        QCOMPARE(key("00000007 0000018bcfe56800 00000003"), u"7 @ 2023-11-14 22:13:20.000 UTC (window?)");
+        QCOMPARE(key("61 0000018bcfe56ddc 0000018bcfe56800"), u"a @ 2023-11-14 22:13:20.000 UTC +1.5s (session?)");
+        QCOMPARE(key("0102ff 0000018bcfe56800"), u"none");
+        QCOMPARE(value("fffffffffffffffe"), u"-2 (long?)");
+        QCOMPARE(value("c034800000000000"), u"-20.5 (double?)");
+        QCOMPARE(value("4034333333333333"), u"@4333333 (double 20.2?)");
+
+        // ASCII, Latin-1, GBK, UTF-16 in both byte orders, and Protobuf.
+        for (const char* const text : {"4143434550544544", "41757367e46e6765", "c0b4d7d4b1b1bea9", "4100420043004400",
+                                       "0041004200430044", "0a06616263646566"}) {
+            QVERIFY2(key(text) == u"none" && value(text) == u"none", text);
+        }
+    }
+
+    void aTerminalShowsWhatStreamsWrote()
+    {
+        const std::string dir = ticketPath("streams-values", "");
+        for (const char* const form : {"text", "decoded"}) {
+            QString shown;
+            app::CliStreams terminal;
+            terminal.out = [&shown](std::string_view text) {
+                shown += QString::fromStdString(std::string(text));
+                return 0;
+            };
+            terminal.err = [](std::string_view) {};
+            terminal.outIsTerminal = terminal.noColour = true;
+            terminal.columns = 100;
+            QCOMPARE(app::runCli({"records", dir, "--payload", form}, terminal), 0);
+            QVERIFY2(shown.contains(u"20.5 (double?)") && shown.contains(u"(window?)  40 (long?)"), qPrintable(shown));
+            QVERIFY(std::ranges::all_of(shown.split(u'\n'), [](const QString& line) { return line.size() <= 100; }));
+            QVERIFY(!test::mentions(test::runCli({"records", dir, "--payload", form}).out, "?)"));
+        }
+        QCOMPARE(offsetsFound(dir + "meter-averages-0", "--filter", "value = 21.5"), Offsets{3});
+        QCOMPARE(offsetsFound(dir + "meters-sums-changelog-0", "--key", "meter-1"), (Offsets{1, 3, 5}));
     }
 
     void previewsLeaveOtherBytesAlone()

@@ -1,0 +1,31 @@
+#pragma once
+// The options of `records` that select by partition and by time.
+
+#include <set>
+
+#include "app/cli/frame/cli_targets.h"
+#include "core/query/batch_filter.h"
+
+namespace app {
+
+/// --topic and --partition.
+class PartitionSelection {
+public:
+    explicit PartitionSelection(const Arguments& arguments);
+
+    bool takes(const Target& target);
+    /// After all targets. A mistyped name must not pass for a topic without records, so it is a failure.
+    void reportUnmatched(Session& session) const;
+
+private:
+    std::set<std::string> topics_;
+    std::set<std::string> partitions_; // numbers, or names such as orders-0
+    std::set<std::string> unmatchedTopics_;
+    std::set<std::string> unmatchedPartitions_;
+};
+
+/// --since and --until as a filter on each record's timestamp. Empty without them, or after a failure that has been
+/// told.
+core::BatchFilter timeFilterOf(Session& session);
+
+} // namespace app
