@@ -11,11 +11,12 @@ namespace app {
 
 CheckedIndex::CheckedIndex(Session& session, const OpenedPath& path, LazyCase& subject)
     : session_(session)
+    , isForPeople_(session.streams().outIsTerminal && session.document().isText())
 {
     const core::Opened& opened = path.opened;
     const std::optional<core::IndexFile> file = core::indexFileOf(opened.file);
     const std::optional<core::Offset> base = core::parseFileName(opened.file).base;
-    if (!session.streams().outIsTerminal || !session.document().isText() || !file || !base) {
+    if ((!isForPeople_ && session.arguments().command != "index") || !file || !base) {
         return;
     }
 
@@ -62,9 +63,11 @@ void CheckedIndex::check(const core::Segment& segment)
 
 core::Text CheckedIndex::noteOn(std::size_t slot)
 {
-    if (!health_) {
-        return {};
-    }
+    return health_ && isForPeople_ ? verdictOn(slot) : core::Text();
+}
+
+core::Text CheckedIndex::verdictOn(std::size_t slot)
+{
     const core::IndexFault* const fault = health_->of(file_).faultOf(slot);
     if (fault == nullptr || !fault->isWrong()) {
         const bool isUnlisted = slot >= health_->of(file_).listedUpTo && slot < health_->of(file_).entries;
@@ -115,8 +118,33 @@ core::Text CheckedIndex::densityText()
         {perMib(density.entries), perMib(*density.expectedEntries), median, core::arg::text(verdict)});
 }
 
+void CheckedIndex::reportOnStandardError()
+{
+    constexpr int kMostNamed = 5;
+    const core::IndexFileHealth& file = health_->of(file_);
+    if (!file.hasProblem()) {
+        return;
+    }
+
+    session_.document().flush();
+    session_.note(file.worst()->finding.sentence);
+    int named = 0;
+    for (std::size_t slot = 0; slot < file.entries && named < kMostNamed; ++slot) {
+        if (const core::IndexFault* const fault = file.faultOf(slot); fault != nullptr && fault->isWrong()) {
+            session_.note(CORE_TEXT("core", "entry %1 is %2"),
+                          {core::arg::number(static_cast<std::int64_t>(slot)), core::arg::text(verdictOn(slot))});
+            ++named;
+        }
+    }
+}
+
 void CheckedIndex::printClosingLine()
 {
+    // Also if the reader has gone, as `head` does before the wrong entry.
+    if (health_ && !isForPeople_) {
+        reportOnStandardError();
+        return;
+    }
     if (!health_ || session_.mustEnd()) {
         return;
     }

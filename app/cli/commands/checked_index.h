@@ -1,6 +1,6 @@
 #pragma once
-// What `index` and `fields` tell about an index file on a terminal, beyond its content. For that, its segment is
-// checked. Output for programs has only the content, and costs no reading of the log.
+// What `index` and `fields` tell about an index file beyond its content. For that, its segment is checked. Output for
+// programs has only the content, so `index` then reports on standard error.
 
 #include "app/cli/frame/cli_start_options.h"
 #include "app/cli/frame/cli_targets.h"
@@ -10,10 +10,10 @@ namespace app {
 
 class CheckedIndex {
 public:
-    /// It has nothing to tell unless text goes to a terminal, and the path is an index file beside its log.
+    /// It has nothing to tell unless the path is an index file beside its log.
     CheckedIndex(Session& session, const OpenedPath& path, LazyCase& subject);
 
-    /// "wrong: should be position 14844"; empty for any other entry.
+    /// "wrong: should be position 14844"; empty for any other entry, and in output for programs.
     core::Text noteOn(std::size_t slot);
     core::Text noteAtPosition(std::uint64_t position) { return noteOn(position / core::entryBytesOf(file_)); }
     /// The density against that of a rebuilt index, or the file's problem.
@@ -21,9 +21,12 @@ public:
 
 private:
     void check(const core::Segment& segment);
+    core::Text verdictOn(std::size_t slot);
     core::Text densityText();
+    void reportOnStandardError();
 
     Session& session_;
+    bool isForPeople_;
     core::IndexFile file_ = core::IndexFile::OffsetIndex;
     core::PartitionDir partition_;
     core::Settings settings_;

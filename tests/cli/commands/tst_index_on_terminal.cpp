@@ -36,6 +36,10 @@ private Q_SLOTS:
             QCOMPARE(onTerminal({command, index, "--json"}).toStdString(),
                      test::runCli({command, index, "--json"}).out);
         }
+        const test::CliRun inPipe = test::runCli({"index", index});
+        QCOMPARE(inPipe.exitCode, 0);
+        QVERIFY2(inPipe.err.ends_with("entry 2 is wrong: should be position 15210\n"), inPipe.err.c_str());
+        QCOMPARE(test::runCli({"index", folder.path().toStdString() + "/" + builder.path(0, ".timeindex")}).err, "");
         QVERIFY(onTerminal({"index", index}).contains(u"186 entries per MiB of log, expected 186"));
     }
 };
