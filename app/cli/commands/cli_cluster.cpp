@@ -57,7 +57,8 @@ core::Text mergeUsageProblem(const Arguments& arguments)
         return core::sentence(CORE_TEXT("core", "--from cannot be combined with --backup"));
     }
 
-    const bool isPage = isHtmlName(file) || file.ends_with(".md");
+    const bool isPage =
+        isHtmlName(file) || file.ends_with(".md") || (file == "-" && !arguments.json && !arguments.jsonl);
     const bool hasPageOptions = !arguments.reportLength.empty() || !arguments.ticket.empty() || !arguments.note.empty();
     if (!isPage && hasPageOptions) {
         return core::sentence(CORE_TEXT(
@@ -68,7 +69,7 @@ core::Text mergeUsageProblem(const Arguments& arguments)
                               {core::arg::path(file)});
     }
 
-    const auto isOutput = [&file](const std::string& path) { return core::isSameFile(path, file); };
+    const auto isOutput = [&file](const std::string& path) { return file != "-" && core::isSameFile(path, file); };
     return std::ranges::any_of(arguments.paths, isOutput)
                ? core::sentence(CORE_TEXT("core", "--output: %1 is one of the result files being merged"),
                                 {core::arg::path(file)})
@@ -91,13 +92,18 @@ void runClusterReport(Session& session)
         return;
     }
 
-    // The merged answer is always printed. The file of --output comes in addition.
     const core::ClusterReport& report = merged.value();
-    core::writeClusterReport(session.document(), report, session.streams().columns, session.wording(core::readable));
     const core::Verdict& verdict = report.assessment.verdict;
     // `complete` is false if something was not checked, such as a host whose result could not be read.
     session.setResult(verdict.problem.severity || !verdict.complete ? kExitFindings : kExitDone);
 
+    if (arguments.reportFile == "-") {
+        session.document().rows(mergedFileContent(session, report));
+        return;
+    }
+
+    // The file of --output comes in addition to the printed answer.
+    core::writeClusterReport(session.document(), report, session.streams().columns, session.wording(core::readable));
     if (!arguments.reportFile.empty()) {
         const std::string shown = core::escapeName(arguments.reportFile);
         if (const core::Status written = core::writeUserFile(arguments.reportFile, mergedFileContent(session, report));
@@ -118,7 +124,7 @@ void runAnyReport(Session& session)
     if (arguments.fromResults) {
         runClusterReport(session);
     } else if (arguments.reportFile.empty()) {
-        session.failUsage(CORE_TEXT("core", "--output is required"));
+        session.failUsage(CORE_TEXT("core", "--output is required, such as -o report.html, or -o - to print Markdown"));
     } else {
         runReport(session);
     }
