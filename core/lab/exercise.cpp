@@ -17,6 +17,8 @@
 
 #include "core/base/hash.h"
 #include "core/base/pieces.h"
+#include "core/case/open_case.h"
+#include "core/health/assess/assess.h"
 #include "core/report/ticket/report_language.h"
 
 namespace core {
@@ -183,6 +185,45 @@ const ExerciseFault& faultOfExercise(std::uint64_t seed)
     return kExerciseFaults.at((seed % count * kStep + firstOfRun) % count);
 }
 
+/// A run can start with the kind of fault that ended the one before.
+std::uint64_t exerciseAfter(std::uint64_t seed)
+{
+    std::uint64_t next = seed;
+    while (faultOfExercise(next).kind == faultOfExercise(seed).kind) {
+        next = next < INT64_MAX ? next + 1 : 0;
+    }
+    return next;
+}
+
+struct PracticeTask {
+    const char* text;
+    bool isRepairable;
+};
+
+PracticeTask practiceTaskOf(FaultKind kind)
+{
+    switch (kind) {
+    case FaultKind::Segment:
+        return {CORE_TEXT("core",
+                          "No repair can bring back a deleted segment without a replica. Open a private copy of "
+                          "the files, and find the lost offsets that you would report to the owners of the topic."),
+                false};
+    case FaultKind::Open:
+        return {CORE_TEXT("core", "Only a running broker can abort a transaction. Open a private copy of the files, "
+                                  "and find the command that you would run."),
+                false};
+    case FaultKind::Torn:
+        return {CORE_TEXT("core", "Open a private copy of the faulty files in the ordinary window. No broker will "
+                                  "start on them, so do its work: choose Repair > Other Repairs > Plan Broker "
+                                  "Recovery. Then come back and check your repair."),
+                true};
+    default:
+        return {CORE_TEXT("core", "Open a private copy of the faulty files in the ordinary window. Find the problem, "
+                                  "and repair it there. Then come back and check your repair."),
+                true};
+    }
+}
+
 class ExerciseMaker {
 public:
     ExerciseMaker(std::uint64_t seed, std::string_view language)
@@ -219,12 +260,15 @@ public:
         LessonStep repair{.title = say(CORE_TEXT("core", "The repair")),
                           .commands = script(std::string(fault_.repair) + "\ncheck"),
                           .explanation = say(fault_.repaired, argsOf(place_))};
+        const PracticeTask task = practiceTaskOf(fault_.kind);
+        LessonStep practice{.title = say(CORE_TEXT("core", "On real files")), .introduction = say(task.text)};
 
         return {.file = fmt::format("{}{}", kExercisePrefix, seed_),
                 .title = say(CORE_TEXT("core", "Exercise %1"), {arg::name(std::to_string(seed_))}),
                 .steps = {std::move(what), std::move(where), std::move(effect), std::move(solution), std::move(repair)},
-                .next = fmt::format("{}{}", kExercisePrefix, seed_ < INT64_MAX ? seed_ + 1 : 0),
-                .isExercise = true};
+                .next = fmt::format("{}{}", kExercisePrefix, exerciseAfter(seed_)),
+                .isExercise = true,
+                .practice = ExercisePractice{std::move(practice), task.isRepairable}};
     }
 
 private:
@@ -429,6 +473,17 @@ private:
 Lesson exerciseLesson(std::uint64_t seed, std::string_view language)
 {
     return ExerciseMaker(seed, language).make();
+}
+
+Result<Text> problemLeftInExercise(const std::string& dir, const std::string& backupRoot, const RunContext& context)
+{
+    const Case subject =
+        openCase(std::vector{dir}, {.source = StartOptions::Source::Crashed}, context, {.backupRoot = backupRoot});
+    if (!subject.unread().empty()) {
+        return makeError(Errc::Io, CORE_TEXT("core", "The files in %1 cannot be read."), {arg::path(dir)});
+    }
+    const Problem problem = assess(subject, {}, context).verdict.problem;
+    return problem.severity ? problem.title : Text();
 }
 
 } // namespace core

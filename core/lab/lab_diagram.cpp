@@ -643,6 +643,23 @@ private:
         }
     }
 
+    /// A log that has lost its end stops short of `offset`. This is the room that the lost batches would take, so that
+    /// a flag is not read as pointing at the first lost offset.
+    static std::uint64_t bytesMissingBefore(const DiagramFile& log, Offset offset)
+    {
+        constexpr std::int64_t kMostOffsets = 10'000;
+        if (log.cells.empty() || !log.cells.back().batch) {
+            return 0;
+        }
+        const BatchHeader& last = *log.cells.back().batch;
+        if (last.lastOffset < Offset{} || last.lastOffset >= offset) {
+            return 0;
+        }
+        const std::int64_t missing = std::min(offset.value - last.lastOffset.value - 1, kMostOffsets);
+        return static_cast<std::uint64_t>(missing) * log.cells.back().length /
+               static_cast<std::uint64_t>(std::max<std::int64_t>(last.count, 1));
+    }
+
     /// Puts the flag into the segment that contains `offset`, after the last batch below that offset.
     void addFlag(const char* label, Offset offset)
     {
@@ -660,7 +677,8 @@ private:
             }
         }
         if (last != nullptr) {
-            last->flags.push_back({pos, sentence(label, {arg::offset(offset.value)})});
+            last->flags.push_back(
+                {pos + bytesMissingBefore(last->log, offset), sentence(label, {arg::offset(offset.value)})});
         }
     }
 

@@ -42,6 +42,12 @@ struct LessonStep {
     bool isOnlyText() const { return commands.empty() && choices.empty(); }
 };
 
+/// The step with which the window ends an exercise, on a copy of its files.
+struct ExercisePractice {
+    LessonStep step = {};
+    bool isRepairable = false; // in the files alone
+};
+
 struct Lesson {
     std::string file = {}; // for messages
     std::string title = {};
@@ -50,6 +56,7 @@ struct Lesson {
     std::string notes = {};  // for the title screen
     std::string next = {};   // the name of the lesson or exercise that follows
     bool isExercise = false; // its questions are followed by the solution and the repair
+    std::optional<ExercisePractice> practice = {};
 
     /// The step shows the files, but neither how they came about nor what is wrong with them.
     bool isPuzzle(std::size_t step) const { return isExercise && !steps[step].choices.empty(); }

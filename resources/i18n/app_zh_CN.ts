@@ -31766,14 +31766,6 @@
         <translation>%1 不同：%2 和 %3。</translation>
     </message>
     <message>
-        <source>log start</source>
-        <translation>日志起点</translation>
-    </message>
-    <message>
-        <source>log end</source>
-        <translation>日志末端</translation>
-    </message>
-    <message>
         <source>high watermark</source>
         <translation>高水位</translation>
     </message>
@@ -31982,6 +31974,26 @@
     <message>
         <source>A record is counted once for each replica that has it. To count it once, pass only one directory of each partition.</source>
         <translation>每条消息在含有它的每个副本中各计一次。如需只计一次，每个分区请只传入一个目录。</translation>
+    </message>
+    <message>
+        <source>log start</source>
+        <translation>日志起始偏移量</translation>
+    </message>
+    <message>
+        <source>log end</source>
+        <translation>日志末端偏移量</translation>
+    </message>
+    <message>
+        <source>Probably removed by compaction</source>
+        <translation>可能已被日志压实移除</translation>
+    </message>
+    <message>
+        <source>Lost records would look like compacted ones here.</source>
+        <translation>在此处，丢失的消息与被压实的消息无法区分。</translation>
+    </message>
+    <message>
+        <source>This file is intact on %1.</source>
+        <translation>此文件在 %1 上完好。</translation>
     </message>
 </context>
 <context>

@@ -20,4 +20,9 @@ bool isInDemo(const QString& path);
 /// Whether this is the copy of the demo cluster, or lies in it. Its brokers were killed, which its files cannot show.
 bool isInDemoCluster(const QString& path);
 
+/// Creates an empty folder beside the demos, for the files of an exercise. Those older than a week are deleted.
+core::Result<QString> newExerciseFolder();
+/// Whether the path lies in such a folder. No broker runs on these files either.
+bool isInExercise(const QString& path);
+
 } // namespace ui

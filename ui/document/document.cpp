@@ -476,8 +476,9 @@ core::CaseInput Document::input() const
 core::StartOptions Document::given() const
 {
     core::StartOptions given{.kind = starts_->kind(), .settings = given_, .now = now_, .source = source_};
-    // Files in memory, such as a lesson's, are no copy. Neither is the demo cluster.
-    if (source_ == core::StartOptions::Source::Auto && (isPrediction() || isInDemoCluster(path_))) {
+    // Files in memory, such as a lesson's, are no copy. Neither are the demo cluster and an exercise.
+    const bool isNoCopy = isPrediction() || isInDemoCluster(path_) || isInExercise(path_);
+    if (source_ == core::StartOptions::Source::Auto && isNoCopy) {
         given.source = core::StartOptions::Source::Crashed;
     }
     const std::optional<core::Release> chosen = starts_->chosenRelease();

@@ -124,8 +124,9 @@ FileDiagram::FileDiagram(QWidget* parent)
               [this](const QPoint& place) { return itemAt(place) != nullptr ? describe(*itemAt(place)) : QString(); });
 }
 
-void FileDiagram::setFrame(SharedFrame frame)
+void FileDiagram::setFrame(SharedFrame frame, SharedFrame counterpart)
 {
+    counterpart_ = std::move(counterpart);
     frame_ = std::move(frame);
     current_ = -1;
     arrange();
@@ -192,9 +193,14 @@ void FileDiagram::addFile(const core::DiagramFile& file, bool shortName)
     flow(std::move(group));
 }
 
+std::uint64_t FileDiagram::fullBytes() const
+{
+    return std::max(frame_->diagram.fullBytes, (counterpart_ != nullptr ? counterpart_ : frame_)->diagram.fullBytes);
+}
+
 int FileDiagram::xOf(std::uint64_t pos) const
 {
-    const double share = std::min(1.0, static_cast<double>(pos) / static_cast<double>(frame_->diagram.fullBytes));
+    const double share = std::min(1.0, static_cast<double>(pos) / static_cast<double>(fullBytes()));
     return scaled(kDiagramMargin) + static_cast<int>(share * (lineWidth() - 2 * scaled(kDiagramMargin)));
 }
 
@@ -218,7 +224,7 @@ void FileDiagram::addStrip(const core::DiagramFile& log,
     // Batches of one size get one width. If rounding made them differ, only some would have room for their times.
     const auto widthOf = [&](const core::DiagramCell& cell) {
         const int ofLength = xOf(cell.length) - xOf(0);
-        const int roomLeft = xOf(frame_->diagram.fullBytes) - xOf(cell.pos);
+        const int roomLeft = xOf(fullBytes()) - xOf(cell.pos);
         return std::max(2, std::min(ofLength, roomLeft) - 2);
     };
 
@@ -345,33 +351,53 @@ bool FileDiagram::isClipped(const Item& item) const
                                [&](const QString& line) { return exceeds(line, smallFont()); });
 }
 
+FileDiagram::Extent FileDiagram::measure()
+{
+    Extent most;
+    const auto addFrame = [&] {
+        placeItems();
+        most.height = std::max(most.height, cursor_.y());
+        most.strips =
+            std::max(most.strips, static_cast<int>(std::ranges::count(items_, Item::Shape::Room, &Item::shape)));
+        most.cutsText =
+            most.cutsText || std::ranges::any_of(items_, [this](const Item& item) { return isClipped(item); });
+    };
+    if (counterpart_ != nullptr) {
+        std::swap(frame_, counterpart_);
+        addFrame();
+        std::swap(frame_, counterpart_);
+    }
+    addFrame();
+    return most;
+}
+
 void FileDiagram::arrange()
 {
     const int room = parentWidget()->height();
     zoom_ = leastTenths_ / 10.0;
     growth_ = 0;
-    QRect focused = placeItems();
+    Extent extent = measure();
 
     // Go down from the largest zoom that could fit, until the height fits and no text is cut. The zoom is at most 2,
     // and leaves lines of at least kNarrowestDiagram.
-    const int mostTenths = std::min({20, 10 * room / cursor_.y(), 10 * width() / scaled(kNarrowestDiagram)});
+    const int mostTenths = std::min({20, 10 * room / extent.height, 10 * width() / scaled(kNarrowestDiagram)});
     for (int tenths = mostTenths; tenths >= leastTenths_; --tenths) {
         zoom_ = tenths / 10.0;
-        focused = placeItems();
-        if (cursor_.y() * zoom_ <= room &&
-            std::ranges::none_of(items_, [this](const Item& item) { return isClipped(item); })) {
+        extent = measure();
+        if (extent.height * zoom_ <= room && !extent.cutsText) {
             break;
         }
     }
 
     // The strips share the height that is left.
-    const auto strips = static_cast<int>(std::ranges::count(items_, Item::Shape::Room, &Item::shape));
-    if (const int spare = static_cast<int>(room / zoom_) - cursor_.y(); strips > 0 && spare >= strips) {
-        growth_ = std::min(spare / strips, scaled(kMostGrowth));
-        focused = placeItems();
+    if (const int spare = static_cast<int>(room / zoom_) - extent.height; extent.strips > 0 && spare > 0) {
+        growth_ = std::min(spare / extent.strips, scaled(kMostGrowth));
     }
 
-    setMinimumHeight(static_cast<int>(cursor_.y() * zoom_));
+    // Both frames get the same height, because a scroll bar would narrow only one of them.
+    const int needed = measure().height;
+    const QRect focused = placeItems();
+    setMinimumHeight(static_cast<int>(needed * zoom_));
     update();
     emit revealRequested(zoomed(focused));
 }

@@ -17,7 +17,9 @@ class FileDiagram : public QWidget {
     Q_OBJECT
 public:
     explicit FileDiagram(QWidget* parent);
-    void setFrame(SharedFrame frame);
+    /// A question and its answer are each other's `counterpart`, and are drawn at one scale.
+    void setFrame(SharedFrame frame, SharedFrame counterpart = nullptr);
+    double zoom() const { return zoom_; }
     /// Fills the parent with the largest zoom at which everything is visible.
     void arrange();
     /// Below 10 it may shrink to fit, which suits text that presenter mode has enlarged.
@@ -53,6 +55,14 @@ private:
         int opensOn = 0;       // the broker that has its bytes, if they can be shown
     };
 
+    /// What the frame and its counterpart need at the current zoom, whichever is more.
+    struct Extent {
+        int height = 0;
+        int strips = 0;
+        bool cutsText = false;
+    };
+    Extent measure();
+    std::uint64_t fullBytes() const;
     /// Returns the area of the focused segment.
     QRect placeItems();
     QRect zoomed(const QRect& area) const { return {area.topLeft() * zoom_, area.size() * zoom_}; }
@@ -80,6 +90,7 @@ private:
     static QString describe(const Item& item);
 
     SharedFrame frame_;
+    SharedFrame counterpart_;
     std::vector<Item> items_;
     double zoom_ = 1;
     int leastTenths_ = 10;

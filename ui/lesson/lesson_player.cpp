@@ -15,6 +15,7 @@
 #include <algorithm>
 
 #include "core/report/ticket/report_file.h"
+#include "ui/jobs/job_list.h"
 #include "ui/look/language.h"
 #include "ui/look/words.h"
 
@@ -30,6 +31,14 @@ core::LessonStep enteredStep(const QString& commands)
         step.commands.push_back({0, line.trimmed().toStdString()});
     }
     return step;
+}
+
+core::Lesson withPracticeStep(core::Lesson lesson)
+{
+    if (lesson.practice) {
+        lesson.steps.push_back(lesson.practice->step);
+    }
+    return lesson;
 }
 
 } // namespace
@@ -81,13 +90,15 @@ core::Result<LessonPlayer::Run> LessonPlayer::load(const LessonRequest& request,
 
     // The player always needs a current step.
     text.value().steps.resize(std::max<std::size_t>(text.value().steps.size(), 1));
-    return Run{text.value(), {std::make_shared<const core::LabFrame>(core::LabFrame{lab.value()})}}.completed(context);
+    return Run{withPracticeStep(text.value()), {std::make_shared<const core::LabFrame>(core::LabFrame{lab.value()})}}
+        .completed(context);
 }
 
 void LessonPlayer::start(Job<Run>::Work work, const std::function<void(const Run&)>& done, const QString& commands)
 {
     busy_ = true;
-    job_ = std::make_unique<Job<Run>>(QString(), std::move(work));
+    job_ = std::make_unique<Job<Run>>(tr("Running the lab"), std::move(work));
+    JobList::watch(job_.get(), *this);
     connect(job_.get(), &JobHandle::progressed, this, &LessonPlayer::busyChanged);
     connect(job_.get(), &JobHandle::finished, this, [this, done, commands] {
         const core::Result<Run> result = job_->outcome();
@@ -167,7 +178,7 @@ void LessonPlayer::retranslate()
         shown = core::builtInLessons(language).at(static_cast<std::size_t>(number_ - 1));
     } else if (const auto exercise = shown.isExercise ? core::loadLesson(shown.file, language) : core::Lesson{};
                exercise && exercise.value().isExercise) {
-        shown = exercise.value();
+        shown = withPracticeStep(exercise.value());
     }
 }
 
@@ -179,6 +190,15 @@ void LessonPlayer::adopt(Run run, int index, bool revealed, bool onTitle)
     revealed_ = revealed || !asks();
     emit stepsChanged();
     emit moved();
+}
+
+SharedFrame LessonPlayer::counterpart() const
+{
+    if (!asks()) {
+        return nullptr;
+    }
+    const auto index = static_cast<std::size_t>(position_);
+    return revealed_ ? run_.asked[index] : run_.frames[index + 1];
 }
 
 void LessonPlayer::goTo(int index, bool revealed)

@@ -39,6 +39,9 @@ public:
         return revealed_ ? run_.frames[static_cast<std::size_t>(position_) + 1]
                          : run_.asked[static_cast<std::size_t>(position_)];
     }
+    /// The frame of the answer while a question is open, and the other way round. Null if the step asks nothing.
+    SharedFrame counterpart() const;
+    bool isOnPractice() const { return !free_ && lesson().practice && isAtEnd(); }
     bool isOnTitle() const { return onTitle_; }
     /// A last step without commands closes the lesson.
     bool isOnSummary() const { return !onTitle_ && position_ > 0 && isAtEnd() && step().isOnlyText(); }

@@ -17,7 +17,7 @@ LessonSlide::LessonSlide(QWidget* parent)
     setFocusPolicy(Qt::NoFocus);
 }
 
-void LessonSlide::setTexts(const QString& above, const QString& title, const QString& text)
+void LessonSlide::setTexts(const QString& above, const QString& title, const QString& text, QWidget* controls)
 {
     const auto sized = [](QFont font, int pixels) {
         font.setPixelSize(scaled(pixels));
@@ -29,13 +29,16 @@ void LessonSlide::setTexts(const QString& above, const QString& title, const QSt
     column->addWidget(small);
     column->addWidget(lessonLabel(title, sized(headlineFont(), 36)));
     column->addWidget(lessonLabel(text, sized(bodyFont(), 20), Qt::MarkdownText));
-    column->addStretch(3);
     auto* content = new QWidget;
     content->setBackgroundRole(QPalette::Base);
     auto* row = new QHBoxLayout(content);
     row->addStretch(1);
     row->addLayout(column, 7);
     row->addStretch(1);
+    if (controls != nullptr) {
+        column->addWidget(controls);
+    }
+    column->addStretch(3);
     setAccessibleName(title);
     setWidget(content);
 }

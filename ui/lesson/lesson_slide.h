@@ -10,8 +10,9 @@ class LessonSlide : public QScrollArea {
 public:
     explicit LessonSlide(QWidget* parent);
 
-    /// `above` is a small line over the title. `text` is Markdown.
-    void setTexts(const QString& above, const QString& title, const QString& text);
+    /// `above` is a small line over the title. `text` is Markdown. `controls` stand below it, and must be passed
+    /// each time, or they are deleted.
+    void setTexts(const QString& above, const QString& title, const QString& text, QWidget* controls = nullptr);
 };
 
 } // namespace ui

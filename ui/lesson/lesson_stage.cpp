@@ -169,7 +169,7 @@ void LessonStage::refreshTabs()
     }
 }
 
-void LessonStage::setFrame(const SharedFrame& frame, const QString& id)
+void LessonStage::setFrame(const SharedFrame& frame, const SharedFrame& counterpart, const QString& id)
 {
     if (frame != frame_) {
         delete views_->takeWidget();
@@ -177,7 +177,7 @@ void LessonStage::setFrame(const SharedFrame& frame, const QString& id)
         frame_ = frame;
         focus_ = frame->focus;
         excerpt_->hide();
-        diagram_->setFrame(frame);
+        diagram_->setFrame(frame, counterpart);
         showView(id);
     }
 }

@@ -23,7 +23,7 @@ public:
 
     /// `ids` are from core::kLabViews. The basic views always have a tab.
     void offerViews(const QStringList& ids);
-    void setFrame(const SharedFrame& frame, const QString& id);
+    void setFrame(const SharedFrame& frame, const SharedFrame& counterpart, const QString& id);
     void showView(const QString& id);
     /// On a projector, a view shows only the parts that the step is about.
     void setPresenting(bool presenting);

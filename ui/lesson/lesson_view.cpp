@@ -27,6 +27,7 @@
 #include "ui/lesson/lesson_list.h"
 #include "ui/lesson/lesson_slide.h"
 #include "ui/lesson/lesson_stage.h"
+#include "ui/lesson/practice_bar.h"
 #include "ui/lesson/step_panel.h"
 #include "ui/look/banner.h"
 #include "ui/look/fonts.h"
@@ -70,6 +71,7 @@ LessonView::LessonView(Preferences& preferences, QWidget* parent)
     , steps_(new QListWidget(body_))
     , scene_(new QWidget(body_))
     , slide_(new LessonSlide(body_))
+    , practice_(new PracticeBar(preferences, slide_))
     , stage_(new LessonStage(preferences, body_))
     , transcript_(new QTextBrowser(body_))
     , kafka_(lessonLabel({}, fixedFont()))
@@ -83,6 +85,7 @@ LessonView::LessonView(Preferences& preferences, QWidget* parent)
     , present_(newButton(body_, "", [this] { setPresenting(!presenting_); }))
     , back_(newButton(body_, "", [this] { turn(-1); }))
     , next_(newButton(body_, "", [this] { turn(1); }))
+    , busy_(new Banner(this))
     , slow_(new QTimer(this))
 {
     setObjectName(u"lesson"_s);
@@ -124,7 +127,6 @@ void LessonView::buildLayout()
 
     title_->setWordWrap(false);
     title_->setMinimumWidth(1);
-    next_->setProperty("primary", true);
     steps_->setFrameShape(QFrame::NoFrame);
     steps_->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
     steps_->setWordWrap(true);
@@ -160,12 +162,13 @@ void LessonView::connectPlayer()
         banner_->show({.id = u"result"_s, .text = tr("Saved as %1.").arg(path), .button = {}, .warning = false});
     });
 
+    busy_->overlayParent();
     slow_->setInterval(500);
     connect(slow_, &QTimer::timeout, this, &LessonView::showProgress);
     connect(&player_, &LessonPlayer::busyChanged, this, [this] {
         if (!player_.isBusy()) {
             slow_->stop();
-            banner_->remove(u"busy"_s);
+            busy_->replace({});
         } else if (!slow_->isActive()) {
             slow_->start();
         }
@@ -174,18 +177,25 @@ void LessonView::connectPlayer()
 
 void LessonView::showProgress()
 {
-    banner_->show({.id = u"busy"_s,
-                   .text = tr("The lab is working… %1 %").arg(player_.perMille() / 10),
-                   .button = tr("Cancel"),
-                   .press = [this] { player_.cancel(); },
-                   .warning = false});
+    busy_->replace({.text = tr("The lab is working… %1 %").arg(player_.perMille() / 10),
+                    .button = tr("Cancel"),
+                    .press = [this] { player_.cancel(); },
+                    .warning = false});
 }
 
 void LessonView::connectControls()
 {
     connect(list_, &LessonList::chosen, this, [this](const QString& name) { open({name}); });
     connect(steps_, &QListWidget::currentRowChanged, this, [this](int row) { player_.goTo(row); });
-    connect(panel_, &StepPanel::chose, this, [this](int answer) { answers_[player_.position()] = answer; });
+    connect(panel_, &StepPanel::chose, this, [this](int answer) {
+        answers_[player_.position()] = answer;
+        showControls();
+    });
+    connect(practice_, &PracticeBar::changed, this, &LessonView::showControls);
+    connect(practice_, &PracticeBar::windowRequested, this, [this](const QString& path) {
+        setPresenting(false); // a full screen would cover the new window
+        emit windowRequested(path);
+    });
     connect(transcript_->verticalScrollBar(), &QScrollBar::rangeChanged, this, &LessonView::scrollTranscript);
     // Queued, because the view with the button is replaced.
     connect(
@@ -320,11 +330,16 @@ void LessonView::showSlide()
     const QString number = isInCourse(player_.number()) ? tr("Lesson %1").arg(player_.number()) : QString();
     const bool shown = !player_.isFree() && (player_.isOnTitle() || player_.isOnSummary());
     if (shown && player_.isOnTitle()) {
-        slide_->setTexts(number, QString::fromStdString(lesson.title), QString::fromStdString(lesson.summary));
+        slide_->setTexts(number, QString::fromStdString(lesson.title), QString::fromStdString(lesson.summary),
+                         practice_);
     } else if (shown) {
         slide_->setTexts(QString::fromStdString(lesson.title), QString::fromStdString(player_.step().title),
-                         QString::fromStdString(player_.step().introduction));
+                         QString::fromStdString(player_.step().introduction), practice_);
     }
+    if (player_.isOnPractice()) {
+        practice_->setExercise(lesson, player_.frames().at(1)); // the first step makes the fault
+    }
+    practice_->setVisible(player_.isOnPractice());
     scene_->setVisible(!shown);
     slide_->setVisible(shown);
 }
@@ -354,16 +369,22 @@ bool LessonView::isPlaying() const
     return pages_->currentWidget() == body_;
 }
 
+/// A class answers by a show of hands, and a remote has no key to choose with.
+bool LessonView::awaitsAnswer() const
+{
+    return !presenting_ && player_.frame()->isPuzzle && !player_.isRevealed() && !answers_.contains(player_.position());
+}
+
 void LessonView::turn(int direction)
 {
     if (pages_->currentWidget() == blank_) {
         pages_->setCurrentWidget(body_);
     } else if (isPlaying()) {
         setFocus(); // the focused view or answer is about to be replaced
-        if (direction > 0) {
-            player_.forward();
-        } else {
+        if (direction < 0) {
             player_.back();
+        } else if (!awaitsAnswer()) {
+            player_.forward();
         }
     }
 }
@@ -432,7 +453,7 @@ void LessonView::showStep()
     const SharedFrame& frame = player_.frame();
     // In the free lab the user chooses the tab, unless a command asks for another one.
     const bool keepsTab = std::exchange(askedView_, frame->focus.view) == frame->focus.view && player_.isFree();
-    stage_->setFrame(frame, keepsTab ? stage_->view() : QString::fromStdString(askedView_));
+    stage_->setFrame(frame, player_.counterpart(), keepsTab ? stage_->view() : QString::fromStdString(askedView_));
     panel_->setStep(player_.step(), player_.isRevealed(), answers_.value(player_.position(), -1));
 
     // A command that was typed into the console has no line in a file.
@@ -530,10 +551,13 @@ void LessonView::showControls()
     constexpr qsizetype kUpToSeconds = 19; // characters of an ISO 8601 time
     state_->setText((broker.isRunning() ? tr("Broker running, %1 UTC") : tr("Broker stopped, %1 UTC"))
                         .arg(QString::fromStdString(core::englishTime(broker.files.now().value)).left(kUpToSeconds)));
+    if (player_.isOnPractice()) { // the copy has no broker
+        state_->clear();
+    }
 
     all_->setText(tr("All lessons"));
     free_->setText(free ? tr("Return to the lesson") : tr("Try it yourself"));
-    free_->setVisible(free ? player_.canReturn() : !player_.frame()->isPuzzle);
+    free_->setVisible(free ? player_.canReturn() : !player_.frame()->isPuzzle && !player_.isOnPractice());
     trainer_->setText(tr("Trainer"));
     trainer_->setVisible(!presenting_ && !free);
     present_->setText(presenting_ ? tr("Stop presenting") : tr("Presenter mode"));
@@ -541,7 +565,9 @@ void LessonView::showControls()
     back_->setText(free ? tr("Undo step") : tr("Previous step"));
     back_->setEnabled(!player_.isAtStart());
     next_->setText(nextButtonText());
-    next_->setEnabled(player_.leadsOn() || !player_.isAtEnd());
+    next_->setEnabled((player_.leadsOn() || !player_.isAtEnd()) && !awaitsAnswer());
+    next_->setProperty("primary", !player_.isOnPractice() || practice_->isDone());
+    next_->update();
 
     steps_->setAccessibleName(tr("Steps of the lesson"));
     transcript_->setAccessibleName(tr("Commands and the broker's replies"));
@@ -580,11 +606,13 @@ void LessonView::fitTranscript(int textWidth)
 
     // A class watches the diagram change, so the text below it has the same room in every step.
     const bool isProjected = presenting_ && player_.isOpen() && !player_.isFree() && !player_.frame()->isPuzzle;
-    const bool reserved = isProjected && ofDiagram;
+    // So it has in a question and its answer, which are drawn at one scale.
+    const bool hasQuestion = player_.isOpen() && player_.counterpart() != nullptr && !player_.frame()->isPuzzle;
+    const bool reserved = (isProjected || hasQuestion) && ofDiagram;
     if (reserved) {
         const int command =
-            kafka_->heightForWidth(width() - panel_->width()) + scene_->layout()->itemAt(0)->layout()->spacing();
-        wanted = std::max(height() / 6 - (kafka_->isHidden() ? 0 : command), scaled(20));
+            kafka_->heightForWidth(textWidth + scaled(20)) + scene_->layout()->itemAt(0)->layout()->spacing();
+        wanted = std::max(height() / (isProjected ? 6 : 5) - (kafka_->isHidden() ? 0 : command), scaled(20));
     }
     transcript_->setVisible(reserved || (roomy && !whole.isEmpty()));
     transcript_->setFixedHeight(std::min(wanted, height() / (ofDiagram ? 4 : 8)));

@@ -22,6 +22,7 @@ class LabConsole;
 class LessonList;
 class LessonSlide;
 class LessonStage;
+class PracticeBar;
 class Preferences;
 class StepPanel;
 
@@ -40,6 +41,7 @@ public:
 
 signals:
     void presentingChanged(bool presenting);
+    void windowRequested(const QString& path);
 
 protected:
     void resizeEvent(QResizeEvent* event) override;
@@ -53,6 +55,7 @@ private:
     void addTrainerMenu();
     void toggleNotes();
     bool isPlaying() const;
+    bool awaitsAnswer() const;
     void turn(int direction);
     void showSteps();
     void showStep();
@@ -69,7 +72,7 @@ private:
     void refresh();
 
     Preferences& preferences_;
-    LessonPlayer player_;
+    LessonPlayer player_{this};
     Banner* banner_;
     QStackedWidget* pages_;
     LessonList* list_;
@@ -78,6 +81,7 @@ private:
     QListWidget* steps_;
     QWidget* scene_; // hidden behind a slide
     LessonSlide* slide_;
+    PracticeBar* practice_;
     LessonSlide* notes_ = nullptr; // a window of its own, for the speaker's screen
     LessonStage* stage_;
     QTextBrowser* transcript_;
@@ -92,6 +96,7 @@ private:
     QPushButton* present_;
     QPushButton* back_;
     QPushButton* next_;
+    Banner* busy_;
     QTimer* slow_; // shows the progress of a job that takes a while
     QList<QShortcut*> presenterKeys_;
     QHash<int, int> answers_; // by step

@@ -244,6 +244,7 @@ private Q_SLOTS:
     void chineseUsesTheAgreedTerms();
     void handoutsHaveBytesAndMayLackAnswers();
     void exercisesHaveTheirFault();
+    void theHighWatermarkStandsAtItsOffset();
     void solutionsDoNotShowHowTheFaultWasMade();
     void objectionsAreTrueOfEachReplica();
     void theTalkIsTimedAndStandsAlone();
@@ -436,12 +437,29 @@ void TestLab::handoutsHaveBytesAndMayLackAnswers()
     QVERIFY(task.contains(u"class=\"strip\"") && !task.contains(u"Solution"));
 }
 
+void TestLab::theHighWatermarkStandsAtItsOffset()
+{
+    // Nine batches of 100 bytes were committed, and broker 3 has lost the last two.
+    const core::LabFrame puzzle = playedStep(core::exerciseLesson(3, "en"), 1).done;
+    QCOMPARE(puzzle.diagram.replicas.at(2).segments.at(0).log.cells.size(), 7U);
+    for (const core::DiagramReplica& replica : puzzle.diagram.replicas) {
+        QCOMPARE(replica.segments.at(0).flags.at(0).pos, 900U);
+    }
+}
+
 void TestLab::exercisesHaveTheirFault()
 {
+    const auto kindOf = [](const core::Lesson& lesson) { return lesson.steps[0].choices.at(*lesson.steps[0].answer); };
+    for (std::uint64_t lastOfRun = 9; lastOfRun < 300; lastOfRun += 10) {
+        const core::Lesson exercise = core::exerciseLesson(lastOfRun, "en");
+        QVERIFY(kindOf(core::loadLesson(exercise.next).value()) != kindOf(exercise));
+    }
+
     std::set<std::string> faults;
     for (std::uint64_t seed = 0; seed < 40; ++seed) {
         const core::Lesson exercise = core::exerciseLesson(seed, "en");
-        QCOMPARE(exercise.next, "exercise:" + std::to_string(seed + 1));
+        const bool repeats = kindOf(core::exerciseLesson(seed + 1, "en")) == kindOf(exercise);
+        QCOMPARE(exercise.next, "exercise:" + std::to_string(seed + (repeats ? 2 : 1)));
         const core::LabFrame puzzle = playedStep(exercise, 3).done;
         QVERIFY(puzzle.isPuzzle && puzzle.transcript.empty() && puzzle.changes.files.empty());
         for (const core::DiagramReplica& replica : puzzle.diagram.replicas) {

@@ -1,8 +1,10 @@
 // Lessons and the free lab, driven with keys as a class would.
 
+#include <QCheckBox>
 #include <QClipboard>
 #include <QLabel>
 #include <QMenuBar>
+#include <QMessageBox>
 #include <QPlainTextEdit>
 #include <QPushButton>
 #include <QSaveFile>
@@ -26,6 +28,7 @@
 #include "ui/log/record_list_model.h"
 #include "ui/look/card.h"
 #include "ui/look/fonts.h"
+#include "ui/plan/plan_view.h"
 #include "ui/startup/startup_view.h"
 #include "ui/timeline/timeline_canvas.h"
 
@@ -103,6 +106,18 @@ QPushButton* buttonNamed(const QWidget& window, const QString& text)
     const auto found =
         std::ranges::find_if(buttons, [&](const QPushButton* each) { return each->text().contains(text); });
     return found == buttons.end() ? nullptr : *found;
+}
+
+/// Clicks the first such button that the user can.
+bool clickOffered(const QWidget& window, const QString& text)
+{
+    for (QPushButton* const button : window.findChildren<QPushButton*>()) {
+        if (button->isVisible() && button->isEnabled() && button->text().contains(text)) {
+            button->click();
+            return true;
+        }
+    }
+    return false;
 }
 
 } // namespace
@@ -366,14 +381,95 @@ private Q_SLOTS:
             room.showView(u"indexes"_s);
             QVERIFY(room.child<ui::LessonStage>()->view() == u"diagram" && !room.child<QTabBar>()->isVisible());
             QVERIFY(!buttonNamed(room.window, u"Try it yourself"_s)->isVisible());
+            room.press(Qt::Key_A);
             room.press(Qt::Key_PageDown);
         }
         QVERIFY(room.child<QTabBar>()->isVisible());
         room.press(Qt::Key_PageDown);
-        QVERIFY(room.player().isAtEnd() && room.stepText().contains(u"The repair"));
+        QVERIFY(room.stepText().contains(u"The repair"));
+        room.press(Qt::Key_PageDown);
+        QVERIFY(room.player().isAtEnd());
         buttonNamed(room.window, u"Next exercise"_s)->click();
         room.settle();
         QCOMPARE(room.player().lesson().title, "Exercise 2");
+    }
+
+    void anExerciseEndsWithARepairOfItsFiles_data()
+    {
+        QTest::addColumn<int>("number");
+        test::Sample sample(2);
+        for (const int number : {0, 1, 3, 5, 6, 7, 8, 9}) { // the files alone cannot repair 2 and 4
+            if (!sample.skips()) {
+                QTest::addRow("%d", number) << number;
+            }
+        }
+    }
+
+    void anExerciseEndsWithARepairOfItsFiles()
+    {
+        QFETCH(int, number);
+        const Classroom room({u"exercise:%1"_s.arg(number), 6});
+        QString copy;
+        connect(&room.window, &ui::MainWindow::newWindowRequested, this, [&](const QString& path) { copy = path; });
+        QVERIFY(clickOffered(room.window, u"Open a fresh copy"_s));
+        QTRY_VERIFY_WITH_TIMEOUT(!copy.isEmpty(), 60'000);
+        const auto* const status = room.window.findChild<QLabel*>(u"practice.status"_s);
+        QVERIFY(clickOffered(room.window, u"Check my repair"_s));
+        QTRY_VERIFY2_WITH_TIMEOUT(status->text().startsWith(u"Not repaired"), qPrintable(status->text()), 60'000);
+
+        const test::ShownWindow shown(copy.toStdString());
+        const auto planIs = [&shown](ui::PlanView::State state) {
+            const auto* const plan = shown.window->findChild<ui::PlanView*>();
+            return plan != nullptr && plan->state() == state && shown.isReady();
+        };
+        QTRY_VERIFY_WITH_TIMEOUT(shown.isReady(), 60'000);
+        if (room.stepText().contains(u"Plan Broker Recovery")) {
+            shown.window->actions().action(u"repair.other.recover"_s)->trigger();
+        } else if (!clickOffered(*shown.window, u"Plan repair"_s)) {
+            shown.window->actions().action(u"repair.plan"_s)->trigger();
+        }
+        QTRY_VERIFY_WITH_TIMEOUT(planIs(ui::PlanView::State::Ready), 60'000);
+        if (auto* const acceptLoss = shown.window->findChild<QCheckBox*>(u"plan.giveUp"_s); acceptLoss->isVisible()) {
+            acceptLoss->click();
+            QTRY_VERIFY_WITH_TIMEOUT(planIs(ui::PlanView::State::Ready), 60'000);
+        }
+        shown.window->findChild<QPushButton*>(u"plan.execute"_s)->click();
+        if (const auto* const question = shown.window->findChild<QMessageBox*>(u"plan.question"_s)) {
+            QVERIFY(clickOffered(*question, u"Accept the loss"_s));
+        }
+        QTRY_VERIFY_WITH_TIMEOUT(planIs(ui::PlanView::State::Done), 60'000);
+
+        QVERIFY(clickOffered(room.window, u"Check my repair"_s));
+        QTRY_VERIFY2_WITH_TIMEOUT(status->text().startsWith(u"Repaired"), qPrintable(status->text()), 60'000);
+    }
+
+    void checkingAnAnswerNeedsOne()
+    {
+        const Classroom room({u"exercise:1"_s});
+        room.press(Qt::Key_PageDown);
+        QVERIFY(!room.player().isRevealed() && !buttonNamed(room.window, u"Check the answer"_s)->isEnabled());
+        room.press(Qt::Key_B);
+        QVERIFY(buttonNamed(room.window, u"Check the answer"_s)->isEnabled());
+    }
+
+    void aQuestionAndItsAnswerHaveOneScale()
+    {
+        for (const bool presenting : {false, true}) {
+            Classroom room({.name = u"14"_s, .presenting = presenting});
+            room.window.setWindowState(Qt::WindowNoState);
+            room.window.resize(1366, 768);
+            const auto scaleAt = [&room](int step, bool revealed) {
+                room.player().goTo(step, revealed);
+                room.settle();
+                room.settle(); // the layout follows in a later round of events
+                return room.child<ui::FileDiagram>()->zoom();
+            };
+            for (const int step : {4, 7, 8}) {
+                QCOMPARE(scaleAt(step, false), scaleAt(step, true));
+            }
+            scaleAt(3, true);
+            QTRY_VERIFY(room.child<ui::IndexDiagram>() != nullptr && room.child<ui::IndexDiagram>()->isVisible());
+        }
     }
 
     void anExerciseSaysWhyAnAnswerIsWrong()
