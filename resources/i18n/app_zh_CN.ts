@@ -31995,6 +31995,10 @@
         <source>This file is intact on %1.</source>
         <translation>此文件在 %1 上完好。</translation>
     </message>
+    <message>
+        <source>%1 There is no format string: to choose fields, add --csv, or --jsonl and use jq.</source>
+        <translation>%1不支持格式字符串：如需选择字段，请添加 --csv，或添加 --jsonl 并使用 jq。</translation>
+    </message>
 </context>
 <context>
     <name>ui::AbsenceCover</name>

@@ -1,5 +1,7 @@
 #include "app/cli/frame/habits.h"
 
+#include "core/base/text.h"
+
 namespace app {
 
 namespace {
@@ -62,7 +64,7 @@ constexpr OptionHabit kOptionHabits[] = {
     {"hexdump", "-C", "", ""},
     {"fields", "-s --position --pos", "<n>", "--at {}"},
     {"compare", "-u -r -q", "", ""},
-    {"", "--sort --sort-by", "size", ""},
+    {"info stats", "--sort --sort-by", "size", ""},
 
     // The connection, and what is the default here.
     {"", "-b --bootstrap-server --bootstrap-controller --broker-list --brokers --zookeeper", "<any>", ""},
@@ -87,6 +89,7 @@ constexpr OptionHabit kOptionHabits[] = {
     {"records", "-o --offset", "-<n>", "--last {}"},
     {"records", "-o", "s@<n>", "--since {}"},
     {"records", "-o", "e@<n>", "--until {}"},
+    {"records", "-Q", "", "--limit 1"},
     {"consume", "--offset", "<n>", "--from {}"},
     {"records", "--from --start", "<time>", "--since {}"},
     {"records", "--to --end", "<time>", "--until {}"},
@@ -131,7 +134,8 @@ constexpr OptionHabit kOptionHabits[] = {
     {"", "--base64", "", "--payload base64"},
     {"", "--no-color --no-colour", "", "--color never"},
     {"records find", "--payload", "json avro protobuf string utf8 raw", "--payload decoded"},
-    {"records", "-f --format", "<format>", ""},
+    {"records", "-f --format", "<format>", "",
+     CORE_TEXT("core", "%1 There is no format string: to choose fields, add --csv, or --jsonl and use jq.")},
     {"records",
      "-K -D -s -r --property --formatter-property --formatter --key-deserializer --value-deserializer "
      "--key-decoder-class --value-decoder-class --schema-registry --schema-registry-url",

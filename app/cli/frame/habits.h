@@ -26,6 +26,8 @@ struct OptionHabit {
     /// Our option and its value, in which {} is what matched its brackets. Just {} is a path, and
     /// "> {}" a redirection. Empty: it is not needed.
     std::string_view ours;
+    /// Says what the translation lacks. %1 is the message so far.
+    const char* remark = nullptr;
 };
 
 std::span<const CommandHabit> commandHabits();

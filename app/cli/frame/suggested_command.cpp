@@ -35,7 +35,7 @@ bool isOnlyDigits(std::string_view text)
 std::string_view neighboursOf(std::string_view command)
 {
     if (listHasWord("records dump batches find follow info stats index", command)) {
-        return "records follow info dump check";
+        return "records follow stats info dump check";
     }
     return command == "check" ? "repair" : "";
 }
@@ -131,6 +131,7 @@ public:
 
     /// The first option that the command does not take as it was typed.
     const std::string& foreignOption() const { return foreignOption_; }
+    const char* remark() const { return remark_; }
     bool needsCluster() const { return needsCluster_; }
     bool lacksPath() const { return paths_.empty() && command_.positionalNeeded; }
     bool namesTopic() const { return has("--topic"); }
@@ -225,6 +226,7 @@ private:
                 if (habit.ours != typed.name + " {}") {
                     noteReplaced(typed.name + ' ' + typed.value.value_or(""));
                 }
+                remark_ = habit.remark != nullptr ? habit.remark : remark_;
                 return Taken::NameAndValue;
             }
         }
@@ -256,10 +258,14 @@ private:
             for (const std::string_view path : core::piecesOf(matched, ",")) {
                 paths_.emplace_back(path);
             }
-        } else if (const std::size_t colon = matched.find(':'); name == "--topic" && colon != std::string::npos) {
-            options_.push_back({name, matched.substr(0, colon)}); // orders:0
-            options_.push_back({"--partition", matched.substr(colon + 1)});
-        } else if (accepts(name) || listHasWord("--topic --partition", name)) {
+        } else if (name == "--topic") { // also orders:0, and kcat's orders:0:1700000000000
+            constexpr const char* kParts[] = {"--topic", "--partition", "--timestamp"};
+            const auto parts =
+                core::piecesOf(matched.empty() ? ours.substr(name.size() + 1) : std::string_view(matched), ":");
+            for (std::size_t i = 0; i < std::min(parts.size(), std::size(kParts)); ++i) {
+                options_.push_back({kParts[i], std::string(parts[i])});
+            }
+        } else if (accepts(name) || name == "--partition") {
             options_.push_back({name});
             if (name != ours) {
                 options_.back().value = fmt::format(fmt::runtime(ours.substr(name.size() + 1)), matched);
@@ -290,6 +296,11 @@ private:
             return;
         }
 
+        if (valueOf("--timestamp") == "-1") { // Kafka's word for the end of the log
+            std::erase_if(options_, [](const TypedOption& each) { return each.name == "--timestamp"; });
+            add("--last 1");
+        }
+
         // To a consumer, an offset is where to start. Every consumer also prints the records' contents.
         if (const auto offset = std::ranges::find(options_, "--offset", &TypedOption::name);
             offset != options_.end() && has("--limit")) {
@@ -313,6 +324,7 @@ private:
     std::string redirection_;
     std::string fileFormat_; // the option that the name of that file suggests
     std::string foreignOption_;
+    const char* remark_ = nullptr;
     bool needsCluster_ = false;
 };
 
@@ -414,6 +426,9 @@ std::optional<SuggestedCommand> suggestedCommand(std::vector<std::string> args)
                 ? core::sentence(CORE_TEXT("core", "%1 Seglens reads files: LOG_DIR is one of the broker's log.dirs."),
                                  {core::arg::text(problem)})
                 : problem;
+        if (translation.remark() != nullptr) {
+            result.problem = core::sentence(translation.remark(), {core::arg::text(result.problem)});
+        }
         return result;
     }
     return std::nullopt;

@@ -109,6 +109,8 @@ private Q_SLOTS:
             {"records @/orders-0 --from 2025-03-04 --count", "records @/orders-0 --since 2025-03-04 --count"},
             {"dump --files @/orders-0 --print-data-log --key k", "records @/orders-0 --key k --payload decoded"},
             {"--files @/orders-0/00000000000000000000.log", "dump --files @/orders-0/00000000000000000000.log"},
+            {"-Q -t orders:0:5 @", "records @ --limit 1 --topic orders --partition 0 --timestamp 5 --payload decoded"},
+            {"records @/prices-0 --sort size -n 5", "stats @/prices-0 --limit 5"},
             {"stats @ --topic orders --partition 0", "stats @/orders-0"},
             {"index @/orders-0", "index @/orders-0/00000000000000000000.index"},
         };
