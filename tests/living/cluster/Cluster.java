@@ -289,7 +289,8 @@ final class Cluster implements AutoCloseable {
 
     Map<String, Object> clientSettings() {
         return new HashMap<>(Map.of("bootstrap.servers", bootstrapServers(), "reconnect.backoff.max.ms", 200,
-            "retry.backoff.max.ms", 200, "enable.metrics.push", false));
+            "retry.backoff.max.ms", 200, "enable.metrics.push", false,
+            "default.api.timeout.ms", Support.PATIENCE_SECONDS * 1000));
     }
 
     /** At the log start. The leader sends it to `node`, but answers by itself while that one is not in sync. */

@@ -7,8 +7,9 @@ import java.util.stream.Stream;
 record Host(Installation installation, Cluster cluster, int node) {
     static final String USER = "nobody";
     static final String AS_BROKER = "sudo -u " + USER + " ";
-    static final String HOME = "/srv/home"; // where commands are typed
-    private static final List<String> OPEN_FOLDERS = List.of("home", "tmp", "var-tmp");
+    static final String HOME = "/srv/home"; // where commands are typed; the broker's user cannot enter it
+    private static final String ADMINISTRATOR = "daemon";
+    private static final List<String> OPEN_FOLDERS = List.of("tmp", "var-tmp");
 
     record Outcome(int exitCode, String output) {}
 
@@ -25,6 +26,7 @@ record Host(Installation installation, Cluster cluster, int node) {
         for (String name : OPEN_FOLDERS) {
             Support.run("install", "-d", "-m", "1777", folder().resolve(name));
         }
+        Support.run("install", "-d", "-m", "700", "-o", ADMINISTRATOR, fromOutside(HOME));
         Files.createDirectories(logDir());
         Support.run("chown", "-R", "nobody:nogroup", logDir());
         Files.writeString(cluster.settings(node), asSeenHere(Files.readString(cluster.settings(node))));
@@ -43,12 +45,12 @@ record Host(Installation installation, Cluster cluster, int node) {
         if (command.matches("sudo (sh -c .)?ch(own|mod) .*")) {
             return run("root", List.of("sh", "-ec", command.substring("sudo ".length())), "");
         }
-        return run(USER, List.of("sh", "-ec", command), "");
+        return run(ADMINISTRATOR, List.of("sh", "-ec", command), "");
     }
 
     /** Types the command at a terminal, and answers its question with yes. */
     Outcome typeAndConfirm(String command) throws Exception {
-        return run(USER, List.of("script", "/dev/null", "-qec", command), "y\n".repeat(command.split(" && ").length));
+        return run(ADMINISTRATOR, List.of("script", "/dev/null", "-qec", command), "y\n".repeat(command.split(" && ").length));
     }
 
     private Outcome run(String user, List<String> words, String input) throws Exception {
@@ -61,9 +63,11 @@ record Host(Installation installation, Cluster cluster, int node) {
         return new Outcome(process.waitFor(), output);
     }
 
-    /** Copies a file into a folder of this host, which is made for the broker's user. */
+    /** Copies a file into a folder of this host. Any but the home folder is made for the broker's user. */
     void receive(Path file, String folder) throws Exception {
-        Support.run("install", "-d", "-o", "nobody", fromOutside(folder));
+        if (!folder.equals(HOME)) {
+            Support.run("install", "-d", "-o", USER, fromOutside(folder));
+        }
         Support.run("install", file, fromOutside(folder));
     }
 
