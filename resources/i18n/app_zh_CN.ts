@@ -6112,18 +6112,6 @@
         <translation>结果</translation>
     </message>
     <message>
-        <source>different bytes</source>
-        <translation>字节不同</translation>
-    </message>
-    <message>
-        <source>starts only in A</source>
-        <translation>仅在 A 中从此处开始</translation>
-    </message>
-    <message>
-        <source>starts only in B</source>
-        <translation>仅在 B 中从此处开始</translation>
-    </message>
-    <message>
         <source>Bytes</source>
         <translation>字节</translation>
     </message>
@@ -6136,24 +6124,8 @@
         <translation>生产者</translation>
     </message>
     <message>
-        <source>Base sequence</source>
-        <translation>起始序列号</translation>
-    </message>
-    <message>
         <source>Codec</source>
         <translation>压缩算法</translation>
-    </message>
-    <message>
-        <source>Fields</source>
-        <translation>字段</translation>
-    </message>
-    <message>
-        <source>First records</source>
-        <translation>前几条消息</translation>
-    </message>
-    <message>
-        <source>The header and the first differences, by position in the batch.</source>
-        <translation>批次头及最先出现的差异，按批次内的位置列出。</translation>
     </message>
     <message>
         <source>Ranges</source>
@@ -6166,14 +6138,6 @@
     <message>
         <source>Leader epochs</source>
         <translation>Leader Epoch</translation>
-    </message>
-    <message>
-        <source>First offset in A</source>
-        <translation>A 中的首个偏移量</translation>
-    </message>
-    <message>
-        <source>First offset in B</source>
-        <translation>B 中的首个偏移量</translation>
     </message>
     <message>
         <source>Offsets</source>
@@ -6768,10 +6732,6 @@
     <message>
         <source>no difference</source>
         <translation>无差异</translation>
-    </message>
-    <message>
-        <source>The open partition is A. Choose another replica, its log directory or one of its files as B.</source>
-        <translation>当前打开的分区为 A。请选择另一个副本、其日志目录或其中一个文件作为 B。</translation>
     </message>
     <message>
         <source>the lab does not support %1 as a topic setting</source>
@@ -7708,10 +7668,6 @@
     <message>
         <source>Files before and after the repair</source>
         <translation>修复前后的文件</translation>
-    </message>
-    <message>
-        <source>Bookmarks</source>
-        <translation>书签</translation>
     </message>
     <message>
         <source>Startup by Kafka version</source>
@@ -14260,10 +14216,6 @@
         <translation>在 %1 上：%2</translation>
     </message>
     <message>
-        <source>missing in both</source>
-        <translation>两者都缺失</translation>
-    </message>
-    <message>
         <source>Kafka parses all its settings before it loads any log. It exits at the first value that has the wrong type for its setting.</source>
         <translation>Kafka 在加载日志之前会解析所有配置。遇到第一个类型不符的值时就会退出。</translation>
     </message>
@@ -15378,10 +15330,6 @@
     <message>
         <source>Written: %1</source>
         <translation>已写入：%1</translation>
-    </message>
-    <message>
-        <source>--output is required</source>
-        <translation>必须指定 --output</translation>
     </message>
     <message>
         <source>--limit lists more</source>
@@ -22496,10 +22444,6 @@
         <translation>这是运行中 broker 的文件拷贝。要获得修复命令，请在 broker 所在主机上检查日志目录。</translation>
     </message>
     <message>
-        <source>Log start and end</source>
-        <translation>日志首尾</translation>
-    </message>
-    <message>
         <source>Add --verbose to list the partitions.</source>
         <translation>加上 --verbose 可列出各分区。</translation>
     </message>
@@ -27876,10 +27820,6 @@
         <translation>检查全部文件。请把此命令生成的文件发给我们，其中不含消息。</translation>
     </message>
     <message>
-        <source>First settle what seglens check finds, which can cost records: %1.</source>
-        <translation>请先解决 seglens check 发现的、可能导致消息丢失的问题：%1。</translation>
-    </message>
-    <message>
         <source>Check again. When seglens preview allows the startup, the controllers go first.</source>
         <translation>再检查一次。seglens preview 允许启动后，先启动控制器。</translation>
     </message>
@@ -30534,10 +30474,6 @@
         <translation>这些文件表明，集群中还有未提供的 broker。如果它们的文件已不存在，请参阅 seglens explain adoption。</translation>
     </message>
     <message>
-        <source>These bytes occur in the log, outside keys and values.</source>
-        <translation>日志中有这些字节，但不在键和值中。</translation>
-    </message>
-    <message>
         <source>it is one of the opened results</source>
         <translation>它是已打开的结果文件之一</translation>
     </message>
@@ -31444,10 +31380,6 @@
         <translation>只有运行中的 broker 才能中止事务。请打开这些文件的一份专用拷贝，找出应当运行的命令。</translation>
     </message>
     <message>
-        <source>Open a private copy of the faulty files in the ordinary window. No broker runs on them, so remove the incomplete batch with the Repair menu. Then come back and check your repair.</source>
-        <translation>在普通窗口中打开故障文件的一份专用拷贝。没有 broker 使用这些文件，因此请通过“修复”菜单移除不完整的批次，然后回到这里检查修复结果。</translation>
-    </message>
-    <message>
         <source>Open a private copy of the faulty files in the ordinary window. Find the problem, and repair it there. Then come back and check your repair.</source>
         <translation>在普通窗口中打开故障文件的一份专用拷贝，找出问题并修复，然后回到这里检查修复结果。</translation>
     </message>
@@ -31728,10 +31660,6 @@
         </translation>
     </message>
     <message>
-        <source>Compaction has cleaned this range</source>
-        <translation>此范围已被日志压实清理</translation>
-    </message>
-    <message>
         <source>Removed by compaction</source>
         <translation>已被日志压实移除</translation>
     </message>
@@ -31944,10 +31872,6 @@
         <translation>该命令来自这台主机的结果，运行前请先阅读。</translation>
     </message>
     <message>
-        <source>If a repair did not succeed, leave out --depth glance.</source>
-        <translation>如果有修复没有成功，请去掉 --depth glance。</translation>
-    </message>
-    <message>
         <source>to list at most %1 records, use --limit %1</source>
         <translation>如需最多列出 %1 条消息，请使用 --limit %1</translation>
     </message>
@@ -31998,6 +31922,14 @@
     <message>
         <source>%1 There is no format string: to choose fields, add --csv, or --jsonl and use jq.</source>
         <translation>%1不支持格式字符串：如需选择字段，请添加 --csv，或添加 --jsonl 并使用 jq。</translation>
+    </message>
+    <message>
+        <source>With --jsonl --depth glance, still read this partition of a stopped broker; repeatable</source>
+        <translation>与 --jsonl --depth glance 一起使用时，仍然读取已停止 broker 的这个分区；可重复</translation>
+    </message>
+    <message>
+        <source>%1. A report on this partition alone has the picture.</source>
+        <translation>%1。单独针对该分区的报告中有此图。</translation>
     </message>
 </context>
 <context>
@@ -32638,14 +32570,6 @@
         <translation>数据检查器(&amp;A)</translation>
     </message>
     <message>
-        <source>Boo&amp;kmarks</source>
-        <translation>书签(&amp;K)</translation>
-    </message>
-    <message>
-        <source>Add &amp;Bookmark…</source>
-        <translation>添加书签(&amp;B)…</translation>
-    </message>
-    <message>
         <source>Follo&amp;w</source>
         <translation>跟踪(&amp;W)</translation>
     </message>
@@ -32863,46 +32787,6 @@
     <message>
         <source>Close this message</source>
         <translation>关闭此提示</translation>
-    </message>
-</context>
-<context>
-    <name>ui::BookmarkList</name>
-    <message>
-        <source>Edit Note</source>
-        <translation>编辑备注</translation>
-    </message>
-    <message>
-        <source>Remove Bookmark</source>
-        <translation>删除书签</translation>
-    </message>
-    <message>
-        <source>Location</source>
-        <translation>位置</translation>
-    </message>
-    <message>
-        <source>Note</source>
-        <comment>of a bookmark</comment>
-        <translation>备注</translation>
-    </message>
-    <message>
-        <source>Position %1 in %2</source>
-        <translation>%2 的物理位置 %1</translation>
-    </message>
-    <message>
-        <source>Offset %1</source>
-        <translation>偏移量 %1</translation>
-    </message>
-    <message>
-        <source>Bookmarks</source>
-        <translation>书签</translation>
-    </message>
-    <message>
-        <source>Ctrl+B bookmarks the selection. Enter edits a note, and Delete removes a bookmark. Reports include bookmarks and notes.</source>
-        <translation>按 Ctrl+B 为选区添加书签，Enter 编辑备注，Delete 删除书签。书签和备注会写入报告。</translation>
-    </message>
-    <message>
-        <source>Offset %1 was moved or removed after it was bookmarked.</source>
-        <translation>偏移量 %1 在添加书签后已被移动或删除。</translation>
     </message>
 </context>
 <context>
@@ -33252,6 +33136,41 @@
     </message>
 </context>
 <context>
+    <name>ui::CaptionBar</name>
+    <message>
+        <source>Pinned</source>
+        <translation>已固定</translation>
+    </message>
+    <message>
+        <source>Caption: what should the reader see?</source>
+        <translation>图注：希望读者看到什么？</translation>
+    </message>
+    <message>
+        <source>Caption</source>
+        <translation>图注</translation>
+    </message>
+    <message>
+        <source>Done</source>
+        <translation>完成</translation>
+    </message>
+    <message>
+        <source>Report…</source>
+        <translation>报告…</translation>
+    </message>
+    <message>
+        <source>Nothing was pinned: %1.</source>
+        <translation>未能固定：%1。</translation>
+    </message>
+    <message>
+        <source>To pin something, first select a range, a record or bytes.</source>
+        <translation>请先选择要固定的范围、消息或字节。</translation>
+    </message>
+    <message>
+        <source>Pin to the report (Ctrl+B)</source>
+        <translation>固定到报告（Ctrl+B）</translation>
+    </message>
+</context>
+<context>
     <name>ui::CaseMap</name>
     <message>
         <source>Log directory</source>
@@ -33327,29 +33246,10 @@
     </message>
 </context>
 <context>
-    <name>ui::ChartCanvas</name>
-    <message>
-        <source>Save the chart as an image</source>
-        <translation>将图表保存为图片</translation>
-    </message>
-    <message>
-        <source>PNG image (*.png);;SVG image (*.svg)</source>
-        <translation>PNG 图片 (*.png);;SVG 图片 (*.svg)</translation>
-    </message>
-    <message>
-        <source>%1 could not be written.</source>
-        <translation>无法写入 %1。</translation>
-    </message>
-</context>
-<context>
     <name>ui::CompareView</name>
     <message>
         <source>Compare with</source>
         <translation>比较对象</translation>
-    </message>
-    <message>
-        <source>Path of the other replica</source>
-        <translation>另一个副本的路径</translation>
     </message>
     <message>
         <source>Folder…</source>
@@ -33358,18 +33258,6 @@
     <message>
         <source>File…</source>
         <translation>文件…</translation>
-    </message>
-    <message>
-        <source>Align at</source>
-        <translation>对齐到</translation>
-    </message>
-    <message>
-        <source>Next difference</source>
-        <translation>下一处差异</translation>
-    </message>
-    <message>
-        <source>Compare with (B)</source>
-        <translation>比较对象（B）</translation>
     </message>
     <message>
         <source>Comparing…</source>
@@ -33386,10 +33274,6 @@
     <message>
         <source>The comparison failed: %1.</source>
         <translation>比较失败：%1。</translation>
-    </message>
-    <message>
-        <source>Choose…</source>
-        <translation>选择…</translation>
     </message>
     <message>
         <source>To compare, choose another replica&apos;s folder or one of its files above.</source>
@@ -33530,12 +33414,38 @@
         <translation>检查器</translation>
     </message>
     <message>
-        <source>Bookmarks</source>
-        <translation>书签</translation>
-    </message>
-    <message>
         <source>Close</source>
         <translation>关闭</translation>
+    </message>
+</context>
+<context>
+    <name>ui::DiffPanel</name>
+    <message>
+        <source>%1 of %2</source>
+        <translation>%1 / %2</translation>
+    </message>
+    <message>
+        <source>Previous difference</source>
+        <translation>上一处差异</translation>
+    </message>
+    <message>
+        <source>Next difference</source>
+        <translation>下一处差异</translation>
+    </message>
+</context>
+<context>
+    <name>ui::DiffView</name>
+    <message>
+        <source>Both sides are empty.</source>
+        <translation>两侧均为空。</translation>
+    </message>
+    <message>
+        <source>The files have changed. Reload them.</source>
+        <translation>文件已变化，请重新加载。</translation>
+    </message>
+    <message>
+        <source>Differences</source>
+        <translation>差异</translation>
     </message>
 </context>
 <context>
@@ -34852,10 +34762,6 @@ should be %3.</source>
         <translation>以表格显示数据</translation>
     </message>
     <message>
-        <source>Save as PNG or SVG…</source>
-        <translation>将图片保存为 PNG 或 SVG…</translation>
-    </message>
-    <message>
         <source>Time</source>
         <translation>时间</translation>
     </message>
@@ -35069,13 +34975,6 @@ should be %3.</source>
     <message>
         <source>Topics by size</source>
         <translation>按大小显示主题</translation>
-    </message>
-</context>
-<context>
-    <name>ui::IndexChart</name>
-    <message>
-        <source>Save as PNG or SVG…</source>
-        <translation>将图片保存为 PNG 或 SVG…</translation>
     </message>
 </context>
 <context>
@@ -36543,6 +36442,122 @@ Uses Qt %1.</source>
     </message>
 </context>
 <context>
+    <name>ui::PinActions</name>
+    <message>
+        <source>Offset %1 was moved or removed after it was pinned.</source>
+        <translation>偏移量 %1 在固定之后已被移动或删除。</translation>
+    </message>
+    <message>
+        <source>Save the picture</source>
+        <translation>保存图片</translation>
+    </message>
+    <message>
+        <source>PNG image (*.png);;SVG image (*.svg)</source>
+        <translation>PNG 图片 (*.png);;SVG 图片 (*.svg)</translation>
+    </message>
+    <message>
+        <source>Saving the picture</source>
+        <translation>正在保存图片</translation>
+    </message>
+</context>
+<context>
+    <name>ui::PinCard</name>
+    <message>
+        <source>Drag to reorder. Double-click to show it in the window.</source>
+        <translation>拖动可调整顺序，双击可在窗口中显示。</translation>
+    </message>
+    <message>
+        <source>Caption</source>
+        <translation>图注</translation>
+    </message>
+    <message>
+        <source>Show, copy, save or move</source>
+        <translation>显示、复制、保存或移动</translation>
+    </message>
+    <message>
+        <source>Remove the pin</source>
+        <translation>取消固定</translation>
+    </message>
+    <message>
+        <source>Shows record contents.</source>
+        <translation>含有消息内容。</translation>
+    </message>
+    <message>
+        <source>Left out unless keys, values and headers are shown.</source>
+        <translation>只有显示键、值和消息头时才会收入报告。</translation>
+    </message>
+    <message>
+        <source>Figure %1</source>
+        <translation>图 %1</translation>
+    </message>
+    <message>
+        <source>Left out</source>
+        <translation>未收入</translation>
+    </message>
+    <message>
+        <source>Offset %1</source>
+        <translation>偏移量 %1</translation>
+    </message>
+    <message>
+        <source>No picture</source>
+        <translation>没有图片</translation>
+    </message>
+</context>
+<context>
+    <name>ui::PinList</name>
+    <message>
+        <source>Your evidence</source>
+        <translation>你的证据</translation>
+    </message>
+    <message>
+        <source>To add one, pin a range, a chart or bytes</source>
+        <translation>固定范围、图表或字节即可添加</translation>
+    </message>
+    <message>
+        <source>Select something in the window and press Ctrl+B. It becomes a numbered figure in this report.</source>
+        <translation>在窗口中选中内容并按 Ctrl+B，它就会成为本报告中带编号的插图。</translation>
+    </message>
+    <message>
+        <source>1 figure</source>
+        <translation>1 张图</translation>
+    </message>
+    <message>
+        <source>%1 figures</source>
+        <translation>%1 张图</translation>
+    </message>
+    <message>
+        <source>%1, %2 left out</source>
+        <translation>%1，另有 %2 张未收入</translation>
+    </message>
+    <message>
+        <source>Show in Window</source>
+        <translation>在窗口中显示</translation>
+    </message>
+    <message>
+        <source>Copy Picture</source>
+        <translation>复制图片</translation>
+    </message>
+    <message>
+        <source>Save Picture…</source>
+        <translation>保存图片…</translation>
+    </message>
+    <message>
+        <source>Move Up</source>
+        <translation>上移</translation>
+    </message>
+    <message>
+        <source>Move Down</source>
+        <translation>下移</translation>
+    </message>
+</context>
+<context>
+    <name>ui::Pins</name>
+    <message>
+        <source>Drawing the figure</source>
+        <translation>正在绘图</translation>
+    </message>
+</context>
+<context>
     <name>ui::PlacePicture</name>
     <message>
         <source>Close-up of the bytes</source>
@@ -36758,81 +36773,6 @@ Uses Qt %1.</source>
     <message>
         <source>The result could not be checked</source>
         <translation>无法验证修复后的结果</translation>
-    </message>
-</context>
-<context>
-    <name>ui::PlanBytes</name>
-    <message>
-        <source>The file is empty.</source>
-        <translation>文件为空。</translation>
-    </message>
-    <message>
-        <source>Byte preview</source>
-        <translation>字节预览</translation>
-    </message>
-    <message>
-        <source>step %1 · %2</source>
-        <translation>步骤 %1 · %2</translation>
-    </message>
-    <message>
-        <source>Before</source>
-        <translation>之前</translation>
-    </message>
-    <message>
-        <source>Now</source>
-        <translation>现在</translation>
-    </message>
-    <message>
-        <source>After</source>
-        <translation>之后</translation>
-    </message>
-    <message>
-        <source>Bytes</source>
-        <translation>字节</translation>
-    </message>
-    <message>
-        <source>Fields</source>
-        <translation>字段</translation>
-    </message>
-    <message>
-        <source>appends %1</source>
-        <translation>在末尾添加 %1</translation>
-    </message>
-    <message>
-        <source>The file does not exist.</source>
-        <translation>文件不存在。</translation>
-    </message>
-    <message>
-        <source>new file (%1)</source>
-        <translation>新文件，%1</translation>
-    </message>
-    <message>
-        <source>the file (%1) is removed</source>
-        <translation>删除该文件（%1）</translation>
-    </message>
-    <message>
-        <source>removes the last %1; the rest is unchanged</source>
-        <translation>删除最后 %1，其余保留</translation>
-    </message>
-    <message>
-        <source>the content is unchanged</source>
-        <translation>字节保持原样</translation>
-    </message>
-    <message>
-        <source>removes %1 at position %2; the rest is unchanged</source>
-        <translation>删除物理位置 %2 处的 %1，其余保留</translation>
-    </message>
-    <message>
-        <source>replaces %1 at position %2 with %3</source>
-        <translation>物理位置 %2 处的 %1 变为 %3</translation>
-    </message>
-    <message>
-        <source>A directory has no bytes to show.</source>
-        <translation>目录没有可显示的字节。</translation>
-    </message>
-    <message>
-        <source>applies to the whole directory</source>
-        <translation>作用于整个目录</translation>
     </message>
 </context>
 <context>
@@ -37299,6 +37239,29 @@ Uses Qt %1.</source>
     </message>
 </context>
 <context>
+    <name>ui::PracticeBar</name>
+    <message>
+        <source>Your copy is in %1.</source>
+        <translation>拷贝位于 %1。</translation>
+    </message>
+    <message>
+        <source>Not repaired yet: %1.</source>
+        <translation>尚未修复：%1。</translation>
+    </message>
+    <message>
+        <source>Repaired. The check finds no problem in your copy.</source>
+        <translation>已修复。检查未在拷贝中发现问题。</translation>
+    </message>
+    <message>
+        <source>Open a fresh copy</source>
+        <translation>打开一份新拷贝</translation>
+    </message>
+    <message>
+        <source>Check my repair</source>
+        <translation>检查修复结果</translation>
+    </message>
+</context>
+<context>
     <name>ui::PreliminarySection</name>
     <message>
         <source>Preliminary</source>
@@ -37351,12 +37314,6 @@ Uses Qt %1.</source>
         <source>The log directory will go offline.</source>
         <translation>日志目录将离线。</translation>
     </message>
-    <message numerus="yes">
-        <source>The next startup discards %Ln record(s).</source>
-        <translation>
-            <numerusform>下次启动会丢弃 %Ln 条消息。</numerusform>
-        </translation>
-    </message>
     <message>
         <source>Consumers stop here.</source>
         <translation>消费者会停在这里。</translation>
@@ -37408,10 +37365,6 @@ Uses Qt %1.</source>
         <translation>
             <numerusform>%Ln 条消息需从其他副本恢复。</numerusform>
         </translation>
-    </message>
-    <message>
-        <source>The next startup discards up to %1 records.</source>
-        <translation>下次启动最多会丢弃 %1 条消息。</translation>
     </message>
     <message>
         <source>Consumers cannot read these records.</source>
@@ -37495,20 +37448,8 @@ Uses Qt %1.</source>
         <translation>导出…</translation>
     </message>
     <message>
-        <source>Add to report</source>
-        <translation>加入报告</translation>
-    </message>
-    <message>
         <source>Zoom in</source>
         <translation>放大</translation>
-    </message>
-    <message>
-        <source>Offsets %1</source>
-        <translation>偏移量 %1</translation>
-    </message>
-    <message>
-        <source>Offsets %1 are bookmarked, and the report lists them.</source>
-        <translation>偏移量 %1 已加为书签，报告会列出它们。</translation>
     </message>
     <message>
         <source>Pin</source>
@@ -37916,10 +37857,6 @@ Uses Qt %1.</source>
         <translation>修复方案</translation>
     </message>
     <message>
-        <source>Compare batches</source>
-        <translation>比较批次</translation>
-    </message>
-    <message>
         <source>Show differences</source>
         <translation>显示差异</translation>
     </message>
@@ -38097,10 +38034,6 @@ Uses Qt %1.</source>
 <context>
     <name>ui::ReportPreview</name>
     <message>
-        <source>Preview of page 1</source>
-        <translation>第 1 页预览</translation>
-    </message>
-    <message>
         <source>Preparing the preview…</source>
         <translation>正在准备预览…</translation>
     </message>
@@ -38111,6 +38044,19 @@ Uses Qt %1.</source>
     <message>
         <source>Preview</source>
         <translation>预览</translation>
+    </message>
+</context>
+<context>
+    <name>ui::RestoreBar</name>
+    <message numerus="yes">
+        <source>The plan changes %Ln file(s). It makes a backup first, and can be undone.</source>
+        <translation>
+            <numerusform>该计划将修改 %Ln 个文件。修改前会先备份，修复可以撤销。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>You see the plan before any file changes.</source>
+        <translation>修改任何文件之前会先显示计划。</translation>
     </message>
 </context>
 <context>
@@ -40479,223 +40425,6 @@ Uses Qt %1.</source>
     <message>
         <source>%1, offsets %2 to %3</source>
         <translation>%1，偏移量 %2 至 %3</translation>
-    </message>
-</context>
-<context>
-    <name>ui::PracticeBar</name>
-    <message>
-        <source>Your copy is in %1.</source>
-        <translation>拷贝位于 %1。</translation>
-    </message>
-    <message>
-        <source>Not repaired yet: %1.</source>
-        <translation>尚未修复：%1。</translation>
-    </message>
-    <message>
-        <source>Repaired. The check finds no problem in your copy.</source>
-        <translation>已修复。检查未在拷贝中发现问题。</translation>
-    </message>
-    <message>
-        <source>Open a fresh copy</source>
-        <translation>打开一份新拷贝</translation>
-    </message>
-    <message>
-        <source>Check my repair</source>
-        <translation>检查修复结果</translation>
-    </message>
-</context>
-<context>
-    <name>ui::Pins</name>
-    <message>
-        <source>Drawing the figure</source>
-        <translation>正在绘图</translation>
-    </message>
-</context>
-<context>
-    <name>ui::CaptionBar</name>
-    <message>
-        <source>Pinned</source>
-        <translation>已固定</translation>
-    </message>
-    <message>
-        <source>Caption: what should the reader see?</source>
-        <translation>图注：希望读者看到什么？</translation>
-    </message>
-    <message>
-        <source>Caption</source>
-        <translation>图注</translation>
-    </message>
-    <message>
-        <source>Done</source>
-        <translation>完成</translation>
-    </message>
-    <message>
-        <source>Report…</source>
-        <translation>报告…</translation>
-    </message>
-    <message>
-        <source>Nothing was pinned: %1.</source>
-        <translation>未能固定：%1。</translation>
-    </message>
-    <message>
-        <source>To pin something, first select a range, a record or bytes.</source>
-        <translation>请先选择要固定的范围、消息或字节。</translation>
-    </message>
-    <message>
-        <source>Pin to the report (Ctrl+B)</source>
-        <translation>固定到报告（Ctrl+B）</translation>
-    </message>
-</context>
-<context>
-    <name>ui::PinActions</name>
-    <message>
-        <source>Offset %1 was moved or removed after it was pinned.</source>
-        <translation>偏移量 %1 在固定之后已被移动或删除。</translation>
-    </message>
-    <message>
-        <source>Save the picture</source>
-        <translation>保存图片</translation>
-    </message>
-    <message>
-        <source>PNG image (*.png);;SVG image (*.svg)</source>
-        <translation>PNG 图片 (*.png);;SVG 图片 (*.svg)</translation>
-    </message>
-    <message>
-        <source>Saving the picture</source>
-        <translation>正在保存图片</translation>
-    </message>
-</context>
-<context>
-    <name>ui::PinCard</name>
-    <message>
-        <source>Drag to reorder. Double-click to show it in the window.</source>
-        <translation>拖动可调整顺序，双击可在窗口中显示。</translation>
-    </message>
-    <message>
-        <source>Caption</source>
-        <translation>图注</translation>
-    </message>
-    <message>
-        <source>Show, copy, save or move</source>
-        <translation>显示、复制、保存或移动</translation>
-    </message>
-    <message>
-        <source>Remove the pin</source>
-        <translation>取消固定</translation>
-    </message>
-    <message>
-        <source>Shows record contents.</source>
-        <translation>含有消息内容。</translation>
-    </message>
-    <message>
-        <source>Left out unless keys, values and headers are shown.</source>
-        <translation>只有显示键、值和消息头时才会收入报告。</translation>
-    </message>
-    <message>
-        <source>Figure %1</source>
-        <translation>图 %1</translation>
-    </message>
-    <message>
-        <source>Left out</source>
-        <translation>未收入</translation>
-    </message>
-    <message>
-        <source>Offset %1</source>
-        <translation>偏移量 %1</translation>
-    </message>
-    <message>
-        <source>No picture</source>
-        <translation>没有图片</translation>
-    </message>
-</context>
-<context>
-    <name>ui::PinList</name>
-    <message>
-        <source>Your evidence</source>
-        <translation>你的证据</translation>
-    </message>
-    <message>
-        <source>To add one, pin a range, a chart or bytes</source>
-        <translation>固定范围、图表或字节即可添加</translation>
-    </message>
-    <message>
-        <source>Select something in the window and press Ctrl+B. It becomes a numbered figure in this report.</source>
-        <translation>在窗口中选中内容并按 Ctrl+B，它就会成为本报告中带编号的插图。</translation>
-    </message>
-    <message>
-        <source>1 figure</source>
-        <translation>1 张图</translation>
-    </message>
-    <message>
-        <source>%1 figures</source>
-        <translation>%1 张图</translation>
-    </message>
-    <message>
-        <source>%1, %2 left out</source>
-        <translation>%1，另有 %2 张未收入</translation>
-    </message>
-    <message>
-        <source>Show in Window</source>
-        <translation>在窗口中显示</translation>
-    </message>
-    <message>
-        <source>Copy Picture</source>
-        <translation>复制图片</translation>
-    </message>
-    <message>
-        <source>Save Picture…</source>
-        <translation>保存图片…</translation>
-    </message>
-    <message>
-        <source>Move Up</source>
-        <translation>上移</translation>
-    </message>
-    <message>
-        <source>Move Down</source>
-        <translation>下移</translation>
-    </message>
-</context>
-<context>
-    <name>ui::DiffView</name>
-    <message>
-        <source>Both sides are empty.</source>
-        <translation>两侧均为空。</translation>
-    </message>
-    <message>
-        <source>The files have changed. Reload them.</source>
-        <translation>文件已变化，请重新加载。</translation>
-    </message>
-    <message>
-        <source>Differences</source>
-        <translation>差异</translation>
-    </message>
-</context>
-<context>
-    <name>ui::DiffPanel</name>
-    <message>
-        <source>%1 of %2</source>
-        <translation>%1 / %2</translation>
-    </message>
-    <message>
-        <source>Previous difference</source>
-        <translation>上一处差异</translation>
-    </message>
-    <message>
-        <source>Next difference</source>
-        <translation>下一处差异</translation>
-    </message>
-</context>
-<context>
-    <name>ui::RestoreBar</name>
-    <message numerus="yes">
-        <source>The plan changes %Ln file(s). It makes a backup first, and can be undone.</source>
-        <translation>
-            <numerusform>该计划将修改 %Ln 个文件。修改前会先备份，修复可以撤销。</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>You see the plan before any file changes.</source>
-        <translation>修改任何文件之前会先显示计划。</translation>
     </message>
 </context>
 </TS>

@@ -316,6 +316,11 @@ private Q_SLOTS:
         QVERIFY(draw("leader-epoch-checkpoint", stray, 30).showsContents);
         QVERIFY(!draw("leader-epoch-checkpoint", test::ofText("0\n1\n0 0\n"), 4).showsContents);
 
+        // As a number, "4111" is a position inside a log of 1 GiB.
+        QVERIFY(QFile::resize(user.logPath(20), qint64{1} << 30));
+        QVERIFY(draw(test::segmentName(20, ".index"), test::ofText("4111111111111111"), 4).showsContents);
+        QVERIFY(QFile::remove(user.logPath(20)));
+
         constexpr std::uint64_t kHeaderBytes = 61;
         const test::ByteVector log = test::SegmentBuilder(30).batch(markedBatch(core::CodecId::None)).log();
         for (std::uint64_t pos = 0; pos < log.size(); pos += 3) {

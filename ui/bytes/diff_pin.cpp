@@ -12,6 +12,8 @@ namespace ui {
 
 namespace {
 
+constexpr std::ptrdiff_t kItemsBeforePinned = 5; // a batch can have more differences than a figure has room for
+
 core::Result<core::DiffInput> sidesOfPin(const Glance& glance, const Pin& pin, const core::RunContext& context)
 {
     const auto own = glance.partition != nullptr
@@ -45,8 +47,9 @@ core::Result<core::PinDrawing> drawPinnedPair(const core::Difference& difference
 
     constexpr std::size_t kMostItems = 30;
     const std::uint64_t pair = stretch->first.number;
-    const core::Result<core::DiffRows> rows = core::readDiffRows(difference, core::InternalDecoder(std::nullopt),
-                                                                 {.anchor = {pair}, .itemsAfter = kMostItems}, context);
+    const core::Result<core::DiffRows> rows = core::readDiffRows(
+        difference, core::InternalDecoder(std::nullopt),
+        {.anchor = {pair, pin.compared.part}, .itemsBefore = kItemsBeforePinned, .itemsAfter = kMostItems}, context);
     if (!rows) {
         return rows.error();
     }
@@ -54,6 +57,10 @@ core::Result<core::PinDrawing> drawPinnedPair(const core::Difference& difference
     std::erase_if(items, [pair](const core::DiffItem& each) { return each.id.pair != pair; });
     if (std::ranges::count(items, core::DiffItemKind::Heading,
                            [](const core::DiffItem& each) { return each.id.kind; }) == 0) {
+        return gone;
+    }
+    // Without the pinned offset, the stretch is a later difference, which the caption is not about.
+    if (hasOffset && std::ranges::count(items, pin.place.offset, &core::DiffItem::offset) == 0) {
         return gone;
     }
     return core::drawDifference(difference.input(), items);
@@ -74,13 +81,12 @@ void offerDifferencePin(const ViewContext& context, DiffPanel& panel, const std:
                       .place = {.offset = current->offset},
                       .compared = {.other = other ? other() : QString(),
                                    .ownFile = decodedName(context.document.glance().opened.file),
-                                   .pair = current->id.pair}};
+                                   .pair = current->id.pair,
+                                   .part = current->id.part}};
 
-        // A batch can have more differences than a figure has room for.
-        constexpr std::ptrdiff_t kItemsBefore = 5;
         std::vector<core::DiffItem> items = view->currentItems();
         const std::ptrdiff_t before = std::ranges::find(items, current->id, &core::DiffItem::id) - items.begin();
-        items.erase(items.begin(), items.begin() + std::max<std::ptrdiff_t>(0, before - kItemsBefore));
+        items.erase(items.begin(), items.begin() + std::max<std::ptrdiff_t>(0, before - kItemsBeforePinned));
         pinFigure(context, view, pin, [difference = view->difference(), items](const core::RunContext&) {
             return core::drawDifference(difference->input(), items);
         });

@@ -96,6 +96,7 @@ QVariantMap storedPin(const Pin& pin)
                           {u"other"_s, pin.compared.other},
                           {u"ownFile"_s, pin.compared.ownFile},
                           {u"pair"_s, pin.compared.pair},
+                          {u"part"_s, pin.compared.part},
                           {u"note"_s, pin.caption},
                           {u"order"_s, pin.order}};
     if (place.batch) {
@@ -116,17 +117,17 @@ QVariantMap storedPin(const Pin& pin)
 
 Pin pinFromStored(const QVariantMap& stored)
 {
-    Pin pin{
-        .kind = storedPinKinds().key(stored[u"kind"_s].toString(), Pin::Kind::Bytes),
-        .page = stored[u"page"_s].toString(),
-        .place = {.dir = stored[u"dir"_s].toString(),
-                  .file = stored[u"file"_s].toString(),
-                  .pos = stored[u"pos"_s].toULongLong(),
-                  .length = stored[u"length"_s].toULongLong(),
-                  .decompressed = stored[u"decompressed"_s].toBool()},
-        .compared = {stored[u"other"_s].toString(), stored[u"ownFile"_s].toString(), stored[u"pair"_s].toULongLong()},
-        .caption = stored[u"note"_s].toString(),
-        .order = stored[u"order"_s].toLongLong()};
+    Pin pin{.kind = storedPinKinds().key(stored[u"kind"_s].toString(), Pin::Kind::Bytes),
+            .page = stored[u"page"_s].toString(),
+            .place = {.dir = stored[u"dir"_s].toString(),
+                      .file = stored[u"file"_s].toString(),
+                      .pos = stored[u"pos"_s].toULongLong(),
+                      .length = stored[u"length"_s].toULongLong(),
+                      .decompressed = stored[u"decompressed"_s].toBool()},
+            .compared = {stored[u"other"_s].toString(), stored[u"ownFile"_s].toString(),
+                         stored[u"pair"_s].toULongLong(), stored[u"part"_s].toULongLong()},
+            .caption = stored[u"note"_s].toString(),
+            .order = stored[u"order"_s].toLongLong()};
     pin.place.segment = core::parseFileName(pin.place.file.toStdString()).base;
     if (stored.contains(u"batch"_s)) {
         pin.place.batch = stored[u"batch"_s].toULongLong();

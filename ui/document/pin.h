@@ -14,6 +14,7 @@ struct Pin {
         QString other = {};   // a replica of the case, or a path
         QString ownFile = {}; // empty: the whole log
         quint64 pair = 0;     // see core::DiffItemId
+        quint64 part = 0;
     };
 
     Kind kind = Kind::Bytes;

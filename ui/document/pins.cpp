@@ -126,9 +126,10 @@ Pin Pins::add(Pin pin, const PinWork& draw)
     pin.pinnedMs = core::RunContext().clock().value;
     pin.order = *pin.pinnedMs; // which also orders the pins of different partitions
     for (const Pin& known : list({pin.home})) {
-        // After a repair, the same place is another figure.
+        // After a repair, the same place is another figure. One that was only drawn again would not be kept.
         const auto kept = drawn_.constFind(QString(known.group + known.id));
-        if (kept != drawn_.constEnd() && kept->generation == document_.generation() && isSamePinnedPlace(known, pin)) {
+        if (kept != drawn_.constEnd() && kept->pinnedMs && kept->generation == document_.generation() &&
+            isSamePinnedPlace(known, pin)) {
             return known;
         }
         pin.order = std::max(pin.order, known.order + 1);

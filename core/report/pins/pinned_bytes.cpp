@@ -10,12 +10,14 @@
 #include <algorithm>
 
 #include "core/base/pieces.h"
+#include "core/format/index.h"
 #include "core/io/path.h"
 #include "core/report/evidence/byte_lines.h"
 #include "core/report/pins/pin_drawing.h"
 #include "core/report/sheets/sheet.h"
 #include "core/report/ticket/figure_svg.h"
 #include "core/segment/field_tree.h"
+#include "core/segment/lookup.h"
 
 namespace core {
 
@@ -94,7 +96,7 @@ private:
         case FileKind::KraftSnapshot:
             return readLog();
         case FileKind::OffsetIndex:
-            logBytes_ = fileOfSegment(".log").value_or(FileContent()).size();
+            indexedLog_ = fileOfSegment(".log");
             return readFields();
         case FileKind::TimeIndex:
         case FileKind::TxnIndex:
@@ -225,15 +227,25 @@ private:
         }
 
         const auto* const number = std::get_if<std::int64_t>(&field.value);
-        const bool isPositionInLog = number != nullptr && *number >= 0 && std::cmp_less(*number, logBytes_);
         const bool isZeros = !field.payload && !unexplainedCell(bytes, PayloadForm::Hidden).isMask;
         const bool isMasked = field.end() > recordsFrom_ || byteCellOf(field, bytes, PayloadForm::Hidden).isMask;
-        showsContents_ = showsContents_ || (isMasked && !isZeros && !isPositionInLog);
+        showsContents_ = showsContents_ || (isMasked && !isZeros && !isPositionOfBatch(field));
 
         line.cells = {shown};
         line.state = number != nullptr ? cell::asText(arg::number(*number)) : Text();
         line.stateColour = field.damaged ? kWrongBytes.foreground : kInk;
         return line;
+    }
+
+    /// A large position in an offset index looks like stray text. Only the batch that it leads to proves otherwise.
+    bool isPositionOfBatch(const Field& field) const
+    {
+        const auto* const number = std::get_if<std::int64_t>(&field.value);
+        const bool isPosition = indexedLog_ && number != nullptr && field.end() % kOffsetEntryBytes == 0;
+        if (!isPosition || *number < 0 || std::cmp_greater_equal(*number, indexedLog_->size())) {
+            return false;
+        }
+        return batchAt(indexedLog_->bytes(), static_cast<std::uint64_t>(*number)).has_value();
     }
 
     void addSkipped(std::uint64_t count)
@@ -269,7 +281,7 @@ private:
     const RunContext& context_;
     FieldsOf of_;
     std::uint64_t recordsFrom_ = UINT64_MAX;
-    std::uint64_t logBytes_ = 0; // for an offset index, whose large positions would look like stray bytes
+    std::optional<FileContent> indexedLog_; // of an offset index
     std::uint64_t shownTo_ = 0;
     std::vector<ByteLine> lines_;
     bool showsContents_ = false;

@@ -194,6 +194,16 @@ private:
         if (block.fields.empty() || (input_.holdsBatches() && block.id.kind != BlockKind::Batch)) {
             return true;
         }
+
+        // A corrupt side is laid out like the intact one, even where a stray write has replaced its header.
+        constexpr std::uint64_t kMostFlippedBytes = 2;
+        std::uint64_t differing = 0;
+        for (const ByteSpan& span : block.wrong) {
+            differing += span.size();
+        }
+        if (input_.holdsBatches() && block.state != BlockState::CrcValid && differing > kMostFlippedBytes) {
+            return true;
+        }
         return std::ranges::any_of(block.fields, [&row](const ByteField& each) {
             const std::uint64_t to = std::min<std::uint64_t>(each.field.end(), row.pos + row.bytes.size());
             const std::uint64_t from = std::max(each.field.pos, row.pos);

@@ -28,7 +28,10 @@ Text placeOfUndrawnPin(const ReportPin& pin)
 Text originOfPin(const ReportPin& pin, const PinFigure& figure, std::span<const Journal> repairs)
 {
     if (figure.svg.empty()) {
-        return sentence(CORE_TEXT("core", "%1. The picture could not be drawn again."),
+        // The bookmark of a range is drawn from the timeline, which only an open partition has.
+        const bool isRange = pin.file.empty() && !pin.drawing.showsContents;
+        return sentence(isRange ? CORE_TEXT("core", "%1. A report on this partition alone has the picture.")
+                                : CORE_TEXT("core", "%1. The picture could not be drawn again."),
                         {arg::text(placeOfUndrawnPin(pin))});
     }
 
