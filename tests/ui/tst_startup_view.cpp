@@ -4,6 +4,7 @@
 #include <QClipboard>
 #include <QLabel>
 #include <QPushButton>
+#include <QScrollArea>
 #include <QtTest>
 
 #include <filesystem>
@@ -411,7 +412,7 @@ void TestStartupView::directoryAsItWillBe()
     Document& after = other->workspace()->document();
     QVERIFY(after.isPrediction());
     QVERIFY(other->windowTitle().contains(u"after startup of Kafka 4.4 (unclean shutdown)"_s));
-    QVERIFY(!other->banner()->text().isEmpty());
+    QVERIFY(!other->originBanner()->text().isEmpty());
     QVERIFY(!other->actions().action(u"repair.rebuild"_s)->isEnabled());
     // Segments of the result in case.json.
     const auto& segments = after.partition()->segments;
@@ -496,7 +497,12 @@ void TestStartupView::largeText()
     const auto inside = [&](const QWidget* widget) {
         return whole.contains(QRect(widget->mapTo(bench.window, QPoint(0, 0)), widget->size()));
     };
-    QVERIFY(inside(bench.view->table()));
+    QVERIFY(inside(bench.view->findChild<QWidget*>(u"startup.page"_s)));
+    const auto isInsideAfterScrolling = [&](QWidget* part) {
+        bench.view->findChild<QScrollArea*>(u"startup.page"_s)->ensureWidgetVisible(part, 0, 0);
+        return inside(part);
+    };
+    QTRY_VERIFY(isInsideAfterScrolling(bench.view->table()->parentWidget()));
     // A row wraps only after it was painted, so its own height would depend on timing.
     QVERIFY(bench.view->table()->viewport()->height() >= 4 * bench.view->table()->fontMetrics().height());
     QVERIFY(inside(bench.window->startSelectors()));

@@ -1,5 +1,6 @@
 #include "ui/document/starts.h"
 
+#include <QElapsedTimer>
 #include <QPointer>
 
 #include <algorithm>
@@ -18,6 +19,7 @@ namespace {
 constexpr std::uint64_t kListedStartupBytes = std::uint64_t{256} << 20; // work on more is listed among the jobs
 constexpr std::uint64_t kLargeBytes = std::uint64_t{1} << 30;
 constexpr int kMostRemembered = 50;
+constexpr int kQuickPredictionsMs = 500;
 
 /// Whether both start alike whatever they find.
 bool startAlike(const core::Release& a, const core::Release& b)
@@ -231,12 +233,21 @@ void Starts::predictAll()
     }
     const QPointer<Starts> self(this);
     const quint64 round = round_;
-    const auto deliver = [self, round](const Key& key, const StartHandle& start) {
+    QElapsedTimer clock;
+    clock.start();
+    const auto deliver = [self, round, clock](const Key& key, const StartHandle& start) {
+        // Each result regroups the rows of the page, so quick ones are shown together at the end.
+        const bool isShown = clock.hasExpired(kQuickPredictionsMs);
         // Posted to the application: the document may go while the job still runs.
-        QMetaObject::invokeMethod(qApp, [self, round, key, start] {
+        QMetaObject::invokeMethod(qApp, [self, round, key, start, isShown] {
             if (self != nullptr && self->round_ == round) {
+                const StartHandle before = self->current();
                 self->keep(key, start);
-                emit self->predicted();
+                if (self->current() != before) {
+                    emit self->predicted();
+                } else if (isShown) {
+                    emit self->otherPredicted();
+                }
             }
         });
     };
@@ -263,7 +274,7 @@ void Starts::predictAll()
         [this, round](const core::Status&) {
             if (round == round_) {
                 predictingAll_ = false;
-                emit predicted();
+                emit otherPredicted();
             }
         });
 }

@@ -85,7 +85,8 @@ public:
 
 signals:
     void contextChanged(); // release or kind of start
-    void predicted();      // something new is known, or known to fail
+    void predicted();      // the chosen startup is known, or known to fail
+    void otherPredicted(); // only the Startup page shows those of other versions
 
 private:
     using Key = std::pair<std::size_t, bool>; // release line, clean

@@ -1,6 +1,7 @@
 #include "ui/startup/startup_view.h"
 
 #include <QKeyEvent>
+#include <QScrollBar>
 #include <QStackedWidget>
 
 #include <algorithm>
@@ -23,6 +24,7 @@ namespace {
 constexpr int kSideWidth = 425;
 constexpr int kSideLargest = 42; // per cent of the page
 constexpr int kLogHeight = 150;
+constexpr int kWidthForStartupColumns = 860;
 
 } // namespace
 
@@ -35,6 +37,7 @@ StartupView::StartupView(const ViewContext& context, QWidget* parent)
     , stack_(new QStackedWidget(this))
     , state_(new StatePage(this))
     , log_(new StartupLog(this))
+    , page_(newScrollArea(this, new QWidget))
 {
     setObjectName(QStringLiteral("startup"));
     left_->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
@@ -45,11 +48,15 @@ StartupView::StartupView(const ViewContext& context, QWidget* parent)
     stack_->addWidget(table_);
     stack_->addWidget(state_);
     auto* right = layColumn(nullptr, {{stack_, 1}, log_});
-    layRow(this, {left_, {right, 1}});
+    columns_ = layRow(page_->widget(), {left_, {right, 1}});
+    page_->widget()->setMinimumWidth(1);
+    page_->setObjectName(QStringLiteral("startup.page"));
+    page_->setFocusPolicy(Qt::NoFocus);
+    layColumn(this, {page_});
     setFocusProxy(&side_->matrix());
     onKey(&side_->matrix(), std::bind_front(&StartupView::takeKey, this));
     onKey(table_, std::bind_front(&StartupView::takeKey, this));
-    applyFonts();
+    arrange();
 
     connect(&side_->matrix(), &StartMatrix::chose, this, &StartupView::choose);
     connect(side_, &StartupSide::allRequested, this, [this] {
@@ -76,12 +83,14 @@ StartupView::StartupView(const ViewContext& context, QWidget* parent)
     });
     connect(&document, &Document::verdictChanged, this, &StartupView::refresh);
     connect(&document.starts(), &Starts::contextChanged, this, &StartupView::refresh);
+    connect(&document.starts(), &Starts::otherPredicted, this, &StartupView::refresh);
     refresh();
     onRestyle(this, [this] {
         model_->retranslate();
         refresh();
     });
-    onEvent(this, {QEvent::FontChange, QEvent::Resize}, [this] { applyFonts(); });
+    onEvent(this, {QEvent::FontChange, QEvent::Resize}, [this] { arrange(); });
+    onEvent(side_, {QEvent::LayoutRequest}, [this] { arrange(); });
     onEvent(this, {QEvent::Show}, [this] {
         predictAll();
         refresh();
@@ -201,10 +210,22 @@ bool StartupView::takeKey(const QKeyEvent& event)
     return true;
 }
 
-void StartupView::applyFonts()
+void StartupView::arrange()
 {
-    left_->setFixedWidth(std::min(scaled(kSideWidth), width() * kSideLargest / 100));
-    log_->setFixedHeight(std::min(scaled(kLogHeight), height() * 2 / 5));
+    const bool isStacked = width() < scaled(kWidthForStartupColumns);
+    columns_->setDirection(isStacked ? QBoxLayout::TopToBottom : QBoxLayout::LeftToRight);
+    page_->setVerticalScrollBarPolicy(isStacked ? Qt::ScrollBarAlwaysOn : Qt::ScrollBarAlwaysOff);
+    if (isStacked) { // the actions get a whole screen
+        const int room = std::max(1, width() - page_->verticalScrollBar()->sizeHint().width());
+        left_->setFixedSize(room, std::max(side_->heightForWidth(room), side_->minimumSizeHint().height()));
+        log_->setFixedHeight(std::min(scaled(kLogHeight), height()));
+        page_->widget()->setFixedHeight(left_->height() + height() + log_->height());
+    } else {
+        left_->setFixedSize(std::min(scaled(kSideWidth), width() * kSideLargest / 100), height());
+        log_->setFixedHeight(std::min(scaled(kLogHeight), height() * 2 / 5));
+        page_->widget()->setFixedHeight(height());
+    }
+
     const bool narrow = width() < scaled(1150);
     const bool wide = width() >= scaled(1400);
     table_->setWidths(wide ? std::vector{4, 15, 27, 0, 17} : std::vector{3, 12, narrow ? 15 : 19, 0, 12});

@@ -4,6 +4,7 @@
 
 #include "ui/document/view.h"
 
+class QBoxLayout;
 class QScrollArea;
 class QStackedWidget;
 
@@ -36,7 +37,7 @@ private:
     void setClean(bool clean);
     void chooseAction(const QModelIndex& index);
     void showAfter();
-    void applyFonts();
+    void arrange();
 
     StartupSide* side_;
     QScrollArea* left_;
@@ -45,6 +46,8 @@ private:
     QStackedWidget* stack_;
     StatePage* state_;
     StartupLog* log_;
+    QScrollArea* page_; // everything; it scrolls only if large text leaves no room for two columns
+    QBoxLayout* columns_ = nullptr;
     StartHandle shown_;
     std::size_t shownLine_ = 0;
 };

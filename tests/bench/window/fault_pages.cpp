@@ -126,7 +126,8 @@ void timePagesAfterFaults(ui::MainWindow& window, const std::function<void()>& s
 {
     constexpr std::uint64_t kSegments = 8;
     const fs::path logDir = root + "/faults";
-    const Workload workload = writeOldPartition(logDir, "orders", kSegments, 2 * options.bytes / kSegments);
+    // By default below 1 GiB, because above that Startup predicts the other Kafka versions only on request.
+    const Workload workload = writeOldPartition(logDir, "orders", kSegments, options.bytes * 5 / 4 / kSegments);
     completeAsStoppedBroker(logDir, workload, root + "/backup");
     const std::string& log = workload.logs.at(kSegments / 2);
     const std::uint64_t batch = middleBatchOf(log);
