@@ -245,6 +245,9 @@ void TestTimelineView::aDraggedRangeSnapsToBatches()
     QTRY_COMPARE(shown.canvas().selected(), std::optional(ValueRange{1000, 2000}));
     const QRegularExpression figures(u"^1,?000 record.* · 5.. KiB · 14 Nov 12:01:40 to 12:03:19 · 1 min 39 s$"_s);
     QVERIFY2(shown.figures().contains(figures), qPrintable(shown.figures()));
+
+    QTest::mouseClick(shown.view.findChild<QWidget*>(u"range.clear"_s), Qt::LeftButton);
+    QVERIFY(!shown.canvas().selected());
 }
 
 void TestTimelineView::aStoppedScanLeavesItsRestMarked()

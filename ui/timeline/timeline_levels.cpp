@@ -466,7 +466,13 @@ void TimelinePainter::segmentLabels(std::size_t row, QRectF box)
     // Neighbours differ only in their last digits, so those are enough where the whole name has no room.
     const QString whole = formatSegment(segment.name());
     const QString brief = u'…' + whole.right(std::max<qsizetype>(5, formatSegment(segment.end - segment.base).size()));
-    if (box.width() < size || !(label(room.first, whole, boldFont_) || label(room.first, brief, boldFont_))) {
+    if (box.width() < size) {
+        return;
+    }
+    if (!label(room.first, whole, boldFont_) && !label(room.first, brief, boldFont_)) {
+        if (segment.indexFinding) { // the glyph has taken the room, and the name matters more than the size
+            label(room.second, brief, boldFont_);
+        }
         return;
     }
     const QString bytes = timelineWords::segmentSize(segment);
