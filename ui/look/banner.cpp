@@ -108,7 +108,7 @@ void Banner::remove(const QString& id)
 
 void Banner::clear(const QString& exceptId)
 {
-    std::erase_if(messages_, [&exceptId](const Message& message) { return message.id != exceptId; });
+    std::erase_if(messages_, [&exceptId](const Message& message) { return exceptId.isEmpty() || message.id != exceptId; });
     refresh();
 }
 
