@@ -5,6 +5,7 @@
 #include <QLineEdit>
 #include <QMessageBox>
 
+#include "core/bytes/diff_rows.h"
 #include "tests/support/bytes.h"
 #include "tests/support/partition_builder.h"
 #include "tests/ui/window/clipped_text.h"
@@ -211,8 +212,8 @@ private Q_SLOTS:
         w.click(u"overview.followUp"_s);
 
         w.click(u"followUp.undo"_s);
+        QTRY_VERIFY(w.window().findChild<QMessageBox*>() != nullptr); // the journal is read first
         const auto* const question = w.window().findChild<QMessageBox*>();
-        QVERIFY(question != nullptr);
         const QList<QAbstractButton*> answers = question->buttons();
         (*std::ranges::find(answers, u"Undo"_s, &QAbstractButton::text))->click();
         w.idle();
@@ -221,7 +222,7 @@ private Q_SLOTS:
         w.click(u"health.rebuild"_s);
         const QStringList files = namesAndTimesBelow(w.demo());
         w.click(u"followUp.done"_s);
-        QVERIFY(w.shown(u"followUp"_s) == nullptr && w.shown(u"health.verified"_s) != nullptr);
+        QTRY_VERIFY_WITH_TIMEOUT(w.shown(u"followUp"_s) == nullptr && w.shown(u"health.verified"_s) != nullptr, 60'000);
         QCOMPARE(namesAndTimesBelow(w.demo()), files);
         w.open(w.orders());
         QVERIFY(w.shown(u"verdict.followUp"_s) == nullptr);
@@ -363,9 +364,11 @@ private Q_SLOTS:
         QVERIFY(patch != steps.end());
 
         const ui::ExecutedRepair done = ui::carryOut(planned, w.demo().toStdString() + "-backups", {});
-        const ui::StepBytes bytes =
+        const auto bytes =
             ui::loadStep(planned, static_cast<std::size_t>(patch - steps.begin()), done.journals, {}).value();
-        QVERIFY(bytes.changed[0].from == 9 && bytes.changed[0].length == 1 && bytes.changed[1].length == 1);
+        QCOMPARE(bytes->totals().bytes, 1U);
+        const auto rows = core::readDiffRows(*bytes, core::InternalDecoder(""), {.itemsAfter = 2}, {}).value();
+        QCOMPARE(rows.items.at(1).blocks[core::kLeftSide].value().wrong.at(0).from, 9U);
     }
 
     void whatWasNotReadIsNotCalledVerified()
