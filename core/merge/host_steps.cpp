@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "core/base/shell_word.h"
 #include "core/health/catalogue/manual_fixes.h"
 #include "core/steps/command_lines/case_commands.h"
 #include "core/steps/command_lines/fix_advice.h"
@@ -27,6 +28,15 @@ void addCatalogueStep(Actions& steps, const StepSpec& spec, const Finding& findi
     }
 }
 
+/// Whether the shell of the administrator who types the line does no more than write an export into its folder.
+bool isLoneCommand(std::string_view line)
+{
+    const std::size_t redirection = line.rfind(" > ");
+    const std::string_view file = redirection == std::string_view::npos ? "" : line.substr(redirection + 3);
+    const bool isExport = file.ends_with(".jsonl") && file.find_first_of("/ $;&|`(<>") == std::string_view::npos;
+    return (isExport ? line.substr(0, redirection) : line).find_first_of(";&|`(<>") == std::string_view::npos;
+}
+
 /// A result has its commands as lines for the user of its check. Returns nothing for one that anybody can type.
 Command commandOfStoredLine(const std::string& line, const ClusterHost& host)
 {
@@ -34,7 +44,8 @@ Command commandOfStoredLine(const std::string& line, const ClusterHost& host)
     if (line.starts_with(kProgram)) {
         Command command = host.placed(Command("seglens check"));
         command.verb = line.substr(kProgram.size());
-        return command;
+        const std::string script = shellWord(command.place.program) + ' ' + command.verb;
+        return isLoneCommand(line) ? command : host.placed(Command("sh -c %1", {word::value(script)}));
     }
     const auto isNamed = [&line](const std::string& logDir) { return line.find(logDir) != std::string::npos; };
     if (line.starts_with("sudo ") || std::ranges::none_of(host.origin.logDirs, isNamed)) {

@@ -21,7 +21,7 @@
 #include "core/merge/stored_effects.h"
 #include "core/steps/command_lines/fix_advice.h"
 #include "core/steps/disks/rescue_steps.h"
-#include "core/steps/procedure/wording.h"
+#include "core/steps/procedure/cluster_words.h"
 #include "core/steps/stored_step.h"
 
 namespace core {
@@ -48,6 +48,9 @@ Action adviceOfHost(const JsonNode& json, const Finding& cause)
     advice.command = textOf(json["command"], untrusted::kMaxCommandBytes);
     if (const Text note = storedTextOf(json["note"]); !note.empty()) {
         advice.caveats.emplace_back(caveat::Quoted{note});
+    }
+    if (!advice.command.empty()) {
+        advice.caveats.emplace_back(caveat::CommandIsFromResult{});
     }
     advice.loses = storedTextOf(json["loses"]);
     advice.needsCluster = isTrue(json["needsCluster"]);

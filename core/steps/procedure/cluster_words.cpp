@@ -155,6 +155,17 @@ Text caveat::wordsOf(const AwaitResultsBeforeLoss& awaited, const Wording& /*wor
         {arg::text(awaited.hosts)});
 }
 
+Text caveat::wordsOf(const CopyMayBeDamaged& /*copy*/, const Wording& /*wording*/)
+{
+    return sentence(
+        CORE_TEXT("core", "If it finds more records lost than this report does, fetch again before you accept that."));
+}
+
+Text caveat::wordsOf(const CommandIsFromResult& /*command*/, const Wording& /*wording*/)
+{
+    return sentence(CORE_TEXT("core", "The command comes from this host's result, so read it before you run it."));
+}
+
 Text caveat::wordsOf(const IfMergeObjects& /*objection*/, const Wording& wording)
 {
     return sentence(wording.isForCustomer() ? CORE_TEXT("core", "Otherwise send us the results.")

@@ -73,6 +73,8 @@ struct StartIsForAssignments {};
 struct AwaitResultsBeforeLoss {
     Text hosts;
 };
+struct CopyMayBeDamaged {};
+struct CommandIsFromResult {};
 struct IfMergeObjects {};
 struct IfPreviewObjects {};
 struct NewDisksStartLast {
@@ -83,6 +85,8 @@ Text wordsOf(const DestroyedEnds& ends, const Wording& wording);
 Text wordsOf(const NoAutomaticRestart& restart, const Wording& wording);
 Text wordsOf(const StartIsForAssignments& start, const Wording& wording);
 Text wordsOf(const AwaitResultsBeforeLoss& awaited, const Wording& wording);
+Text wordsOf(const CopyMayBeDamaged& copy, const Wording& wording);
+Text wordsOf(const CommandIsFromResult& command, const Wording& wording);
 Text wordsOf(const IfMergeObjects& objection, const Wording& wording);
 Text wordsOf(const IfPreviewObjects& objection, const Wording& wording);
 Text wordsOf(const NewDisksStartLast& disks, const Wording& wording);
