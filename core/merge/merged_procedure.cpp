@@ -92,7 +92,8 @@ public:
         };
         const auto allowsStart = [&](const CaseIncident& each) { return isLostForGood(each) || canWaitForStart(each); };
         const bool hasFinalLoss = std::ranges::any_of(assessment_.incidents, isLostForGood);
-        const StartPermission permission = judged.judge(MergedPermission::LostPartitions::Accept);
+        const StartPermission permission =
+            hasFinalLoss ? judged.judge(MergedPermission::LostPartitions::Accept) : assessment_.startPermission;
 
         // For a healthy cluster that was read whole, the permission says it all.
         const Verdict& verdict = assessment_.verdict;

@@ -127,7 +127,10 @@ private:
         if (!partition_.hasAllReplicas() || !std::ranges::all_of(partition_.replicas, &ReplicaState::absent)) {
             return;
         }
-        for (const auto& [incident, replica] : localIncidents_.on(partition_.name, partition_.replicas)) {
+        // One broker gets the finding and its hold, which must not depend on the order of the results.
+        auto warnings = localIncidents_.on(partition_.name, partition_.replicas);
+        std::ranges::stable_sort(warnings, {}, [](const auto& each) { return each.replica->node; });
+        for (const auto& [incident, replica] : warnings) {
             const Finding& ofHost = incident->cause();
             if (ofHost.has(Trait::Replicas) && ofHost.severity == Severity::Loss) {
                 FindingDraft draft = draftOfLogDir("replica-absent", Severity::Loss, partition_.name, /*file=*/{});
@@ -241,11 +244,14 @@ private:
         }
     }
 
-    /// Such a replica truncates what is corrupt at its start, and fetches the rest from the leader.
-    bool onlyLacksEndAsFollower(std::size_t replica) const
+    /// A follower truncates a corrupt end at its start, and fetches the rest. Any broker creates an empty partition.
+    bool isMendedByStart(std::size_t replica) const
     {
         const ReplicaState& state = partition_.replicas[replica];
         const ReplicaNeeds& needs = comparison_.needs[replica];
+        if (state.absent && !needs.lacksAny()) {
+            return true;
+        }
         const auto isRefetched = [&state](const Finding& each) {
             return each.logDir == state.logDir && each.has(Trait::Refetched);
         };
@@ -267,7 +273,7 @@ private:
             return findings_[cause].logDir == logDir && incident->need != HostIncident::Need::Nothing &&
                    std::ranges::any_of(incident->findings, concernsOtherReplicas);
         };
-        return !onlyLacksEndAsFollower(replica) &&
+        return !isMendedByStart(replica) &&
                (std::ranges::any_of(findings_, isRestored) || std::ranges::any_of(localByCause_, isRepairedByHost));
     }
 
@@ -298,7 +304,7 @@ private:
         const bool needsAllReplicas =
             std::ranges::any_of(findings_, stopsAllReplicas) || (needsContents && areAllStopped);
         for (std::size_t i = 0; i < comparison_.needs.size(); ++i) {
-            if (!asking.contains(i) && (!needsAllReplicas || onlyLacksEndAsFollower(i))) {
+            if (!asking.contains(i) && (!needsAllReplicas || isMendedByStart(i))) {
                 continue;
             }
             ReplicaRepair repair = repairOfReplica(partition_, comparison_, i, byReplica, mayLose);

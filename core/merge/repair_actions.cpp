@@ -247,6 +247,9 @@ private:
             check.add("--replica %1", {word::path(copy)});
         }
         actions_.push_back(host_.action(StepSpec::Hold, act::DecideOnHost{}, onOwnFiles(std::move(check))));
+        if (!copies_.empty()) {
+            actions_.back().caveats.emplace_back(caveat::CopyMayBeDamaged{});
+        }
 
         std::vector<std::string> unchecked;
         for (const ClusterHost& other : hosts_.all) {

@@ -74,12 +74,12 @@ bool doesRepairDependOnContents(const GatheredPartition& partition, const Replic
 
     // A marker that some replica still has is copied with the batches around it.
     const auto isLostMarker = [](const Finding& finding) { return finding.has(Trait::LostMarker); };
-    const bool mayLackMarker = !partition.provenMarkers.empty() || std::ranges::any_of(findings, isLostMarker);
     const auto hasUnreplacedEnd = [&](const ReplicaState& each) {
         return each.tail.isCorrupt() && each.end >= comparison.end;
     };
     const bool restoresAny = std::ranges::any_of(comparison.needs, &ReplicaNeeds::lacksAny);
     dropsOffsets = dropsOffsets || (restoresAny && std::ranges::any_of(partition.replicas, hasUnreplacedEnd));
+    const bool mayLackMarker = (dropsOffsets || !restoresAny) && std::ranges::any_of(findings, isLostMarker);
     const bool changesTransactions =
         mayLackMarker || (dropsOffsets && std::ranges::any_of(partition.replicas, &ReplicaState::transactional));
 
@@ -152,11 +152,8 @@ ReplicaRepair repairOfReplica(const GatheredPartition& partition, const ReplicaC
     const bool keepsNothing = comparison.end <= state.start;
     const bool isLossUncertain =
         !mayLose || hasMisplacedBatches || partition.isMetadataLog() || hasBegunEarlier || keepsNothing;
-    const bool isDamageUnlisted = (seen.needsSalvage || state.absent) && !isRestored && nowhere.empty();
-    // A result does not say how far a log without batches had come.
-    const auto losesEnd = [&](const ReplicaNeeds& each) { return !OffsetSet(each.lost).from(comparison.end).empty(); };
-    const bool isEndUnknown = (state.absent || keepsNothing) && std::ranges::any_of(comparison.needs, losesEnd);
-    repair.isLeftToHost = (!repair.bound.empty() && isLossUncertain) || isDamageUnlisted || isEndUnknown;
+    const bool isDamageUnlisted = seen.needsSalvage && !isRestored && nowhere.empty();
+    repair.isLeftToHost = (!repair.bound.empty() && isLossUncertain) || isDamageUnlisted;
 
     if (isRestored || !nowhere.empty()) {
         for (const std::size_t donor : donorsFor(partition, comparison, replica)) {
