@@ -521,6 +521,10 @@ void runCheck(Session& session)
     if (isResultOfGlance && options->partitions.empty() && options->only.empty() &&
         std::ranges::none_of(subject.brokers(), &core::Broker::wasRunning)) {
         options = core::settlingStartup(std::move(*options), subject, session.context());
+        options->loadsUnharmed = [isUnharmed = options->loadsUnharmed, &session](std::size_t logDir,
+                                                                                 const std::string& dir) {
+            return isUnharmed(logDir, dir) && std::ranges::count(session.arguments().alsoRead, dir) == 0;
+        };
     }
 
     if (hasNamedPartitions(session, subject, options->partitions)) {

@@ -102,6 +102,7 @@ struct Arguments {
     std::vector<std::string> adopt = {};
     bool lossless = false;
     bool asPeers = false;
+    std::vector<std::string> alsoRead = {};
     bool acceptLoss = false;
     std::vector<std::string> onlyOffsets = {};
     bool restoreBits = false;

@@ -361,6 +361,11 @@ CommandSpec checkSpec()
          .target = &Arguments::replicas,
          .help = CORE_TEXT("core", "Compare with this copy from another broker, which is only read; repeatable"),
          .path = true},
+        {.name = "also-read",
+         .value = "TOPIC-N",
+         .target = &Arguments::alsoRead,
+         .help = CORE_TEXT("core",
+                           "With --jsonl --depth glance, still read this partition of a stopped broker; repeatable")},
     };
     return {.name = "check",
             .help = CORE_TEXT("core", "Find what is wrong and list the steps that fix it"),

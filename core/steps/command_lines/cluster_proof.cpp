@@ -8,6 +8,7 @@
 #include <algorithm>
 
 #include "core/case/origin_commands.h"
+#include "core/health/model/repair_command.h"
 #include "core/io/path.h"
 #include "core/steps/command_lines/fetch_copies.h"
 #include "core/steps/procedure/cluster_words.h"
@@ -94,6 +95,20 @@ Start startBehindGates(Action start, Actions gates, Meaning otherwise)
     return {std::move(start), AwaitedPermission{std::move(gates)}};
 }
 
+/// A fetch also names those whose repair is chosen on the host.
+std::set<std::string> partitionsRepairedBy(const Procedure& procedure)
+{
+    std::set<std::string> partitions;
+    for (const Action& action : actionsOf(procedure)) {
+        if (const auto* const fetch = action.what.as<act::FetchFromDonor>()) {
+            partitions.insert(fetch->partitions.begin(), fetch->partitions.end());
+        } else if (action.repair != nullptr) {
+            partitions.insert(action.repair->partitions.begin(), action.repair->partitions.end());
+        }
+    }
+    return partitions;
+}
+
 /// Starts all brokers that are down in the procedure's last turn. They then count as running.
 Start startAfterLastTurn(Action start, const Procedure& procedure, ClusterHosts& hosts)
 {
@@ -109,7 +124,8 @@ Start startAfterLastTurn(Action start, const Procedure& procedure, ClusterHosts&
         setCommand(start, hosts.connected(commandOfStep(start)));
     }
 
-    Start proven = startByRepairedFiles(withAdviceOnNewDisks(std::move(start), hosts), hosts);
+    Start proven =
+        startByRepairedFiles(withAdviceOnNewDisks(std::move(start), hosts), hosts, partitionsRepairedBy(procedure));
     for (ClusterHost& host : hosts.all) {
         host.isRunning = true;
     }
@@ -163,7 +179,7 @@ Action withAdviceOnNewDisks(Action start, const ClusterHosts& hosts)
     return start;
 }
 
-Actions resultsForStart(const ClusterHosts& hosts)
+Actions resultsForStart(const ClusterHosts& hosts, const std::set<std::string>& repaired)
 {
     // In ZooKeeper mode, no file of a broker has the assignments.
     const bool asksForLeaders = !hosts.isKraft && hosts.isAnyRunning();
@@ -182,14 +198,17 @@ Actions resultsForStart(const ClusterHosts& hosts)
         } else if (usesSavedLeaders) {
             check.add("- < topics.txt");
         }
-        results.push_back(
-            host.action(StepSpec::Check, act::WriteResultForStart{}, check.add("--jsonl --depth glance")));
+        check.add("--jsonl --depth glance");
+        for (const std::string& partition : repaired) {
+            check.add("--also-read %1", {word::value(partition)});
+        }
+        results.push_back(host.action(StepSpec::Check, act::WriteResultForStart{}, std::move(check)));
     }
     std::ranges::move(writingResultFiles(std::move(results), hosts, kExtensionOfStartResult), std::back_inserter(all));
     return all;
 }
 
-Start startByRepairedFiles(Action start, const ClusterHosts& hosts)
+Start startByRepairedFiles(Action start, const ClusterHosts& hosts, const std::set<std::string>& repaired)
 {
     const auto stopped = std::ranges::find(hosts.all, false, &ClusterHost::isRunning);
     const bool isOneStopped = std::ranges::count(hosts.all, false, &ClusterHost::isRunning) == 1;
@@ -197,7 +216,7 @@ Start startByRepairedFiles(Action start, const ClusterHosts& hosts)
         return startBehindGates(std::move(start), previewBesideLeaders(*stopped, hosts), caveat::IfPreviewObjects{});
     }
 
-    Actions gates = resultsForStart(hosts);
+    Actions gates = resultsForStart(hosts, repaired);
     gates.push_back(mergeOn(*std::ranges::min_element(hosts.all, {}, &ClusterHost::label)));
     return startBehindGates(std::move(start), std::move(gates), caveat::IfMergeObjects{});
 }

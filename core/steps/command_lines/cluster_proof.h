@@ -18,10 +18,11 @@ void fillForCluster(Procedure& procedure, const SlottedActions& sorted, ClusterH
 Action withAdviceOnNewDisks(Action start, const ClusterHosts& hosts);
 
 /// Returns the start of Action::brokers behind its gate. ClusterHost::isRunning must be as it is before that start.
-Start startByRepairedFiles(Action start, const ClusterHosts& hosts);
+Start startByRepairedFiles(Action start, const ClusterHosts& hosts, const std::set<std::string>& repaired);
 
-/// Returns what makes each host write a result that settles its own startup, and reads no more than that takes.
-Actions resultsForStart(const ClusterHosts& hosts);
+/// Returns what makes each host write a result that settles its own startup. Besides, it reads only the `repaired`
+/// partitions, in whose older segments a refused repair leaves damage that no startup meets.
+Actions resultsForStart(const ClusterHosts& hosts, const std::set<std::string>& repaired = {});
 
 /// Returns the check of all files on each host once the brokers run, which also deletes what `procedure` has fetched.
 Actions closingResults(const ClusterHosts& hosts, const Procedure& procedure);

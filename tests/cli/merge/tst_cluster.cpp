@@ -46,15 +46,16 @@ public:
         return logs;
     }
 
-    /// The replica `follower` cannot be elected, so a merge leaves its end to replication.
-    static bool haveSameLogs(const std::string& follower)
+    /// In lossless-step-loses, broker 1 cannot be elected, so a merge leaves its last batch to replication.
+    static bool haveSameLogs(bool exceptForFollower)
     {
-        const auto ofHosts = logsIn("hosts");
+        constexpr std::size_t kBytesOfOffsets880To899 = 4321;
         auto ofFiles = logsIn("files");
-        if (!follower.empty()) {
-            ofFiles.at(follower).resize(ofHosts.at(follower).size());
+        if (exceptForFollower) {
+            std::string& log = ofFiles.at("kafka-1/plain-0");
+            log.resize(log.size() - kBytesOfOffsets880To899);
         }
-        return ofHosts == ofFiles;
+        return logsIn("hosts") == ofFiles;
     }
 
     /// Returns the step that stops the broker on this host, or an empty string.
@@ -187,16 +188,14 @@ private Q_SLOTS:
         const std::string said = report.dump(1);
         QVERIFY2(report["cluster"]["severity"] == checked["verdict"]["severity"], said.c_str());
         QVERIFY2(!test::mentions(said, "Nothing is lost"), said.c_str());
-        const std::set<std::string> dependOnContents{"clusters/compacted-from-snapshot",
-                                                     "clusters/foreign-page-same-offsets", "clusters/marker-lost"};
-        QVERIFY2(dependOnContents.contains(QTest::currentDataTag()) ||
-                     !test::mentions(test::stepKinds(report["steps"]), "hold"),
-                 said.c_str());
+        const bool dependsOnContents = QTest::currentDataTag() == std::string("clusters/marker-lost");
+        const bool checksOnHost = test::mentions(test::stepKinds(report["steps"]), "hold");
+        QVERIFY2(checksOnHost == dependsOnContents, said.c_str());
 
         QCOMPARE(HostBench::followRepairs(report["steps"]), std::string());
         QCOMPARE(HostBench::followRepairs(checked["steps"]), std::string());
         const bool hasShortFollower = QTest::currentDataTag() == std::string("clusters/lossless-step-loses");
-        QVERIFY(HostBench::haveSameLogs(hasShortFollower ? "kafka-1/plain-0" : ""));
+        QVERIFY(HostBench::haveSameLogs(hasShortFollower));
         QVERIFY(!test::mentions(test::stepKinds(HostBench::merged()["steps"]), "fetch"));
     }
 
@@ -211,12 +210,39 @@ private Q_SLOTS:
         QVERIFY2(test::Json::parse(gate()).at("state") == "safe", gate().c_str());
     }
 
+    void theGateSeesWhatASkippedRepairHasLeft()
+    {
+        const test::StepBench bench;
+        std::filesystem::copy(test::fixture("drills/j-segment-deleted"), "hosts",
+                              std::filesystem::copy_options::recursive);
+        const test::Json steps = HostBench::merged().at("steps");
+        const std::string gate = "--depth glance --also-read orders-0";
+        QVERIFY2(test::mentions(steps.dump(), "--jsonl " + gate + " > "), steps.dump().c_str());
+
+        QVERIFY(HostBench::merged(gate).at("startPermission").at("state") != "safe");
+        QCOMPARE(HostBench::followRepairs(steps), std::string());
+        QVERIFY(HostBench::merged(gate).at("startPermission").at("state") == "safe");
+    }
+
+    void aLossIsAcceptedOnlyWithAllResults()
+    {
+        const HostBench bench("clusters/healthy-base", {"plain-0"});
+        for (int node = 1; node <= 3; ++node) {
+            std::filesystem::remove(fmt::format("hosts/kafka-{}/plain-0/00000000000000000140.log", node));
+        }
+        const std::string ofAll = HostBench::merged()["steps"].dump();
+        QVERIFY2(test::mentions(ofAll, "--accept-loss --only-offsets 140-279"), ofAll.c_str());
+
+        const std::string ofTwo = HostBench::run("report --json --from host1.jsonl host2.jsonl").json()["steps"].dump();
+        QVERIFY2(test::mentions(ofTwo, "plain-0") && !test::mentions(ofTwo, "--accept-loss"), ofTwo.c_str());
+    }
+
     void anIndexNeedsNoCopy()
     {
         const HostBench bench("clusters/healthy-base", {"plain-0"});
         test::writeFile("hosts/kafka-1/plain-0/00000000000000000700.timeindex", test::ofText("not an index at all"));
         const test::Json steps = HostBench::merged()["steps"];
-        QVERIFY2(test::stepKinds(steps).starts_with("stop repair check"), steps.dump(1).c_str());
+        QCOMPARE(test::stepKinds(steps), "stop repair check check check check start check check check");
         QCOMPARE(HostBench::followRepairs(steps), std::string());
         QVERIFY(HostBench::problems("hosts").empty());
     }
@@ -296,7 +322,7 @@ private Q_SLOTS:
         report.replace(u"/tmp/seglens-0.2"_s, u"hosts"_s);
         QCOMPARE(HostBench::followRepairs(test::Json::parse(report.toStdString())["steps"]), std::string());
         QCOMPARE(HostBench::followRepairs(HostBench::run("check --json files").json()["steps"]), std::string());
-        QVERIFY(HostBench::haveSameLogs("kafka-1/plain-0"));
+        QVERIFY(HostBench::haveSameLogs(/*exceptForFollower=*/true));
     }
 
     void theCheckOnAHostGetsWhatItsResultWasMadeWith()
@@ -428,6 +454,12 @@ private Q_SLOTS:
         QVERIFY(test::mentions(test::asText(test::readFile(at("r.html"))), "&lt;script&gt;"));
         merged({hostile}, {"-o", at("r.md")});
         QVERIFY(!test::mentions(test::asText(test::readFile(at("r.md"))), "[a](b)"));
+    }
+
+    void aDashPrintsOnlyTheMarkdown()
+    {
+        const std::string page = merged({checked({demo()})}, {"-o", "-", "--ticket", "K-1"}).out;
+        QVERIFY2(page.starts_with("# ") && test::mentions(page, "K-1"), page.c_str());
     }
 
     void theReportToForwardIsInBothLanguages()
