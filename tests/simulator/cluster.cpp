@@ -746,28 +746,6 @@ private:
         return all;
     }
 
-    /// As `kafka-topics.sh --describe` prints it.
-    static std::string describe(const Metadata& state)
-    {
-        std::string text;
-        for (const Partition& each : state.partitions) {
-            std::vector<std::string> settings;
-            for (const auto& [name, value] : each.settings) {
-                settings.push_back(fmt::format("{}={}", name, value));
-            }
-            text += fmt::format("Topic: {}\tTopicId: {}\tPartitionCount: 1\tReplicationFactor: {}\tConfigs: {}\n",
-                                each.topic, each.topicId, each.replicas.size() - each.adding.size(),
-                                fmt::join(settings, ","));
-            text += fmt::format("\tTopic: {}\tPartition: 0\tLeader: {}\tReplicas: {}\tIsr: {}", each.topic,
-                                each.leader < 0 ? "none" : std::to_string(each.leader), fmt::join(each.replicas, ","),
-                                fmt::join(each.isr, ","));
-            text += each.adding.empty() ? "\n"
-                                        : fmt::format("\tAdding Replicas: {}\tRemoving Replicas: {}\n", each.adding[0],
-                                                      each.removing[0]);
-        }
-        return text;
-    }
-
     Halted result()
     {
         if (runningCount() > 0) {
@@ -832,6 +810,27 @@ void formatLogDir(Files& files, const std::string& logDir, int broker, Mode mode
     if (kraft) {
         files[logDir + "bootstrap.checkpoint"] = {bootstrapCheckpoint(mode), now};
     }
+}
+
+std::string describe(const Metadata& state)
+{
+    std::string text;
+    for (const Partition& each : state.partitions) {
+        std::vector<std::string> settings;
+        for (const auto& [name, value] : each.settings) {
+            settings.push_back(fmt::format("{}={}", name, value));
+        }
+        text +=
+            fmt::format("Topic: {}\tTopicId: {}\tPartitionCount: 1\tReplicationFactor: {}\tConfigs: {}\n", each.topic,
+                        each.topicId, each.replicas.size() - each.adding.size(), fmt::join(settings, ","));
+        text += fmt::format("\tTopic: {}\tPartition: 0\tLeader: {}\tReplicas: {}\tIsr: {}", each.topic,
+                            each.leader < 0 ? "none" : std::to_string(each.leader), fmt::join(each.replicas, ","),
+                            fmt::join(each.isr, ","));
+        text += each.adding.empty()
+                    ? "\n"
+                    : fmt::format("\tAdding Replicas: {}\tRemoving Replicas: {}\n", each.adding[0], each.removing[0]);
+    }
+    return text;
 }
 
 } // namespace sim

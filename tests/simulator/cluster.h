@@ -50,6 +50,9 @@ struct Halted {
 
 Halted live(const Script& script);
 
+/// What `kafka-topics.sh --describe` prints.
+std::string describe(const Metadata& state);
+
 /// What `kafka-storage.sh format` writes, or a ZooKeeper broker at its first start.
 void formatLogDir(Files& files, const std::string& logDir, int broker, Mode mode, const std::string& directoryId,
                   std::int64_t now);

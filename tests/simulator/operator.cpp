@@ -260,6 +260,11 @@ public:
             const std::string scope = answer.value("cluster", answer.value("verdict", Json())).dump();
             static const std::regex uncompared("not by content|were not compared with");
             session_.uncompared = session_.sawOneReplica || (view_ != "files" && std::regex_search(scope, uncompared));
+            static const std::regex disputed(R"((\w+-\d+) lacks, and nothing shows whether those keys)");
+            const std::string steps = stepsOf(answer).dump();
+            for (std::sregex_iterator match(steps.begin(), steps.end(), disputed), end; match != end; ++match) {
+                session_.heldForDisputedKeys.insert((*match)[1]);
+            }
         } catch (const Failed& failure) {
             session_.after = session_.reported;
             note(failure);
@@ -330,32 +335,85 @@ private:
         writeTree(folder[1].str(), copy);
     }
 
-    /// Merges the results that the steps have had written, and notes whom that allows to start.
-    void passGate()
+    Brokers runningBrokers() const
     {
-        Words merge{"report", "--from"};
-        std::ranges::move(std::exchange(resultsForStart_, {}), std::back_inserter(merge));
-        show(merge);
-        merge.emplace_back("--json");
+        Brokers running = cluster_.running;
+        std::erase_if(running, [this](int broker) { return !locks_.contains(broker); });
+        return running;
+    }
 
-        PassedGate gate{{}, {}, filesOfCase()};
-        std::ranges::copy_if(cluster_.running, std::back_inserter(gate.running),
-                             [this](int broker) { return locks_.contains(broker); });
-        for (const Json& broker : Json::parse(run(merge))["startPermission"].value("brokers", Json::array())) {
+    /// A broker that the steps have stopped has left the ISR, and has passed its partitions on.
+    Metadata currentMetadata() const
+    {
+        Metadata metadata = cluster_.metadata;
+        const Brokers running = runningBrokers();
+        for (Partition& partition : metadata.partitions) {
+            Brokers isr = partition.isr;
+            std::erase_if(isr, [&running](int broker) { return !has(running, broker); });
+            if (!isr.empty()) {
+                partition.leader = has(isr, partition.leader) ? partition.leader : isr.front();
+                partition.isr = isr;
+            } else if (has(cluster_.running, partition.leader)) {
+                partition.leader = -1;
+            }
+        }
+        return metadata;
+    }
+
+    /// Returns the arguments of a printed check or preview, for the simulated time.
+    Words argumentsOf(const std::string& command) const
+    {
+        static const std::regex savedDescribe("- < topics.txt");
+        const Words printed = commandsOf(std::regex_replace(command, savedDescribe, "case/topics.txt")).front();
+        Words words(printed.begin() + 1, std::ranges::find(printed, ">"));
+        words.insert(words.end(), {"--threads", "1", "--now", std::to_string(cluster_.now)});
+        return words;
+    }
+
+    /// Runs the command if it is a part of the proof for a start.
+    void followProof(const Json& step)
+    {
+        std::string command = textOf(step, "command");
+        if (command.find("LOG_DIR") != std::string::npos && !textOf(step, "host").empty()) {
+            const Words logDirs = logDirPathsOf(textOf(step, "host").back() - '0');
+            command = std::regex_replace(command, std::regex("LOG_DIR"), shellLineOf(logDirs));
+        }
+
+        static const std::regex savesLeaders(R"(kafka-topics\S* .* --describe .*?(\S*topics\.txt).*)");
+        if (std::smatch match; std::regex_match(command, match, savesLeaders)) {
+            const fs::path file = fs::absolute(match[1].str());
+            fs::create_directories(file.parent_path());
+            std::ofstream(file) << describe(currentMetadata());
+        } else if (command.starts_with("seglens preview")) {
+            passGate(argumentsOf(command));
+        } else if (command.starts_with("seglens report --from")) {
+            if (commandsOf(command).front().back() != "*.start.jsonl" || resultsForStart_.empty()) {
+                throw Failed("a step merges other results than the steps have written");
+            }
+            Words merge{"report", "--from"};
+            std::ranges::move(std::exchange(resultsForStart_, {}), std::back_inserter(merge));
+            passGate(merge);
+        } else if (command.ends_with(".start.jsonl")) {
+            resultsForStart_.push_back(commandsOf(command).front().back());
+            std::ofstream(resultsForStart_.back()) << seglens(argumentsOf(command)).out;
+        }
+    }
+
+    /// Notes the brokers, if the command allows all of them to start.
+    void passGate(Words arguments)
+    {
+        show(arguments);
+        arguments.emplace_back("--json");
+        const Json permission = Json::parse(run(arguments)).at("startPermission");
+
+        PassedGate gate{{}, runningBrokers(), filesOfCase()};
+        for (const Json& broker : permission.value("brokers", Json::array())) {
             if (broker["state"] != "safe") {
                 return;
             }
             gate.safe.push_back(broker["nodeId"]);
         }
         session_.gates.push_back(std::move(gate));
-    }
-
-    void writeResultForStart(const Json& step)
-    {
-        const std::string host = textOf(step, "host");
-        Words words = checkOfHost(host.back() - '0');
-        words.insert(words.end(), {"--jsonl", "--depth", "glance"});
-        std::ofstream(resultsForStart_.emplace_back(host + ".start.jsonl")) << seglens(words).out;
     }
 
     /// Steps that know a host's settings keep their backups in a folder beside its log dirs.
@@ -612,12 +670,10 @@ private:
                 }
             }
             if (command.starts_with("seglens check") && step.value("kind", "") == "hold") {
-                any = followOwnCheck(commandsOf(command)[0]) || any;
+                any = followOwnCheck(argumentsOf(command)) || any;
             }
-            if (command.starts_with("seglens report --from")) {
-                passGate();
-            } else if (command.ends_with(".start.jsonl")) {
-                writeResultForStart(step);
+            if (view_ == "merged") {
+                followProof(step);
             }
             if (command.empty() || command.starts_with("seglens check") || command.starts_with("seglens report") ||
                 command.starts_with("seglens preview") || step.value("needsCluster", false) ||
@@ -680,10 +736,8 @@ private:
     }
 
     /// A step that leads to further steps. Whether they have changed a file of the cluster.
-    bool followOwnCheck(const Words& command)
+    bool followOwnCheck(Words words)
     {
-        Words words(command.begin() + 1, command.end());
-        words.insert(words.end(), {"--threads", "1", "--now", std::to_string(cluster_.now)});
         const Files before = filesOfCase();
         for (int checks = 1;; ++checks) {
             show(words);

@@ -72,8 +72,10 @@ struct Session {
     std::vector<Accounted> accounted = {};
     std::optional<ListedRecords> listed = {}; // by the first check; merged results have no list of their own
     bool sawAllHostsAtOnce = true;            // no check had only the files of one host
-    bool uncompared = false;              // the last answer says that it has not compared the contents of the replicas
-    bool sawOneReplica = false;           // its all-clear says that it has not compared other replicas at all
+    bool uncompared = false;    // the last answer says that it has not compared the contents of the replicas
+    bool sawOneReplica = false; // its all-clear says that it has not compared other replicas at all
+    /// The partitions for which the last steps hold the start, because no third replica tells lost keys from deleted.
+    std::set<std::string> heldForDisputedKeys = {};
     std::set<std::int64_t> exported = {}; // the timestamps of those records
     Brokers startsLast = {};              // once every partition has a leader
     Files files = {};                     // after the steps
