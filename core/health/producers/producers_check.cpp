@@ -120,7 +120,7 @@ private:
     {
         for (const SequencedBatch& each : batches) {
             const BatchHeader& header = each.batch->header;
-            if (replay_.takeNext(header)) {
+            if (!txnIndex_.awaits(header.producerId) && replay_.takeNext(header)) {
                 snapshots_.sawProducer(header.maxTimestamp);
                 habits_.takeData(header);
             } else {

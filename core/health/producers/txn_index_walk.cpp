@@ -80,6 +80,10 @@ void TxnIndexWalk::compareBatch(const BatchHeader& header, const ReplayStep& ste
     if (!step.aborted || indexed || !step.closedHasRecords) {
         return;
     }
+    // Log recovery writes no entry for a transaction whose records all lie below the log start offset.
+    if (const auto open = firstRetained_.find(header.producerId); open != firstRetained_.end() && !open->second) {
+        return;
+    }
     if (at_.unusable > 0) {
         --at_.unusable;
         return;
@@ -95,6 +99,18 @@ void TxnIndexWalk::compareBatch(const BatchHeader& header, const ReplayStep& ste
     missing.entries.places.add({slot * kTxnEntryBytes, 0, header.baseOffset});
 }
 
+void TxnIndexWalk::followAcrossLogStart(const BatchHeader& header, const ReplayStep& step)
+{
+    const bool isRetained = header.lastOffset >= context_.partition().logStart().value_or(Offset{0});
+    if (step.opened && !isRetained) {
+        firstRetained_[header.producerId].reset();
+    } else if (step.opened || step.kind != ReplayStep::Kind::Data) {
+        firstRetained_.erase(header.producerId);
+    } else if (const auto open = firstRetained_.find(header.producerId); open != firstRetained_.end() && isRetained) {
+        open->second = open->second.value_or(header.baseOffset);
+    }
+}
+
 void TxnIndexWalk::compare(const Slot& slot, const BatchHeader& header, const ReplayStep& step, bool wasExact)
 {
     if (!wasExact || !step.aborted) {
@@ -103,7 +119,9 @@ void TxnIndexWalk::compare(const Slot& slot, const BatchHeader& header, const Re
     const Offset first = step.aborted->firstOffset;
     // A recovery knows of what was below the log start only from the batch on that holds it.
     const Offset logStart = context_.partition().logStart().value_or(Offset{0});
-    if (slot.entry.firstOffset > std::max(first, logStart)) {
+    const auto retained = firstRetained_.find(header.producerId);
+    const Offset latestStart = retained != firstRetained_.end() ? retained->second.value_or(header.baseOffset) : first;
+    if (slot.entry.firstOffset > std::max(latestStart, logStart)) {
         add(at_.beginsLate, slot, header, first);
     } else if (slot.entry.firstOffset < first) {
         add(at_.beginsEarly, slot, header, first);
@@ -125,7 +143,9 @@ void TxnIndexWalk::compareStable(const Slot& slot, const TxnEntry& expected)
         }
         return;
     }
-    if (stored <= context_.partition().logStart().value_or(Offset{0})) {
+    // Log recovery forgets what lies below the log start offset. To it, a transaction that began there begins with its
+    // next batch, or is not open at all.
+    if (expected.lastStableOffset < context_.partition().logStart().value_or(Offset{0})) {
         return;
     }
     // A follower takes the whole append first: then it is that of a transaction which began behind the marker.

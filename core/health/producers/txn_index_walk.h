@@ -1,6 +1,8 @@
 #pragma once
 // The transaction index against its log (health checks 3): entries and end markers are both sorted by offset, so they
-// are compared in step. Constant memory.
+// are compared in step. Memory grows only with the open transactions.
+
+#include <map>
 
 #include "core/health/producers/producer_replay.h"
 #include "core/health/producers/txn_index_glance.h"
@@ -23,8 +25,13 @@ public:
         if (at_.segment != nullptr && (isDue(header.lastOffset) || step.opened || step.aborted)) {
             compareBatch(header, step, wasExact);
         }
+        if (step.opened || !firstRetained_.empty()) {
+            followAcrossLogStart(header, step);
+        }
     }
     bool isDue(Offset last) const { return at_.next && at_.next->entry.lastOffset <= last; }
+    /// Whether it must be shown the next batch of this producer, even if that only continues a transaction.
+    bool awaits(std::int64_t producerId) const { return firstRetained_.contains(producerId); }
     /// Bytes are lost: what entries say of them cannot be compared.
     void damage();
     void end();
@@ -66,6 +73,7 @@ private:
     };
 
     void compareBatch(const BatchHeader& header, const ReplayStep& step, bool wasExact);
+    void followAcrossLogStart(const BatchHeader& header, const ReplayStep& step);
     void takeNext() { at_.next = at_.entries ? at_.entries->next() : std::nullopt; }
     void add(FaultList& list, const Slot& slot, const BatchHeader& header, std::optional<Offset> first);
     void compare(const Slot& slot, const BatchHeader& header, const ReplayStep& step, bool wasExact);
@@ -78,6 +86,8 @@ private:
 
     CheckContext& context_;
     State at_;
+    /// By producer, for each open transaction that began below the log start offset: its first batch that is retained.
+    std::map<std::int64_t, std::optional<Offset>> firstRetained_;
 };
 
 } // namespace core
