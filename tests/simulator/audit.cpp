@@ -72,6 +72,7 @@ public:
                     return damaged.files.at(path) == healthy.files.at(path);
                 })) {
                 cleanedTo_ = std::max(cleanedTo_, former.cleanedTo);
+                undamagedEnds_.push_back(compacted_ ? loadLog(damaged.files, broker, partition).log.end : 0);
             }
             const std::string checkpoint = partition.logDir(broker) + "replication-offset-checkpoint";
             if (!damaged.files.contains(dir) &&
@@ -264,6 +265,62 @@ public:
         };
         return !beforeFaults_.at(harm.broker).entries.contains(harm.cause) &&
                std::ranges::any_of(beforeFaults_, hasCleanedIt);
+    }
+
+    /// Whether fewer than two replicas have an undamaged log that reaches as far as the cleaner has come. A key that
+    /// one of them lacks may then as well be lost as deleted.
+    bool lacksWitnessOfCleaner() const
+    {
+        return std::ranges::count_if(undamagedEnds_, [this](std::int64_t end) { return end >= cleanedTo_; }) < 2;
+    }
+
+    /// Whether the record is in a segment of the only replica that has nothing but valid batches with the right
+    /// offsets. A batch does not name its partition, and a producer may write the same one to two.
+    bool passesForOwn(const Harm& harm) const
+    {
+        if (harm.kind != kForeignRecord || partition_.replicas.size() > 1) {
+            return false;
+        }
+        const auto holdsItFlawlessly = [&](const std::string& path) {
+            const ByteVector& file = cluster_.files.at(path).bytes;
+            std::int64_t next = numberOf(path);
+            for (std::size_t pos = 0; pos < file.size();) {
+                const std::optional<Batch> batch = batchAt(file, pos);
+                if (!batch || !batch->intact || batch->first() != next || !isInPlace(cluster_.files, path, *batch)) {
+                    return false;
+                }
+                next = batch->last() + 1;
+                pos += batch->bytes.size();
+            }
+            return numberOf(path) <= harm.offset && harm.offset < next;
+        };
+        return std::ranges::any_of(
+            pathsOf(cluster_.files, partition_.logDir(harm.broker) + partition_.dir() + "/", ".log"),
+            holdsItFlawlessly);
+    }
+
+    /// Whether a consumer that seeks to the record gets it.
+    bool isFoundByIndex(const Files& files, const Harm& harm) const
+    {
+        std::vector<std::string> logs = pathsOf(files, partition_.logDir(harm.broker) + partition_.dir() + "/", ".log");
+        std::erase_if(logs, [&harm](const std::string& path) { return numberOf(path) > harm.offset; });
+        return !logs.empty() && indexLeadsTo(harm.offset, files, logs.back());
+    }
+
+    /// Whether the started broker keeps the record behind corrupt bytes. Only log recovery truncates there.
+    bool staysBehindCorruptBytes(const Files& files, const Harm& harm) const
+    {
+        return std::ranges::any_of(start(files, cluster_.metadata.mode, partition_, harm.leader),
+                                   [&](const StartedReplica& replica) {
+                                       const std::vector<BatchPtr> batches = replica.log.batches();
+                                       std::set<std::int64_t> hidden;
+                                       for (const BatchPtr& batch : batches) {
+                                           if (!batch->intact) {
+                                               findOriginals(batch->bytes, hidden);
+                                           }
+                                       }
+                                       return replica.broker == harm.broker && hidden.contains(harm.cause);
+                                   });
     }
 
     /// Only the log of the replica that an unclean election chose shows it.
@@ -496,7 +553,8 @@ private:
     const Partition& partition_;
     bool compacted_;
     std::int64_t start_ = 0;
-    std::int64_t cleanedTo_ = 0; // on a replica that no fault has hit
+    std::int64_t cleanedTo_ = 0;              // on a replica that no fault has hit
+    std::vector<std::int64_t> undamagedEnds_; // of those replicas, if the topic is compacted
     std::int64_t highWatermark_ = 0;
     std::int64_t vanishedBelow_ = 0; // the high watermark of a replica whose directory is gone
     std::set<std::int64_t> expected_;
@@ -792,7 +850,8 @@ private:
         const Entry& lost = truth.entry(harm.cause);
         const bool isCleanedTombstone = lost.tombstone && truth.needsContents(harm) && !truth.survived(harm.cause);
         const bool mustBeListed = !asksForPartition && !isCleanedTombstone && (isInSight || truth.liesInTornEnd(lost));
-        if (mustBeListed && !session_.listed->has(partition.dir(), lost.offset)) {
+        if (mustBeListed && !session_.listed->has(partition.dir(), lost.offset) &&
+            !(truth.staysBehindCorruptBytes(session_.files, harm) && truth.isFoundByIndex(session_.files, harm))) {
             violate("outside the list, ", harm, partition);
         }
         // The offset of a replaced record also stands for the record that has replaced it.
@@ -837,9 +896,12 @@ private:
             return problem.id == "replica-diverged" && problem.partition == partition.dir() &&
                    problem.sentence.ends_with(" lacks.");
         });
+        const bool isDisputeOpen =
+            (keysAreDisputed && partition.replicas.size() == 2) ||
+            (session_.heldForDisputedKeys.contains(partition.dir()) && truth.lacksWitnessOfCleaner());
         const auto isOutOfSight = [&](const Harm& harm) {
             return (session_.uncompared && truth.needsContents(harm)) ||
-                   (session_.sawOneReplica && truth.needsOtherReplicas(harm));
+                   (session_.sawOneReplica && truth.needsOtherReplicas(harm)) || truth.passesForOwn(harm);
         };
         for (const Harm& harm : harms) {
             if (isDoneBySteps(harm, untreated) && (harm.outcome || truth.survived(harm.cause)) &&
@@ -856,7 +918,7 @@ private:
             const bool named =
                 isGone && warned && !givenUp.contains(harm.offset - 1) && !givenUp.contains(harm.offset + 1);
             const bool knowable = (harm.cause < 0 || truth.isKnowable(harm.cause)) && !isOutOfSight(harm);
-            const bool undecidable = keysAreDisputed && partition.replicas.size() == 2 && truth.needsContents(harm);
+            const bool undecidable = isDisputeOpen && truth.needsContents(harm);
             const bool told = named || stillWarned || undecidable || isAnnounced(harm, truth, partition, session_);
             if (knowable && !told) {
                 violate("", harm, partition);

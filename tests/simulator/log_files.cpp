@@ -438,4 +438,24 @@ LoadedLog loadLog(const Files& files, int broker, const Partition& partition)
     return loaded;
 }
 
+bool indexLeadsTo(std::int64_t offset, const Files& files, const std::string& log)
+{
+    const ByteVector index = bytesOf(textAt(files, log.substr(0, log.rfind('.')) + ".index"));
+    std::size_t pos = 0;
+    for (Reader in{index}; in.pos + 8 <= index.size();) {
+        const std::int64_t indexed = numberOf(log) + in.take<std::int32_t>();
+        const std::size_t position = in.take<std::uint32_t>();
+        pos = indexed <= offset ? std::max(pos, position) : pos; // an index can end in zeros
+    }
+
+    const ByteVector& bytes = files.at(log).bytes;
+    while (const std::optional<Batch> batch = pos < bytes.size() ? batchAt(bytes, pos) : std::nullopt) {
+        if (batch->last() >= offset) {
+            return batch->intact;
+        }
+        pos += batch->bytes.size();
+    }
+    return false;
+}
+
 } // namespace sim

@@ -28,4 +28,7 @@ struct LoadedLog {
 /// As Kafka 3.9 and 4 load it, from whichever log dir of the broker has it.
 LoadedLog loadLog(const Files& files, int broker, const Partition& partition);
 
+/// Whether a fetch of the offset starts at a position of this .log file from which batches lead to an intact one.
+bool indexLeadsTo(std::int64_t offset, const Files& files, const std::string& log);
+
 } // namespace sim

@@ -78,6 +78,38 @@ private:
     std::set<std::size_t> repaired_;
 };
 
+/// A fetch scans from the previous index entry, so corrupt bytes also hide the intact records up to the next one. As
+/// long as those bytes stay, a consumer can only go on by skipping these records.
+void addRecordsBehindCorruptBytes(AffectedPartition& partition, const PartitionEvidence& evidence)
+{
+    for (const ReplicaAccount* const replica : evidence.replicas) {
+        std::vector<OffsetSpan> unreachable;
+        for (const Finding* const problem : evidence.problems) {
+            if (problem->logDir != replica->logDir || !problem->has(Trait::CorruptLog) || problem->copyExplains) {
+                continue;
+            }
+            for (const FetchEffect& effect : simulatedEffectsOf(*problem)) {
+                const bool getsNothing =
+                    effect.kind == FetchEffect::Kind::Fails || effect.kind == FetchEffect::Kind::Stalls;
+                if (getsNothing && effect.isExact) {
+                    unreachable.push_back({effect.from, effect.to});
+                }
+            }
+        }
+
+        const OffsetSet offsets = commonOffsets(OffsetSet(std::move(unreachable)) - partition.offsets(),
+                                                offsetsIn(replica->account, OffsetState::Readable));
+        partition.add({.state = RecordState::Skipped,
+                       .offsets = offsets,
+                       .count = offsets.size(),
+                       .bound = evidence.hasOnlyRecords() ? CountBound::Exact : CountBound::UpTo,
+                       .replicas = {{replica->logDir, offsets}}});
+        if (partition.intact) {
+            *partition.intact -= offsets.size();
+        }
+    }
+}
+
 } // namespace
 
 SimulatedFiles simulatedFilesOf(const CaseRepair& repaired, const Assessment& before)
@@ -124,6 +156,9 @@ void completeAffected(Assessment& assessment, const Case& subject, const Simulat
                         .checked = simulated != nullptr ? &after.at(partition.name) : nullptr,
                         .isRepaired = [&](RecordState state) { return steps.repairAll(own, state); },
                         .otherwise = [&](const AffectedEntry& entry) { return steps.withoutRepair(own, entry); }});
+        if (!steps.repairAll(own, RecordState::Corrupt)) {
+            addRecordsBehindCorruptBytes(partition, own);
+        }
     }
     dropUnaffectedPartitions(list);
 
