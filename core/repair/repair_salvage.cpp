@@ -198,6 +198,12 @@ private:
             leaveOut(header.size, Offset{0});
             return;
         }
+        if (hasZeroedBaseOffset(header)) {
+            leaveOut(header.size, checkpointedEnd(partition_));
+            keepWhole(0, 0); // the segment stays, since it is the only one
+            anyBatch_ = true;
+            return;
+        }
         const bool backwards = header.baseOffset < (anyBatch_ ? kept_ : segment_->base);
         if (backwards && repeats_.isCopyOfKept(header)) {
             parts_.changed = true;
@@ -248,6 +254,17 @@ private:
     {
         const Offset reached = std::max({kept_, partition_.segments.back().base, checkpointedEnd(partition_)});
         return lostBytes_ > 0 && header.baseOffset > reached && header.baseOffset - reached > INT32_MAX;
+    }
+
+    /// A page of zeros can end inside the base offset of a batch, which no checksum covers. No later batch shows the
+    /// right one of the log's last batch, whose records would pass for the first of the log.
+    bool hasZeroedBaseOffset(const BatchHeader& header) const
+    {
+        if (anyBatch_ || lostBytes_ == 0 || header.baseOffset != Offset{0} || segment_->base != Offset{0} ||
+            header.isLegacy() || !segment_->isActive()) {
+            return false;
+        }
+        return header.end() == log_->size() && checkpointedEnd(partition_) > header.nextOffset();
     }
 
     void countRepeated(const BatchHeader& header)

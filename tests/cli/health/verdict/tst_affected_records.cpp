@@ -114,6 +114,24 @@ private Q_SLOTS:
         QVERIFY(test::mentions(StepBench::run("report data -o -").out, "In total, startup can discard 450 records"));
     }
 
+    /// The zeros end after the base offset of the last batch, which was 553.
+    void aBatchWithAZeroedBaseOffsetDoesNotBecomeTheFirst()
+    {
+        const StepBench bench;
+        test::copyTree(test::sourceDir() + "/resources/demo", "data");
+        const std::string log = "data/orders-0/00000000000000000000.log";
+        std::vector<std::byte> bytes = test::readFile(log);
+        std::fill_n(bytes.begin(), 49'250 + 8, std::byte{0});
+        std::filesystem::remove_all("data/orders-0");
+        std::filesystem::create_directory("data/orders-0");
+        std::filesystem::copy(test::sourceDir() + "/resources/demo/orders-0/partition.metadata", "data/orders-0");
+        test::writeFile(log, bytes);
+        std::filesystem::remove("data/.kafka_cleanshutdown");
+
+        StepBench::run("repair data --partition orders-0 --accept-loss --yes");
+        QVERIFY(test::readFile(log).empty());
+    }
+
     void malformedJsonGivesNoEntries()
     {
         for (const char* const text :
