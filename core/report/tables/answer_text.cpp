@@ -865,16 +865,24 @@ private:
             out.push_back({say(titleOfSteps(steps_)), Tone::Strong});
         }
 
-        if (const Text setUp = setUpOf(steps_); !setUp.empty()) {
-            out.push_back({.text = say(setUp), .lead = " ", .indent = 1});
-        }
+        // Where the set-up would push a hold or a stop off the first screen, it waits for the first command.
+        const Paragraph setUp{.text = say(setUpOf(steps_)), .lead = " ", .indent = 1};
+        const bool fitsAbove = layout_.columns == 0 || heightOf(out) + heightOf({setUp}) <= kLinesBeforeSteps;
+        bool isSetUp = setUp.text.empty();
         for (std::size_t i = 0; i < steps_.size(); ++i) {
+            if (!isSetUp && (fitsAbove || !steps_[i].command.empty())) {
+                out.push_back(setUp);
+                isSetUp = true;
+            }
             if (const Text heading = hostHeadingAt(steps_, i); !heading.empty()) {
                 out.push_back({.text = say(heading), .lead = " "});
             }
             out.push_back(stepParagraph(steps_[i], i + 1, problems_.size() > 1));
             if (!steps_[i].note.empty()) {
-                out.push_back({.text = say(steps_[i].note), .lead = "     ", .indent = 5});
+                // A command that is pasted without its last line would lack the bound of its loss.
+                const std::string note = say(steps_[i].note);
+                const bool hasCommand = note.find(" --only-offsets ") != std::string::npos;
+                out.push_back({.text = note, .lead = "     ", .indent = 5, .wraps = !hasCommand});
             }
             if (!steps_[i].command.empty()) {
                 out.push_back(commandParagraph(commandOf(steps_[i]), "       "));
