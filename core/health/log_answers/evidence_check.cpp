@@ -38,10 +38,12 @@
 #include "core/health/log_answers/removed_cause.h"
 #include "core/health/log_answers/same_event.h"
 #include "core/health/model/step_command.h"
+#include "core/health/replicas/unique_records.h"
 #include "core/segment/setting_value.h"
 #include "core/server_log/messages/message_rows.h"
 #include "core/server_log/quote_text.h"
 #include "core/settings/broker_settings.h"
+#include "core/start/start_loss.h"
 
 namespace core {
 
@@ -269,6 +271,21 @@ private:
             }
         }
         return case_.indexOf();
+    }
+
+    /// The likeliest to be full, if the line names none.
+    std::size_t largestLogDirOf(const Broker& broker) const
+    {
+        const auto bytesOf = [this](std::size_t i) {
+            const CaseLogDir& logDir = case_.logDirs()[i];
+            std::uint64_t bytes = 0;
+            for (const std::string& dir : userPartitionsIn(*logDir.directory)) {
+                bytes += logBytesFrom(*logDir.directory, dir, Offset{0});
+            }
+            return std::pair(logDir.isInView(), bytes);
+        };
+        return broker.inView && broker.logDirs.size() > 1 ? std::ranges::max(broker.logDirs, {}, bytesOf)
+                                                          : logDirOf(&broker);
     }
 
     void report(FindingDraft finding, std::size_t logDir)
@@ -743,7 +760,9 @@ private:
             finding.cause = {};
         }
 
-        const std::size_t ownLogDir = logDirOfLine(line.logged, case_).value_or(logDirOf(broker));
+        const bool isFullDisk = broker != nullptr && std::string_view(match.message->id) == "disk-full";
+        const std::size_t ownLogDir =
+            logDirOfLine(line.logged, case_).value_or(isFullDisk ? largestLogDirOf(*broker) : logDirOf(broker));
         report(std::move(finding), confirmed ? counterpart->logDir : ownLogDir);
     }
 

@@ -288,7 +288,8 @@ Procedure onlyRequests(ProcedureForHosts onHosts, const Actions& requests)
 /// Shape 2. Returns false if the work cannot be done on the hosts.
 bool addWorkOnFiles(ProcedureForHosts& onHosts, const SlottedActions& actions)
 {
-    for (const auto& [slot, action] : actions) {
+    for (auto [slot, action] : actions) {
+        action.endsOutage = false; // the start waits for our answer
         if (runsCheck(action) || action.startsBroker) {
             // Such advice names further files for the check.
             if (action.kind == StepSpec::Own && !action.startsBroker) {

@@ -96,7 +96,10 @@ void appendStepsForClient(const IncidentFacts& incident, Actions& steps)
     for (const StepSpec& spec : client.stepsFrom->steps) {
         appendCatalogueStep(forClient, spec, client, incident);
     }
-    markAsNeedingCluster(forClient);
+    for (Action& step : forClient) {
+        step.needsCluster = true;
+        step.partition = client.partition();
+    }
     steps.insert(steps.end(), forClient.begin(), forClient.end());
 }
 

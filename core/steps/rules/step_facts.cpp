@@ -337,10 +337,12 @@ std::set<std::size_t> IncidentFacts::brokers() const
 /// cluster runs. "Client" stands for the group or the topic.
 const Finding* IncidentFacts::affectedClient() const
 {
-    for (const std::size_t i : occurrences().front()->related) {
-        const Finding& related = ofCase_.finding(i);
-        if (namesWhoIsAffected(related) && related.stepsFrom != nullptr) {
-            return &related;
+    for (const Incident* const occurrence : occurrences()) {
+        for (const std::size_t i : occurrence->related) {
+            const Finding& related = ofCase_.finding(i);
+            if (namesWhoIsAffected(related) && related.stepsFrom != nullptr) {
+                return &related;
+            }
         }
     }
     return nullptr;

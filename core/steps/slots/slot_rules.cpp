@@ -50,7 +50,12 @@ struct ListedAction {
     /// A command, or work on a stopped broker, could change the files on which the repairs were rehearsed.
     bool mustFollowRepairs() const
     {
-        const auto hasCommand = [](const Action& each) { return !each.command.empty(); };
+        const bool hasLaterCommand =
+            std::ranges::any_of(later, [](const Action& each) { return !each.command.empty(); });
+        const auto hasCommand = [hasLaterCommand](const Action& each) {
+            const bool onlyConfirmsAdvice = !hasLaterCommand && commandOfStep(each).has("--describe");
+            return !each.command.empty() && !onlyConfirmsAdvice;
+        };
         const bool looksForCopy = action.what.is<act::LookForCopy>(); // a repair may give up what that copy has
         const bool mayChangeFiles = (!looksForCopy && (isAfter(StepSpec::Stop) || hasCommand(action))) ||
                                     std::ranges::any_of(earlier, hasCommand);

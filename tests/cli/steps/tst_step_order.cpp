@@ -8,6 +8,7 @@
 
 #include <fmt/format.h>
 
+#include "core/steps/slots/slot_rules.h"
 #include "tests/cli/recorded_case.h"
 #include "tests/support/log_dirs.h"
 #include "tests/support/paths.h"
@@ -127,12 +128,38 @@ private Q_SLOTS:
         QVERIFY2(positionOfStep(steps, "Start the broker") < change && change < steps.size(), steps.dump(1).c_str());
     }
 
-    void anArchiveIsExtractedFirst()
+    void theOrderOfDisksDoesNotChooseTheFullOne()
     {
         const StepBench bench;
-        writeFiles("case", logDirWithMissingIndex());
-        QCOMPARE(std::system("tar czf case.tgz case"), 0);
-        QCOMPARE(positionOfStep(RecordedCase::steps("case.tgz"), "extract or copy"), 0U);
+        test::copyTree(test::fixture("ticket/second-disk-stays-empty") + "/second-disk-stays-empty", "case");
+        const std::string steps =
+            RecordedCase::steps("case/data1 case/data case/server.log case/server.properties").dump();
+        QVERIFY2(mentions(steps, "mv case/data/applog-"), steps.c_str());
+    }
+
+    void theOrderOfArchivesDoesNotChooseTheDonor()
+    {
+        const StepBench bench;
+        test::copyTree(test::fixture("ticket/collected") + "/collected", "case");
+        const std::string steps =
+            RecordedCase::steps("case/kafka-3-b.tgz case/kafka-2-b.tgz case/kafka-1-b.tgz").dump();
+        QVERIFY2(mentions(steps, "from-1-for-2") && !mentions(steps, "from-3-for-2"), steps.c_str());
+    }
+
+    void theOrderOfResultsDoesNotChooseTheHold()
+    {
+        const StepBench bench;
+        test::copyTree(test::fixture("ticket/lost-on-all-hosts") + "/merged", "case");
+        const std::string out =
+            StepBench::run("report --from case/kafka-3.jsonl case/kafka-2.jsonl case/kafka-1.jsonl").out;
+        QVERIFY2(mentions(out, "Do not start broker 1 yet"), out.c_str());
+    }
+
+    void aGroupOfALaterOccurrenceGetsItsStep()
+    {
+        const StepBench bench;
+        test::copyTree(test::fixture("ticket/compacted-count") + "/compacted-count", "case");
+        QVERIFY(mentions(RecordedCase::steps("case/kafka-3 case/kafka-2 case/kafka-1").dump(), "--group billing"));
     }
 
     void aCaveatWithASecondConditionBecomesANote()
@@ -144,6 +171,14 @@ private Q_SLOTS:
         const core::Step step = core::renderSteps(procedure, core::Addressee::User).at(0);
         QCOMPARE(core::english(step.text), "If it is full, enlarge it. One.");
         QCOMPARE(core::english(step.note), "If not, two. Three.");
+    }
+
+    void confirmedAdviceComesBeforeTheRepairs()
+    {
+        const core::Actions list{core::withCommand({}, core::Command("kafka-configs.sh --describe")),
+                                 {.advice = core::sentence("Restore a backup.")}};
+        const core::SlottedActions sorted = core::sortIntoSlots({&list, 1}, {{.kind = core::StepSpec::Repair}}, {}, {});
+        QVERIFY(sorted.size() == 3 && sorted.back().slot == core::Slot::Repair);
     }
 
     void aStartGetsTheBasisThatItsProofAllows()

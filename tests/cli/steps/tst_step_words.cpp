@@ -79,7 +79,7 @@ private Q_SLOTS:
         QVERIFY(core::english(lossOf("Pay-0 as a whole.")) == "You lose Pay-0 as a whole.");
     }
 
-    void theStepToExtractNamesTheArchiveAndComesLast()
+    void theStepToExtractNamesTheArchiveAndComesFirst()
     {
         const StepBench bench;
         FileMap files = threeSegments().files();
@@ -90,7 +90,7 @@ private Q_SLOTS:
         QCOMPARE(std::system("tar -cf sent.tar data"), 0);
 
         const Json steps = RecordedCase::steps("sent.tar");
-        QVERIFY2(steps.size() > 2 && mentions(steps.back().at("text").get<std::string>(), "files in sent.tar"),
+        QVERIFY2(steps.size() > 2 && mentions(steps.front().at("text").get<std::string>(), "files in sent.tar"),
                  steps.dump(1).c_str());
     }
 };
