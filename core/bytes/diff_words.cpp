@@ -59,7 +59,7 @@ Text whyOneSideLacks(PairState state, std::int64_t records)
     case PairState::Missing:
         return {{CORE_TEXT_N("core", "%n records missing"), "%n record missing"}, {}, records};
     case PairState::Compacted:
-        return sentence(CORE_TEXT("core", "Compaction has cleaned this range"));
+        return sentence(CORE_TEXT("core", "Probably removed by compaction"));
     case PairState::Thinned:
         return sentence(CORE_TEXT("core", "Removed by compaction"));
     case PairState::Lag:
@@ -77,18 +77,6 @@ Text whyOneSideLacks(PairState state, std::int64_t records)
     default:
         return sentence(CORE_TEXT("core", "Not present"));
     }
-}
-
-/// Nothing unless both are known.
-std::optional<bool> haveSameTopicId(const DiffInput& input)
-{
-    const auto hasId = [](const DiffSide& side) {
-        return side.partition != nullptr && side.partition->metadata && !side.partition->metadata->fault;
-    };
-    if (!std::ranges::all_of(input.sides, hasId)) {
-        return std::nullopt;
-    }
-    return input.sides[kLeftSide].partition->metadata->topicId == input.sides[kRightSide].partition->metadata->topicId;
 }
 
 void addReplicaFacts(std::vector<Text>& remarks, const PartitionDir& left, const PartitionDir& right,
@@ -179,6 +167,9 @@ std::vector<Text> diffRemarks(const Difference& difference)
         remarks.push_back(
             sentence(CORE_TEXT("core", "Both lack %1."), {arg::text(offsetRangeText(gap->first, gap->last))}));
     }
+    if (totals.hasCompaction) {
+        remarks.push_back(sentence(CORE_TEXT("core", "Lost records would look like compacted ones here.")));
+    }
     if (totals.laggingSide && !totals.divergence) {
         remarks.push_back(
             sentence(CORE_TEXT("core", "%1 lags behind."), {arg::text(input.sides[*totals.laggingSide].name)}));
@@ -192,7 +183,7 @@ std::vector<Text> diffRemarks(const Difference& difference)
 std::optional<std::size_t> diffDonorSide(const Difference& difference)
 {
     const DiffTotals& totals = difference.totals();
-    if (totals.divergence || !haveSameTopicId(difference.input()).value_or(true)) {
+    if (totals.divergence) {
         return std::nullopt;
     }
     for (const std::size_t side : kBothSides) {
@@ -213,6 +204,10 @@ DonorWords diffDonorWords(const Difference& difference, std::size_t donor)
     DonorWords words{.headline = sentence(isIntact ? CORE_TEXT("core", "%1 is intact.")
                                                    : CORE_TEXT("core", "%1 has these records, but has problems too."),
                                           {arg::text(input.sides[donor].name)})};
+    if (isIntact && input.sides[donor].partition == nullptr) {
+        words.headline = sentence(CORE_TEXT("core", "This file is intact on %1."), {sideInSentence(input, donor)});
+    }
+    words.isIntact = isIntact;
     if (hasValidCrcs) {
         words.reasons.push_back(sentence(CORE_TEXT("core", "Every CRC is valid.")));
     }

@@ -15,6 +15,7 @@ std::optional<std::size_t> diffDonorSide(const Difference& difference);
 struct DonorWords {
     Text headline = {}; // "Broker 2 is intact."
     std::vector<Text> reasons = {};
+    bool isIntact = false;
 };
 DonorWords diffDonorWords(const Difference& difference, std::size_t donor);
 

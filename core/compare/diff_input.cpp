@@ -37,6 +37,17 @@ Result<DiffSide> sideOfReplica(const PartitionDir& replica, const std::string& f
 
 } // namespace
 
+std::optional<bool> haveSameTopicId(const DiffInput& input)
+{
+    const auto hasId = [](const DiffSide& side) {
+        return side.partition != nullptr && side.partition->metadata && !side.partition->metadata->fault;
+    };
+    if (!std::ranges::all_of(input.sides, hasId)) {
+        return std::nullopt;
+    }
+    return input.sides[kLeftSide].partition->metadata->topicId == input.sides[kRightSide].partition->metadata->topicId;
+}
+
 Text brokerNameOfReplica(const PartitionDir& replica)
 {
     for (const char* const key : {"node.id", "broker.id"}) {

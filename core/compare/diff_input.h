@@ -51,6 +51,9 @@ Result<DiffInput> diffOfReplicas(const PartitionDir& left, const PartitionDir& r
 
 DiffInput diffOfChange(const std::string& file, const FileContent& before, const FileContent& after);
 
+/// Nothing unless both are known.
+std::optional<bool> haveSameTopicId(const DiffInput& input);
+
 /// "Broker 2"; empty if the node ID is unknown.
 Text brokerNameOfReplica(const PartitionDir& replica);
 

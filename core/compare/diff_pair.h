@@ -73,8 +73,10 @@ struct DiffPair {
         if (!hasBoth()) {
             return units[kLeftSide] ? kLeftSide : kRightSide;
         }
-        const bool onlyRightHasHeader = !units[kLeftSide]->batch && units[kRightSide]->batch;
-        return provenSide.value_or(onlyRightHasHeader ? kRightSide : kLeftSide);
+        const DiffUnit& left = *units[kLeftSide];
+        const DiffUnit& right = *units[kRightSide];
+        const bool isRightBetter = (right.isValidBatch() && !left.isValidBatch()) || (right.batch && !left.batch);
+        return provenSide.value_or(isRightBetter ? kRightSide : kLeftSide);
     }
     const DiffUnit& leadingUnit() const { return *units[leadingSide()]; }
 };

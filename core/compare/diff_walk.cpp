@@ -15,10 +15,20 @@ bool differByCompaction(const BatchHeader& a, const BatchHeader& b)
     const bool isSameBatch = !a.isLegacy() && !b.isLegacy() && a.baseOffset == b.baseOffset &&
                              a.lastOffset == b.lastOffset && a.producerId == b.producerId &&
                              a.baseSequence == b.baseSequence;
-    const auto wasCleaned = [](const BatchHeader& each) {
-        return each.count <= each.lastOffsetDelta || each.hasDeleteHorizon();
-    };
-    return isSameBatch && (wasCleaned(a) || wasCleaned(b));
+    const bool hasOtherHorizon =
+        a.hasDeleteHorizon() != b.hasDeleteHorizon() || (a.hasDeleteHorizon() && a.baseTimestamp != b.baseTimestamp);
+    return isSameBatch && (a.count != b.count || hasOtherHorizon);
+}
+
+/// Also if one of the batches is corrupt, as long as its header can be read.
+bool seemWrittenByOtherLeaders(const DiffPair& pair)
+{
+    if (!pair.hasBoth()) {
+        return false;
+    }
+    const std::optional<BatchHeader>& a = pair.units[kLeftSide]->batch;
+    const std::optional<BatchHeader>& b = pair.units[kRightSide]->batch;
+    return a && b && a->magic == b->magic && a->partitionLeaderEpoch != b->partitionLeaderEpoch && a->crc != b->crc;
 }
 
 } // namespace
@@ -166,7 +176,8 @@ void DiffWalk::prove(DiffPair& pair)
 {
     constexpr std::array kProvable{PairState::OtherBytes, PairState::OtherBatch, PairState::ReadError,
                                    PairState::Missing};
-    if (std::ranges::count(kProvable, pair.state) == 0) {
+    if (std::ranges::count(kProvable, pair.state) == 0 || seemWrittenByOtherLeaders(pair) ||
+        !haveSameTopicId(input_).value_or(true)) {
         return;
     }
     const auto isValid = [&pair](std::size_t side) { return pair.units[side] && pair.units[side]->isValidBatch(); };

@@ -183,6 +183,25 @@ private Q_SLOTS:
         QVERIFY(!core::diffDonorSide(*differenceOf(odd, replicaOf(usual), {replicaOf(usual), odd})));
     }
 
+    void aValidBatchOfAnotherLeaderProvesNothing()
+    {
+        test::BuiltBatch diverged = batchNumber(0);
+        diverged.leaderEpoch = 1;
+        diverged.records[1].key = "k9";
+        test::ByteVector rotten = test::encodeBatch(diverged);
+        rotten.back() ^= std::byte{1};
+        QVERIFY(!core::diffDonorSide(*differenceOf(replicaOf({rotten}), replicaOf(someBatches(1)))));
+    }
+
+    void compactionDoesNotExplainAnotherValue()
+    {
+        test::BuiltBatch thinned = batchNumber(0);
+        thinned.lastOffsetDelta = 9;
+        const core::PartitionDir usual = replicaOf({test::encodeBatch(thinned)});
+        thinned.records[1].value = "other";
+        QVERIFY(differenceOf(usual, replicaOf({test::encodeBatch(thinned)}))->totals().firstHarmful.has_value());
+    }
+
     void lagIsNoFault()
     {
         const SharedDifference lag = differenceOf(replicaOf(someBatches(3)), replicaOf(someBatches(5)));
