@@ -259,9 +259,8 @@ private:
         if (a_.damagedHere() || b_.damagedHere()) {
             noteDifference(hole, {{a_.spotHere(), b_.spotHere()}, {}, {}});
             add(hole);
-        } else if (last_ && result_.commonGaps.size() < kMostRanges && !a_.wasCompacted() && !b_.wasCompacted()) {
-            result_.commonGaps.emplace_back(hole.from, hole.to);
-            result_.commonGap = result_.commonGaps.front();
+        } else if (last_ && !result_.commonGap && !a_.wasCompacted() && !b_.wasCompacted()) {
+            result_.commonGap.emplace(hole.from, hole.to);
         }
     }
 

@@ -123,7 +123,6 @@ struct Comparison {
     std::array<MissingRecords, 2> missing = {};       // in A, in B
     bool damagedInBoth = false;                       // somewhere, even where neither has a batch
     std::optional<std::pair<Offset, Offset>> commonGap = {}; // the first without damage, inclusive
-    std::vector<std::pair<Offset, Offset>> commonGaps = {};  // at most the first 1,000
 
     const ComparedCopy& copy(CopySide side) const { return copies[static_cast<std::size_t>(side)]; }
 };

@@ -666,4 +666,14 @@
         </translation>
     </message>
 </context>
+<context>
+    <name>ui::RestoreBar</name>
+    <message numerus="yes">
+        <source>The plan changes %Ln file(s). It makes a backup first, and can be undone.</source>
+        <translation>
+            <numerusform>The plan changes %Ln file. It makes a backup first, and can be undone.</numerusform>
+            <numerusform>The plan changes %Ln files. It makes a backup first, and can be undone.</numerusform>
+        </translation>
+    </message>
+</context>
 </TS>

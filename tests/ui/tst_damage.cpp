@@ -3,24 +3,24 @@
 #include <QFileDialog>
 #include <QLabel>
 #include <QMenu>
-#include <QProcess>
 #include <QScopeGuard>
 
 #include <unistd.h>
 
 #include "tests/support/checked.h"
 #include "tests/support/walked.h"
-#include "tests/ui/forked_process.h"
 #include "tests/ui/repair_case.h"
+#include "tests/ui/run_program.h"
 #include "tests/ui/window/painted_text.h"
 #include "ui/bytes/bytes_panel.h"
-#include "ui/details/bookmarks.h"
+#include "ui/document/pins.h"
+#include "ui/health/problem_row.h"
 #include "ui/look/banner.h"
 #include "ui/look/fonts.h"
 #include "ui/plan/account_bar.h"
 #include "ui/plan/plan_transfers.h"
+#include "ui/replicas/compare_view.h"
 #include "ui/replicas/replicas_view.h"
-#include "ui/sheets/sheet_pages.h"
 #include "ui/timeline/painted_log.h"
 #include "ui/timeline/range_rows.h"
 #include "ui/timeline/timeline_canvas.h"
@@ -107,6 +107,7 @@ private Q_SLOTS:
         QCOMPARE(painted(rows[2].log.ranges), (Painted{{Harm::AtRisk, 8500, 8800}}));
         QVERIFY(!drill.replicas().rows().groups().empty());
 
+        clickButton(drill.replicas(), u"replicas.restore"_s);
         const ui::PlanView& plan = drill.replicas().plan();
         QCOMPARE(plan.transfers().topLevelItemCount(), 2);
         QCOMPARE(plan.transfers().topLevelItem(0)->text(1), u"8,500 – 8,799"_s);
@@ -139,12 +140,78 @@ private Q_SLOTS:
         QCOMPARE(drill.shown->document().place(), u"kafka-3/orders-0"_s);
 
         drill.shown->workspace().showPage(u"replicas"_s);
-        QTest::mouseClick(drill.replicas().findChild<QWidget*>(u"replicas.part"_s)->findChildren<QPushButton*>().back(),
-                          Qt::LeftButton);
+        clickButton(drill.replicas(), u"replicas.part"_s);
         auto* const compare = drill.replicas().findChild<ui::CompareView*>();
         compare->compareWith(u"kafka-2/orders-0"_s);
-        QTRY_VERIFY_WITH_TIMEOUT(compare->isLoaded() && compare->sheet().strips.size() == 2, 30'000);
-        QVERIFY(compare->sheet().strips[0].name == "Broker 3" && compare->sheet().strips[1].name == "Broker 2");
+        QTRY_VERIFY_WITH_TIMEOUT(compare->isLoaded() && compare->diff().difference() != nullptr, 30'000);
+        const auto& [left, right] = compare->diff().difference()->input().sides;
+        QVERIFY(core::english(left.name) == "Broker 3" && core::english(right.name) == "Broker 2");
+    }
+
+    void theByteThatDiffersIsFoundAndRestored()
+    {
+        const DrillWindow drill("healthy");
+        QTRY_VERIFY_WITH_TIMEOUT(drill.shown->isReady(), 30'000);
+        const std::string file = drill.path + "/kafka-1/orders-0/00000000000000002020.log";
+        test::ByteVector log = test::readFile(file);
+        const std::size_t pos = core::textOf(log).find("r3010|") + 2;
+        log.at(pos) = std::byte{'4'};
+        test::writeFile(file, log);
+        drill.shown->document().reload();
+        drill.open(u"kafka-1/orders-0"_s, u"replicas"_s);
+
+        const ui::DiffPanel& panel = drill.replicas().findChild<ui::CompareView*>()->panel();
+        ui::DiffView& view = panel.view();
+        QCOMPARE(panel.headline(), u"1 byte differs."_s);
+        QCOMPARE(core::english(view.currentItems().at(2).headline), "Record 3010, value: one bit differs in byte 3.");
+        QCOMPARE(drill.shown->workspace().selection().current().pos, pos);
+        QVERIFY(view.currentItem()->provenSide == core::kRightSide);
+
+        // The 150 equal batches before it are more than the view holds at a time.
+        for (const Qt::Key key : {Qt::Key_Home, Qt::Key_Right, Qt::Key_PageDown, Qt::Key_End}) {
+            QTest::keyClick(&view, key);
+            QTRY_VERIFY(view.isLoaded());
+        }
+        QVERIFY(view.items().front().id.pair > 0);
+        clickButton(panel, u"diff.previous"_s);
+        QTRY_VERIFY(view.currentLine()->firstMarked(core::kLeftSide) == pos);
+
+        clickButton(drill.replicas(), u"replicas.restore"_s);
+        QPushButton* const execute = drill.replicas().plan().executeButton();
+        QMouseEvent secondPress(QEvent::MouseButtonDblClick, {5, 5}, {5, 5}, Qt::LeftButton, Qt::LeftButton, {});
+        QCoreApplication::sendEvent(execute, &secondPress);
+        QTest::mouseRelease(execute, Qt::LeftButton);
+        QCOMPARE(drill.replicas().plan().state(), State::Ready);
+        drill.replicas().plan().findChild<QAbstractButton*>(u"plan.showBytes"_s)->click();
+        const ui::DiffPanel& change = drill.replicas().plan().bytes();
+        QTRY_VERIFY(change.view().currentLine() != nullptr);
+        QVERIFY(change.view().currentLine()->firstMarked(core::kRightSide) == pos);
+        clickButton(drill.replicas().plan(), u"plan.execute"_s);
+        drill.await(drill.replicas().plan(), State::Done);
+        QCOMPARE(drill.logsOf(1), drill.logsOf(2));
+        QTRY_COMPARE(change.headline(), u"1 byte differs."_s); // from the backup
+        clickButton(drill.replicas(), u"replicas.part"_s);
+        QTRY_COMPARE(panel.headline(), u"No difference."_s);
+    }
+
+    void aCopyOutsideTheCaseCanRestore()
+    {
+        const DrillWindow drill("healthy");
+        QTRY_VERIFY_WITH_TIMEOUT(drill.shown->isReady(), 30'000);
+        const std::string segment = "/orders-0/00000000000000002020.log";
+        test::ByteVector log = test::readFile(drill.path + "/kafka-1" + segment);
+        std::fill_n(log.begin() + 8192, 4096, std::byte{0});
+        test::writeFile(drill.path + "/kafka-1" + segment, log);
+        drill.shown->window->open(QString::fromStdString(drill.path + "/kafka-1/orders-0"));
+        drill.shown->window->compareWith(QString::fromStdString(drill.path + "/kafka-2" + segment));
+        QTRY_VERIFY_WITH_TIMEOUT(drill.shown->isReady(), 30'000);
+
+        clickButton(drill.replicas(), u"replicas.restore"_s);
+        const ui::PlanView& plan = *drill.shown->view<ui::PlanView>("plan");
+        drill.await(plan, State::Ready);
+        clickButton(plan, u"plan.execute"_s);
+        drill.await(plan, State::Done);
+        QCOMPARE(drill.logsOf(1), drill.logsOf(2));
     }
 
     void theCaseHasThePlanOfTheCommandLine()
@@ -181,9 +248,9 @@ private Q_SLOTS:
         QTest::keyClick(canvas, Qt::Key_Home);
         QTest::keyClick(canvas, Qt::Key_Space);
         QCOMPARE(canvas->selected(), std::optional(ui::ValueRange{0, 49}));
-        clickButton(*canvas->parentWidget(), u"range.report"_s);
-        QTRY_COMPARE(ui::reportBookmarks(broken.shown->document(), {}).size(), 1U);
-        QCOMPARE(ui::reportBookmarks(broken.shown->document(), {}).front().note, "Offsets 0 – 48");
+        clickButton(*canvas->parentWidget(), u"range.pin"_s);
+        QTRY_COMPARE(ui::Pins::of(broken.shown->document()).list().size(), 1U);
+        QCOMPARE(ui::Pins::of(broken.shown->document()).list().front().end->value, 49);
         clickButton(*canvas->parentWidget(), u"range.export"_s);
         QTRY_VERIFY(broken.shown->window->findChild<QFileDialog*>() != nullptr);
         auto* dialog = broken.shown->window->findChild<QFileDialog*>();
@@ -192,6 +259,20 @@ private Q_SLOTS:
         dialog->close();
         QTRY_VERIFY(QFile::exists(file) && broken.isReady());
         QCOMPARE(std::ranges::count(test::readFile(file.toStdString()), std::byte{'\n'}), 49);
+    }
+
+    /// Of the 100 records that log recovery truncates, 10 are corrupt already.
+    void theEffectHasTheCountOfTheList()
+    {
+        core::Finding finding;
+        finding.id = "batch-crc-mismatch";
+        finding.severity = core::Severity::Loss;
+        finding.cost = {.truncates = true, .records = 100};
+        core::AffectedPartition listed;
+        listed.add({core::RecordState::Discardable, core::OffsetSet({core::OffsetSpan{{10}, {100}}}), 90});
+        const QString effect =
+            ui::problemRow(finding, 0, nullptr, nullptr, ui::OtherCopies::BackupOnly, &listed).effect;
+        QVERIFY2(effect.contains(u"90 records"), qPrintable(effect));
     }
 
     void corruptBytesStayInTheirSegment()
@@ -303,10 +384,7 @@ private Q_SLOTS:
         const test::PartitionCopy copy;
         copy.appendZeros(test::kTimeIndex, 120);
         const QString shareByGroup = uR"(chown -R 54321:0 "$0" && chmod -R g=u,o= "$0")"_s;
-        test::ForkedProcess shell;
-        shell.start(u"sh"_s, {u"-c"_s, shareByGroup, copy.temporary.path()});
-        QVERIFY(shell.waitForFinished());
-        QCOMPARE(shell.exitCode(), 0);
+        QCOMPARE(test::runProgram(u"sh"_s, {u"-c"_s, shareByGroup, copy.temporary.path()}).exitCode, 0);
         const test::Files before = test::filesIn(copy.logDir());
         QCOMPARE(::seteuid(54322), 0);
         const auto backToRoot = qScopeGuard([] { QCOMPARE(::seteuid(0), 0); });

@@ -11,10 +11,10 @@
 
 #include "core/io/lock.h"
 #include "tests/support/shown_window.h"
+#include "ui/bytes/diff_panel.h"
 #include "ui/bytes/hex_view.h"
 #include "ui/health/health_list.h"
 #include "ui/health/health_view.h"
-#include "ui/plan/plan_bytes.h"
 #include "ui/plan/plan_checks.h"
 #include "ui/plan/plan_steps_model.h"
 #include "ui/plan/plan_view.h"
@@ -176,12 +176,15 @@ void TestPlanView::showsBothSides()
     Damaged damaged;
     damaged.openPlan();
     damaged.plan()->findChild<QAbstractButton*>(u"plan.showBytes"_s)->click();
-    ui::PlanBytes& bytes = damaged.plan()->bytes();
-    QTRY_COMPARE(bytes.summary(), u"removes the last 480 B; the rest is unchanged"_s);
-    QCOMPARE(bytes.view(0).layout().bytes(), damaged.damaged.size());
-    QCOMPARE(bytes.view(1).layout().bytes(), damaged.whole.size());
-    QCOMPARE(bytes.view(0).layout().perRow() % 12, 0); // whole entries
-    QCOMPARE(bytes.view(0).marks().selected.from, damaged.whole.size());
+    const ui::DiffView& view = damaged.plan()->bytes().view();
+    QTRY_VERIFY(view.currentItem() != nullptr);
+    const auto& [before, after] = view.difference()->input().sides;
+    QCOMPARE(before.files.at(0).size, damaged.damaged.size());
+    QCOMPARE(after.files.at(0).size, damaged.whole.size());
+    QCOMPARE(core::english(view.currentItem()->title), "40 empty entries");
+    QCOMPARE(core::english(view.currentItem()->headline), "Only before");
+    QCOMPARE(core::english(view.currentItem()->note),
+             "position " + std::to_string(damaged.whole.size()) + " · 480 bytes");
 }
 
 void TestPlanView::greyWhileABrokerRuns()

@@ -3,6 +3,7 @@
 #include <QLineEdit>
 #include <QMessageBox>
 #include <QPushButton>
+#include <QTableView>
 #include <QTest>
 #include <QToolButton>
 #include <QTreeView>
@@ -10,12 +11,12 @@
 
 #include "tests/support/step_faults.h"
 #include "tests/ui/repair_case.h"
+#include "ui/bytes/diff_panel.h"
 #include "ui/look/elided_label.h"
 #include "ui/look/widgets.h"
 #include "ui/plan/account_bar.h"
 #include "ui/plan/history_dialog.h"
 #include "ui/plan/plan_checks.h"
-#include "ui/plan/plan_decoded.h"
 #include "ui/plan/plan_view.h"
 
 using namespace Qt::StringLiterals;
@@ -360,21 +361,21 @@ void TestPlanViewRepair::releaseReplans()
 void TestPlanViewRepair::fieldsOfBothSides()
 {
     const Case broken(kBadBatch);
-    broken.trigger(u"repair.other.salvage"_s); // its first step writes an offset index anew
+    broken.trigger(u"repair.other.salvage"_s);
     QTRY_VERIFY(broken.isIn(State::Ready));
-    auto* fields = broken.plan()->findChild<QPushButton*>(u"plan.decoded"_s);
-    QTRY_VERIFY(fields->isEnabled());
-    fields->click();
-    const auto sides = broken.plan()->findChildren<ui::PlanDecoded*>();
-    QCOMPARE(sides.size(), 2);
-    for (ui::PlanDecoded* const side : sides) {
-        QTRY_VERIFY(side->isVisible());
-        const auto* tree = side->findChild<QTreeView*>();
-        QVERIFY(tree->isVisible());
-        QTRY_VERIFY(tree->model()->rowCount() > 0);
+    const std::vector<core::PlanStep>& steps = broken.plan()->plan()->steps;
+    const auto index = std::ranges::find_if(steps, [](const auto& each) { return each.file.ends_with(".index"); });
+    QVERIFY(index != steps.end());
+    broken.plan()->findChild<QTableView*>(u"plan.steps"_s)->selectRow(static_cast<int>(index - steps.begin()));
+    const ui::DiffView& view = broken.plan()->bytes().view();
+    QTRY_VERIFY(view.isVisible() && !view.items().empty());
+    std::set<std::string> names;
+    for (const core::DiffItem& item : view.items()) {
+        for (const std::optional<core::ByteBlock>& block : item.blocks) {
+            names.insert(block ? block->fields.at(0).field.name() : "");
+        }
     }
-    fields->click();
-    QTRY_VERIFY(!sides.front()->isVisible());
+    QVERIFY2(names.contains("relativeOffset"), qPrintable(broken.plan()->bytes().headline()));
 }
 
 void TestPlanViewRepair::largeText()

@@ -5,9 +5,9 @@
 
 #include <atomic>
 
-#include "tests/ui/forked_process.h"
+#include "tests/ui/run_program.h"
 #include "tests/ui/window_bench.h"
-#include "ui/sheets/sheet_pages.h"
+#include "ui/replicas/compare_view.h"
 #include "ui/window/screenshot.h"
 
 using namespace ui;
@@ -136,11 +136,8 @@ void TestShellScreenshot::program()
     }
     const QString picture = folder_.filePath(u"program.png"_s);
     const auto run = [&](const QStringList& arguments) {
-        test::ForkedProcess process;
-        process.start(program, arguments);
-        return process.waitForFinished(60'000) && process.exitStatus() == QProcess::NormalExit
-                   ? std::pair(process.exitCode(), QString::fromUtf8(process.readAllStandardError()))
-                   : std::pair(-1, QString());
+        const test::ProgramRun ended = test::runProgram(program, arguments);
+        return std::pair(ended.exitCode, ended.output);
     };
     const auto [code, said] =
         run({bench_->orders(), u"--screenshot"_s, picture, u"--view"_s, u"health"_s, u"--size"_s, u"1100x700"_s,
@@ -175,7 +172,7 @@ void TestShellScreenshot::twoReplicasOpenSideBySide()
     QTRY_VERIFY_WITH_TIMEOUT(window->isLoaded(), 20'000);
     QCOMPARE(window->workspace()->page(), u"replicas"_s);
     const auto* const page = window->findChild<CompareView*>();
-    QVERIFY(core::english(page->sheet().answer.at(0)).find("offset 726") != std::string::npos);
+    QVERIFY(page->panel().headline().contains(u"offset 726"));
 
     QSignalSpy impossible(window, &MainWindow::comparisonImpossible);
     window->open(brokers + u"/broker1"_s);

@@ -28,6 +28,7 @@ constexpr int kFoldMarkWidth = 29;
 constexpr int kFullTitleWidth = 186;
 constexpr int kNarrowTitleWidth = 112; // the state then stands only in the second row of a block
 constexpr int kRowMargin = 12;
+constexpr int kWidthForAiryColumn = 620;
 constexpr int kWidthForAiryCells = 1420; // below it, the fields of a batch header need the room
 
 /// The decoded side needs `decodedWidth` for so many fields.
@@ -69,16 +70,6 @@ void drawPrepared(QPainter& painter, double left, const QRect& row, const QStati
     painter.drawStaticText(QPointF(std::round(left), std::round(top)), text);
 }
 
-/// Returns the room that is left of `area`.
-QRect drawWords(QPainter& painter, QRect area, const QString& text, const QFont& font, const QColor& ink)
-{
-    if (text.isEmpty() || area.width() <= 0) {
-        return area;
-    }
-    drawElided(&painter, area, text, font, ink);
-    return area.adjusted(QFontMetrics(font).horizontalAdvance(text) + scaled(kRowMargin), 0, 0, 0);
-}
-
 QString withCapital(QString text)
 {
     return text.replace(0, 1, text.left(1).toUpper());
@@ -101,6 +92,26 @@ bool isHeading(const core::ByteBlock& block)
 
 } // namespace
 
+QRect drawWords(QPainter& painter, QRect area, const QString& text, const QFont& font, const QColor& ink)
+{
+    if (text.isEmpty() || area.width() <= 0) {
+        return area;
+    }
+    drawElided(&painter, area, text, font, ink);
+    return area.adjusted(QFontMetrics(font).horizontalAdvance(text) + scaled(kRowMargin), 0, 0, 0);
+}
+
+void drawFoldLine(QPainter& painter, const QRect& area, const QString& text, const Tints& tints)
+{
+    const int gap = text.isEmpty() ? 0 : QFontMetrics(smallFont()).horizontalAdvance(text) / 2 + scaled(kRowMargin);
+    const int y = area.center().y() + 1;
+
+    painter.setPen(QPen(tints.color(Tint::LineStrong), 1, Qt::DotLine));
+    painter.drawLine(area.left(), y, area.center().x() - gap, y);
+    painter.drawLine(area.center().x() + gap, y, area.right(), y);
+    drawElided(&painter, area, text, smallFont(), tints.color(Tint::Text2), Qt::AlignHCenter);
+}
+
 ByteRowsPainter::ByteRowsPainter(int width, int mostBytes, const LargestNumbers& largest)
     : tints_(Tints::current())
     , hexFont_(rowHexFont())
@@ -116,6 +127,18 @@ ByteRowsPainter::ByteRowsPainter(int width, int mostBytes, const LargestNumbers&
         digits_[value].setText(formatHex(value, 2));
     }
     fitColumns(mostBytes, largest);
+}
+
+ByteRowsPainter ByteRowsPainter::ofColumn(int width, const core::ByteRowShape& shape, const LargestNumbers& largest)
+{
+    ByteRowsPainter column(width, 0, largest);
+    column.isColumn_ = true;
+    column.shape_ = shape;
+    column.cellWidth_ = std::round(column.digitsWidth_ + scaled(width < scaled(kWidthForAiryColumn) ? 4 : 5));
+    column.bytesRight_ = column.bytesLeft_ + static_cast<int>(column.cellWidth_ * static_cast<double>(shape.bytes));
+    column.titleLeft_ = column.bytesRight_;
+    column.decodedLeft_ = column.bytesRight_ + scaled(kRowMargin);
+    return column;
 }
 
 void ByteRowsPainter::fitColumns(int mostBytes, const LargestNumbers& largest)
@@ -249,12 +272,7 @@ void ByteRowsPainter::paint(QPainter& painter, const ByteLine& line, int top, co
         row.setTop(row.bottom() + 1 - rowHeight_);
     }
 
-    const QString position = formatCount(line.bytes().pos);
-    painter.setFont(hexFont_);
-    painter.setPen(tints_.color(Tint::Text2));
-    painter.drawText(QRect(0, row.top(), bytesLeft_ - scaled(kRowMargin), row.height()),
-                     Qt::AlignRight | Qt::AlignVCenter, block.isDecompressed() ? u'+' + position : position);
-
+    paintPosition(painter, line, row);
     if (block.id.kind == BlockKind::Run) {
         paintFoldedRun(painter, line, row);
     } else if (block.id.kind == BlockKind::Unreadable) {
@@ -264,6 +282,23 @@ void ByteRowsPainter::paint(QPainter& painter, const ByteLine& line, int top, co
     }
     paintTitle(painter, line, row);
     paintDecoded(painter, line, row, marks);
+}
+
+QRect ByteRowsPainter::paintColumn(QPainter& painter, const ByteLine& line, int top, const LineMarks& marks) const
+{
+    const QRect row(0, top, width_, rowHeight_);
+    paintPosition(painter, line, row);
+    paintBytes(painter, line, row, marks);
+    return paintChips(painter, line, row, marks);
+}
+
+void ByteRowsPainter::paintPosition(QPainter& painter, const ByteLine& line, const QRect& row) const
+{
+    const QString position = formatCount(line.bytes().pos);
+    painter.setFont(hexFont_);
+    painter.setPen(tints_.color(Tint::Text2));
+    painter.drawText(QRect(0, row.top(), bytesLeft_ - scaled(kRowMargin), row.height()),
+                     Qt::AlignRight | Qt::AlignVCenter, line.block->isDecompressed() ? u'+' + position : position);
 }
 
 void ByteRowsPainter::paintGround(QPainter& painter, const ByteLine& line, const QRect& row,
@@ -315,15 +350,7 @@ void ByteRowsPainter::paintHeading(QPainter& painter, const ByteLine& line, cons
 void ByteRowsPainter::paintFoldedRun(QPainter& painter, const ByteLine& line, const QRect& row) const
 {
     const QString size = line.block->length > 0 ? localized(line.block->lengthText()) : QString();
-    const int gap = size.isEmpty() ? 0 : QFontMetrics(smallFont_).horizontalAdvance(size) / 2 + scaled(kRowMargin);
-    const int middle = (bytesLeft_ + bytesRight_) / 2;
-    const int y = row.center().y() + 1;
-
-    painter.setPen(QPen(tints_.color(Tint::LineStrong), 1, Qt::DotLine));
-    painter.drawLine(bytesLeft_, y, middle - gap, y);
-    painter.drawLine(middle + gap, y, bytesRight_, y);
-    drawElided(&painter, cellsRect(0, shape_.bytes, row), size, smallFont_, tints_.color(Tint::Text2),
-               Qt::AlignHCenter);
+    drawFoldLine(painter, cellsRect(0, shape_.bytes, row), size, tints_);
 }
 
 void ByteRowsPainter::paintBytes(QPainter& painter, const ByteLine& line, const QRect& row,
@@ -365,8 +392,10 @@ void ByteRowsPainter::paintBytes(QPainter& painter, const ByteLine& line, const 
     if (bytes.hidden > 0) {
         painter.setFont(smallFont_);
         painter.setPen(tints_.color(Tint::Text2));
-        painter.drawText(countBox.adjusted(0, 0, -scaled(3), 0),
-                         Qt::AlignVCenter | Qt::TextDontClip | (bytes.tail.empty() ? Qt::AlignRight : Qt::AlignHCenter),
+        const Qt::Alignment atEdge = isColumn_ ? Qt::AlignLeft : Qt::AlignRight;
+        const Qt::Alignment alignment = bytes.tail.empty() ? atEdge : Qt::AlignHCenter;
+        painter.drawText(countBox.adjusted(isColumn_ ? scaled(4) : 0, 0, -scaled(3), 0),
+                         Qt::AlignVCenter | Qt::TextDontClip | static_cast<int>(alignment.toInt()),
                          u'+' + formatCount(bytes.hidden));
     }
 }
@@ -402,7 +431,7 @@ void ByteRowsPainter::paintFieldBytes(QPainter& painter, const ByteLine& line, c
             const bool isWrong = std::ranges::any_of(
                 block.wrong, [pos](const core::ByteSpan& span) { return pos >= span.from && pos < span.to; });
             if (isWrong) {
-                fillBlunted(painter, cell, tints_.foreground(lookOfCorruption()));
+                fillBlunted(painter, cell, marks.wrongInk.value_or(tints_.foreground(lookOfCorruption())));
                 painter.setPen(tints_.color(Tint::Base));
             } else if (isDragged) {
                 painter.fillRect(cell.adjusted(0, 0, 1, 0), tints_.color(Tint::Accent));
@@ -505,6 +534,21 @@ void ByteRowsPainter::paintDecoded(QPainter& painter, const ByteLine& line, cons
         return;
     }
 
+    rest = paintChips(painter, line, row, marks);
+    if (line.isLast()) {
+        rest =
+            drawWords(painter, rest, localized(block.headline), bold(textFont_), tints_.foreground(lookOfFault(block)));
+        rest = drawWords(painter, rest, localized(block.loss), textFont_, tints_.foreground(Look::Loss));
+        drawWords(painter, rest, localized(block.note), textFont_, tints_.color(Tint::Text2));
+    }
+}
+
+/// Returns the room that is left after them.
+QRect ByteRowsPainter::paintChips(QPainter& painter, const ByteLine& line, const QRect& row,
+                                  const LineMarks& marks) const
+{
+    const auto padding = static_cast<int>(chipLayout_.padding());
+    QRect rest(decodedLeft_ + padding, row.top(), decodedRight_ - decodedLeft_ - padding, row.height());
     for (const RowChip& chip : chipsOf(line)) {
         const QRect box(decodedLeft_ + static_cast<int>(chip.left), row.top() + scaled(2), static_cast<int>(chip.width),
                         row.height() - 2 * scaled(2));
@@ -519,14 +563,38 @@ void ByteRowsPainter::paintDecoded(QPainter& painter, const ByteLine& line, cons
         painter.setFont(hexFont_);
         painter.setPen(tints_.color(isSelected ? Tint::OnAccent : usual));
         drawPrepared(painter, box.left() + padding + chip.nameWidth, row, chip.value, chip.value.size().height());
+        if (marks.wrongInk) {
+            markChip(painter, line, chip, box, *marks.wrongInk);
+        }
         rest.setLeft(box.right() + scaled(9));
     }
+    return rest;
+}
 
-    if (line.isLast()) {
-        rest =
-            drawWords(painter, rest, localized(block.headline), bold(textFont_), tints_.foreground(lookOfFault(block)));
-        rest = drawWords(painter, rest, localized(block.loss), textFont_, tints_.foreground(Look::Loss));
-        drawWords(painter, rest, localized(block.note), textFont_, tints_.color(Tint::Text2));
+/// Marks the characters of the wrong bytes if the chip spells those bytes, and else outlines it.
+void ByteRowsPainter::markChip(QPainter& painter, const ByteLine& line, const RowChip& chip, const QRect& box,
+                               const QColor& ink) const
+{
+    const core::Field& field = line.block->fields[chip.field].field;
+    const core::Bytes shown = line.bytes().bytes;
+    const QString value = chip.value.text();
+    const double character = digitsWidth_ / 2;
+    for (const core::ByteSpan& wrong : line.block->wrong) {
+        if (!wrong.overlaps({field.pos, field.end()})) {
+            continue;
+        }
+        const auto index = static_cast<qsizetype>(wrong.from - field.pos);
+        const QLatin1String spelled(core::textOf(shown.subspan(field.pos - line.bytes().pos)).data(), index + 1);
+        if (!std::holds_alternative<std::string>(field.value) || !value.startsWith(spelled)) {
+            drawRounded(&painter, QRectF(box).adjusted(0.75, 0.75, -0.75, -0.75), QPen(ink, 1.5), Qt::NoBrush, 2);
+            return;
+        }
+        const double left =
+            box.left() + chipLayout_.padding() + chip.nameWidth + character * static_cast<double>(index);
+        const QRect cell = QRectF(left, box.top(), character, box.height()).toAlignedRect();
+        painter.fillRect(cell, ink);
+        painter.setPen(tints_.color(Tint::Base));
+        painter.drawText(cell, Qt::AlignCenter, value.mid(index, 1));
     }
 }
 

@@ -34,6 +34,7 @@ struct LineMarks {
     std::optional<std::size_t> hovered = {};
     std::vector<core::ByteSpan> changed = {}; // by a step of a lesson
     core::ByteSpan dragged = {};
+    std::optional<QColor> wrongInk = {}; // of ByteBlock::wrong; by default that of corruption
 };
 
 struct LineHit {
@@ -48,11 +49,18 @@ struct LargestNumbers {
     std::int64_t offset = 0;
 };
 
+/// Returns the room that is left of `area`.
+QRect drawWords(QPainter& painter, QRect area, const QString& text, const QFont& font, const QColor& ink);
+/// A dotted line with the text in its middle.
+void drawFoldLine(QPainter& painter, const QRect& area, const QString& text, const Tints& tints);
+
 /// Made for one width, text size, theme and language.
 class ByteRowsPainter {
 public:
     /// `mostBytes`: the user's limit for a row, or 0.
     ByteRowsPainter(int width, int mostBytes, const LargestNumbers& largest);
+    /// For one side of a difference, which has no titles.
+    static ByteRowsPainter ofColumn(int width, const core::ByteRowShape& shape, const LargestNumbers& largest);
 
     const core::ByteRowShape& shape() const { return shape_; }
     int rowHeight() const { return rowHeight_; }
@@ -62,6 +70,8 @@ public:
 
     void paintTitles(QPainter& painter, const QRect& area, const QString& file) const;
     void paint(QPainter& painter, const ByteLine& line, int top, const LineMarks& marks) const;
+    /// Only the position, the bytes and the fields. Returns the room that is left for words.
+    QRect paintColumn(QPainter& painter, const ByteLine& line, int top, const LineMarks& marks) const;
 
     LineHit hitAt(const ByteLine& line, int x) const;
     /// The position of the line's byte that is nearest to `x`. Hidden bytes count as their last one.
@@ -95,6 +105,10 @@ private:
                          const LineMarks& marks) const;
     void paintTitle(QPainter& painter, const ByteLine& line, const QRect& row) const;
     void paintDecoded(QPainter& painter, const ByteLine& line, const QRect& row, const LineMarks& marks) const;
+    void paintPosition(QPainter& painter, const ByteLine& line, const QRect& row) const;
+    QRect paintChips(QPainter& painter, const ByteLine& line, const QRect& row, const LineMarks& marks) const;
+    void markChip(QPainter& painter, const ByteLine& line, const RowChip& chip, const QRect& box,
+                  const QColor& ink) const;
     void paintFieldBox(QPainter& painter, const QRect& box, const ByteLine& line, std::size_t field,
                        const LineMarks& marks, bool isTinted) const;
 
@@ -115,6 +129,7 @@ private:
     int titleLeft_ = 0;
     int decodedLeft_ = 0;
     int decodedRight_ = 0;
+    bool isColumn_ = false;
 };
 
 } // namespace ui

@@ -196,11 +196,8 @@ int HexView::visibleRows() const
 
 void HexView::setTop(std::uint64_t row)
 {
-    const std::uint64_t before = std::exchange(top_, row);
+    top_ = row;
     refresh();
-    if (top_ != before) {
-        emit scrolled();
-    }
 }
 
 std::vector<ByteSpan> HexView::shownSpans() const

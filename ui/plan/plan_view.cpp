@@ -7,11 +7,13 @@
 
 #include "core/health/replicas/replica_survey.h"
 #include "core/repair/planner/case_repair.h"
+#include "ui/bytes/diff_panel.h"
 #include "ui/document/actions.h"
 #include "ui/document/document.h"
 #include "ui/document/failing_disk.h"
 #include "ui/document/names.h"
 #include "ui/document/preferences.h"
+#include "ui/look/elided_label.h"
 #include "ui/look/widgets.h"
 #include "ui/look/words.h"
 #include "ui/plan/plan_checks.h"
@@ -71,7 +73,8 @@ void PlanView::connectActions()
 {
     ActionRegistry& actions = context_.actions;
     actions.handle(
-        QStringLiteral("repair.execute"), this, [this] { askToExecute(); }, [this] { return canExecute(); });
+        QStringLiteral("repair.execute"), this, [this] { askToExecute(); },
+        [this] { return canExecute() && (!belowReplicas_ || isVisible()); });
     actions.handle(
         QStringLiteral("repair.undo"), this, [this] { askToEnd(ChangeEnd::Undo); }, [this] { return canUndo(); });
     actions.handle(
@@ -84,7 +87,8 @@ void PlanView::connectActions()
 bool PlanView::isLoaded() const
 {
     const bool planned = state_ == State::Ready && hasWork();
-    return state_ != State::Planning && !isBusy() && (!lastChange() || outlook_) && (!planned || outcome_);
+    return state_ != State::Planning && !isBusy() && (!lastChange() || outlook_) && (!planned || outcome_) &&
+           !isComparingStep_ && bytes_->view().isLoaded();
 }
 
 std::string PlanView::backupRoot() const
@@ -226,37 +230,31 @@ void PlanView::checkNow()
 void PlanView::loadStep()
 {
     const int row = table_->currentIndex().row();
-    if (!model_->isStep(row)) {
-        bytes_->setStep(0, nullptr);
-        return;
-    }
     const auto step = static_cast<std::size_t>(row);
-    if (loaded_[step] != nullptr) {
-        bytes_->setStep(row + 1, loaded_[step]);
+    const bool isOfDirectory = model_->isStep(row) && plan()->steps[step].file.empty();
+    bytes_->view().setMessage(isOfDirectory ? tr("This step applies to the whole directory.") : QString());
+    // Hidden files are compared when the user unfolds them, and changing ones when the change has ended.
+    isComparingStep_ = model_->isStep(row) && !isOfDirectory && bytes_->isVisible() && !isBusy();
+    if (!isComparingStep_) {
+        context_.document.stop(this, QStringLiteral("step"));
         return;
     }
-    if (!bytes_->isVisible() && isLargeStep(plan()->steps[step])) { // it is loaded when the user unfolds the files
-        bytes_->setStep(0, nullptr);
-        return;
-    }
-    context_.document.run<StepBytes>(
+
+    using Shared = std::shared_ptr<const core::Difference>;
+    context_.document.run<Shared>(
         this, QStringLiteral("step"), QString(),
         [planned = planned_, step, done = state_ == State::Done ? journals_ : std::vector<std::string>()](
             const core::RunContext& context) { return ui::loadStep(planned, step, done, context); },
-        [this, plan = planned_.plan, step, wasDone = state_ == State::Done](const core::Result<StepBytes>& result) {
-            if (plan != planned_.plan || table_->currentIndex().row() != static_cast<int>(step)) {
+        [this](const core::Result<Shared>& result) {
+            if (!std::exchange(isComparingStep_, false)) {
                 return;
             }
-            // The file may have changed under this job. takeGlance() starts it again.
-            if (isBusy() || (state_ == State::Done) != wasDone) {
-                return;
+            if (result) {
+                bytes_->view().setDifference({result.value()});
+            } else if (result.error().code != core::Errc::Cancelled) {
+                bytes_->view().setMessage(tr("Can't read the file: %1.").arg(localized(result.error().message())));
             }
-            if (!result) {
-                bytes_->setFailure(tr("Can't read the file: %1.").arg(localized(result.error().message())));
-                return;
-            }
-            loaded_[step] = std::make_shared<const StepBytes>(result.value());
-            bytes_->setStep(static_cast<int>(step) + 1, loaded_[step]);
+            emit loadedChanged();
         });
 }
 
@@ -278,7 +276,11 @@ void PlanView::savePlan()
 
 void PlanView::setState(State state)
 {
+    const bool wasBusy = isBusy();
     state_ = state;
+    if (wasBusy != isBusy()) {
+        loadStep();
+    }
     if (state == State::Ready) {
         recheck_.start();
     } else {
@@ -306,10 +308,16 @@ QString PlanView::note() const
 void PlanView::showEvent(QShowEvent* event)
 {
     View::showEvent(event);
+    prepare();
+    context_.actions.refresh();
+    focusNext();
+}
+
+void PlanView::prepare()
+{
     if (state_ == State::Idle) {
         makePlan();
     }
-    focusNext();
 }
 
 void PlanView::focusNext()

@@ -26,9 +26,9 @@ namespace ui {
 
 class AccountBar;
 class ChoiceButtons;
+class DiffPanel;
 class ElidedLabel;
 class JobHandle;
-class PlanBytes;
 class PlanChecks;
 class PlanLadder;
 class PlanPartitions;
@@ -56,10 +56,12 @@ public:
     PlanView(const ViewContext& context, QWidget* parent, bool belowReplicas = false);
 
     bool isLoaded() const override;
+    /// Plans unless there is a plan. Below the replicas, the view may still be hidden.
+    void prepare();
     State state() const { return state_; }
     const core::RepairPlan* plan() const { return planned_.plan.get(); }
     const PlanStepsModel& steps() const { return *model_; }
-    PlanBytes& bytes() const { return *bytes_; }
+    DiffPanel& bytes() const { return *bytes_; }
     PlanChecks& checks() const { return *checks_; }
     PlanPartitions& partitions() const { return *partitions_; }
     AccountBar& afterBar() const { return *after_; }
@@ -77,6 +79,8 @@ public:
     bool copiesFromAddedReplica() const; // and has not run yet
     /// Only while copiesFromAddedReplica().
     const std::vector<core::DamagedRecords>& copiedRecords() const { return summary_->copied; }
+    /// Only while there is a plan().
+    std::span<const core::CopiedBatches> copies() const { return planned_.summary->copies; }
     QString answer() const;
     QString losses() const;
     QString note() const; // what speaks against it, or went wrong
@@ -191,7 +195,7 @@ private:
     unsigned round_ = 0;   // of planning; the ways of an earlier one had other numbers
     bool replan_ = false;  // as soon as the files are read anew
     QTimer recheck_;
-    std::vector<std::shared_ptr<const StepBytes>> loaded_; // by step
+    bool isComparingStep_ = false;
 
     PlanStepsModel* model_;
     QWidget* head_ = nullptr;
@@ -213,7 +217,7 @@ private:
     StatePage* statePage_ = nullptr;
     QWidget* content_ = nullptr;
     QTableView* table_ = nullptr;
-    PlanBytes* bytes_ = nullptr;
+    DiffPanel* bytes_ = nullptr;
     QWidget* footer_ = nullptr;
     QLabel* outlookGlyph_ = nullptr;
     QLabel* outlookText_ = nullptr;

@@ -72,7 +72,6 @@ void PlanView::execute()
     if (stepCount() < static_cast<int>(plan()->steps.size())) {
         // The record is of what is done.
         planned_.plan = std::make_shared<const core::RepairPlan>(chosenPlan());
-        loaded_.assign(planned_.plan->steps.size(), nullptr);
         model_->setPlan(planned_.plan);
         table_->setCurrentIndex(model_->index(0, PlanStepsModel::kStep));
     }
@@ -114,7 +113,6 @@ void PlanView::takeExecuted(const ExecutedRepair& executed)
         outlook_.emplace(); // what was written a moment ago can be taken back, until it is known better
     }
     model_->setExecuted(!executed.failure && copied_.empty());
-    bytes_->setExecuted(!executed.failure && copied_.empty());
     setState(executed.failure ? State::Failed : State::Done);
     outcome_.reset();
     focusNext();
@@ -200,7 +198,6 @@ void PlanView::takeEnded(ChangeEnd how, const core::Result<core::ChangeRecord>& 
     setChange(result.value());
     const bool done = how == ChangeEnd::Resume;
     model_->setExecuted(done);
-    bytes_->setExecuted(done);
     setState(done ? State::Done : State::Undone);
     focusNext();
 }

@@ -157,13 +157,11 @@ void PlanView::forgetPlans()
 {
     planned_ = {};
     outcome_.reset();
-    loaded_.clear();
     failure_.clear();
     refused_ = false;
     model_->setPlan(nullptr);
     transfers_->setPlan(planned_);
-    bytes_->setExecuted(false);
-    bytes_->setStep(0, nullptr);
+    loadStep();
     checks_->setLines({});
 }
 
@@ -176,7 +174,8 @@ void PlanView::makePlan()
     forgetPlans();
     path_ = pathOnDisk(document);
     replica_ = document.openReplica() != nullptr ? document.openReplica()->dir : std::string();
-    if (belowReplicas_ ? !isVisible() || document.partition() == nullptr
+    const bool isOnShownPage = belowReplicas_ && parentWidget()->isVisible() && document.partition() != nullptr;
+    if (belowReplicas_ ? !isOnShownPage || document.replicasOfPartition().size() < 2
                        : document.partition() == nullptr && (!document.isLogDir() || (!isVisible() && !asked_))) {
         setState(State::Idle);
         return;
@@ -280,7 +279,6 @@ void PlanView::showPlan()
     if (way.planned) {
         planned_ = *way.planned;
         summary_ = planned_.summary;
-        loaded_.assign(planned_.plan->steps.size(), nullptr);
         model_->setPlan(planned_.plan);
         model_->setChoosable(isChoosable(*planned_.plan) && way.request.verb == RepairRequest::Verb::Rebuild);
         checks_->setLines(planned_.checks.lines);

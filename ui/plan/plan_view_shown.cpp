@@ -9,6 +9,9 @@
 #include <QStackedWidget>
 
 #include "core/case/case.h"
+#include "core/report/plan/listed_in_plan.h"
+#include "ui/bytes/diff_panel.h"
+#include "ui/bytes/diff_pin.h"
 #include "ui/document/document.h"
 #include "ui/document/extract.h"
 #include "ui/document/names.h"
@@ -107,9 +110,11 @@ void PlanView::build()
     QHeaderView* header = table_->horizontalHeader();
     header->setStretchLastSection(true);
     header->setResizeContentsPrecision(64); // rows that are measured
-    bytes_ = new PlanBytes(context_.preferences, split);
-    split->setStretchFactor(0, 2);
-    split->setStretchFactor(1, 1);
+    bytes_ = new DiffPanel(context_.document, split);
+    offerDifferencePin(context_, *bytes_);
+    connect(&bytes_->view(), &DiffView::changed, this, &View::loadedChanged, Qt::QueuedConnection);
+    split->setStretchFactor(0, 1);
+    split->setStretchFactor(1, 2);
     table_->setMinimumHeight(90);
     bytes_->setMinimumHeight(90);
     onKey(table_, [this](const QKeyEvent& key) {
@@ -504,7 +509,7 @@ void PlanView::refreshBars()
     }
     const auto open = std::ranges::find(replicas, partition != nullptr ? path_ : "", &core::PlanSummary::Replica::path);
     const core::PlanSummary::Replica& shown = open != replicas.end() ? *open : replicas.front();
-    const core::Account& before = shown.before.account;
+    const core::Account before = core::offsetsBeforePlan(shown, summary_->affected);
     const std::int64_t from = std::min(before.logStart(), shown.after.logStart()).value;
     const ValueRange offsets{from, std::max({before.end().value, shown.after.end().value, from + 1})};
     auto* const timeline = open != replicas.end() && !belowReplicas_ ? window()->findChild<TimelineCanvas*>() : nullptr;
@@ -519,7 +524,7 @@ void PlanView::refreshBars()
     const bool isSimulated = outcome_ && *outcome_;
     after_->setContent(
         {.caption = tr("After"),
-         .account = shown.after,
+         .account = core::offsetsAfterPlan(shown, summary_->affected),
          .recovered = shown.recovered,
          .offsets = offsets,
          .affected = ownPartOf(isSimulated ? outcome_->value().verdict.affected() : summary_->affected)});

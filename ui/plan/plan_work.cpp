@@ -346,20 +346,11 @@ core::Result<core::FileContent> contentBeforePatch(const std::string& path, std:
     return patches.empty() ? file : core::patchedLog(file.value(), patches, path);
 }
 
-std::optional<core::FileContent> offsetIndexBeside(const core::RepairPlan& plan, const core::PlanStep& step)
-{
-    if (!step.segment || !step.file.ends_with(".log")) {
-        return std::nullopt;
-    }
-    const core::Result<core::FileContent> index = core::openDiskFile(
-        core::joinPath(core::parentPath(plan.pathOf(step)), core::segmentFileName(*step.segment, ".index")));
-    return index ? std::optional(index.value()) : std::nullopt;
-}
-
 } // namespace
 
-core::Result<StepBytes> loadStep(const PlannedRepair& planned, std::size_t step, std::span<const std::string> journals,
-                                 const core::RunContext& context)
+core::Result<std::shared_ptr<const core::Difference>> loadStep(const PlannedRepair& planned, std::size_t step,
+                                                               std::span<const std::string> journals,
+                                                               const core::RunContext& context)
 {
     std::size_t part = 0;
     for (; step >= planned.plans()[part].steps.size(); ++part) {
@@ -372,7 +363,15 @@ core::Result<StepBytes> loadStep(const PlannedRepair& planned, std::size_t step,
     if (content && shown.only && part < journals.size()) {
         content = contentBeforePatch(plan.pathOf(shown), shown.only->pos, content.value().bytes());
     }
-    return readStep(shown, content, context, offsetIndexBeside(plan, shown));
+    if (shown.before.exists && !content) {
+        return content.error();
+    }
+
+    // A step without content of its own leaves the file as it is, or shortens it.
+    const core::FileContent old = shown.before.exists ? content.value() : core::FileContent();
+    const bool hasOwnContent = shown.kind == core::StepKind::Write || shown.kind == core::StepKind::Unlink || !content;
+    const core::FileContent after = hasOwnContent ? shown.wholeContent() : content.value().prefix(shown.sizeAfter);
+    return core::Difference::find(core::diffOfChange(shown.file, old, after), context);
 }
 
 std::string planDocument(const core::RepairPlan& plan, const PlannedRepair& planned)

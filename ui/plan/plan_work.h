@@ -8,13 +8,13 @@
 
 #include "core/case/case.h"
 #include "core/change/executor.h"
+#include "core/compare/difference.h"
 #include "core/health/catalogue/finding.h"
 #include "core/repair/planner/plan_outcome.h"
 #include "core/report/plan/plan_summary.h"
 #include "core/segment/partition.h"
 #include "core/start/start.h"
 #include "ui/document/repair_request.h"
-#include "ui/plan/plan_bytes.h"
 
 namespace ui {
 
@@ -81,8 +81,9 @@ struct ExecutedRepair {
 ExecutedRepair carryOut(const PlannedRepair& planned, const std::string& backupRoot, const core::RunContext& context);
 
 /// Both sides of a step. `journals`: the plans were carried out, so that before is the backup.
-core::Result<StepBytes> loadStep(const PlannedRepair& planned, std::size_t step, std::span<const std::string> journals,
-                                 const core::RunContext& context);
+core::Result<std::shared_ptr<const core::Difference>> loadStep(const PlannedRepair& planned, std::size_t step,
+                                                               std::span<const std::string> journals,
+                                                               const core::RunContext& context);
 
 /// The plan as a JSON document.
 std::string planDocument(const core::RepairPlan& plan, const PlannedRepair& planned);

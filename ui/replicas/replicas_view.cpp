@@ -18,11 +18,11 @@
 #include "ui/document/names.h"
 #include "ui/look/elided_label.h"
 #include "ui/look/fonts.h"
-#include "ui/look/panel_header.h"
 #include "ui/look/widgets.h"
 #include "ui/look/words.h"
 #include "ui/plan/plan_view.h"
-#include "ui/sheets/sheet_pages.h"
+#include "ui/replicas/compare_view.h"
+#include "ui/replicas/restore_bar.h"
 #include "ui/timeline/painted_log.h"
 #include "ui/timeline/range_bar.h"
 #include "ui/timeline/range_rows.h"
@@ -33,6 +33,13 @@ namespace {
 
 constexpr std::size_t kMostReplicaRows = 9;
 
+/// The plan's button appears where Restore was, so the second half of a double click would write the files.
+class DoubleClickGuard : public QObject {
+public:
+    using QObject::QObject;
+    bool eventFilter(QObject*, QEvent* event) override { return event->type() == QEvent::MouseButtonDblClick; }
+};
+
 } // namespace
 
 ReplicasView::ReplicasView(const ViewContext& context, QWidget* parent)
@@ -40,30 +47,33 @@ ReplicasView::ReplicasView(const ViewContext& context, QWidget* parent)
     , top_(new QWidget(this))
     , legend_(new HarmLegend(top_))
     , hint_(new ElidedLabel(top_))
-    , part_(new ChoiceButtons(kPartCount, top_))
+    , part_(newButton(top_, "replicas.part", [this] { showPlan(!showsPlan_); }))
     , rows_(new RangeRows(top_))
     , range_(new RangeBar(context, rows_, /*zooms=*/false))
     , below_(new QStackedWidget(this))
     , plan_(new PlanView(context, below_, /*belowReplicas=*/true))
     , compare_(new CompareView(context, below_))
+    , restore_(new RestoreBar(this))
 {
     setObjectName(QStringLiteral("replicas"));
     rows_->setObjectName(QStringLiteral("replicas.rows"));
     rows_->setLanes({}, {});
-    part_->setObjectName(QStringLiteral("replicas.part"));
     setGround(top_, Tint::Base);
+    plan_->executeButton()->installEventFilter(new DoubleClickGuard(this));
     below_->addWidget(plan_);
     below_->addWidget(compare_);
     layColumn(top_, {layRow(nullptr, {legend_, {hint_, 1}, part_}, {12, 6, 12, 0}, kUsualSpacing), rows_});
-    layColumn(this, {top_, {below_, 1}});
-    connect(part_, &ChoiceButtons::chose, this, &ReplicasView::refresh);
+    layColumn(this, {top_, {below_, 1}, restore_});
+    connect(restore_, &RestoreBar::planRequested, this, &ReplicasView::planRestore);
+    connect(plan_, &View::loadedChanged, this, &ReplicasView::refreshRestore);
+    connect(&compare_->diff(), &DiffView::changed, this, &ReplicasView::refreshRestore);
 
     range_->setSource([this](const ValueRange& range) { return sourceOf(range); });
     connect(rows_, &RangeRows::selectionChanged, this, [this] {
         const std::optional<ValueRange>& range = rows_->selected();
         range_->setRange(range, range ? (rows_->pixelOf(range->from) + rows_->pixelOf(range->to)) / 2 : 0);
         if (range && compare_->isVisible()) {
-            compare_->chooseOffset(core::Offset{range->from});
+            compare_->diff().goToOffset(core::Offset{range->from});
         }
     });
 
@@ -81,19 +91,47 @@ ReplicasView::ReplicasView(const ViewContext& context, QWidget* parent)
     });
     refresh();
     onRestyle(this, [this] { refresh(); });
-    onEvent(this, {QEvent::Show}, [this] { load(); });
+    onEvent(this, {QEvent::Show}, [this] {
+        load();
+        plan_->prepare();
+    });
 }
 
 bool ReplicasView::isLoaded() const
 {
-    return !loading_ && static_cast<View*>(below_->currentWidget())->isLoaded();
+    return !loading_ && plan_->isLoaded() && compare_->isLoaded();
 }
 
-/// The comparison has a page id of its own (ViewSpec::formerId). Asking for that id leads here with `compares` set.
-void ReplicasView::showFormerPage(bool compares)
+/// Both ids of the page lead to the difference.
+void ReplicasView::showFormerPage(bool /*compares*/)
 {
-    part_->setChosen(compares ? kComparePart : kPlanPart);
+    showPlan(false);
+}
+
+void ReplicasView::showPlan(bool shows)
+{
+    showsPlan_ = shows;
     refresh();
+}
+
+void ReplicasView::refreshRestore()
+{
+    const DiffView& diff = compare_->diff();
+    const bool showsDifference = below_->currentWidget() == compare_;
+    restore_->offer(showsDifference ? diff.difference().get() : nullptr, compare_->isOtherInCase() ? plan_ : nullptr);
+
+    const core::DiffItem* const item = showsDifference ? diff.currentItem() : nullptr;
+    rows_->setPointer(item != nullptr && core::isDifference(item->state) ? core::valueOf(item->offset) : std::nullopt);
+}
+
+void ReplicasView::planRestore()
+{
+    if (compare_->isOtherInCase()) {
+        showPlan(true);
+    } else {
+        const RepairRequest repair{.verb = RepairRequest::Verb::Findings};
+        context_.pages.planRepair(withChoices(repair, {encodedName(compare_->other())}, /*givesUp=*/false));
+    }
 }
 
 void ReplicasView::load()
@@ -248,7 +286,8 @@ void ReplicasView::refresh()
     const Document& document = context_.document;
     const bool alone = document.replicasOfPartition().size() < 2;
     top_->setVisible(!alone);
-    below_->setCurrentIndex(alone ? kComparePart : part_->chosen());
+    below_->setCurrentWidget(showsPlan_ && !alone ? static_cast<QWidget*>(plan_) : compare_);
+    refreshRestore();
     setFocusProxy(below_->currentWidget() == plan_ ? static_cast<QWidget*>(rows_) : compare_);
 
     std::vector<RangeRows::Row> rows;
@@ -273,8 +312,7 @@ void ReplicasView::refresh()
     legend_->setRanges(ranges);
     setQuiet(hint_, secondaryFont());
     hint_->setText(hintText(shownCopies, !ranges.empty()));
-    part_->setTexts({tr("Repair plan"), tr("Compare batches")},
-                    {QStringLiteral("Ctrl+9"), QStringLiteral("Ctrl+Shift+D")});
+    part_->setText(showsPlan_ ? tr("Show differences") : tr("Repair plan"));
     setAccessibleName(tr("Replicas of %1").arg(document.title()));
 }
 

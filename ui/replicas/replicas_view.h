@@ -1,6 +1,6 @@
 #pragma once
-// A partition on all its brokers, one row each, and below them either the plan that restores the replicas from each
-// other, or the comparison with one of them. A partition without other replicas has only the comparison.
+// A partition on all its brokers, one row each, and below them its difference from one of them, or on request the plan
+// that restores the replicas from each other. A partition without other replicas has only the difference.
 
 #include <memory>
 
@@ -9,16 +9,17 @@
 #include "ui/timeline/range_rows.h"
 #include "ui/timeline/timeline_data.h"
 
+class QPushButton;
 class QStackedWidget;
 
 namespace ui {
 
-class ChoiceButtons;
 class CompareView;
 class ElidedLabel;
 class HarmLegend;
 class PlanView;
 class RangeBar;
+class RestoreBar;
 
 inline constexpr auto kReplicasActions = std::to_array<ActionSpec>({
     {.id = "view.compare",
@@ -38,7 +39,6 @@ public:
     PlanView& plan() const { return *plan_; }
 
 private:
-    enum Part { kPlanPart, kComparePart, kPartCount }; // of part_ and below_
     struct Loaded {
         core::SurveyedPartition survey;
         std::vector<TimelineMarker> groups;
@@ -46,6 +46,9 @@ private:
     };
     void load();
     void refresh();
+    void showPlan(bool shows);
+    void refreshRestore();
+    void planRestore();
     std::vector<RangeRows::Row> rowsOfReplicas() const;
     void addUnreadBrokers(std::vector<RangeRows::Row>& rows) const;
     QString hintText(std::ptrdiff_t shownCopies, bool hasDamage) const;
@@ -55,15 +58,17 @@ private:
     std::shared_ptr<const Loaded> loaded_;
     bool stale_ = true;
     bool loading_ = false;
+    bool showsPlan_ = false;
     QWidget* top_;
     HarmLegend* legend_;
     ElidedLabel* hint_;
-    ChoiceButtons* part_;
+    QPushButton* part_; // changes between the difference and the plan
     RangeRows* rows_;
     RangeBar* range_;
     QStackedWidget* below_;
     PlanView* plan_;
     CompareView* compare_;
+    RestoreBar* restore_;
 };
 
 } // namespace ui

@@ -6,20 +6,12 @@
 
 #include "ui/sheets/sheet_pages.h"
 
-#include <QFile>
-#include <QFileDialog>
 #include <QLabel>
-#include <QLineEdit>
 #include <QSplitter>
-
-#include <mutex>
 
 #include "core/operate/advice.h"
 #include "core/report/sheets/case_sheets.h"
-#include "core/segment/open_input.h"
-#include "ui/document/compared_names.h"
 #include "ui/document/document.h"
-#include "ui/document/names.h"
 #include "ui/look/panel_header.h"
 #include "ui/look/widgets.h"
 #include "ui/sheets/settings_panel.h"
@@ -80,17 +72,6 @@ core::Result<core::Sheet> retentionWithAdvice(const core::SheetQuery& query, con
         for (const core::Text& advice :
              core::partitionAdviceSentences(*query.partition, query.settings, "segment", context)) {
             sheet.value().explanation.push_back(advice);
-        }
-    }
-    return sheet;
-}
-
-/// The page is named "Replicas", so its table of the two copies goes by another name here.
-core::Sheet withCopiesTable(core::Sheet sheet)
-{
-    for (core::SheetTable& table : sheet.tables) {
-        if (table.id == std::string_view("replicas")) {
-            table.title = CORE_TEXT("core", "Log start and end");
         }
     }
     return sheet;
@@ -162,139 +143,6 @@ void TransactionsView::updateControls()
 {
     controls_->setVisible(context_.document.partition() != nullptr);
     setQueryLabel(tr("Fetch with read_committed from"));
-}
-
-/// Keeps the comparison, so that moving to another offset does not repeat it. Only workers touch the cache.
-struct CompareView::Cache {
-    std::mutex mutex;
-    std::optional<core::ComparedPair> pair;
-};
-
-CompareView::CompareView(const ViewContext& context, QWidget* parent)
-    : SheetView(context, parent)
-    , sides_(new QLabel(controls_))
-    , peers_(new QComboBox(controls_))
-    , path_(new QLineEdit(controls_))
-{
-    usesSettings_ = false;
-    path_->setObjectName(QStringLiteral("path"));
-    controlRow_->addWidget(sides_);
-    controlRow_->addWidget(peers_);
-    peers_->setSizeAdjustPolicy(QComboBox::AdjustToContents);
-    connect(peers_, &QComboBox::activated, this, [this] { compareWith(peers_->currentData().toString()); });
-    onEvent(this, {QEvent::LanguageChange}, [this] { invalidate(); }); // the names are put into the translation
-    controlRow_->addWidget(path_, 1);
-    folder_ = addButton("folder", [this] { browse(true); });
-    file_ = addButton("file", [this] { browse(false); });
-    addQueryField(/*acceptsTime=*/false);
-    // `nextFocus` is the offset of the next difference. Without one, updateControls() disables the button.
-    next_ = addButton("next", [this] { chooseOffset(*sheet().nextFocus); });
-    addKey(Qt::Key_N, [this] { next_->click(); });
-
-    setFocusProxy(path_);
-    connect(path_, &QLineEdit::returnPressed, this, [this] { compareWith(path_->text().trimmed()); });
-    connect(&context.document, &Document::glanceReady, this, [this] { cache_ = std::make_shared<Cache>(); });
-    connect(this, &SheetView::partitionChanged, this, &CompareView::compareWithPeer);
-    compareWithPeer();
-}
-
-/// Chooses the most complete of the other replicas in the case.
-void CompareView::compareWithPeer()
-{
-    const Document& document = context_.document;
-    std::vector<CaseReplica> peers = document.replicasOfPartition();
-    std::erase_if(peers, [&](const CaseReplica& each) { return decodedName(each.dir) == document.place(); });
-    const auto checked = document.caseAssessment() != nullptr ? document.caseAssessment() : document.assessment();
-    // The lack of a replica is the number of offsets that others have and it has not.
-    const auto lack = [&](const CaseReplica& each) { return checked ? document.caseMap().lackOf(*checked, each) : 0; };
-    compareWith(peers.empty() ? QString() : decodedName(std::ranges::min(peers, {}, lack).dir));
-}
-
-void CompareView::compareWith(const QString& path)
-{
-    other_ = path;
-    path_->setText(path);
-    cache_ = std::make_shared<Cache>();
-    setQuery({});
-}
-
-void CompareView::browse(bool folder)
-{
-    QFileDialog* const dialog =
-        newFileDialog(this, tr("Compare with"), folder ? QFileDialog::Directory : QFileDialog::ExistingFile);
-    connect(dialog, &QFileDialog::fileSelected, this, &CompareView::compareWith);
-    dialog->open();
-}
-
-void CompareView::chooseOffset(core::Offset offset)
-{
-    mainPane_->forgetTab();
-    setQuery({GoTarget::Kind::Offset, offset.value});
-}
-
-SheetView::Work CompareView::work(const core::SheetQuery& query)
-{
-    const std::string name = QFile::encodeName(other_).toStdString();
-    std::optional<core::Opened> peer; // another replica of the case is not opened again: it may be in an archive
-    std::array<QString, 2> names;     // of the two brokers, in place of A and B; empty unless they differ
-    const CaseMap& map = context_.document.caseMap();
-    if (const CaseReplica* const replica = map.find(name)) {
-        if (const CaseReplica* const own = context_.document.openReplica(); own && own->broker != replica->broker) {
-            names = {map.brokerName(own->broker), map.brokerName(replica->broker)};
-        }
-        peer = core::selectPartition(context_.document.glance().opened, name);
-    }
-
-    return [query, cache = cache_, path = name, peer, names, wording = Wording::ofWindow(),
-            file =
-                context_.document.glance().opened.file](const core::RunContext& context) -> core::Result<core::Sheet> {
-        if (path.empty()) {
-            return core::Sheet{
-                .answer = {core::sentence(CORE_TEXT(
-                    "core",
-                    "The open partition is A. Choose another replica, its log directory or one of its files as B."))}};
-        }
-
-        const std::scoped_lock lock(cache->mutex);
-        if (!cache->pair) {
-            const core::Result<core::Opened> other = peer ? *peer : core::openInput(path, context);
-            core::Result<core::ComparedPair> pair =
-                other ? core::comparePair(*query.partition, file, other.value(), context) : other.error();
-            if (!pair) {
-                return pair.error();
-            }
-            cache->pair = std::move(pair).value();
-        }
-
-        core::Sheet sheet = withCopiesTable(core::compareSheet(*cache->pair, query.offset, context));
-        return names[0].isEmpty() ? sheet : withReplicaNames(std::move(sheet), names, wording);
-    };
-}
-
-void CompareView::updateControls()
-{
-    const Document& document = context_.document;
-    const std::vector<CaseReplica> copies =
-        document.hasGlance() ? document.replicasOfPartition() : std::vector<CaseReplica>();
-    peers_->clear();
-    for (const CaseReplica& copy : copies) {
-        if (decodedName(copy.dir) != document.place()) {
-            peers_->addItem(document.caseMap().brokerName(copy.broker), decodedName(copy.dir));
-        }
-    }
-    peers_->setVisible(peers_->count() > 0);
-    peers_->setCurrentIndex(peers_->findData(other_));
-    peers_->setAccessibleName(tr("Compare with"));
-
-    sides_->setText(peers_->currentIndex() >= 0 ? tr("Compare with") : tr("Compare with (B)"));
-    path_->setPlaceholderText(tr("Path of the other replica"));
-    path_->setAccessibleName(path_->placeholderText());
-    folder_->setText(tr("Folder…"));
-    file_->setText(tr("File…"));
-    setQueryLabel(tr("Align at"));
-    next_->setText(tr("Next difference"));
-    next_->setToolTip(QStringLiteral("N"));
-    next_->setEnabled(sheet().nextFocus.has_value());
 }
 
 } // namespace ui

@@ -1,11 +1,8 @@
 #pragma once
-// The pages Retention, Groups and Transactions, and the comparison on the Replicas page.
-
-#include <QComboBox>
+// The pages Retention, Groups and Transactions.
 
 #include <array>
 
-#include "core/report/sheets/compare_sheet.h"
 #include "ui/sheets/sheet_view.h"
 
 namespace ui {
@@ -56,31 +53,6 @@ public:
 private:
     Work work(const core::SheetQuery& query) override;
     void updateControls() override;
-};
-
-class CompareView : public SheetView {
-    Q_OBJECT
-public:
-    CompareView(const ViewContext& context, QWidget* parent);
-
-    void compareWith(const QString& path);
-    void chooseOffset(core::Offset offset) override;
-
-private:
-    struct Cache;
-    Work work(const core::SheetQuery& query) override;
-    void updateControls() override;
-    void browse(bool folder);
-    void compareWithPeer();
-
-    QLabel* sides_;
-    QComboBox* peers_;
-    QLineEdit* path_;
-    QPushButton* folder_ = nullptr;
-    QPushButton* file_ = nullptr;
-    QPushButton* next_ = nullptr;
-    QString other_; // the path of replica B; the open partition is A
-    std::shared_ptr<Cache> cache_;
 };
 
 } // namespace ui

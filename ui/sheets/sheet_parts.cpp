@@ -91,7 +91,6 @@ void SheetBox::paintEvent(QPaintEvent*)
 SheetStrips::SheetStrips(const core::Sheet& sheet, QWidget* parent)
     : QWidget(parent)
     , strips_(sheet.strips)
-    , focus_(sheet.focus)
 {
     QStringList spoken;
     for (core::SheetStrip& strip : strips_) {
@@ -146,10 +145,6 @@ void SheetStrips::paintEvent(QPaintEvent*)
             }
         }
         lane.translate(0, scaled(kStripHeight));
-    }
-
-    if (focus_ && range_.contains(focus_->value)) {
-        painter.fillRect(QRectF(axis.pixelOf(focus_->value) - 1, 0, 2, height()), ink);
     }
 }
 

@@ -47,7 +47,6 @@ private:
     TimelineScale scale() const;
 
     std::vector<core::SheetStrip> strips_;
-    std::optional<core::Offset> focus_;
     ValueRange range_ = {INT64_MAX, INT64_MIN};
 };
 

@@ -150,9 +150,6 @@ QVariant SheetModel::data(const QModelIndex& index, int role) const
     case Qt::TextAlignmentRole:
         return headerData(index.column(), Qt::Horizontal, role);
     case Qt::FontRole:
-        if (table_->fixedPitch) {
-            return fixedFont();
-        }
         return row->marked ? QVariant(bold(bodyFont())) : QVariant();
     case Qt::DecorationRole:
         if (index.column() == 0 && hasTones_) {

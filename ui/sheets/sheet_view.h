@@ -40,7 +40,7 @@ protected:
     virtual Work work(const core::SheetQuery& query) = 0;
     /// Sets the texts and states of the page's own controls, after a new sheet, language or font.
     virtual void updateControls() = 0;
-    virtual void chooseOffset(core::Offset offset);
+    void chooseOffset(core::Offset offset);
 
     /// Loads the sheet again as soon as the page is visible.
     void invalidate();

@@ -194,6 +194,13 @@ const core::HarmedRange* RangeRows::harmAt(const QPointF& place) const
     return nullptr;
 }
 
+void RangeRows::setPointer(std::optional<std::int64_t> offset)
+{
+    if (std::exchange(pointer_, offset) != offset) {
+        update();
+    }
+}
+
 void RangeRows::paintEvent(QPaintEvent*)
 {
     const Tints tints = Tints::current();
@@ -217,6 +224,13 @@ void RangeRows::paintEvent(QPaintEvent*)
         paintSegments(painter, row);
     }
     paintGroups(painter);
+    if (pointer_) {
+        const QPointF tip(pixelOf(*pointer_), band(0).top());
+        painter.setPen(Qt::NoPen);
+        painter.setBrush(tints.color(Tint::Accent));
+        painter.drawPolygon(QPolygonF({tip, tip + QPointF(-5, -7), tip + QPointF(5, -7)}));
+        painter.setBrush(Qt::NoBrush);
+    }
 
     painter.setPen(QPen(tints.color(Tint::Accent), 2));
     if (selected_) {

@@ -37,6 +37,8 @@ public:
     /// `to` is exclusive.
     void select(const std::optional<ValueRange>& range);
     const std::optional<ValueRange>& selected() const { return selected_; }
+    /// Draws a triangle above this offset.
+    void setPointer(std::optional<std::int64_t> offset);
     double pixelOf(std::int64_t offset) const;
     QRectF band(std::size_t row) const;
 
@@ -73,6 +75,7 @@ private:
     double left_ = 0;
     double right_ = 0;
     std::optional<ValueRange> selected_;
+    std::optional<std::int64_t> pointer_;
     std::optional<double> pressed_; // the x of the press, while the button is down
     bool selectable_ = false;
 };

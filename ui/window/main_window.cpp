@@ -107,7 +107,7 @@ const core::CaseIncident* problemOfAnyReplica(const Document& document)
 }
 
 /// A headline names the first damage, which can hide a gap after it. Empty if there is none.
-QString gapAfterCorruption(const Document& document)
+QString gapAfterCorruption(Document& document)
 {
     const std::vector<core::HarmedRange> ranges = paintedLog(document).ranges;
     const auto corrupt = std::ranges::find(ranges, core::Harm::Corrupt, &core::HarmedRange::harm);
@@ -809,7 +809,7 @@ void MainWindow::refreshVerdict()
     } else if (result != nullptr && words.look < Look::Ok && !result->incidents.empty()) {
         place.title = headlineOf(result->incidents.front(), *workspace_);
         if (page == u"replicas" && document.partition() != nullptr) {
-            place.title = paragraphOf({place.title, gapAfterCorruption(document)});
+            place.title = paragraphOf({place.title, gapAfterCorruption(workspace_->document())});
         }
         words.look = lookOf(result->incidents.front().first.severity);
     } else if (const core::CaseIncident* const shared =
@@ -918,6 +918,8 @@ void MainWindow::refreshTitle()
     if (!name.isEmpty() && !document->scopeTitle().startsWith(name)) {
         //: title of the window: what is open, and the case or archive that it is in
         setWindowTitle(tr("%1 in %2 – Seglens").arg(document->scopeTitle(), name));
+    } else if (lesson_ != nullptr) {
+        setWindowTitle(tr("Lessons – Seglens"));
     } else {
         //: title of the window: what is open
         setWindowTitle(document == nullptr ? tr("Seglens") : tr("%1 – Seglens").arg(document->scopeTitle()));

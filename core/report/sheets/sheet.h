@@ -53,7 +53,6 @@ struct SheetTable {
     const char* title = "";
     std::vector<const char*> columns = {};
     Text caption = {};
-    bool fixedPitch = false;
     std::vector<SheetRow> rows = {};
     std::uint64_t omitted = 0;
     bool needsDetails = false; // the rows cannot be understood without them, so a terminal prints them too
@@ -113,8 +112,6 @@ struct Sheet {
     bool cardsAreSteps = false;
     std::vector<SheetCard> cards = {};
     std::vector<SheetStrip> strips = {}; // on one offset axis
-    std::optional<Offset> focus = {};    // where the tables are aligned
-    std::optional<Offset> nextFocus = {};
     std::vector<SheetTable> tables = {};
     std::vector<SheetTable> detailTables = {};
     std::vector<SheetNote> notes = {};

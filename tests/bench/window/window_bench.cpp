@@ -23,6 +23,7 @@
 #include "tests/bench/measure.h"
 #include "tests/bench/reading.h"
 #include "tests/bench/sections.h"
+#include "tests/bench/window/difference.h"
 #include "tests/bench/window/fault_pages.h"
 #include "tests/support/partition_builder.h"
 #include "ui/bytes/byte_rows_view.h"
@@ -130,6 +131,9 @@ public:
         }
         if (wants("faults")) {
             timePagesAfterFaults(*window_, std::bind_front(&WindowRun::settle, this), root_, options_);
+        }
+        if (wants("difference")) {
+            timeDifference(*window_, std::bind_front(&WindowRun::settle, this), root_, options_);
         }
         if (wants("size")) {
             sizePage();
@@ -819,7 +823,7 @@ int runWindowBench(int argc, char** argv)
     std::vector<std::string> only;
     arguments.add_option("--window", only, "Parts to run")
         ->check(CLI::IsMember({"timeline", "rate", "topic", "absent", "indexes", "partitions", "records", "bytes",
-                               "filter", "size", "faults"}));
+                               "filter", "size", "faults", "difference"}));
     CLI11_PARSE(arguments, argc, argv);
     options.bytes = size << 20U;
 

@@ -3,8 +3,8 @@
 #include <QTemporaryDir>
 #include <QTest>
 
+#include "core/bytes/diff_rows.h"
 #include "core/report/sheets/answers.h"
-#include "core/report/sheets/compare_sheet.h"
 #include "core/report/sheets/sheets.h"
 #include "tests/support/batch_builder.h"
 #include "tests/support/bytes.h"
@@ -46,8 +46,9 @@ void verifySheet(const core::SheetQuery& query, const core::Result<core::Sheet>&
 void verifySheets(core::SheetQuery query, const std::string& other)
 {
     verifySheet(query, core::compactionSheet(query, {}));
-    const core::ComparedPair pair = core::comparePair(*query.partition, "", core::openPath(other).value(), {}).value();
-    verifySheet(query, core::compareSheet(pair, {}, {}));
+    const core::DiffInput sides = core::diffOfReplicas(*query.partition, *queryOf(other).partition).value();
+    const auto difference = core::Difference::find(sides, {}).value();
+    QVERIFY(core::readDiffRows(*difference, core::InternalDecoder(std::nullopt), {.itemsAfter = 100}, {}));
     for (const std::int64_t offset : {std::int64_t{0}, std::int64_t{20}, INT64_MAX}) {
         query.offset = core::Offset{offset};
         verifySheet(query, core::lookupAnswer(query, core::findOffset(*query.partition, *query.offset, {}).value()));

@@ -20,6 +20,7 @@
 
 #include "tests/support/sample.h"
 #include "tests/ui/window_bench.h"
+#include "ui/replicas/compare_view.h"
 
 using namespace Qt::StringLiterals;
 
@@ -337,6 +338,9 @@ private:
 
     void type()
     {
+        if (auto* const page = window_->findChild<ui::CompareView*>(); page != nullptr && page->isVisible()) {
+            page->compareWith(pick(dirs_)); // in place of its file dialog
+        }
         auto* const field = anyChild<QLineEdit>();
         if (field == nullptr) {
             pressAnyKey();
@@ -344,11 +348,7 @@ private:
         }
         field->setFocus();
         field->selectAll();
-        if (field->objectName() == u"path") { // the replica to compare with
-            field->setText(pick(dirs_));
-        } else {
-            press(Qt::Key_unknown, {}, QString::fromUtf8(pick(kTexts)));
-        }
+        press(Qt::Key_unknown, {}, QString::fromUtf8(pick(kTexts)));
         press(Qt::Key_Return);
     }
 

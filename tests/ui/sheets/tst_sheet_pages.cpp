@@ -20,6 +20,7 @@
 #include "tests/ui/open_menu.h"
 #include "ui/chart/history_chart.h"
 #include "ui/look/answer_line.h"
+#include "ui/replicas/compare_view.h"
 #include "ui/sheets/settings_panel.h"
 #include "ui/sheets/sheet_table.h"
 #include "ui/sheets/state_view.h"
@@ -334,23 +335,25 @@ private Q_SLOTS:
     {
         const std::string brokers = test::fixture("partitions/replicas-diverged");
         const OpenPage shown(brokers + "/broker1/orders-0", "replicas", Qt::Key_D, kCtrlShift);
-        shown.enter("path", QString::fromStdString(brokers + "/broker3"));
-        VERIFY_HAS(shown.answer(), "diverge");
-        VERIFY_HAS(shown.answer(), "offset 726");
-        QCOMPARE(shown.current("batches"), u"726–730|4|726–731|3|different bytes"_s);
-        QCOMPARE(shown.column("fields", 2).at(1), u"B03A6486"_s);
-        shown.openTab(u"Bytes"_s);
-        shown.clickRow("bytes", 1);
-        QCOMPARE(shown.selected().pos, 26431U + 8);
-        shown.type(Qt::Key_N);
-        VERIFY_HAS(shown.current("batches"), "only in B");
-        shown.enter("path", QString::fromStdString(brokers + "/broker2/orders-0"));
-        QCOMPARE(shown.page()->sheet().tone, core::SheetTone::Ok);
-        shown.enter("path", QString::fromStdString(brokers + "/broker3/orders-0/leader-epoch-checkpoint"));
-        VERIFY_HAS(shown.answer(), "entry 2");
-        shown.enter("path", QString::fromStdString(brokers + "/broker4"));
-        VERIFY_HAS(shown.answer(), "failed");
-        shown.press("retry");
+        auto* const page = shown.window->findChild<ui::CompareView*>();
+        const auto headlineFor = [&](const std::string& other) {
+            page->compareWith(QString::fromStdString(brokers + other));
+            shown.settle();
+            return page->panel().headline();
+        };
+        QCOMPARE(headlineFor("/broker3"), u"The logs diverge at offset 726."_s);
+        QCOMPARE(core::english(page->diff().currentItems().at(0).note), "Written in leader epochs 4 and 3.");
+        QCOMPARE(page->diff().currentLine()->sides[core::kLeftSide].bytes().pos, 26431U + 8); // batchLength
+        QVERIFY(shown.selected().pos >= 26431U + 8 && shown.selected().pos < 26431U + 12);
+        QVERIFY(!page->diff().currentItem()->provenSide);
+        QVERIFY(!shown.window->findChild<QPushButton*>(u"replicas.restore"_s)->isVisible());
+        QTest::keyClick(&page->diff(), Qt::Key_N);
+        QTRY_COMPARE(page->diff().currentItem()->differencesBefore, 1U);
+
+        QCOMPARE(headlineFor("/broker2/orders-0"), u"No difference."_s);
+        QVERIFY(headlineFor("/broker3/orders-0/leader-epoch-checkpoint").contains(u"line"));
+        QCOMPARE(headlineFor("/broker4"), QString());
+        VERIFY_HAS(page->diff().message(), "failed");
     }
 
     void aHiddenPageDoesNotLoad()

@@ -40,11 +40,11 @@
 #include "ui/partitions/partitions_view.h"
 #include "ui/partitions/step_list.h"
 #include "ui/plan/history_dialog.h"
-#include "ui/plan/plan_bytes.h"
 #include "ui/plan/plan_ladder.h"
 #include "ui/plan/plan_transfers.h"
 #include "ui/plan/plan_view.h"
 #include "ui/plan/replica_drop.h"
+#include "ui/replicas/compare_view.h"
 #include "ui/report/report_work.h"
 #include "ui/sheets/sheet_table.h"
 #include "ui/sheets/sheet_view.h"
@@ -553,8 +553,8 @@ private Q_SLOTS:
         key(Qt::Key_F12);
         QTRY_VERIFY_WITH_TIMEOUT(readyPlan() != nullptr, 20'000);
         const ui::PlanView& plan = *readyPlan();
-        QTRY_VERIFY(!plan.findChild<ui::PlanBytes*>()->summary().isEmpty());
-        const QString preview = plan.findChild<ui::PlanBytes*>()->summary();
+        QTRY_VERIFY(!plan.bytes().view().message().isEmpty());
+        const QString preview = plan.bytes().view().message();
         execute();
         settle();
         QCOMPARE(bench_->document().place(), u"prices-0"_s);
@@ -817,13 +817,15 @@ private Q_SLOTS:
         open(cluster());
         click(u"incident.place"_s);
         key(Qt::Key_D, Qt::ControlModifier | Qt::ShiftModifier);
-        auto* const page = bench_->workspace().view(u"replicas"_s)->findChild<ui::SheetView*>();
-        const QString answer = ui::localized(page->sheet().answer.front());
-        QVERIFY2(answer.startsWith(u"Broker 1 and Broker 3 "), qPrintable(answer));
-        QCOMPARE(page->findChild<QTableView*>(u"batches"_s)->model()->headerData(2, Qt::Horizontal), u"Broker 3"_s);
+        auto* const page = window().findChild<ui::CompareView*>();
+        const auto names = [page] {
+            const auto& [left, right] = page->diff().difference()->input().sides;
+            return core::english(left.name) + " and " + core::english(right.name);
+        };
+        QCOMPARE(names(), "Broker 1 and Broker 3");
         QTest::keyClick(page->findChild<QComboBox*>(), Qt::Key_Up);
         settle();
-        QVERIFY(ui::localized(page->sheet().answer.front()).startsWith(u"Broker 1 and Broker 2 "));
+        QCOMPARE(names(), "Broker 1 and Broker 2");
     }
 
     void compareShowsAHoleThatBothHave()
@@ -837,11 +839,7 @@ private Q_SLOTS:
         window().open(bench_->orders());
         window().compareWith(copy);
         settle();
-        const auto* const page = bench_->workspace().view(u"replicas"_s)->findChild<ui::SheetView*>();
-        QTRY_COMPARE(page->sheet().strips.size(), 2U);
-        for (const core::SheetStrip& strip : page->sheet().strips) {
-            QVERIFY(strip.spans.back().from == core::Offset{554} && strip.spans.back().tone == core::SheetTone::Loss);
-        }
+        QTRY_VERIFY(window().findChild<ui::CompareView*>()->panel().remarks().contains(u"Both lack offsets 554 to "));
     }
 
     void aBrokerThatCannotBeDetectedGetsNoTick()
@@ -860,7 +858,7 @@ private Q_SLOTS:
     {
         open(bench_->orders());
         key(Qt::Key_D, Qt::ControlModifier | Qt::ShiftModifier);
-        QVERIFY(texts().contains(u"Compare with (B)"_s));
+        QVERIFY(texts().contains(u"Compare with"_s));
     }
 
     void asOfFollowsGoTo()

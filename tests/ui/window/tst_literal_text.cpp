@@ -15,6 +15,7 @@
 #include "tests/ui/window/painted_text.h"
 #include "tests/ui/window_bench.h"
 #include "ui/look/item_menu.h"
+#include "ui/replicas/compare_view.h"
 #include "ui/sheets/sheet_pages.h"
 
 using namespace Qt::StringLiterals;

@@ -1,0 +1,72 @@
+#include "ui/replicas/restore_bar.h"
+
+#include "core/bytes/diff_words.h"
+#include "ui/bytes/diff_panel.h"
+#include "ui/look/elided_label.h"
+#include "ui/look/fonts.h"
+#include "ui/look/icons.h"
+#include "ui/look/widgets.h"
+#include "ui/look/words.h"
+#include "ui/plan/plan_view.h"
+
+namespace ui {
+
+RestoreBar::RestoreBar(QWidget* parent)
+    : QWidget(parent)
+    , glyph_(new QLabel(this))
+    , headline_(new ElidedLabel(this))
+    , reasons_(new ElidedLabel(this))
+    , changes_(new ElidedLabel(this))
+    , restore_(newButton(this, "replicas.restore", [this] { emit planRequested(); }))
+{
+    restore_->setProperty("primary", true);
+    reasons_->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Preferred);
+    setGround(this, Tint::Window, Qt::TopEdge);
+    QBoxLayout* const words =
+        layColumn(nullptr, {layRow(nullptr, {headline_, {reasons_, 1}}, {}, 10), changes_}, {}, 6);
+    layRow(this, {{glyph_, 0, Qt::AlignTop}, {words, 1}, restore_}, {16, 10, 12, 10}, 8);
+    hide();
+}
+
+void RestoreBar::offer(const core::Difference* difference, const PlanView* plan)
+{
+    const std::optional<std::size_t> donor = difference != nullptr ? core::diffDonorSide(*difference) : std::nullopt;
+    const core::RepairPlan* const planned =
+        plan != nullptr && plan->state() == PlanView::State::Ready ? plan->plan() : nullptr;
+    const bool isTargetInCase = plan != nullptr || donor == core::kRightSide;
+    if (!donor || !isTargetInCase || (planned != nullptr && planned->steps.empty())) {
+        hide();
+        return;
+    }
+
+    const core::DonorWords words = core::diffDonorWords(*difference, *donor);
+    const Look look = words.isIntact ? Look::Ok : Look::Info;
+    glyph_->setPixmap(glyph(look, scaled(16), devicePixelRatioF()));
+    headline_->setFont(bold(bodyFont()));
+    setInk(headline_, Tints::current().foreground(look));
+    headline_->setText(localized(words.headline));
+    setQuiet(reasons_, bodyFont());
+    reasons_->setText(paragraphOfTexts(words.reasons));
+    setQuiet(changes_, bodyFont());
+    changes_->setText(planned != nullptr
+                          ? tr("The plan changes %Ln file(s). It makes a backup first, and can be undone.", nullptr,
+                               pluralCount(planned->steps.size()))
+                          : tr("You see the plan before any file changes."));
+
+    // The plan may prefer a third replica that has the same records.
+    const core::Text& target = difference->input().sides[core::oppositeOf(*donor)].name;
+    core::Text source = difference->input().sides[*donor].name;
+    const auto copies = planned != nullptr ? plan->copies() : std::span<const core::CopiedBatches>();
+    const auto copy = std::ranges::find(copies, target, &core::CopiedBatches::target);
+    if (copy != copies.end() && copy->sourceNode) {
+        source = copy->source;
+    }
+    restore_->setIcon(icon(QStringLiteral("wrench"), Tint::OnAccent));
+    restore_->setText(
+        localized(core::Text{{CORE_TEXT_N("core", "Restore %n records from %1…"), "Restore %n record from %1…"},
+                             {core::arg::afterComma(source)},
+                             difference->totals().sides[core::oppositeOf(*donor)].restorable}));
+    show();
+}
+
+} // namespace ui
