@@ -6,7 +6,6 @@
 #include <QJsonArray>
 #include <QJsonDocument>
 #include <QJsonObject>
-#include <QProcess>
 #include <QLineEdit>
 #include <QPushButton>
 #include <QRegularExpression>
@@ -17,7 +16,7 @@
 #include "core/report/ticket/report_timeline.h"
 #include "tests/cli/cli_run.h"
 #include "tests/support/bytes.h"
-#include "tests/ui/forked_process.h"
+#include "tests/ui/run_program.h"
 #include "tests/ui/overview/topic_rows.h"
 #include "tests/ui/window_bench.h"
 #include "ui/health/health_list.h"
@@ -210,10 +209,9 @@ void TestReportDialog::pagesOfThePdf()
     if (tool.isEmpty()) {
         QSKIP("pdftotext is not installed.");
     }
-    test::ForkedProcess reader;
-    reader.start(tool, {place(u"en.pdf"_s), u"-"_s});
-    QVERIFY(reader.waitForFinished());
-    const QString text = QString::fromUtf8(reader.readAllStandardOutput()).remove(QLatin1Char(' '));
+    test::ProgramRun reader = test::runProgram(tool, {place(u"en.pdf"_s), u"-"_s});
+    QCOMPARE(reader.exitCode, 0);
+    const QString text = reader.output.remove(QLatin1Char(' '));
     QVERIFY2(text.contains(u"batch-crc-mismatch"_s), qPrintable(text));
     QVERIFY(text.contains(u"Page1of%1"_s.arg(pagesOf(contentOf(place(u"en.pdf"_s))))));
 }
@@ -266,15 +264,14 @@ void TestReportDialog::thePdfSplitsNoRowAndHasNoBitmap()
         {Kind::Code, tall}};
     const QByteArray pdf = pdfReport(blocks, {}, {});
     QVERIFY(!pdf.contains("/Image\n") && !pdf.contains("/DCTDecode"));
-    test::ForkedProcess reader;
-    reader.start(u"pdftotext"_s, {u"-layout"_s, u"-"_s, u"-"_s});
-    if (!reader.waitForStarted()) {
+    const QTemporaryDir folder;
+    QFile file(folder.filePath(u"table.pdf"_s));
+    QVERIFY(file.open(QIODevice::WriteOnly) && file.write(pdf) == pdf.size() && file.flush());
+    test::ProgramRun reader = test::runProgram(u"pdftotext"_s, {u"-layout"_s, file.fileName(), u"-"_s});
+    if (reader.exitCode == test::ProgramRun::kNotFound) {
         QSKIP("pdftotext is not installed.");
     }
-    reader.write(pdf);
-    reader.closeWriteChannel();
-    QVERIFY(reader.waitForFinished());
-    const QString text = QString::fromUtf8(reader.readAllStandardOutput()).remove(u' ');
+    const QString text = reader.output.remove(u' ');
     QCOMPARE(text.count(u"BEGIN"_s), kRows);
     QCOMPARE(text.count(u"TALL"_s), 2 * kRows);
     QVERIFY2(QString(text).remove(u"\\\n"_s).contains(QString::fromStdString(command).remove(u' ')), qPrintable(text));

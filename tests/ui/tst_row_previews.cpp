@@ -38,9 +38,9 @@ private Q_SLOTS:
     void aBinaryKeyIsItsNumber()
     {
         const std::string thousand("\0\0\0\0\0\0\x03\xe8", 8);
-        QCOMPARE(textOf(rowOf(thousand, "v", ui::PayloadForm::Json).key), u"1000");
+        QCOMPARE(textOf(rowOf(thousand, "v", ui::PayloadForm::Json).key), u"1000 (long?)");
         QCOMPARE(textOf(rowOf(thousand, "v", ui::PayloadForm::Hex).key), u"00 00 00 00 00 00 03 E8");
-        QCOMPARE(ui::keyText(core::KeptKey{.bytes = thousand}), u"1000");
+        QCOMPARE(ui::keyText(core::KeptKey{.bytes = thousand}), u"1000 (long?)");
     }
 
     void noCharacterReversesACell()

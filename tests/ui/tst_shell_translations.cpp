@@ -4,7 +4,7 @@
 #include <QtTest>
 
 #include "tests/support/paths.h"
-#include "tests/ui/forked_process.h"
+#include "tests/ui/run_program.h"
 
 using namespace Qt::StringLiterals;
 
@@ -134,14 +134,13 @@ void TestShellTranslations::everySentenceIsThere()
     QTemporaryDir folder;
     const QString copy = folder.filePath(u"app_zh_CN.ts"_s);
     QVERIFY(QFile::copy(catalogue("zh_CN"), copy));
-    test::ForkedProcess lupdate;
     const QString root = QString::fromStdString(test::sourceDir());
-    lupdate.start(tool, {u"-silent"_s, u"-I"_s, root, u"-extensions"_s, u"h,cpp"_s, u"-locations"_s, u"none"_s,
-                         u"-no-ui-lines"_s, u"-tr-function-alias"_s, u"QT_TRANSLATE_NOOP+=CORE_TEXT"_s,
-                         u"-tr-function-alias"_s, u"QT_TRANSLATE_N_NOOP+=CORE_TEXT_N"_s, root + u"/core"_s,
-                         root + u"/ui"_s, root + u"/app/cli"_s, u"-ts"_s, copy});
-    QVERIFY(lupdate.waitForFinished(60'000));
-    QCOMPARE(lupdate.exitCode(), 0);
+    const test::ProgramRun lupdate = test::runProgram(
+        tool, {u"-silent"_s, u"-I"_s, root, u"-extensions"_s, u"h,cpp"_s, u"-locations"_s, u"none"_s,
+               u"-no-ui-lines"_s, u"-tr-function-alias"_s, u"QT_TRANSLATE_NOOP+=CORE_TEXT"_s,
+               u"-tr-function-alias"_s, u"QT_TRANSLATE_N_NOOP+=CORE_TEXT_N"_s, root + u"/core"_s,
+               root + u"/ui"_s, root + u"/app/cli"_s, u"-ts"_s, copy});
+    QCOMPARE(lupdate.exitCode, 0);
     for (const Message& message : readCatalogue(copy)) {
         QVERIFY2(message.finished, qPrintable(message.context + u": "_s + message.source));
     }

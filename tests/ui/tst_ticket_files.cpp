@@ -14,7 +14,7 @@
 #include "core/report/pins/pinned_bytes.h"
 #include "tests/support/shown_window.h"
 #include "tests/ui/explore/explorer.h"
-#include "tests/ui/forked_process.h"
+#include "tests/ui/run_program.h"
 #include "ui/chart/density_plot.h"
 #include "ui/document/demo.h"
 #include "ui/document/selected_unit.h"
@@ -182,12 +182,11 @@ private Q_SLOTS:
         });
         QVERIFY(QFile::exists(file));
 
-        test::ForkedProcess reader;
-        reader.start(u"pdftotext"_s, {u"-layout"_s, file, u"-"_s});
-        if (!reader.waitForFinished()) {
+        const test::ProgramRun reader = test::runProgram(u"pdftotext"_s, {u"-layout"_s, file, u"-"_s});
+        if (reader.exitCode == test::ProgramRun::kNotFound) {
             QSKIP("pdftotext is not installed.");
         }
-        const QString text = QString::fromUtf8(reader.readAllStandardOutput()).simplified().remove(u' ');
+        const QString text = reader.output.simplified().remove(u' ');
         for (QString expected : {u"Figure 1. One entry is wrong"_s, u"Figure 2. Consumers skip <b>orders</b>"_s,
                                  u"Figure 3. It points into this record"_s, u"offsets 1600 to 2400"_s}) {
             QVERIFY2(text.contains(expected.remove(u' ')), qPrintable(expected));
