@@ -36236,6 +36236,10 @@ Uses Qt %1.</source>
         <source>Offsets %1 to %2 are missing.</source>
         <translation>偏移量 %1 至 %2 缺失。</translation>
     </message>
+    <message>
+        <source>Lessons – Seglens</source>
+        <translation>课程 – Seglens</translation>
+    </message>
 </context>
 <context>
     <name>ui::MatchLane</name>
@@ -37259,6 +37263,10 @@ Uses Qt %1.</source>
     <message>
         <source>Check my repair</source>
         <translation>检查修复结果</translation>
+    </message>
+    <message>
+        <source>The copy opens in a new window. Close that window to come back here.</source>
+        <translation>这份拷贝会在新窗口中打开。关闭该窗口即可回到这里。</translation>
     </message>
 </context>
 <context>

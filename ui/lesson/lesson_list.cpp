@@ -68,12 +68,15 @@ void LessonList::rebuild()
         return card;
     };
 
-    // The talk has a row of its own below the two rows of text. The other cards fill two columns below it.
+    // The talk and the exercise come first, where a small screen shows them. The other cards fill two columns.
     const std::vector<core::Lesson> lessons = core::builtInLessons(currentLanguage().toStdString());
     const core::Lesson& talk = lessons.at(core::kTalkLesson - 1);
     grid->addWidget(
         newCard(u"play"_s, QString::fromStdString(talk.title), cardLineOf(talk), QString::number(core::kTalkLesson)), 2,
-        0, 1, 2);
+        0);
+    grid->addWidget(newCard(u"find"_s, tr("Exercise"),
+                            tr("Find the fault in a broken partition: where it is and what it causes."), kAnyExercise),
+                    2, 1);
 
     int cards = 0;
     const auto addCard = [&](const QString& iconName, const QString& title, const QString& line, const QString& name) {
@@ -86,8 +89,6 @@ void LessonList::rebuild()
     }
     addCard(u"wrench"_s, tr("Free lab"), tr("Append, crash and repair as you like, or paste a batch in hex."),
             kFreeLab);
-    addCard(u"find"_s, tr("Exercise"), tr("Find the fault in a broken partition: where it is and what it causes."),
-            kAnyExercise);
     addCard(u"open"_s, tr("Open a lesson…"), tr("Your own Markdown file. F1 explains the format."), {});
 
     grid->setRowStretch(grid->rowCount(), 1);

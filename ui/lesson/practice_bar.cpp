@@ -115,7 +115,7 @@ QString PracticeBar::stateText() const
 {
     switch (state_) {
     case State::NoCopy:
-        break;
+        return tr("The copy opens in a new window. Close that window to come back here.");
     case State::Opened:
         return tr("Your copy is in %1.").arg(copy_);
     case State::StillFaulty:
@@ -139,7 +139,8 @@ void PracticeBar::refresh()
     check_->setEnabled(hasCopy);
 
     const Tints tints = Tints::current();
-    status_->setFont(state_ == State::Opened ? bodyFont() : bold(bodyFont()));
+    const bool isResult = state_ != State::NoCopy && state_ != State::Opened;
+    status_->setFont(isResult ? bold(bodyFont()) : bodyFont());
     status_->setMinimumHeight(2 * status_->fontMetrics().lineSpacing()); // so that its text moves no button
     status_->setText(stateText());
     setInk(status_, state_ == State::Repaired ? tints.foreground(Look::Ok) : tints.color(Tint::Text));
