@@ -166,6 +166,17 @@ final class Customer {
         }
     }
 
+    /** A stop ends with this by default, but the combined node 1 has no controlled shutdown here (see Cluster). */
+    private void awaitHandover() throws Exception {
+        if (cluster.layout != Layout.COMBINED_HOSTS || cluster.isAlive(1) || cluster.stoppedNodes().size() > 1) {
+            return;
+        }
+        for (var partition : Trouble.PARTITIONS) {
+            Support.waitFor("node 1 to leave the ISR of " + partition,
+                () -> cluster.describe(partition).isr().stream().noneMatch(node -> node.id() == 1));
+        }
+    }
+
     /** Only if the step says so. The controller may hold its election before it has learned of a new disk. */
     private void restartOnceWithoutLeader(List<Integer> nodes) throws Exception {
         if (mayRestart && lacksLeader()) {
@@ -192,6 +203,7 @@ final class Customer {
         if (stop.matches()) {
             hasChanged = true;
             cluster.stop(nodesMeantBy(stop.group(1), where).stream().filter(cluster::isAlive).toList());
+            awaitHandover();
         } else if (start.find() && mayStart && !waitsForAnswer) {
             start(nodesMeantBy(start.group(1), where));
         } else if (sentence.startsWith("Enlarge the volume")) {
