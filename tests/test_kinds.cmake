@@ -82,7 +82,8 @@ function(seglens_add_test name)
   file(CHMOD ${home}/run PERMISSIONS OWNER_READ OWNER_WRITE OWNER_EXECUTE)
   set(environment HOME=${home} XDG_RUNTIME_DIR=${home}/run LC_ALL=C.UTF-8 TZ=UTC SEGLENS_CONTAINER=no
     QT_QPA_PLATFORM=offscreen FONTCONFIG_FILE=${PROJECT_SOURCE_DIR}/tests/ui/fonts.conf QTEST_FUNCTION_TIMEOUT=1800000
-    UBSAN_OPTIONS=print_stacktrace=1 TSAN_OPTIONS=ignore_noninstrumented_modules=1)
+    UBSAN_OPTIONS=print_stacktrace=1
+    TSAN_OPTIONS=ignore_noninstrumented_modules=1:suppressions=${PROJECT_SOURCE_DIR}/tests/ui/thread-sanitizer.txt)
   set(removed XDG_CONFIG_HOME XDG_CACHE_HOME XDG_DATA_HOME XDG_STATE_HOME NO_COLOR KAFKA_DIST)
   list(TRANSFORM removed APPEND =unset:)
 

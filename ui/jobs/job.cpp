@@ -72,6 +72,9 @@ public:
     }
     bool hasEnded() const { return state_ == State::Ended; }
 
+    /// Shows the thread sanitizer that all earlier writes precede begin(). It cannot see the lock of the pool.
+    void queue() { state_ = State::Queued; }
+
 private:
     enum class State { Queued, Skipped, Running, Aside, Ended };
     bool advance(State from, State to) { return state_.compare_exchange_strong(from, to); }
@@ -152,6 +155,7 @@ void JobHandle::checkOnWork()
 void JobHandle::start(std::function<void(const core::RunContext&)> work)
 {
     watchdog_.start(kWatchdogInterval);
+    turn_->queue();
     watcher_.setFuture(QtConcurrent::run(&jobPool(), [work = std::move(work), token = stop_.get_token(), turn = turn_,
                                                       meter = meter_](QPromise<void>& promise) {
         if (!turn->begin()) {
