@@ -254,7 +254,9 @@ void TestArguments::whatCannotBeRead()
     QCOMPARE(run.exitCode, 3);
     QVERIFY2(run.err.find(says.toStdString()) != std::string::npos, run.err.c_str());
     QVERIFY2(run.err.find(path.toStdString()) != std::string::npos, run.err.c_str());
-    QCOMPARE(QString::fromStdString(run.err).count(QChar(u'\n')), 1);
+    const bool suggestsBatches = command == u"dump" && says == u"is a directory";
+    QCOMPARE(run.err.find("Try: seglens batches") != std::string::npos, suggestsBatches);
+    QCOMPARE(QString::fromStdString(run.err).count(QChar(u'\n')), suggestsBatches ? 2 : 1);
 }
 
 void TestArguments::archivesAreNamedAsSuch()
