@@ -27,7 +27,7 @@ Result<DiffSide> sideOfReplica(const PartitionDir& replica, const std::string& f
         side.partition = shared;
         return side;
     }
-    const Result<FileContent> content = openFile(replica, file);
+    Result<FileContent> content = openFile(replica, file);
     if (!content) {
         return content.error();
     }
