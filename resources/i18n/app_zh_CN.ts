@@ -31931,6 +31931,30 @@
         <source>%1. A report on this partition alone has the picture.</source>
         <translation>%1。单独针对该分区的报告中有此图。</translation>
     </message>
+    <message>
+        <source>All others</source>
+        <translation>其余全部</translation>
+    </message>
+    <message>
+        <source>Topics by size</source>
+        <translation>各主题的大小</translation>
+    </message>
+    <message>
+        <source>Batch overhead</source>
+        <translation>批次开销</translation>
+    </message>
+    <message>
+        <source>Indexes</source>
+        <translation>索引</translation>
+    </message>
+    <message>
+        <source>Unreadable</source>
+        <translation>无法读取</translation>
+    </message>
+    <message>
+        <source>Bytes by part</source>
+        <translation>各部分的字节数</translation>
+    </message>
 </context>
 <context>
     <name>ui::AbsenceCover</name>
@@ -38491,36 +38515,12 @@ Uses Qt %1.</source>
 <context>
     <name>ui::SizePartsBar</name>
     <message>
-        <source>Values</source>
-        <translation>值</translation>
-    </message>
-    <message>
-        <source>Headers</source>
-        <translation>消息头</translation>
-    </message>
-    <message>
-        <source>Batch overhead</source>
-        <translation>批次开销</translation>
-    </message>
-    <message>
-        <source>Indexes</source>
-        <translation>索引</translation>
-    </message>
-    <message>
-        <source>Unreadable</source>
-        <translation>无法读取</translation>
-    </message>
-    <message>
         <source>%1 uncompressed, %2 on disk</source>
         <translation>未压缩 %1，磁盘上 %2</translation>
     </message>
     <message>
         <source>%1 on disk</source>
         <translation>磁盘上 %1</translation>
-    </message>
-    <message>
-        <source>Bytes by part</source>
-        <translation>各部分的字节数</translation>
     </message>
 </context>
 <context>

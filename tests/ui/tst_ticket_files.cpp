@@ -222,6 +222,22 @@ private Q_SLOTS:
         QCOMPARE(QImage(user.demo() + u".png"_s).size(), QApplication::clipboard()->image().size());
     }
 
+    void sizesArePinnedAsBars()
+    {
+        Pinner user;
+        user.write(user.active.batch(markedBatch(core::CodecId::None)));
+        user.open(user.dir());
+        user.pinWithButton(u"size"_s, u"parts.pin"_s, u"parts"_s);
+        const QString page = user.report(ui::ReportForm::Html, false);
+        QVERIFY(page.contains(u">Batch overhead</text>") && !showsMark(page));
+
+        user.open(user.demo());
+        user.click(user.window().findChild<QWidget*>(u"overview.toSizes"_s));
+        user.pinWithButton(user.workspace().page(), u"topics.pin"_s, u"topics"_s);
+        const QString text = user.report(ui::ReportForm::Markdown, false);
+        QVERIFY2(text.section(u"| Name | Size |"_s, 1).contains(u"orders"), qPrintable(text));
+    }
+
     void noPinGivesAwayRecordContents()
     {
         Pinner user;

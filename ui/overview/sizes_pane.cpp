@@ -12,6 +12,7 @@
 #include <cmath>
 
 #include "core/inventory/inventory_text.h"
+#include "core/report/sheets/sheet.h"
 #include "ui/look/elided_label.h"
 #include "ui/look/fonts.h"
 #include "ui/look/panel_header.h"
@@ -57,6 +58,7 @@ SizesPane::SizesPane(TopicList& list, QWidget* parent)
     header_->addSpace(scaled(6));
     header_->add(swatch_);
     header_->add(legend_);
+    header_->addStretch();
     layColumn(this, {header_, disks_, {treemap_, 1}, card_ = makeCard()});
 
     connect(&list.tree(), &TopicTree::currentRowChanged, this, &SizesPane::refresh);
@@ -69,8 +71,19 @@ SizesPane::SizesPane(TopicList& list, QWidget* parent)
 
 void SizesPane::addControl(QWidget* control)
 {
-    header_->addStretch();
     header_->add(control);
+}
+
+core::PinnedShares SizesPane::shares() const
+{
+    core::PinnedShares all{.title = core::sentence(CORE_TEXT("core", "Topics by size"))};
+    for (const ListedTopic& topic : list_.model().topics()) {
+        if (topic.total.figures.bytes > 0) {
+            all.parts.push_back(
+                {core::cell::asText(core::arg::name(topic.name.toStdString())), topic.total.figures.bytes});
+        }
+    }
+    return all;
 }
 
 QWidget* SizesPane::makeCard()

@@ -4,6 +4,7 @@
 
 #include <QWidget>
 
+#include "core/report/pins/pinned_charts.h"
 #include "ui/overview/topic_list.h"
 
 class QLabel;
@@ -22,6 +23,7 @@ public:
 
     /// Puts a control at the end of the treemap's header.
     void addControl(QWidget* control);
+    core::PinnedShares shares() const;
     DiskBars& disks() const { return *disks_; }
     Treemap& treemap() const { return *treemap_; }
 

@@ -9,6 +9,7 @@
 #include <QPointer>
 #include <QScrollBar>
 #include <QTimer>
+#include <QToolButton>
 
 #include <algorithm>
 
@@ -31,6 +32,7 @@
 #include "ui/partitions/incident_list.h"
 #include "ui/partitions/pasted_log.h"
 #include "ui/partitions/step_list.h"
+#include "ui/pins/pinning.h"
 #include "ui/sheets/sheet_export.h"
 
 namespace ui {
@@ -162,6 +164,8 @@ void PartitionsView::layOut()
     toCheck_ = new LinkButton(sizes_);
     toCheck_->setObjectName(QStringLiteral("overview.toCheck"));
     sizes_->addControl(toCheck_);
+    sizes_->addControl(
+        newPinButton(context_, sizes_, "topics.pin", [this] { pinShares(context_, this, sizes_->shares()); }));
 
     auto* const content = new QWidget;
     content->setBackgroundRole(QPalette::Base);

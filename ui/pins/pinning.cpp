@@ -23,6 +23,14 @@ void pinFigure(const ViewContext& context, QWidget* origin, const Pin& pin, cons
     }
 }
 
+void pinShares(const ViewContext& context, QWidget* origin, const core::PinnedShares& shares)
+{
+    if (!shares.parts.empty()) {
+        pinFigure(context, origin, {.kind = Pin::Kind::Chart, .page = context.selection.page()},
+                  [shares](const core::RunContext&) { return core::drawShares(shares); });
+    }
+}
+
 void pinSelectedBytes(const ViewContext& context, QWidget* origin)
 {
     const SelectedUnit& selected = SelectedUnit::of(context.document, context.selection);

@@ -1,6 +1,7 @@
 #pragma once
 // How a view pins what it shows.
 
+#include "core/report/pins/pinned_charts.h"
 #include "ui/document/pins.h"
 #include "ui/document/view.h"
 
@@ -14,6 +15,7 @@ bool canPin(const Document& document);
 
 /// Adds the pin, and asks for its caption in the window of `origin`.
 void pinFigure(const ViewContext& context, QWidget* origin, const Pin& pin, const PinWork& draw);
+void pinShares(const ViewContext& context, QWidget* origin, const core::PinnedShares& shares);
 void pinSelectedBytes(const ViewContext& context, QWidget* origin);
 PinWork drawingOfBytes(const Document& document, const Selection& place);
 

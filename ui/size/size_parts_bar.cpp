@@ -35,7 +35,7 @@ SizePartsBar::SizePartsBar(QWidget* parent)
     const auto describe = [this] {
         QStringList figures = {totals_};
         for (const Part& part : parts_) {
-            figures << part.name + u' ' + formatBytes(part.bytes);
+            figures << localizedSource(part.name) + u' ' + formatBytes(part.bytes);
         }
         return figures.join(QStringLiteral("; "));
     };
@@ -49,22 +49,31 @@ void SizePartsBar::setProfile(const core::SizeProfile& profile)
 {
     using core::FieldKind;
     const core::SizeParts& parts = profile.parts;
-    parts_ = {{tr("Values"), parts.values, FieldKind::Value},
-              {localizedSource(CORE_TEXT("core", "Keys")), parts.keys, FieldKind::Key},
-              {tr("Headers"), parts.headers, FieldKind::Headers},
-              {tr("Batch overhead"), parts.overhead, FieldKind::Count},
-              {tr("Indexes"), parts.indexes, FieldKind::Epoch}};
+    parts_ = {{CORE_TEXT("core", "Values"), parts.values, FieldKind::Value},
+              {CORE_TEXT("core", "Keys"), parts.keys, FieldKind::Key},
+              {CORE_TEXT("core", "Headers"), parts.headers, FieldKind::Headers},
+              {CORE_TEXT("core", "Batch overhead"), parts.overhead, FieldKind::Count},
+              {CORE_TEXT("core", "Indexes"), parts.indexes, FieldKind::Epoch}};
     if (parts.unreadable > 0) {
-        parts_.push_back({tr("Unreadable"), parts.unreadable, FieldKind::Crc});
+        parts_.push_back({CORE_TEXT("core", "Unreadable"), parts.unreadable, FieldKind::Crc});
     }
 
     total_ = parts.total();
     const QString onDisk = formatBytes(profile.diskBytes());
     totals_ = profile.isCompressed() ? tr("%1 uncompressed, %2 on disk").arg(formatBytes(total_), onDisk)
                                      : tr("%1 on disk").arg(onDisk);
-    setAccessibleName(tr("Bytes by part"));
+    setAccessibleName(localized(shares().title));
     updateGeometry();
     update();
+}
+
+core::PinnedShares SizePartsBar::shares() const
+{
+    core::PinnedShares all{.title = core::sentence(CORE_TEXT("core", "Bytes by part"))};
+    for (const Part& part : parts_) {
+        all.parts.push_back({core::sentence(part.name), part.bytes});
+    }
+    return all;
 }
 
 QSize SizePartsBar::minimumSizeHint() const
@@ -101,7 +110,8 @@ void SizePartsBar::paintLegend(QPainter& painter, const QRectF& legend) const
         if (withPercent) {
             figures += gap + QFontMetricsF(secondaryFont()).horizontalAdvance(percentOf(part));
         }
-        return indent + std::max(figures, QFontMetricsF(bodyFont()).horizontalAdvance(part.name)) + gap;
+        return indent + std::max(figures, QFontMetricsF(bodyFont()).horizontalAdvance(localizedSource(part.name))) +
+               gap;
     };
     const auto spareWidth = [&](bool withPercent) {
         double spare = legend.width();
@@ -123,7 +133,7 @@ void SizePartsBar::paintLegend(QPainter& painter, const QRectF& legend) const
         const QRectF line(left + indent, legend.top(), pitch - indent - 2, scaled(kPartsLineHeight));
         const QRectF swatch(qRound(left), qRound(line.center().y()) - scaled(6), scaled(20), scaled(13));
         paintPartBox(painter, swatch, part.colour);
-        drawElided(&painter, line, part.name, bodyFont(), tints.color(Tint::Text));
+        drawElided(&painter, line, localizedSource(part.name), bodyFont(), tints.color(Tint::Text));
 
         const QString bytes = formatBytes(part.bytes);
         QRectF figures = line.translated(0, line.height());

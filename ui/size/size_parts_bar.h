@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "core/format/field.h"
+#include "core/report/pins/pinned_charts.h"
 #include "core/size/size_profile.h"
 
 namespace ui {
@@ -16,6 +17,7 @@ public:
     explicit SizePartsBar(QWidget* parent);
 
     void setProfile(const core::SizeProfile& profile);
+    core::PinnedShares shares() const;
     QSize minimumSizeHint() const override;
 
 protected:
@@ -23,7 +25,7 @@ protected:
 
 private:
     struct Part {
-        QString name = {};
+        const char* name = nullptr; // a CORE_TEXT
         std::uint64_t bytes = 0;
         core::FieldKind colour = core::FieldKind::Value;
     };

@@ -10,6 +10,7 @@
 #include <QBoxLayout>
 #include <QFrame>
 #include <QHideEvent>
+#include <QToolButton>
 
 #include <algorithm>
 #include <array>
@@ -26,6 +27,7 @@
 #include "ui/look/state_page.h"
 #include "ui/look/widgets.h"
 #include "ui/look/words.h"
+#include "ui/pins/pinning.h"
 #include "ui/size/size_parts_bar.h"
 #include "ui/size/size_table.h"
 #include "ui/size/size_words.h"
@@ -92,6 +94,9 @@ SizeView::SizeView(const ViewContext& context, QWidget* parent)
     layColumn(body_, {chart_, {layRow(nullptr, {{makeCauses(), 2}, newRule(QFrame::VLine), {makeMeasures(), 1}}), 1}});
     layColumn(this, {{body_, 1}, {state_, 1}});
     setFocusProxy(sizes_);
+    causesHeader_->addStretch();
+    causesHeader_->add(
+        newPinButton(context, causesHeader_, "parts.pin", [this] { pinShares(context_, this, parts_->shares()); }));
     for (PanelHeader* const header : {causesHeader_, measuresHeader_}) {
         QMargins margins = header->layout()->contentsMargins();
         margins.setLeft(scaled(kSizeMargin));

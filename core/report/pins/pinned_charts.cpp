@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <cmath>
+#include <span>
 
 #include "core/report/pins/pin_drawing.h"
 #include "core/report/ticket/svg_parts.h"
@@ -51,6 +52,41 @@ std::string pinnedSeriesSvg(const PinnedSeries& series, const ReportLanguage& la
     label(kLeft, kBottom + 18, arg::time(firstMs), R"( font-size="13")");
     label(kPictureWidth, kBottom + 18, arg::time(lastMs), kEndsThere);
     return svgPicture(title, kBottom + 24, shapes);
+}
+
+std::uint64_t bytesOfShares(std::span<const PinnedShares::Part> parts)
+{
+    std::uint64_t bytes = 0;
+    for (const PinnedShares::Part& part : parts) {
+        bytes += part.bytes;
+    }
+    return bytes;
+}
+
+Text pinnedSizeText(std::uint64_t bytes)
+{
+    return cell::asText(arg::size(static_cast<std::int64_t>(bytes)));
+}
+
+/// Each bar stands below its label, since the name of a topic can take the whole width.
+std::string pinnedSharesSvg(const PinnedShares& shares, const ReportLanguage& language)
+{
+    constexpr double kRowHeight = 30;
+    constexpr double kNameLeft = 90;
+    const double total = std::max(1.0, static_cast<double>(bytesOfShares(shares.parts)));
+    const std::string title = language.text(shares.title);
+    std::string shapes = svgText(kNameLeft, 15, title, kInk.light, R"( font-size="14" font-weight="bold")");
+
+    double top = 24;
+    for (const PinnedShares::Part& part : shares.parts) {
+        const double width = std::ceil(static_cast<double>(part.bytes) / total * (kPictureWidth - kNameLeft));
+        shapes += svgText(kNameLeft - 8, top + 13, language.text(pinnedSizeText(part.bytes)), kQuietInk.light,
+                          R"( font-size="13" text-anchor="end")");
+        shapes += svgText(kNameLeft, top + 13, language.text(part.name), kInk.light, R"( font-size="13")");
+        shapes += svgBox({kNameLeft, kNameLeft + width}, top + 17, 8, kChartBar.light);
+        top += kRowHeight;
+    }
+    return svgPicture(title, top, shapes);
 }
 
 } // namespace
@@ -107,6 +143,26 @@ PinDrawing drawSeries(const PinnedSeries& series)
                               row(CORE_TEXT("core", "At the peak"),
                                   std::ranges::max(series.steps, {}, &PinnedSeries::Step::value)),
                               row(CORE_TEXT("core", "At the end"), series.steps.back())}});
+}
+
+PinDrawing drawShares(PinnedShares shares)
+{
+    constexpr std::size_t kMostNamed = 10;
+    if (shares.parts.size() > kMostNamed + 1) {
+        const std::uint64_t rest = bytesOfShares(std::span(shares.parts).subspan(kMostNamed));
+        shares.parts.resize(kMostNamed);
+        shares.parts.push_back({sentence(CORE_TEXT("core", "All others")), rest});
+    }
+
+    std::vector<std::vector<Text>> table;
+    table.push_back({sentence(CORE_TEXT("core", "Name")), sentence(CORE_TEXT("core", "Size"))});
+    for (const PinnedShares::Part& part : shares.parts) {
+        table.push_back({part.name, pinnedSizeText(part.bytes)});
+    }
+    return drawPin({.kind = shares.title,
+                    .subject = pinnedSizeText(bytesOfShares(shares.parts)),
+                    .svg = [&shares](const ReportLanguage& language) { return pinnedSharesSvg(shares, language); },
+                    .table = std::move(table)});
 }
 
 } // namespace core

@@ -26,4 +26,16 @@ struct PinnedSeries {
 
 PinDrawing drawSeries(const PinnedSeries& series);
 
+/// Bytes, divided into named parts.
+struct PinnedShares {
+    struct Part {
+        Text name = {};
+        std::uint64_t bytes = 0;
+    };
+
+    Text title = {};
+    std::vector<Part> parts = {}; // of many, the later ones are summed up
+};
+PinDrawing drawShares(PinnedShares shares);
+
 } // namespace core
