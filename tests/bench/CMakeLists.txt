@@ -26,6 +26,7 @@ endif()
 if(SEGLENS_GUI)
   add_executable(seglens_window_bench window/window_bench.cpp window/fault_pages.cpp window/difference.cpp
     measure.cpp reading.cpp workload.cpp)
+  seglens_unit_per_folder(seglens_window_bench)
   target_link_libraries(seglens_window_bench PRIVATE seglens_ui seglens_test_support CLI11::CLI11)
   if(TEST ${SEGLENS_TEST_PREFIX}bench.runs)
     seglens_add_test(bench.window_runs $<TARGET_FILE:seglens_window_bench> --size 4 --repeats 1)

@@ -15,6 +15,7 @@ endfunction()
 add_executable(seglens_living living_main.cpp living_broker.cpp living_broker.h living_damage.cpp living_damage.h
   living_operate.cpp living_operate.h living_commands.cpp living_commands.h living_consume.cpp living_consume.h)
 seglens_test_program(seglens_living seglens_cli)
+seglens_unit_per_folder(seglens_living)
 if(NOT SEGLENS_LIVING_RELEASES)
   set_target_properties(seglens_living PROPERTIES EXCLUDE_FROM_ALL ON)
 endif()
