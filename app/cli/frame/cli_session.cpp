@@ -120,7 +120,8 @@ void Session::print(core::Sheet sheet, const char* more)
         each.command = withLanguage(std::move(each.command));
     }
     document_.rows(
-        core::sheetText(sheet, document_.colour(), core::sentence(more), wordingOf(language(), core::readable)));
+        core::sheetText(sheet, document_.colour(), core::sentence(more), wordingOf(language(), core::readable),
+                        streams_.columns));
 }
 
 core::RunContext Session::context()

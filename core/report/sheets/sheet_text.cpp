@@ -1,9 +1,14 @@
 // A table is printed in three steps. textColumns() words all cells and drops the empty columns. columnsInLine() decides
 // how many columns stand side by side. printTable() prints these in rows, and the others on lines below each row.
+//
+// If the rows are still wider than the terminal, the headings get two lines. The columns that do not fit even then
+// follow each row with their names.
 
 #include "core/report/sheets/sheet_text.h"
 
 #include <algorithm>
+
+#include "core/report/tables/answer_text.h"
 
 namespace core {
 
@@ -43,11 +48,12 @@ struct TextColumn {
     std::vector<std::string> cells = {}; // the heading comes first
     std::size_t width = 0;
     bool quantities = false;
+    std::string aboveHeading = {}; // the first words of a heading that has two lines
 
-    std::string padded(std::size_t line) const
+    std::string padded(const std::string& text) const
     {
-        const std::string padding(width - shownWidth(cells[line]), ' ');
-        return quantities ? padding + cells[line] : cells[line] + padding;
+        const std::string padding(width - shownWidth(text), ' ');
+        return quantities ? padding + text : text + padding;
     }
 };
 
@@ -91,12 +97,39 @@ std::size_t columnsInLine(const std::vector<TextColumn>& columns)
     return movesOnlyOne && width < kShortRow ? columns.size() : count;
 }
 
+/// How many columns fit side by side, and at least one.
+std::size_t columnsOnScreen(std::span<const TextColumn> columns, std::size_t screenWidth)
+{
+    std::size_t width = columns.front().width;
+    for (std::size_t count = 1; count < columns.size(); ++count) {
+        width += kCellGap.size() + columns[count].width;
+        if (screenWidth > 0 && width > screenWidth) {
+            return count;
+        }
+    }
+    return columns.size();
+}
+
+/// Breaks the heading before its last word, if that makes the column narrower.
+void breakColumnHeading(TextColumn& column)
+{
+    std::string& heading = column.cells.front();
+    const std::size_t space = heading.rfind(' ');
+    const std::size_t widestCell = shownWidth(std::ranges::max(std::span(column.cells).subspan(1), {}, shownWidth));
+    if (space != std::string::npos && widestCell < column.width) {
+        column.aboveHeading = heading.substr(0, space);
+        heading.erase(0, space + 1);
+        column.width = std::max({widestCell, shownWidth(column.aboveHeading), shownWidth(heading)});
+    }
+}
+
 class SheetPrinter {
 public:
-    SheetPrinter(bool colour, const Text& more, const RowWording& say)
+    SheetPrinter(bool colour, const Text& more, const RowWording& say, std::size_t screenWidth)
         : colour_(colour)
         , more_(more)
         , say_(say)
+        , screenWidth_(screenWidth)
     {
     }
 
@@ -108,7 +141,7 @@ public:
         for (const Text& text : sheet.answer) {
             // Only the very first line is bold, and only if its tone has no colour.
             const bool isCalmHeadline = out_.empty() && sheet.tone < SheetTone::Degraded;
-            line(say_(text), isCalmHeadline ? Tone::Strong : terminalTone(sheet.tone));
+            paragraph(say_(text), isCalmHeadline ? Tone::Strong : terminalTone(sheet.tone));
         }
         lines(sheet.explanation);
         printFacts(sheet.facts);
@@ -131,10 +164,19 @@ public:
 private:
     void line(std::string_view text, Tone tone = Tone::Plain) { out_.append(toned(text, tone, colour_)) += '\n'; }
 
+    /// Breaks a text at the edge of the terminal, and keeps its indentation.
+    void paragraph(std::string_view text, Tone tone = Tone::Plain)
+    {
+        const std::size_t indent = std::min(text.find_first_not_of(' '), text.size());
+        for (const std::string& part : wrapped(text.substr(indent), screenWidth_, std::string(indent, ' '), indent)) {
+            line(part, tone);
+        }
+    }
+
     void lines(const std::vector<Text>& texts)
     {
         for (const Text& text : texts) {
-            line(say_(text));
+            paragraph(say_(text));
         }
     }
 
@@ -145,7 +187,7 @@ private:
             labels.width = std::max(labels.width, shownWidth(labels.cells.emplace_back(say_(fact.label))));
         }
         for (std::size_t i = 0; i < facts.size(); ++i) {
-            line(("  " + labels.padded(i)).append(kCellGap) + say_(facts[i].value));
+            line(("  " + labels.padded(labels.cells[i])).append(kCellGap) + say_(facts[i].value));
         }
     }
 
@@ -153,9 +195,41 @@ private:
     {
         std::string text;
         for (const TextColumn& column : columns) {
-            text.append(column.padded(at)).append(kCellGap);
+            text.append(column.padded(column.cells[at])).append(kCellGap);
         }
         line(text.erase(text.find_last_not_of(' ') + 1), tone);
+    }
+
+    void printHeadings(std::span<const TextColumn> columns)
+    {
+        std::string above;
+        for (const TextColumn& column : columns) {
+            above.append(column.padded(column.aboveHeading)).append(kCellGap);
+        }
+        if (const std::size_t last = above.find_last_not_of(' '); last != std::string::npos) {
+            line(above.erase(last + 1), Tone::Strong);
+        }
+        printRow(columns, 0, Tone::Strong);
+    }
+
+    /// The cells of a row that the terminal has no room for, as many on a line as fit.
+    void printRestOfRow(std::span<const TextColumn> columns, std::size_t at, Tone tone)
+    {
+        std::vector<std::string> rest;
+        for (const TextColumn& column : columns) {
+            if (column.cells[at] == "-") {
+                continue;
+            }
+            const std::string named = "    " + say_(sentence(CORE_TEXT("core", "%1: %2"),
+                                                             {arg::words(column.title), arg::words(column.cells[at])}));
+            if (rest.empty() || shownWidth(rest.back() + named) > screenWidth_) {
+                rest.emplace_back();
+            }
+            rest.back() += named;
+        }
+        for (const std::string& text : rest) {
+            paragraph(text, tone);
+        }
     }
 
     /// The lines below a row: its cells in the `columns` that were moved there, and its details if they are needed.
@@ -177,7 +251,7 @@ private:
 
     void printTable(const SheetTable& table, bool titled)
     {
-        const std::vector<TextColumn> columns = textColumns(table, say_);
+        std::vector<TextColumn> columns = textColumns(table, say_);
         if (columns.empty()) {
             return;
         }
@@ -186,20 +260,27 @@ private:
         const std::string title = say_(sentence(table.title));
         // "Segments" above the heading SEGMENT would say nothing.
         if (!table.caption.empty() || (titled && !title.starts_with(columns.front().title))) {
-            line(table.caption.empty()
-                     ? title
-                     : say_(sentence(CORE_TEXT("core", "%1. %2"), {arg::words(title), arg::text(table.caption)})));
+            paragraph(table.caption.empty()
+                          ? title
+                          : say_(sentence(CORE_TEXT("core", "%1. %2"), {arg::words(title), arg::text(table.caption)})));
         }
 
         const auto inLine = std::span(columns).first(columnsInLine(columns));
         const auto moved = std::span(columns).subspan(inLine.size());
-        printRow(inLine, 0, Tone::Strong);
+        if (columnsOnScreen(inLine, screenWidth_) < inLine.size()) {
+            std::ranges::for_each(inLine, breakColumnHeading);
+        }
+        const auto onScreen = inLine.first(columnsOnScreen(inLine, screenWidth_));
+
+        printHeadings(onScreen);
         for (std::size_t row = 0; row < table.rows.size(); ++row) {
-            printRow(inLine, row + 1, terminalTone(table.rows[row].tone));
+            const Tone tone = terminalTone(table.rows[row].tone);
+            printRow(onScreen, row + 1, tone);
+            printRestOfRow(inLine.subspan(onScreen.size()), row + 1, tone);
             // What holds for several rows in sequence is said once, after the last.
             const std::vector<std::string> below = linesBelow(table, moved, row);
             if (row + 1 == table.rows.size() || below != linesBelow(table, moved, row + 1)) {
-                std::ranges::for_each(below, [this](const std::string& text) { line(text, Tone::Dim); });
+                std::ranges::for_each(below, [this](const std::string& text) { paragraph(text, Tone::Dim); });
             }
         }
 
@@ -212,14 +293,15 @@ private:
     bool colour_;
     const Text& more_;
     const RowWording& say_;
+    std::size_t screenWidth_;
     std::string out_;
 };
 
 } // namespace
 
-std::string sheetText(const Sheet& sheet, bool colour, const Text& more, const RowWording& say)
+std::string sheetText(const Sheet& sheet, bool colour, const Text& more, const RowWording& say, std::size_t screenWidth)
 {
-    return SheetPrinter(colour, more, say).print(sheet);
+    return SheetPrinter(colour, more, say, screenWidth).print(sheet);
 }
 
 } // namespace core

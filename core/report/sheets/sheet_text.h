@@ -8,7 +8,8 @@
 
 namespace core {
 
-/// `more` tells how to see the rows that a table omits.
-std::string sheetText(const Sheet& sheet, bool colour, const Text& more = {}, const RowWording& say = readable);
+/// `more` tells how to see the rows that a table omits. `screenWidth` is that of the terminal, and 0 in a pipe.
+std::string sheetText(const Sheet& sheet, bool colour, const Text& more = {}, const RowWording& say = readable,
+                      std::size_t screenWidth = 0);
 
 } // namespace core

@@ -54,6 +54,19 @@ private Q_SLOTS:
                  "\nFILE\n" + file + "\n" + file + "\n    " + reason + "\n" + file + "\n    other\n");
     }
 
+    void aTableFitsTheTerminal()
+    {
+        core::SheetTable table{"", "", {"Name", "First offset", "Age"}};
+        table.add({{words("a"), count(15), words("old")}});
+        const auto shown = [&table](std::size_t width) {
+            return QString::fromStdString(core::sheetText({.tables = {table}}, false, {}, core::readable, width));
+        };
+        QCOMPARE(shown(23), u"\nNAME  FIRST OFFSET  AGE\na               15  old\n");
+        QCOMPARE(shown(0), shown(23));
+        QCOMPARE(shown(22), u"\n       FIRST\nNAME  OFFSET  AGE\na         15  old\n");
+        QCOMPARE(shown(16), u"\n       FIRST\nNAME  OFFSET\na         15\n    Age: old\n");
+    }
+
     void emptyPartitionsAreCounted()
     {
         // Two of the 50 partitions of __consumer_offsets have a record.

@@ -12,6 +12,7 @@
 #include "tests/cli/scratch_copy.h"
 #include "tests/support/bytes.h"
 #include "tests/support/fixtures.h"
+#include "tests/support/paths.h"
 #include "tests/support/segment_builder.h"
 
 namespace {
@@ -66,6 +67,26 @@ test::ByteVector logWithUnreadableValues()
                                              {"b", "{'sensor': 's0'}"},
                                              {"a", "plain text on sensor s0"}}};
     return test::SegmentBuilder().batch(batch).build();
+}
+
+/// Empty if the command fails.
+QString shownIn100Columns(const std::vector<std::string>& arguments)
+{
+    std::string shown;
+    app::CliStreams terminal;
+    terminal.out = [&shown](std::string_view text) {
+        shown += text;
+        return 0;
+    };
+    terminal.err = [](std::string_view) {};
+    terminal.outIsTerminal = terminal.noColour = true;
+    terminal.columns = 100;
+    return app::runCli(arguments, terminal) == 0 ? QString::fromStdString(shown) : QString();
+}
+
+bool fits100Columns(const QString& shown)
+{
+    return std::ranges::all_of(shown.split(u'\n'), [](const QString& line) { return line.size() <= 100; });
 }
 
 } // namespace
@@ -151,22 +172,26 @@ private Q_SLOTS:
     {
         const std::string dir = ticketPath("streams-values", "");
         for (const char* const form : {"text", "decoded"}) {
-            QString shown;
-            app::CliStreams terminal;
-            terminal.out = [&shown](std::string_view text) {
-                shown += QString::fromStdString(std::string(text));
-                return 0;
-            };
-            terminal.err = [](std::string_view) {};
-            terminal.outIsTerminal = terminal.noColour = true;
-            terminal.columns = 100;
-            QCOMPARE(app::runCli({"records", dir, "--payload", form}, terminal), 0);
+            const QString shown = shownIn100Columns({"records", dir, "--payload", form});
             QVERIFY2(shown.contains(u"20.5 (double?)") && shown.contains(u"(window?)  40 (long?)"), qPrintable(shown));
-            QVERIFY(std::ranges::all_of(shown.split(u'\n'), [](const QString& line) { return line.size() <= 100; }));
+            QVERIFY(fits100Columns(shown));
             QVERIFY(!test::mentions(test::runCli({"records", dir, "--payload", form}).out, "?)"));
         }
         QCOMPARE(offsetsFound(dir + "meter-averages-0", "--filter", "value = 21.5"), Offsets{3});
         QCOMPARE(offsetsFound(dir + "meters-sums-changelog-0", "--key", "meter-1"), (Offsets{1, 3, 5}));
+    }
+
+    void aTerminalHidesPayloadsAndSaysHowToSeeThem()
+    {
+        const QString shown = shownIn100Columns({"records", ticketPath("streams-values", "meter-averages-0")});
+        QVERIFY2(shown.contains(u"--payload text") && !shown.contains(u"meter-0"), qPrintable(shown));
+        QVERIFY(fits100Columns(shown));
+    }
+
+    void transactionsFitATerminal()
+    {
+        const QString shown = shownIn100Columns({"txns", test::sourceDir() + "/resources/demo", "--now", "2025-03-06"});
+        QVERIFY2(shown.contains(u"refunds-1") && fits100Columns(shown), qPrintable(shown));
     }
 
     void previewsLeaveOtherBytesAlone()
