@@ -12,7 +12,9 @@
 #include <map>
 
 #include "core/format/record.h"
+#include "core/query/serde_guess.h"
 #include "core/segment/batch_finder.h"
+#include "core/segment/record_stream.h"
 #include "core/segment/walk_order.h"
 
 namespace core {
@@ -188,6 +190,35 @@ void addOutcomes(std::vector<Brick>& bricks)
     }
 }
 
+/// For the records that are parts of `inside`. A corrupt batch gets none, because they would hide its bytes.
+std::map<std::uint64_t, std::string> guessesInside(const BatchInside& inside, const FileContent& log,
+                                                   const InternalDecoder& decoder, const RunContext& context)
+{
+    const BatchHeader& header = inside.brick.batch.header;
+    const auto first = std::ranges::find(inside.parts, BatchPart::Kind::Record, &BatchPart::kind);
+    if (first == inside.parts.end() || !first->crcValid || header.isControl()) {
+        return {};
+    }
+    const auto read = RecordStream::read(log, header, 0, context);
+    if (!read) {
+        return {};
+    }
+
+    const RecordStream& stream = *read.value();
+    const std::uint64_t start = stream.fieldsPos();
+    std::map<std::uint64_t, std::string> guesses;
+    stream.forEach(stream.recordAt(first->pos - start).value_or(0), [&](std::uint64_t, const Record& record) {
+        for (const RecordPart part : {RecordPart::Key, RecordPart::Value}) {
+            if (const std::optional<std::string> guess = markedGuess(record, part, decoder)) {
+                const Bytes stored = part == RecordPart::Key ? *record.key : *record.value;
+                guesses[start + static_cast<std::uint64_t>(stored.data() - stream.bytes().data())] = *guess;
+            }
+        }
+        return start + record.pos + record.length < inside.to;
+    });
+    return guesses;
+}
+
 } // namespace
 
 Result<CloseUp> readCloseUp(const PartitionDir& partition, std::int64_t from, std::int64_t to,
@@ -231,7 +262,7 @@ Bytes BatchInside::bytesAt(std::uint64_t pos, std::uint64_t length) const
 }
 
 BatchInside readInside(const PartitionDir& partition, const Brick& brick, std::uint64_t from, std::uint64_t to,
-                       const RunContext& context)
+                       const RunContext& context, const InternalDecoder* decoder)
 {
     constexpr std::size_t kMostCloseUpParts = 600;
     constexpr std::uint64_t kMostBytes = std::uint64_t{256} << 10;
@@ -262,6 +293,9 @@ BatchInside readInside(const PartitionDir& partition, const Brick& brick, std::u
     if (!crowded && inside.to - inside.from <= kMostBytes) {
         const Bytes bytes = log.value().bytes(inside.from, inside.to - inside.from);
         inside.bytes.assign(bytes.begin(), bytes.end());
+    }
+    if (decoder != nullptr) {
+        inside.guesses = guessesInside(inside, log.value(), *decoder, context);
     }
     return inside;
 }

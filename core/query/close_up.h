@@ -2,12 +2,16 @@
 // What the timeline needs when it is zoomed in: the batches of a range of offsets, each of which it draws as a "brick",
 // and the inside of one batch. The cost depends on the range, not on the size of the log.
 
+#include <map>
+#include <string>
 #include <vector>
 
 #include "core/segment/batch_parts.h"
 #include "core/segment/txn_outcomes.h"
 
 namespace core {
+
+class InternalDecoder;
 
 /// A batch, or bytes that hold none, with its place among the offsets. Whatever the headers claim, bricks are in order
 /// and inside their segment.
@@ -47,13 +51,14 @@ struct BatchInside {
     std::vector<BatchPart> parts = {};
     std::vector<FieldLeaf> fields = {};
     std::vector<std::byte> bytes = {};
+    std::map<std::uint64_t, std::string> guesses = {}; // of serde_guess.h, by the position of the key or value
 
     /// As far as they are here.
     Bytes bytesAt(std::uint64_t pos, std::uint64_t length) const;
 };
 
-/// Empty if the batch is no longer in the file.
+/// Empty if the batch is no longer in the file. Only the partition's `decoder` tells which bytes may be guessed.
 BatchInside readInside(const PartitionDir& partition, const Brick& brick, std::uint64_t from, std::uint64_t to,
-                       const RunContext& context);
+                       const RunContext& context, const InternalDecoder* decoder = nullptr);
 
 } // namespace core

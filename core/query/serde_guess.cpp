@@ -12,6 +12,7 @@
 #include <fmt/format.h>
 
 #include "core/base/text.h"
+#include "core/payload/internal_record.h"
 #include "core/query/pattern.h"
 
 namespace core {
@@ -154,6 +155,22 @@ std::optional<std::string> markedGuess(Bytes stored, RecordPart part)
     // The bytes of 20.2 are also the text "@4333333", and text is never replaced.
     return isBinaryData(textOf(stored)) ? fmt::format("{} (double?)", *digits)
                                         : fmt::format("{} (double {}?)", textOf(stored), *digits);
+}
+
+std::optional<std::string> markedGuess(const Record& record, RecordPart part, const InternalDecoder& decoder)
+{
+    constexpr std::size_t kLongestGuessedBytes = 1024; // a guess repeats the key that precedes its window
+    const std::optional<Bytes>& stored = part == RecordPart::Key ? record.key : record.value;
+    if (!stored || stored->size() > kLongestGuessedBytes) {
+        return std::nullopt;
+    }
+
+    const std::optional<std::string> guess = markedGuess(*stored, part);
+    if (!guess || decoder.read(record.key, record.value)) {
+        return std::nullopt;
+    }
+    std::string json;
+    return decoder.schemas().appendJson(json, record, part).state == Decoding::State::Plain ? guess : std::nullopt;
 }
 
 } // namespace core

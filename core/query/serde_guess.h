@@ -10,6 +10,8 @@
 
 namespace core {
 
+class InternalDecoder;
+
 /// The number that LongSerializer or IntegerSerializer would have written as these bytes.
 std::optional<std::int64_t> binaryNumberOf(Bytes stored, RecordPart part);
 /// The same for DoubleSerializer, in decimal digits.
@@ -25,5 +27,7 @@ std::optional<WindowedKey> windowedKeyOf(Bytes stored);
 
 /// "40 (long?)", "20.5 (double?)" or "meter-0 @ 2027-01-02 04:55:00.000 UTC (window?)". Nothing for other bytes.
 std::optional<std::string> markedGuess(Bytes stored, RecordPart part);
+/// The same, unless a schema or the format of an internal topic explains the bytes. Not for control records.
+std::optional<std::string> markedGuess(const Record& record, RecordPart part, const InternalDecoder& decoder);
 
 } // namespace core

@@ -104,6 +104,9 @@ QString FieldNote::wholeContent(const FieldRow& row, int panelWidth)
             caption << tr("likely schema id %1").arg(*readable.schemaId);
         }
         content = payloadText(std::as_bytes(std::span(readable.body)), PayloadForm::Lines);
+        if (const std::optional<std::string>& guess = row.payload->guess) {
+            content.prepend(payloadText(std::as_bytes(std::span(*guess)), PayloadForm::Text) + u'\n');
+        }
         isCut = readable.truncated;
     } else if (row.content != nullptr && !row.content->isContainer()) {
         caption << row.name;

@@ -13,6 +13,7 @@
 #include "ui/look/fonts.h"
 #include "ui/look/harm_paint.h"
 #include "ui/look/icons.h"
+#include "ui/look/payload_text.h"
 #include "ui/look/style_paint.h"
 #include "ui/look/words.h"
 
@@ -237,6 +238,10 @@ QString FieldTreeModel::valueText(const FieldRow& row) const
 {
     if (row.summary || row.field == nullptr || row.content != nullptr) {
         return row.content != nullptr ? valueFieldText(*row.content) : row.summary.value_or(QString());
+    }
+    // A flipped bit is marked in the stored bytes.
+    if (row.payload != nullptr && row.payload->guess && !raw_ && !hasFlip(row)) {
+        return payloadText(std::as_bytes(std::span(*row.payload->guess)), PayloadForm::Text);
     }
     const core::Field& field = *row.field;
     if (field.spec->kind == core::FieldKind::IndexEntry && &row != rows_.data() && !field.children.empty() &&

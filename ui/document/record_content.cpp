@@ -7,6 +7,7 @@
 #include <algorithm>
 
 #include "core/bytes/internal_fields.h"
+#include "core/query/serde_guess.h"
 #include "core/schema/schema_decoder.h"
 #include "core/segment/record_stream.h"
 #include "ui/document/unit_path.h"
@@ -28,7 +29,7 @@ const core::Field* recordFieldIn(const core::Field& tree, std::uint64_t pos)
 }
 
 PayloadContent readPayload(const core::Record& record, core::RecordPart part, const core::Field& recordField,
-                           const core::SchemaDecoder& schemas)
+                           const core::InternalDecoder& decoder)
 {
     const bool isKey = part == core::RecordPart::Key;
     PayloadContent content{.part = isKey ? core::RecordField::Part::Key : core::RecordField::Part::Value};
@@ -45,12 +46,13 @@ PayloadContent readPayload(const core::Record& record, core::RecordPart part, co
         return content;
     }
 
-    content.tree = schemas.treeOf(record, part);
+    content.tree = decoder.schemas().treeOf(record, part);
     if (content.tree.root) {
         // The decoder counts positions from the start of the key or value, and the panels as the record's fields do.
         core::shiftValueFields(*content.tree.root, field->pos);
     } else {
         content.readable = core::formatValue(*bytes);
+        content.guess = core::markedGuess(record, part, decoder);
     }
     return content;
 }
@@ -126,8 +128,8 @@ std::shared_ptr<const RecordContent> readRecordContent(const core::RecordStream&
         content = std::make_shared<RecordContent>();
         content->number = number;
         content->record = *field;
-        content->key = readPayload(record, core::RecordPart::Key, *field, decoder.schemas());
-        content->value = readPayload(record, core::RecordPart::Value, *field, decoder.schemas());
+        content->key = readPayload(record, core::RecordPart::Key, *field, decoder);
+        content->value = readPayload(record, core::RecordPart::Value, *field, decoder);
 
         if (const auto internal = stream.header().isControl() ? std::nullopt : decoder.read(record.key, record.value)) {
             content->internal = internalText(*internal);

@@ -20,8 +20,9 @@ struct PayloadContent {
     core::RecordField::Part part = core::RecordField::Part::Value;
     std::uint64_t pos = 0;
     std::uint64_t length = 0;
-    core::ValueTree tree = {};          // its positions count as those of RecordContent::record do
-    core::FormattedValue readable = {}; // only if the tree has no root
+    core::ValueTree tree = {};             // its positions count as those of RecordContent::record do
+    core::FormattedValue readable = {};    // only if the tree has no root
+    std::optional<std::string> guess = {}; // likewise; see core/query/serde_guess.h
 };
 
 struct RecordContent {

@@ -816,6 +816,23 @@ void TimelinePainter::field(const OpenBatch& batch, const core::FieldLeaf& leaf,
         return;
     }
 
+    // A guess is shortened before its mark, without which it would pass for the stored text.
+    const auto guess = leaf.length > 0 ? batch.guesses.find(leaf.pos) : batch.guesses.end();
+    if (guess != batch.guesses.end()) {
+        const QString whole = payloadText(std::as_bytes(std::span(guess->second)), PayloadForm::Text);
+        const QRectF room = box.adjusted(3, 0, -2, 0);
+        if (write(room, whole, font_, ink)) {
+            return;
+        }
+        const QFontMetricsF metrics(font_);
+        const QString mark = QStringLiteral(" (?)");
+        const QString start = metrics.elidedText(whole.left(whole.lastIndexOf(u" (")), Qt::ElideRight,
+                                                 room.width() - metrics.horizontalAdvance(mark) - 1);
+        if (!start.isEmpty() && start != u"…" && write(room, start + mark, font_, ink)) {
+            return;
+        }
+    }
+
     // The bytes of a key or value are shown as text, unless they are compressed or those of a control record.
     const std::uint64_t first = std::max(leaf.pos, place.posAt(scene_.scale.left()));
     const bool packed = batch.brick.batch.header.codec() != core::CodecId::None || batch.brick.batch.header.isControl();

@@ -17,6 +17,7 @@
 #include "ui/document/navigator.h"
 #include "ui/document/pins.h"
 #include "ui/document/preferences.h"
+#include "ui/document/scope_records.h"
 #include "ui/document/selected_unit.h"
 #include "ui/document/selection.h"
 #include "ui/document/shown_matches.h"
@@ -342,9 +343,12 @@ void TimelineView::read()
     using Read = std::pair<core::CloseUp, std::vector<OpenBatch>>;
     reading_ = stretch.value_or(shown);
     const SegmentStarts& starts = canvas_->data().starts;
+    ScopeRecords& records = ScopeRecords::of(document);
+    const std::shared_ptr<const core::RecordList> list = records.list();
+    const std::optional<std::size_t> listed = records.partitionOf(decodedName(partition->dir));
     document.run<Read>(
         this, QStringLiteral("closeUp"), QString(),
-        [partition, starts, stretch, insides](const core::RunContext& context) -> core::Result<Read> {
+        [partition, starts, stretch, insides, list, listed](const core::RunContext& context) -> core::Result<Read> {
             Read found;
             if (stretch) {
                 core::Result<core::CloseUp> closeUp = readBricks(*partition, starts, *stretch, context);
@@ -354,7 +358,9 @@ void TimelineView::read()
                 found.first = std::move(closeUp).value();
             }
             for (const core::BatchInside& each : insides) {
-                OpenBatch batch{core::readInside(*partition, each.brick, each.from, each.to, context)};
+                const auto opened = listed ? list->open(*listed, context) : core::Error();
+                const core::InternalDecoder* const decoder = opened ? &opened.value()->decoder : nullptr;
+                OpenBatch batch{core::readInside(*partition, each.brick, each.from, each.to, context, decoder)};
                 if (!each.brick.batch.crcValid && !batch.parts.empty()) {
                     batch.flip = core::findBitFlip({each.brick.batch.header, batch.computedCrc});
                 }

@@ -122,6 +122,32 @@ private Q_SLOTS:
         QCOMPARE(w.child<ui::TimelineCanvas>()->data().segments.back().end, 10 + 2 + 3 + 4);
     }
 
+    void theTimelineAndTheFieldsGuessWhatStreamsWrote()
+    {
+        test::Explorer w;
+        // 0x18bcfe56800 is 1,700,000,000,000, and 0x40348 begins the double 20.5.
+        const std::string key = "a" + test::asText(test::fromHex("0000018bcfe56800"));
+        const std::string value = test::asText(test::fromHex("4034800000000000"));
+        w.write(w.active.batch({.records = {{key, value, 1'700'000'000'000}}}));
+        w.open(w.dir());
+        w.window().resize(1366, 768);
+        w.press(Qt::Key_2, Qt::ControlModifier);
+        w.enter(Qt::Key_G, u"12"_s);
+
+        const QAbstractItemModel& fields = *w.child<QTreeView>(u"fieldTree"_s)->model();
+        QCOMPARE(fields.index(2, 1).data().toString(), u"a @ 2023-11-14 22:13:20.000 UTC (window?)"_s);
+        QCOMPARE(fields.index(3, 1).data().toString(), u"20.5 (double?)"_s);
+
+        ui::TimelineCanvas& canvas = *w.child<ui::TimelineCanvas>();
+        canvas.zoomTo(Level::Batch, 12);
+        w.idle();
+        for (const QString& start : {u"a @"_s, u"20.5 ("_s}) {
+            QVERIFY(std::ranges::any_of(test::paintedTexts(canvas), [&](const test::PaintedText& each) {
+                return each.text.startsWith(start) && each.text.endsWith(u"?)");
+            }));
+        }
+    }
+
     void aBatchIsLabelledWithItsOwnOffsets()
     {
         test::Explorer w;
