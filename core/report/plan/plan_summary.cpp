@@ -40,16 +40,6 @@ void giveUpDamageAt(Account& account, OffsetSpan offsets)
 
 } // namespace
 
-/// A LostRange does not store its kind. `records` is set only if the offsets do not count what is lost, which holds for
-/// RepeatingBatches and OnlyOnThisReplica. Of these two, only RepeatingBatches also has `bytes`.
-KindOfLoss kindOfLoss(const LostRange& lost)
-{
-    if (lost.records == 0) {
-        return lost.from < lost.to ? KindOfLoss::Offsets : KindOfLoss::BytesWithoutBatch;
-    }
-    return lost.bytes > 0 ? KindOfLoss::RepeatingBatches : KindOfLoss::OnlyOnThisReplica;
-}
-
 OffsetSet PlanSummary::Replica::leftToTieredStorage() const
 {
     const OffsetSet newlyTiered =

@@ -6,31 +6,22 @@
 
 #include <map>
 
-#include "core/change/plan.h"
+#include "core/change/kind_of_loss.h"
 #include "core/offsets/affected_records.h"
 #include "core/report/plan/damaged_records.h"
 #include "core/report/plan/plan_notes.h"
 
 namespace core {
 
-/// What a LostRange stands for. Only the first kind leaves a gap in the offsets.
-enum class KindOfLoss : std::uint8_t {
-    Offsets,           // the records from `from` up to `to`
-    BytesWithoutBatch, // `bytes` that hold no complete batch, such as a partly written one
-    RepeatingBatches,  // `records` in `bytes` of valid batches, whose offsets earlier batches have too
-    OnlyOnThisReplica  // `records` that a restore drops, such as the diverged end of this replica's log
-};
-
-KindOfLoss kindOfLoss(const LostRange& lost);
-
 struct PlanSummary {
     /// A replica whose records are damaged or change.
     struct Replica {
         ReplicaAccount before = {};
         Account after = {};
-        OffsetSet recovered = {}; // corrupt or missing before, and readable afterwards
-        std::string path = {};    // of the partition dir on disk
-        FormerLog former = {};    // `before`, as the journal keeps it
+        OffsetSet recovered = {};        // corrupt or missing before, and readable afterwards
+        std::string path = {};           // of the partition dir on disk
+        FormerLog former = {};           // `before`, as the journal keeps it
+        std::string partitionAfter = {}; // differs from partition() if the plan renames the directory
 
         /// Returns the name of the partition dir before the plan, such as "orders-0".
         const std::string& partition() const { return former.dir; }

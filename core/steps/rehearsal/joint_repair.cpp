@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "core/change/kind_of_loss.h"
 #include "core/repair/planner/loss_bound.h"
 
 namespace core {
@@ -14,7 +15,7 @@ OffsetsByPartition recordsLostBy(const ChosenRepairs& repairs)
     RepairPlan losses;
     for (const Action& step : repairs.steps) {
         std::ranges::copy_if(step.lost, std::back_inserter(losses.lost),
-                             [](const LostRange& range) { return range.from < range.to || range.records > 0; });
+                             [](const LostRange& range) { return kindOfLoss(range) != KindOfLoss::BytesWithoutBatch; });
     }
     return offsetsLostBy({&losses, 1});
 }

@@ -12,8 +12,10 @@
 #include <set>
 
 #include "core/base/paragraph.h"
+#include "core/change/kind_of_loss.h"
 #include "core/health/replicas/replica_findings.h"
 #include "core/health/replicas/replica_phrases.h"
+#include "core/offsets/affected_names.h"
 
 namespace core {
 
@@ -39,21 +41,19 @@ struct LossOfRepair {
 
     void add(const LostRange& range)
     {
-        // A range does not name its kind. It counts its records only where its offsets do not tell their number:
-        //   records and bytes    a salvage removes valid batches that repeat earlier offsets
-        //   records only         a restore replaces the intact end of a replica
-        //   offsets only         those offsets lose their records
-        //   none of these        bytes without a whole batch are removed
-        const bool countsRecords = range.records > 0;
-        if (countsRecords && range.bytes > 0) {
-            misplacedRecords += range.records;
-        } else if (countsRecords) {
-            // Several replicas can drop the same records, so the numbers are not added up.
-            replacedRecords[range.from] = std::max(replacedRecords[range.from], range.records);
-        } else if (range.from < range.to) {
+        switch (kindOfLoss(range)) {
+        case KindOfLoss::Offsets:
             offsets.push_back({range.from, range.to});
-        } else {
+            break;
+        case KindOfLoss::OnlyOnThisReplica: // several replicas can drop the same records, so they are not added up
+            replacedRecords[range.from] = std::max(replacedRecords[range.from], range.records);
+            break;
+        case KindOfLoss::RepeatingBatches:
+            misplacedRecords += range.records;
+            break;
+        case KindOfLoss::BytesWithoutBatch:
             bytesWithoutBatch += range.bytes;
+            break;
         }
     }
 
@@ -121,8 +121,7 @@ Text totalLossText(const std::map<std::string, LossOfRepair>& byPartition)
 
     std::vector<Text> totals;
     if (records > 0) {
-        totals.push_back(
-            {{CORE_TEXT_N("core", "up to %n records"), "up to %n record"}, {}, static_cast<std::int64_t>(records)});
+        totals.push_back(boundedRecordsPhrase(static_cast<std::int64_t>(records), CountBound::UpTo));
     }
     if (bytes > 0) {
         totals.push_back(sentence(CORE_TEXT("core", "%1 without a complete batch"), {arg::fileSize(bytes)}));
