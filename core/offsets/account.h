@@ -10,6 +10,7 @@
 #include <string>
 #include <vector>
 
+#include "core/offsets/affected_records.h"
 #include "core/offsets/offset_set.h"
 
 namespace core {
@@ -120,6 +121,8 @@ struct AccountRange {
     std::optional<TimestampMs> writtenBefore = {};
     std::vector<Witness> witnesses = {};
     bool inConfluentTier = false; // tiered in Confluent's own format, so no upload can be verified
+    /// Its records, as the list of affected records counts them. Only listed_account.h sets this.
+    std::optional<AffectedTotal> listed = {};
 
     /// The first witness of this kind, or null.
     const Witness* witness(Witness::Kind kind) const;

@@ -99,7 +99,26 @@ const char* fateWordsOf(const Account& account, const AccountRange& range, Offse
     return wordsOf(state).fate;
 }
 
+Text withBoundOfCount(const Text& phrase, CountBound bound)
+{
+    if (bound == CountBound::Exact) {
+        return phrase;
+    }
+    return sentence(bound == CountBound::UpTo ? CORE_TEXT("core", "up to %1") : CORE_TEXT("core", "at least %1"),
+                    {arg::text(phrase)});
+}
+
 } // namespace
+
+SumPart sumPartOf(const AccountRange& range)
+{
+    const AffectedTotal total = range.listed.value_or(AffectedTotal{.count = range.offsets.size() - range.holes});
+    return {.state = range.state,
+            .unless = range.unless,
+            .offsets = total.count,
+            .inferred = range.inferred && range.state != OffsetState::Readable,
+            .bound = total.bound};
+}
 
 std::vector<SumPart> sumParts(const Account& account)
 {
@@ -110,18 +129,18 @@ std::vector<SumPart> sumParts(const Account& account)
             return;
         }
         SumPart& total = totals[{part.unless, part.state}];
+        AffectedTotal sum{total.offsets, total.bound};
+        sum.add({.count = part.offsets, .bound = part.bound});
         total = {.state = part.state,
                  .unless = part.unless,
-                 .offsets = total.offsets + part.offsets,
-                 .inferred = total.inferred || part.inferred};
+                 .offsets = sum.count,
+                 .inferred = total.inferred || part.inferred,
+                 .bound = sum.bound};
     };
 
     for (const AccountRange& range : account.ranges) {
         // A range adds to two terms: that of its own state, and that of its holes.
-        add({.state = range.state,
-             .unless = range.unless,
-             .offsets = range.offsets.size() - range.holes,
-             .inferred = range.inferred && range.state != OffsetState::Readable});
+        add(sumPartOf(range));
         add({.state = range.holeState, .offsets = range.holes, .inferred = range.inferred});
     }
 
@@ -146,13 +165,24 @@ Text partPhrase(const Account& account, const SumPart& part)
     // The cleaner may have removed some of these records before the damage.
     const bool isPlainDamage = isDamage(part.state) && part.unless == AccountRange::Unless::Nothing;
     if (isPlainDamage && account.count(OffsetState::Compacted) > 0) {
-        return sentence(CORE_TEXT("core", "up to %1"), {arg::text(phrase)});
+        return withBoundOfCount(phrase, CountBound::UpTo);
+    }
+    if (isPlainDamage || part.state == OffsetState::GivenUp) {
+        return withBoundOfCount(phrase, part.bound);
     }
 
     // "Tiered" and "compacted" tell the user that a gap is harmless, and no finding follows. So the summary itself must
     // say if that is only inferred. Missing offsets can be inferred too, but their finding says how sure it is.
     const bool excuses = part.state == OffsetState::Tiered || part.state == OffsetState::Compacted;
     return part.inferred && excuses ? sentence(CORE_TEXT("core", "%1 (inferred)"), {arg::text(phrase)}) : phrase;
+}
+
+Text partInPlanPhrase(const Account& account, const SumPart& part)
+{
+    if (part.state != OffsetState::GivenUp) {
+        return partPhrase(account, part);
+    }
+    return withBoundOfCount(sentence(CORE_TEXT("core", "%1 lost"), {arg::count(part.offsets)}), part.bound);
 }
 
 Text sumPhrase(const Account& account)

@@ -15,11 +15,16 @@ struct SumPart {
     AccountRange::Unless unless = AccountRange::Unless::Nothing;
     std::int64_t offsets = 0;
     bool inferred = false; // for at least one of them
+    CountBound bound = CountBound::Exact;
 };
+/// What one range adds to the term of its state.
+SumPart sumPartOf(const AccountRange& range);
 /// The terms that are not empty: the certain ones in the order of kOffsetStates, and then those with a reservation.
 std::vector<SumPart> sumParts(const Account& account);
 /// One term in words, such as "1,566 missing".
 Text partPhrase(const Account& account, const SumPart& part);
+/// The same in a plan, whose losses are not those of a past repair: "60 lost".
+Text partInPlanPhrase(const Account& account, const SumPart& part);
 
 /// All terms, such as "3,116 deleted by retention, 9,917 readable, 118 corrupt, 1,566 missing".
 Text sumPhrase(const Account& account);

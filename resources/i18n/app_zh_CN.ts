@@ -21270,7 +21270,7 @@
         <translation>执行此方案后，仍有副本缺少 %1。</translation>
     </message>
     <message>
-        <source>Recovers %1</source>
+        <source>Restores %1</source>
         <translation>恢复 %1</translation>
     </message>
     <message>
@@ -21306,7 +21306,7 @@
         <translation>使各副本一致</translation>
     </message>
     <message>
-        <source>May recover %1</source>
+        <source>May restore %1</source>
         <translation>可能恢复：%1</translation>
     </message>
     <message>
@@ -21520,7 +21520,7 @@
         <translation>主题的 cleanup.policy 未知，但只有日志压实才会在完好的批次之间留下这么多空缺。</translation>
     </message>
     <message>
-        <source>%1 recovered</source>
+        <source>%1 restored</source>
         <translation>%1 条已恢复</translation>
     </message>
     <message>
@@ -21594,7 +21594,7 @@
         <translation>这导致 %1无法读取，位于%2。</translation>
     </message>
     <message>
-        <source>The repair recovered %1 by correcting the corrupt data.</source>
+        <source>The repair restored %1 by correcting the corrupt data.</source>
         <translation>修复通过更正损坏的数据恢复了 %1。</translation>
     </message>
     <message>
@@ -22966,11 +22966,11 @@
         <translation>修复时丢弃了 %1，并接受了 %2 的丢失。</translation>
     </message>
     <message>
-        <source>Add --restore-bits to recover %1 without any loss:</source>
+        <source>Add --restore-bits to restore %1 without any loss:</source>
         <translation>加上 --restore-bits 即可无损恢复 %1：</translation>
     </message>
     <message>
-        <source>Run seglens repair --lossless to recover %1:</source>
+        <source>Run seglens repair --lossless to restore %1:</source>
         <translation>运行 seglens repair --lossless 可恢复 %1：</translation>
     </message>
     <message>
@@ -23036,15 +23036,15 @@
         <translation>接受事务结果可能改变。</translation>
     </message>
     <message>
-        <source>A repair with --restore-bits recovers these records without any loss.</source>
+        <source>A repair with --restore-bits restores these records without any loss.</source>
         <translation>使用 --restore-bits 修复可无损恢复这些消息。</translation>
     </message>
     <message>
-        <source>A repair with --lossless recovers these records.</source>
+        <source>A repair with --lossless restores these records.</source>
         <translation>使用 --lossless 修复可恢复这些消息。</translation>
     </message>
     <message>
-        <source>Recover %1 from another replica.</source>
+        <source>Restore %1 from another replica.</source>
         <translation>从其他副本恢复 %1。</translation>
     </message>
     <message>
@@ -24256,7 +24256,7 @@
         <translation>替换有差异的文件，使日志与另一个副本一致。</translation>
     </message>
     <message>
-        <source>Recover %1 by correcting the files.</source>
+        <source>Restore %1 by correcting the files.</source>
         <translation>通过更正文件恢复 %1。</translation>
     </message>
     <message>
@@ -24272,7 +24272,7 @@
         <translation>本方案还跳过了其他副本上有的 %1。必须先恢复或丢弃上面那些损坏的消息，才能复制它们。</translation>
     </message>
     <message>
-        <source>This plan cannot recover %1, because no intact copy was found:</source>
+        <source>This plan cannot restore %1, because no intact copy was found:</source>
         <translation>没有找到完好的拷贝，因此本方案无法恢复 %1：</translation>
     </message>
     <message>
@@ -25058,7 +25058,7 @@
         <translation>Seglens 没有读取远程日志段。撤销只能在 broker 写入该分区之前进行，因此在消费者读到这些偏移量之前，请保留该分区的一份拷贝。</translation>
     </message>
     <message>
-        <source>This plan does not recover %1:</source>
+        <source>This plan does not restore %1:</source>
         <translation>本方案不会恢复 %1：</translation>
     </message>
     <message>
@@ -30014,10 +30014,6 @@
         </translation>
     </message>
     <message>
-        <source>at least %1</source>
-        <translation>至少 %1</translation>
-    </message>
-    <message>
         <source>Above the high watermark, the crash has also destroyed %1 of %2.</source>
         <translation>在高水位之上，崩溃还损毁了 %2 的%1。</translation>
     </message>
@@ -31954,6 +31950,174 @@
     <message>
         <source>Bytes by part</source>
         <translation>各部分的字节数</translation>
+    </message>
+    <message>
+        <source>Take this step only if you cannot get that result.</source>
+        <translation>仅在无法取得该结果时执行这一步。</translation>
+    </message>
+    <message>
+        <source>The results do not show a safe repair.</source>
+        <translation>仅凭检查结果无法确定安全的修复方法。</translation>
+    </message>
+    <message>
+        <source>Run the collector, and check the archives of all hosts together.</source>
+        <translation>运行收集脚本，然后一起检查所有主机的归档。</translation>
+    </message>
+    <message>
+        <source>An archive can contain records and credentials.</source>
+        <translation>归档中可能含有消息和凭据。</translation>
+    </message>
+    <message>
+        <source>Read this partition in full, and allow no start while it lacks records; repeatable</source>
+        <translation>完整读取该分区，只要它仍缺少消息就不允许启动；可重复指定</translation>
+    </message>
+    <message>
+        <source>%1 (as %2)</source>
+        <translation>%1（更名为 %2）</translation>
+    </message>
+    <message>
+        <source>%1 of partition %2</source>
+        <translation>分区 %2 的%1</translation>
+    </message>
+    <message>
+        <source>This removes %1, so export them first if you need them.</source>
+        <translation>这会删除%1，如果需要这些消息，请先导出。</translation>
+    </message>
+    <message>
+        <source>%1. The other replicas have deleted them, but the files do not show that they have expired.</source>
+        <translation>%1。其他副本已删除这些消息，但文件并未表明它们已过期。</translation>
+    </message>
+    <message>
+        <source>The changes to the metadata from the damage on (the files show {truncated}), such as new ACLs or users.</source>
+        <translation>从损坏处起的元数据变更（文件显示为{truncated}），例如新建的 ACL 或用户。</translation>
+    </message>
+    <message>
+        <source>Tiered storage has %2 of %1. Without a backup, download those remote segments and the one before them, and use them as the copy.</source>
+        <translation>分层存储中有 %1 的%2。如果没有备份，请下载这些远程日志段及其前一个日志段，并把它们用作拷贝。</translation>
+    </message>
+    <message>
+        <source>at least %1</source>
+        <translation>至少 %1</translation>
+    </message>
+    <message>
+        <source>This removes %1.</source>
+        <translation>这会移除%1。</translation>
+    </message>
+    <message>
+        <source>If you still need the old records that the repair removes, export them.</source>
+        <translation>如果仍需要修复将移除的旧消息，请导出它们。</translation>
+    </message>
+    <message>
+        <source>As the broker&apos;s user, copy the deleted segments at once. A background process then keeps them open, and producers can go on writing.</source>
+        <translation>以 broker 的用户身份立即复制已删除的日志段。此后一个后台进程会保持它们打开，生产者可以继续写入。</translation>
+    </message>
+    <message>
+        <source>If that succeeded, stop the broker, but not its host, and turn off its automatic restart.</source>
+        <translation>如果命令成功，请停止 broker（不要关闭主机），并关闭其自动重启。</translation>
+    </message>
+    <message>
+        <source>Put the segments back, with the records that were written since.</source>
+        <translation>把日志段连同此后写入的消息放回原处。</translation>
+    </message>
+    <message>
+        <source>For this reason alone, %1</source>
+        <translation>仅因这一点，%1</translation>
+    </message>
+    <message>
+        <source>The broker needs the same steps before it starts, and seglens report has its commands.</source>
+        <translation>broker 启动前也需要执行同样的步骤，相应的命令见 seglens report。</translation>
+    </message>
+    <message>
+        <source>Begin with the steps below, which hold with either answer.</source>
+        <translation>请先执行下面的步骤，它们对两种回答都适用。</translation>
+    </message>
+    <message>
+        <source>A majority of the controller quorum is intact. Without the repair, this node has to start last.</source>
+        <translation>控制器仲裁的多数节点完好。如果不修复，此节点必须最后启动。</translation>
+    </message>
+    <message>
+        <source>Without the repair, this replica lacks the records until it has fetched them as a follower.</source>
+        <translation>如果不修复，此副本在作为 follower 拉取到这些消息之前一直缺少它们。</translation>
+    </message>
+    <message>
+        <source>Without the repair, this replica is out of sync until it has caught up as a follower.</source>
+        <translation>如果不修复，此副本在作为 follower 追上之前一直不同步。</translation>
+    </message>
+    <message>
+        <source>Each lacks records (%1), which are lost if it is elected.</source>
+        <translation>它们各自都缺少消息（%1），一旦当选，这些消息就会丢失。</translation>
+    </message>
+    <message>
+        <source>If no replica or backup has the records, this accepts the loss: %1</source>
+        <translation>如果所有副本和备份都没有这些消息，接受丢失的命令是：%1</translation>
+    </message>
+    <message>
+        <source>The .log files may be missing only from your copy.</source>
+        <translation>也可能只是这份拷贝缺少 .log 文件。</translation>
+    </message>
+    <message>
+        <source>These files are still needed: consumers lose their records until a new cluster has adopted them.</source>
+        <translation>这些文件仍然有用：在新集群接管它们之前，消费者读不到其中的消息。</translation>
+    </message>
+    <message>
+        <source>%1 The cluster is already running without %2, so this stop is safer after that outage has ended.</source>
+        <translation>%1集群中已经缺少 %2，等其恢复后再停止更安全。</translation>
+    </message>
+    <message>
+        <source>Without that, a start is your decision. It can truncate logs, which only an earlier copy of the log directories can undo.</source>
+        <translation>否则，是否启动需自行决定。启动可能截断日志，届时只能靠事先复制的日志目录还原。</translation>
+    </message>
+    <message>
+        <source>Other cases, and any unclean election, need a check of all brokers together.</source>
+        <translation>其他情况下，以及发生过 unclean 选举后，需要先一起检查所有 broker。</translation>
+    </message>
+    <message>
+        <source>Start %1 to learn the replica assignment.</source>
+        <translation>启动 %1，以获知副本分配。</translation>
+    </message>
+    <message>
+        <source>No, or not sure: %1 Add --source crashed.</source>
+        <translation>不是或不确定：%1请加上 --source crashed。</translation>
+    </message>
+    <message>
+        <source>An election can truncate replicas on other brokers, if any. The output of kafka-topics --describe can rule that out.</source>
+        <translation>如果还有其他 broker，选举可能截断它们的副本。kafka-topics --describe 的输出可以排除这种可能。</translation>
+    </message>
+    <message>
+        <source>The restore removes outdated records.</source>
+        <translation>此次恢复会删除过时的消息。</translation>
+    </message>
+    <message>
+        <source>If it refuses a second time, run the collector with these partitions on each host.</source>
+        <translation>如果它再次拒绝执行，请在每台主机上运行收集脚本，并带上这些分区。</translation>
+    </message>
+    <message>
+        <source>If only your copy lacks the .log files, it just needs them too.</source>
+        <translation>如果只是这份拷贝缺少 .log 文件，补上它们即可。</translation>
+    </message>
+    <message>
+        <source>Without that, a start is your decision. It can truncate logs, so it needs a fresh copy of the log directories first.</source>
+        <translation>否则，是否启动需自行决定。启动可能截断日志，因此需要先另存一份日志目录。</translation>
+    </message>
+    <message>
+        <source>In a cluster of several brokers, run kafka-topics before the next step starts %1. Go on only if it shows others leading all its replicated partitions.</source>
+        <translation>下一步会启动 %1。集群有多个 broker 时，请先运行 kafka-topics，仅当其所有多副本分区的 leader 都在其他 broker 上时才继续。</translation>
+    </message>
+    <message>
+        <source>Run kafka-topics before the next step starts %1. Go on only if it shows another broker leading each replicated partition.</source>
+        <translation>下一步会启动 %1。请先运行 kafka-topics，仅当每个多副本分区的 leader 都在其他 broker 上时才继续。</translation>
+    </message>
+    <message>
+        <source>The results do not show a safe repair. Do not accept any loss until you have a result from %1.</source>
+        <translation>仅凭检查结果无法确定安全的修复方法。在取得 %1 的结果之前，不要接受任何丢失。</translation>
+    </message>
+    <message>
+        <source>If it refuses, go on: the next merge tries again. After a second refusal, run the collector with these partitions on each host.</source>
+        <translation>如果它拒绝执行，请继续：下一次合并会再次尝试。第二次被拒绝后，请在每台主机上运行收集脚本，并带上这些分区。</translation>
+    </message>
+    <message>
+        <source>--repaired: these paths have no partition %1</source>
+        <translation>--repaired：这些路径中没有分区 %1</translation>
     </message>
 </context>
 <context>
@@ -36783,7 +36947,7 @@ Uses Qt %1.</source>
         </translation>
     </message>
     <message>
-        <source>Recover %1</source>
+        <source>Restore %1</source>
         <translation>恢复 %1</translation>
     </message>
     <message>
@@ -37234,7 +37398,7 @@ Uses Qt %1.</source>
         <translation>%1 没有无损的方案</translation>
     </message>
     <message>
-        <source>The records cannot be recovered from these files alone.</source>
+        <source>The records cannot be restored from these files alone.</source>
         <translation>仅凭这些文件无法恢复这些消息。</translation>
     </message>
     <message>
@@ -37355,7 +37519,7 @@ Uses Qt %1.</source>
         <translation>消费者会跳过这些偏移量，且不报错。</translation>
     </message>
     <message>
-        <source>The records can be recovered without a replica.</source>
+        <source>The records can be restored without a replica.</source>
         <translation>无需其他副本即可恢复这些消息。</translation>
     </message>
     <message>
@@ -37367,7 +37531,7 @@ Uses Qt %1.</source>
         <translation>可以从另一个副本复制这些消息。</translation>
     </message>
     <message numerus="yes">
-        <source>Up to %Ln record(s) must be recovered from another replica.</source>
+        <source>Up to %Ln record(s) must be restored from another replica.</source>
         <translation>
             <numerusform>最多 %Ln 条消息需从其他副本恢复。</numerusform>
         </translation>
@@ -37387,13 +37551,13 @@ Uses Qt %1.</source>
         </translation>
     </message>
     <message numerus="yes">
-        <source>%Ln record(s) can be recovered without a replica.</source>
+        <source>%Ln record(s) can be restored without a replica.</source>
         <translation>
             <numerusform>无需其他副本即可恢复 %Ln 条消息。</numerusform>
         </translation>
     </message>
     <message numerus="yes">
-        <source>%Ln record(s) must be recovered from another replica.</source>
+        <source>%Ln record(s) must be restored from another replica.</source>
         <translation>
             <numerusform>%Ln 条消息需从其他副本恢复。</numerusform>
         </translation>
@@ -37419,7 +37583,7 @@ Uses Qt %1.</source>
         <translation>对 read_committed 消费者的影响未知。</translation>
     </message>
     <message>
-        <source>The records must be recovered from another replica.</source>
+        <source>The records must be restored from another replica.</source>
         <translation>这些消息必须从其他副本恢复。</translation>
     </message>
     <message>
@@ -37433,6 +37597,10 @@ Uses Qt %1.</source>
     <message>
         <source>The next startup truncates the log.</source>
         <translation>下次启动会截断日志。</translation>
+    </message>
+    <message>
+        <source>Tiered storage has offsets %1.</source>
+        <translation>分层存储中有偏移量 %1。</translation>
     </message>
 </context>
 <context>

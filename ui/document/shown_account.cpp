@@ -11,6 +11,7 @@
 #include <algorithm>
 
 #include "core/offsets/account_text.h"
+#include "core/offsets/listed_account.h"
 #include "core/offsets/make_account.h"
 #include "ui/document/document.h"
 
@@ -43,6 +44,9 @@ const AbsentRange* absentAt(std::span<const AbsentRange> ranges, std::int64_t of
 core::Text countPhrase(const core::Account& account, const AbsentRange& range)
 {
     const core::AccountRange* const whole = account.at(core::Offset{range.from});
+    if (whole != nullptr && whole->listed && whole->offsets.size() == range.to - range.from) {
+        return core::partPhrase(account, core::sumPartOf(*whole));
+    }
     const bool inferred = whole != nullptr && whole->inferred;
     return core::partPhrase(account, {range.fate.state, range.fate.unless, range.to - range.from, inferred});
 }
@@ -74,7 +78,8 @@ ShownAccount::ShownAccount(Document& document)
 {
     // This reset emits no signal, because the views of the account start anew at glanceReady anyway.
     connect(&document, &Document::glanceReady, this, [this] {
-        account_ = checked_ = nullptr;
+        account_ = nullptr;
+        checked_ = nullptr;
         absent_.clear();
         glancing_ = false;
     });
@@ -121,16 +126,16 @@ void ShownAccount::takeChecked()
         return;
     }
 
-    glancing_ = false; // a glance that ends later must not replace this account
-    std::shared_ptr<const core::Account> own;
-    if (checked->accounts.size() == 1) { // only the open replica is in view
-        own = {checked, &checked->accounts.front().account};
-    }
-    // The same account is not set again, which would drop what grow() has added. Null is always set, to clear the
-    // account of the glance.
-    if (own != checked_ || own == nullptr) {
-        checked_ = own;
-        set(own);
+    glancing_ = false;                   // a glance that ends later must not replace this account
+    if (checked->accounts.size() != 1) { // with an account, only the open replica is in view
+        checked_ = nullptr;
+        set(nullptr);
+    } else if (checked != checked_) { // setting it again would drop what grow() has added
+        checked_ = checked;
+        const core::ReplicaAccount& own = checked->accounts.front();
+        const core::AffectedPartition listed =
+            checked->verdict.affected().ofReplica(document_.partition()->dir, own.logDir);
+        set(std::make_shared<const core::Account>(core::accountAsListed(own.account, listed, own.logDir)));
         grow();
     }
 }

@@ -1,6 +1,6 @@
 #pragma once
-// What became of each offset of the open replica: at first by the ends of its files, then by the check. The timeline,
-// the record list and the navigator read it, and judge nothing again.
+// What became of each offset of the open replica: at first by the ends of its files, then by the check and its list of
+// affected records. The timeline, the record list and the navigator read it, and judge nothing again.
 
 #include <QObject>
 
@@ -66,7 +66,7 @@ private:
 
     Document& document_;
     std::shared_ptr<const core::Account> account_;
-    std::shared_ptr<const core::Account> checked_; // account_, unless the log has grown since
+    std::shared_ptr<const void> checked_; // the assessment that account_ is from
     std::vector<AbsentRange> absent_;
     bool glancing_ = false;
 };

@@ -225,9 +225,13 @@ FixWords fixText(const core::Finding& finding, const core::AccountRange* range, 
     const bool isExact = records.count > 0 && records.bound == core::CountBound::Exact;
     // A header field or a single bit is wrong, and the correct value is known.
     if (range->correctable) {
-        return {.text = isExact ? RowText::tr("%Ln record(s) can be recovered without a replica.", nullptr, count)
-                                : RowText::tr("The records can be recovered without a replica."),
+        return {.text = isExact ? RowText::tr("%Ln record(s) can be restored without a replica.", nullptr, count)
+                                : RowText::tr("The records can be restored without a replica."),
                 .lossless = true};
+    }
+    if (range->uploaded && range->location == core::AccountRange::Location::End) { // it rarely has the whole end
+        return {.text = RowText::tr("Tiered storage has offsets %1.")
+                            .arg(rangeText(range->offsets.from.value, range->offsets.to.value))};
     }
     if (range->hasCopy()) {
         return {.text = range->uploaded ? RowText::tr("Tiered storage has these records.")
@@ -241,11 +245,10 @@ FixWords fixText(const core::Finding& finding, const core::AccountRange* range, 
         return {.text = RowText::tr("No other replica: add a backup, or accept the loss.")};
     }
     if (records.count == 0) {
-        return {.text = RowText::tr("The records must be recovered from another replica.")};
+        return {.text = RowText::tr("The records must be restored from another replica.")};
     }
-    return {.text = isExact
-                        ? RowText::tr("%Ln record(s) must be recovered from another replica.", nullptr, count)
-                        : RowText::tr("Up to %Ln record(s) must be recovered from another replica.", nullptr, count),
+    return {.text = isExact ? RowText::tr("%Ln record(s) must be restored from another replica.", nullptr, count)
+                            : RowText::tr("Up to %Ln record(s) must be restored from another replica.", nullptr, count),
             .lossless = false};
 }
 
@@ -271,7 +274,10 @@ ProblemRow problemRow(const core::Finding& finding, std::size_t place, const cor
     const core::AffectedPartition& affected = listed != nullptr ? *listed : unchecked;
     ProblemRow row{.problem = problemText(finding, place, range), .effect = effectText(finding, range, affected)};
     if (range != nullptr) {
-        row.offsets = rangeText(range->offsets.from.value, range->offsets.to.value);
+        // A lost end has several ranges if its first records can be decoded, or were uploaded.
+        const bool isEnd = range->location == core::AccountRange::Location::End && account != nullptr &&
+                           account->ranges.back().isUnexplained();
+        row.offsets = rangeText(range->offsets.from.value, (isEnd ? account->end() : range->offsets.to).value);
     } else if (const std::optional<core::FetchEffect> skips = skipsOfIndex(finding)) {
         row.offsets = rangeText(skips->from.value, skips->resumesAt.value);
     } else if (place < finding.places.size() && finding.places[place].offset) {

@@ -163,15 +163,11 @@ private:
     /// Inside the box goes the whole label or only its number. If neither fits, the label goes to its right.
     void paintLabel(const core::Account& account, const core::AccountRange& range, const QRectF& box)
     {
-        const std::int64_t size = range.offsets.size();
-        // GivenUp: a repair announces the loss of these offsets.
-        const QString text =
-            localized(range.state == core::OffsetState::GivenUp
-                          ? core::sentence(CORE_TEXT("core", "%1 lost"), {core::arg::count(size)})
-                          : core::partPhrase(account, {range.state, range.unless, size, range.inferred}));
+        const core::SumPart part = core::sumPartOf(range);
+        const QString text = localized(core::partInPlanPhrase(account, part));
         const QColor ink = inkOf({range.state, range.unless});
 
-        if (const QString count = formatCount(size); widthOf(count) + kLabelPadding < box.width()) {
+        if (const QString count = formatCount(part.offsets); widthOf(count) + kLabelPadding < box.width()) {
             const QString& words = widthOf(text) + kLabelPadding < box.width() ? text : count;
             QRectF ground(0, 0, widthOf(words) + kGroundPadding, scaled(kLabelGroundHeight));
             ground.moveCenter(box.center());
@@ -350,8 +346,8 @@ void AccountBar::paintEvent(QPaintEvent*)
     BarPainter bar(painter, QRectF(scale.left(), top, scale.width(), height), pixelOf);
     bar.paint(content_.account, bases, intactButAffected_);
     for (const core::OffsetSpan& span : content_.recovered.spans()) {
-        bar.markRecovered(
-            span, localized(core::sentence(CORE_TEXT("core", "%1 recovered"), {core::arg::count(span.size())})));
+        bar.markRecovered(span,
+                          localized(core::sentence(CORE_TEXT("core", "%1 restored"), {core::arg::count(span.size())})));
     }
 }
 

@@ -510,24 +510,30 @@ void PlanView::refreshBars()
     const auto open = std::ranges::find(replicas, partition != nullptr ? path_ : "", &core::PlanSummary::Replica::path);
     const core::PlanSummary::Replica& shown = open != replicas.end() ? *open : replicas.front();
     const core::Account before = core::offsetsBeforePlan(shown, summary_->affected);
-    const std::int64_t from = std::min(before.logStart(), shown.after.logStart()).value;
-    const ValueRange offsets{from, std::max({before.end().value, shown.after.end().value, from + 1})};
+    const core::Account after = core::offsetsAfterPlan(shown, summary_->affected);
+    const std::int64_t from = std::min(before.logStart(), after.logStart()).value;
+    const ValueRange offsets{from, std::max({before.end().value, after.end().value, from + 1})};
     auto* const timeline = open != replicas.end() && !belowReplicas_ ? window()->findChild<TimelineCanvas*>() : nullptr;
     now_->setVisible(timeline == nullptr);
-    const auto ownPartOf = [&shown](const core::AffectedRecords& all) {
-        return all.ofReplica(shown.partition(), shown.before.logDir);
-    };
-    now_->setContent({tr("Now"), before, {}, offsets, escapedName(shown.before.name), ownPartOf(summary_->affected)});
+    const std::size_t logDir = shown.before.logDir;
+    now_->setContent({tr("Now"),
+                      before,
+                      {},
+                      offsets,
+                      escapedName(shown.before.name),
+                      summary_->affected.ofReplica(shown.partition(), logDir)});
     after_->setVisible(state_ != State::Ready || hasWork());
     bars_->setVisible(!now_->isHidden() || !after_->isHidden());
     after_->follow(timeline);
     const bool isSimulated = outcome_ && *outcome_;
     after_->setContent(
         {.caption = tr("After"),
-         .account = core::offsetsAfterPlan(shown, summary_->affected),
+         .account = after,
          .recovered = shown.recovered,
          .offsets = offsets,
-         .affected = ownPartOf(isSimulated ? outcome_->value().verdict.affected() : summary_->affected)});
+         .title = shown.partitionAfter != shown.partition() ? escapedName(shown.partitionAfter) : QString(),
+         .affected = isSimulated ? outcome_->value().verdict.affected().ofReplica(shown.partitionAfter, logDir)
+                                 : core::unchangedByPlan(shown, summary_->affected)});
 }
 
 void PlanView::retranslate()

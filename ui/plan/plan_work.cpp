@@ -371,7 +371,11 @@ core::Result<std::shared_ptr<const core::Difference>> loadStep(const PlannedRepa
     const core::FileContent old = shown.before.exists ? content.value() : core::FileContent();
     const bool hasOwnContent = shown.kind == core::StepKind::Write || shown.kind == core::StepKind::Unlink || !content;
     const core::FileContent after = hasOwnContent ? shown.wholeContent() : content.value().prefix(shown.sizeAfter);
-    return core::Difference::find(core::diffOfChange(shown.file, old, after), context);
+    core::DiffInput input = core::diffOfChange(shown.file, old, after);
+    if (shown.kind == core::StepKind::Rename) {
+        input.sides.back().files.front().name = core::lastName(shown.to);
+    }
+    return core::Difference::find(std::move(input), context);
 }
 
 std::string planDocument(const core::RepairPlan& plan, const PlannedRepair& planned)

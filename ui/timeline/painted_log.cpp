@@ -40,7 +40,8 @@ void paintListed(core::TimelineRow& row, const ShownAffected& affected, const co
 {
     const core::Offset end = account.end();
     // A hole at the end of the summary has a box of its own, which a joined range would cover.
-    const bool endsInHole = !account.ranges.empty() && account.ranges.back().state == core::OffsetState::Missing;
+    const bool endsInHole = !account.ranges.empty() && (account.ranges.back().state == core::OffsetState::Missing ||
+                                                        account.ranges.back().state == core::OffsetState::GivenUp);
     const bool wasRead = account.count(core::OffsetState::Present) == 0;
     const core::OffsetSet corrupt =
         core::commonOffsets(affected.offsetsOfPartition(), core::offsetsIn(account, core::OffsetState::Corrupt));
@@ -69,10 +70,7 @@ void paintListed(core::TimelineRow& row, const ShownAffected& affected, const co
     add(core::Harm::Unreadable, unreadable);
     for (const core::AffectedEntry& entry : affected.ofReplica()->entries) {
         const std::optional<core::Harm> harm = harmOfIntact(entry.state);
-        const bool hasBytes = entry.state == core::RecordState::Corrupt || entry.state == core::RecordState::Unverified;
-        if (core::isLost(entry.state)) {
-            add(hasBytes ? core::Harm::Corrupt : core::Harm::Missing, entry.offsets.from(end));
-        } else if (harm && (showsRisk || harm != core::Harm::AtRisk)) {
+        if (harm && (showsRisk || harm != core::Harm::AtRisk)) {
             add(*harm, entry.offsets);
         }
     }
@@ -136,8 +134,9 @@ core::TimelineRow paintedLog(Document& document)
     core::TimelineRow row =
         paintedLog(*partition, document.glance().logEnd, document.findings(), startup, compared ? &*compared : nullptr);
     const ShownAffected& affected = ShownAffected::of(document);
-    if (affected.ofReplica() != nullptr && !document.assessment()->accounts.empty()) {
-        paintListed(row, affected, document.assessment()->accounts.front().account, start != nullptr || compared);
+    const std::shared_ptr<const core::Account> account = ShownAccount::of(document).account();
+    if (affected.ofReplica() != nullptr && account != nullptr) {
+        paintListed(row, affected, *account, start != nullptr || compared);
     }
     return row;
 }

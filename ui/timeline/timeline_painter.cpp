@@ -7,6 +7,7 @@
 #include <array>
 #include <cmath>
 
+#include "core/offsets/account_text.h"
 #include "ui/look/icons.h"
 #include "ui/look/style_paint.h"
 #include "ui/look/words.h"
@@ -461,8 +462,7 @@ void TimelinePainter::findings()
             mark.count == 1) {
             continue; // its segment shows it, and the ruler needs its numbers
         }
-        const QString title = counted ? localizedSource(core::harmLook(*counted).counted)
-                                            .arg(formatCount(range->offsets.size()))
+        const QString title = counted ? localized(core::partPhrase(*scene_.data.account, core::sumPartOf(*range)))
                               : finding < scene_.titles.size() ? localized(scene_.titles[finding])
                                                                : timelineWords::lookName(mark.worst);
         const QString more = mark.count > 1 ? u'+' + formatCount(mark.count - 1) : QString();

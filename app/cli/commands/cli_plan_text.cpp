@@ -113,14 +113,12 @@ core::Text whyFewerRecords(const core::PlanSummary& summary, const core::PlanSum
         CORE_TEXT("core", "The source replica is compacted, so some of the restored offsets have no record."));
 }
 
-/// Returns "2,894 readable, 123 lost". The words of `check` for lost offsets would speak of a repair in the past.
+/// Returns "2,894 readable, 123 lost".
 core::Text sumInPlanPhrase(const core::Account& account, const core::AffectedPartition& listed)
 {
     core::Text sum;
     for (const core::SumPart& part : core::sumParts(account)) {
-        const core::Text words = part.state == core::OffsetState::GivenUp
-                                     ? core::sentence(CORE_TEXT("core", "%1 lost"), {core::arg::count(part.offsets)})
-                                     : core::partPhrase(account, part);
+        const core::Text words = core::partInPlanPhrase(account, part);
         sum = sum.empty() ? words
                           : core::sentence(CORE_TEXT("core", "%1, %2"), {core::arg::text(sum), core::arg::text(words)});
     }
@@ -145,13 +143,15 @@ core::Text sumInPlanPhrase(const core::Account& account, const core::AffectedPar
 
 void printAccountChange(Session& session, const core::PlanSummary::Replica& replica, const core::AffectedRecords& list)
 {
-    core::AffectedPartition listed = list.ofReplica(replica.partition(), replica.before.logDir);
+    const core::AffectedPartition listed = list.ofReplica(replica.partition(), replica.before.logDir);
     const core::Text now = sumInPlanPhrase(core::offsetsBeforePlan(replica, list), listed);
-    std::erase_if(listed.entries,
-                  [](const core::AffectedEntry& each) { return each.after != core::StateAfter::Unchanged; });
-    core::Text after = sumInPlanPhrase(core::offsetsAfterPlan(replica, list), listed);
+    core::Text after = sumInPlanPhrase(core::offsetsAfterPlan(replica, list), core::unchangedByPlan(replica, list));
     if (after == now) {
         after = core::sentence(CORE_TEXT("core", "the same"));
+    }
+    if (replica.partitionAfter != replica.partition()) {
+        after = core::sentence(CORE_TEXT("core", "%1 (as %2)"),
+                               {core::arg::text(after), core::arg::path(replica.partitionAfter)});
     }
     printPlanLine(session, "  ", core::sentence(CORE_TEXT("core", "Now:    %1"), {core::arg::text(now)}));
     printPlanLine(session, "  ", core::sentence(CORE_TEXT("core", "After:  %1"), {core::arg::text(after)}));

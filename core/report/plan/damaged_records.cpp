@@ -221,22 +221,6 @@ Account withLostEnd(Account account, const OffsetSet& lost)
     return account;
 }
 
-Account accountWithDestroyedEnd(const ReplicaAccount& replica, const AffectedPartition& affected)
-{
-    Account account = replica.account;
-    for (const AffectedEntry& entry : affected.entries) {
-        const OffsetSet destroyed = entry.state <= RecordState::Unverified
-                                        ? entry.offsetsOn(replica.logDir).from(replica.account.end())
-                                        : OffsetSet();
-        for (const OffsetSpan& span : destroyed.spans()) {
-            for (AccountRange* const range : account.cutOut(span)) {
-                range->state = entry.state == RecordState::Gone ? OffsetState::Missing : OffsetState::Corrupt;
-            }
-        }
-    }
-    return account;
-}
-
 DamagedRecords rangeIn(const Account& account, std::string partition, OffsetSpan offsets, Prospect prospect)
 {
     DamagedRecords range{.partition = std::move(partition),

@@ -51,9 +51,6 @@ bool hasVanished(const Account& account);
 /// without this a repair that gives up the end of a log would seem to have lost nothing.
 Account withLostEnd(Account account, const OffsetSet& lost);
 
-/// An account ends with what the checkpoints vouch for. This adds what the list calls lost beyond that.
-Account accountWithDestroyedEnd(const ReplicaAccount& replica, const AffectedPartition& affected);
-
 /// Describes these offsets with the state of the first one, and with the times that the account has at both ends.
 /// If the offsets reach beyond the account, the state is Present, which stands for "not known to be damaged". Such a
 /// range is worded as plain "17 records".

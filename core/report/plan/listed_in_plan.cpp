@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <utility>
 
+#include "core/offsets/listed_account.h"
+
 namespace core {
 
 namespace {
@@ -39,24 +41,31 @@ void giveUpRange(std::vector<AccountRange>& ranges, std::size_t index)
     }
 }
 
-AffectedPartition entriesAboveWatermark(const PlanSummary::Replica& replica, const AffectedRecords& list)
-{
-    AffectedPartition own = list.ofReplica(replica.partition(), replica.before.logDir);
-    std::erase_if(own.entries, [](const AffectedEntry& each) { return !each.isAboveWatermark; });
-    return own;
-}
-
 } // namespace
 
 Account offsetsBeforePlan(const PlanSummary::Replica& replica, const AffectedRecords& list)
 {
-    return accountWithDestroyedEnd(replica.before, entriesAboveWatermark(replica, list));
+    const std::size_t logDir = replica.before.logDir;
+    return accountAsListed(replica.before.account, list.ofReplica(replica.partition(), logDir), logDir);
 }
 
 Account offsetsAfterPlan(const PlanSummary::Replica& replica, const AffectedRecords& list)
 {
-    // The next start makes this loss final, whether the plan removes the end or not.
-    return withLostEnd(replica.after, entriesAboveWatermark(replica, list).offsets());
+    AffectedPartition left = list.ofReplica(replica.partition(), replica.before.logDir);
+    std::erase_if(left.entries, [](const AffectedEntry& each) { return endsIntact(each.after); });
+    for (AffectedEntry& entry : left.entries) {
+        if (entry.isAboveWatermark) { // the next start makes this loss final, whether the plan removes the end or not
+            entry.state = RecordState::GivenUp;
+        }
+    }
+    return accountAsListed(replica.after, left, replica.before.logDir);
+}
+
+AffectedPartition unchangedByPlan(const PlanSummary::Replica& replica, const AffectedRecords& list)
+{
+    AffectedPartition own = list.ofReplica(replica.partition(), replica.before.logDir);
+    std::erase_if(own.entries, [](const AffectedEntry& each) { return each.after != StateAfter::Unchanged; });
+    return own;
 }
 
 void completeFromList(DamagedRecords& range, const AffectedRecords& list)

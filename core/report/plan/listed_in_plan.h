@@ -12,10 +12,11 @@ void completeFromList(DamagedRecords& range, const AffectedRecords& list);
 /// batch there. That is a transaction marker which the repair writes, or a gap between compressed messages.
 Account withListedLosses(Account after, const AffectedPartition& ofReplica, const OffsetSet& announced);
 
-/// The offsets of a replica as the plan shows them, before it and after it. An account ends at the high watermark, so
-/// only the list has the end that a crash has destroyed above that.
+/// The offsets of a replica as the plan shows them, before it and after it.
 Account offsetsBeforePlan(const PlanSummary::Replica& replica, const AffectedRecords& list);
 Account offsetsAfterPlan(const PlanSummary::Replica& replica, const AffectedRecords& list);
+/// The entries of the replica that the plan leaves as they are.
+AffectedPartition unchangedByPlan(const PlanSummary::Replica& replica, const AffectedRecords& list);
 
 /// The corrupt records that the plan discards, and that the user may want to export first.
 std::vector<PlanSummary::ReadableLoss> readableLossesOf(const PlanSummary& summary);

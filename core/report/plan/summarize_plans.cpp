@@ -229,16 +229,17 @@ private:
         return OffsetSet(std::move(spans));
     }
 
+    /// A plan can rename the partition dir.
+    std::string nameAfter(const ReplicaAccount& before) const
+    {
+        const auto plan = planByLogDir_.find(before.logDir);
+        return plan != planByLogDir_.end() ? dirAfter(*plan->second, lastName(before.name)) : lastName(before.name);
+    }
+
     const ReplicaAccount& accountAfter(const ReplicaAccount& before) const
     {
-        // A plan can rename the partition dir.
-        std::string dir = lastName(before.name);
-        if (const auto plan = planByLogDir_.find(before.logDir); plan != planByLogDir_.end()) {
-            dir = dirAfter(*plan->second, dir);
-        }
-
         // A replica that was not checked again, as when its records do not change, keeps its account.
-        const auto after = accountsAfter_.find({before.logDir, dir});
+        const auto after = accountsAfter_.find({before.logDir, nameAfter(before)});
         return after != accountsAfter_.end() ? *after->second : before;
     }
 
@@ -285,7 +286,8 @@ private:
                                      .after = after,
                                      .recovered = recovered,
                                      .path = joinPath(logDirPath, partition),
-                                     .former = formerLogOf(withTimesOfLosses(before), notes_.problems, byMeans)});
+                                     .former = formerLogOf(withTimesOfLosses(before), notes_.problems, byMeans),
+                                     .partitionAfter = nameAfter(before)});
     }
 
     RecoveredOffsets splitByMeans(const ReplicaAccount& replica, const OffsetSet& recovered) const

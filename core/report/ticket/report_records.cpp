@@ -6,6 +6,7 @@
 
 #include "core/case/origin.h"
 #include "core/health/affected/partition_evidence.h"
+#include "core/offsets/listed_account.h"
 #include "core/report/ticket/report_damage.h"
 
 namespace core {
@@ -28,7 +29,7 @@ void addLanesOfReplicas(PartitionRecords& records, const Report& report, const C
         if (const auto node = subject.brokerOf(replica->logDir).nodeId; node && row == logDirs.size()) {
             lane.row.name = sentence(CORE_TEXT("core", "Broker %1"), {arg::number(*node)});
         }
-        if (Account account = accountWithDestroyedEnd(*replica, records); !account.ranges.empty()) {
+        if (Account account = accountAsListed(replica->account, records, replica->logDir); !account.ranges.empty()) {
             lane.account = std::move(account);
             lane.logDir = replica->logDir;
         }

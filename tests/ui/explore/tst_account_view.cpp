@@ -2,6 +2,7 @@
 
 #include <QDockWidget>
 #include <QListWidget>
+#include <QPushButton>
 #include <QRegularExpression>
 #include <QTest>
 
@@ -104,6 +105,18 @@ private Q_SLOTS:
         w.click(&w.canvas(), hole.center().toPoint());
         QVERIFY(std::abs(w.offset() - (7812 + 9378) / 2) < 20);
         QVERIFY(!w.canvas().choice().segment);
+    }
+
+    // A crash has zeroed the log from offset 6,880 on, above the high watermark. An index reaches 6,999.
+    void aDestroyedEndIsSummedAsTheListHasIt()
+    {
+        AccountWindow w;
+        w.open(QString::fromStdString(test::fixture("outages/zero-tail-saved") + "/zero-tail-saved/data/orders-0"));
+        w.idle();
+        QCOMPARE(w.sum(), u"6,880 readable, 3 corrupt, at least 117 missing"_s);
+        QVERIFY(w.canvas().data().holes == (std::vector<ui::AbsentRange>{{6883, 7000}}));
+        const ui::FindingModel& list = w.child<ui::HealthView>()->model();
+        QCOMPARE(list.cells(list.index(0, 0)).offsets, u"6,880 – 6,999"_s);
     }
 
     void problemsStandInLogOrder()

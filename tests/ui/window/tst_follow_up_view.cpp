@@ -343,9 +343,28 @@ private Q_SLOTS:
 
         w.open(logDir + u"/orders-0"_s);
         w.idle();
-        const auto& harms = w.window().findChild<ui::TimelineCanvas*>()->data().harms;
-        QVERIFY(harms.size() == 1 && harms.front().harm == core::Harm::Missing);
-        QCOMPARE(std::pair(harms.front().from, harms.front().to), std::pair(100L, 200L));
+        const ui::TimelineData& data = w.window().findChild<ui::TimelineCanvas*>()->data();
+        QVERIFY(data.holes == (std::vector<ui::AbsentRange>{{100, 200, {core::OffsetState::GivenUp}}}));
+        QVERIFY(data.harms.empty());
+    }
+
+    void thePreviewOfARenameHasBothNames()
+    {
+        AffectedWindow w;
+        const QString log = w.orders() + u"/00000000000000000554.log"_s;
+        QVERIFY(QFile::rename(log, log + u".bak"_s));
+        w.open(w.orders());
+        w.workspace().pages().planFix();
+        w.idle();
+        const ui::PlannedRepair planned{
+            .plan = std::make_shared<const core::RepairPlan>(*w.window().findChild<ui::PlanView*>()->plan())};
+        const auto& steps = planned.plan->steps;
+        const auto rename = std::ranges::find(steps, core::StepKind::Rename, &core::PlanStep::kind);
+        QVERIFY(rename != steps.end());
+
+        const auto bytes = ui::loadStep(planned, static_cast<std::size_t>(rename - steps.begin()), {}, {}).value();
+        QVERIFY(bytes->input().sides.front().files.at(0).name == "00000000000000000554.log.bak");
+        QVERIFY(bytes->input().sides.back().files.at(0).name == "00000000000000000554.log");
     }
 
     /// The backup of a write in place has only the replaced bytes.

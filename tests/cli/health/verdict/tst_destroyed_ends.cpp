@@ -77,7 +77,7 @@ private Q_SLOTS:
 
         const std::string paths = " data/orders-0 server.properties --source crashed";
         const std::string plan = StepBench::run("repair data server.properties --lossless --dry-run").out;
-        QVERIFY2(mentions(plan, " readable, 120 lost"), plan.c_str());
+        QVERIFY2(mentions(plan, " readable, at least 120 lost"), plan.c_str());
 
         const std::string report = StepBench::run("report -o -" + paths).out;
         for (const std::string& text :
