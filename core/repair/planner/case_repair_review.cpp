@@ -118,11 +118,11 @@ Status CaseRepair::reviewRound(const DirSet& changed)
         dropEpochFaultsThatRecoveryEnds(findings_, current_, after.files, context_.withoutProgress());
     }
     replaceFindings(after.assessment.findings, changed, after.recheck, after.files);
+    current_ = std::move(after.files);
     replaceSurveys(std::move(after.assessment.replicas), after.recheck);
     for (auto& [replica, account] : after.accounts) {
         accounts_[replica] = std::move(account);
     }
-    current_ = std::move(after.files);
 
     std::erase_if(attempts_, [&](const Attempt& attempt) { return isWorthRetrying(attempt, after.recheck); });
     return Done{};
@@ -296,7 +296,15 @@ void CaseRepair::replaceSurveys(std::vector<SurveyedPartition> fresh, const Rech
         return recheck.partitions.contains(surveyed.partition.name);
     };
 
+    // A directory is renamed by a repair of the root, which names no partition.
+    const auto isOfRenamedDir = [this](const SurveyedPartition& surveyed) {
+        const std::vector<ReplicaState>& replicas = surveyed.partition.replicas;
+        return replicas.size() == 1 && !replicas.front().absent && replicas.front().logDir != ReplicaState::kCopy &&
+               !logDirHasEntry(current_, replicas.front().logDir, surveyed.partition.name);
+    };
+
     std::erase_if(surveys_, isRechecked);
+    std::erase_if(surveys_, isOfRenamedDir);
     for (SurveyedPartition& surveyed : fresh) {
         if (isRechecked(surveyed)) {
             surveys_.push_back(std::move(surveyed));

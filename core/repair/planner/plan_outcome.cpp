@@ -7,6 +7,9 @@
 
 #include "core/repair/planner/plan_outcome.h"
 
+#include <algorithm>
+#include <set>
+
 #include "core/change/plan_after.h"
 #include "core/health/assess/assess.h"
 #include "core/io/path.h"
@@ -52,6 +55,19 @@ Result<PlanOutcome> checkFilesAfterPlans(const Case& before, Case after, std::sp
     return outcome;
 }
 
+/// A plan can rename partition dirs, and `dirs` may have one under both names.
+std::vector<std::string> dirsAfterRenames(const RepairPlan& plan, const std::vector<std::string>& dirs)
+{
+    std::vector<std::string> after;
+    std::set<std::string> seen;
+    for (const std::string& dir : dirs) {
+        if (std::string name = dirAfter(plan, dir); seen.insert(name).second) {
+            after.push_back(std::move(name));
+        }
+    }
+    return after;
+}
+
 } // namespace
 
 Result<PlanOutcome> planOutcome(const RepairPlan& plan, const Case& subject, const std::vector<std::string>& dirs,
@@ -64,13 +80,8 @@ Result<PlanOutcome> planOutcome(const RepairPlan& plan, const Case& subject, con
         return logDirAfter.error();
     }
 
-    // The plan can rename partition dirs.
-    std::vector<std::string> dirsAfter;
-    std::ranges::transform(dirs, std::back_inserter(dirsAfter),
-                           [&plan](const std::string& dir) { return dirAfter(plan, dir); });
-
     // afterChange() replaces the one log dir in view, and always reads the metadata log again.
-    Case after = subject.afterChange(logDirAfter.value(), dirsAfter, context);
+    Case after = subject.afterChange(logDirAfter.value(), dirsAfterRenames(plan, dirs), context);
     return checkFilesAfterPlans(subject, std::move(after), {&plan, 1}, options, context);
 }
 
@@ -78,6 +89,10 @@ Result<PlanOutcome> planOutcome(std::span<const RepairPlan> plans, const Case& s
                                 const RunContext& context)
 {
     std::map<std::size_t, std::shared_ptr<const Directory>> logDirsAfter;
+    std::map<std::size_t, std::optional<std::vector<std::string>>> views; // nothing: the view stays
+    for (std::size_t logDir = 0; logDir < subject.logDirs().size(); ++logDir) {
+        views.try_emplace(logDir);
+    }
     for (const RepairPlan& plan : plans) {
         // A plan knows its log dir only by path, and indexOf() compares the paths of directories. The plans were made
         // from this case, so one matches.
@@ -87,10 +102,15 @@ Result<PlanOutcome> planOutcome(std::span<const RepairPlan> plans, const Case& s
             return logDirAfter.error();
         }
         logDirsAfter[logDir] = logDirAfter.value();
+
+        const std::optional<std::vector<std::string>> dirs = subject.logDirs()[logDir].onlyDirs();
+        if (dirs && std::ranges::count(plan.steps, StepKind::RenameDir, &PlanStep::kind) > 0) {
+            views[logDir] = dirsAfterRenames(plan, *dirs);
+        }
     }
 
     // A plan may have repaired the metadata log, so that is read again.
-    Case after = subject.afterChanges(logDirsAfter, /*metadataChanged=*/true, context);
+    Case after = subject.afterChanges(logDirsAfter, /*metadataChanged=*/true, context).viewing(views);
     return checkFilesAfterPlans(subject, std::move(after), plans, options, context);
 }
 

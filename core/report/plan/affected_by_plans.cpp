@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "core/format/file_name.h"
 #include "core/health/affected/affected_details.h"
 #include "core/health/affected/state_after.h"
 #include "core/health/assess/assess.h"
@@ -29,6 +30,9 @@ public:
             changed_.merge(dirsWithChangedRecords(plan));
             for (const PlanStep& step : plan.steps) {
                 changed_.insert(step.dir);
+                if (step.kind == StepKind::RenameDir) {
+                    newNames_[step.dir] = step.to;
+                }
             }
             for (const std::vector<LostRange>* const ranges : {&plan.lost, &plan.givenUp}) {
                 for (const LostRange& range : *ranges) {
@@ -71,8 +75,7 @@ public:
 
         const std::optional<PlanOutcome> own = checkAfter(list, notes, given);
         const PlanOutcome* const outcome = own ? &*own : given;
-        const EvidenceByPartition after =
-            outcome != nullptr ? evidenceOfList(list, outcome->remaining, outcome->accounts) : EvidenceByPartition();
+        const EvidenceByPartition after = outcome != nullptr ? evidenceAfter(list, *outcome) : EvidenceByPartition();
 
         for (AffectedPartition& partition : list.partitions) {
             const bool isChecked =
@@ -103,6 +106,21 @@ public:
 private:
     /// After the plan, a rebuilt index needs no check, since it was just made from its log.
     enum class RebuiltSegments : std::uint8_t { Read, Skip };
+
+    /// The list knows a renamed directory by its old name, and the check afterwards by the new one.
+    EvidenceByPartition evidenceAfter(const AffectedRecords& list, const PlanOutcome& outcome) const
+    {
+        EvidenceByPartition evidence = evidenceOfList(list, outcome.remaining, outcome.accounts);
+        if (!newNames_.empty()) {
+            EvidenceByPartition all = evidenceByPartition(outcome.remaining, outcome.accounts);
+            for (const auto& [oldName, newName] : newNames_) {
+                if (evidence[oldName].replicas.empty() && parsePartitionDirName(newName)) {
+                    evidence[oldName] = all[newName];
+                }
+            }
+        }
+        return evidence;
+    }
 
     static AssessOptions optionsWith(const EarlierReading& limits)
     {
@@ -172,6 +190,7 @@ private:
     const Case& case_;
     RunContext context_;
     std::set<std::string> changed_; // the partitions of which any file changes
+    std::map<std::string, std::string> newNames_;
     bool changesRootFiles_ = false;
     LossesByPartition losses_;
 };

@@ -59,6 +59,24 @@ private Q_SLOTS:
         QVERIFY(list.partitions.at(0).offsetsIn(core::RecordState::Skipped).size() == 980 - 724);
     }
 
+    /// The first batch of the segment has 23 offsets.
+    void aPlanFollowsARenamedDirectory()
+    {
+        const StepBench bench;
+        test::copyTree(test::sourceDir() + "/resources/demo", "data");
+        std::filesystem::rename("data/orders-0", "data/orders-0.bak");
+        const std::string log = "data/orders-0.bak/00000000000000001700.log";
+        std::vector<std::byte> bytes = test::readFile(log);
+        std::fill_n(bytes.begin() + 100, 11, std::byte{'x'});
+        test::writeFile(log, bytes);
+
+        const std::string plan = StepBench::run("repair data --lossless --dry-run").out;
+        QVERIFY2(test::mentions(plan, "up to 23 corrupt") && test::mentions(plan, "the same (as orders-0)"),
+                 plan.c_str());
+        QCOMPARE(StepBench::run("repair data --accept-loss --yes").exitCode, 0);
+        QVERIFY(std::filesystem::exists("data/orders-0"));
+    }
+
     void aPlanSaysWhatItLeavesAtRisk()
     {
         const StepBench bench;
