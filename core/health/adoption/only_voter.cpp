@@ -14,6 +14,7 @@
 #include "core/health/catalogue/adoption_rows.h"
 #include "core/health/catalogue/finding_draft.h"
 #include "core/health/catalogue/finding_sets.h"
+#include "core/health/replicas/replica_phrases.h"
 #include "core/payload/cluster_state.h"
 #include "core/segment/metadata_snapshots.h"
 #include "core/segment/partition.h"
@@ -50,7 +51,8 @@ constexpr FindingText kTruncateLogOfOnlyVoter{
               kLookForMetadataBackup,
               {CORE_TEXT("core", "Truncate the metadata log at the damage. No topic disappears."),
                "seglens truncate {dirPath} --to-offset {damagedAt}",
-               CORE_TEXT("core", "The changes to the metadata from offset {damagedAt} on, such as new ACLs or users.")},
+               CORE_TEXT("core", "The changes to the metadata from the damage on (the files show {truncated}), such as "
+                                 "new ACLs or users.")},
               kCheckStep}};
 
 constexpr FindingText kAdoptFromOnlyVoter{
@@ -109,29 +111,39 @@ void addFactOfStep(Finding& finding, const char* key, TextArg value)
     finding.facts.append({std::move(value)});
 }
 
-/// Returns the offset of the newest snapshot, if the segments that follow it are gone.
-std::optional<Offset> lostBeginningOfMetadata(const std::shared_ptr<const Directory>& logDir)
+Result<PartitionDir> metadataLogOfVoter(const std::shared_ptr<const Directory>& logDir)
 {
     const auto root = readRoot(*logDir);
-    if (!root) {
-        return std::nullopt;
-    }
-    const Result<PartitionDir> log = glancePartition(logDir, kClusterMetadataDir, root.value());
+    return root ? glancePartition(logDir, kClusterMetadataDir, root.value()) : root.error();
+}
+
+/// Returns the offset of the newest snapshot, if the segments that follow it are gone.
+std::optional<Offset> lostBeginningOfMetadata(const Result<PartitionDir>& log)
+{
     if (!log || log.value().segments.empty() || coveredBySnapshot(log.value()) >= log.value().segments.front().base) {
         return std::nullopt;
     }
     return coveredBySnapshot(log.value());
 }
 
-std::optional<Offset> firstDamagedOffset(const QuorumFacts& quorum, const std::shared_ptr<const Directory>& logDir)
+std::optional<Offset> firstDamagedOffset(const QuorumFacts& quorum, const Result<PartitionDir>& log)
 {
-    if (const std::optional<Offset> snapshot = lostBeginningOfMetadata(logDir)) {
+    if (const std::optional<Offset> snapshot = lostBeginningOfMetadata(log)) {
         return snapshot > Offset{0} ? snapshot : std::nullopt; // without a snapshot, nothing can be kept
     }
     if (quorum.gap && quorum.corruptAt) {
         return std::min(quorum.gap, quorum.corruptAt);
     }
     return quorum.gap ? quorum.gap : quorum.corruptAt;
+}
+
+/// Corrupt bytes at the end of the log can hide further offsets.
+OffsetSet metadataOffsetsFrom(Offset damagedAt, const ClusterState& metadata, const Result<PartitionDir>& log)
+{
+    const std::optional<Offset> ofLastSegment = log ? glanceLogEnd(log.value()) : std::nullopt;
+    // A gap can come from a corrupt base offset, which leads the reader of the metadata far beyond the end.
+    const Offset read = metadata.quorum.gap ? damagedAt : metadata.asOf;
+    return OffsetSet({OffsetSpan{damagedAt, std::max({damagedAt + 1, read, ofLastSegment.value_or(read)})}});
 }
 
 } // namespace
@@ -153,7 +165,8 @@ void adviseOnlyVoter(Finding& finding, const Case& kafkaCase, const std::string&
     }
 
     const bool hasOtherBrokers = quorum.brokers.size() > quorum.brokers.count(*node.nodeId);
-    const std::optional<Offset> damagedAt = firstDamagedOffset(quorum, kafkaCase.logDirs()[finding.logDir].directory);
+    const Result<PartitionDir> log = metadataLogOfVoter(kafkaCase.logDirs()[finding.logDir].directory);
+    const std::optional<Offset> damagedAt = firstDamagedOffset(quorum, log);
     FindingDraft draft(std::move(finding));
     if (hasOtherBrokers) {
         draft.advise(kTakeMetadataFromBrokers);
@@ -162,6 +175,8 @@ void adviseOnlyVoter(Finding& finding, const Case& kafkaCase, const std::string&
     } else if (!losesTopics && damagedAt && keepsRecordsIfTruncated(kafkaCase, draft.logDir, *damagedAt, context)) {
         draft.advise(kTruncateLogOfOnlyVoter);
         addFactOfStep(draft, "damagedAt", arg::offset(damagedAt->value));
+        addFactOfStep(draft, "truncated",
+                      arg::text(offsetsPhrase(metadataOffsetsFrom(*damagedAt, *node.cluster, log))));
     } else {
         const AdoptionPaths::Move move = AdoptionPaths(kafkaCase, node.logDirs, workingDir).moveLogDirs();
         draft.advise(kAdoptFromOnlyVoter);

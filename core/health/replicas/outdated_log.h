@@ -7,7 +7,10 @@
 
 namespace core {
 
-/// Returns that announcement for a restore of this replica, in whole sentences. Empty if none is needed.
+/// The offsets that a restore of this replica must announce. Empty if there are none.
+OffsetSpan offsetsOfOutdatedLog(const SurveyedPartition& surveyed, std::size_t replica);
+
+/// Returns the announcement of the plan, in whole sentences. Empty if none is needed.
 Text announcementOfOutdatedLog(const SurveyedPartition& surveyed, std::size_t replica);
 
 } // namespace core

@@ -14,6 +14,7 @@
 #include "core/health/assessment.h"
 #include "core/health/model/step_command.h"
 #include "core/steps/procedure/frame_words.h"
+#include "core/steps/procedure/repair_words.h"
 #include "core/steps/procedure/start_words.h"
 
 namespace core {
@@ -87,7 +88,14 @@ private:
             addCaveatTo(step, wordsOf(caveat::OutageOfStop{}, wording));
         }
         for (const Meaning& caveat : action.caveats) {
-            addCaveatTo(step, caveat.words(wording));
+            if (caveat.is<core::caveat::RemovesOutdatedLogs>()) {
+                step.loses = caveat.words(wording);
+                if (step.loses != action.loses) {
+                    addCaveatTo(step, sentence(CORE_TEXT("core", "The restore removes outdated records.")));
+                }
+            } else {
+                addCaveatTo(step, caveat.words(wording));
+            }
         }
 
         const Command& command = commandOfStep(action);

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "core/health/model/repair_command.h"
 #include "core/health/replicas/replica_phrases.h"
 
 namespace core {
@@ -154,9 +155,29 @@ Text caveat::wordsOf(const NotSimulated& caveat, const Wording& /*wording*/)
         {arg::text(caveat.reason)});
 }
 
-Text caveat::wordsOf(const RemovesFurtherLogs& /*caveat*/, const Wording& /*wording*/)
+Text caveat::wordsOf(const RemovesOutdatedLogs& caveat, const Wording& wording)
 {
-    return sentence(CORE_TEXT("core", "The same applies to other replicas, which the plan lists."));
+    constexpr std::size_t kMostPartitions = 20; // the plan lists all
+    const Action& action = wording.action;
+
+    // A command on a host may cover only some of these partitions.
+    const bool coversAll = action.repair == nullptr || action.repair->partitions.empty();
+    std::vector<Text> phrases;
+    for (const auto& [partition, offsets] : caveat.byPartition) {
+        if (coversAll || action.repair->partitions.contains(partition)) {
+            phrases.push_back(sentence(CORE_TEXT("core", "%1 of partition %2"),
+                                       {arg::text(offsetsPhrase(offsets)), arg::path(partition)}));
+        }
+    }
+    if (phrases.empty()) {
+        return action.loses;
+    }
+    return followedBy(
+        sentence(
+            CORE_TEXT("core",
+                      "%1. The other replicas have deleted them, but the files do not show that they have expired."),
+            {arg::text(listPhrase(phrases, kMostPartitions))}),
+        action.loses.empty() ? Text() : lossSentence(action.loses));
 }
 
 Text caveat::wordsOf(const CoversOnly& caveat, const Wording& /*wording*/)

@@ -1,8 +1,10 @@
 #pragma once
 // What a `seglens repair` command does, and how sure it is that nothing else is lost. repair_effect.h chooses these.
 
+#include <map>
 #include <set>
 
+#include "core/offsets/offset_set.h"
 #include "core/steps/procedure/wording.h"
 
 namespace core {
@@ -61,9 +63,12 @@ struct NotSimulated {
 };
 Text wordsOf(const NotSimulated& caveat, const Wording& wording);
 
-/// Follows the announcement of the first outdated log that is removed. There can be thousands.
-struct RemovesFurtherLogs {};
-Text wordsOf(const RemovesFurtherLogs& caveat, const Wording& wording);
+/// Even a lossless restore removes a log that ends before those of the other replicas start (outdated_log.h).
+struct RemovesOutdatedLogs {
+    std::map<std::string, OffsetSet> byPartition = {};
+};
+/// Returns Step::loses, with these offsets before what the action loses otherwise.
+Text wordsOf(const RemovesOutdatedLogs& caveat, const Wording& wording);
 
 /// The words of a repair are about the whole case, of which a command on a host may be only a part.
 struct CoversOnly {

@@ -6,6 +6,7 @@
 #include "core/health/affected/finding_offsets.h"
 #include "core/health/affected/state_after.h"
 #include "core/repair/planner/case_repair.h"
+#include "core/steps/procedure/repair_words.h"
 
 namespace core {
 
@@ -21,7 +22,9 @@ bool isRepairedInSimulation(std::span<const Step> steps, std::size_t incident)
             continue;
         }
         const bool startStillLoses = step.kind == StepSpec::Hold && step.rehearsed;
-        if (startStillLoses || (!step.loses.empty() && step.lost.empty())) {
+        // An outdated log lies below the start of the partition, so its removal leaves no listed record in doubt.
+        const bool removesOutdatedLog = std::ranges::any_of(step.caveats, &Meaning::is<caveat::RemovesOutdatedLogs>);
+        if (startStillLoses || (!step.loses.empty() && step.lost.empty() && !removesOutdatedLog)) {
             return false;
         }
         isRepaired = isRepaired || (step.kind == StepSpec::Repair && step.rehearsed);

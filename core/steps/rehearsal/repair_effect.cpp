@@ -193,10 +193,7 @@ void describeRepairStep(Action& step, const RepairEffect& effect)
     step.advice = repair.parts.front().how;
 
     if (!effect.removals.empty()) {
-        step.caveats.emplace_back(caveat::Quoted{effect.removals.front()});
-    }
-    if (effect.removals.size() > 1) {
-        step.caveats.emplace_back(caveat::RemovesFurtherLogs{});
+        step.caveats.emplace_back(caveat::RemovesOutdatedLogs{effect.removals});
     }
     step.caveats.push_back(riskOfRepair(step, effect));
 }

@@ -5,6 +5,7 @@
 #include <set>
 
 #include "core/health/model/step.h"
+#include "core/repair/planner/loss_bound.h"
 
 namespace core {
 
@@ -21,7 +22,7 @@ struct RepairEffect {
     std::vector<const Finding*> ended = {}; // the fixes of all that it has ended, even if it was not chosen for them
     bool onlyCorrectedLogs = false;         // the command corrected logs from their own files, and copied no batch
     Text whyNotRehearsed = {};              // empty if it was rehearsed, or only rebuilds indexes
-    std::vector<Text> removals = {};        // announces each outdated log that the command removes (outdated_log.h)
+    OffsetsByPartition removals = {};       // of the outdated logs that the command removes (outdated_log.h)
     /// The names of all partitions that have a problem, whether the command helps them or not. An empty name stands for
     /// the root files of a log directory.
     std::set<std::string> partitionsWithProblems = {};

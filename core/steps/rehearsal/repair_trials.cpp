@@ -20,10 +20,12 @@
 
 #include <algorithm>
 
+#include "core/case/origin_commands.h"
 #include "core/health/permission/permission_of_case.h"
 #include "core/health/replicas/outdated_log.h"
 #include "core/health/verdict/crashed_end_words.h"
 #include "core/repair/planner/case_dir.h"
+#include "core/steps/command_lines/cluster_hosts.h"
 #include "core/steps/rehearsal/affected_after_steps.h"
 #include "core/steps/rehearsal/host_repairs.h"
 #include "core/steps/rehearsal/loss_text.h"
@@ -97,17 +99,17 @@ bool isChosenForRestore(const RepairEffect& effect, const CaseDir& replica)
     });
 }
 
-/// Announces the outdated logs that a command removes. `before` and `after` are the states around its rehearsal, which
+/// Finds the outdated logs that a command removes. `before` and `after` are the states around its rehearsal, which
 /// also show the replicas that it restores in passing. Both are empty without a rehearsal.
-std::vector<Text> removalsOfOutdatedLogs(const Assessment& assessment, const RepairEffect& effect,
-                                         const std::optional<CaseRepair>& before,
-                                         const std::optional<CaseRepair>& after)
+OffsetsByPartition removalsOfOutdatedLogs(const Assessment& assessment, const RepairEffect& effect,
+                                          const std::optional<CaseRepair>& before,
+                                          const std::optional<CaseRepair>& after)
 {
-    std::vector<Text> removals;
+    OffsetsByPartition removals;
     for (const SurveyedPartition& surveyed : assessment.replicas) {
         for (std::size_t i = 0; i < surveyed.files.size(); ++i) {
-            Text announcement = announcementOfOutdatedLog(surveyed, i);
-            if (announcement.empty()) {
+            const OffsetSpan offsets = offsetsOfOutdatedLog(surveyed, i);
+            if (offsets.empty()) {
                 continue;
             }
 
@@ -117,11 +119,43 @@ std::vector<Text> removalsOfOutdatedLogs(const Assessment& assessment, const Rep
                                                          !hasRemovedFile(*before, replica.logDir, firstLog)
                                                    : isChosenForRestore(effect, replica);
             if (isRemoved) {
-                removals.push_back(std::move(announcement));
+                removals[replica.name] = removals[replica.name] | OffsetSet({offsets});
             }
         }
     }
     return removals;
+}
+
+/// Returns one action for each broker, which exports its outdated logs of these partitions.
+Actions exportsOfOutdatedLogs(const OffsetsByPartition& removals, const Assessment& assessment,
+                              const CaseCommands& commands)
+{
+    std::map<std::size_t, Command> byBroker;
+    for (const SurveyedPartition& surveyed : assessment.replicas) {
+        const std::string& dir = surveyed.partition.name;
+        for (std::size_t i = 0; i < surveyed.files.size(); ++i) {
+            if (!removals.contains(dir) || offsetsOfOutdatedLog(surveyed, i).empty()) {
+                continue;
+            }
+            const std::size_t logDir = surveyed.partition.replicas[i].logDir;
+            const std::size_t broker = commands.subject().logDirs()[logDir].broker;
+            const std::string path = commands.isForOrigin() ? logDirOnHost(commands.origins()[broker], logDir)
+                                                            : commands.pathOfLogDir(logDir);
+            Command records("seglens records %1 --jsonl --payload base64", {word::path(joinPath(path, dir))});
+            records.outputFile = dir + "-outdated-" + std::to_string(broker + 1) + ".jsonl";
+            byBroker[broker].andThen(std::move(records));
+        }
+    }
+
+    Actions exports;
+    for (const auto& [broker, command] : byBroker) {
+        const Action atHand{.kind = StepSpec::Export, .brokers = {broker}};
+        exports.push_back(commands.isForOrigin() ? hostOfCase(commands, broker).action(StepSpec::Export, {}, command)
+                                                 : withCommand(atHand, command));
+        exports.back().advice =
+            sentence(CORE_TEXT("core", "If you still need the old records that the repair removes, export them."));
+    }
+    return exports;
 }
 
 } // namespace
@@ -224,6 +258,10 @@ void RepairTrials::offer(const RepairRequest& request, const CandidateGroup& gro
         return own != nullptr && !destroyedEndSentence(*own).empty();
     });
     describeRepairStep(step, effect);
+    for (Action& save : exportsOfOutdatedLogs(effect.removals, assessment_, commands_)) {
+        save.incidents = step.incidents;
+        steps_.push_back(std::move(save));
+    }
     addStep(std::move(step), before, after);
     if (after) {
         repaired_.emplace(std::move(*after));

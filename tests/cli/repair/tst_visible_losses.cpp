@@ -258,6 +258,10 @@ private Q_SLOTS:
         // The records are four days old, and the default retention is seven.
         const std::string steps = LossCase::checked(brokers).steps().dump();
         QVERIFY2(test::mentions(steps, "offsets 0 to 419") && !test::mentions(steps, "Nothing is lost"), steps.c_str());
+        const Json restore = Json::parse(steps).at(2);
+        QVERIFY2(test::mentions(restore.at("text").dump(), "removes outdated records"), steps.c_str());
+        QVERIFY2(test::mentions(restore.at("loses").dump(), "offsets 0 to 419"), steps.c_str());
+        QVERIFY2(steps.find("seglens records case/kafka-3/plain-0 ") < steps.find("seglens repair"), steps.c_str());
         const std::string plan = LossCase::run("repair " + brokers + " --lossless --yes").out;
         QVERIFY2(test::mentions(plan.substr(0, plan.find('\n')), "offsets 0 to 419"), plan.c_str());
 

@@ -84,6 +84,7 @@ private Q_SLOTS:
             const std::string command = "truncate " + dir + "/__cluster_metadata-0 --to-offset 137";
             QCOMPARE(problems(dir).size(), 1U);
             QVERIFY2(mentions(stepsOf(dir).dump(), command), stepsOf(dir).dump().c_str());
+            QVERIFY(mentions(stepsOf(dir).dump(), "offsets 137 to 215"));
             QCOMPARE(run(command + " --yes").exitCode, 0);
             QVERIFY(mentions(run("preview " + dir).out, "Broker 1 can be started"));
         }
