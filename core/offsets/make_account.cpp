@@ -608,6 +608,14 @@ private:
         } else if (explainer_.awaitsSwap(range.offsets)) {
             range.state = OffsetState::Present;
         }
+
+        // The active segment is never uploaded, so tiered storage mostly has only the first part of a lost end.
+        const OffsetSpan uploaded = causes_.inTieredStorage();
+        if (range.state == OffsetState::Missing && uploaded.contains(end()) && uploaded.to < range.offsets.to) {
+            AccountRange first = range;
+            first.offsets.to = uploaded.to;
+            account_.appendGap(std::move(first), kNoBatchTime);
+        }
         account_.appendGap(std::move(range), kNoBatchTime);
     }
 

@@ -5,6 +5,7 @@
 #include "core/case/case.h"
 #include "core/insight/remote_uploads.h"
 #include "core/offsets/gap_causes.h"
+#include "core/offsets/witnesses.h"
 #include "core/repair/tiered_epochs.h"
 
 namespace core {
@@ -28,23 +29,36 @@ std::map<std::string, OffsetSet> gapsLeftBy(const LogDirWork& work)
     return gaps;
 }
 
-/// Looks up how far tiered storage has the partitions of one log dir. Its root files name every partition, so they are
+/// Looks up what tiered storage has of the partitions of one log dir. Its root files name every partition, so they are
 /// read only once.
-class TieredEnds {
+class TieredOffsets {
 public:
-    TieredEnds(const Case& files, std::size_t logDir)
+    TieredOffsets(const Case& files, std::size_t logDir)
         : directory_(files.logDirs()[logDir].directory)
         , root_(readRoot(*directory_))
     {
     }
 
-    Offset of(const std::string& dir, RemoteUploads& uploads, const RunContext& context) const
+    OffsetSet of(const std::string& dir, RemoteUploads& uploads, const RunContext& context) const
     {
         if (!root_) {
             return {};
         }
         const Result<PartitionDir> partition = glancePartition(directory_, dir, root_.value());
-        return partition ? tieredEndOf(partition.value(), uploads, context) : Offset{};
+        if (!partition || !uploads.uploadedOffset(partition.value(), context)) {
+            return {};
+        }
+        std::vector<OffsetSpan> spans{{Offset{}, tieredEndOf(partition.value(), uploads, context)}};
+
+        // An old copy of the replica does not know the leader epochs in which the log went on.
+        const std::vector<EpochEntry> epochs = checkpointedEpochs(partition.value());
+        const std::optional<Offset> logEnd = glanceLogEnd(partition.value());
+        for (const UploadedEpochs::Part& part : uploads.storedParts(partition.value(), context)) {
+            if (!epochs.empty() && part.epoch > epochs.back().epoch && logEnd && part.from >= *logEnd) {
+                spans.push_back({part.from, part.to});
+            }
+        }
+        return OffsetSet(std::move(spans));
     }
 
 private:
@@ -64,13 +78,12 @@ Status refuseLossOfTieredOffsets(const Case& before, const Case& after, const st
         }
 
         const std::shared_ptr<RemoteUploads> uploads = uploadsIn(before, before.brokerOf(logDir));
-        const TieredEnds endsBefore(before, logDir);
-        const TieredEnds endsAfter(after, logDir);
+        const TieredOffsets tieredBefore(before, logDir);
+        const TieredOffsets tieredAfter(after, logDir);
         for (const auto& [dir, gaps] : gapsByDir) {
             // A wrong leader-epoch-checkpoint hides the uploads before the plan, and a shortened one after it.
-            const Offset tieredEnd =
-                std::max(endsBefore.of(dir, *uploads, context), endsAfter.of(dir, *uploads, context));
-            if (const OffsetSet tiered = gaps.below(tieredEnd); !tiered.empty()) {
+            const OffsetSet stored = tieredBefore.of(dir, *uploads, context) | tieredAfter.of(dir, *uploads, context);
+            if (const OffsetSet tiered = commonOffsets(gaps, stored); !tiered.empty()) {
                 return makeError(Errc::Refused, CORE_TEXT("core", "%1 Nothing was changed"),
                                  {arg::text(whyTieredOffsetsStay(dir, tiered))});
             }

@@ -155,6 +155,33 @@ private Q_SLOTS:
         QVERIFY(RecordedCase::text(kUploadedLog) == intact);
     }
 
+    /// The broker has uploaded everything below 11288, and its log ended at 11500.
+    void theUploadedPartOfALostEndIsNotLost()
+    {
+        const RecordedCase bench("tiered-healthy");
+        QCOMPARE(std::system("mkdir remote && cd case/data/tier-0 && cp *8210.log *9236.log *10262.log ../../../remote "
+                             "&& rm *9236.* *10262.* *11288.* *11500.*"),
+                 0);
+        const Json answer = RecordedCase::run("check case --json").json();
+        const Json worst = answer.at("verdict").at("affected").at(0).at("entries").at(0);
+        QCOMPARE(worst.at("count"), 11500 - 11288);
+        QVERIFY(mentions(answer.at("steps").dump(), "Tiered storage has offsets 9236 to 11287"));
+
+        QCOMPARE(RecordedCase::run("repair case --accept-loss --yes").exitCode, 4);
+        RecordedCase::run("repair case/data/tier-0 --replica remote --yes");
+        QCOMPARE(RecordedCase::run("repair case --accept-loss --only-offsets 11288-11499 --yes").exitCode, 0);
+    }
+
+    /// Leader epoch 2 began at offset 6500, after this copy of the replica was made.
+    void anOldCopyDoesNotGiveUpLaterUploads()
+    {
+        const RecordedCase bench("tiered-healthy");
+        QCOMPARE(std::system("cd case/data/tier-0 && rm 0* && touch 00000000000000006500.log"), 0);
+        test::writeFile(kTieredEpochFile, test::ofText("0\n1\n0 0\n"));
+        const CliRun refused = RecordedCase::run("repair case --accept-loss --yes");
+        QVERIFY2(refused.exitCode == 4 && mentions(refused.err, "6500 to 11287"), (refused.out + refused.err).c_str());
+    }
+
     void uploadsOfAnotherLeaderEpochReplaceNoSegment()
     {
         const RecordedCase bench("tiered-healthy");
