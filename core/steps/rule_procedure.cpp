@@ -43,11 +43,11 @@ std::vector<RepairCandidate> repairCandidatesOf(const CaseFacts& facts, const st
         for (const Incident* const occurrence : incident.occurrences()) {
             RepairCandidate candidate{.incident = i, .occurrence = occurrence, .hasNoOwnRepair = !hasOwnRepair};
             if (hasOwnRepair) {
-                // `mayLose` permits a repair that loses records. A rule withholds it if, for example, a replica that
+                // `mayLose` permits a repair that loses records. It is withheld if, for example, a replica that
                 // was not read may still have them. `mustLose` says that the records are known to be lost for good, so
                 // that no lossless repair can help. The rehearsal then tries --accept-loss whatever `mayLose` says.
                 // That is safe, because `mustLose` is only set if every replica is in the case and was read.
-                candidate.mayLose = !isLossBarred(OccurrenceFacts(facts, candidate));
+                candidate.mayLose = !facts.factsOf(facts.finding(occurrence->fix)).isLossBarred();
                 candidate.mustLose = unrecoverable.contains(occurrence);
             }
             candidates.push_back(std::move(candidate));

@@ -4,7 +4,9 @@
 
 #include "core/base/escape.h"
 #include "core/health/catalogue/finding_sets.h"
+#include "core/health/copies/checked_account.h"
 #include "core/health/permission/permission_of_case.h"
+#include "core/health/replicas/replica_phrases.h"
 #include "core/steps/procedure/loss_words.h"
 #include "core/steps/rehearsal/host_repairs.h"
 #include "core/steps/rehearsal/loss_text.h"
@@ -114,12 +116,10 @@ private:
                                 ofCase_.context().withoutProgress());
         }
 
-        std::set<std::size_t> brokers;
         for (RepairCandidate* const candidate : candidates_) {
             candidate->resolved = true;
-            brokers.insert(ofCase_.subject().logDirs()[fixOf(*candidate).logDir].broker);
         }
-
+        const std::set<std::size_t> brokers = ofCase_.brokersOf(problems());
         const std::set<std::size_t> served = incidents();
         RepairRequest request = requestToAcceptLoss(ofCase_, problems());
         const Action step{.what = act::AcceptMissingRecords{},
@@ -150,6 +150,32 @@ private:
     std::vector<RepairCandidate*> candidates_;
 };
 
+/// A broker reads no remote segment beyond its log end, so those records come back only through a restore.
+std::vector<Meaning> hintsAtUploadedRecords(const IncidentFacts& incident)
+{
+    constexpr std::size_t kMostPartitions = 3;
+    const auto isOnlyUploaded = [](const AccountRange& range) { return isDamage(range.state) && range.uploaded; };
+    std::map<std::string, OffsetSet> byPartition;
+    for (const Finding* const fix : incident.fixes()) {
+        const std::string partition = lastName(fix->partition());
+        const Account* const account = checkedAccountOf(incident.ofCase().assessment(), {fix->logDir, partition});
+        const OffsetSet offsets = account != nullptr ? offsetsWhere(*account, isOnlyUploaded) : OffsetSet();
+        if (!offsets.empty() && byPartition.size() < kMostPartitions) {
+            byPartition[partition] = offsets;
+        }
+    }
+
+    std::vector<Meaning> hints;
+    hints.reserve(byPartition.size());
+    for (const auto& [partition, offsets] : byPartition) {
+        hints.emplace_back(caveat::Quoted{
+            sentence(CORE_TEXT("core", "Tiered storage has %2 of %1. Without a backup, download those remote segments "
+                                       "and the one before them, and use them as the copy."),
+                     {arg::path(partition), arg::text(offsetsPhrase(offsets))})});
+    }
+    return hints;
+}
+
 } // namespace
 
 void addAcceptanceOfMissingRecords(const CaseFacts& ofCase, ChosenRepairs& repairs)
@@ -178,16 +204,8 @@ void noteWayToGiveUp(Action& advice, const CaseFacts& ofCase, const Finding& fin
         advice.caveats.emplace_back(caveat::Quoted{losses.transactions.front().consequence});
     }
     advice.caveats.emplace_back(
-        caveat::Quoted{sentence(CORE_TEXT("core", "If no replica or backup has the records, accept the loss: %1"),
+        caveat::Quoted{sentence(CORE_TEXT("core", "If no replica or backup has the records, this accepts the loss: %1"),
                                 {arg::name(escapeName(render(ofCase.commands().repair(request))))})});
-}
-
-void adjust::noteWayToAcceptLoss(const IncidentFacts& incident, Actions& steps)
-{
-    const auto asksForCopy = [](const Action& step) { return step.quotesFix || step.what.is<act::LookForCopy>(); };
-    if (const auto advice = std::ranges::find_if(steps, asksForCopy); advice != steps.end()) {
-        noteWayToGiveUp(*advice, incident.ofCase(), incident.fix());
-    }
 }
 
 Actions give::lookForCopy(const IncidentFacts& incident)
@@ -207,12 +225,13 @@ Actions give::lookForCopy(const IncidentFacts& incident)
     const bool canRun = !ofCase.isReadOnly() && !incident.isOnlyInLiveCopy() && !incident.waitsForFirstProblem() &&
                         (!incident.repairs().empty() || !incident.lacksRecordsOnRunningBroker());
     if (ofCase.commands().isForOrigin() || !canRun || look.partitions.size() > 1) {
-        return {Action{.what = look, .role = StepRole::OffersLoss}};
+        return {Action{.what = look, .caveats = hintsAtUploadedRecords(incident), .role = StepRole::OffersLoss}};
     }
-    Action restore{.what = look, .takesCopy = true, .role = StepRole::OffersLoss};
+    Action restore{
+        .what = look, .caveats = hintsAtUploadedRecords(incident), .takesCopy = true, .role = StepRole::OffersLoss};
     if (kEmptiedPartition.contains(incident.fix().id)) {
-        restore.caveats.emplace_back(
-            caveat::Quoted{sentence(CORE_TEXT("core", "If only your copy lacks the .log files, copy them too."))});
+        restore.caveats.emplace_back(caveat::Quoted{
+            sentence(CORE_TEXT("core", "If only your copy lacks the .log files, it just needs them too."))});
     }
     return {withCommand(restore, ofCase.commands().restoreFromCopy(incident.fix()))};
 }

@@ -14,13 +14,6 @@ void addAcceptanceOfMissingRecords(const CaseFacts& ofCase, ChosenRepairs& repai
 /// not show to be final, so it is no step: nobody must run it merely for being next in the list.
 void noteWayToGiveUp(Action& advice, const CaseFacts& ofCase, const Finding& finding);
 
-namespace adjust {
-
-/// Does so for the advice to look for a copy.
-void noteWayToAcceptLoss(const IncidentFacts& incident, Actions& steps);
-
-} // namespace adjust
-
 namespace give {
 
 /// Look for a backup, or for a replica that the case does not know of.

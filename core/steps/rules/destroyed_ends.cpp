@@ -34,11 +34,21 @@ Actions exportsOfDestroyedEnds(const IncidentFacts& incident)
         Command command = unverifiedExportCommand(path, name, {offsets.first(), offsets.spans().back().to});
         if (partitions.size() > 1) {
             command = Command("seglens records %1 --filter corrupt --payload base64 --jsonl", {word::path(path)});
-            command.outputFile = fmt::format("unverified-{}.jsonl", logDir + 1);
+        }
+        // The export of one replica must not overwrite that of another.
+        if (partitions.size() > 1 || ofCase.subject().brokers().size() > 1) {
+            command.outputFile = fmt::format("unverified-{}-{}.jsonl", logDir + 1, name);
         }
         steps.push_back(withCommand({.advice = unverifiedExportText(records), .kind = StepSpec::Export}, command));
     }
     return steps;
+}
+
+Actions give::exportEnds(const IncidentFacts& incident)
+{
+    // An export would stand in for the hold that an unrepaired loss needs (safeguards.h).
+    const bool isRepaired = !incident.repairs().empty() && !incident.startLosesWithoutRepair();
+    return isRepaired && !incident.ofCase().commands().isForOrigin() ? exportsOfDestroyedEnds(incident) : Actions();
 }
 
 } // namespace core

@@ -66,13 +66,13 @@ bool standsBeyond(const Group& group, const PartitionKey& partition, Offset end)
 
 } // namespace
 
-void adjust::appendResetsBeyondEnd(const IncidentFacts& incident, Actions& steps)
+Actions give::resetsBeyondEnd(const IncidentFacts& incident)
 {
     const CaseFacts& ofCase = incident.ofCase();
     const bool startsEmpty = incident.lacksPartitionsForGood();
     const auto losesNothing = [](const Action* repair) { return repair->lost.empty(); };
     if (!startsEmpty && std::ranges::all_of(incident.repairs(), losesNothing)) {
-        return;
+        return {};
     }
 
     constexpr std::size_t kMostExaminedReplicas = 100; // each takes a search through all accounts
@@ -85,7 +85,7 @@ void adjust::appendResetsBeyondEnd(const IncidentFacts& incident, Actions& steps
         }
     }
     if (ends.empty()) {
-        return;
+        return {};
     }
 
     const Case& subject = ofCase.subject();
@@ -107,9 +107,8 @@ void adjust::appendResetsBeyondEnd(const IncidentFacts& incident, Actions& steps
             }
         }
     }
-    if (resets > 0) {
-        steps.push_back(withCommand(Action{.what = reset, .kind = StepSpec::OnCluster, .needsCluster = true}, command));
-    }
+    const Action step{.what = reset, .kind = StepSpec::OnCluster, .needsCluster = true};
+    return resets > 0 ? Actions{withCommand(step, command)} : Actions();
 }
 
 } // namespace core

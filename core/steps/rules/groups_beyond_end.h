@@ -4,9 +4,9 @@
 
 #include "core/steps/rules/step_facts.h"
 
-namespace core::adjust {
+namespace core::give {
 
-/// Appends one step that resets those groups, in the partitions whose end the incident's steps give up.
-void appendResetsBeyondEnd(const IncidentFacts& incident, Actions& steps);
+/// Returns at most one step that resets those groups, in the partitions whose end the incident's steps give up.
+Actions resetsBeyondEnd(const IncidentFacts& incident);
 
-} // namespace core::adjust
+} // namespace core::give

@@ -140,6 +140,40 @@ Action writeMetaPropertiesStep(const CaseFacts& ofCase, const Finding& fix)
         Command(R"(grep -qs ^version= %1 || printf '%s\n' %2 > %1)", {file, word::values(lines)}));
 }
 
+/// Returns the command that formats the node of an empty log directory as a new one. Empty if the case shows that the
+/// node has run before, or has the files of other nodes, whose check gives its own command.
+Command commandToFormatNewNode(const Case& subject, const Finding& finding)
+{
+    const auto hasRun = [](const LogDigest& log) { return !log.readyTimes.empty(); };
+    if (!kEmptyLogDirOfNode.contains(finding.id) || subject.hasData() || subject.evidence().hosts.size() != 1 ||
+        std::ranges::any_of(subject.evidence().logs, hasRun)) {
+        return {};
+    }
+    const auto setting = [&](const char* name) {
+        return settingOfNode(subject, subject.evidence().hosts.front().nodeId, name);
+    };
+    const std::string roles = setting("process.roles");
+    if (roles.empty()) { // ZooKeeper mode has no format tool
+        return {};
+    }
+
+    // Only the single controller of a cluster may choose the ID. Any other node would found a cluster of its own.
+    const std::string voters = setting("controller.quorum.voters");
+    const std::string bootstrap = setting("controller.quorum.bootstrap.servers");
+    const bool isController = roles.find("controller") != std::string::npos;
+    const std::string ownAddresses = setting("listeners") + ',' + setting("advertised.listeners") + ',';
+    const bool bootstrapsFromItself = ownAddresses.find("//" + bootstrap + ',') != std::string::npos;
+    const bool isOnlyController = isController && (piecesOf(voters, ",").size() == 1 || bootstrapsFromItself);
+
+    Command command("kafka-storage.sh format");
+    command.add(isOnlyController ? "--cluster-id=\"$(kafka-storage.sh random-uuid)\"" : "--cluster-id=CLUSTER_ID");
+    command.add("--config SERVER_PROPERTIES");
+    if (isController && voters.empty()) {
+        command.add(isOnlyController ? "--standalone" : "--no-initial-controllers");
+    }
+    return command;
+}
+
 } // namespace
 
 bool isMetaPropertiesLost(const Case& subject, const Finding& finding)
@@ -211,39 +245,7 @@ Actions give::findIdentity(const IncidentFacts& /*incident*/)
             Action{.advice = write, .caveats = {caveat::Quoted{restart}}, .changesLogDir = true}};
 }
 
-Command commandToFormatNewNode(const Case& subject, const Finding& finding)
-{
-    const auto hasRun = [](const LogDigest& log) { return !log.readyTimes.empty(); };
-    if (!kEmptyLogDirOfNode.contains(finding.id) || subject.hasData() || subject.evidence().hosts.size() != 1 ||
-        std::ranges::any_of(subject.evidence().logs, hasRun)) {
-        return {};
-    }
-    const auto setting = [&](const char* name) {
-        return settingOfNode(subject, subject.evidence().hosts.front().nodeId, name);
-    };
-    const std::string roles = setting("process.roles");
-    if (roles.empty()) { // ZooKeeper mode has no format tool
-        return {};
-    }
-
-    // Only the single controller of a cluster may choose the ID. Any other node would found a cluster of its own.
-    const std::string voters = setting("controller.quorum.voters");
-    const std::string bootstrap = setting("controller.quorum.bootstrap.servers");
-    const bool isController = roles.find("controller") != std::string::npos;
-    const std::string ownAddresses = setting("listeners") + ',' + setting("advertised.listeners") + ',';
-    const bool bootstrapsFromItself = ownAddresses.find("//" + bootstrap + ',') != std::string::npos;
-    const bool isOnlyController = isController && (piecesOf(voters, ",").size() == 1 || bootstrapsFromItself);
-
-    Command command("kafka-storage.sh format");
-    command.add(isOnlyController ? "--cluster-id=\"$(kafka-storage.sh random-uuid)\"" : "--cluster-id=CLUSTER_ID");
-    command.add("--config SERVER_PROPERTIES");
-    if (isController && voters.empty()) {
-        command.add(isOnlyController ? "--standalone" : "--no-initial-controllers");
-    }
-    return command;
-}
-
-void adjust::appendFormatOfNewNode(const IncidentFacts& incident, Actions& steps)
+Actions give::formatOfNewNode(const IncidentFacts& incident)
 {
     const Command command = commandToFormatNewNode(incident.ofCase().subject(), incident.fix());
     const char* const text =
@@ -253,7 +255,7 @@ void adjust::appendFormatOfNewNode(const IncidentFacts& incident, Actions& steps
             : CORE_TEXT("core", "Only if this is a new node that has never held data, format it as its user. It "
                                 "can then start. CLUSTER_ID is in the other nodes' meta.properties, and "
                                 "SERVER_PROPERTIES is its own server.properties.");
-    steps.push_back(withCommand({.advice = sentence(text)}, command));
+    return command.empty() ? Actions() : Actions{withCommand({.advice = sentence(text)}, command)};
 }
 
 } // namespace core

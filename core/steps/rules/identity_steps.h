@@ -12,21 +12,14 @@ bool isMetaPropertiesLost(const Case& subject, const Finding& finding);
 /// if the case does not show both the node ID and the cluster ID.
 std::vector<std::string> linesOfLostMetaProperties(const Case& subject, const Finding& finding);
 
-/// Returns the command that formats the node of an empty log directory as a new one. Empty if the case shows that the
-/// node has run before, or has the files of other nodes, whose check gives its own command.
-Command commandToFormatNewNode(const Case& subject, const Finding& finding);
-
 namespace give {
 /// Write those lines, for each occurrence of the incident.
 Actions writeMetaProperties(const IncidentFacts& incident);
 /// Says where to find the values that the case does not show.
 Actions findIdentity(const IncidentFacts& incident);
 Actions makeIdentityReadable(const IncidentFacts& incident);
+/// The catalogue takes an empty log directory for a lost disk. If nothing shows that its node has ever run, format it.
+Actions formatOfNewNode(const IncidentFacts& incident);
 } // namespace give
-
-namespace adjust {
-/// Only for an incident with such a command. Adds it to the advice.
-void appendFormatOfNewNode(const IncidentFacts& incident, Actions& steps);
-} // namespace adjust
 
 } // namespace core

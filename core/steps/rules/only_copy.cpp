@@ -82,9 +82,8 @@ std::vector<Action::Removal> partitionDirsOfNodes(const IncidentFacts& incident,
 {
     const Case& subject = incident.ofCase().subject();
     std::set<std::size_t> logDirs;
-    for (const Incident* const occurrence : incident.occurrences()) {
-        const std::size_t ofFix = incident.ofCase().finding(occurrence->fix).logDir;
-        const Broker& node = subject.brokerOf(currentLogDirFor(subject, ofFix));
+    for (const Finding* const fix : incident.fixes()) {
+        const Broker& node = subject.brokerOf(currentLogDirFor(subject, fix->logDir));
         logDirs.insert(node.logDirs.begin(), node.logDirs.end());
     }
 
@@ -176,8 +175,9 @@ Text warningAboutStep(const Action& step, const IncidentFacts& incident)
 {
     const Case& subject = incident.ofCase().subject();
     if (step.movesOut == MovedOut::ForAdoption) { // all replicas move, so there is nothing to compare
-        return sentence(
-            CORE_TEXT("core", "Keep the files: consumers lose their records until a new cluster has adopted them."));
+        return sentence(CORE_TEXT(
+            "core",
+            "These files are still needed: consumers lose their records until a new cluster has adopted them."));
     }
     if (step.movesOut != MovedOut::Nothing) {
         return warningAboutRemoval(partitionDirsOfNodes(incident, step.movesOut), subject);
@@ -207,7 +207,7 @@ std::vector<Action::Removal> partitionDirsOf(const IncidentFacts& incident)
     return dirs;
 }
 
-void adjust::warnOfOnlyCopies(const IncidentFacts& incident, Actions& steps)
+void warnOfOnlyCopies(const IncidentFacts& incident, Actions& steps)
 {
     for (Action& step : steps) {
         if (const Text warning = warningAboutStep(step, incident); !warning.empty()) {

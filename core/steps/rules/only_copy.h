@@ -6,11 +6,9 @@
 
 namespace core {
 
-namespace adjust {
 /// Adds the warning to each step that needs it. It goes by Action::removes and Action::movesOut, and by the marks of
 /// the fix that a step quotes: fixByRemoval() in the catalogue, and `fixRemovesRecords` for a logged message.
 void warnOfOnlyCopies(const IncidentFacts& incident, Actions& steps);
-} // namespace adjust
 
 /// Returns the partition dirs at hand that the incident's fixes, or their log lines, are about.
 std::vector<Action::Removal> partitionDirsOf(const IncidentFacts& incident);

@@ -32,11 +32,6 @@ namespace core {
 
 namespace {
 
-void appendRoomSteps(Actions& steps, Actions more)
-{
-    std::ranges::move(more, std::back_inserter(steps));
-}
-
 Action listLargestFilesStep(const std::string& logDirPath)
 {
     const Text text =
@@ -79,17 +74,15 @@ public:
             }
         }
 
-        Actions all{enlargeStep()};
         if (lacksRoomOnlyToFetch(finding_)) {
-            appendRoomSteps(all, reassignAndStart());
-        } else if (isCollected()) {
-            all.push_back(listLargestFilesStep(path_));
-        } else {
-            const RoomRequest request{
-                .logDir = finding_.logDir, .missingBytes = missingBytesOf(finding_), .isInService = isInService()};
-            appendRoomSteps(all, stepsOfPlan(planRoom(case_, ofCase_.assessment(), request)));
+            return joinedActions({{enlargeStep()}, reassignAndStart()});
         }
-        return all;
+        if (isCollected()) {
+            return {enlargeStep(), listLargestFilesStep(path_)};
+        }
+        const RoomRequest request{
+            .logDir = finding_.logDir, .missingBytes = missingBytesOf(finding_), .isInService = isInService()};
+        return joinedActions({{enlargeStep()}, stepsOfPlan(planRoom(case_, ofCase_.assessment(), request))});
     }
 
 private:
@@ -312,7 +305,7 @@ Actions stepsForMeasuredDisks(const IncidentFacts& incident)
         const std::optional<FileSystem> disk = fileSystemForStartup(ofCase.subject(), finding.logDir);
         const CollectorManifest* const host = ofCase.subject().brokerOf(finding.logDir).manifest.get();
         if (disks.emplace(host, disk ? disk->id : std::string()).second) {
-            appendRoomSteps(work, ofDisk.steps());
+            work = joinedActions({work, ofDisk.steps()});
         }
     }
 
@@ -338,14 +331,9 @@ Actions stepsForMeasuredDisks(const IncidentFacts& incident)
     }
 
     // The mark of the repairs puts the work before them.
-    Actions steps;
-    if (!stopped.empty()) {
-        steps.push_back({.kind = StepSpec::Stop, .brokers = {stopped.begin(), stopped.end()}});
-    }
-    appendRoomSteps(steps, std::move(work));
-    appendRoomSteps(steps, give::repair(incident));
-    appendRoomSteps(steps, give::check(incident));
-    return steps;
+    const Action stop{.kind = StepSpec::Stop, .brokers = {stopped.begin(), stopped.end()}};
+    return joinedActions(
+        {stopped.empty() ? Actions() : Actions{stop}, work, give::repair(incident), give::check(incident)});
 }
 
 /// Names the brokers whose server logs report the full disk, if the case has several brokers and all those are in it.
@@ -392,8 +380,7 @@ Actions stepsForLoggedFullDisk(const IncidentFacts& incident)
                                     "broker ran out of inodes or quota. This command shows the free inodes."))});
         setCommand(work.back(), Command("df -i %1", {word::path(logDir)}));
     } else if (std::optional<Action> move = moveOffLoggedDisk(incident)) {
-        return {give::stop(incident).front(), std::move(*move), give::repair(incident).front(),
-                give::startAfterChange(incident).front()};
+        return joinedActions({give::stop(incident), {*move}, give::repair(incident), give::startAfterChange(incident)});
     } else {
         work.push_back(
             {.advice =
@@ -408,11 +395,7 @@ Actions stepsForLoggedFullDisk(const IncidentFacts& incident)
 
     // The closing check of the repairs starts the broker, and a check with its new log would repeat that command.
     if (incident.isLoggedBesideRepairs() || !incident.repairs().empty()) {
-        Actions steps = give::stop(incident);
-        appendRoomSteps(steps, std::move(work));
-        appendRoomSteps(steps, give::repair(incident));
-        appendRoomSteps(steps, give::check(incident));
-        return steps;
+        return joinedActions({give::stop(incident), work, give::repair(incident), give::check(incident)});
     }
     for (const StepSpec& spec : incident.cause().stepsFrom->steps) {
         if (spec.kind == StepSpec::Recheck) {

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "core/base/kafka_names.h"
+#include "core/health/adoption/old_replicas.h"
 #include "core/health/copies/files_read.h"
 #include "core/health/replicas/replica_phrases.h"
 #include "core/health/replicas/unique_records.h"
@@ -30,18 +31,13 @@ DiskLoad loadOfDisk(const CaseLogDir& logDir)
     return load;
 }
 
-bool hasRootFile(const CaseLogDir& logDir, const char* name)
-{
-    const auto found = logDir.directory->find(name);
-    return found && found.value();
-}
-
 /// Returns how much may move, so that both disks are about equally full afterwards.
 std::uint64_t bytesToEvenOut(const Case& subject, std::size_t full, std::uint64_t bytesOnFull, std::size_t spare)
 {
     // A metadata.log.dir has no checkpoints, and the broker looks for no partitions there.
     const CaseLogDir& target = subject.logDirs()[spare];
-    if (spare == full || target.use.state != LogDirUse::State::InUse || !hasRootFile(target, kRecoveryPointFile)) {
+    if (spare == full || target.use.state != LogDirUse::State::InUse ||
+        !logDirContains(*target.directory, kRecoveryPointFile)) {
         return 0;
     }
 
@@ -85,9 +81,9 @@ Command moveBetweenDisks(const CaseFacts& ofCase, std::size_t full, std::size_t 
     // A broker shuts down cleanly on its good disk alone, and would skip the log recovery that these partitions need.
     const Case& subject = ofCase.subject();
     const bool mayBeClean =
-        hasRootFile(subject.logDirs()[spare], kCleanShutdownFile) || subject.brokerOf(full).wasRunning();
+        logDirContains(*subject.logDirs()[spare].directory, kCleanShutdownFile) || subject.brokerOf(full).wasRunning();
     Command command;
-    if (mayBeClean && !hasRootFile(subject.logDirs()[full], kCleanShutdownFile)) {
+    if (mayBeClean && !logDirContains(*subject.logDirs()[full].directory, kCleanShutdownFile)) {
         command.andThen(Command("rm -f %1", {word::path(joinPath(to, kCleanShutdownFile))}));
     }
     command.andThen(Command("mv %1 %2", {word::paths(paths), word::path(to + '/')}));

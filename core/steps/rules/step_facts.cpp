@@ -58,22 +58,6 @@ bool isCorruptLogProblem(const Finding& finding)
     return finding.has(Trait::CorruptLog) && isProblem(finding);
 }
 
-/// Returns the findings about disks that were measured, and on which the startup or a repair does not fit.
-std::vector<const Finding*> disksWithoutRoom(const CaseFacts& ofCase)
-{
-    std::vector<const Finding*> disks;
-    for (const Repeats& occurrences : ofCase.incidents()) {
-        const Finding& first = ofCase.finding(occurrences.front()->cause);
-        if (!isFullDiskProblem(first) || first.has(Trait::Logged) || lacksRoomOnlyToFetch(first)) {
-            continue;
-        }
-        for (const Incident* const occurrence : occurrences) {
-            disks.push_back(&ofCase.finding(occurrence->cause));
-        }
-    }
-    return disks;
-}
-
 const CaseLogDir* firstLogDirThatIsNotOnDisk(const Case& subject)
 {
     for (const CaseLogDir& logDir : subject.logDirs()) {
@@ -278,16 +262,38 @@ CaseFacts::CaseFacts(const Case& subject, const AssessOptions& options, const As
     , readOnlyLogDir_(commands_.isForOrigin() ? nullptr : firstLogDirThatIsNotOnDisk(subject))
     , hasUnreadFiles_(unreadReplicas(subject, assessment).has_value())
 {
-    // Behind a problem that comes first, the others already wait for the next check.
-    if (hasProblemThatComesFirst()) {
-        return;
-    }
-    for (const Repeats& occurrences : incidents_) {
-        const Incident& first = *occurrences.front();
-        if (first.kind == Incident::Kind::Problem && isFixedByManualChange(finding(first.fix))) {
-            manualChanges_.push_back(&finding(first.fix));
+    for (std::size_t i = 0; i < incidents_.size(); ++i) {
+        const Incident& first = *incidents_[i].front();
+        const Finding& cause = finding(first.cause);
+        if (isFullDiskProblem(cause) && !cause.has(Trait::Logged) && !lacksRoomOnlyToFetch(cause)) {
+            std::ranges::copy(findingsOf(i, &Incident::cause), std::back_inserter(disksWithoutRoom_));
+        }
+        // Behind a problem that comes first, the others already wait for the next check.
+        const Finding& fix = finding(first.fix);
+        if (first.kind == Incident::Kind::Problem && isFixedByManualChange(fix) && !hasProblemThatComesFirst()) {
+            manualChanges_.push_back(&fix);
         }
     }
+}
+
+std::vector<const Finding*> CaseFacts::findingsOf(std::size_t incident, std::size_t Incident::*which) const
+{
+    std::vector<const Finding*> all;
+    for (const Incident* const occurrence : incidents_.at(incident)) {
+        all.push_back(&finding(occurrence->*which));
+    }
+    return all;
+}
+
+std::set<std::size_t> CaseFacts::brokersOf(const std::vector<const Finding*>& findings) const
+{
+    std::set<std::size_t> brokers;
+    for (const Finding* const each : findings) {
+        if (each->logDir < case_.logDirs().size()) {
+            brokers.insert(case_.logDirs()[each->logDir].broker);
+        }
+    }
+    return brokers;
 }
 
 bool CaseFacts::hasProblemThatComesFirst() const
@@ -315,24 +321,6 @@ IncidentFacts::IncidentFacts(const CaseFacts& ofCase, std::size_t index, const C
     }
 }
 
-std::vector<const Finding*> IncidentFacts::fixes() const
-{
-    std::vector<const Finding*> all;
-    for (const Incident* const occurrence : occurrences()) {
-        all.push_back(&ofCase_.finding(occurrence->fix));
-    }
-    return all;
-}
-
-std::set<std::size_t> IncidentFacts::brokers() const
-{
-    std::set<std::size_t> all;
-    for (const Finding* const each : fixes()) {
-        all.insert(ofCase_.subject().logDirs()[each->logDir].broker);
-    }
-    return all;
-}
-
 /// Damage to a log can leave a group or topic in need of steps of its own. Those follow the incident's steps, once the
 /// cluster runs. "Client" stands for the group or the topic.
 const Finding* IncidentFacts::affectedClient() const
@@ -357,7 +345,7 @@ bool IncidentFacts::endsByItself() const
 {
     // Findings that follow from the cause can make the incident worse than the cause is.
     const bool isMild = occurrences().front()->severity == Severity::Degraded;
-    return isMild && needsNoAction(fix()) && !affectsClient() && !startLosesWithoutRepair();
+    return isMild && needsNoAction(fix()) && affectedClient() == nullptr && !startLosesWithoutRepair();
 }
 
 bool IncidentFacts::mustChangeFilesByHand() const
@@ -478,9 +466,8 @@ bool IncidentFacts::isOnlyInLiveCopy() const
     if (ofCase_.commands().isForOrigin()) {
         return false;
     }
-    return std::ranges::all_of(occurrences(), [this](const Incident* occurrence) {
-        const Finding& cause = ofCase_.finding(occurrence->cause);
-        return ofCase_.subject().brokerOf(cause.logDir).source == BrokerSource::LiveCopy;
+    return std::ranges::all_of(causes(), [this](const Finding* each) {
+        return ofCase_.subject().brokerOf(each->logDir).source == BrokerSource::LiveCopy;
     });
 }
 
@@ -489,25 +476,6 @@ bool IncidentFacts::isOnlyInLiveCopy() const
 bool IncidentFacts::isRepairedByStartup() const
 {
     return fix().effect == BrokerEffect::Repairs && isAllLeftToStartup(ofCase_.assessment());
-}
-
-/// No rehearsal covers a change that the user makes by hand, so the three facts about that work together:
-///   - hasCaseManualChange() keeps repair commands from being tried.
-///   - This one selects the incidents that may have to wait. One whose own steps make such a change keeps its steps.
-///   - Of those, an incident waits if its steps stop a broker, or if isOnBrokerWithManualChange(). Its steps are then
-///     replaced by one that says not to start a broker before the next check.
-bool IncidentFacts::waitsForManualChange() const
-{
-    return hasCaseManualChange() && !mustChangeFilesByHand() && !isFullDisk();
-}
-
-bool IncidentFacts::isOnBrokerWithManualChange() const
-{
-    const auto& logDirs = ofCase_.subject().logDirs();
-    const auto isOnOwnBroker = [&](const Finding* change) {
-        return brokers().contains(logDirs[change->logDir].broker);
-    };
-    return !logDirs.empty() && std::ranges::any_of(ofCase_.manualChanges(), isOnOwnBroker);
 }
 
 bool IncidentFacts::hasLostZooKeeperData() const
@@ -565,32 +533,9 @@ bool IncidentFacts::hasLostKnownIdentity() const
     });
 }
 
-bool IncidentFacts::mayBeNewNode() const
-{
-    return !commandToFormatNewNode(ofCase_.subject(), fix()).empty();
-}
-
 bool IncidentFacts::isFullDisk() const
 {
     return isFullDiskProblem(cause()) && ofCase_.subject().hasData();
-}
-
-bool IncidentFacts::isRoomMadeFirst() const
-{
-    return !disksWithoutRoom(ofCase_).empty();
-}
-
-bool IncidentFacts::isOnBrokerWithoutRoom() const
-{
-    const Case& subject = ofCase_.subject();
-    for (const Finding* const disk : disksWithoutRoom(ofCase_)) {
-        for (const Incident* const occurrence : occurrences()) {
-            if (&subject.brokerOf(ofCase_.finding(occurrence->cause).logDir) == &subject.brokerOf(disk->logDir)) {
-                return true;
-            }
-        }
-    }
-    return false;
 }
 
 std::vector<const RepairCandidate*> IncidentFacts::unresolved() const
@@ -646,22 +591,6 @@ bool IncidentFacts::startLosesWithoutRepair() const
         const bool loses = costsRecords(occurrence->cause) || std::ranges::any_of(occurrence->related, costsRecords);
         return loses && !repaired.contains(occurrence);
     });
-}
-
-// One occurrence.
-
-OccurrenceFacts::OccurrenceFacts(const CaseFacts& ofCase, const RepairCandidate& candidate)
-    : ofCase_(ofCase)
-    , candidate_(candidate)
-{
-}
-
-/// This is only asked about an occurrence that the rehearsed repairs have left. So no lossless repair has helped, and
-/// `mayLose` is false if a rule has withheld the others. What remains is to fetch the replica of a broker outside the
-/// case, and to restore from that.
-bool OccurrenceFacts::needsCopyOfUnseenReplica() const
-{
-    return !candidate_.mayLose && ofCase_.factsOf(fix()).hasUncomparedSource();
 }
 
 } // namespace core

@@ -1,6 +1,6 @@
 #pragma once
 // The facts that the rules in step_rules.cpp read. There is one class for each thing that a rule can be about: a
-// finding, the case, an incident, and one occurrence of an incident. None of them makes a step.
+// finding, the case and an incident. None of them makes a step.
 //
 // An incident has a `cause`, which is the finding that explains the others, and a `fix`, which is the finding whose fix
 // comes first. Where it repeats in other partitions or brokers, the first occurrence speaks for all.
@@ -46,6 +46,8 @@ public:
     bool waitsForReplicas() const;
     /// Whether the finding is a lost transaction marker that a repair would only make worse.
     bool isBetterLeft() const;
+    /// Whether only lossless repairs may be tried for the finding.
+    bool isLossBarred() const { return isBetterLeft() || waitsForReplicas(); }
 
 private:
     bool repairHidesDamage() const;
@@ -73,6 +75,10 @@ public:
     const std::vector<Repeats>& incidents() const { return incidents_; }
     const Finding& finding(std::size_t index) const { return assessment_.findings[index]; }
     FindingFacts factsOf(const Finding& finding) const { return {case_, assessment_, finding}; }
+    /// `which` is &Incident::cause or &Incident::fix. Returns that finding of each occurrence of the incident.
+    std::vector<const Finding*> findingsOf(std::size_t incident, std::size_t Incident::*which) const;
+    /// Returns indexes of Case::brokers(). Empty for a case without files, such as a server log alone.
+    std::set<std::size_t> brokersOf(const std::vector<const Finding*>& findings) const;
 
     bool isReadOnly() const { return readOnlyLogDir_ != nullptr; }
     /// Returns the first log directory that was asked about and is not on disk, or null. Steps for the
@@ -84,6 +90,8 @@ public:
     /// Returns the fixes for which the user must change files by hand, as by moving or formatting a log directory.
     /// Empty if a problem comes first, because the others then wait for the next check anyway.
     const std::vector<const Finding*>& manualChanges() const { return manualChanges_; }
+    /// Returns the findings about disks that were measured, and on which the startup or a repair does not fit.
+    const std::vector<const Finding*>& disksWithoutRoom() const { return disksWithoutRoom_; }
 
 private:
     const Case& case_;
@@ -94,6 +102,7 @@ private:
     const CaseLogDir* readOnlyLogDir_;
     bool hasUnreadFiles_;
     std::vector<const Finding*> manualChanges_;
+    std::vector<const Finding*> disksWithoutRoom_;
 };
 
 /// One incident of the case, with all its occurrences.
@@ -107,10 +116,10 @@ public:
     const Repeats& occurrences() const { return ofCase_.incidents()[index_]; }
     const Finding& cause() const { return ofCase_.finding(occurrences().front()->cause); }
     const Finding& fix() const { return ofCase_.finding(occurrences().front()->fix); }
-    /// Returns the fix of each occurrence.
-    std::vector<const Finding*> fixes() const;
-    /// Returns the brokers of those, as indexes of Case::brokers().
-    std::set<std::size_t> brokers() const;
+    /// Return the cause, or the fix, of each occurrence.
+    std::vector<const Finding*> causes() const { return ofCase_.findingsOf(index_, &Incident::cause); }
+    std::vector<const Finding*> fixes() const { return ofCase_.findingsOf(index_, &Incident::fix); }
+    std::set<std::size_t> brokers() const { return ofCase_.brokersOf(fixes()); }
     /// Returns the first finding about a group or topic that follows from the cause and has steps, or null.
     const Finding* affectedClient() const;
 
@@ -118,10 +127,6 @@ public:
 
     /// The incident is only informational.
     bool isNote() const;
-    /// The finding whose fix comes first is itself worse than informational.
-    bool fixesProblem() const { return isProblem(fix()); }
-    /// The files do not prove the cause, and the catalogue says how to confirm it.
-    bool needsConfirmation() const { return cause().confirmFrom != nullptr; }
     /// The catalogue lists steps for the fix, and the finding has the facts for at least one of them.
     bool hasCatalogueSteps() const;
     /// The problem ends by itself once the brokers run.
@@ -139,8 +144,6 @@ public:
     bool asksForRepair() const;
     /// The fix is about topics, groups or open transactions, and so is made with Kafka's tools on a running cluster.
     bool isFixedOnCluster() const;
-    /// There is an affectedClient().
-    bool affectsClient() const { return affectedClient() != nullptr; }
 
     // Where missing records can come from, if no repair brings them back.
 
@@ -176,10 +179,6 @@ public:
     bool isRepairedByStartup() const;
     /// For some problem, perhaps for this one, the user must change files by hand.
     bool hasCaseManualChange() const { return !ofCase_.manualChanges().empty(); }
-    /// That holds for another problem, and not for this one.
-    bool waitsForManualChange() const;
-    /// The incident occurs on a broker whose files are changed by hand.
-    bool isOnBrokerWithManualChange() const;
 
     /// A server log says that ZooKeeper does not know these files, and the case has the stopped brokers.
     bool hasLostZooKeeperData() const;
@@ -195,19 +194,13 @@ public:
     bool hasLostKraftIdentity() const;
     /// Each occurrence is a lost meta.properties, and the case shows what was in it.
     bool hasLostKnownIdentity() const;
-    /// A log directory is empty, and nothing shows that its node has ever run.
-    bool mayBeNewNode() const;
 
     // A full disk.
 
     /// The incident is a full disk, and the case has the broker's files.
     bool isFullDisk() const;
     /// Room must be made on some disk of the case, which changes files and which the next check can see.
-    bool isRoomMadeFirst() const;
-    /// That is so, and this incident is another problem.
-    bool waitsForRoom() const { return isRoomMadeFirst() && !isFullDisk(); }
-    /// The incident occurs on a broker with such a disk.
-    bool isOnBrokerWithoutRoom() const;
+    bool isRoomMadeFirst() const { return !ofCase_.disksWithoutRoom().empty(); }
 
     // What the rehearsal found. A rule that bars repairs cannot use these, because it is asked before the rehearsal.
 
@@ -232,30 +225,6 @@ private:
     bool caseHasRepairs_;
     std::vector<const Action*> repairs_;
     std::vector<const RepairCandidate*> candidates_;
-};
-
-/// One occurrence of a problem that has a repair of its own.
-class OccurrenceFacts {
-public:
-    /// Both must outlive this object.
-    OccurrenceFacts(const CaseFacts& ofCase, const RepairCandidate& candidate);
-
-    const CaseFacts& ofCase() const { return ofCase_; }
-    const RepairCandidate& candidate() const { return candidate_; }
-    const Finding& fix() const { return ofCase_.finding(candidate_.occurrence->fix); }
-
-    // FindingFacts explains these two.
-    bool isBetterLeft() const { return ofCase_.factsOf(fix()).isBetterLeft(); }
-    bool waitsForReplicas() const { return ofCase_.factsOf(fix()).waitsForReplicas(); }
-
-    /// No repair that loses records was allowed, and a broker outside the case has a replica.
-    bool needsCopyOfUnseenReplica() const;
-    /// The planner refused the last repair that was tried.
-    bool wasRefused() const { return candidate_.refusal.has_value(); }
-
-private:
-    const CaseFacts& ofCase_;
-    const RepairCandidate& candidate_;
 };
 
 } // namespace core

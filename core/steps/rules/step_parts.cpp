@@ -169,6 +169,52 @@ bool isWholeSentence(const TextArg& refusal)
     return !words.empty() && words.front() >= 'A' && words.front() <= 'Z';
 }
 
+Action holdAfterRefusal(const TextArg& refusal, const std::string& partition)
+{
+    // A step without the name of its partition is labelled with it, and equal steps of several partitions become one.
+    // Neither happens if the refusal has the name, so the first mention of the problem must have it too.
+    const bool namesPartition = !partition.empty() && hasWholeName(english(sentence("%1", {refusal})), partition);
+    const Text problem = namesPartition ? sentence(CORE_TEXT("core", "the problem in %1"), {arg::path(partition)})
+                                        : sentence(CORE_TEXT("core", "this problem"));
+
+    const Text reason = sentence(
+        isWholeSentence(refusal) ? CORE_TEXT("core", "%1.") : CORE_TEXT("core", "That is because %1."), {refusal});
+    const Text text = sentence(CORE_TEXT("core", "Do not start any broker until you have backed up the files and "
+                                                 "decided what to keep. Seglens has no safe repair for %1."),
+                               {arg::text(problem)});
+    return {.advice = text, .caveats = {caveat::Quoted{reason}}, .kind = StepSpec::Hold};
+}
+
+/// Returns what is said about an occurrence that has a repair of its own, but remains after all repairs.
+Action stepInsteadOfRepair(const CaseFacts& ofCase, const RepairCandidate& left)
+{
+    const Finding& fix = ofCase.finding(left.occurrence->fix);
+    const FindingFacts facts = ofCase.factsOf(fix);
+
+    // No lossless repair has helped, and the others were withheld (FindingFacts::isLossBarred()).
+    if (!left.mayLose && facts.hasUncomparedSource()) {
+        return fetchCopyStep(ofCase, fix);
+    }
+    if (facts.isBetterLeft()) {
+        return adviceOfFix(fix); // unlike give::advice(), without a command, and so without its loss
+    }
+    if (facts.waitsForReplicas()) {
+        const Text text = sentence(CORE_TEXT(
+            "core", "Run a full check before a repair that loses records, because another replica may be intact."));
+        return {.advice = text, .kind = StepSpec::Hold};
+    }
+
+    // Nothing was withheld. The planner refused the repair, or the problem outlasted it.
+    if (left.refusal) {
+        return holdAfterRefusal(arg::error(*left.refusal), lastName(fix.partition()));
+    }
+    const Text text =
+        sentence(CORE_TEXT("core", "The simulated repairs left the following problem, so you must fix it by hand."));
+    return {.advice = text,
+            .caveats = {caveat::Quoted{fix.sentence}, caveat::Quoted{fix.repair.how}},
+            .kind = isAtLeast(fix.severity, Severity::Loss) ? StepSpec::Hold : StepSpec::Own};
+}
+
 } // namespace
 
 Actions give::stop(const IncidentFacts& incident)
@@ -238,6 +284,43 @@ Actions give::catalogueSteps(const IncidentFacts& incident)
     return steps;
 }
 
+Actions give::confirmation(const IncidentFacts& incident)
+{
+    Actions steps;
+    if (const Finding& cause = incident.cause(); cause.confirmFrom != nullptr) {
+        appendCatalogueStep(steps, cause.confirmFrom->confirm, cause, incident);
+    }
+    return steps;
+}
+
+Actions give::verification(const IncidentFacts& incident)
+{
+    Actions steps;
+    appendCatalogueStep(steps, checkRow(incident.fix().id).verify, incident.fix(), incident);
+    for (Action& step : steps) {
+        step.needsCluster = step.needsCluster || incident.isLoggedBesideRepairs();
+    }
+    return steps;
+}
+
+Actions give::stepsForClient(const IncidentFacts& incident)
+{
+    const Finding* const client = incident.affectedClient();
+    if (client == nullptr) {
+        return {};
+    }
+
+    Actions steps;
+    for (const StepSpec& spec : client->stepsFrom->steps) {
+        appendCatalogueStep(steps, spec, *client, incident);
+    }
+    for (Action& step : steps) {
+        step.needsCluster = true;
+        step.partition = client->partition();
+    }
+    return steps;
+}
+
 Actions give::fetchCopy(const IncidentFacts& incident)
 {
     // The rules for this part have tested that there is such an occurrence. The next check lists any others.
@@ -256,9 +339,8 @@ Actions give::adviceForUnrepaired(const IncidentFacts& incident)
         if (steps.size() == roomForUnrepaired(incident)) {
             break;
         }
-        const OccurrenceFacts occurrence(incident.ofCase(), *candidate);
-        Action step = stepInsteadOfRepair(occurrence);
-        step.partition = occurrence.fix().partition();
+        Action step = stepInsteadOfRepair(incident.ofCase(), *candidate);
+        step.partition = incident.ofCase().finding(candidate->occurrence->fix).partition();
         steps.push_back(std::move(step));
     }
     return steps;
@@ -292,6 +374,7 @@ Actions give::fixFirstProblem(const IncidentFacts& /*incident*/)
 
 Actions give::startAfterChange(const IncidentFacts& /*incident*/)
 {
+    // start_words.cpp words a plain start. Without any advice, this would be the mark for a start despite a loss.
     const Text text = sentence(CORE_TEXT("core", "Start %1."), {arg::text(sentence(CORE_TEXT("core", "the broker")))});
     return {Action{.advice = text, .kind = StepSpec::Start, .role = StepRole::PlainStart}};
 }
@@ -309,52 +392,18 @@ Actions give::startToRepair(const IncidentFacts& incident)
     return steps;
 }
 
-Action instead::fetchCopy(const OccurrenceFacts& occurrence)
+Actions joinedActions(std::initializer_list<Actions> parts)
 {
-    return fetchCopyStep(occurrence.ofCase(), occurrence.fix());
+    Actions steps;
+    for (const Actions& part : parts) {
+        steps.insert(steps.end(), part.begin(), part.end());
+    }
+    return steps;
 }
 
-Action instead::advice(const OccurrenceFacts& occurrence)
+bool worksOnFiles(const Actions& steps)
 {
-    // Unlike give::advice(), this is for a repair that is withheld, so there is no command and nothing is lost by one.
-    return adviceOfFix(occurrence.fix());
-}
-
-Action instead::runFullCheck(const OccurrenceFacts& /*occurrence*/)
-{
-    const Text text = sentence(CORE_TEXT(
-        "core", "Run a full check before a repair that loses records, because another replica may be intact."));
-    return {.advice = text, .kind = StepSpec::Hold};
-}
-
-Action instead::holdAfterRefusal(const OccurrenceFacts& occurrence)
-{
-    const TextArg refusal = arg::error(*occurrence.candidate().refusal);
-
-    // A step without the name of its partition is labelled with it, and equal steps of several partitions become one.
-    // Neither happens if the refusal has the name, so the first mention of the problem must have it too.
-    const std::string partition = lastName(occurrence.fix().partition());
-    const bool namesPartition = !partition.empty() && hasWholeName(english(sentence("%1", {refusal})), partition);
-    const Text problem = namesPartition ? sentence(CORE_TEXT("core", "the problem in %1"), {arg::path(partition)})
-                                        : sentence(CORE_TEXT("core", "this problem"));
-
-    const Text reason = sentence(
-        isWholeSentence(refusal) ? CORE_TEXT("core", "%1.") : CORE_TEXT("core", "That is because %1."), {refusal});
-    const Text text = sentence(CORE_TEXT("core", "Do not start any broker until you have backed up the files and "
-                                                 "decided what to keep. Seglens has no safe repair for %1."),
-                               {arg::text(problem)});
-    return {.advice = text, .caveats = {caveat::Quoted{reason}}, .kind = StepSpec::Hold};
-}
-
-Action instead::fixByHand(const OccurrenceFacts& occurrence)
-{
-    const Finding& fix = occurrence.fix();
-    const Text text =
-        sentence(CORE_TEXT("core", "The simulated repairs left the following problem, so you must fix it by hand."));
-    const bool isLossOrWorse = isAtLeast(fix.severity, Severity::Loss);
-    return {.advice = text,
-            .caveats = {caveat::Quoted{fix.sentence}, caveat::Quoted{fix.repair.how}},
-            .kind = isLossOrWorse ? StepSpec::Hold : StepSpec::Own};
+    return std::ranges::count(steps, StepSpec::Stop, &Action::kind) > 0;
 }
 
 void appendCatalogueStep(Actions& steps, const StepSpec& spec, const Finding& finding, const IncidentFacts& incident)
@@ -377,6 +426,13 @@ void appendCatalogueStep(Actions& steps, const StepSpec& spec, const Finding& fi
         break;
     default:
         if (std::optional<Action> step = incident.ofCase().commands().fromRow(spec, finding)) {
+            // The row says "start the broker and check its new log", but a broker starts only once, after its repairs.
+            if (spec.kind == StepSpec::Recheck && incident.isLoggedBesideRepairs()) {
+                step->advice = sentence(
+                    CORE_TEXT("core", "After the startup, repeat the check with the broker's new server log."));
+                step->needsCluster = true;
+                step->startsBroker = false;
+            }
             appendOneStepPerAction(steps, *step);
         }
         break;

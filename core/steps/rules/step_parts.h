@@ -6,8 +6,7 @@
 
 namespace core {
 
-/// The parts of the list of a whole incident. Each returns no, one or several steps. The namespace `instead` below is
-/// for a single occurrence that the repairs leave.
+/// The parts of the list of a whole incident. Each returns no, one or several steps.
 namespace give {
 
 // These only mark a position in the list. sortIntoSlots() merges the marks of all incidents, and words them.
@@ -27,6 +26,12 @@ Actions check(const IncidentFacts& incident);
 Actions advice(const IncidentFacts& incident);
 /// The steps that the catalogue lists for the fix.
 Actions catalogueSteps(const IncidentFacts& incident);
+/// The catalogue's way to confirm a cause that the files do not prove, if it has one.
+Actions confirmation(const IncidentFacts& incident);
+/// The catalogue's way to see that the fix has worked, if it has one.
+Actions verification(const IncidentFacts& incident);
+/// The steps for the group or topic that the incident affects, if any. They wait until the brokers run.
+Actions stepsForClient(const IncidentFacts& incident);
 
 /// Copy the partition from a broker that is not in the case, and restore from that copy.
 Actions fetchCopy(const IncidentFacts& incident);
@@ -50,21 +55,11 @@ Actions startToRepair(const IncidentFacts& incident);
 
 } // namespace give
 
-/// What is said instead of a repair, about one occurrence.
-namespace instead {
+/// Joins parts into one list.
+Actions joinedActions(std::initializer_list<Actions> parts);
 
-/// Copy the partition from a broker that is not in the case, and restore from that copy.
-Action fetchCopy(const OccurrenceFacts& occurrence);
-/// The fix in the catalogue's words.
-Action advice(const OccurrenceFacts& occurrence);
-/// Start no broker before a check has read all replicas.
-Action runFullCheck(const OccurrenceFacts& occurrence);
-/// Gives the planner's reason, and forbids a start.
-Action holdAfterRefusal(const OccurrenceFacts& occurrence);
-/// Names the remaining problem with its fix, and forbids a start if it is a loss or worse.
-Action fixByHand(const OccurrenceFacts& occurrence);
-
-} // namespace instead
+/// Whether the list stops a broker.
+bool worksOnFiles(const Actions& steps);
 
 /// Appends what one step of the catalogue comes to: nothing if `finding` lacks a fact that it names, and several steps
 /// for the kind Repair. `finding` is the one whose row has `spec`: the incident's fix, its cause for a confirmation, or

@@ -67,8 +67,8 @@ std::vector<Actions> withoutForbiddenStarts(std::span<const Actions> byIncident)
 
 void reconcileWithNotes(std::vector<Actions>& ofProblems, std::span<Actions> ofNotes)
 {
-    const bool isHeldByProblem = std::ranges::any_of(ofProblems, keepsBrokerStopped);
-    const bool isHeldByNote = std::ranges::any_of(ofNotes, hasStepThatForbidsStart);
+    const bool isHeld =
+        std::ranges::any_of(ofProblems, keepsBrokerStopped) || std::ranges::any_of(ofNotes, hasStepThatForbidsStart);
 
     // Problems that end by themselves have no steps, and get none here.
     if (!std::ranges::all_of(ofProblems, [](const Actions& steps) { return steps.empty(); })) {
@@ -76,11 +76,8 @@ void reconcileWithNotes(std::vector<Actions>& ofProblems, std::span<Actions> ofN
         std::ranges::copy_if(ofNotes, std::back_inserter(ofProblems), opensWithHold);
     }
 
-    for (Actions& note : ofNotes) {
-        // sortIntoSlots() deals with a note's own hold.
-        if (isHeldByProblem || (isHeldByNote && !hasStepThatForbidsStart(note))) {
-            withholdUnsafeAdvice(note);
-        }
+    if (isHeld) {
+        std::ranges::for_each(ofNotes, withholdUnsafeAdvice);
     }
 }
 
