@@ -65,16 +65,23 @@ public:
         return !moved.empty();
     }
 
-    /// Nobody on a host can check the case, so this adds only what the action says besides.
-    void addWithoutCheck(Slot slot, Action check)
+    /// Likewise. Nobody on a host can check the case, so of a check this adds only what it says besides.
+    bool addAllButChecks(const SlottedActions& actions)
     {
-        if (check.startsBroker && check.kind == StepSpec::Recheck) {
-            addPlainStart(check.incidents);
-        } else if (check.kind != StepSpec::Check) {
-            check.kind = StepSpec::Own;
-            check.role = StepRole::AsksForCheck;
-            add(slot, withCommand(std::move(check), {}));
+        for (auto [slot, action] : actions) {
+            if (!runsCheck(action) || runsOnlyHere(action)) {
+                if (!add(slot, action)) {
+                    return false;
+                }
+            } else if (action.startsBroker && action.kind == StepSpec::Recheck) {
+                addPlainStart(action.incidents);
+            } else if (action.kind != StepSpec::Check) {
+                action.kind = StepSpec::Own;
+                action.role = StepRole::AsksForCheck;
+                add(slot, withCommand(action, {}));
+            }
         }
+        return true;
     }
 
     void addPlainStart(const std::vector<std::size_t>& incidents)
@@ -106,14 +113,7 @@ public:
     std::optional<Procedure> forAdoption(const SlottedActions& actions) &&
     {
         isAdopting_ = true;
-        for (const auto& [slot, action] : actions) {
-            if (runsCheck(action) && !runsOnlyHere(action)) {
-                addWithoutCheck(slot, action);
-            } else if (!add(slot, action)) {
-                return std::nullopt;
-            }
-        }
-        return std::move(procedure_);
+        return addAllButChecks(actions) ? std::optional(std::move(procedure_)) : std::nullopt;
     }
 
     Actions done() const { return actionsOf(procedure_); }
@@ -152,9 +152,7 @@ private:
     {
         std::vector<const Finding*> causes;
         for (const std::size_t incident : step.incidents) {
-            for (const Incident* const occurrence : ofCase_.incidents().at(incident)) {
-                causes.push_back(&ofCase_.finding(occurrence->cause));
-            }
+            std::ranges::copy(ofCase_.findingsOf(incident, &Incident::cause), std::back_inserter(causes));
         }
         return causes;
     }
@@ -272,49 +270,22 @@ bool needsAnswerBeforeStart(const CaseFacts& ofCase, const Actions& procedure, s
            std::ranges::any_of(ofCase.assessment().findings, stopsAllReplicas);
 }
 
-/// Shape 1. What keeps the damage from spreading comes with the requests.
-Procedure onlyRequests(ProcedureForHosts onHosts, const Actions& requests)
+/// Shape 2. Returns the actions up to the first check or start.
+SlottedActions workBeforeAnswer(const SlottedActions& actions)
 {
-    for (const Action& request : requests) {
-        if (request.kind == StepSpec::Stop) {
-            onHosts.add(Slot::Stop, request);
-        } else {
-            onHosts.add(request.leads ? Slot::Hold : Slot::Closing, request);
-        }
-    }
-    return std::move(onHosts).closedWith({});
-}
-
-/// Shape 2. Returns false if the work cannot be done on the hosts.
-bool addWorkOnFiles(ProcedureForHosts& onHosts, const SlottedActions& actions)
-{
+    SlottedActions work;
     for (auto [slot, action] : actions) {
         action.endsOutage = false; // the start waits for our answer
-        if (runsCheck(action) || action.startsBroker) {
-            // Such advice names further files for the check.
-            if (action.kind == StepSpec::Own && !action.startsBroker) {
-                onHosts.addWithoutCheck(slot, action);
-            }
+        const bool isWork = !runsCheck(action) && !action.startsBroker;
+        const bool namesFilesForCheck = action.kind == StepSpec::Own && !action.startsBroker;
+        if (isWork || namesFilesForCheck) {
+            work.push_back({slot, action});
+        }
+        if (!isWork) {
             break;
         }
-        if (!onHosts.add(slot, action)) {
-            return false;
-        }
     }
-    return true;
-}
-
-/// Shape 3. Likewise.
-bool addAllButChecks(ProcedureForHosts& onHosts, const SlottedActions& actions)
-{
-    for (const auto& [slot, action] : actions) {
-        if (runsCheck(action)) {
-            onHosts.addWithoutCheck(slot, action);
-        } else if (!onHosts.add(slot, action)) {
-            return false;
-        }
-    }
-    return true;
+    return work;
 }
 
 } // namespace
@@ -333,8 +304,12 @@ std::optional<Procedure> procedureOnHosts(const CaseFacts& ofCase, const Slotted
     Actions work;
     std::ranges::transform(actions, std::back_inserter(work), &SlottedAction::action);
     ProcedureForHosts onHosts(ofCase, places);
-    if (const Actions requests = hasProblem ? requestsInsteadOf(ofCase, work, places) : Actions(); !requests.empty()) {
-        return onlyRequests(std::move(onHosts), requests);
+    if (const auto instead = hasProblem ? requestsInsteadOf(ofCase, work, places) : SlottedActions();
+        !instead.empty()) {
+        for (const auto& [slot, action] : instead) {
+            onHosts.add(slot, action);
+        }
+        return std::move(onHosts).closedWith({});
     }
 
     if (const std::optional<ClusterHosts> hosts = clusterRepairedBy(work, ofCase, places)) {
@@ -347,8 +322,8 @@ std::optional<Procedure> procedureOnHosts(const CaseFacts& ofCase, const Slotted
 
     const bool waitsForAnswer =
         needsAnswerBeforeStart(ofCase, work, places) || (!hasProblem && !assessment.requests.empty());
-    const auto addWork = waitsForAnswer ? addWorkOnFiles : addAllButChecks;
-    if (std::ranges::any_of(work, runsOnlyHere) || !addWork(onHosts, actions)) {
+    if (std::ranges::any_of(work, runsOnlyHere) ||
+        !onHosts.addAllButChecks(waitsForAnswer ? workBeforeAnswer(actions) : actions)) {
         return std::nullopt;
     }
 

@@ -241,9 +241,6 @@ Actions resultsAndWait(const CaseFacts& ofCase, Actions collectorCalls, std::spa
     Actions steps = resultsOfHosts(ofCase, std::move(collectorCalls), brokers);
     steps.push_back({.what = act::AwaitAnswer{}, .caveats = {caveat::StartWithoutProof{}}});
 
-    for (Action& step : steps) {
-        step.incidents = indexesOfProblems(ofCase.assessment());
-    }
     return steps;
 }
 
@@ -264,7 +261,7 @@ Actions resultsOrFilesOfStartup(const CaseFacts& ofCase, std::span<const StepBro
 
 } // namespace
 
-Actions requestsInsteadOf(const CaseFacts& ofCase, const Actions& procedure, std::span<const StepBroker> brokers)
+SlottedActions requestsInsteadOf(const CaseFacts& ofCase, const Actions& procedure, std::span<const StepBroker> brokers)
 {
     const Assessment& assessment = ofCase.assessment();
     const bool lacksFiles = lacksFilesForSimulation(ofCase, procedure);
@@ -280,23 +277,28 @@ Actions requestsInsteadOf(const CaseFacts& ofCase, const Actions& procedure, std
     if (requests.empty() && !(lacksFiles && std::ranges::any_of(assessment.findings, isOfUnsentPartition))) {
         return {};
     }
-    requests = resultsAndWait(ofCase, std::move(requests), brokers);
 
     // What keeps the damage from spreading cannot wait for the answer.
     const auto spreads = [](const Finding& finding) {
         return finding.has(Trait::SpreadsIfLeader | Trait::StopsAllReplicas);
     };
-    Actions steps;
-    std::ranges::copy_if(procedure, std::back_inserter(steps), &Action::leads);
+    SlottedActions steps;
+    for (const Action& action : procedure) {
+        if (action.leads) {
+            steps.push_back({Slot::Hold, action});
+        }
+    }
     const auto stop = std::ranges::find(procedure, StepSpec::Stop, &Action::kind);
     const auto lacksRecordsWhileRunning = [&ofCase](std::size_t incident) {
         return IncidentFacts(ofCase, incident, ChosenRepairs()).lacksRecordsOnRunningBroker();
     };
     if (stop != procedure.end() && (std::ranges::any_of(assessment.findings, spreads) ||
                                     std::ranges::any_of(stop->incidents, lacksRecordsWhileRunning))) {
-        steps.push_back(*stop);
+        steps.push_back({Slot::Stop, *stop});
     }
-    steps.insert(steps.end(), requests.begin(), requests.end());
+    for (const Action& request : resultsAndWait(ofCase, std::move(requests), brokers)) {
+        steps.push_back({Slot::Closing, request});
+    }
     return steps;
 }
 

@@ -7,7 +7,8 @@
 namespace core {
 
 /// If the files at hand are too few for this procedure, returns the steps that ask for more. Otherwise empty.
-Actions requestsInsteadOf(const CaseFacts& ofCase, const Actions& procedure, std::span<const StepBroker> brokers);
+SlottedActions requestsInsteadOf(const CaseFacts& ofCase, const Actions& procedure,
+                                 std::span<const StepBroker> brokers);
 
 /// Returns the steps that ask for what decides the start after the steps `done`.
 Actions requestsBeforeStart(const CaseFacts& ofCase, const Actions& done, std::span<const StepBroker> brokers);
