@@ -403,10 +403,10 @@
 <context>
     <name>ui::ProblemRow</name>
     <message numerus="yes">
-        <source>%Ln record(s) must be recovered from another replica.</source>
+        <source>%Ln record(s) must be restored from another replica.</source>
         <translation>
-            <numerusform>%Ln record must be recovered from another replica.</numerusform>
-            <numerusform>%Ln records must be recovered from another replica.</numerusform>
+            <numerusform>%Ln record must be restored from another replica.</numerusform>
+            <numerusform>%Ln records must be restored from another replica.</numerusform>
         </translation>
     </message>
     <message numerus="yes">
@@ -417,17 +417,17 @@
         </translation>
     </message>
     <message numerus="yes">
-        <source>%Ln record(s) can be recovered without a replica.</source>
+        <source>%Ln record(s) can be restored without a replica.</source>
         <translation>
-            <numerusform>%Ln record can be recovered without a replica.</numerusform>
-            <numerusform>%Ln records can be recovered without a replica.</numerusform>
+            <numerusform>%Ln record can be restored without a replica.</numerusform>
+            <numerusform>%Ln records can be restored without a replica.</numerusform>
         </translation>
     </message>
     <message numerus="yes">
-        <source>Up to %Ln record(s) must be recovered from another replica.</source>
+        <source>Up to %Ln record(s) must be restored from another replica.</source>
         <translation>
-            <numerusform>%Ln record must be recovered from another replica.</numerusform>
-            <numerusform>Up to %Ln records must be recovered from another replica.</numerusform>
+            <numerusform>%Ln record must be restored from another replica.</numerusform>
+            <numerusform>Up to %Ln records must be restored from another replica.</numerusform>
         </translation>
     </message>
     <message numerus="yes">

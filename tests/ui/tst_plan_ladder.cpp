@@ -77,7 +77,7 @@ private Q_SLOTS:
         QCOMPARE(faults.after(OffsetState::Missing), 9378 - 7812);
         const QString outlook = plan.outlook().headline;
         QVERIFY2(outlook.contains(u"still corrupt at offset 11,710"), qPrintable(outlook));
-        QCOMPARE(plan.executeButton()->text(), u"Recover 17 records"_s);
+        QCOMPARE(plan.executeButton()->text(), u"Restore 17 records"_s);
         plan.executeButton()->click();
         QVERIFY(faults.question() == nullptr);
         QTRY_VERIFY(faults.isIn(State::Done));
@@ -122,7 +122,7 @@ private Q_SLOTS:
         QCOMPARE(faults.after(OffsetState::GivenUp), 1667);
         QVERIFY(plan.executeButton()->property("destructive").toBool());
         plan.ladder().giveUpBox().click();
-        QCOMPARE(plan.executeButton()->text(), u"Recover 17 records"_s);
+        QCOMPARE(plan.executeButton()->text(), u"Restore 17 records"_s);
         plan.ladder().giveUpBox().click();
         plan.executeButton()->click();
         QTRY_VERIFY(faults.question() != nullptr);
@@ -161,7 +161,7 @@ private Q_SLOTS:
         QTRY_VERIFY(faults.isIn(State::Ready));
         QVERIFY(!plan.way().acceptLoss);
         QVERIFY(!plan.ladder().giveUpBox().isVisible());
-        QCOMPARE(plan.executeButton()->text(), u"Recover 1,684 records"_s);
+        QCOMPARE(plan.executeButton()->text(), u"Restore 1,684 records"_s);
         plan.executeButton()->click();
         QTRY_VERIFY(faults.isIn(State::Done));
         QVERIFY(test::logsIn(faults.logDir + "/orders-0") == test::logsIn(faults.replica));
@@ -182,7 +182,7 @@ private Q_SLOTS:
         QCOMPARE(headline(), withLoss);
         faults.drop(faults.replica);
         QTRY_VERIFY(faults.isIn(State::Ready));
-        QCOMPARE(faults.plan().executeButton()->text(), u"Recover 1,684 records"_s);
+        QCOMPARE(faults.plan().executeButton()->text(), u"Restore 1,684 records"_s);
 
         // Only the first sentence is left, which says where consumers stop.
         const QString stop = withLoss.section(u". "_s, 0, 0) + u'.';
@@ -208,11 +208,11 @@ private Q_SLOTS:
         dialog->close();
         QTRY_VERIFY(faults.isIn(State::Ready));
         QVERIFY2(plan.note().contains(u"codec-lz4-0"), qPrintable(plan.note()));
-        QCOMPARE(plan.executeButton()->text(), u"Recover 17 records"_s);
+        QCOMPARE(plan.executeButton()->text(), u"Restore 17 records"_s);
         plan.findChild<QToolButton*>(u"plan.removeReplica"_s)->click();
         QTRY_VERIFY(faults.isIn(State::Ready));
         QVERIFY(plan.note().isEmpty());
-        QCOMPARE(plan.executeButton()->text(), u"Recover 17 records"_s);
+        QCOMPARE(plan.executeButton()->text(), u"Restore 17 records"_s);
     }
 };
 

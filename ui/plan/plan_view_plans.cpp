@@ -335,7 +335,7 @@ PlanOutlook PlanView::outlook() const
         stages.remedy = {};
     }
     if (state_ == State::Ready && !ahead && showsStages() && !stages.remedy.empty()) {
-        return {tr("The records cannot be recovered from these files alone."), localized(stages.remedy), Look::Loss};
+        return {tr("The records cannot be restored from these files alone."), localized(stages.remedy), Look::Loss};
     }
     return ahead ? wordOutlook(stages, asksFirst(), outcome_) : PlanOutlook();
 }

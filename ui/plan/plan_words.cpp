@@ -166,7 +166,7 @@ QString wordAction(const RepairRequest& way, const core::PlanSummary& summary, b
     }
     const std::vector<core::DamagedRecords> recovered = summary.recovered();
     return recovered.empty() ? Say::tr("Change %Ln file(s)", nullptr, steps)
-                             : Say::tr("Recover %1").arg(recordsOf(recovered));
+                             : Say::tr("Restore %1").arg(recordsOf(recovered));
 }
 
 } // namespace ui

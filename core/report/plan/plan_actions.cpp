@@ -142,7 +142,7 @@ private:
         std::vector<DamagedRecords> corrected;
         std::ranges::transform(summary_.corrections, std::back_inserter(corrected), &PlanSummary::Correction::range);
 
-        PlanAction action{.text = sentence(CORE_TEXT("core", "Recover %1 by correcting the files."),
+        PlanAction action{.text = sentence(CORE_TEXT("core", "Restore %1 by correcting the files."),
                                            {arg::text(correctedRecordsPhrase(corrected))})};
         for (const PlanSummary::Correction& correction : listedRows(summary_.corrections, action)) {
             action.lines.push_back(lines_.correctionLine(correction));
@@ -160,7 +160,7 @@ private:
         if (summary_.copied.empty()) {
             action.text = copyActionWithoutRecovery(summary_);
         } else {
-            action.text = sentence(CORE_TEXT("core", "Recover %1 from another replica."),
+            action.text = sentence(CORE_TEXT("core", "Restore %1 from another replica."),
                                    {arg::text(copiedRecordsPhrase(summary_))});
         }
 

@@ -7,7 +7,7 @@
 namespace core {
 
 struct PlanAction {
-    Text text = {};               // one sentence: "Recover 20 records from another replica."
+    Text text = {};               // one sentence: "Restore 20 records from another replica."
     RangeTable lost = {};         // the offsets that the action loses
     std::vector<Text> lines = {}; // its other details
     Text unlisted = {};           // a sentence about the lines that StageOptions::mostRows has left out

@@ -123,8 +123,8 @@ private:
 
     void addWhatCanBeCorrected()
     {
-        addRanges(summary_.hasFlippedBit ? CORE_TEXT("core", "Add --restore-bits to recover %1 without any loss:")
-                                         : CORE_TEXT("core", "Run seglens repair --lossless to recover %1:"),
+        addRanges(summary_.hasFlippedBit ? CORE_TEXT("core", "Add --restore-bits to restore %1 without any loss:")
+                                         : CORE_TEXT("core", "Run seglens repair --lossless to restore %1:"),
                   remainder_.correctable);
     }
 
@@ -147,8 +147,8 @@ private:
         // The accounts do not cover the replicas of --replica. One of those can have some of these records and still
         // stay unused, because a restore is refused as a whole.
         addRanges(options_.hasCopies
-                      ? CORE_TEXT("core", "This plan does not recover %1:")
-                      : CORE_TEXT("core", "This plan cannot recover %1, because no intact copy was found:"),
+                      ? CORE_TEXT("core", "This plan does not restore %1:")
+                      : CORE_TEXT("core", "This plan cannot restore %1, because no intact copy was found:"),
                   remainder_.withoutCopy, /*isWarning=*/true);
         if (const Text unproven = remainder_.unprovenSentence(); !unproven.empty()) {
             advice_.push_back({.text = unproven});

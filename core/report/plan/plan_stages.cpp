@@ -32,7 +32,7 @@ TextArg recordsIn(std::span<const DamagedRecords> ranges)
 
 Text recoversPhrase(std::span<const DamagedRecords> ranges)
 {
-    return sentence(CORE_TEXT("core", "Recovers %1"), {recordsIn(ranges)});
+    return sentence(CORE_TEXT("core", "Restores %1"), {recordsIn(ranges)});
 }
 
 Text notInPlanPhrase()
@@ -133,8 +133,8 @@ private:
     Text correctionRemedy() const
     {
         return sentence(summary_.hasFlippedBit
-                            ? CORE_TEXT("core", "A repair with --restore-bits recovers these records without any loss.")
-                            : CORE_TEXT("core", "A repair with --lossless recovers these records."));
+                            ? CORE_TEXT("core", "A repair with --restore-bits restores these records without any loss.")
+                            : CORE_TEXT("core", "A repair with --lossless restores these records."));
     }
 
     // Stage 2.
@@ -160,7 +160,7 @@ private:
             stage.result = sentence(CORE_TEXT("core", "Makes the replicas agree"));
         } else if (!wanted.empty()) {
             stage.use = Use::Possible;
-            stage.result = sentence(CORE_TEXT("core", "May recover %1"), {recordsIn(wanted)});
+            stage.result = sentence(CORE_TEXT("core", "May restore %1"), {recordsIn(wanted)});
         } else if (!remainder_.elsewhere.empty() || !summary_.stillRepeating.empty()) {
             stage.use = Use::Possible;
             stage.result = notInPlanPhrase();

@@ -18,7 +18,7 @@ struct PlanStage {
     Use use = Use::NotNeeded;
     Text title = {};
     Text remark = {}; // a sentence that goes with the title; may be empty
-    Text result = {}; // "Recovers 17 records"
+    Text result = {}; // "Restores 17 records"
     /// The details of what the stage does, followed by those of what it could do.
     std::vector<Text> lines = {};
     std::vector<RangeWords> ranges = {}; // only the last stage has these

@@ -446,7 +446,7 @@ private:
                 page_.done.push_back({mark, sentence(lead, {arg::text(recordsPhrase(count))}), sentence(rest)});
             }
         };
-        add(OffsetState::Readable, CORE_TEXT("core", "The repair recovered %1 by correcting the corrupt data."),
+        add(OffsetState::Readable, CORE_TEXT("core", "The repair restored %1 by correcting the corrupt data."),
             recovered(&RepairedReplica::corrected),
             CORE_TEXT("core", "The checksums confirm that the data is intact."));
         add(OffsetState::Readable, CORE_TEXT("core", "The repair restored %1 from another replica."),

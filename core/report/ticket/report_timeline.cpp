@@ -292,7 +292,7 @@ private:
         const std::span<const OffsetSpan> spans = recovered.spans();
         for (const OffsetSpan& span : spans.first(std::min(spans.size(), kMostRanges))) {
             const std::string label =
-                language_.text(sentence(CORE_TEXT("core", "%1 recovered"), {arg::count(span.size())}));
+                language_.text(sentence(CORE_TEXT("core", "%1 restored"), {arg::count(span.size())}));
             const double width = textWidth(label, kLabelSize) + 22;
             const Extent box = extentOf(span.from.value, span.to.value);
             const double left =

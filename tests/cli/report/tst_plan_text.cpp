@@ -98,8 +98,8 @@ private Q_SLOTS:
     {
         const std::string out = planOfPictured({});
         verifyInOrder(out, {"9,917 readable, 118 corrupt, 1,566 missing", "9,934 readable, 101 corrupt, 1,566 missing",
-                            "1. Recover 17 records", "batchLength", "5169", "1073",
-                            "the log is still corrupt at offset 11710", "cannot recover 1,667 records",
+                            "1. Restore 17 records", "batchLength", "5169", "1073",
+                            "the log is still corrupt at offset 11710", "cannot restore 1,667 records",
                             "7812 to 9377 are missing: 1,566 records", "on 2026-12-28 between 12:13 and 13:35 UTC",
                             "--replica", "scp ", "--accept-loss", "1 file changes.", "00000000000000004684.log"});
         QVERIFY2(!test::mentions(out, "\n2. "), out.c_str());
@@ -109,7 +109,7 @@ private Q_SLOTS:
     void aLossHasItsTimeSpan()
     {
         verifyInOrder(planOfPictured({"--accept-loss"}),
-                      {"1,667 lost", "1. Recover 17 records", "\n2. Discard 101 corrupt records",
+                      {"1,667 lost", "1. Restore 17 records", "\n2. Discard 101 corrupt records",
                        "1,566 records that are already missing", "11710 to 11810 are lost: 101 corrupt records",
                        "2026-12-28 between 15:25 and 15:31 UTC"});
     }
@@ -118,7 +118,7 @@ private Q_SLOTS:
     {
         const std::string out =
             planOfPictured({"--replica", test::fixture("account/pictured") + "/pictured/replica/orders-0"});
-        verifyInOrder(out, {"11,601 readable\n", "2. Recover 1,667 records", "offsets 7812 to 9377", "1,566 records"});
+        verifyInOrder(out, {"11,601 readable\n", "2. Restore 1,667 records", "offsets 7812 to 9377", "1,566 records"});
         QVERIFY2(!test::mentions(out, "\n3. ") && !test::mentions(out, "--accept-loss"), out.c_str());
     }
 
@@ -203,7 +203,7 @@ private Q_SLOTS:
         const std::string cluster = test::fixture("account/leader-dir-deleted") + "/leader-dir-deleted";
         const std::string out = test::runCli({"repair", cluster, "--accept-loss", "--dry-run"}).out;
         verifyInOrder(out, {"kafka-1/events-0", "2,040 missing", "1,020 readable, 1,020 lost",
-                            "1. Recover 1,020 records", "2. Accept the loss of 1,020 records",
+                            "1. Restore 1,020 records", "2. Accept the loss of 1,020 records",
                             "1020 to 2039 are lost: 1,020 missing records", "written after "});
         QVERIFY2(!test::mentions(out, "kafka-3/events-0\n"), out.c_str());
     }
@@ -287,7 +287,7 @@ private Q_SLOTS:
         const CutPartition cut;
         const std::string log = cut.dir + "/00000000000000004684.log";
         std::filesystem::rename(log, log + ".bak");
-        verifyInOrder(cut.run({"repair", "--dry-run"}).out, {"After: ", " 322 missing", "1. Recover "});
+        verifyInOrder(cut.run({"repair", "--dry-run"}).out, {"After: ", " 322 missing", "1. Restore "});
     }
 
     /// Only users-0 has a finding of its own, but the empty broker erases eight partitions.
@@ -398,17 +398,17 @@ private Q_SLOTS:
         }
 
         const std::string out = planOfPictured({"--lossless", "--replica", copy});
-        verifyInOrder(out, {"does not recover 1,667 records", "No replica has offsets 11710 to 11810"});
+        verifyInOrder(out, {"does not restore 1,667 records", "No replica has offsets 11710 to 11810"});
         QVERIFY2(!test::mentions(out, "no intact copy"), out.c_str());
     }
 
     void aGainIsExactUnlessCompactionHasRemovedRecords()
     {
-        verifyInOrder(losslessPlanOf("account/base-offset"), {"338 readable", "355 readable", "1. Recover 17 records"});
+        verifyInOrder(losslessPlanOf("account/base-offset"), {"338 readable", "355 readable", "1. Restore 17 records"});
         verifyInOrder(losslessPlanOf("clusters/tombstone-batch-corrupt"),
-                      {"Recover corrupt records", "offsets 60 to 1139", "the 20 corrupt offsets", "replaced too"});
+                      {"Restore corrupt records", "offsets 60 to 1139", "the 20 corrupt offsets", "replaced too"});
         verifyInOrder(losslessPlanOf("drills/d-torn-tails"),
-                      {"1. Recover corrupt records", "300 records", "100 records"});
+                      {"1. Restore corrupt records", "300 records", "100 records"});
     }
 
     void aMarkerAtALostOffsetCountsAsLost()
@@ -444,7 +444,7 @@ private Q_SLOTS:
     void anActionWithoutRecoveredRecordsSaysWhatItAchieves()
     {
         verifyInOrder(losslessPlanOf("account/tiered-hole"), {"1. ", "offsets 0 to 5", "from tiered storage"});
-        verifyInOrder(losslessPlanOf("account/segment-with-suffix"), {"Recover 522 records", "name that the broker"});
+        verifyInOrder(losslessPlanOf("account/segment-with-suffix"), {"Restore 522 records", "name that the broker"});
     }
 
     void aLossIsJournaledOnlyWithItsLastEvidence()

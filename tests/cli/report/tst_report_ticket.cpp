@@ -337,12 +337,12 @@ private Q_SLOTS:
         QCOMPARE(copy.execute("seglens repair " + copy.logs + " --accept-loss").exitCode, 0);
         verifySays(copy.report("r.md", {"--length", "short"}),
                    {"**Partition orders-0 is repaired. 1,667 records are permanently lost.** The other 9,934 records",
-                    "Missing segment.", "The repair recovered 17 records by correcting the corrupt data."});
+                    "Missing segment.", "The repair restored 17 records by correcting the corrupt data."});
         // The copy lacks its metadata log, so nothing proves the start.
         QVERIFY(test::mentions(copy.report("r.md"), "The start of broker 1 is not proven safe."));
         QVERIFY(!test::mentions(copy.report("r.md"), "Start broker 1."));
         const std::string html = copy.report("r.html");
-        QVERIFY(test::mentions(html, "verdict loss") && html.find(">17 corrupt<") < html.find(">17 recovered<"));
+        QVERIFY(test::mentions(html, "verdict loss") && html.find(">17 corrupt<") < html.find(">17 restored<"));
 
         // Once retention has passed the gaps, only the journal knows of them.
         for (const auto& entry : std::filesystem::directory_iterator(copy.logs + "/orders-0")) {

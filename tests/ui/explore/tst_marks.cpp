@@ -280,11 +280,11 @@ private Q_SLOTS:
             rows << QStringList{cells.problem, cells.offsets, cells.effect, cells.fix}.join(u'|');
         }
         QCOMPARE(rows, (QStringList{u"Flipped bit in a batch length|5,366 – 5,382|Consumers stop here.|17 records can "
-                                    "be recovered without a replica."_s,
+                                    "be restored without a replica."_s,
                                     u"Segment 7812 is missing|7,812 – 9,377|Consumers skip these offsets without an "
-                                    "error.|1,566 records must be recovered from another replica."_s,
+                                    "error.|1,566 records must be restored from another replica."_s,
                                     u"4.0 KiB of zeros in segment 10942|11,710 – 11,810|Consumers stop here.|"
-                                    "101 records must be recovered from another replica."_s}));
+                                    "101 records must be restored from another replica."_s}));
         QCOMPARE(model.index(3, 0).data().toString(), u"2 notes, nothing to do"_s);
         QCOMPARE(w.workspace().tabs()->tabText(0), u"Health 3"_s);
 
