@@ -24,13 +24,13 @@ std::vector<Rescue> rescuesOnHost(std::span<const HostedLogDir> logDirs, bool ha
             continue;
         }
         const Rescue first{.certainty = runs ? Rescue::Certainty::BrokerRuns : Rescue::Certainty::BrokerMayRun,
-                           .broker = logDir.host,
-                           .host = rawName(logDir.hostName),
-                           .logDir = logDir.commandPath(),
-                           .origin = info.origin.value_or(Origin()),
-                           .isForOrigin = info.origin.has_value()};
+                           .host = {.origin = info.origin.value_or(Origin()),
+                                    .label = rawName(logDir.hostName),
+                                    .broker = logDir.host,
+                                    .hasOrigin = info.origin.has_value()},
+                           .logDir = logDir.commandPath()};
         Rescue& rescue = byNode.try_emplace(info.broker.node, first).first->second;
-        rescue.origin.logDirs.push_back(logDir.commandPath());
+        rescue.host.origin.logDirs.push_back(logDir.commandPath());
     }
 
     std::vector<Rescue> rescues;
@@ -73,7 +73,7 @@ std::vector<Rescue> MergedRescues::rescues(const HostedLogDirs& logDirs, std::sp
         std::vector<Rescue> own = rescuesOnHost(equalSpan(logDirs.all, host, &HostedLogDir::host), hasSeenFiles);
         // A truncated result has its findings, but not its log dirs.
         if (own.empty() && hasSeenFiles) {
-            own.push_back({.certainty = Rescue::Certainty::BrokerMayRun, .broker = host});
+            own.push_back({.certainty = Rescue::Certainty::BrokerMayRun, .host = {.broker = host}});
         }
         std::ranges::move(own, std::back_inserter(all));
     }

@@ -1,9 +1,9 @@
 // A deleted file exists while any process has it open, and the broker appends to it until it ends. So the steps
-//   1. open the files in a second process, the holder, which outlives the broker and the user's shell,
-//   2. copy them at once, in case the host goes down,
-//   3. stop the broker, and copy them again, now with the last records,
-//   4. end the holder, which frees their space, and put the copies back,
-//   5. leave the indexes and the other files of the partitions to a new check.
+//   1. open the files in a second process, the holder, which outlives the broker and the user's shell, and copy them
+//      at once, in case the host goes down,
+//   2. stop the broker,
+//   3. copy them again, now with the last records, end the holder, which frees their space, and put the copies back,
+//   4. leave the indexes and the other files of the partitions to a new check.
 //
 // The scripts find the broker and the files when they run, because the numbers of descriptors change. $1 is a log
 // directory, and $2 the rescue folder:
@@ -80,43 +80,38 @@ constexpr const char* kHoldOpenScript =
     R"sh(if [ "${d%/*}" = "${top%/*}" ]; then d=$1/$p; fi; )sh"
     R"sh(mkdir -p "open/$p"; ln -sf ../../fd/$n "open/$p/${f##*/}"; ln -sfn "$d" "home/$p"; done; )sh"
     R"sh(trap "" HUP; setsid sh -c "while [ -d open ]; do sleep 1; done" </dev/null >/dev/null 2>&1 & )sh"
-    R"sh(ln -s /proc/$!/fd fd; if [ -n "$old" ]; then mv -T "$old/copy" copy; rm -r "$old"; fi; du -shL open)sh";
+    R"sh(ln -s /proc/$!/fd fd; if [ -n "$old" ]; then mv -T "$old/copy" copy; rm -r "$old"; fi; )sh";
+
+constexpr const char* kNeedsRoomScript =
+    R"sh(k=$(($(du -skL open | cut -f1) - $(du -sk copy | cut -f1))); )sh"
+    R"sh([ $k -lt $(($(stat -fc "%a*%S" .) / 1024)) ] || { echo "$2 needs room for $k KiB. Do not stop the broker. )sh"
+    R"sh(Make room, or keep that folder and name another in each command." >&2; exit 1; }; )sh";
 
 /// Retention can go by the time of a file, which -p keeps.
 constexpr const char* kCopyHeldScript = R"sh(cd "$2"; cp -RLp open/. copy; find copy -exec sync {} +)sh";
 
-/// A combined node still writes its metadata log after it has released the lock, so the process counts.
-constexpr const char* kNeedsEndedBrokerScript =
-    R"sh(if [ -e "$2/broker/root" ]; then echo The broker still runs >&2; exit 1; fi; )sh";
-
-std::string needsHolderScript(std::string_view otherwise)
-{
-    return fmt::format(R"sh({} || {{ echo "No background process has the segments open. {}" >&2; exit 1; }}; )sh",
-                       kHolderLivesTest, otherwise);
-}
-
 /// Copying takes time, so the look for segments that the holder lacks comes last.
 std::string firstCopyScript()
 {
-    return fmt::format(
-        R"sh({}{}; for f in $(find broker/fd/ {} 2>/dev/null); do t=$(readlink $f); t=${{t% *}}; )sh"
+    const std::string needsAllHeld = fmt::format(
+        R"sh(; for f in $(find broker/fd/ {} 2>/dev/null); do t=$(readlink $f); t=${{t% *}}; )sh"
         R"sh([ $f -ef "open${{t#"${{t%/*/*}}"}}" ] || {{ echo "More segments were deleted. Do not stop the broker. )sh"
-        R"sh(End what deletes them, then repeat the previous command and this one." >&2; exit 1; }}; done)sh",
-        needsHolderScript("Repeat the previous command."), kCopyHeldScript, kIsDeletedSegment);
+        R"sh(End what deletes them, then repeat this command." >&2; exit 1; }}; done; du -sh "$2/copy")sh",
+        kIsDeletedSegment);
+    return findDeletedScript() + findEarlierHolderScript() + kHoldOpenScript + kNeedsRoomScript + kCopyHeldScript +
+           needsAllHeld;
 }
 
+/// A combined node still writes its metadata log after it has released the lock, so the broker's process counts.
+/// If the holder has died, the first copies are all that is left.
 std::string lastCopyScript()
 {
-    return needsHolderScript("Go on with the copies that you have.") + kNeedsEndedBrokerScript + kCopyHeldScript +
-           "; rm -r open; sleep 2";
-}
-
-/// The last copy ends the holder, so one that lives may have more. If it has died, the copies are all that is left.
-std::string needsLastCopyScript()
-{
-    return fmt::format(R"sh(if {}; then echo "The copies may lack the last records. )sh"
-                       R"sh(Repeat the previous command once the broker has ended." >&2; exit 1; fi; )sh",
-                       kHolderLivesTest);
+    return fmt::format(
+        R"sh(ls "$2/copy" >/dev/null; if {}; then )sh"
+        R"sh(if [ -e "$2/broker/root" ]; then echo The broker still runs >&2; exit 1; fi; {}; rm -r open; sleep 2; )sh"
+        R"sh(elif [ -d "$2/open" ]; then )sh"
+        R"sh(echo "The background process has ended, so the copies may lack the last records." >&2; fi; )sh",
+        kHolderLivesTest, kCopyHeldScript);
 }
 
 /// A file of the same name is replaced only if it is the beginning of the copy. A broker that was restarted in between
@@ -135,7 +130,7 @@ constexpr const char* kMoveHomesScript =
 
 std::string putBackScript()
 {
-    return kResolvePathsScript + needsLastCopyScript() + kFindLockScript + kPutBackScript;
+    return kResolvePathsScript + lastCopyScript() + kFindLockScript + kPutBackScript;
 }
 
 /// Makes the actions for one broker.
@@ -151,34 +146,29 @@ public:
     /// `later` is the turn from the stop on, which the user skips too if there is nothing to rescue.
     Turn beforeStop(const Turn& later) const
     {
-        const Actions save{
-            action(InRescue::HoldOpen, script(findDeletedScript() + findEarlierHolderScript() + kHoldOpenScript)),
-            action(InRescue::Copy, script(firstCopyScript()))};
-        Turn turn{.exports = save};
-        if (rescue_.origin.inContainer) {
+        Turn turn{.exports = {action(InRescue::Copy, script(firstCopyScript()))}};
+        if (rescue_.host.origin.inContainer) {
             turn.preparations.push_back(action(InRescue::ChoosePlace));
         }
         if (rescue_.certainty != RescueCertainty::Seen) {
-            const act::ListDeletedSegments list{std::ssize(save) + std::ssize(actionsOf({.turns = {later}}))};
+            const act::ListDeletedSegments list{std::ssize(turn.exports) + std::ssize(actionsOf({.turns = {later}}))};
             turn.preparations.push_back(action(list, script(findDeletedScript() + kListDeletedScript)));
         }
         return turn;
     }
 
+    /// The holder must end before a failing disk can be unmounted.
     Turn stopAndCopy() const
     {
-        Action stop = action(InRescue::Stop, {}, StepSpec::Stop);
-        stop.brokers = {rescue_.broker};
-        return {.stop = stop, .exports = {action(InRescue::CopyAgain, script(lastCopyScript()))}};
+        return {.stop = stop(), .exports = {action(InRescue::CopyAgain, script(lastCopyScript()))}};
     }
 
     Turn stopAndRestore() const
     {
         Action start = action({});
         start.caveats = {caveat::OtherLeadersSuffice{}};
-        start.brokers = {rescue_.broker};
 
-        Turn turn = stopAndCopy();
+        Turn turn{.stop = stop()};
         turn.repairs = {action(InRescue::PutBack, script(putBackScript()))};
         turn.gate = {action(InRescue::Check, rescue_.check, StepSpec::Check)};
         turn.start.emplace(start, AwaitedPermission{{action(act::Preview{}, rescue_.preview, StepSpec::Check)}});
@@ -196,7 +186,7 @@ public:
             for (const Action& each : turn.preparations) {
                 const auto* const move = each.what.as<act::OffFailingDisk>();
                 if (move != nullptr && move->task == act::OffFailingDisk::Copy &&
-                    each.brokers.front() == rescue_.broker) {
+                    each.brokers.front() == rescue_.host.broker) {
                     command.add("%1 %2", {word::path(move->from), word::path(move->to)});
                     own = &turn;
                 }
@@ -208,12 +198,14 @@ public:
 private:
     Action action(Meaning what, const Command& command = {}, StepSpec::Kind kind = StepSpec::Own) const
     {
-        Action made{.what = std::move(what), .kind = kind, .host = rescue_.host};
-        if (rescue_.isForOrigin) {
-            made.hostOfBroker = rescue_.broker;
+        Action made = rescue_.host.action(kind, std::move(what), command);
+        if (!rescue_.host.hasOrigin) {
+            made.hostOfBroker.reset();
         }
-        return withCommand(std::move(made), rescue_.isForOrigin ? atOrigin(rescue_.origin, command) : command);
+        return made;
     }
+
+    Action stop() const { return action(InRescue::Stop, {}, StepSpec::Stop); }
 
     Command script(const std::string& text) const
     {
@@ -269,9 +261,9 @@ void placeRescueHere(Rescue& rescue, const Case& subject, const Broker& broker)
         return;
     }
     rescue.logDir = locked.front();
-    if (!addFactsOfThisHost(rescue.origin, subject, rescue.logDir)) {
-        rescue.origin = {.logDirs = locked};
-        addFactsOfThisHost(rescue.origin, subject, rescue.logDir);
+    if (!addFactsOfThisHost(rescue.host.origin, subject, rescue.logDir)) {
+        rescue.host.origin = {.logDirs = locked};
+        addFactsOfThisHost(rescue.host.origin, subject, rescue.logDir);
     }
 }
 
@@ -279,6 +271,7 @@ void placeRescueHere(Rescue& rescue, const Case& subject, const Broker& broker)
 
 void Rescue::checkPathsOfOrigin()
 {
+    const Origin& origin = host.origin;
     std::vector<std::string> paths = origin.logDirs.empty() ? std::vector{logDir} : origin.logDirs;
     if (!origin.settingsPath.empty()) {
         paths.push_back(origin.settingsPath);
@@ -305,18 +298,18 @@ std::vector<Rescue> rescuesOf(const Case& subject, const AssessOptions& options,
     for (const auto& [index, finding] : firstOfBroker) {
         const Broker& broker = subject.brokers()[index];
         Rescue rescue{.certainty = certaintyOfRescue(*finding, broker),
-                      .broker = index,
-                      .host = isForOrigin || origins.size() > 1 ? hostLabelOf(origins, index) : "",
-                      .logDir = logDirOnHost(origins[index], finding->logDir),
-                      .origin = origins[index],
-                      .isForOrigin = isForOrigin || !broker.running};
+                      .host = {.origin = origins[index],
+                               .label = isForOrigin || origins.size() > 1 ? hostLabelOf(origins, index) : "",
+                               .broker = index,
+                               .hasOrigin = isForOrigin || !broker.running},
+                      .logDir = logDirOnHost(origins[index], finding->logDir)};
         if (broker.running) {
             placeRescueHere(rescue, subject, broker);
         }
 
         // The check of a single partition says nothing about the start of its broker.
         const bool isWhole = options.partitions.empty() && !subject.logDirs()[finding->logDir].onlyDirs();
-        if (isWhole && !rescue.isForOrigin) {
+        if (isWhole && !rescue.host.hasOrigin) {
             const CaseCommands commands(subject, options);
             rescue.check = commands.check();
             rescue.preview = commands.preview();
@@ -344,7 +337,7 @@ void addRescues(Procedure& procedure, std::span<const Rescue> rescues)
         procedure = {.places = procedure.places, .isForOrigin = procedure.isForOrigin};
     }
 
-    const std::string host = rescues.size() == 1 ? rescues.front().host : "";
+    const std::string host = rescues.size() == 1 ? rescues.front().host.label : "";
     const auto add = [&procedure](const Action& action) { procedure.rescues.push_back({.preparations = {action}}); };
     if (isCertain || has(RescueCertainty::BrokerRuns)) {
         add({.what = isCertain ? InRescue::KeepRunning : InRescue::KeepRunningInDoubt, .host = host});

@@ -1,9 +1,7 @@
 #pragma once
 // The steps that rescue deleted segments from a running broker (core/health/brokers/held_segments.h).
 
-#include "core/case/origin.h"
-#include "core/health/assessment.h"
-#include "core/health/model/step_command.h"
+#include "core/steps/command_lines/cluster_hosts.h"
 #include "core/steps/procedure/procedure.h"
 
 namespace core {
@@ -16,12 +14,9 @@ struct Rescue {
         BrokerMayRun // nor is it known whether it runs
     };
     Certainty certainty = Certainty::Seen;
-    std::size_t broker = 0;  // as in Action::brokers
-    std::string host = {};   // as in Action::host
+    ClusterHost host = {};
     std::string logDir = {}; // the absolute path of any of its log dirs, on its host
-    Origin origin = {};
-    bool isForOrigin = false; // the commands are for an administrator of that host
-    Command check = {};       // of the whole broker
+    Command check = {};      // of the whole broker
     Command preview = {};
 
     /// Makes `check` and `preview` name the origin's log dirs and settings.

@@ -19,20 +19,16 @@ Text act::wordsOf(InRescue action, const Wording& /*wording*/)
         return sentence(
             CORE_TEXT("core", "If the broker's container ends with it, run the shell commands on the container's host, "
                               "under the broker's user ID and with the host's path of the log directory."));
-    case InRescue::HoldOpen:
-        return sentence(CORE_TEXT("core",
-                                  "As the broker's user, keep the deleted segments open in a background process. This "
-                                  "prints their size, which must fit into the folder at the end of the command."));
     case InRescue::Copy:
-        return sentence(CORE_TEXT("core", "Copy them at once. Producers can go on writing."));
+        return sentence(CORE_TEXT("core", "As the broker's user, copy the deleted segments at once. A background "
+                                          "process then keeps them open, and producers can go on writing."));
     case InRescue::Stop:
         return sentence(CORE_TEXT(
-            "core",
-            "If both commands succeeded, stop the broker, but not its host, and turn off its automatic restart."));
+            "core", "If that succeeded, stop the broker, but not its host, and turn off its automatic restart."));
     case InRescue::CopyAgain:
         return sentence(CORE_TEXT("core", "Copy the segments again, to get the records that were written since."));
     case InRescue::PutBack:
-        return sentence(CORE_TEXT("core", "Put the copies back into their partitions."));
+        return sentence(CORE_TEXT("core", "Put the segments back, with the records that were written since."));
     case InRescue::PutIntoCopyOfDisk:
         return sentence(CORE_TEXT("core", "If you have copied deleted segments, put them into their partitions. This "
                                           "writes nothing to the failing disk."));

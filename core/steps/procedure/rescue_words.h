@@ -10,7 +10,6 @@ enum class InRescue : std::uint8_t {
     KeepRunningInDoubt,
     LookIfBrokerRuns,
     ChoosePlace,
-    HoldOpen,
     Copy,
     Stop,
     CopyAgain,

@@ -100,10 +100,19 @@ struct RescueBench : test::StepBench {
     }
 };
 
+/// Returns what makes the command after it run this script for that tool.
+std::string standIn(const std::string& tool, const std::string& script)
+{
+    std::filesystem::create_directory(tool);
+    std::ofstream(tool + '/' + tool) << "#!/bin/sh\n" << script << '\n';
+    std::filesystem::permissions(tool + '/' + tool, std::filesystem::perms::owner_all);
+    return "PATH=$PWD/" + tool + ":$PATH; ";
+}
+
 /// The commands of the report, which has relative paths.
 class ReportedRescue {
 public:
-    enum Script : std::uint8_t { Hold, Copy, CopyAgain, PutBack };
+    enum Script : std::uint8_t { Copy, PutBack };
 
     ReportedRescue()
     {
@@ -116,9 +125,9 @@ public:
     }
 
     /// Empty if it succeeds.
-    std::string failureOf(Script script) const
+    std::string failureOf(Script script, const std::string& prelude = "") const
     {
-        const bool succeeds = std::system((commands_.at(script) + " >/dev/null 2>errors").c_str()) == 0;
+        const bool succeeds = std::system((prelude + commands_.at(script) + " >/dev/null 2>errors").c_str()) == 0;
         return succeeds ? "" : "failed: " + test::asText(test::readFile("errors"));
     }
 
@@ -232,7 +241,7 @@ private Q_SLOTS:
             QCOMPARE(std::system("PATH=/nonexistent /bin/bash unquoted 2>&1 | tail -1 | grep -q 'shell on the host'"),
                      0);
         }
-        QCOMPARE(scripts, 4);
+        QCOMPARE(scripts, 2);
     }
 
     void aRenamedSegmentNeedsNoRescue()
@@ -281,18 +290,16 @@ private Q_SLOTS:
         BrokerWithOpenFiles broker("data");
         QCOMPARE(std::system("rm data/.lock data/orders-0/*1178.log"), 0);
         const ReportedRescue rescue;
-        QCOMPARE(rescue.failureOf(ReportedRescue::Hold), "");
-        const std::filesystem::path firstHolder = std::filesystem::read_symlink("saved/fd").parent_path();
 
-        std::filesystem::remove(active);
-        QVERIFY(test::mentions(rescue.failureOf(ReportedRescue::Copy), "More segments were deleted"));
-        QCOMPARE(rescue.failureOf(ReportedRescue::Hold), "");
+        // A stand-in for sync deletes the active segment during the copy.
+        const std::string whileCopying = standIn("sync", "rm -f " + std::filesystem::absolute(active).string());
+        QVERIFY(test::mentions(rescue.failureOf(ReportedRescue::Copy, whileCopying), "More segments were deleted"));
+        const std::filesystem::path firstHolder = std::filesystem::read_symlink("saved/fd").parent_path();
+        QVERIFY(test::mentions(rescue.failureOf(ReportedRescue::Copy, standIn("stat", "echo 0")), "needs room"));
         QCOMPARE(rescue.failureOf(ReportedRescue::Copy), "");
 
         broker.append(active, "last");
         broker.stop();
-        QVERIFY(test::mentions(rescue.failureOf(ReportedRescue::PutBack), "may lack the last records"));
-        QCOMPARE(rescue.failureOf(ReportedRescue::CopyAgain), "");
         QCOMPARE(rescue.failureOf(ReportedRescue::PutBack), "");
         QVERIFY(test::asText(test::readFile(active)) == before + "last");
         QTRY_VERIFY(::access((firstHolder / "cwd").c_str(), F_OK) != 0);
@@ -306,14 +313,13 @@ private Q_SLOTS:
         BrokerWithOpenFiles broker("data");
         std::filesystem::remove(segment);
         const ReportedRescue rescue;
-        QCOMPARE(rescue.failureOf(ReportedRescue::Hold), "");
         QCOMPARE(rescue.failureOf(ReportedRescue::Copy), "");
 
         // Other processes get the IDs of the holder and of the broker.
         broker.stop();
         QCOMPARE(std::system("ln -sfn /proc/$PPID/fd saved/fd && ln -sfn /proc/$PPID saved/broker"), 0);
-        QVERIFY(test::mentions(rescue.failureOf(ReportedRescue::CopyAgain), "Go on with the copies"));
         QCOMPARE(rescue.failureOf(ReportedRescue::PutBack), "");
+        QVERIFY(test::mentions(test::asText(test::readFile("errors")), "may lack the last records"));
         QVERIFY(test::readFile(segment) == before);
     }
 
@@ -328,18 +334,18 @@ private Q_SLOTS:
         std::filesystem::remove_all(logDir + "/orders-0");
 
         const test::Json steps = RescueBench::check(logDir).steps();
-        QCOMPARE(test::stepKinds(steps), "advice advice advice stop advice advice check check start advice");
-        enum : std::uint8_t { Hold = 1, Copy = 2, CopyAgain = 4, PutBack = 5, DeleteCopies = 9 };
+        QCOMPARE(test::stepKinds(steps), "advice advice stop advice check check start advice");
+        enum : std::uint8_t { Copy = 1, PutBack = 3, DeleteCopies = 7 };
         const auto succeeds = [&steps](std::size_t step) {
             return std::system((steps.at(step).at("command").get<std::string>() + " >/dev/null 2>&1").c_str()) == 0;
         };
         const auto cleanUp = qScopeGuard([&] { succeeds(DeleteCopies); });
 
-        QVERIFY(succeeds(Hold) && succeeds(Copy));
-        QVERIFY(!succeeds(CopyAgain) && !succeeds(PutBack)); // the broker still runs
+        QVERIFY(succeeds(Copy));
+        QVERIFY(!succeeds(PutBack)); // the broker still runs
         broker.append(active, "last");
         broker.stop();
-        QVERIFY(succeeds(CopyAgain) && succeeds(PutBack));
+        QVERIFY(succeeds(PutBack));
         QVERIFY(test::asText(test::readFile(active)) == before + "last");
 
         test::writeFile(oldest, test::ofText("after a restart"));
