@@ -14,14 +14,13 @@ std::vector<FailingDisk> failingDisksIn(std::span<const HostIncident> incidents,
         const LogDirInfo& info = logDir.info;
         auto disk = std::ranges::find(disks, info.broker.node, &FailingDisk::node);
         if (disk == disks.end()) {
-            ClusterHost host{
-                .origin = info.origin.value_or(Origin()), .label = rawName(logDir.hostName), .broker = logDir.host};
+            ClusterHost host{.origin = info.origin.value_or(Origin()),
+                             .label = rawName(logDir.hostName),
+                             .broker = logDir.host,
+                             .isRunning = info.broker.running,
+                             .hasOrigin = info.origin.has_value()};
             host.origin.host = host.label;
-            disk = disks.insert(disk, {.host = std::move(host),
-                                       .isForOrigin = info.origin.has_value(),
-                                       .broker = logDir.host,
-                                       .node = info.broker.node,
-                                       .isRunning = info.broker.running});
+            disk = disks.insert(disk, {.host = std::move(host), .node = info.broker.node});
         }
         disk->host.origin.logDirs.push_back(logDir.commandPath());
 
@@ -52,7 +51,9 @@ Procedure leaveFailingDisksOfHosts(std::span<const FailingDisk> disks, std::span
                                    const HostedLogDirs& logDirs)
 {
     std::set<std::size_t> stopped;
-    std::ranges::transform(disks, std::inserter(stopped, stopped.end()), &FailingDisk::broker);
+    for (const FailingDisk& disk : disks) {
+        stopped.insert(*disk.host.broker);
+    }
     return leaveFailingDisksOnHosts(disks, placesOfHosts(hostsOfResults(hosts, logDirs), logDirs, stopped, {}),
                                     /*isOfCluster=*/true);
 }

@@ -10,7 +10,6 @@
 
 #include <algorithm>
 
-#include "core/case/origin_commands.h"
 #include "core/steps/procedure/failing_disk_words.h"
 #include "core/steps/procedure/frame_words.h"
 
@@ -30,16 +29,12 @@ bool hasManyReadErrors(const FailingDisk& disk)
     });
 }
 
-Action actionOffDisk(const FailingDisk& disk, OffFailingDisk what, Command command = {})
+Action actionOffDisk(const FailingDisk& disk, Meaning what, Command command = {})
 {
     // Otherwise the program and its backups would go beside a log dir, and so onto the failing disk.
-    Origin place = disk.host.origin;
-    place.logDirs.clear();
-
-    command.place = {};
-    return withCommand(
-        {.what = std::move(what), .brokers = {disk.broker}, .host = disk.host.label, .hostOfBroker = disk.host.broker},
-        disk.isForOrigin ? atOrigin(place, command) : command);
+    ClusterHost host = disk.host;
+    host.origin.logDirs.clear();
+    return host.action(StepSpec::Own, std::move(what), std::move(command));
 }
 
 Turn turnOffDisk(const FailingDisk& disk)
@@ -49,7 +44,8 @@ Turn turnOffDisk(const FailingDisk& disk)
         turn.preparations.push_back(actionOffDisk(disk, std::move(what), std::move(command)));
     };
     if (disk.isOfBroker) {
-        turn.stop = actionOffDisk(disk, {disk.isRunning ? OffFailingDisk::Stop : OffFailingDisk::KeepStopped});
+        turn.stop = actionOffDisk(
+            disk, OffFailingDisk{disk.host.isRunning ? OffFailingDisk::Stop : OffFailingDisk::KeepStopped});
         turn.stop->kind = StepSpec::Stop;
         turn.stop->caveats = {caveat::OutageOfStop{}};
     }
@@ -72,7 +68,8 @@ Turn turnOffDisk(const FailingDisk& disk)
                 Command("seglens salvage %1 -o %2 --keep-corrupt --yes", {word::path(dir.from), word::path(dir.to)}));
         turn.preparations.back().changesLogDir = true;
         if (disk.isOfBroker) {
-            turn.manualFixes.push_back(actionOffDisk(disk, {OffFailingDisk::PointAtCopy, dir.from, dir.to}));
+            turn.manualFixes.push_back(
+                actionOffDisk(disk, OffFailingDisk{OffFailingDisk::PointAtCopy, dir.from, dir.to}));
         }
     }
     return turn;
@@ -85,7 +82,7 @@ Action resultOfCopiedDisk(const FailingDisk& disk, bool isOfCluster)
         std::erase(host.origin.logDirs, dir.from);
         host.origin.logDirs.push_back(dir.to);
     }
-    return actionOffDisk(disk, {OffFailingDisk::WriteResultOfCopy}, commandOfStep(resultAction(host, isOfCluster)));
+    return actionOffDisk(disk, act::CheckWholeHost{}, commandOfStep(resultAction(host, isOfCluster)));
 }
 
 } // namespace
@@ -114,7 +111,7 @@ Procedure leaveFailingDisks(std::span<const FailingDisk> disks, std::vector<Step
     for (const FailingDisk& disk : disks) {
         procedure.turns.push_back(turnOffDisk(disk));
         if (disk.isOfBroker) {
-            start.brokers.push_back(disk.broker);
+            start.brokers.push_back(*disk.host.broker);
         }
     }
 

@@ -25,12 +25,9 @@ std::string newDirPlaceholder(std::size_t index, std::size_t count);
 /// What one broker has on failing disks.
 struct FailingDisk {
     std::vector<DirToCopy> dirs = {};
-    ClusterHost host = {};    // if `isForOrigin`, the paths are that host's, and its origin has all log dirs
-    bool isForOrigin = false; // the commands are for an administrator of that host
-    std::size_t broker = 0;   // as in Action::brokers
-    std::optional<std::int32_t> node = {};
-    bool isOfBroker = true; // false for files on which no broker starts, such as a fetched partition
-    bool isRunning = false;
+    ClusterHost host = {}; // if it has an origin, the paths are that host's, and the origin has all log dirs
+    std::optional<std::int32_t> node = {}; // tells the brokers of one result apart
+    bool isOfBroker = true;                // false for files on which no broker starts, such as a fetched partition
 };
 
 /// For files at hand. `paths` and `options` are those of the case, with the copies in place of the originals.

@@ -56,21 +56,6 @@ DirsToCopy dirsOnFailingDisks(const Case& subject, std::span<const Finding> find
     return dirs;
 }
 
-void nameEndsOfCopies(DirsToCopy& dirs, const CaseCommands& commands)
-{
-    std::size_t index = 0;
-    for (auto& [logDir, parts] : dirs) {
-        const std::size_t broker = commands.subject().logDirs()[logDir].broker;
-        const std::string from =
-            commands.isForOrigin() ? logDirOnHost(commands.origins()[broker], logDir) : commands.pathOfLogDir(logDir);
-        const std::string to = newDirPlaceholder(index++, dirs.size());
-        for (auto& [name, dir] : parts) {
-            dir.from = joinPath(from, name);
-            dir.to = joinPath(to, name);
-        }
-    }
-}
-
 /// Returns the paths of the case after the copies. One that would lead to an original gives way to the rest in it.
 std::vector<std::string> pathsWithCopies(const CaseCommands& commands, const DirsToCopy& dirs)
 {
@@ -130,22 +115,25 @@ std::optional<Procedure> procedureForFailingDisks(const CaseCommands& commands, 
     if (dirs.empty()) {
         return std::nullopt;
     }
-    nameEndsOfCopies(dirs, commands);
 
     std::vector<FailingDisk> disks;
-    for (const auto& [logDir, parts] : dirs) {
+    std::size_t copies = 0;
+    for (auto& [logDir, parts] : dirs) {
         const std::size_t broker = subject.logDirs()[logDir].broker;
-        auto disk = std::ranges::find(disks, broker, &FailingDisk::broker);
+        auto disk = std::ranges::find_if(disks, [broker](const auto& each) { return each.host.broker == broker; });
         if (disk == disks.end()) {
             const bool isCopy = isKnownCopy(subject.logDirs()[logDir]);
-            disk = disks.insert(disk, {.host = commands.isForOrigin() ? hostOfCase(commands, broker) : ClusterHost(),
-                                       .isForOrigin = commands.isForOrigin(),
-                                       .broker = broker,
-                                       .node = brokers[broker].node,
-                                       .isOfBroker = subject.brokers()[broker].rootFiles && !isCopy,
-                                       .isRunning = brokers[broker].running});
+            const ClusterHost atHand{.broker = broker, .isRunning = brokers[broker].running, .hasOrigin = false};
+            disk = disks.insert(disk, {.host = commands.isForOrigin() ? hostOfCase(commands, broker) : atHand,
+                                       .isOfBroker = subject.brokers()[broker].rootFiles && !isCopy});
         }
-        for (const auto& [name, dir] : parts) {
+
+        const std::string from =
+            disk->host.hasOrigin ? logDirOnHost(disk->host.origin, logDir) : commands.pathOfLogDir(logDir);
+        const std::string to = newDirPlaceholder(copies++, dirs.size());
+        for (auto& [name, dir] : parts) {
+            dir.from = joinPath(from, name);
+            dir.to = joinPath(to, name);
             disk->dirs.push_back(dir);
         }
     }

@@ -15,9 +15,9 @@
 #include "core/health/catalogue/finding_sets.h"
 #include "core/health/model/step_command.h"
 #include "core/health/replicas/empty_log_dir.h"
-#include "core/health/replicas/replica_phrases.h"
 #include "core/steps/command_lines/cluster_proof.h"
 #include "core/steps/command_lines/fetch_copies.h"
+#include "core/steps/procedure/cluster_words.h"
 #include "core/steps/procedure/disk_words.h"
 #include "core/steps/procedure/request_words.h"
 
@@ -200,7 +200,9 @@ private:
             host.isRunning = true;
         }
 
-        const Action start{.what = act::StartForAssignments{nodesPhrase(nodes)}, .kind = StepSpec::Start};
+        const Action start{.what = OnNewDisk{OnNewDisk::StartForAssignments, nodes},
+                           .caveats = {caveat::StartIsForAssignments{}},
+                           .kind = StepSpec::Start};
         procedure_.starts.emplace_back(start, UsersDecision{});
     }
 
@@ -300,7 +302,7 @@ private:
             procedure_.closing.push_back(
                 {.what = OnNewDisk{OnNewDisk::AskUnseenPeers, {unseenPeers.begin(), unseenPeers.end()}}});
         }
-        procedure_.closing.push_back({.what = OnNewDisk{OnNewDisk::AwaitPermission}, .kind = StepSpec::Hold});
+        procedure_.closing.push_back({.what = act::AwaitAnswer{}, .kind = StepSpec::Hold});
     }
 
     /// ssh hands its command to a shell as one argument, which Linux limits to 128 KiB. So many partitions take several

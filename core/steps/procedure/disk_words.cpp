@@ -36,10 +36,8 @@ Text act::wordsOf(const OnNewDisk& action, const Wording& wording)
                             : CORE_TEXT("core", "If you may not run Seglens: Add this file to the check instead."));
     case OnNewDisk::AskUnseenPeers:
         return sentence(CORE_TEXT("core", "Add such a result from %1, which may have further records."), {brokers});
-    case OnNewDisk::AwaitPermission:
-        return sentence(wording.isForCustomer()
-                            ? CORE_TEXT("core", "Start no broker until our answer says that it can be started.")
-                            : CORE_TEXT("core", "Start no broker until the merge says that it can be started."));
+    case OnNewDisk::StartForAssignments:
+        return sentence(CORE_TEXT("core", "Start %1 to learn the replica assignment."), {brokers});
     }
     return {};
 }
@@ -54,14 +52,6 @@ Text act::wordsOf(const CopyFromBackup& copy, const Wording& /*wording*/)
             "core",
             "None of these hosts has %1. If you have the old disk or a backup, copy those directories into %2 now."),
         {arg::text(names), arg::path(copy.logDir)});
-}
-
-Text act::wordsOf(const StartForAssignments& start, const Wording& /*wording*/)
-{
-    return sentence(
-        CORE_TEXT("core", "Start %1 to learn the replica assignment, best after copying their log directories. This is "
-                          "your decision: one that has lost records too can truncate the rest."),
-        {arg::text(start.brokers)});
 }
 
 Text caveat::wordsOf(AfterNewDisk caveat, const Wording& wording)

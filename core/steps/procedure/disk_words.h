@@ -18,7 +18,7 @@ struct OnNewDisk {
         Restore,
         SaveAssignments,
         AskUnseenPeers,
-        AwaitPermission
+        StartForAssignments // of the brokers that still have their data
     };
     Task task;
     std::vector<std::int32_t> nodes = {};
@@ -32,12 +32,6 @@ struct CopyFromBackup {
     std::string logDir;
 };
 Text wordsOf(const CopyFromBackup& copy, const Wording& wording);
-
-/// Starts the brokers that still have their data, in a stopped cluster whose assignments are unknown.
-struct StartForAssignments {
-    Text brokers;
-};
-Text wordsOf(const StartForAssignments& start, const Wording& wording);
 
 } // namespace core::act
 

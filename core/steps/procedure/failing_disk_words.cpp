@@ -33,8 +33,6 @@ Text act::wordsOf(const OffFailingDisk& action, const Wording& wording)
     case OffFailingDisk::CheckCopy:
         return sentence(CORE_TEXT(
             "core", "Check the copy, and follow the steps of that check. They restore what other replicas have."));
-    case OffFailingDisk::WriteResultOfCopy:
-        return sentence(CORE_TEXT("core", "Check the copy. The file that this writes has no records."));
     case OffFailingDisk::FollowMerge:
         return sentence(CORE_TEXT("core", "Merge that result with those of the other hosts, and follow the steps of "
                                           "the merge. Start no broker until Seglens says that it \"can be started\"."));

@@ -15,7 +15,6 @@ struct OffFailingDisk {
         Copy,
         PointAtCopy,
         CheckCopy,
-        WriteResultOfCopy,
         FollowMerge,
         FollowReport
     };
