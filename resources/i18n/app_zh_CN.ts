@@ -20878,10 +20878,6 @@
         <translation>%1 不是 .log 或 .checkpoint 文件。seglens fields 可以显示其内容</translation>
     </message>
     <message>
-        <source>%1 The cluster is already running without %2, which you should bring back first if you can.</source>
-        <translation>%1集群目前已经缺少 %2，请尽量先将其恢复。</translation>
-    </message>
-    <message>
         <source>%1 deleted</source>
         <translation>%1 条已删除</translation>
     </message>
@@ -23348,10 +23344,6 @@
         <translation>broker 的检查点指向了其日志中并不存在的消息。</translation>
     </message>
     <message>
-        <source>The repair is optional if you start this node last, because a majority of the controller quorum is intact.</source>
-        <translation>控制器仲裁的多数节点完好，因此如果最后启动此节点，也可以不修复。</translation>
-    </message>
-    <message>
         <source>The affected nodes are a majority of the controller quorum, so they can elect a leader that lacks metadata records.</source>
         <translation>受影响的节点占控制器仲裁的多数，因此可能选出缺少元数据消息的 leader。</translation>
     </message>
@@ -23876,10 +23868,6 @@
     <message>
         <source>Once {broker} becomes the leader, the other replicas adopt its log start offset and delete their copies, which makes the loss permanent. On {adopters}, the log start offset has already moved, but the records are still on disk.</source>
         <translation>一旦 {broker} 成为 leader，其他副本就会采用它的日志起始偏移量并删除各自的数据，消息将永久丢失。{adopters} 上的日志起始偏移量已经前移，但消息仍在磁盘上。</translation>
-    </message>
-    <message>
-        <source>The repair is optional, because this replica starts as a follower and fetches the missing records.</source>
-        <translation>可以不修复，因为此副本会以 follower 身份启动并拉取缺失的消息。</translation>
     </message>
     <message>
         <source>The directory is missing on {broker}, and with it the records at {offsets}. {intact}</source>
@@ -25086,10 +25074,6 @@
     <message>
         <source>The metadata log of {broker} is incomplete. Without a repair, the node fetches the rest at startup.</source>
         <translation>{broker} 的元数据日志不完整。如果不修复，节点会在启动时拉取其余部分。</translation>
-    </message>
-    <message>
-        <source>The repair is optional, because this replica starts as a follower and catches up with the leader.</source>
-        <translation>修复是可选的，因为此副本会作为 follower 启动并追上 leader。</translation>
     </message>
     <message>
         <source>Records of {dir} are corrupt or missing on {broker}. Some were uploaded to tiered storage, and other replicas have the rest.</source>
@@ -27498,10 +27482,6 @@
         <translation>该目录格式化之前，KRaft 模式的 broker 无法启动。在 ZooKeeper 模式下，它会以空目录启动。</translation>
     </message>
     <message>
-        <source>Start no broker until our answer says that it can be started.</source>
-        <translation>在我们答复可以启动之前，不要启动任何 broker。</translation>
-    </message>
-    <message>
         <source>A disk was replaced or formatted between %2 and %1. Reading %1, which is newer. Keep %2, which shows what the old disk held.</source>
         <translation>在 %2 与 %1 之间有磁盘被更换或格式化。现读取较新的 %1。请保留 %2，它记录了旧磁盘上的内容。</translation>
     </message>
@@ -27550,10 +27530,6 @@
     <message>
         <source>Truncate the metadata log at the damage. No topic disappears.</source>
         <translation>在损坏处截断元数据日志。不会有主题消失。</translation>
-    </message>
-    <message>
-        <source>The changes to the metadata from offset {damagedAt} on, such as new ACLs or users.</source>
-        <translation>从偏移量 {damagedAt} 起的元数据变更，例如新建的 ACL 或用户。</translation>
     </message>
     <message>
         <source>This node is the only voter. Restore the metadata log from a backup, or let a new cluster adopt the records.</source>
@@ -27634,10 +27610,6 @@
     <message>
         <source>Start %1.</source>
         <translation>启动 %1。</translation>
-    </message>
-    <message>
-        <source>If that cannot be done, a start is your decision. It can truncate logs, so copy the log directories aside first.</source>
-        <translation>如果做不到，是否启动由你决定。启动可能截断日志，因此请先备份日志目录。</translation>
     </message>
     <message>
         <source>The best one to begin with is %1.</source>
@@ -28878,10 +28850,6 @@
         <translation>间隔过大</translation>
     </message>
     <message>
-        <source>Before you start it, follow seglens report instead.</source>
-        <translation>启动它之前，请改按 seglens report 的步骤操作。</translation>
-    </message>
-    <message>
         <source>%1 contains no Kafka log directory, partition or segment. Open the directory named by log.dirs, or pass the results of check --jsonl to seglens report --from.</source>
         <translation>%1 中没有 Kafka 日志目录、分区或日志段。请打开 log.dirs 指定的目录，或把 check --jsonl 的结果交给 seglens report --from。</translation>
     </message>
@@ -28928,10 +28896,6 @@
     <message>
         <source>The files do not show whether that takes away the only copy of records of %1. If so, consumers lose them.</source>
         <translation>无法从文件判断这是否会移走 %1 中消息的唯一副本。如果是，消费者将丢失这些消息。</translation>
-    </message>
-    <message>
-        <source>Keep the files: consumers lose their records until a new cluster has adopted them.</source>
-        <translation>请保留移走的文件：在新集群接管之前，消费者将读不到其中的消息。</translation>
     </message>
     <message>
         <source>The files do not show whether it also has the only copy of records of %1.</source>
@@ -29162,24 +29126,8 @@
         <translation>以 broker 的用户列出它仍打开着的已删除日志段。如果没有，请跳过接下来的 %1 步。</translation>
     </message>
     <message>
-        <source>As the broker&apos;s user, keep the deleted segments open in a background process. This prints their size, which must fit into the folder at the end of the command.</source>
-        <translation>以 broker 的用户，用后台进程保持已删除的日志段打开。命令会输出它们的大小，命令末尾的文件夹必须容纳得下。</translation>
-    </message>
-    <message>
-        <source>Copy them at once. Producers can go on writing.</source>
-        <translation>立即复制它们。生产者可以继续写入。</translation>
-    </message>
-    <message>
-        <source>If both commands succeeded, stop the broker, but not its host, and turn off its automatic restart.</source>
-        <translation>如果两条命令都成功，请停止 broker（不要关闭主机），并关闭其自动重启。</translation>
-    </message>
-    <message>
         <source>Copy the segments again, to get the records that were written since.</source>
         <translation>再次复制这些日志段，以取得此后写入的消息。</translation>
-    </message>
-    <message>
-        <source>Put the copies back into their partitions.</source>
-        <translation>把复制出的文件放回各自的分区。</translation>
     </message>
     <message>
         <source>Check again. If that finds a problem, such as missing indexes, follow its steps up to the start.</source>
@@ -29528,10 +29476,6 @@
     <message>
         <source>Replace %1 with %2 in the broker&apos;s settings (log.dirs, metadata.log.dir). Keep the old disk until the broker runs again.</source>
         <translation>在 broker 的配置（log.dirs、metadata.log.dir）中把 %1 换成 %2。broker 重新运行之前，请保留旧磁盘。</translation>
-    </message>
-    <message>
-        <source>Check the copy. The file that this writes has no records.</source>
-        <translation>检查这份拷贝。此命令写出的文件不含消息。</translation>
     </message>
     <message>
         <source>Stop %1, and turn off its automatic restart. Write nothing to its failing disk.</source>
@@ -30630,14 +30574,6 @@
         <translation>再附上 %1 的同类结果，那里可能还有更多消息。</translation>
     </message>
     <message>
-        <source>Start no broker until the merge says that it can be started.</source>
-        <translation>在合并结果表明可以启动之前，不要启动任何 broker。</translation>
-    </message>
-    <message>
-        <source>Start %1 to learn the replica assignment, best after copying their log directories. This is your decision: one that has lost records too can truncate the rest.</source>
-        <translation>启动 %1 以获知副本分配，最好先复制它们的日志目录。这需要你自行决定：同样丢失了消息的 broker 可能截断其余副本。</translation>
-    </message>
-    <message>
         <source>Keep the other brokers running until this command lists no partitions.</source>
         <translation>在此命令不再列出任何分区之前，请让其他 broker 保持运行。</translation>
     </message>
@@ -30734,10 +30670,6 @@
         <translation>如果显示“%1”（can be started），则启动它们。</translation>
     </message>
     <message>
-        <source>In other cases, and after an unclean election, first check all brokers together.</source>
-        <translation>其他情况下，以及发生过 unclean 选举后，请先一并检查所有 broker。</translation>
-    </message>
-    <message>
         <source>These steps do not make it safe to start %1. If nothing more can be saved, the start is your decision. Copy the affected partitions elsewhere first.</source>
         <translation>完成这些步骤后，仍不能安全地启动 %1。如果已无法挽回更多数据，是否启动由你决定。请先把受影响的分区复制到别处。</translation>
     </message>
@@ -30818,10 +30750,6 @@
         <translation>因为%1，此修复未经模拟，请先阅读方案再确认。</translation>
     </message>
     <message>
-        <source>The same applies to other replicas, which the plan lists.</source>
-        <translation>还有其他副本也是如此，方案中会列出。</translation>
-    </message>
-    <message>
         <source>This command covers %1.</source>
         <translation>这条命令处理 %1。</translation>
     </message>
@@ -30868,10 +30796,6 @@
     <message>
         <source>This can be undone.</source>
         <translation>此操作可以撤销。</translation>
-    </message>
-    <message>
-        <source>The results do not show how to repair this host. Check it and follow the steps shown, but start no broker from there.</source>
-        <translation>仅凭检查结果无法确定如何修复这台主机。请检查它并按显示的步骤操作，但不要据此启动任何 broker。</translation>
     </message>
     <message>
         <source>Save the current leaders of all partitions.</source>
@@ -30924,10 +30848,6 @@
     <message>
         <source>The ends of %1 are destroyed, and no other replica has them.</source>
         <translation>%1 的末尾已损毁，其他副本也没有这些部分。</translation>
-    </message>
-    <message>
-        <source>Do not accept any loss until you have a result from %1, which may have the records.</source>
-        <translation>在拿到 %1 的结果之前不要接受任何丢失，那里可能有这些消息。</translation>
     </message>
     <message>
         <source>Otherwise send us the results.</source>
@@ -30986,16 +30906,8 @@
         <translation>如果没有拷贝，请接受丢失。没有这些消息，broker 也能运行。</translation>
     </message>
     <message>
-        <source>If only your copy lacks the .log files, copy them too.</source>
-        <translation>如果只是你的拷贝缺少 .log 文件，请把它们也复制过来。</translation>
-    </message>
-    <message>
         <source>Copy %1 from another replica (%2) to a folder outside the log directory, and pass that folder as COPY.</source>
         <translation>将 %1 从另一个副本（%2）复制到日志目录之外的文件夹，并将该文件夹作为 COPY 传入。</translation>
-    </message>
-    <message>
-        <source>If no replica or backup has the records, accept the loss: %1</source>
-        <translation>如果所有副本和备份都没有这些消息，请接受丢失：%1</translation>
     </message>
     <message>
         <source>Do not start any broker until you have backed up the files and decided what to keep. Seglens has no safe repair for %1.</source>
@@ -31032,10 +30944,6 @@
     <message>
         <source>The answer &quot;Only a start can show that it is over&quot; also allows the start.</source>
         <translation>结果为“只有启动才能证明它已经结束”时，同样允许启动。</translation>
-    </message>
-    <message>
-        <source>An election can truncate replicas on other brokers, if any. If one is running, add the output of kafka-topics --describe.</source>
-        <translation>如果还有其他 broker，选举可能截断它们的副本。若其中有正在运行的，请加上 kafka-topics --describe 的输出。</translation>
     </message>
     <message>
         <source>Find or restore the missing partitions before the broker starts. If no broker or backup has them, a start is your decision: they begin empty, and their groups need a reset.</source>
@@ -31174,14 +31082,6 @@
     <message>
         <source>The next step includes a start. Take it only when Seglens has previewed the broker&apos;s files and allows it.</source>
         <translation>下一步包含启动操作。须经 Seglens 预览该 broker 的文件并允许后才能执行。</translation>
-    </message>
-    <message>
-        <source>The next step includes a start. Take it only if %1 is the only one, or kafka-topics shows other brokers leading all its replicated partitions.</source>
-        <translation>下一步包含启动操作。仅当集群中只有这一个 %1，或 kafka-topics 显示其所有多副本分区的 leader 都在其他 broker 上时才执行。</translation>
-    </message>
-    <message>
-        <source>The next step includes a start. Take it only if kafka-topics shows another broker leading each replicated partition of %1.</source>
-        <translation>下一步包含启动操作。对于 %1，仅当 kafka-topics 显示其每个多副本分区的 leader 都在其他 broker 上时才执行。</translation>
     </message>
     <message>
         <source>This node is the only voter, so no other node has its metadata log. If you have an intact __cluster_metadata-0, as in a backup or by seglens undo, restore it and check again instead.</source>
@@ -31856,14 +31756,6 @@
         </translation>
     </message>
     <message>
-        <source>Fetch the files that show that %1 has no copy of the lost records.</source>
-        <translation>取回能表明 %1 上也没有这些丢失消息的文件。</translation>
-    </message>
-    <message>
-        <source>If it finds more records lost than this report does, fetch again before you accept that.</source>
-        <translation>如果它发现丢失的消息比本报告多，请先重新取回，再接受丢失。</translation>
-    </message>
-    <message>
         <source>The command comes from this host&apos;s result, so read it before you run it.</source>
         <translation>该命令来自这台主机的结果，运行前请先阅读。</translation>
     </message>
@@ -31980,10 +31872,6 @@
         <translation>分区 %2 的%1</translation>
     </message>
     <message>
-        <source>This removes %1, so export them first if you need them.</source>
-        <translation>这会删除%1，如果需要这些消息，请先导出。</translation>
-    </message>
-    <message>
         <source>%1. The other replicas have deleted them, but the files do not show that they have expired.</source>
         <translation>%1。其他副本已删除这些消息，但文件并未表明它们已过期。</translation>
     </message>
@@ -31998,10 +31886,6 @@
     <message>
         <source>at least %1</source>
         <translation>至少 %1</translation>
-    </message>
-    <message>
-        <source>This removes %1.</source>
-        <translation>这会移除%1。</translation>
     </message>
     <message>
         <source>If you still need the old records that the repair removes, export them.</source>
@@ -32028,10 +31912,6 @@
         <translation>broker 启动前也需要执行同样的步骤，相应的命令见 seglens report。</translation>
     </message>
     <message>
-        <source>Begin with the steps below, which hold with either answer.</source>
-        <translation>请先执行下面的步骤，它们对两种回答都适用。</translation>
-    </message>
-    <message>
         <source>A majority of the controller quorum is intact. Without the repair, this node has to start last.</source>
         <translation>控制器仲裁的多数节点完好。如果不修复，此节点必须最后启动。</translation>
     </message>
@@ -32052,20 +31932,12 @@
         <translation>如果所有副本和备份都没有这些消息，接受丢失的命令是：%1</translation>
     </message>
     <message>
-        <source>The .log files may be missing only from your copy.</source>
-        <translation>也可能只是这份拷贝缺少 .log 文件。</translation>
-    </message>
-    <message>
         <source>These files are still needed: consumers lose their records until a new cluster has adopted them.</source>
         <translation>这些文件仍然有用：在新集群接管它们之前，消费者读不到其中的消息。</translation>
     </message>
     <message>
         <source>%1 The cluster is already running without %2, so this stop is safer after that outage has ended.</source>
         <translation>%1集群中已经缺少 %2，等其恢复后再停止更安全。</translation>
-    </message>
-    <message>
-        <source>Without that, a start is your decision. It can truncate logs, which only an earlier copy of the log directories can undo.</source>
-        <translation>否则，是否启动需自行决定。启动可能截断日志，届时只能靠事先复制的日志目录还原。</translation>
     </message>
     <message>
         <source>Other cases, and any unclean election, need a check of all brokers together.</source>
@@ -32086,10 +31958,6 @@
     <message>
         <source>The restore removes outdated records.</source>
         <translation>此次恢复会删除过时的消息。</translation>
-    </message>
-    <message>
-        <source>If it refuses a second time, run the collector with these partitions on each host.</source>
-        <translation>如果它再次拒绝执行，请在每台主机上运行收集脚本，并带上这些分区。</translation>
     </message>
     <message>
         <source>If only your copy lacks the .log files, it just needs them too.</source>
@@ -32118,6 +31986,14 @@
     <message>
         <source>--repaired: these paths have no partition %1</source>
         <translation>--repaired：这些路径中没有分区 %1</translation>
+    </message>
+    <message>
+        <source>The steps below hold with either answer.</source>
+        <translation>下面的步骤对两种回答都适用。</translation>
+    </message>
+    <message>
+        <source>Each lacks records that a peer has.</source>
+        <translation>它们都缺少其他副本上有的消息。</translation>
     </message>
 </context>
 <context>

@@ -104,8 +104,7 @@ constexpr FindingText kElectableVariant{
 constexpr FindingText kVoterVariant{
     .variant = "voter",
     .inService = CORE_TEXT(
-        "core",
-        "The repair is optional if you start this node last, because a majority of the controller quorum is intact."),
+        "core", "A majority of the controller quorum is intact. Without the repair, this node has to start last."),
     .fix = kRestoreFix,
     .traits = Trait::Refetched,
     .consequence = {CORE_TEXT(
@@ -318,8 +317,7 @@ CORE_TABLE CheckRow kReplicaRows[] = {
           // The replica lacks only its end, or fetches what it lacks, and no election discards records.
           {.variant = "follower",
            .inService = CORE_TEXT(
-               "core",
-               "The repair is optional, because this replica starts as a follower and fetches the missing records."),
+               "core", "Without the repair, this replica lacks the records until it has fetched them as a follower."),
            .fix = kRestoreFix,
            .traits = Trait::Refetched,
            .consequence = {CORE_TEXT("core",
@@ -379,8 +377,7 @@ CORE_TABLE CheckRow kReplicaRows[] = {
           // Added to "follower" if some of the records are only in tiered storage.
           {.variant = "follower-tiered",
            .inService = CORE_TEXT(
-               "core",
-               "The repair is optional, because this replica starts as a follower and catches up with the leader."),
+               "core", "Without the repair, this replica is out of sync until it has caught up as a follower."),
            .consequence = {CORE_TEXT("core", "Records of {dir} are corrupt or missing on {broker}. Some were uploaded "
                                              "to tiered storage, and other replicas have the rest.")}},
           // Added to "follower-tiered" if no other replica has any of the records.

@@ -77,8 +77,8 @@ Text reasonOfUnprovenReplica(const ReplicaAtStart& replica, StartState state)
 
 Text reasonOfUnknownAssignments()
 {
-    return sentence(CORE_TEXT("core", "An election can truncate replicas on other brokers, if any. If one is running, "
-                                      "add the output of kafka-topics --describe."));
+    return sentence(CORE_TEXT("core", "An election can truncate replicas on other brokers, if any. "
+                                      "The output of kafka-topics --describe can rule that out."));
 }
 
 Text evidenceNotGiven(const StartFacts& facts)

@@ -129,6 +129,20 @@ PermissionWords wordsOfState(const StartPermission& permission, StartState state
     return {};
 }
 
+/// Whether several brokers are held, and each lacks records that a peer has. The titles often name only one of them.
+bool areAllHeldForLackingRecords(const Assessment& assessment)
+{
+    const StartPermission& permission = assessment.startPermission;
+    const auto isHeldAndLacks = [&permission](const BrokerAtStart& broker) {
+        const BrokerPermission* const own = broker.identity.broker ? permission.of(*broker.identity.broker) : nullptr;
+        return own != nullptr && own->peers.state == StartState::Unsafe &&
+               std::ranges::any_of(broker.replicas, &ReplicaAtStart::lacksAcknowledged);
+    };
+    const auto held = std::ranges::count(permission.brokers, StartState::Unsafe, &BrokerPermission::state);
+    return held > 1 && assessment.startFacts &&
+           std::ranges::count_if(assessment.startFacts->brokers, isHeldAndLacks) == held;
+}
+
 /// Beside the titles of grave problems, the full reason of a hold would repeat one of them, with the figure of a single
 /// partition. Empty if there is no hold, or no title explains it.
 Text briefReasonOfHold(const Assessment& assessment)
@@ -143,8 +157,13 @@ Text briefReasonOfHold(const Assessment& assessment)
     if (verdict.startup.outcome == NextStartup::Outcome::DirOffline) {
         return sentence(CORE_TEXT("core", "A log directory would go offline."));
     }
-    return verdict.problem.severity == Severity::Loss ? sentence(CORE_TEXT("core", "A start can lose records."))
-                                                      : Text();
+    const bool lossLeads =
+        !assessment.incidents.empty() && assessment.incidents.front().first.severity == Severity::Loss;
+    if (verdict.problem.severity != Severity::Loss && !lossLeads) {
+        return {};
+    }
+    return sentence(areAllHeldForLackingRecords(assessment) ? CORE_TEXT("core", "Each lacks records that a peer has.")
+                                                            : CORE_TEXT("core", "A start can lose records."));
 }
 
 } // namespace

@@ -162,10 +162,11 @@ private:
     void addConditionOnLeaders(const BrokerIndexes& waiting, bool mayBeAlone)
     {
         const char* const words =
-            mayBeAlone ? CORE_TEXT("core", "The next step includes a start. Take it only if %1 is the only one, or "
-                                           "kafka-topics shows other brokers leading all its replicated partitions.")
-                       : CORE_TEXT("core", "The next step includes a start. Take it only if kafka-topics shows another "
-                                           "broker leading each replicated partition of %1.");
+            mayBeAlone
+                ? CORE_TEXT("core", "In a cluster of several brokers, run kafka-topics before the next step starts %1. "
+                                    "Go on only if it shows others leading all its replicated partitions.")
+                : CORE_TEXT("core", "Run kafka-topics before the next step starts %1. Go on only if it shows another "
+                                    "broker leading each replicated partition.");
         addCondition(sentence(words, {wording_.names(waiting)}));
     }
 
@@ -188,7 +189,7 @@ private:
         if (!areHostsMerged) {
             addFirstCaveat(
                 condition,
-                CORE_TEXT("core", "In other cases, and after an unclean election, first check all brokers together."));
+                CORE_TEXT("core", "Other cases, and any unclean election, need a check of all brokers together."));
         }
         if (areHostsMerged || (isWholeClusterDown(places) && basis.free.empty())) {
             condition.caveats.emplace_back(caveat::StartWithoutProof{});
@@ -242,8 +243,8 @@ Text act::wordsOf(const StartWithoutDirs& /*start*/, const Wording& wording)
 
 Text caveat::wordsOf(const StartWithoutProof& /*caveat*/, const Wording& wording)
 {
-    Text risk = sentence(CORE_TEXT("core", "If that cannot be done, a start is your decision. It can truncate logs, so "
-                                           "copy the log directories aside first."));
+    Text risk = sentence(CORE_TEXT("core", "Without that, a start is your decision. It can truncate logs, so it needs "
+                                           "a fresh copy of the log directories first."));
     for (std::size_t i = 0; i < wording.places.size(); ++i) {
         if (wording.places[i].proof.isBestToStart && wording.places[i].hasPeers) {
             return followedBy(risk,

@@ -96,7 +96,7 @@ Text stopWarning(const ClusterState& cluster, std::int32_t node, const std::set<
     // The outage may be due to the nodes that are down already. With those back, the stop may cause none at all.
     return sentence(
         CORE_TEXT("core",
-                  "%1 The cluster is already running without %2, which you should bring back first if you can."),
+                  "%1 The cluster is already running without %2, so this stop is safer after that outage has ended."),
         {arg::text(outage), arg::text(nodesPhrase(othersDown))});
 }
 
