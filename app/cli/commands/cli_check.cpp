@@ -184,7 +184,8 @@ private:
             .say = say_,
             .inventoryCommand = result.coverage.partitions > 1 ? inventoryCommand() : "",
             .diskUseOf = [&](std::size_t logDir,
-                             const std::string& namedTopic) { return diskUseInBrief(logDir, namedTopic, result); }};
+                             const std::string& namedTopic) { return diskUseInBrief(logDir, namedTopic, result); },
+            .workingDir = core::workingDir().value_or("")};
         writeLines(core::answerLines(result, layout));
         if (session_.arguments().verbose && !result.outlook.downgrade.empty()) {
             document_.line(say_(result.outlook.downgrade), core::Tone::Dim);

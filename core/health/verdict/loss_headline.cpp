@@ -189,19 +189,22 @@ void namePartitionInReasons(CaseIncident& incident, const Finding& cause)
     }
 }
 
-Text withDiscard(const CountedTitle& title, const Loss& loss)
+/// Whether the title counts some of the records that a start discards, but not all.
+bool countsPartOfDiscard(const CountedTitle& title, const Assessment& assessment, const Loss& loss)
 {
-    const std::int64_t total = loss.total(&PartitionLoss::discarded);
-    if (total == 0 || total == title.discarded) {
-        return title.text;
+    const std::int64_t truncated = loss.total(&PartitionLoss::discarded);
+    const bool addsStrays = totalDiscardSentence(assessment, loss) != discardSentence(loss);
+    return title.discarded > 0 && truncated > 0 && (title.discarded != truncated || addsStrays);
+}
+
+/// Two counts of one loss read as a contradiction, so the total takes the place of a part.
+Text withDiscard(const CountedTitle& title, const Assessment& assessment, const Loss& loss)
+{
+    if (countsPartOfDiscard(title, assessment, loss)) {
+        return totalDiscardSentence(assessment, loss);
     }
-    if (title.discarded == 0) {
-        return extendedTitle(title.text, discardSentence(loss));
-    }
-    const Text inTotal = sentence(
-        CORE_TEXT("core", "In total, startup can discard %1 of %2."),
-        {arg::text(discardedRecordsPhrase(loss)), arg::text(lossPlacePhrase(loss, &PartitionLoss::discarded))});
-    return extendedTitle(inTotal, title.text);
+    const bool lacksCount = title.discarded == 0 && loss.total(&PartitionLoss::discarded) > 0;
+    return lacksCount ? extendedTitle(title.text, totalDiscardSentence(assessment, loss)) : title.text;
 }
 
 /// The total that opens the headline, if the first title counts the records of only one of several partitions.
@@ -268,11 +271,9 @@ Text withFurtherTotals(Text title, const Assessment& assessment, const Loss& los
     const Incident& first = assessment.incidents.front().first;
     const bool namesDestroyed =
         !titleCountsDestroyed(assessment, first) && !assessment.findings[first.cause].copyExplains;
-    const bool namesDiscard =
-        loss.total(&PartitionLoss::discarded) > 0 && incidentToNameDiscard(assessment) == std::size_t{0};
     for (const Text& total :
          {unreadableRecordsSentence(assessment.verdict.affected()), namesDestroyed ? destroyedSentence(loss) : Text(),
-          misindexedTotalSentence(assessment, first), namesDiscard ? totalWithStraysSentence(assessment) : Text()}) {
+          misindexedTotalSentence(assessment, first)}) {
         title = total.empty() ? title : extendedTitle(title, total);
     }
     return title;
@@ -337,11 +338,15 @@ void nameLossInHeadline(Assessment& assessment)
         if (own.text != incident.title && loss.partitions.size() > 1) {
             namePartitionInReasons(incident, cause);
         }
+        if (inList.discard == incident.index && countsPartOfDiscard(own, assessment, loss)) {
+            incident.why.push_back(
+                sentence(CORE_TEXT("core", "For this reason alone, %1"), {arg::afterComma(own.text)}));
+        }
 
         // A figure that has left the headline must not get lost on the way.
         const ToldBy toldBy = incident.index == alone.lostForGood ? ToldBy::CountOrOffsets : ToldBy::Count;
         const auto titleWith = [&](const LossPlacement& placement) {
-            const Text title = placement.discard == incident.index ? withDiscard(own, loss) : own.text;
+            const Text title = placement.discard == incident.index ? withDiscard(own, assessment, loss) : own.text;
             if (incident.index == 0 && !total.empty()) {
                 return extendedTitle(total, title);
             }
@@ -371,7 +376,7 @@ Text headlineWithLoss(const Assessment& assessment, const Loss& loss)
     const Text ofFindings = incidentTitleInCase(findingsOf(assessment), repeats.front(), loss);
     const CountedTitle own = countedTitle(ofFindings, assessment, first, loss);
     const Text title = incidentToNameDiscard(assessment) == std::size_t{0}
-                           ? withDiscard(own, loss.withoutDiscardOfDestroyed())
+                           ? withDiscard(own, assessment, loss.withoutDiscardOfDestroyed())
                            : own.text;
     if (const Text total = leadingTotal(assessment, loss); !total.empty()) {
         return withFurtherTotals(extendedTitle(total, title), assessment, loss);

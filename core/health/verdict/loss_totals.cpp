@@ -78,15 +78,15 @@ Text misindexedTotalSentence(const Assessment& assessment, const Incident& incid
                      arg::text(lossPlacePhrase(all, &PartitionLoss::missing))});
 }
 
-Text totalWithStraysSentence(const Assessment& assessment)
+Text totalDiscardSentence(const Assessment& assessment, const Loss& loss)
 {
     const std::int64_t truncated = assessment.verdict.loss.total(&PartitionLoss::discarded);
     if (truncated == 0 || std::ranges::none_of(assessment.findings, disownsRecords)) {
-        return {};
+        return discardSentence(loss);
     }
     const Loss all = sumsOfState(assessment.verdict.affected(), RecordState::Discardable);
     if (all.total(&PartitionLoss::missing) <= truncated) {
-        return {};
+        return discardSentence(loss);
     }
     return sentence(CORE_TEXT("core", "In total, startup can discard %1 of %2."),
                     {arg::text(lostRecordsPhrase(all, &PartitionLoss::missing)),

@@ -20,9 +20,9 @@ Text lackedTotalSentence(const Loss& lacked);
 /// counts skipped records, and there are more.
 Text misindexedTotalSentence(const Assessment& assessment, const Incident& incident);
 
-/// "In total, startup can discard 450 records of orders-0." Loss counts only what is truncated. This is empty unless
-/// that is something, and replicas that startup sets aside as stray add to it.
-Text totalWithStraysSentence(const Assessment& assessment);
+/// The one figure for what a start discards. `loss` counts only what is truncated. If that is something, the replicas
+/// that startup sets aside as stray count too.
+Text totalDiscardSentence(const Assessment& assessment, const Loss& loss);
 
 /// Whether the incident's own title would only count a discard of records that a crash has destroyed.
 bool titleCountsDestroyed(const Assessment& assessment, const Incident& incident);

@@ -372,15 +372,18 @@ std::vector<Text> answerSentences(const SourceQuestion& question, CrashSteps ste
 {
     const char* const yes = question.isOfHosts ? CORE_TEXT("core", "Yes: %1 Check again there with --source live-copy.")
                                                : CORE_TEXT("core", "Yes: %1 Add --source live-copy.");
+    const char* no = CORE_TEXT("core", "No, or not sure: %1");
     const char* howToGoOn = CORE_TEXT("core", "Add --source crashed to get the steps.");
     if (steps == CrashSteps::Below) {
         howToGoOn = CORE_TEXT("core", "Follow the steps under \"If no\".");
     } else if (question.isOfHosts) {
         howToGoOn =
             CORE_TEXT("core", "Check again there with --source crashed, and merge the results to get the steps.");
+    } else if (steps == CrashSteps::AfterCommonOnes) {
+        no = CORE_TEXT("core", "No, or not sure: %1 Add --source crashed.");
+        howToGoOn = CORE_TEXT("core", "The steps below hold with either answer.");
     }
-    return {sentence(yes, {arg::afterComma(question.ifYes)}),
-            sentence(CORE_TEXT("core", "No, or not sure: %1"), {arg::afterComma(question.ifNo)}),
+    return {sentence(yes, {arg::afterComma(question.ifYes)}), sentence(no, {arg::afterComma(question.ifNo)}),
             twoSentences(question.meanwhile, sentence(howToGoOn))};
 }
 

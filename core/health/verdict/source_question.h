@@ -49,7 +49,11 @@ BrokerNamer brokerNamerOf(const Case& subject);
 void askForSource(Assessment& assessment, const BrokerNamer& nameBrokers);
 
 /// Where the reader finds the steps for a crash.
-enum class CrashSteps : std::uint8_t { OnRequest, Below };
+enum class CrashSteps : std::uint8_t {
+    OnRequest,
+    AfterCommonOnes, // also on request, but stepsBeforeAnswer() are shown
+    Below
+};
 /// The lines below the question on the command line and in reports: what each answer means, and how to give it.
 std::vector<Text> answerSentences(const SourceQuestion& question, CrashSteps steps);
 

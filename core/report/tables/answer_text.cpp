@@ -165,6 +165,18 @@ void endWithColon(std::string& text)
     }
 }
 
+Text withPathsFrom(const std::string& workingDir, const Text& text)
+{
+    const std::string prefix = escapeName(workingDir) + '/';
+    std::vector<TextArg> args = text.args.list();
+    for (TextArg& each : args) {
+        if (each.kind == TextArg::Kind::Name && !workingDir.empty() && each.text.starts_with(prefix)) {
+            each.text.erase(0, prefix.size());
+        }
+    }
+    return {text.sentence, args, text.count};
+}
+
 class AnswerScreen {
 public:
     AnswerScreen(const Assessment& assessment, const AnswerLayout& layout)
@@ -423,8 +435,8 @@ private:
         }
     }
 
-    /// The answers follow the headline and what is indented below it. They are inserted after the screen has been
-    /// fitted, so that a pasted line changes nothing else on it.
+    /// The answers follow the headline and what is indented below it, or come last if they would hide the first step.
+    /// They are inserted after the screen has been fitted, so that a pasted line changes nothing else on it.
     void insertLogAnswers(Paragraphs& screen) const
     {
         Paragraphs block;
@@ -448,7 +460,11 @@ private:
         if (question_ != nullptr && isOfFirstProblem && headline != screen.end()) {
             headline = std::find_if(headline + 1, screen.end(), isTitleParagraph);
         }
-        const auto next = afterBlockOf(headline, screen);
+        const auto steps = std::ranges::find(screen, say(titleOfSteps(steps_)), &Paragraph::text);
+        const bool wouldHideSteps =
+            layout_.columns > 0 && !problems_.empty() && steps != screen.end() &&
+            heightOf(Paragraphs(screen.begin(), steps)) + heightOf(block) > kLinesBeforeSteps + 1;
+        const auto next = wouldHideSteps ? screen.end() : afterBlockOf(headline, screen);
         if (block.empty() || next == screen.end()) {
             screen.insert(next, block.begin(), block.end());
             return;
@@ -580,6 +596,7 @@ private:
         out.push_back(indentedParagraph(joinedSentences(notChecked()), Tone::Warning));
         if (assessment_.requests.empty()) {
             out.push_back(indentedParagraph(say(verdict_.action.explanation), Tone::Plain));
+            out.back().wraps = !out.back().text.ends_with("seglens-collect"); // half of that command would run too
         }
 
         out.push_back({});
@@ -840,7 +857,8 @@ private:
         out.push_back({say(CORE_TEXT(
             "core", "Some files are incomplete or disagree, as after a crash or in a copy of a running broker."))});
         out.push_back({say(question_->question), Tone::Warning, say(CORE_TEXT("core", "QUESTION")) + "  ", 2});
-        for (const Text& line : answerSentences(*question_, CrashSteps::OnRequest)) {
+        const CrashSteps crashSteps = steps_.empty() ? CrashSteps::OnRequest : CrashSteps::AfterCommonOnes;
+        for (const Text& line : answerSentences(*question_, crashSteps)) {
             out.push_back(indentedParagraph(say(line), Tone::Plain));
         }
     }
@@ -852,6 +870,18 @@ private:
             const bool isHeld = assessment_.startPermission.state() == StartState::Unsafe;
             out.push_back({joinedSentences(sentences), isHeld ? Tone::Warning : Tone::Plain});
         }
+    }
+
+    /// What the reader must know before the first command.
+    Text aboutCommands() const
+    {
+        const bool printsCommand = !std::ranges::all_of(steps_, [](const Step& step) { return step.command.empty(); });
+        if (assessment_.onlyCopyNote.empty() || !printsCommand) {
+            return setUpOf(steps_);
+        }
+        const Text onHost = sentence(CORE_TEXT(
+            "core", "The broker needs the same steps before it starts, and seglens report has its commands."));
+        return followedBy(followedBy(assessment_.onlyCopyNote, onHost), setUpOf(steps_));
     }
 
     /// Only the details of incidents give way on a small screen. The steps are all listed, with the same numbers.
@@ -866,7 +896,7 @@ private:
         }
 
         // Where the set-up would push a hold or a stop off the first screen, it waits for the first command.
-        const Paragraph setUp{.text = say(setUpOf(steps_)), .lead = " ", .indent = 1};
+        const Paragraph setUp{.text = say(aboutCommands()), .lead = " ", .indent = 1};
         const bool fitsAbove = layout_.columns == 0 || heightOf(out) + heightOf({setUp}) <= kLinesBeforeSteps;
         bool isSetUp = setUp.text.empty();
         for (std::size_t i = 0; i < steps_.size(); ++i) {
@@ -878,14 +908,17 @@ private:
                 out.push_back({.text = say(heading), .lead = " "});
             }
             out.push_back(stepParagraph(steps_[i], i + 1, problems_.size() > 1));
-            if (!steps_[i].note.empty()) {
-                // A command that is pasted without its last line would lack the bound of its loss.
-                const std::string note = say(steps_[i].note);
-                const bool hasCommand = note.find(" --only-offsets ") != std::string::npos;
-                out.push_back({.text = note, .lead = "     ", .indent = 5, .wraps = !hasCommand});
-            }
             if (!steps_[i].command.empty()) {
                 out.push_back(commandParagraph(commandOf(steps_[i]), "       "));
+            }
+            if (!steps_[i].note.empty()) {
+                // A command that is pasted without its last line would lack the bound of its loss. Above the step's
+                // own command, it would be taken for that.
+                const std::string note = say(steps_[i].note);
+                const bool hasCommand = note.find(" --only-offsets ") != std::string::npos;
+                const bool goesLast = hasCommand || steps_[i].command.empty();
+                out.insert(goesLast ? out.end() : out.end() - 1,
+                           Paragraph{.text = note, .lead = "     ", .indent = 5, .wraps = !hasCommand});
             }
         }
     }
@@ -894,7 +927,7 @@ private:
     Text unnamedDiscard() const
     {
         const bool isNamed = headlineNamesDiscard(assessment_) || (question_ != nullptr && question_->decidesLoss);
-        return isNamed ? Text() : followedBy(discardSentence(verdict_.loss), totalWithStraysSentence(assessment_));
+        return isNamed ? Text() : totalDiscardSentence(assessment_, verdict_.loss);
     }
 
     /// That figure follows the headline, unless the headline is milder than a loss.
@@ -916,6 +949,10 @@ private:
         std::vector<Text> proof = incident.why;
         const bool isAmongReasons =
             std::erase_if(proof, [&cause](const Text& each) { return english(each) == english(cause); }) > 0;
+        // Any other path may be quoted from the broker's settings.
+        if (finding.has(Trait::Replicas) && !proof.empty()) {
+            proof.front() = withPathsFrom(layout_.workingDir, proof.front());
+        }
         if (!proof.empty()) {
             out.push_back(indentedParagraph(joinedSentences(proof), Tone::Plain));
         }
@@ -960,12 +997,7 @@ private:
     /// What follows the incidents and their steps.
     Paragraphs ending() const
     {
-        Paragraphs out{{}}; // starts with a blank line
-        const bool printsCommand = !std::ranges::all_of(steps_, [](const Step& step) { return step.command.empty(); });
-        if (!assessment_.onlyCopyNote.empty() && printsCommand) {
-            const Text wayToBroker = sentence(CORE_TEXT("core", "Before you start it, follow seglens report instead."));
-            out.push_back({say(followedBy(assessment_.onlyCopyNote, wayToBroker)), Tone::Warning});
-        }
+        Paragraphs out{{}};         // starts with a blank line
         if (question_ == nullptr) { // it would call offsets missing that a copy has only missed
             addOffsetSummary(out);
         }
@@ -1023,7 +1055,7 @@ private:
     {
         std::ranges::copy(remainingTitles(listed), std::back_inserter(top));
         addPermission(top);
-        if (const Text setUp = setUpOf(steps_); !setUp.empty()) {
+        if (const Text setUp = aboutCommands(); !setUp.empty()) {
             top.push_back({say(setUp)});
         }
         return layout_.columns > 0 && !steps_.empty() && heightOf(top) > kLinesBeforeSteps;

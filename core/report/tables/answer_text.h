@@ -21,6 +21,7 @@ struct AnswerLayout {
     std::function<std::vector<Text>(std::size_t logDir, const std::string& namedTopic)> diskUseOf = {};
     Text safeStart = {};             // follows the all-clear in its line
     bool detailsFollowSteps = false; // of the problems that were folded; for a command without --limit
+    std::string workingDir = {};     // the paths of replicas are shown from there
 };
 
 /// A case without a problem takes at most five rows. The first problem and all steps are always shown in full.

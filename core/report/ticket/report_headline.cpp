@@ -55,7 +55,7 @@ void addHeadlineOfProblem(FrontPage& page, const Assessment& assessment)
     // A title about an election says whose start discards the records. One about log recovery can have a second figure,
     // and takes the unclean shutdown for granted even if the broker still runs.
     const bool isOfElection = countsDiscard && discardedByElection(at(first.first.cause)) > 0;
-    const Text total = followedBy(discardSentence(loss), totalWithStraysSentence(assessment));
+    const Text total = totalDiscardSentence(assessment, loss);
     const Text discard = isOfElection || (countsDiscard && total.empty()) ? page.headline : total;
     const bool discardLeads = lost.empty() || loss.total(&PartitionLoss::discarded) > lost.count.value();
     Text figure = discardLeads ? discard : lost;

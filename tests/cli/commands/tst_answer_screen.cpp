@@ -102,6 +102,14 @@ private Q_SLOTS:
                  qPrintable(lines.join(u'\n')));
     }
 
+    void answersToPastedLinesDoNotHideTheFirstStep()
+    {
+        const auto restore = workIn(fixture("ticket/two-pasted-errors") + "/two-pasted-errors");
+        const QStringList lines = answerOn({"data", "pasted.txt"}, 100);
+        QCOMPARE(lines.mid(0, 24).filter(u"  1. "_s).size(), 1);
+        QCOMPARE(lines.filter(u"In your log:"_s).size(), 2);
+    }
+
     void theLastStepVerifies_data()
     {
         QTest::addColumn<QString>("name");

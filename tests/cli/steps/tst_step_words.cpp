@@ -65,6 +65,37 @@ private Q_SLOTS:
         QVERIFY2(mentions(texts, words.toStdString()), texts.c_str());
     }
 
+    void theScreenAgreesWithItsSteps_data()
+    {
+        QTest::addColumn<QString>("name");
+        QTest::addColumn<QString>("path");
+        QTest::addColumn<QString>("pattern");
+        const auto add = [](const char* title, const char* name, const char* path, const char* pattern) {
+            QTest::newRow(title) << QString::fromLatin1(name) << QString::fromLatin1(path)
+                                 << QString::fromLatin1(pattern);
+        };
+        add("one count, and a reason for each hold", "affected/unclean-on-controller",
+            "case/controller-7 case/kafka-1 case/kafka-2 case/kafka-3",
+            "DATA LOSS[^.]*3,500[^.]*[.]\n.*behind case/kafka-1.*brokers 2 and 3 yet. Each lacks records");
+        add("steps beside a question", "ticket/accept-loss-reaches-replicated", "case/kafka-1",
+            "hold with either answer.*--replica COPY.*--accept-loss");
+        add("an export before the repair of a copy", "outages/zero-tail-saved", "case",
+            "only this copy.*--filter corrupt --from 6880 --to 6882.*seglens repair");
+    }
+
+    void theScreenAgreesWithItsSteps()
+    {
+        QFETCH(QString, name);
+        QFETCH(QString, path);
+        QFETCH(QString, pattern);
+        const StepBench bench;
+        copyTree(fixture(name.toStdString()) + '/' + name.section(u'/', 1).toStdString(), "case");
+
+        const std::string screen = StepBench::run("check " + path.toStdString()).out;
+        const QRegularExpression expected(pattern, QRegularExpression::DotMatchesEverythingOption);
+        QVERIFY2(QString::fromStdString(screen).contains(expected), screen.c_str());
+    }
+
     void aHoldIsListedWithoutItsProblem()
     {
         const RecordedCase recorded("twin-topics");

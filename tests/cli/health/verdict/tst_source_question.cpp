@@ -63,8 +63,9 @@ private Q_SLOTS:
         const std::string question =
             "\nQUESTION  Were brokers 1 and 2 both running throughout the copy?\n"
             "  Yes: nothing is lost. Add --source live-copy.\n"
-            "  No, or not sure: starting the cluster now can discard 200 acknowledged records of orders-0.\n"
-            "  Do not start brokers 1 and 2 yet. Add --source crashed to get the steps.\n";
+            "  No, or not sure: starting the cluster now can discard 200 acknowledged records of orders-0. "
+            "Add --source crashed.\n"
+            "  Do not start brokers 1 and 2 yet. The steps below hold with either answer.\n";
         QVERIFY2(mentions(run.out, question) && !mentions(run.out, "DATA LOSS"), run.out.c_str());
 
         // The transaction hangs with either answer.
