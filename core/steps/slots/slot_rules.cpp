@@ -252,8 +252,10 @@ private:
         }
 
         // The worst problem is repaired first. Stopping another broker before that could get its replica elected.
-        std::ranges::stable_sort(
-            turns, {}, [this](const BrokerIndexes& turn) { return incidentsOfStopped_.at(turn.front()).front(); });
+        // Among equals the host's name decides, and not the order in which the results were given.
+        std::ranges::stable_sort(turns, {}, [this](const BrokerIndexes& turn) {
+            return std::pair(incidentsOfStopped_.at(turn.front()).front(), places_[turn.front()].host);
+        });
         if (!down.empty() || turns.empty()) {
             turns.insert(turns.begin(), std::move(down));
         }
