@@ -11,11 +11,13 @@
 #include "app/cli/frame/cli_answers.h"
 #include "app/cli/frame/cli_settings.h"
 #include "app/cli/frame/cli_start_options.h"
+#include "app/cli/frame/cli_targets.h"
 #include "core/base/escape.h"
 #include "core/base/kafka_names.h"
 #include "core/base/paragraph.h"
 #include "core/case/log_dir_use.h"
 #include "core/case/unsent_files.h"
+#include "core/health/adoption/old_replicas.h"
 #include "core/health/assess/assess.h"
 #include "core/health/brokers/held_segments.h"
 #include "core/health/catalogue/finding.h"
@@ -305,6 +307,9 @@ public:
         std::ranges::stable_sort(previews_, {}, [](const LogDirPreview& each) {
             return severityOf(each.prediction, each.straysAreDeleted).value_or(core::Severity::Info);
         });
+        for (const std::string& name : session_.arguments().alsoRead) {
+            expectRepaired(partitionNameIn(name));
+        }
         if (const core::Status counted = loss_.count(case_, session_.arguments().whatIf.empty(), session_.context());
             !counted) {
             session_.fail(counted.error());
@@ -328,6 +333,18 @@ public:
     }
 
 private:
+    /// An absent partition is no error, because a repair can have set its directory aside.
+    void expectRepaired(const std::string& dir)
+    {
+        const auto hasIt = [&dir](const core::CaseLogDir& each) { return core::logDirContains(*each.directory, dir); };
+        if (std::ranges::none_of(case_.logDirs(), hasIt)) {
+            session_.noteOnce(core::makeError(core::Errc::Io,
+                                              CORE_TEXT("core", "--repaired: these paths have no partition %1"),
+                                              {core::arg::path(dir)}));
+        }
+        loss_.expectRepaired(dir);
+    }
+
     /// False after a failure, which has been reported.
     bool predictBroker(const core::Broker& broker)
     {

@@ -13,6 +13,7 @@
 #include "core/case/case_evidence.h"
 #include "core/health/affected/list_affected.h"
 #include "core/health/assess/assess.h"
+#include "core/health/permission/permission_of_case.h"
 #include "core/io/path.h"
 
 namespace app {
@@ -67,6 +68,17 @@ bool copyExplainsLoss(const core::Assessment& assessment, const core::Loss& loss
     return !explained.empty() && explained.size() == loss.partitions.size();
 }
 
+/// Returns null if none of the partitions has corrupt or missing records.
+const core::Finding* damageLeftIn(const std::set<std::string>& partitions, const core::Assessment& assessment)
+{
+    using core::Trait;
+    const auto found = std::ranges::find_if(assessment.findings, [&partitions](const core::Finding& each) {
+        return core::isProblem(each) && partitions.contains(core::lastName(each.partition())) &&
+               each.has(Trait::CorruptLog | Trait::CorruptHeader | Trait::OffsetGap | Trait::MissingRecords);
+    });
+    return found != assessment.findings.end() ? &*found : nullptr;
+}
+
 bool haveCommonOffsets(const core::OffsetSet& a, const core::OffsetSet& b)
 {
     return a - b != a;
@@ -104,14 +116,14 @@ core::Status PreviewLoss::count(const core::Case& subject, bool isAsOnDisk, cons
     if (!hasReadLogs_) {
         options.depth = core::Depth::Glance;
         options.loadsUnharmed = [this](std::size_t logDir, const std::string& dir) {
-            return unharmed_.contains({logDir, dir});
+            return unharmed_.contains({logDir, dir}) && !repaired_.contains(dir);
         };
     }
     core::Assessment assessment = core::assess(subject, options, context);
     loggedFailure_ = loggedFailureIn(assessment);
     worstProblem_ = worstProblemIn(assessment);
     if (isAsOnDisk) {
-        permission_ = assessment.startPermission;
+        permission_ = core::judgeStartWithHold(assessment, damageLeftIn(repaired_, assessment));
     }
     if (context.stopRequested()) {
         return core::Error{core::Errc::Cancelled, "preview stopped"};

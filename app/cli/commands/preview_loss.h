@@ -29,6 +29,9 @@ public:
     /// Notes that the startup loads this replica, and discards nothing of it.
     void addUnharmed(PreviewedReplica replica) { unharmed_.insert(std::move(replica)); }
 
+    /// Has the partition read at any size. A repair that has refused a bad copy leaves damage which no startup meets.
+    void expectRepaired(std::string partition) { repaired_.insert(std::move(partition)); }
+
     /// Call it once, after all replicas are added. `isAsOnDisk` is false if the prediction assumed other files than
     /// those of the case. Error: Cancelled.
     core::Status count(const core::Case& subject, bool isAsOnDisk, const core::RunContext& context);
@@ -58,6 +61,7 @@ private:
     std::uint64_t logBytes_ = 0;
     std::size_t replicas_ = 0;
     std::set<PreviewedReplica> unharmed_;
+    std::set<std::string> repaired_;
     core::StartPermission permission_;
     core::Loss figures_;
     core::AffectedRecords affected_;

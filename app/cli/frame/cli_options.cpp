@@ -388,6 +388,11 @@ CommandSpec previewSpec()
          .target = &Arguments::whatIf,
          .help = CORE_TEXT("core", "Assume a change first: delete-indexes (all .index and .timeindex files)"),
          .choices = {"delete-indexes"}},
+        {.name = "repaired",
+         .value = "TOPIC-N",
+         .target = &Arguments::alsoRead,
+         .help =
+             CORE_TEXT("core", "Read this partition in full, and allow no start while it lacks records; repeatable")},
         {.name = "verbose",
          .target = &Arguments::verbose,
          .help = CORE_TEXT("core", "Also show routine actions, settings and the oldest Kafka version that can start"),

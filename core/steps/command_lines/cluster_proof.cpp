@@ -68,14 +68,18 @@ Actions writingResultFiles(Actions actions, const ClusterHosts& hosts, const std
     return shared;
 }
 
-Actions previewBesideLeaders(const ClusterHost& host, const ClusterHosts& hosts)
+Actions previewBesideLeaders(const ClusterHost& host, const ClusterHosts& hosts, const std::set<std::string>& repaired)
 {
     const Action preview = previewAction(host);
     if (host.peers == ClusterHost::Peers::None) {
         return {preview};
     }
     Command command = commandOfStep(preview);
-    return {saveLeadersOn(host, hosts), withCommand(preview, command.add("%1", {word::path(fileOfLeaders(host))}))};
+    command.add("%1", {word::path(fileOfLeaders(host))});
+    for (const std::string& partition : repaired) {
+        command.add("--repaired %1", {word::value(partition)});
+    }
+    return {saveLeadersOn(host, hosts), withCommand(preview, std::move(command))};
 }
 
 /// The results lie in the typist's folder.
@@ -95,11 +99,14 @@ Start startBehindGates(Action start, Actions gates, Meaning otherwise)
     return {std::move(start), AwaitedPermission{std::move(gates)}};
 }
 
-/// A fetch also names those whose repair is chosen on the host.
-std::set<std::string> partitionsRepairedBy(const Procedure& procedure)
+/// A repair that is given a partition by its path does not name it, but its fetch does.
+std::set<std::string> partitionsRepairedOn(const BrokerIndexes& brokers, const Procedure& procedure)
 {
     std::set<std::string> partitions;
     for (const Action& action : actionsOf(procedure)) {
+        if (action.hostOfBroker && std::ranges::count(brokers, *action.hostOfBroker) == 0) {
+            continue;
+        }
         if (const auto* const fetch = action.what.as<act::FetchFromDonor>()) {
             partitions.insert(fetch->partitions.begin(), fetch->partitions.end());
         } else if (action.repair != nullptr) {
@@ -124,8 +131,8 @@ Start startAfterLastTurn(Action start, const Procedure& procedure, ClusterHosts&
         setCommand(start, hosts.connected(commandOfStep(start)));
     }
 
-    Start proven =
-        startByRepairedFiles(withAdviceOnNewDisks(std::move(start), hosts), hosts, partitionsRepairedBy(procedure));
+    const std::set<std::string> repaired = partitionsRepairedOn(start.brokers, procedure);
+    Start proven = startByRepairedFiles(withAdviceOnNewDisks(std::move(start), hosts), hosts, repaired);
     for (ClusterHost& host : hosts.all) {
         host.isRunning = true;
     }
@@ -213,7 +220,8 @@ Start startByRepairedFiles(Action start, const ClusterHosts& hosts, const std::s
     const auto stopped = std::ranges::find(hosts.all, false, &ClusterHost::isRunning);
     const bool isOneStopped = std::ranges::count(hosts.all, false, &ClusterHost::isRunning) == 1;
     if (isOneStopped && stopped->peers != ClusterHost::Peers::MustBeCompared) {
-        return startBehindGates(std::move(start), previewBesideLeaders(*stopped, hosts), caveat::IfPreviewObjects{});
+        return startBehindGates(std::move(start), previewBesideLeaders(*stopped, hosts, repaired),
+                                caveat::IfPreviewObjects{});
     }
 
     Actions gates = resultsForStart(hosts, repaired);

@@ -624,6 +624,7 @@ private Q_SLOTS:
         const std::string out =
             RecordedCase::run("report --json --from case/host1.jsonl case/host2.jsonl case/host3.jsonl").out;
         QVERIFY2(mentions(out, "without broker 3"), out.c_str());
+        QVERIFY2(mentions(out, " topics.txt --repaired pay-0 --repaired users-0\""), out.c_str());
     }
 
     /// The host has chosen it without the other replicas.
