@@ -208,7 +208,7 @@ private:
         }
         for (const std::uint32_t i : cluster_.logDirs) {
             if (LogDirInfo& info = logDirs_.all[i].info; info.electsUncleanly != true) {
-                info.checkedWith += " --config unclean.leader.election.enable=true";
+                info.checkedWith.settings += " --config unclean.leader.election.enable=true";
             }
         }
     }

@@ -51,7 +51,7 @@ struct HostIncident {
         Nothing, // the steps were only advice, or there was no fix
         ByHand,  // advice that changes the files
         Repair,
-        OwnCheck // the result does not tell
+        Unknown // the result does not tell
     };
 
     /// The cause, which carries the fix of the incident, and then the related problems. An incident has at least one.

@@ -1,9 +1,7 @@
 #include "core/merge/host_steps.h"
 
-#include <algorithm>
-
-#include "core/base/shell_word.h"
 #include "core/health/catalogue/manual_fixes.h"
+#include "core/merge/stored_commands.h"
 #include "core/steps/command_lines/case_commands.h"
 #include "core/steps/command_lines/fix_advice.h"
 
@@ -26,32 +24,6 @@ void addCatalogueStep(Actions& steps, const StepSpec& spec, const Finding& findi
         step->partition = finding.partition();
         steps.push_back(std::move(*step));
     }
-}
-
-/// Whether the shell of the administrator who types the line does no more than write an export into its folder.
-bool isLoneCommand(std::string_view line)
-{
-    const std::size_t redirection = line.rfind(" > ");
-    const std::string_view file = redirection == std::string_view::npos ? "" : line.substr(redirection + 3);
-    const bool isExport = file.ends_with(".jsonl") && file.find_first_of("/ $;&|`(<>") == std::string_view::npos;
-    return (isExport ? line.substr(0, redirection) : line).find_first_of(";&|`(<>") == std::string_view::npos;
-}
-
-/// A result has its commands as lines for the user of its check. Returns nothing for one that anybody can type.
-Command commandOfStoredLine(const std::string& line, const ClusterHost& host)
-{
-    constexpr std::string_view kProgram = "seglens ";
-    if (line.starts_with(kProgram)) {
-        Command command = host.placed(Command("seglens check"));
-        command.verb = line.substr(kProgram.size());
-        const std::string script = shellWord(command.place.program) + ' ' + command.verb;
-        return isLoneCommand(line) ? command : host.placed(Command("sh -c %1", {word::value(script)}));
-    }
-    const auto isNamed = [&line](const std::string& logDir) { return line.find(logDir) != std::string::npos; };
-    if (line.starts_with("sudo ") || std::ranges::none_of(host.origin.logDirs, isNamed)) {
-        return {};
-    }
-    return host.placed(Command("sh -c %1", {word::value(line)}));
 }
 
 } // namespace
@@ -98,19 +70,21 @@ Action adviceOnHost(Action action, const ClusterHosts& hosts)
     }
     const ClusterHost& host = hosts.all[*action.hostOfBroker];
     action.host = host.label;
-    if (!host.hasOrigin) {
+    if (action.command.empty()) {
         return action;
     }
 
     Command command = commandOfStep(action);
     if (command.empty() || command.isSeglens("check")) {
         command = commandOfStoredLine(action.command, host);
+    } else if (!host.hasOrigin) {
+        return action;
     } else if (command.tool == Command::Tool::Kafka && !command.formatsStorage()) {
         command = hosts.connected(command);
     } else {
         command = host.placed(command.fillIn(kServerPropertiesPlaceholder, host.origin.settingsPath));
     }
-    return command.empty() ? action : withCommand(std::move(action), std::move(command));
+    return withCommand(std::move(action), std::move(command));
 }
 
 } // namespace core

@@ -85,8 +85,9 @@ void addToRepairOfHost(const LocalIncident& incident, MergedCauses& causes)
     const bool needsComparison = !dir.empty() && std::ranges::any_of(incident.findings, concernsOtherReplicas);
     const bool hasRepair = !incident.repairs.ids.empty() || repair.changesLog() || repair.restoresBits ||
                            (incident.isPlanned && incident.repairs.salvages);
-    if (incident.need == HostIncident::Need::OwnCheck || !hasRepair || (needsComparison && !incident.isPlanned)) {
-        repair.isLeftToHost = true;
+    const bool mayDoHarm = incident.need == HostIncident::Need::Unknown && incident.repairs.mustBeNamed;
+    if (mayDoHarm || !hasRepair || (needsComparison && !incident.isPlanned)) {
+        repair.isUndecided = true;
     }
 }
 
@@ -101,7 +102,7 @@ void reportLocalIncident(LocalIncident incident, MergedCauses& causes, AdvisedHo
 {
     const std::size_t host = incident.host();
     const bool getsRepair = isProblem(incident.cause()) && (incident.need == HostIncident::Need::Repair ||
-                                                            incident.need == HostIncident::Need::OwnCheck);
+                                                            incident.need == HostIncident::Need::Unknown);
     // The findings in the files bring the repair that a server log's incident shares.
     if (getsRepair && !incident.cause().has(Trait::Logged)) {
         addToRepairOfHost(incident, causes);

@@ -17,6 +17,7 @@
 #include <algorithm>
 
 #include "core/merge/log_dirs_format.h"
+#include "core/merge/stored_commands.h"
 
 namespace core {
 
@@ -298,47 +299,6 @@ void readFactsForStart(const JsonNode& json, LogDirInfo& info)
     }
 }
 
-/// Whether the text may begin with an option that no check stores, such as --yes, in any quoting.
-bool mayBeForeignOption(std::string_view text)
-{
-    for (const std::string_view option : {"--release", "--config", "--backup"}) {
-        if (text.starts_with(option)) {
-            return false;
-        }
-    }
-    const std::size_t first = text.find_first_not_of("$'");
-    return first != std::string_view::npos && (text[first] == '-' || text[first] == '\\');
-}
-
-/// Whether a shell takes the text for nothing but words, each after a blank, that are safe to add to a repair. Quotes
-/// may be as shellWord() writes them.
-bool isOnlyShellWords(std::string_view text)
-{
-    constexpr std::string_view kUnquoted = "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789_-./,=:+@% ";
-    enum class Quotes { None, Plain, WithEscapes };
-
-    Quotes quotes = Quotes::None;
-    for (std::size_t i = 0; i < text.size(); ++i) {
-        const std::string_view rest = text.substr(i);
-        const bool isOutside = quotes == Quotes::None;
-        const bool isEscape = isOutside ? rest.starts_with("\\'") : quotes == Quotes::WithEscapes && rest[0] == '\\';
-        if (isOutside && rest[0] == ' ' && mayBeForeignOption(rest.substr(1))) {
-            return false;
-        }
-        if (isEscape) {
-            ++i;
-        } else if (isOutside && rest.starts_with("$'")) {
-            quotes = Quotes::WithEscapes;
-            ++i;
-        } else if (rest[0] == '\'') {
-            quotes = isOutside ? Quotes::Plain : Quotes::None;
-        } else if (isOutside && kUnquoted.find(rest[0]) == std::string_view::npos) {
-            return false;
-        }
-    }
-    return text.starts_with(' ') && quotes == Quotes::None;
-}
-
 LogDirInfo readLogDirInfo(const JsonNode& json)
 {
     // The keys `unused` and `empty` are the format's names for a new disk and for one that is not formatted.
@@ -362,10 +322,7 @@ LogDirInfo readLogDirInfo(const JsonNode& json)
     }
     // A command that is too long is dropped, because a part of it would do something else.
     if (!untrusted::isOverlongCommand(json["checkedWith"])) {
-        info.checkedWith = textOf(json["checkedWith"], untrusted::kMaxCommandBytes);
-    }
-    if (!isOnlyShellWords(info.checkedWith)) {
-        info.checkedWith.clear();
+        info.checkedWith = readCheckedWith(textOf(json["checkedWith"], untrusted::kMaxCommandBytes));
     }
     if (const JsonNode origin = json["origin"]; origin.is_object()) {
         info.origin = readOriginOfResult(origin, info);

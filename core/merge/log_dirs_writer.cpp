@@ -322,8 +322,8 @@ void writeLogDir(JsonWriter& json, const ResultLogDir& logDir)
 
     // The merge prints commands for the user to run on a host. With these arguments, such a command gets the
     // same server logs and settings as this check.
-    if (!info.checkedWith.empty()) {
-        json.member("checkedWith", info.checkedWith);
+    if (!info.checkedWith.all().empty()) {
+        json.member("checkedWith", info.checkedWith.all());
     }
     if (info.origin) {
         writeOriginOfResult(json, *info.origin);

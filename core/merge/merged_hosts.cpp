@@ -42,29 +42,6 @@ Text stopWarningOf(const std::string& clusterId, std::int32_t node, std::span<co
     return stopWarning(cluster, node, nodesDown, [&minIsr](const std::string& topic) { return minIsr[topic]; });
 }
 
-/// Splits LogDirInfo::checkedWith into words that keep their quotes and the blank before them, and drops --backup.
-std::vector<std::string> wordsWithoutBackup(const std::string& arguments)
-{
-    std::vector<std::string> words(1);
-    bool isQuoted = false;
-    bool hasEscapes = true; // all but plain quotes have
-    bool isEscaped = false;
-    for (const char c : arguments) {
-        if (c == '\'' && !isEscaped) {
-            isQuoted = !isQuoted;
-            hasEscapes = !isQuoted || words.back().ends_with('$');
-        } else if (c == ' ' && !isQuoted) {
-            words.emplace_back();
-        }
-        isEscaped = c == '\\' && hasEscapes && !isEscaped;
-        words.back() += c;
-    }
-    if (const auto backup = std::ranges::find(words, " --backup"); words.end() - backup >= 2) {
-        words.erase(backup, backup + 2);
-    }
-    return words;
-}
-
 ClusterHost hostOfResult(std::size_t index, const std::string& name, std::span<const HostedLogDir> logDirs)
 {
     ClusterHost host{.label = rawName(name), .broker = index};
@@ -74,15 +51,11 @@ ClusterHost hostOfResult(std::size_t index, const std::string& name, std::span<c
 
     if (host.hasOrigin) {
         host.origin = *logDirs.front().info.origin;
-        // The files come first. The server log among them still ends with the failure that the steps deal with.
-        for (const std::string& word : wordsWithoutBackup(logDirs.front().info.checkedWith)) {
-            if (word.starts_with(" --") || !host.options.empty()) {
-                host.options += word;
-            }
-        }
+        // The server log among the files still ends with the failure that the steps deal with.
+        host.options = logDirs.front().info.checkedWith.settings;
     } else if (!logDirs.empty()) {
         host.origin.nodeId = logDirs.front().info.broker.node;
-        host.options = logDirs.front().info.checkedWith;
+        host.options = logDirs.front().info.checkedWith.all();
     }
 
     host.origin.host = host.label;
@@ -107,18 +80,6 @@ ClusterHosts hostsOfResults(std::span<const HostSummary> summaries, const Hosted
         hosts.all.push_back(hostOfResult(i, summaries[i].name, equalSpan(logDirs.all, i, &HostedLogDir::host)));
     }
     return hosts;
-}
-
-std::string argumentsOfCheck(const LogDirInfo& info, const ClusterHost& host)
-{
-    if (!host.hasOrigin) {
-        return info.checkedWith;
-    }
-    std::string arguments;
-    for (const std::string& word : wordsWithoutBackup(info.checkedWith)) {
-        arguments += word;
-    }
-    return arguments;
 }
 
 ClusterHost::Peers peersOfHost(std::size_t host, const ClusterHosts& hosts, const HostedLogDirs& logDirs)

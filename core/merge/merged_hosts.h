@@ -10,9 +10,6 @@ namespace core {
 /// Returns one host for each result. It has an origin only if its check was given the settings of its one broker.
 ClusterHosts hostsOfResults(std::span<const HostSummary> summaries, const HostedLogDirs& logDirs);
 
-/// Returns the further files and the options of the host's check, without those that its place adds again.
-std::string argumentsOfCheck(const LogDirInfo& info, const ClusterHost& host);
-
 /// Tells how the start of a host's broker can be proven while all others run. It unpacks all replicas of that host.
 ClusterHost::Peers peersOfHost(std::size_t host, const ClusterHosts& hosts, const HostedLogDirs& logDirs);
 

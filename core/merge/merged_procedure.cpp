@@ -2,7 +2,8 @@
 //   1. A host has only empty disks (core/steps/disks/replaced_disks.h).
 //   2. Nothing is left to repair, and stopped brokers wait for their start. If partitions are lost with a disk, no
 //      later merge could lift their hold, so that start is the user's decision.
-//   3. The advice and the repairs of all hosts, and then the proof from the repaired files (cluster_proof.h).
+//   3. The advice and the repairs of all hosts, and then the proof from the repaired files (cluster_proof.h). If a
+//      repair is undecided, a request takes the place of the proof and the start (merged_request.h).
 
 #include "core/merge/merged_procedure.h"
 
@@ -11,6 +12,7 @@
 #include "core/health/catalogue/finding_sets.h"
 #include "core/merge/empty_host_steps.h"
 #include "core/merge/merged_hosts.h"
+#include "core/merge/merged_request.h"
 #include "core/merge/repair_actions.h"
 #include "core/steps/command_lines/cluster_proof.h"
 #include "core/steps/command_lines/fetch_copies.h"
@@ -126,9 +128,12 @@ public:
         for (const auto& [host, ofHost] : work_.byHost) {
             byName.emplace(hosts_.all[host].label, host);
         }
+        const PartitionNames undecided = undecidedPartitionsOf(work_);
         Actions repairs;
         for (const auto& [name, host] : byName) {
-            for (Action& action : repairActionsOn(host, work_.byHost.at(host).repairs, hosts_, logDirs_)) {
+            RepairsOfHost decided = work_.byHost.at(host).repairs;
+            std::erase_if(decided, [&undecided](const auto& entry) { return undecided.contains(entry.first); });
+            for (Action& action : repairActionsOn(host, decided, hosts_, logDirs_)) {
                 action.incidents = work_.byHost.at(host).incidents;
                 repairs.push_back(std::move(action));
             }
@@ -136,8 +141,18 @@ public:
 
         const SlottedActions sorted = sortIntoSlots(ofProblems_.lists, withCopiesBeforeChanges(repairs), places_,
                                                     endingOfMerge(Ending::Kind::CheckAndStart, ofProblems_.incidents));
-        Procedure procedure{.places = places_, .isForOrigin = hasOrigins()};
-        fillForCluster(procedure, sorted, hosts_);
+        Procedure procedure{.places = places_, .isForOrigin = hasOrigins() || !undecided.empty()};
+        if (undecided.empty()) {
+            fillForCluster(procedure, sorted, hosts_);
+            return procedure;
+        }
+
+        fillForCluster(procedure, workBeforeRequest(sorted, hosts_, assessment_), hosts_);
+        procedure.closing = requestForUndecided(work_, hosts_, logDirs_);
+        for (Action& request : procedure.closing) {
+            std::unique_copy(ofProblems_.incidents.begin(), ofProblems_.incidents.end(),
+                             std::back_inserter(request.incidents));
+        }
         return procedure;
     }
 

@@ -295,22 +295,16 @@ private:
         for (const auto& [incident, replica] : local) {
             byReplica.emplace(replica - partition_.replicas.data(), incident);
         }
-        const bool mayLose = partition_.assignment && partition_.hasAllReplicas();
 
-        // A replica whose offsets look right can still lack a marker or a tombstone, but no broker is stopped for that.
-        // One that has adopted a wrong log start offset gets its own back only beside the others.
-        const bool needsContents = doesRepairDependOnContents(partition_, comparison_, findings_);
-        const bool areAllStopped = std::ranges::none_of(partition_.replicas, &ReplicaState::running);
-        const bool needsAllReplicas =
-            std::ranges::any_of(findings_, stopsAllReplicas) || (needsContents && areAllStopped);
+        // A replica that has adopted a wrong log start offset gets its own back only beside the others.
+        const bool needsAllReplicas = std::ranges::any_of(findings_, stopsAllReplicas);
         for (std::size_t i = 0; i < comparison_.needs.size(); ++i) {
             if (!asking.contains(i) && (!needsAllReplicas || isMendedByStart(i))) {
                 continue;
             }
-            ReplicaRepair repair = repairOfReplica(partition_, comparison_, i, byReplica, mayLose);
-            repair.isLeftToHost = repair.isLeftToHost || needsContents;
-            if (needsAllReplicas || repair.isLeftToHost) {
-                for (const std::size_t donor : allDonorsFor(partition_, comparison_, i)) {
+            ReplicaRepair repair = repairOfReplica(partition_, comparison_, i, byReplica);
+            if (needsAllReplicas) {
+                for (const std::size_t donor : allDonorsFor(partition_, i)) {
                     repair.donors.insert(partition_.replicas[donor].logDir);
                 }
             }

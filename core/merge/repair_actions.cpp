@@ -4,11 +4,8 @@
 #include <fmt/format.h>
 
 #include "core/base/equal_span.h"
-#include "core/base/escape.h"
 #include "core/case/origin_commands.h"
 #include "core/io/path.h"
-#include "core/merge/cluster_report.h"
-#include "core/merge/merged_hosts.h"
 #include "core/steps/command_lines/case_commands.h"
 #include "core/steps/command_lines/fetch_copies.h"
 #include "core/steps/procedure/cluster_words.h"
@@ -44,11 +41,7 @@ public:
     {
         for (const auto& [dir, repair] : repairs) {
             returnsOwnership_ = returnsOwnership_ || (repair.own.changesOwner && host_.hasOrigin);
-            if (repair.isLeftToHost || ownLogDirs_.empty()) {
-                leftToHost_[rawName(dir)] = repair;
-            } else {
-                (repair.bound.empty() ? lossless_ : losing_)[rawName(dir)] = repair;
-            }
+            (repair.bound.empty() ? lossless_ : losing_)[rawName(dir)] = repair;
             for (const std::size_t donor : repair.donors) {
                 if (logDirs.all[donor].host != host) { // one result can cover several brokers
                     wantedByDonor_[donor].insert(dir);
@@ -68,7 +61,6 @@ public:
         addExports();
         addLosslessRepair();
         addBoundedLoss();
-        addCheckOnHost();
         return std::move(actions_);
     }
 
@@ -95,11 +87,8 @@ private:
             }
         }
 
-        // A disk that was only formatted has nothing to show.
-        if (donor.replicas.size() > 0) {
-            actions_.push_back(fetchAction(copy, hosts_.all[donor.host], host_));
-            copies_.push_back(folderOfCopy(copy, hosts_.all[donor.host], host_));
-        }
+        actions_.push_back(fetchAction(copy, hosts_.all[donor.host], host_));
+        copies_.push_back(folderOfCopy(copy, hosts_.all[donor.host], host_));
     }
 
     /// A power cut can hit hundreds of partitions, so there is one export for each log dir.
@@ -124,23 +113,24 @@ private:
         }
     }
 
-    /// Completes a command with the settings and options of the host's first check.
-    Command onOwnFiles(Command command) const
-    {
-        return ownLogDirs_.empty() ? command : command.addOptions(argumentsOfCheck(ownLogDirs_.front().info, host_));
-    }
-
     Command commandFor(RepairRequest request) const
     {
         // Without the copies, even the repair of a root file would call the records lost that they have.
         request.replicas = copies_;
-        Command command = repairCommand(request, host_.origin.logDirs);
-        return onOwnFiles(request.replicas.empty() ? command : command.add("--as-peers"));
+        Command command = repairCommand(request, ownLogDirs_.empty() ? std::vector<std::string>{kLogDirPlaceholder}
+                                                                     : host_.origin.logDirs);
+        command.addOptions(copies_.empty() ? "" : " --as-peers");
+        return command.addOptions((host_.hasOrigin ? ownLogDirs_.front().info.checkedWith.files : "") + host_.options);
     }
 
     Action& addRepair(act::RepairFromResults what, const RepairRequest& request, Command command)
     {
+        // Keys and transactions can stand against a repair that offsets allow, and the next merge would repeat it.
+        const bool mayBeRefused = request.acceptLoss || !what.isRestoredExact;
         Action& action = actions_.emplace_back(host_.action(StepSpec::Repair, std::move(what), std::move(command)));
+        if (mayBeRefused) {
+            action.caveats.emplace_back(caveat::IfRefusedAgain{});
+        }
         action.repair = std::make_shared<const RepairRequest>(request);
         return action;
     }
@@ -230,47 +220,14 @@ private:
         action.loses = lossText(lost, /*transactions=*/{});
     }
 
-    void addCheckOnHost()
-    {
-        if (leftToHost_.empty()) {
-            return;
-        }
-        // A truncated result has findings but no log dirs.
-        Command check("seglens check %1",
-                      {ownLogDirs_.empty() ? word::path(kLogDirPlaceholder) : word::paths(host_.origin.logDirs)});
-        for (const auto& [dir, repair] : leftToHost_) {
-            if (!leftToHost_.contains("")) {
-                check.add("--partition %1", {word::value(dir)});
-            }
-        }
-        for (const std::string& copy : copies_) {
-            check.add("--replica %1", {word::path(copy)});
-        }
-        actions_.push_back(host_.action(StepSpec::Hold, act::DecideOnHost{}, onOwnFiles(std::move(check))));
-        if (!copies_.empty()) {
-            actions_.back().caveats.emplace_back(caveat::CopyMayBeDamaged{});
-        }
-
-        std::vector<std::string> unchecked;
-        for (const ClusterHost& other : hosts_.all) {
-            if (other.origin.logDirs.empty() && &other != &host_) {
-                unchecked.push_back(escapeName(other.label));
-            }
-        }
-        if (!unchecked.empty()) {
-            actions_.back().caveats.emplace_back(caveat::AwaitResultsBeforeLoss{hostsPhrase(unchecked)});
-        }
-    }
-
     const ClusterHost& host_;
     const ClusterHosts& hosts_;
     const HostedLogDirs& logDirs_;
     std::span<const HostedLogDir> ownLogDirs_;
 
-    // These three have the names as commands need them, not escaped.
+    // These two have the names as commands need them, not escaped.
     RepairsOfHost lossless_;
     RepairsOfHost losing_;
-    RepairsOfHost leftToHost_;
     std::map<std::size_t, PartitionNames> wantedByDonor_;
     bool returnsOwnership_ = false;
 

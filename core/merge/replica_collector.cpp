@@ -173,7 +173,7 @@ void addFactsOfBeginning(ResultReplica& replica, const PartitionChecked& checked
     }
 }
 
-/// Returns LogDirInfo::checkedWith. The paths are absolute, because the merge's step may run in another directory.
+/// Returns CheckedWith::files. The paths are absolute, because the merge's step may run in another directory.
 std::string evidenceArguments(const Case& checkedCase)
 {
     std::string arguments;
@@ -182,7 +182,7 @@ std::string evidenceArguments(const Case& checkedCase)
             arguments += ' ' + shellPath(*real);
         }
     }
-    return arguments + settingWords(checkedCase.given().settings);
+    return arguments;
 }
 
 /// Returns the settings files that were found in the folders of hosts, as further arguments. A check that names only
@@ -204,7 +204,7 @@ std::string hostSettingsArguments(const Case& checkedCase, const ResultLogDir& l
         // The source is named relative to the folder in which it was found.
         for (const std::string& folder : checkedCase.paths()) {
             const std::optional<std::string> real = realPath(joinPath(folder, host.source));
-            if (real && logDir.info.checkedWith.find(shellPath(*real)) == std::string::npos) {
+            if (real && logDir.info.checkedWith.all().find(shellPath(*real)) == std::string::npos) {
                 arguments += ' ' + shellPath(*real);
             }
         }
@@ -337,7 +337,7 @@ std::vector<ResultLogDir> ReplicaCollector::finish(const Assessment& assessment)
     all.reserve(logDirs_.size());
     for (auto& [index, logDir] : logDirs_) {
         logDir.info.source = sources.empty() ? case_.brokerOf(index).source : sources[case_.logDirs()[index].broker];
-        logDir.info.checkedWith += hostSettingsArguments(case_, logDir);
+        logDir.info.checkedWith.files += hostSettingsArguments(case_, logDir);
         logDir.info.startupDoubts = startupDoubtsOf(assessment, case_.logDirs()[index].broker);
         all.push_back(std::move(logDir));
     }
@@ -376,9 +376,9 @@ ResultLogDir& ReplicaCollector::entryOf(std::size_t logDir, const RootState& roo
     }
     info.path = escapeName(case_.logDirs()[logDir].directory->diskPath().value_or(""));
     info.broker = brokerStateOf(case_, logDir, root);
-    info.checkedWith = evidenceArguments(case_);
+    info.checkedWith = {.files = evidenceArguments(case_), .settings = settingWords(case_.given().settings)};
     info.origin = originOfCheckedPath(case_, case_.logDirs()[logDir].directory->diskPath().value_or(""));
-    info.checkedWith += backupArgument(case_, info.origin);
+    info.checkedWith.backup = backupArgument(case_, info.origin);
     info.evidence = evidenceOfNode(case_, info.broker.node);
     info.electsUncleanly = anyNodeElectsUncleanly(case_);
     info.replicaCounts = replicaCounts(case_, case_.brokerOf(logDir).cluster.get());

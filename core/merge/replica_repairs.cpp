@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "core/base/escape.h"
+#include "core/health/catalogue/finding_sets.h"
 #include "core/merge/gather_replicas.h"
 #include "core/replicas/donors.h"
 #include "core/steps/command_lines/case_commands.h"
@@ -11,20 +12,28 @@ namespace core {
 
 namespace {
 
-/// What the hosts have seen in the corrupt bytes of a partition.
-struct SeenInCorruptBytes {
+/// What the hosts have found in a partition, each in its own files.
+struct SeenByHosts {
     OffsetSet correctable = {}; // on any replica
     OffsetSet lostHere = {};
     bool mayBeReadable = true; // the result of an older version does not say
-    bool needsSalvage = false; // no lossless repair removes them
+    bool needsSalvage = false; // no lossless repair removes the corrupt bytes
+    bool missesBeginning = false;
+    bool missesEpochs = false;
+    std::size_t lostMarkers = 0;
 };
 
-SeenInCorruptBytes seenByHosts(const std::string& partition, std::size_t replica,
-                               const std::multimap<std::size_t, const HostIncident*>& incidents)
+SeenByHosts seenByHosts(const std::string& partition, std::size_t replica,
+                        const std::multimap<std::size_t, const HostIncident*>& incidents)
 {
-    SeenInCorruptBytes seen;
+    SeenByHosts seen;
     for (const auto& [index, incident] : incidents) {
         seen.needsSalvage = seen.needsSalvage || (index == replica && incident->repairs.salvages);
+        for (const Finding& finding : index == replica ? incident->findings : std::span<const Finding>()) {
+            seen.missesBeginning = seen.missesBeginning || kMissingBeginning.contains(finding.id);
+            seen.missesEpochs = seen.missesEpochs || kLostLeaderEpochs.contains(finding.id);
+            seen.lostMarkers += finding.has(Trait::LostMarker) ? 1 : 0;
+        }
         const AffectedPartition* const affected = incident->affected->find(rawName(partition));
         if (affected == nullptr) {
             continue;
@@ -58,64 +67,99 @@ OffsetSet offsetsThatPlanMayList(const ReplicaState& state, const ReplicaCompari
     return OffsetSet(std::move(spans));
 }
 
-} // namespace
-
-bool doesRepairDependOnContents(const GatheredPartition& partition, const ReplicaComparison& comparison,
-                                std::span<const Finding> findings)
+bool hasForeignBatches(const ReplicaState& replica)
 {
-    int wholeReplicas = 0;
-    bool restoresCompactedPart = false;
-    bool dropsOffsets = false;
-    for (const ReplicaNeeds& needs : comparison.needs) {
-        wholeReplicas += !needs.lacksAny() && !needs.divergedAt && !needs.otherTopic ? 1 : 0;
-        restoresCompactedPart = restoresCompactedPart || lacksCompactedOffsets(partition, needs);
-        dropsOffsets = dropsOffsets || !needs.lost.empty() || needs.mustReplaceDivergedEnd;
-    }
-
-    // A marker that some replica still has is copied with the batches around it.
-    const auto isLostMarker = [](const Finding& finding) { return finding.has(Trait::LostMarker); };
-    const auto hasUnreplacedEnd = [&](const ReplicaState& each) {
-        return each.tail.isCorrupt() && each.end >= comparison.end;
-    };
-    const bool restoresAny = std::ranges::any_of(comparison.needs, &ReplicaNeeds::lacksAny);
-    dropsOffsets = dropsOffsets || (restoresAny && std::ranges::any_of(partition.replicas, hasUnreplacedEnd));
-    const bool mayLackMarker = (dropsOffsets || !restoresAny) && std::ranges::any_of(findings, isLostMarker);
-    const bool changesTransactions =
-        mayLackMarker || (dropsOffsets && std::ranges::any_of(partition.replicas, &ReplicaState::transactional));
-
-    // It takes two witnesses to tell a deleted key from a lost one. Batches of another log bring keys of their own.
-    const auto hasForeignBatches = [](const ReplicaState& each) {
-        return std::ranges::any_of(each.holes, &SurveyedHole::holdsForeignBatches);
-    };
-    const bool mayLoseKeys =
-        (restoresCompactedPart && wholeReplicas < 2) || std::ranges::any_of(partition.replicas, hasForeignBatches);
-
-    // Without the topic ID, only a common batch proves that a copy is of the same log.
-    const auto hasId = [](const ReplicaState& each) { return !each.topicId.empty(); };
-    const auto lacksId = [](const ReplicaState& each) { return !each.absent && each.topicId.empty(); };
-    const bool hasLostId = std::ranges::any_of(partition.replicas, hasId) &&
-                           std::ranges::any_of(partition.replicas, lacksId) && restoresAny;
-
-    // The timestamps tell whether the first records were due for deletion. Tiered ones need their leader epochs.
-    const auto lacksBeginning = [](const ReplicaState& each) {
-        const bool lacksEpochs = !each.absent && each.epochs.empty() && each.start > Offset{0};
-        return lacksEpochs || (!each.holes.empty() && !each.holes.front().isCorrupt() &&
-                               each.holes.front().offsets.from <= each.start);
-    };
-    return changesTransactions || mayLoseKeys || hasLostId || std::ranges::any_of(partition.replicas, lacksBeginning);
+    return std::ranges::any_of(replica.holes, &SurveyedHole::holdsForeignBatches);
 }
 
+bool lacksFirstSegments(const ReplicaState& replica)
+{
+    return !replica.holes.empty() && !replica.holes[0].isCorrupt() && replica.holes[0].offsets.from <= replica.start;
+}
+
+/// Tells whether it takes the records themselves to choose a repair, or to bound its loss.
+struct DoubtsOfRepair {
+    const GatheredPartition& partition;
+    const ReplicaComparison& comparison;
+    const ReplicaState& state;
+    const ReplicaNeeds& needs;
+    const SeenByHosts& seen;
+    const ReplicaRepair& repair;
+
+    bool any() const
+    {
+        return mayChangeTransaction() || (!repair.bound.empty() && isLossUncertain()) ||
+               (repair.restored > 0 && (mayLoseKeys() || hasDonorWithoutId() || isBeginningUnproven()));
+    }
+
+    /// Valid batches in the wrong place may be the records that seem lost. A gap in the metadata log stops the node.
+    bool isLossUncertain() const
+    {
+        const bool hasBegunEarlier = (!state.epochs.empty() && state.epochs.front().startOffset < state.start) ||
+                                     !seen.lostHere.below(state.start).empty() || lacksFirstSegments(state);
+        const bool keepsNothing = comparison.end <= state.start;
+        return !partition.hasAllReplicas() || partition.isMetadataLog() || hasBegunEarlier || keepsNothing ||
+               std::ranges::any_of(comparison.needs, &ReplicaNeeds::restoreWouldDropBatches);
+    }
+
+    /// No host misses the marker of a transaction that is open where the intact log ends.
+    bool mayChangeTransaction() const
+    {
+        const bool endsCorrupt = std::ranges::any_of(partition.replicas, [this](const ReplicaState& each) {
+            return each.tail.isCorrupt() && each.end >= comparison.end;
+        });
+        const bool losesEnd = !repair.lost.from(comparison.end).empty() || (endsCorrupt && repair.restored > 0);
+        const bool lacksProof = seen.lostMarkers > (repair.bound.empty() ? partition.provenMarkers.size() : 0);
+        return (lacksProof && (!needs.lost.empty() || repair.restored == 0)) ||
+               (losesEnd && std::ranges::any_of(partition.replicas, &ReplicaState::transactional));
+    }
+
+    /// It takes two witnesses to tell a deleted key from a lost one. Batches of another log bring keys of their own.
+    bool mayLoseKeys() const
+    {
+        const auto hasForeignKeys = [](const ReplicaState& each) {
+            return hasForeignBatches(each) && each.retention && each.retention->onlyCompacts;
+        };
+        const auto isWhole = [](const ReplicaNeeds& each) { return !each.lacksAny() && !each.divergedAt; };
+        const bool hasOlderKeys =
+            !state.absent && !lacksFirstSegments(state) && lacksCompactedOffsets(partition, needs);
+        return (hasOlderKeys || std::ranges::any_of(partition.replicas, hasForeignKeys)) &&
+               std::ranges::count_if(comparison.needs, isWhole) < 2;
+    }
+
+    /// Only a common batch then proves that its copy is of the same log.
+    bool hasDonorWithoutId() const
+    {
+        const auto hasId = [](const ReplicaState& each) { return !each.topicId.empty(); };
+        const auto lacksId = [&](const ReplicaState& each) {
+            return repair.donors.contains(each.logDir) && !hasId(each);
+        };
+        return std::ranges::any_of(partition.replicas, hasId) && std::ranges::any_of(partition.replicas, lacksId);
+    }
+
+    /// Tiered storage may have what its host does not miss. And beside a bad copy, new epochs would hide the loss.
+    bool isBeginningUnproven() const
+    {
+        const bool isShown = seen.missesBeginning || state.running || state.earlyDeletion;
+        return lacksFirstSegments(state) && (!isShown || seen.missesEpochs);
+    }
+};
+
+} // namespace
+
 ReplicaRepair repairOfReplica(const GatheredPartition& partition, const ReplicaComparison& comparison,
-                              std::size_t replica, const std::multimap<std::size_t, const HostIncident*>& incidents,
-                              bool mayLose)
+                              std::size_t replica, const std::multimap<std::size_t, const HostIncident*>& incidents)
 {
     const ReplicaState& state = partition.replicas[replica];
     const ReplicaNeeds& needs = comparison.needs[replica];
-    const SeenInCorruptBytes seen = seenByHosts(partition.name, replica, incidents);
+    const SeenByHosts seen = seenByHosts(partition.name, replica, incidents);
 
     ReplicaRepair repair{.logDir = state.logDir};
-    repair.hasOnlyRecords = std::ranges::none_of(partition.replicas, &ReplicaState::transactional) &&
-                            !lacksCompactedOffsets(partition, needs);
+    if (needs.restoreWouldDropBatches && !seen.needsSalvage) { // the host's own repair corrects their headers
+        return repair;
+    }
+    const bool hasTransactions = std::ranges::any_of(partition.replicas, &ReplicaState::transactional);
+    repair.hasOnlyRecords = !hasTransactions && !lacksCompactedOffsets(partition, needs);
 
     // A running replica fetches its end by itself.
     const bool isRestored = needsRestoring(partition, comparison, replica);
@@ -133,8 +177,14 @@ ReplicaRepair repairOfReplica(const GatheredPartition& partition, const ReplicaC
     } else if (hasUnreplacedEnd && nowhere.from(state.end).empty() && seen.correctable.from(state.end).empty()) {
         repair.destroyedFrom = state.end;
     }
-    repair.restoresBits = !commonOffsets(nowhere, seen.correctable).empty();
-    repair.lost = nowhere - seen.correctable;
+    repair.restoresBits = !commonOffsets(nowhere | OffsetSet(needs.tiered), seen.correctable).empty();
+    std::vector<OffsetSpan> rewritten;
+    for (const Offset marker : partition.provenMarkers) {
+        if (partition.hasAllReplicas()) { // or the repair would wait for the original
+            rewritten.push_back({marker, marker + 1});
+        }
+    }
+    repair.lost = nowhere - seen.correctable - OffsetSet(std::move(rewritten));
     if (needs.mustReplaceDivergedEnd) {
         repair.replaced = OffsetSet({{*needs.divergedAt, state.end}});
     }
@@ -145,21 +195,17 @@ ReplicaRepair repairOfReplica(const GatheredPartition& partition, const ReplicaC
     const bool hasCorruptBytes = state.tail.isCorrupt() || std::ranges::any_of(state.holes, &SurveyedHole::isCorrupt);
     repair.isExported = hasCorruptBytes && seen.mayBeReadable && (!repair.lost.empty() || repair.destroyedFrom);
 
-    // Valid batches in the wrong place may be the records that seem lost, and a gap in the metadata log stops the node.
-    const bool hasMisplacedBatches = std::ranges::any_of(comparison.needs, &ReplicaNeeds::restoreWouldDropBatches);
-    const bool hasBegunEarlier = (!state.epochs.empty() && state.epochs.front().startOffset < state.start) ||
-                                 !seen.lostHere.below(state.start).empty();
-    const bool keepsNothing = comparison.end <= state.start;
-    const bool isLossUncertain =
-        !mayLose || hasMisplacedBatches || partition.isMetadataLog() || hasBegunEarlier || keepsNothing;
-    const bool isDamageUnlisted = seen.needsSalvage && !isRestored && nowhere.empty();
-    repair.isLeftToHost = (!repair.bound.empty() && isLossUncertain) || isDamageUnlisted;
-
     if (isRestored || !nowhere.empty()) {
-        for (const std::size_t donor : donorsFor(partition, comparison, replica)) {
+        // Only all replicas show whose keys are foreign, and whether a beginning was due for deletion.
+        const bool needsWitnesses = hasForeignBatches(state) || lacksFirstSegments(state);
+        for (const std::size_t donor :
+             needsWitnesses ? allDonorsFor(partition, replica) : donorsFor(partition, comparison, replica)) {
             repair.donors.insert(partition.replicas[donor].logDir);
         }
     }
+
+    const bool isDamageUnlisted = seen.needsSalvage && !isRestored && nowhere.empty();
+    repair.isUndecided = isDamageUnlisted || DoubtsOfRepair{partition, comparison, state, needs, seen, repair}.any();
     return repair;
 }
 

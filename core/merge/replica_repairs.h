@@ -25,7 +25,7 @@ struct ReplicaRepair {
     bool restoresBits = false;
 
     OwnRepairs own = {};
-    bool isLeftToHost = false; // the results say too little, so only a check there can choose the repair
+    bool isUndecided = false; // the results say too little to bound a repair, so the steps ask for the files
 
     bool changesLog() const { return restored > 0 || !bound.empty() || destroyedFrom; }
 };
@@ -33,14 +33,8 @@ struct ReplicaRepair {
 /// By the escaped name of the partition. "" stands for all else in the log dirs.
 using RepairsOfHost = std::map<std::string, ReplicaRepair>;
 
-/// Whether the records themselves decide how the partition can be repaired, or whether it is better left as it is.
-bool doesRepairDependOnContents(const GatheredPartition& partition, const ReplicaComparison& comparison,
-                                std::span<const Finding> findings);
-
-/// `incidents` are those that the hosts have found in the partition, by the index of their replica. `mayLose` is false
-/// if a replica without a result may have further records.
+/// `incidents` are those that the hosts have found in the partition, by the index of their replica.
 ReplicaRepair repairOfReplica(const GatheredPartition& partition, const ReplicaComparison& comparison,
-                              std::size_t replica, const std::multimap<std::size_t, const HostIncident*>& incidents,
-                              bool mayLose);
+                              std::size_t replica, const std::multimap<std::size_t, const HostIncident*>& incidents);
 
 } // namespace core

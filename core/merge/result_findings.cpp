@@ -122,7 +122,7 @@ void takeSteps(HostIncident& incident, const Finding& cause, std::span<const Jso
         const bool isCut = kind != "repair" && kind != "check" && untrusted::isOverlongCommand(step["command"]);
         const bool sharesRepair = textOf(step["text"]).starts_with("The repair of an earlier incident");
         if (isCut || sharesRepair || kind == "repair" || kind == "fetch") {
-            incident.need = isCut ? Need::OwnCheck : Need::Repair;
+            incident.need = isCut ? Need::Unknown : Need::Repair;
             incident.advice = groupResetsAmong(steps, cause);
             return;
         }
@@ -152,7 +152,7 @@ HostIncident unlistedIncident(const HostSummary& summary, const std::string& id,
     finding.severity = severity;
     finding.sentence = storedSentence(summary.sentence);
     finding.repair.how = storedSentence(summary.action);
-    return {.findings = {finding}, .severity = severity, .need = HostIncident::Need::OwnCheck};
+    return {.findings = {finding}, .severity = severity, .need = HostIncident::Need::Unknown};
 }
 
 } // namespace
@@ -186,6 +186,10 @@ void ResultFindings::add(const JsonNode& json, Severity severity)
     finding.cause = storedTextOf(json["cause"]);
     finding.repair.how = storedTextOf(json["repair"]["how"]);
     finding.variantTraits = traitsOfStoredTitle(finding.id, title);
+    // No follower fetches the epochs of tiered records again. That variant has no title of its own.
+    if (kLostLeaderEpochs.contains(finding.id) && textOf(json["effect"]) == "makes-worse") {
+        finding.variantTraits = Trait::OutlivesFetching;
+    }
     finding.copyExplains = isTrue(json["copyExplains"]);
     finding.consumers = storedConsumerEffects(json["consumers"]);
 
@@ -274,7 +278,7 @@ void ResultFindings::addIncidentTexts(const JsonNode& incident)
         const auto found = indexAtPosition_.find(naturalOf(other).value_or(*position));
         if (found != indexAtPosition_.end() && described.need != HostIncident::Need::Repair &&
             incidentOfCause_[found->second].need == HostIncident::Need::Repair) {
-            incidentOfCause_[found->second].need = HostIncident::Need::OwnCheck;
+            incidentOfCause_[found->second].need = HostIncident::Need::Unknown;
         }
     }
 }

@@ -61,6 +61,15 @@ struct StartupDoubt {
     std::string findingId = {}; // empty: the replica is absent
 };
 
+/// What a check was given besides its log dirs. Each word is quoted, and follows a blank.
+struct CheckedWith {
+    std::string files = {}; // server logs, tool output and server.properties
+    std::string settings = {};
+    std::string backup = {};
+
+    std::string all() const { return files + settings + backup; }
+};
+
 /// What a result says about a log dir, apart from its replicas.
 struct LogDirInfo {
     std::string clusterId = {}; // escaped; empty if unknown
@@ -70,8 +79,7 @@ struct LogDirInfo {
     HostMetadata metadata = {};
     bool isNewDisk = false;     // a newly formatted disk, to which the replicas that its broker lacks belong
     bool isUnformatted = false; // a folder that is not even formatted, so only `path` is known
-    /// The server logs, tool output and settings that the check was given, as the end of a command line.
-    std::string checkedWith = {};
+    CheckedWith checkedWith = {};
     std::optional<BrokerSource> source = {}; // nothing in the result of an older version, and for an empty folder
 
     /// Its broker's own startup is safe except for these. Empty if it is safe, or if anything else speaks against it.

@@ -6,13 +6,11 @@
 
 namespace core {
 
-std::set<std::size_t> allDonorsFor(const PartitionReplicas& partition, const ReplicaComparison& comparison,
-                                   std::size_t replica)
+std::set<std::size_t> allDonorsFor(const PartitionReplicas& partition, std::size_t replica)
 {
-    const bool losesRecords = !comparison.needs[replica].lost.empty();
     std::set<std::size_t> others;
     for (std::size_t i = 0; i < partition.replicas.size(); ++i) {
-        if (i != replica && (losesRecords || !partition.replicas[i].absent)) {
+        if (i != replica && !partition.replicas[i].absent) {
             others.insert(i);
         }
     }
@@ -35,8 +33,7 @@ std::set<std::size_t> donorsFor(const PartitionReplicas& partition, const Replic
 
     // What is corrupt everywhere may be only a flipped bit on one of the others. Which history wins, and whether a
     // beginning was due for deletion, also follows from all of them.
-    std::set<std::size_t> others = allDonorsFor(partition, comparison, replica);
-    std::erase_if(others, [&partition](std::size_t i) { return partition.replicas[i].absent; });
+    std::set<std::size_t> others = allDonorsFor(partition, replica);
     if (!needs.lost.empty() || !needs.tiered.empty() || needs.divergedAt || partition.replicas[replica].earlyDeletion ||
         lacksCompactedOffsets(partition, needs)) {
         return others;

@@ -12,10 +12,8 @@ namespace core {
 std::set<std::size_t> donorsFor(const PartitionReplicas& partition, const ReplicaComparison& comparison,
                                 std::size_t replica);
 
-/// Returns the other replicas that have a directory. If records are lost, it adds the absent ones: a check accepts that
-/// loss only once their brokers' root files have shown it that they have no copy.
-std::set<std::size_t> allDonorsFor(const PartitionReplicas& partition, const ReplicaComparison& comparison,
-                                   std::size_t replica);
+/// Returns the other replicas that have a directory.
+std::set<std::size_t> allDonorsFor(const PartitionReplicas& partition, std::size_t replica);
 
 /// Whether the replica lacks offsets that the cleaner has passed. Only the keys of all replicas then show which of them
 /// has lost records, and which has missed their tombstones.

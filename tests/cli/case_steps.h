@@ -73,6 +73,9 @@ public:
             if (mentions(step.value("text", ""), "If there is one, pass it as COPY")) { // there is none
                 continue;
             }
+            if (command.starts_with("seglens records")) { // an export needs a shell, and changes nothing
+                continue;
+            }
             const bool onlyReads = command.starts_with("seglens check") || command.starts_with("seglens preview");
             const char* const yes = onlyReads ? "" : " --yes";
             const CliRun done = command.starts_with(own) ? run(command.substr(own.size()).append(yes))
@@ -84,16 +87,14 @@ public:
         return {};
     }
 
-    /// Runs the fetches and repairs as printed, and follows each check that has steps of its own. The hosts of merged
-    /// results, which are named host1 and so on, are all this one. Returns the commands that fail.
+    /// Runs the fetches and repairs as printed. The hosts of merged results, which are named host1 and so on, are all
+    /// this one. Returns the commands that fail.
     static std::string followRepairs(const Json& steps)
     {
         std::string failures;
         for (const Json& step : steps) {
             QString command = QString::fromStdString(step.at("command").is_null() ? "" : step.at("command"));
-            if (step.at("kind") == "hold" && command.startsWith(u"seglens check")) {
-                failures += followRepairs(run(command.section(u' ', 1).toStdString() + " --json").json().at("steps"));
-            } else if ((step.at("kind") == "fetch" || step.at("kind") == "repair") && !command.endsWith(u" COPY")) {
+            if ((step.at("kind") == "fetch" || step.at("kind") == "repair") && !command.endsWith(u" COPY")) {
                 const QStringList links =
                     command.startsWith(u"seglens ") ? command.split(QStringLiteral(" && ")) : QStringList{command};
                 for (QString link : links) {

@@ -651,6 +651,7 @@ private:
     bool follow(const Json& answer)
     {
         bool any = false;
+        bool asksForFiles = false;
         std::set<std::string> earlier = followed_;
         if (const std::string flaw = flawOf(stepsOf(answer)); !flaw.empty()) {
             note(Failed(flaw));
@@ -669,8 +670,9 @@ private:
                     session_.startsLast.push_back(broker);
                 }
             }
-            if (command.starts_with("seglens check") && step.value("kind", "") == "hold") {
-                any = followOwnCheck(argumentsOf(command)) || any;
+            if (view_ == "merged" && command.find("seglens-collect") != std::string::npos) {
+                asksForFiles = true;
+                continue;
             }
             if (view_ == "merged") {
                 followProof(step);
@@ -689,7 +691,10 @@ private:
                 any = followCommand(step) || any;
             }
         }
-        return any;
+        if (asksForFiles) { // the next answer is about the files of all hosts
+            view_ = kWholeCase;
+        }
+        return any || asksForFiles;
     }
 
     /// Whether it may have changed what a check finds.
@@ -733,25 +738,6 @@ private:
             }
         }
         return any;
-    }
-
-    /// A step that leads to further steps. Whether they have changed a file of the cluster.
-    bool followOwnCheck(Words words)
-    {
-        const Files before = filesOfCase();
-        for (int checks = 1;; ++checks) {
-            show(words);
-            words.emplace_back("--json");
-            const Json answer = Json::parse(run(words));
-            words.pop_back();
-            std::ranges::copy(problemsOf(answer), std::back_inserter(session_.reported));
-            if (!follow(answer)) {
-                return filesOfCase() != before;
-            }
-            if (checks == kMostChecks) {
-                throw Failed("the steps never end");
-            }
-        }
     }
 
     /// Of the partition that the step names, from its leader if that is another broker.

@@ -38,13 +38,9 @@ Text workOfRepairFromResults(const act::RepairFromResults& repair)
 
 Text act::wordsOf(const FetchFromDonor& fetch, const Wording& /*wording*/)
 {
-    Text text = sentence(CORE_TEXT("core", "Fetch the files that show that %1 has no copy of the lost records."),
-                         {arg::path(fetch.donor)});
-    if (!fetch.partitions.empty()) {
-        text = sentence(fetch.bytes > 0 ? CORE_TEXT("core", "Fetch %1 from %2 (%3).")
-                                        : CORE_TEXT("core", "Fetch %1 from %2."),
-                        {logsOfCluster(fetch.partitions), arg::path(fetch.donor), arg::fileSize(fetch.bytes)});
-    }
+    Text text =
+        sentence(fetch.bytes > 0 ? CORE_TEXT("core", "Fetch %1 from %2 (%3).") : CORE_TEXT("core", "Fetch %1 from %2."),
+                 {logsOfCluster(fetch.partitions), arg::path(fetch.donor), arg::fileSize(fetch.bytes)});
     if (!fetch.isInContainer) {
         return text;
     }
@@ -64,10 +60,25 @@ Text act::wordsOf(const RepairFromResults& repair, const Wording& /*wording*/)
     return followedBy(workOfRepairFromResults(repair), sentence(CORE_TEXT("core", "This can be undone.")));
 }
 
-Text act::wordsOf(const DecideOnHost& /*decide*/, const Wording& /*wording*/)
+Text act::wordsOf(const AskForMissingResults& ask, const Wording& wording)
 {
-    return sentence(CORE_TEXT("core", "The results do not show how to repair this host. Check it and follow the steps "
-                                      "shown, but start no broker from there."));
+    const Text hold = sentence(
+        CORE_TEXT("core",
+                  "The results do not show a safe repair. Do not accept any loss until you have a result from %1."),
+        {arg::text(ask.hosts)});
+    return followedBy(hold, wordsOf(MergeAgain{}, wording));
+}
+
+Text act::wordsOf(const AskForFiles& ask, const Wording& wording)
+{
+    const Text why = sentence(ask.isLastResort ? CORE_TEXT("core", "Take this step only if you cannot get that result.")
+                                               : CORE_TEXT("core", "The results do not show a safe repair."));
+    const Text call =
+        sentence(wording.isForCustomer()
+                     ? CORE_TEXT("core", "Run the collector, and send us its archive.")
+                     : CORE_TEXT("core", "Run the collector, and check the archives of all hosts together."));
+    return followedBy(followedBy(why, call),
+                      sentence(CORE_TEXT("core", "An archive can contain records and credentials.")));
 }
 
 Text act::wordsOf(const ReturnOwnership& /*ownership*/, const Wording& /*wording*/)
@@ -148,17 +159,10 @@ Text caveat::wordsOf(const StartIsForAssignments& /*start*/, const Wording& /*wo
                                       "Copy their log directories first."));
 }
 
-Text caveat::wordsOf(const AwaitResultsBeforeLoss& awaited, const Wording& /*wording*/)
+Text caveat::wordsOf(const IfRefusedAgain& /*refusal*/, const Wording& /*wording*/)
 {
-    return sentence(
-        CORE_TEXT("core", "Do not accept any loss until you have a result from %1, which may have the records."),
-        {arg::text(awaited.hosts)});
-}
-
-Text caveat::wordsOf(const CopyMayBeDamaged& /*copy*/, const Wording& /*wording*/)
-{
-    return sentence(
-        CORE_TEXT("core", "If it finds more records lost than this report does, fetch again before you accept that."));
+    return sentence(CORE_TEXT("core", "If it refuses, go on: the next merge tries again. After a second refusal, run "
+                                      "the collector with these partitions on each host."));
 }
 
 Text caveat::wordsOf(const CommandIsFromResult& /*command*/, const Wording& /*wording*/)

@@ -29,7 +29,13 @@ struct RepairFromResults {
 };
 
 /// For problems about which the results say too little.
-struct DecideOnHost {};
+struct AskForMissingResults {
+    Text hosts;
+};
+struct AskForFiles {
+    bool isLastResort = false; // the missing results may be enough
+    bool operator==(const AskForFiles&) const = default;
+};
 struct ReturnOwnership {};
 
 struct SaveLeaders {};
@@ -48,7 +54,8 @@ struct StartWithoutLostPartitions {};
 Text wordsOf(const FetchFromDonor& fetch, const Wording& wording);
 Text wordsOf(const ExportFromHost& exported, const Wording& wording);
 Text wordsOf(const RepairFromResults& repair, const Wording& wording);
-Text wordsOf(const DecideOnHost& decide, const Wording& wording);
+Text wordsOf(const AskForMissingResults& ask, const Wording& wording);
+Text wordsOf(const AskForFiles& ask, const Wording& wording);
 Text wordsOf(const ReturnOwnership& ownership, const Wording& wording);
 Text wordsOf(const SaveLeaders& save, const Wording& wording);
 Text wordsOf(const CopyLeadersToHosts& copy, const Wording& wording);
@@ -70,10 +77,7 @@ struct DestroyedEnds {
 };
 struct NoAutomaticRestart {};
 struct StartIsForAssignments {};
-struct AwaitResultsBeforeLoss {
-    Text hosts;
-};
-struct CopyMayBeDamaged {};
+struct IfRefusedAgain {};
 struct CommandIsFromResult {};
 struct IfMergeObjects {};
 struct IfPreviewObjects {};
@@ -84,8 +88,7 @@ struct NewDisksStartLast {
 Text wordsOf(const DestroyedEnds& ends, const Wording& wording);
 Text wordsOf(const NoAutomaticRestart& restart, const Wording& wording);
 Text wordsOf(const StartIsForAssignments& start, const Wording& wording);
-Text wordsOf(const AwaitResultsBeforeLoss& awaited, const Wording& wording);
-Text wordsOf(const CopyMayBeDamaged& copy, const Wording& wording);
+Text wordsOf(const IfRefusedAgain& refusal, const Wording& wording);
 Text wordsOf(const CommandIsFromResult& command, const Wording& wording);
 Text wordsOf(const IfMergeObjects& objection, const Wording& wording);
 Text wordsOf(const IfPreviewObjects& objection, const Wording& wording);

@@ -188,9 +188,7 @@ private Q_SLOTS:
         const std::string said = report.dump(1);
         QVERIFY2(report["cluster"]["severity"] == checked["verdict"]["severity"], said.c_str());
         QVERIFY2(!test::mentions(said, "Nothing is lost"), said.c_str());
-        const bool dependsOnContents = QTest::currentDataTag() == std::string("clusters/marker-lost");
-        const bool checksOnHost = test::mentions(test::stepKinds(report["steps"]), "hold");
-        QVERIFY2(checksOnHost == dependsOnContents, said.c_str());
+        QVERIFY2(!test::mentions(test::stepKinds(report["steps"]), "hold"), said.c_str());
 
         QCOMPARE(HostBench::followRepairs(report["steps"]), std::string());
         QCOMPARE(HostBench::followRepairs(checked["steps"]), std::string());
@@ -235,6 +233,35 @@ private Q_SLOTS:
 
         const std::string ofTwo = HostBench::run("report --json --from host1.jsonl host2.jsonl").json()["steps"].dump();
         QVERIFY2(test::mentions(ofTwo, "plain-0") && !test::mentions(ofTwo, "--accept-loss"), ofTwo.c_str());
+        QVERIFY2(test::mentions(ofTwo, "result from broker 3") && !test::mentions(ofTwo, "--replica"), ofTwo.c_str());
+        QVERIFY2(test::stepKinds(test::Json::parse(ofTwo)).ends_with("stop hold hold"), ofTwo.c_str());
+    }
+
+    void thePreviewSeesWhatARefusedRepairHasLeft()
+    {
+        const test::StepBench bench;
+        std::filesystem::copy(test::fixture("drills/a-leader-flip"), "hosts", std::filesystem::copy_options::recursive);
+        const test::Json steps = HostBench::merged().at("steps");
+        const auto ownStartup = [](const std::string& options) {
+            const test::Json answer = HostBench::run("preview --json hosts/kafka-1 " + options).json();
+            return answer.at("startPermission").at("brokers").at(0).value("ownStartup", "");
+        };
+        QCOMPARE(ownStartup(""), "safe");
+        QCOMPARE(ownStartup("--repaired orders-0"), "unsafe");
+        QCOMPARE(HostBench::followRepairs(steps), std::string());
+        QCOMPARE(ownStartup("--repaired orders-0"), "safe");
+    }
+
+    void noRunningBrokerIsStoppedBesideAnUndecidedRepair()
+    {
+        const HostBench bench("clusters/healthy-base", {"plain-0", "rf2-2"});
+        std::filesystem::remove("hosts/kafka-1/plain-0/00000000000000000140.log");
+        test::writeFile("hosts/kafka-1/rf2-2/00000000000000000000.timeindex", test::ofText("not an index at all"));
+        const auto lock = core::HeldLock::take("hosts/kafka-1/.lock", true);
+        HostBench::merged();
+        const std::string steps = HostBench::run("report --json --from host1.jsonl").json().at("steps").dump();
+        QVERIFY2(test::mentions(steps, "seglens-collect -m SETTINGS LOGS plain-0"), steps.c_str());
+        QVERIFY2(!test::mentions(steps, "seglens repair"), steps.c_str());
     }
 
     void anIndexNeedsNoCopy()
@@ -284,6 +311,10 @@ private Q_SLOTS:
         QCOMPARE(QString::fromStdString(test::stepKinds(steps)).remove(u"fetch "_s),
                  u"stop repair check check check check start "_s.repeated(3) + u"check check check"_s);
         QVERIFY2(!HostBench::stopOf(steps, "host2").empty(), steps.dump().c_str());
+
+        const test::Json reversed = HostBench::run("report --json --from host3.jsonl host2.jsonl host1.jsonl").json();
+        const std::string all = reversed.at("steps").dump();
+        QVERIFY2(all.find("Stop the broker on host1") < all.find("Stop the broker on host3"), all.c_str());
     }
 
     void aStopThatEndsTheQuorumSaysSo()
@@ -328,11 +359,13 @@ private Q_SLOTS:
     void theCheckOnAHostGetsWhatItsResultWasMadeWith()
     {
         const HostBench bench("drills/a-leader-flip", {"orders-0"});
+        HostBench::merged();
         test::writeFile("server.properties", test::ofText("node.id=1\nlog.index.interval.bytes=4096\n"));
         test::writeFile(
             "host1.jsonl",
             test::ofText(HostBench::run("check --jsonl hosts/kafka-1 server.properties --release 4.1").out));
-        const std::string steps = HostBench::run("report --json --from host1.jsonl").json()["steps"].dump();
+        const std::string steps =
+            HostBench::run("report --json --from host1.jsonl host2.jsonl host3.jsonl").json()["steps"].dump();
         QVERIFY2(test::mentions(steps, "/server.properties --release 4.1"), steps.c_str());
     }
 

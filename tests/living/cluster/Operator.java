@@ -98,16 +98,10 @@ record Operator(Path seglens, Path files, Layout layout) {
                 for (String command : commands) {
                     if (choosesCopies) {
                         typeWithCopies(command);
-                        continue;
-                    }
-                    if (!command.startsWith("seglens check")) {
+                    } else if (command.contains("seglens-collect")) {
+                        followSteps(false); // the next answer is about the files of all nodes
+                    } else if (!command.startsWith("seglens check")) {
                         type(command);
-                        continue;
-                    }
-                    Support.say("$ %s", command); // it has steps of its own
-                    Set<List<String>> inner = new HashSet<>();
-                    while (followNext(json(command).get("incidents"), inner, false)) {
-                        Support.require(inner.size() < MOST_CHECKS, "the steps never end");
                     }
                 }
                 return true;

@@ -105,7 +105,7 @@ final class Customer {
         if (mayRunProgram) {
             bringProgram(PrintedStep.setUpOf(answer.report()));
         }
-        followSteps(answer.steps(), hosts, true);
+        followSteps(answer.steps());
 
         // If no step asks for a file, the mail that comes with the report does (ticket.md).
         List<Path> attachments = newAttachments();
@@ -129,8 +129,8 @@ final class Customer {
         }
     }
 
-    /** A step without a host is for all of `everywhere`. */
-    private void followSteps(List<PrintedStep> steps, List<Host> everywhere, boolean mayStart) throws Exception {
+    /** A step without a host is for all hosts. */
+    private void followSteps(List<PrintedStep> steps) throws Exception {
         for (PrintedStep step : steps) {
             boolean isForbidden = !mayRunProgram && step.command().contains("/seglens ");
             isHalted |= isForbidden;
@@ -144,12 +144,12 @@ final class Customer {
             Matcher awaited = AWAITED.matcher(step.text());
             isHalted |= awaited.lookingAt() && !lastOutput.replaceAll("\\s+", " ").contains(awaited.group(1) + ".");
             mayRestart = step.text().contains("restart it once");
-            List<Host> where = step.hosts().isEmpty() ? everywhere : hostsNamed(step.hosts());
+            List<Host> where = step.hosts().isEmpty() ? hosts : hostsNamed(step.hosts());
             if (step.isConditionFirst()) {
                 runCommandOf(step, where);
             }
             for (String sentence : step.text().split("\\. ")) {
-                doByHand(sentence, where, mayStart && !isHalted);
+                doByHand(sentence, where, !isHalted);
             }
             if (!step.command().isEmpty() && !step.isConditionFirst()) {
                 runCommandOf(step, where);
@@ -236,8 +236,6 @@ final class Customer {
                 type(host, "cat /mnt/" + source.name() + "/tmp/stream | " + overSsh.group(3));
             } else if (step.runsSeglens("repair") || step.runsSeglens("rebuild")) {
                 repair(host, step);
-            } else if (step.text().contains("follow the steps shown")) {
-                followSteps(PrintedStep.readJson(type(host, command + " --json 2>/dev/null").output()), List.of(host), false);
             } else if (step.runsSeglens("preview")) {
                 Host.Outcome preview = type(host, command);
                 System.out.print(preview.output().indent(12));

@@ -1,4 +1,3 @@
-import com.fasterxml.jackson.databind.*;
 import java.util.*;
 import java.util.regex.*;
 
@@ -36,18 +35,6 @@ record PrintedStep(List<String> hosts, String text, String command) {
     static String setUpOf(String report) {
         Matcher above = Pattern.compile("(?s)\\n## What to do.*?\\n(.*?)\\n1\\. ").matcher(report);
         return above.find() ? withoutMarkup(above.group(1)) : "";
-    }
-
-    /** The steps of `check --json` that come before any start. */
-    static List<PrintedStep> readJson(String answer) throws Exception {
-        List<PrintedStep> steps = new ArrayList<>();
-        for (JsonNode step : new ObjectMapper().readTree(answer).get("steps")) {
-            if (step.path("startsBroker").asBoolean()) {
-                break;
-            }
-            steps.add(new PrintedStep(List.of(), step.get("text").asText(), step.get("command").asText("")));
-        }
-        return steps;
     }
 
     boolean runsSeglens(String verb) {

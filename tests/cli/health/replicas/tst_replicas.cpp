@@ -329,7 +329,7 @@ private Q_SLOTS:
             fs::remove(copy.node(2) + "/orders-0/00000000000000000000" + suffix);
         }
         const std::string causes = mergedResultsOf(copy).at("causes").dump();
-        QVERIFY2(mentions(causes, "check " + copy.node(2) + " --partition orders-0 --replica "), causes.c_str());
+        QVERIFY2(mentions(causes, "repair " + copy.node(2) + " --partition orders-0 --replica "), causes.c_str());
     }
 
     void mergedStepsCoverEveryPartition()
