@@ -31995,6 +31995,10 @@
         <source>Each lacks records that a peer has.</source>
         <translation>它们都缺少其他副本上有的消息。</translation>
     </message>
+    <message>
+        <source>The check is incomplete (%1).</source>
+        <translation>检查不完整（%1）。</translation>
+    </message>
 </context>
 <context>
     <name>ui::AbsenceCover</name>

@@ -24,6 +24,9 @@ Text reasonOfDoubt(const Finding& finding)
         return sentence(CORE_TEXT("core", "The files can be loaded, but the failure in the server log can recur until "
                                           "its cause is fixed."));
     }
+    if (finding.has(Trait::LimitsCoverage)) { // it is no problem, and has no steps
+        return sentence(CORE_TEXT("core", "The check is incomplete (%1)."), {arg::text(findingTitle(finding))});
+    }
     return sentence(CORE_TEXT("core", "A problem can cost records (%1). Follow the steps of the check first."),
                     {arg::text(findingTitle(finding))});
 }

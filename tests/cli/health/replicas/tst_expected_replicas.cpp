@@ -233,6 +233,7 @@ private Q_SLOTS:
         QVERIFY(isUnsettled("newer"));
         VERIFY_SAYS(checked("newer").finding("kraft-metadata-unknown").value("sentence", ""), "metadata.version 34");
         QVERIFY(!mentions(run("check newer --json").out, "The broker will start"));
+        QVERIFY(!mentions(run("check newer --json").out, "Follow the steps of the check"));
         const CliRun previewed = run("preview newer");
         QVERIFY2(previewed.exitCode == 0 && !mentions(previewed.out, "startup completes"), previewed.out.c_str());
         QCOMPARE(run("preview newer --json").json().value("uncertain", false), true);
