@@ -26762,10 +26762,6 @@
         <translation>只有持续出现时，这才是问题。</translation>
     </message>
     <message>
-        <source>The reported data loss remains with either answer.</source>
-        <translation>无论回答是或否，所报告的数据丢失都依然存在。</translation>
-    </message>
-    <message>
         <source>The broker started with a new log directory</source>
         <translation>broker 使用新的日志目录启动</translation>
     </message>
@@ -31924,10 +31920,6 @@
         <translation>如果不修复，此副本在作为 follower 追上之前一直不同步。</translation>
     </message>
     <message>
-        <source>Each lacks records (%1), which are lost if it is elected.</source>
-        <translation>它们各自都缺少消息（%1），一旦当选，这些消息就会丢失。</translation>
-    </message>
-    <message>
         <source>If no replica or backup has the records, this accepts the loss: %1</source>
         <translation>如果所有副本和备份都没有这些消息，接受丢失的命令是：%1</translation>
     </message>
@@ -31968,14 +31960,6 @@
         <translation>否则，是否启动需自行决定。启动可能截断日志，因此需要先另存一份日志目录。</translation>
     </message>
     <message>
-        <source>In a cluster of several brokers, run kafka-topics before the next step starts %1. Go on only if it shows others leading all its replicated partitions.</source>
-        <translation>下一步会启动 %1。集群有多个 broker 时，请先运行 kafka-topics，仅当其所有多副本分区的 leader 都在其他 broker 上时才继续。</translation>
-    </message>
-    <message>
-        <source>Run kafka-topics before the next step starts %1. Go on only if it shows another broker leading each replicated partition.</source>
-        <translation>下一步会启动 %1。请先运行 kafka-topics，仅当每个多副本分区的 leader 都在其他 broker 上时才继续。</translation>
-    </message>
-    <message>
         <source>The results do not show a safe repair. Do not accept any loss until you have a result from %1.</source>
         <translation>仅凭检查结果无法确定安全的修复方法。在取得 %1 的结果之前，不要接受任何丢失。</translation>
     </message>
@@ -31998,6 +31982,18 @@
     <message>
         <source>The check is incomplete (%1).</source>
         <translation>检查不完整（%1）。</translation>
+    </message>
+    <message>
+        <source>A separate problem loses data with either answer.</source>
+        <translation>无论回答是或否，另一个问题都会造成数据丢失。</translation>
+    </message>
+    <message>
+        <source>In a cluster of several brokers, interrupt the next step just before it starts %1. Go on only if kafka-topics then shows others leading all its replicated partitions.</source>
+        <translation>集群有多个 broker 时，请在下一步即将启动 %1 时暂停。仅当此时 kafka-topics 显示其所有多副本分区的 leader 都在其他 broker 上时才继续。</translation>
+    </message>
+    <message>
+        <source>Interrupt the next step just before it starts %1. Go on only if kafka-topics then shows another broker leading each replicated partition.</source>
+        <translation>请在下一步即将启动 %1 时暂停。仅当此时 kafka-topics 显示每个多副本分区的 leader 都在其他 broker 上时才继续。</translation>
     </message>
 </context>
 <context>

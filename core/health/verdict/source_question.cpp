@@ -261,7 +261,7 @@ private:
         };
         if (std::ranges::any_of(assessment_.incidents, isOtherLoss)) {
             return twoSentences(ofCopying,
-                                sentence(CORE_TEXT("core", "The reported data loss remains with either answer.")));
+                                sentence(CORE_TEXT("core", "A separate problem loses data with either answer.")));
         }
         return ofCopying;
     }

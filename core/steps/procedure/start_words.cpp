@@ -159,14 +159,18 @@ private:
         putConditionOnGates(CORE_TEXT("core", "Go on only if it allows the start or says \"own files will load\"."));
     }
 
+    /// The next step can stop the broker too, and only then do its partitions get other leaders.
     void addConditionOnLeaders(const BrokerIndexes& waiting, bool mayBeAlone)
     {
         const char* const words =
             mayBeAlone
-                ? CORE_TEXT("core", "In a cluster of several brokers, run kafka-topics before the next step starts %1. "
-                                    "Go on only if it shows others leading all its replicated partitions.")
-                : CORE_TEXT("core", "Run kafka-topics before the next step starts %1. Go on only if it shows another "
-                                    "broker leading each replicated partition.");
+                ? CORE_TEXT("core",
+                            "In a cluster of several brokers, interrupt the next step just before it starts %1. "
+                            "Go on only if kafka-topics then shows others leading all its replicated partitions.")
+                : CORE_TEXT(
+                      "core",
+                      "Interrupt the next step just before it starts %1. Go on only if kafka-topics then shows another "
+                      "broker leading each replicated partition.");
         addCondition(sentence(words, {wording_.names(waiting)}));
     }
 
