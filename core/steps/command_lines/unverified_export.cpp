@@ -1,7 +1,9 @@
 #include "core/steps/command_lines/unverified_export.h"
 
+#include <algorithm>
 #include <fmt/format.h>
 
+#include "core/case/case.h"
 #include "core/io/path.h"
 
 namespace core {
@@ -22,6 +24,13 @@ Command unverifiedExportCommand(const std::string& logDir, const std::string& pa
                      word::number(offsets.to.value - 1)});
     command.outputFile = fmt::format("{}-{}.jsonl", partition, offsets.from.value);
     return command;
+}
+
+std::int64_t exportNumberOf(const Case& subject, std::size_t logDir)
+{
+    const std::string path = subject.logDirs()[logDir].directory->displayPath("");
+    return std::ranges::count_if(subject.logDirs(),
+                                 [&path](const CaseLogDir& each) { return each.directory->displayPath("") <= path; });
 }
 
 } // namespace core

@@ -7,8 +7,13 @@
 
 namespace core {
 
+class Case;
+
 Text unverifiedExportText(std::int64_t records);
 /// `logDir` is the path of the log dir as the command names it.
 Command unverifiedExportCommand(const std::string& logDir, const std::string& partition, OffsetSpan offsets);
+
+/// Tells the exports of several log dirs apart. It does not depend on the order in which the user named them.
+std::int64_t exportNumberOf(const Case& subject, std::size_t logDir);
 
 } // namespace core

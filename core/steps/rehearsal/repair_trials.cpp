@@ -26,6 +26,7 @@
 #include "core/health/verdict/crashed_end_words.h"
 #include "core/repair/planner/case_dir.h"
 #include "core/steps/command_lines/cluster_hosts.h"
+#include "core/steps/command_lines/unverified_export.h"
 #include "core/steps/rehearsal/affected_after_steps.h"
 #include "core/steps/rehearsal/host_repairs.h"
 #include "core/steps/rehearsal/loss_text.h"
@@ -142,7 +143,8 @@ Actions exportsOfOutdatedLogs(const OffsetsByPartition& removals, const Assessme
             const std::string path = commands.isForOrigin() ? logDirOnHost(commands.origins()[broker], logDir)
                                                             : commands.pathOfLogDir(logDir);
             Command records("seglens records %1 --jsonl --payload base64", {word::path(joinPath(path, dir))});
-            records.outputFile = dir + "-outdated-" + std::to_string(broker + 1) + ".jsonl";
+            records.outputFile =
+                dir + "-outdated-" + std::to_string(exportNumberOf(commands.subject(), logDir)) + ".jsonl";
             byBroker[broker].andThen(std::move(records));
         }
     }

@@ -37,7 +37,7 @@ Actions exportsOfDestroyedEnds(const IncidentFacts& incident)
         }
         // The export of one replica must not overwrite that of another.
         if (partitions.size() > 1 || ofCase.subject().brokers().size() > 1) {
-            command.outputFile = fmt::format("unverified-{}-{}.jsonl", logDir + 1, name);
+            command.outputFile = fmt::format("unverified-{}-{}.jsonl", exportNumberOf(ofCase.subject(), logDir), name);
         }
         steps.push_back(withCommand({.advice = unverifiedExportText(records), .kind = StepSpec::Export}, command));
     }

@@ -212,6 +212,14 @@ private Q_SLOTS:
         QVERIFY2(deadEnd.empty(), deadEnd.c_str());
     }
 
+    void anExportKeepsItsNameInAnyOrder()
+    {
+        const QString node = QString::fromStdString(test::fixture("ticket/outdated-replica-kraft")) +
+                             u"/outdated-replica-kraft/kafka-"_s;
+        const Json reversed = answerOfPaths("check", {node + u'3', node + u'2', node + u'1'});
+        QVERIFY(test::mentions(reversed.at("steps").dump(), "> plain-0-outdated-3.jsonl"));
+    }
+
     /// On real brokers of 3.9.2 and 4.4.0, the restored partitions had no leader until the second startup.
     void aNewDiskGetsItsValuesAndItsSecondStartup()
     {
