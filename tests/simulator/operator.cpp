@@ -62,6 +62,12 @@ std::string shellLineOf(const Words& words)
 
 Output runInShell(const std::string& line)
 {
+    // The hosts are simulated. Another program, or a new step, must not reach real ones that have their names.
+    static const std::regex reachesHost(R"((^|[\s'";&|(])(ssh|scp|rsync)['"]? )");
+    if (std::regex_search(line, reachesHost)) {
+        throw Failed("a step would reach another host: " + line);
+    }
+
     Output output;
     FILE* pipe = ::popen(line.c_str(), "r");
     for (int c = 0; pipe != nullptr && (c = std::fgetc(pipe)) != EOF;) {
