@@ -5,6 +5,7 @@
 #include "core/format/java_text.h"
 #include "core/offsets/offset_set.h"
 #include "core/offsets/witnesses.h"
+#include "core/repair/repair_markers.h"
 #include "core/repair/repair_steps.h"
 
 namespace core {
@@ -142,6 +143,7 @@ void nameLostEndStep(RepairWork& work)
     for (const OffsetSpan& span : unnamed.spans()) {
         work.lose({span.from, span.to, 0});
     }
+    stateTransactionsOfLostLocalLog(work, *end);
 }
 
 void clampCheckpointsStep(RepairWork& work, Offset logEnd)

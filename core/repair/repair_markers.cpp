@@ -118,6 +118,20 @@ void loseGuessedOffsets(RepairWork& work, const PartitionDir& partition, const s
     }
 }
 
+/// `remote` are the offsets in tiered storage that the loss follows.
+void warnOfTieredTransactions(RepairWork& work, OffsetSpan remote)
+{
+    // Offsets have no subtraction of a number, so `+ -1` gives the last offset before the loss.
+    work.change({.dir = work.dir(),
+                 .firstOffset = remote.from,
+                 .lastOffset = remote.to + -1,
+                 .consequence =
+                     sentence(CORE_TEXT("core", "%1 may be missing transaction markers at or after offset %2. If a "
+                                                "transaction was open at that point, read_committed consumers can get "
+                                                "the wrong outcome for that transaction's records in tiered storage."),
+                              {arg::path(work.dir()), arg::offset(remote.to.value)})});
+}
+
 /// Warns if the lost offsets follow records in tiered storage. Say that offsets 0 to 99 are uploaded, 100 to 149 are
 /// given up, and the local segments begin at 150. A transaction that was open at 99 may have had its marker in the
 /// loss. No local file shows which transactions were open there, or whether any was, so the warning names no producer.
@@ -133,19 +147,9 @@ void stateTieredTransactions(RepairWork& work, const PartitionDir& partition)
     // losses need none of their own.
     const bool keepsRemoteRecordsBeforeLoss =
         !lost.empty() && remote.contains(lost.first()) && lost.first() > remote.from;
-    if (!keepsRemoteRecordsBeforeLoss) {
-        return;
+    if (keepsRemoteRecordsBeforeLoss) {
+        warnOfTieredTransactions(work, {remote.from, lost.first()});
     }
-
-    // Offsets have no subtraction of a number, so `+ -1` gives the last offset before the loss.
-    work.change({.dir = work.dir(),
-                 .firstOffset = remote.from,
-                 .lastOffset = lost.first() + -1,
-                 .consequence =
-                     sentence(CORE_TEXT("core", "%1 may be missing transaction markers at or after offset %2. If a "
-                                                "transaction was open at that point, read_committed consumers can get "
-                                                "the wrong outcome for that transaction's records in tiered storage."),
-                              {arg::path(work.dir()), arg::offset(lost.first().value)})});
 }
 
 /// Takes the offsets of the markers that are written again out of the lost ranges. A marker that only takes the first
@@ -318,6 +322,21 @@ void stateCutOffTransactionsStep(RepairWork& work)
         if (lost.atEnd && !isStated(work, lost)) {
             work.change(changeOf(lost, work.dir()));
         }
+    }
+}
+
+void stateTransactionsOfLostLocalLog(RepairWork& work, Offset lostFrom)
+{
+    const std::optional<PartitionDir> before = partitionBefore(*work.overlay(), work.partition());
+    if (!before || !isTiered(work.settings())) {
+        return;
+    }
+
+    const OffsetSpan remote = offsetsBeforeLocalSegments(*before, Tri::Yes);
+    const auto& snapshot = before->segments.front().snapshot;
+    const bool showsOpenTransactions = snapshot && snapshot->size > 0;
+    if (remote.from < lostFrom && remote.to == lostFrom && !showsOpenTransactions) {
+        warnOfTieredTransactions(work, remote);
     }
 }
 

@@ -34,6 +34,10 @@ Text removeCorruptDataAction();
 /// Records in `work` the transactions whose markers were in the end that it has cut off its partition.
 void stateCutOffTransactionsStep(RepairWork& work);
 
+/// Warns if a tiered log has lost all its local records, together with the snapshot that showed which transactions were
+/// open before them.
+void stateTransactionsOfLostLocalLog(RepairWork& work, Offset lostFrom);
+
 /// Says which transaction would hang only because log recovery is forced on this partition. Without a producer
 /// snapshot, a clean startup forgets the open transactions. Log recovery finds them again, also those whose markers
 /// were lost with the end of the log. Nothing if there is no such transaction.
