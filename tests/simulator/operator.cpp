@@ -699,6 +699,7 @@ private:
         }
         if (asksForFiles) { // the next answer is about the files of all hosts
             view_ = kWholeCase;
+            fs::remove_all(case_ / "seglens/fetched"); // the collector packs only the log dirs
         }
         return any || asksForFiles;
     }
@@ -714,8 +715,12 @@ private:
                 fetch(command);
                 return any;
             }
-            if (command.ends_with("/meta.properties") ||
-                command.starts_with("sh -c ")) { // it needs the shell's quoting
+            if (command.ends_with("/meta.properties")) {
+                undoable_ = false;
+                typeInShell("creating meta.properties", "{ " + command + "; }");
+                return any;
+            }
+            if (command.starts_with("sh -c ")) { // it needs the shell's quoting
                 undoable_ = false;
                 return runInShell(command).code == 0 && any;
             }

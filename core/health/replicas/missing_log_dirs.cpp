@@ -14,6 +14,7 @@
 #include "core/format/file_name.h"
 #include "core/health/replicas/empty_log_dir.h"
 #include "core/health/replicas/replica_phrases.h"
+#include "core/input/log_dir_set.h"
 
 namespace core {
 
@@ -67,6 +68,19 @@ std::vector<std::int32_t> unseenNodesOf(const ListedCluster& cluster,
     return unseen;
 }
 
+/// The case names an empty folder within a set of log dirs only by its path there, which is not enough for a command.
+std::string wholePathOfEmptyFolder(const Case& openedCase, const std::string& folder)
+{
+    for (const CaseInput& input : openedCase.inputs()) {
+        const Directory* const top = input.opened.logDirs ? input.opened.logDirs.get() : input.opened.directory.get();
+        const auto* const set = dynamic_cast<const LogDirSet*>(top);
+        if (set != nullptr && std::ranges::count(set->emptyDirs(), folder) > 0) {
+            return set->displayPath(folder);
+        }
+    }
+    return folder;
+}
+
 /// A folder that should be a log dir of `node`, which has this many replicas.
 struct EmptyFolderOfNode {
     std::int32_t node = 0;
@@ -89,7 +103,8 @@ Finding findingOfEmptyFolder(const Case& openedCase, const Broker& member, const
     const std::vector<std::string> configured = originOfNode(openedCase, empty.node).logDirs;
     const std::string onHost = configured.size() == 1 ? configured.front() : "LOG_DIR";
     const auto isOnDisk = [](const CaseLogDir& logDir) { return logDir.directory->diskPath().has_value(); };
-    const std::string path = std::ranges::all_of(openedCase.logDirs(), isOnDisk) ? empty.folder : onHost;
+    const std::string path =
+        std::ranges::all_of(openedCase.logDirs(), isOnDisk) ? wholePathOfEmptyFolder(openedCase, empty.folder) : onHost;
     return withEmptyZooKeeperStart(emptyLogDirFinding(empty.node, folder, /*clusterId=*/"", empty.replicas),
                                    {.node = empty.node, .clusterId = member.clusterId, .path = path},
                                    describedAssignments(openedCase));

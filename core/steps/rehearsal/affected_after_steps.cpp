@@ -36,6 +36,8 @@ bool isRepairedInSimulation(std::span<const Step> steps, std::size_t incident)
 class StepsByProblem {
 public:
     explicit StepsByProblem(const Assessment& assessment)
+        : hasEmptyBroker_(std::ranges::any_of(
+              assessment.findings, [](const Finding& each) { return each.evidence.find("emptyNode").has_value(); }))
     {
         for (const CaseIncident& incident : assessment.incidents) {
             for (const std::size_t i : incident.findings) {
@@ -58,6 +60,10 @@ public:
         if (entry.state != RecordState::Lacked) {
             return entry.after;
         }
+        // What no checked replica has must come from a further one, and that may be the broker with the empty disk.
+        if (hasEmptyBroker_ && !(entry.offsets - evidence.onAnyReplica(isInLogFile)).empty()) {
+            return entry.after;
+        }
         const std::set<std::size_t> refetched = incidentsBehind(evidence, entry.state, /*onlyRefetched=*/true);
         return !refetched.empty() && refetched == incidentsBehind(evidence, entry.state) ? StateAfter::Refetched
                                                                                          : entry.after;
@@ -77,6 +83,7 @@ private:
         return incidents;
     }
 
+    bool hasEmptyBroker_;
     std::map<const Finding*, std::size_t> incidentOf_;
     std::set<std::size_t> repaired_;
 };
