@@ -122,13 +122,25 @@ private:
 
         OffsetSet onDisk = offsetsWhere(account, isInLogFile);
         if (entry.isOfDivergedLog) {
-            return evidence_.hasProblem(Trait::Replicas) ? commonOffsets(onDisk, evidence_.divergedIn(replica.logDir))
-                                                         : OffsetSet();
+            const OffsetSet different = evidence_.divergedIn(replica.logDir) | disputedOn(replica);
+            return evidence_.hasProblem(Trait::Replicas) ? commonOffsets(onDisk, different) : OffsetSet();
         }
         if (concernsOnlyConsumers(entry.state)) {
             return commonOffsets(onDisk, offsetsPutInto(entry.state, problemsOn(replica)));
         }
         return evidence_.replicas.size() == 1 && evidence_.compared == nullptr ? entry.offsets : onDisk;
+    }
+
+    /// After a misdirected write, replicas differ within one leader epoch, and nothing may show which is right.
+    OffsetSet disputedOn(const ReplicaAccount& replica) const
+    {
+        const SurveyedPartition* const compared = evidence_.compared;
+        for (std::size_t i = 0; compared != nullptr && i < compared->files.size(); ++i) {
+            if (compared->partition.replicas[i].logDir == replica.logDir) {
+                return compared->files[i].disputed;
+            }
+        }
+        return {};
     }
 
     std::vector<const Finding*> problemsOn(const ReplicaAccount& replica) const
