@@ -65,9 +65,11 @@ bool CompactedSources::hasIntact(std::size_t source, OffsetSpan offsets) const
     const ReplicaState& other = target_.stateOf(source);
     // A target that has diverged gets the history of the partition only if the restore drops its diverged end
     // (`mustReplaceDivergedEnd`). Otherwise the copied batches must fit between its own, so its own leader epochs
-    // count.
-    const ReplicaState& history =
-        target_.needs().mustReplaceDivergedEnd ? target_.stateOf(comparison.reference) : target_.state();
+    // count. But an epoch at its end has no batches to fit, as when it led without writing before its backup was made.
+    const bool differsOnlyAfterEnd =
+        !target_.needs().divergedAt && firstEpochConflict(other, target_.state()) >= target_.state().end;
+    const bool followsPartition = target_.needs().mustReplaceDivergedEnd || differsOnlyAfterEnd;
+    const ReplicaState& history = followsPartition ? target_.stateOf(comparison.reference) : target_.state();
     return intactUntil(other, offsets.from) >= offsets.to &&
            firstEpochConflict(other, history).value_or(offsets.to) >= offsets.to;
 }
