@@ -13,6 +13,7 @@
 
 #include "core/health/catalogue/finding_sets.h"
 #include "core/replicas/acks_one.h"
+#include "core/replicas/elections.h"
 
 namespace core {
 
@@ -293,10 +294,12 @@ private:
 
             // The node has a result, but no replica was gathered from it. The replica may be unusable, or in a
             // directory that the host did not check, so it is added as absent only with further evidence. For a topic's
-            // partition, that is a newly formatted disk. For the metadata log, see isKeptBesidePartitions().
+            // partition, that is a newly formatted disk or a missed assignment. For the metadata log, see
+            // isKeptBesidePartitions().
             const std::size_t logDir = cluster_.logDirOfNode.at(node);
             const LogDirInfo& info = logDirs_.all[logDir].info;
-            const bool isAbsent = isMetadataLog ? expectsMetadataLog : info.isNewDisk;
+            const bool isAbsent =
+                isMetadataLog ? expectsMetadataLog : info.isNewDisk || canLeadUnawares(partition, info);
             if (isAbsent) {
                 // `info.broker` is a ReplicaState with only the broker's members set, such as the node ID.
                 ReplicaState& absent = partition.replicas.emplace_back(info.broker);
@@ -304,6 +307,42 @@ private:
                 absent.absent = true;
             }
         }
+    }
+
+    /// Whether the broker was assigned the partition after it stopped, and can be elected with an empty log.
+    bool canLeadUnawares(const GatheredPartition& partition, const LogDirInfo& info)
+    {
+        const MetadataProgress& own = info.metadata.progress;
+        const bool isBehind = own.epoch != MetadataProgress::kUnknown && own < cluster_.newestMetadata.progress;
+        return isBehind && !info.broker.running && !partition.hasLeftOutReplica &&
+               isElectable(partition, info.broker).value_or(false) && listsAllKnownReplicas(info);
+    }
+
+    /// Whether the broker's result has every replica that its own metadata assigns to it, so that none is on a disk
+    /// that was not checked.
+    bool listsAllKnownReplicas(const LogDirInfo& info)
+    {
+        const std::int32_t node = *info.broker.node;
+        if (!knownReplicasByNode_.contains(node)) {
+            knownReplicasByNode_[node] = countKnownReplicas(node);
+        }
+        const std::int64_t assigned = info.replicaCounts.contains(node) ? info.replicaCounts.at(node) : 0;
+        return !info.replicaCounts.empty() && knownReplicasByNode_.at(node) == assigned;
+    }
+
+    std::int64_t countKnownReplicas(std::int32_t node) const
+    {
+        std::int64_t count = 0;
+        for (const std::uint32_t index : cluster_.logDirs) {
+            const HostedLogDir& logDir = logDirs_.all[index];
+            for (std::size_t i = 0; logDir.info.broker.node == node && i < logDir.replicas.size(); ++i) {
+                const std::optional<Assignment> known = logDir.replicas.unpack(i).assignment;
+                if (known && known->state.hasReplica(node) && logDir.replicas.partition(i) != kClusterMetadataDir) {
+                    ++count;
+                }
+            }
+        }
+        return count;
     }
 
     /// Whether a voter whose result has no metadata log can be taken to have lost it. It might instead keep the log in
@@ -322,6 +361,7 @@ private:
     const bool anyHostElectsUncleanly_;
     const bool isQuorumDown_;
     bool hasPassedOnUncleanElection_ = false;
+    std::map<std::int32_t, std::int64_t> knownReplicasByNode_; // counted on demand
 };
 
 } // namespace
