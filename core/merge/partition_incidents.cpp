@@ -37,6 +37,16 @@ bool stopsAllReplicas(const Finding& finding)
     return finding.has(Trait::StopsAllReplicas);
 }
 
+bool listsPartition(const HostedLogDir& logDir, std::string_view name)
+{
+    for (std::size_t i = 0; i < logDir.replicas.size(); ++i) {
+        if (logDir.replicas.partition(i) == name) {
+            return true;
+        }
+    }
+    return false;
+}
+
 class PartitionReporter {
 public:
     PartitionReporter(const GatheredPartition& partition, const ReplicaComparison& comparison,
@@ -277,6 +287,26 @@ private:
                (std::ranges::any_of(findings_, isRestored) || std::ranges::any_of(localByCause_, isRepairedByHost));
     }
 
+    /// By older metadata, the directory of a deleted topic is still the right one, and its host does not replace it.
+    /// A fetch brings the newer metadata only if that lies in the donor's log dir.
+    bool mayKeepEarlierTopic(std::size_t replica, const ReplicaRepair& repair) const
+    {
+        const auto withholdsNewerMetadata = [&](std::size_t index) {
+            const HostedLogDir& donor = logDirs_.all[index];
+            return donor.info.metadata.progress > logDirOfReplica(replica).info.metadata.progress &&
+                   !listsPartition(donor, kClusterMetadataDir);
+        };
+        return comparison_.needs[replica].otherTopic && std::ranges::any_of(repair.donors, withholdsNewerMetadata);
+    }
+
+    /// A host refuses to restore a replica that was assigned to it after its copy of the metadata ends.
+    bool isUnknownToHost(std::size_t replica) const
+    {
+        const HostedLogDir& logDir = logDirOfReplica(replica);
+        return partition_.replicas[replica].absent && !partition_.isMetadataLog() && !logDir.info.isNewDisk &&
+               !listsPartition(logDir, partition_.name);
+    }
+
     /// There are none if advice is enough.
     void chooseRepairs()
     {
@@ -303,6 +333,7 @@ private:
                 continue;
             }
             ReplicaRepair repair = repairOfReplica(partition_, comparison_, i, byReplica);
+            repair.isUndecided = repair.isUndecided || mayKeepEarlierTopic(i, repair) || isUnknownToHost(i);
             if (needsAllReplicas) {
                 for (const std::size_t donor : allDonorsFor(partition_, i)) {
                     repair.donors.insert(partition_.replicas[donor].logDir);

@@ -12,6 +12,13 @@ namespace core {
 
 namespace {
 
+/// Entries that are only missing, or that have outlived the end of the log, say nothing false.
+bool showsFalseAborts(const Finding& finding)
+{
+    return finding.has(Trait::TxnIndex) && isProblem(finding) &&
+           !finding.has(Trait::OutlivesFetching | Trait::DanglingEntry);
+}
+
 /// What the hosts have found in a partition, each in its own files.
 struct SeenByHosts {
     OffsetSet correctable = {}; // on any replica
@@ -20,6 +27,7 @@ struct SeenByHosts {
     bool needsSalvage = false; // no lossless repair removes the corrupt bytes
     bool missesBeginning = false;
     bool missesEpochs = false;
+    bool hasFalseAborts = false; // in its transaction index, so a restore may miss a marker that never existed
     std::size_t lostMarkers = 0;
 };
 
@@ -32,6 +40,7 @@ SeenByHosts seenByHosts(const std::string& partition, std::size_t replica,
         for (const Finding& finding : index == replica ? incident->findings : std::span<const Finding>()) {
             seen.missesBeginning = seen.missesBeginning || kMissingBeginning.contains(finding.id);
             seen.missesEpochs = seen.missesEpochs || kLostLeaderEpochs.contains(finding.id);
+            seen.hasFalseAborts = seen.hasFalseAborts || showsFalseAborts(finding);
             seen.lostMarkers += finding.has(Trait::LostMarker) ? 1 : 0;
         }
         const AffectedPartition* const affected = incident->affected->find(rawName(partition));
@@ -88,8 +97,28 @@ struct DoubtsOfRepair {
 
     bool any() const
     {
-        return mayChangeTransaction() || (!repair.bound.empty() && isLossUncertain()) ||
-               (repair.restored > 0 && (mayLoseKeys() || hasDonorWithoutId() || isBeginningUnproven()));
+        const bool isRestoreUncertain = mayLoseKeys() || hasDonorWithoutId() || hasDonorWithForeignBatches() ||
+                                        isBeginningUnproven() || (seen.hasFalseAborts && seen.lostMarkers > 0);
+        return mayChangeTransaction() || mayChangeHistory() || leavesLostEnd() ||
+               (!repair.bound.empty() && isLossUncertain()) || (repair.restored > 0 && isRestoreUncertain);
+    }
+
+    /// The leader epochs of a lost end go with it. A replica that has diverged there may then have the newest history.
+    bool mayChangeHistory() const
+    {
+        const auto divergesAtEnd = [this](const ReplicaNeeds& each) { return each.divergedAt == comparison.end; };
+        return !repair.lost.from(comparison.end).empty() && std::ranges::any_of(comparison.needs, divergesAtEnd);
+    }
+
+    /// The others begin after its end, and have no batch to give. Its host would report the same loss after the repair.
+    bool leavesLostEnd() const { return needs.outdated && state.lostItsEnd() && !needs.lacksAny(); }
+
+    /// The host compares a common batch, and refuses a copy that has a foreign one in that place.
+    bool hasDonorWithForeignBatches() const
+    {
+        return std::ranges::any_of(needs.fills, [this](const ReplicaFill& each) {
+            return hasForeignBatches(partition.replicas[each.source]);
+        });
     }
 
     /// Valid batches in the wrong place may be the records that seem lost. A gap in the metadata log stops the node.
