@@ -308,12 +308,9 @@ private Q_SLOTS:
         QVERIFY2(dumpHas(steps, " --version; added'") && dumpHas(steps, "read it before"), steps.dump(1).c_str());
 
         const std::pair<const char*, const char*> storedAndPrinted[] = {
-            {R"(sudo $'\x72m' 'a b')", "sudo rm 'a b'"},
-            {"sudo true; added", "sh -c 'sudo true; added'"},
-            {"df $(added)", "sh -c 'df $(added)'"},
-            {"df\nadded", R"(sh -c 'df\x0aadded')"},
-            {"df 'open", R"(sh -c 'df '\''open')"},
-            {"df -i > free.txt", "df -i > free.txt"},
+            {R"(sudo $'\x72m' 'a b')", "sudo rm 'a b'"}, {"sudo true; added", "sh -c 'sudo true; added'"},
+            {"df $(added)", "sh -c 'df $(added)'"},      {"df\nadded", R"(sh -c 'df\x0aadded')"},
+            {"df 'open", R"(sh -c 'df '\''open')"},      {"df -i > free.txt", "df -i > free.txt"},
         };
         for (const auto& [stored, printed] : storedAndPrinted) {
             const Json step{{"kind", "advice"}, {"text", "Look."}, {"command", stored}};
