@@ -125,8 +125,8 @@ private:
 
     Action& addRepair(act::RepairFromResults what, const RepairRequest& request, Command command)
     {
-        // Keys and transactions can stand against a repair that offsets allow, and the next merge would repeat it.
-        const bool mayBeRefused = request.acceptLoss || !what.isRestoredExact;
+        // The records can stand against a repair that their offsets allow, and the next merge would repeat it.
+        const bool mayBeRefused = request.acceptLoss || !what.isRestoredExact || !copies_.empty();
         Action& action = actions_.emplace_back(host_.action(StepSpec::Repair, std::move(what), std::move(command)));
         if (mayBeRefused) {
             action.caveats.emplace_back(caveat::IfRefusedAgain{});

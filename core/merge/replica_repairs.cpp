@@ -170,7 +170,9 @@ struct DoubtsOfRepair {
     bool isBeginningUnproven() const
     {
         const bool isShown = seen.missesBeginning || state.running || state.earlyDeletion;
-        return lacksFirstSegments(state) && (!isShown || seen.missesEpochs);
+        // This cause rests on the donor having stayed in sync, which a fetched copy need not show.
+        const bool restsOnIsr = state.earlyDeletion && state.earlyDeletion->cause == EarlyDeletion::Cause::NotDue;
+        return lacksFirstSegments(state) && (!isShown || seen.missesEpochs || restsOnIsr);
     }
 };
 

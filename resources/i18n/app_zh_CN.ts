@@ -31964,8 +31964,8 @@
         <translation>仅凭检查结果无法确定安全的修复方法。在取得 %1 的结果之前，不要接受任何丢失。</translation>
     </message>
     <message>
-        <source>If it refuses, go on: the next merge tries again. After a second refusal, run the collector with these partitions on each host.</source>
-        <translation>如果它拒绝执行，请继续：下一次合并会再次尝试。第二次被拒绝后，请在每台主机上运行收集脚本，并带上这些分区。</translation>
+        <source>If it changes nothing, go on: the next merge tries again. The second time, run the collector with these partitions on each host.</source>
+        <translation>如果它没有做任何修改，请继续：下一次合并会再次尝试。第二次仍如此时，请在每台主机上运行收集脚本，并带上这些分区。</translation>
     </message>
     <message>
         <source>--repaired: these paths have no partition %1</source>

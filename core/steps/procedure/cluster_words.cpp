@@ -161,7 +161,7 @@ Text caveat::wordsOf(const StartIsForAssignments& /*start*/, const Wording& /*wo
 
 Text caveat::wordsOf(const IfRefusedAgain& /*refusal*/, const Wording& /*wording*/)
 {
-    return sentence(CORE_TEXT("core", "If it refuses, go on: the next merge tries again. After a second refusal, run "
+    return sentence(CORE_TEXT("core", "If it changes nothing, go on: the next merge tries again. The second time, run "
                                       "the collector with these partitions on each host."));
 }
 
