@@ -231,7 +231,10 @@ void Case::settleTimesAndSettings()
         broker.time = given_.now ? given_.now : ownTimes_[i];
 
         broker.settings = given_.settings;
-        if (broker.inView) {
+
+        // A fetched copy is compared by the settings of its topics, which with ZooKeeper only the evidence has.
+        const auto isFetched = [this](std::size_t logDir) { return logDirs_[logDir].isPeerCopy; };
+        if (broker.inView || std::ranges::any_of(broker.logDirs, isFetched)) {
             // The only broker of a case also takes a single log or settings file that does not show its node ID.
             evidence_->addSettings(broker.settings, broker.nodeId, /*alone=*/brokers_.size() == 1);
         }
