@@ -6,6 +6,7 @@
 #include "core/health/catalogue/finding_sets.h"
 #include "core/merge/gather_replicas.h"
 #include "core/replicas/donors.h"
+#include "core/replicas/find_fills.h"
 #include "core/steps/command_lines/case_commands.h"
 
 namespace core {
@@ -125,10 +126,23 @@ struct DoubtsOfRepair {
     bool isLossUncertain() const
     {
         const bool hasBegunEarlier = (!state.epochs.empty() && state.epochs.front().startOffset < state.start) ||
-                                     !seen.lostHere.below(state.start).empty() || lacksFirstSegments(state);
+                                     !seen.lostHere.below(state.start).empty() || hasSplitBeginning();
         const bool keepsNothing = comparison.end <= state.start;
         return !partition.hasAllReplicas() || partition.isMetadataLog() || hasBegunEarlier || keepsNothing ||
                std::ranges::any_of(comparison.needs, &ReplicaNeeds::restoreWouldDropBatches);
+    }
+
+    /// Only a part of the first segments can come back. The host gives that up too if the gap behind it had the marker
+    /// of one of its transactions.
+    bool hasSplitBeginning() const
+    {
+        if (!lacksFirstSegments(state)) {
+            return false;
+        }
+        const OffsetSet beginning({state.holes.front().offsets});
+        const bool isWhollyRestored = (beginning - filledOffsets(needs)).empty();
+        const bool isWhollyGivenUp = (beginning - repair.bound).empty();
+        return !isWhollyRestored && !isWhollyGivenUp;
     }
 
     /// No host misses the marker of a transaction that is open where the intact log ends.
@@ -170,9 +184,7 @@ struct DoubtsOfRepair {
     bool isBeginningUnproven() const
     {
         const bool isShown = seen.missesBeginning || state.running || state.earlyDeletion;
-        // This cause rests on the donor having stayed in sync, which a fetched copy need not show.
-        const bool restsOnIsr = state.earlyDeletion && state.earlyDeletion->cause == EarlyDeletion::Cause::NotDue;
-        return lacksFirstSegments(state) && (!isShown || seen.missesEpochs || restsOnIsr);
+        return lacksFirstSegments(state) && (!isShown || seen.missesEpochs);
     }
 };
 
@@ -194,10 +206,8 @@ ReplicaRepair repairOfReplica(const GatheredPartition& partition, const ReplicaC
 
     // A running replica fetches its end by itself.
     const bool isRestored = needsRestoring(partition, comparison, replica);
-    std::vector<OffsetSpan> fills;
-    std::ranges::transform(needs.fills, std::back_inserter(fills), &ReplicaFill::offsets);
     if (isRestored) {
-        repair.restored = OffsetSet(fills).below(state.running ? state.end : comparison.end).size();
+        repair.restored = filledOffsets(needs).below(state.running ? state.end : comparison.end).size();
     }
 
     // What no donor gives back.

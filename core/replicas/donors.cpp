@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "core/replicas/find_fills.h"
 #include "core/replicas/partition_outcome.h"
 
 namespace core {
@@ -39,11 +40,10 @@ std::set<std::size_t> donorsFor(const PartitionReplicas& partition, const Replic
         return others;
     }
 
-    std::vector<OffsetSpan> wanted;
-    std::ranges::transform(needs.fills, std::back_inserter(wanted), &ReplicaFill::offsets);
+    const OffsetSet wanted = filledOffsets(needs);
     std::vector<std::size_t> complete;
     std::ranges::copy_if(others, std::back_inserter(complete), [&](std::size_t i) {
-        return (OffsetSet(wanted) - intactOffsetsOf(partition.replicas[i], comparison.needs[i])).empty();
+        return (wanted - intactOffsetsOf(partition.replicas[i], comparison.needs[i])).empty();
     });
     if (complete.empty()) {
         return others;

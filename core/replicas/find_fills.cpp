@@ -443,4 +443,11 @@ void findFills(const PartitionReplicas& partition, ReplicaComparison& comparison
     }
 }
 
+OffsetSet filledOffsets(const ReplicaNeeds& needs)
+{
+    std::vector<OffsetSpan> spans;
+    std::ranges::transform(needs.fills, std::back_inserter(spans), &ReplicaFill::offsets);
+    return OffsetSet(std::move(spans));
+}
+
 } // namespace core

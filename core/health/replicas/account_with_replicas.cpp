@@ -13,6 +13,7 @@
 #include <algorithm>
 #include <span>
 
+#include "core/replicas/find_fills.h"
 #include "core/replicas/partition_outcome.h"
 
 namespace core {
@@ -149,9 +150,7 @@ void addOtherReplicas(Account& account, const SurveyedPartition& surveyed, std::
     }
 
     // Of the offsets that the replica lacks, another replica has those in `needs.fills`, and none has `needs.lost`.
-    std::vector<OffsetSpan> fills;
-    std::ranges::transform(needs.fills, std::back_inserter(fills), &ReplicaFill::offsets);
-    const OffsetSet onOtherReplicas = commonOffsets(OffsetSet(std::move(fills)), offsetsItShouldHaveButLacks(state));
+    const OffsetSet onOtherReplicas = commonOffsets(filledOffsets(needs), offsetsItShouldHaveButLacks(state));
     if (state.absent) {
         fillAccountOfAbsentReplica(account, onOtherReplicas | OffsetSet(needs.lost));
     }

@@ -15,6 +15,7 @@
 
 #include "core/base/escape.h"
 #include "core/health/dirs/root_check.h"
+#include "core/replicas/find_fills.h"
 
 namespace core {
 
@@ -86,10 +87,8 @@ bool ComparedPartition::isDamaged(std::size_t replica) const
 
 OffsetSet ComparedPartition::lackedBy(std::size_t replica) const
 {
-    std::vector<OffsetSpan> spans = needs(replica).lost;
-    std::ranges::copy(needs(replica).tiered, std::back_inserter(spans));
-    std::ranges::transform(needs(replica).fills, std::back_inserter(spans), &ReplicaFill::offsets);
-    return OffsetSet(std::move(spans));
+    const ReplicaNeeds& lacks = needs(replica);
+    return OffsetSet(lacks.lost) | OffsetSet(lacks.tiered) | filledOffsets(lacks);
 }
 
 Offset ComparedPartition::firstLackedBy(std::size_t replica) const

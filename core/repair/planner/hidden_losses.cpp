@@ -29,6 +29,7 @@
 #include "core/offsets/tally_segments.h"
 #include "core/offsets/witnesses.h"
 #include "core/repair/planner/case_dir.h"
+#include "core/replicas/find_fills.h"
 
 namespace core {
 
@@ -406,11 +407,8 @@ private:
 
     OffsetSet offsetsThatPeersHave() const
     {
-        std::vector<OffsetSpan> spans;
-        if (const ReplicaNeeds* const needs = needsBefore()) {
-            std::ranges::transform(needs->fills, std::back_inserter(spans), &ReplicaFill::offsets);
-        }
-        return OffsetSet(std::move(spans));
+        const ReplicaNeeds* const needs = needsBefore();
+        return needs != nullptr ? filledOffsets(*needs) : OffsetSet();
     }
 
     OffsetSet restoredOffsets() const { return plan_.restoresBatches ? offsetsThatPeersHave() : OffsetSet(); }

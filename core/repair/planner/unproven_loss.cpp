@@ -4,6 +4,7 @@
 
 #include "core/change/preflight.h"
 #include "core/health/replicas/uncompared_sources.h"
+#include "core/replicas/find_fills.h"
 
 namespace core {
 
@@ -24,12 +25,8 @@ std::optional<Error> refusalOfLosing(const OffsetSet& lost, const Case& files, c
 /// An account does not know of the copies of --replica. In a survey with them, the replica to restore comes first.
 OffsetSet offsetsThatCopiesSupply(const SurveyedPartition& surveyed)
 {
-    std::vector<OffsetSpan> spans;
-    if (!surveyed.comparison.needs.empty()) {
-        std::ranges::transform(surveyed.comparison.needs.front().fills, std::back_inserter(spans),
-                               &ReplicaFill::offsets);
-    }
-    return OffsetSet(std::move(spans));
+    const std::vector<ReplicaNeeds>& needs = surveyed.comparison.needs;
+    return needs.empty() ? OffsetSet() : filledOffsets(needs.front());
 }
 
 } // namespace
