@@ -1094,6 +1094,13 @@ bool MainWindow::event(QEvent* event)
         explain(static_cast<QWhatsThisClickedEvent*>(event)->href());
         return true;
     }
+    if (event->type() == QEvent::UpdateRequest) {
+        // Qt may paint before the layouts that are due, and that frame has controls in places which they leave at once.
+        constexpr int kLayoutPasses = 3; // a layout can ask for that of its parent
+        for (int pass = 0; pass < kLayoutPasses; ++pass) {
+            QCoreApplication::sendPostedEvents(nullptr, QEvent::LayoutRequest);
+        }
+    }
     return QMainWindow::event(event);
 }
 

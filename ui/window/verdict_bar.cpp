@@ -252,7 +252,6 @@ void VerdictBar::fit()
         }
         shareRoom();
     }
-    layout()->activate(); // or one frame shows a button beside the gap of one that has gone
     updateGeometry();
 }
 

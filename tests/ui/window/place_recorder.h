@@ -2,6 +2,7 @@
 // Notes each control that a window draws in another place than before.
 
 #include <QAbstractButton>
+#include <QCoreApplication>
 #include <QEvent>
 #include <QHash>
 
@@ -25,13 +26,27 @@ public:
         return moves_.join(u'\n');
     }
 
+    /// On a busy machine, a frame can be due before the layouts that were just asked for.
+    void paintBeforeOtherEvents()
+    {
+        QCoreApplication::postEvent(this, new QEvent(QEvent::User), Qt::HighEventPriority);
+    }
+
 protected:
+    void customEvent(QEvent* /*event*/) override
+    {
+        QEvent frame(QEvent::UpdateRequest);
+        QCoreApplication::sendEvent(&window_, &frame);
+    }
+
     bool eventFilter(QObject* /*watched*/, QEvent* event) override
     {
-        if (event->type() == QEvent::UpdateRequest) {
-            look();
+        if (event->type() != QEvent::UpdateRequest) {
+            return false;
         }
-        return false;
+        static_cast<QObject&>(window_).event(event); // the places count as this frame has painted them
+        look();
+        return true;
     }
 
 private:

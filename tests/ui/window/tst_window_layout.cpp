@@ -178,6 +178,8 @@ private Q_SLOTS:
             window.showPage(page);
             settle();
             test::PlaceRecorder recorder(window);
+            connect(&bench.document(), &ui::Document::verdictChanged, &recorder,
+                    &test::PlaceRecorder::paintBeforeOtherEvents);
             work();
             settle();
             if (const QString own = recorder.moves(); !own.isEmpty()) {
