@@ -108,7 +108,8 @@ void runCompare(Session& session)
 {
     const std::vector<std::string>& paths = session.arguments().paths;
     if (paths.size() != 2) {
-        session.failUsage(CORE_TEXT("core", "compare requires two paths: A and B"));
+        session.failUsage(CORE_TEXT(
+            "core", "compare requires two paths: A and B. To compare more replicas, give them all to seglens check"));
         return;
     }
     std::vector<OpenedPath> small;

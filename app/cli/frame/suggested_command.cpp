@@ -37,6 +37,9 @@ std::string_view neighboursOf(std::string_view command)
     if (listHasWord("records dump batches find follow info stats index", command)) {
         return "records follow stats info dump check";
     }
+    if (command == "fields") { // it takes a position, which `find` gives for an offset
+        return "find";
+    }
     return command == "check" ? "repair" : "";
 }
 

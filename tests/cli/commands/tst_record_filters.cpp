@@ -112,6 +112,8 @@ private Q_SLOTS:
             {"-Q -t orders:0:5 @", "records @ --limit 1 --topic orders --partition 0 --timestamp 5 --payload decoded"},
             {"records @/prices-0 --sort size -n 5", "stats @/prices-0 --limit 5"},
             {"stats @ --topic orders --partition 0", "stats @/orders-0"},
+            {"hexdump @/orders-0/00000000000000000000.log --offset 100",
+             "find @/orders-0/00000000000000000000.log --offset 100"},
             {"index @/orders-0", "index @/orders-0/00000000000000000000.index"},
         };
         const auto run = [](const char* line) {
