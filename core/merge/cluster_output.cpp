@@ -15,6 +15,7 @@
 #include <set>
 
 #include "core/health/permission/permission_words.h"
+#include "core/offsets/affected_json.h"
 #include "core/report/tables/answer_text.h"
 #include "core/report/tables/follow_up_json.h"
 #include "core/report/tables/permission_json.h"
@@ -274,6 +275,9 @@ void writeClusterReport(DocumentWriter& document, const ClusterReport& report, s
     document.member("startPermission",
                     [&](JsonWriter& json) { writeStartPermission(json, report.assessment.startPermission); });
     document.member("steps", [&](JsonWriter& json) { writeSteps(json, report.assessment.steps); });
+    if (const AffectedRecords& affected = report.assessment.verdict.affected(); !affected.partitions.empty()) {
+        document.member("affected", [&](JsonWriter& json) { json.raw(affectedToJson(affected)); });
+    }
     if (const FollowUps* const followUps = report.assessment.followUps.get()) {
         document.members([&](JsonWriter& json) { writeFollowUps(json, followUps); });
     }

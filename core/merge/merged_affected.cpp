@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "core/replicas/elections.h"
 #include "core/report/ticket/partition_records.h"
 #include "core/report/ticket/report_damage.h"
 
@@ -28,6 +29,9 @@ void MergedAffected::addHost(AffectedRecords ofHost)
 {
     for (AffectedPartition& partition : ofHost.partitions) {
         std::ranges::move(partition.entries, std::back_inserter(ofHosts_[partition.name]));
+        if (partition.openEnd) {
+            openEndsOfHosts_[partition.name] = *partition.openEnd;
+        }
     }
 }
 
@@ -47,6 +51,12 @@ void MergedAffected::addPartition(const GatheredPartition& partition, const Repl
         if ((isOnOneHost && !isFollowUp) || entry.state == RecordState::Misindexed) {
             records.add(entry.within(entry.offsets - records.offsets()));
         }
+    }
+
+    if (comparison != nullptr && hasLostLastInSyncLog(partition)) {
+        records.openEnd = comparison->end;
+    } else if (isOnOneHost && openEndsOfHosts_.contains(partition.name)) {
+        records.openEnd = openEndsOfHosts_.at(partition.name);
     }
     if (!records.entries.empty()) {
         kept_[partition.name] = std::move(records);

@@ -17,6 +17,7 @@ public:
 
 private:
     std::map<std::string, std::vector<AffectedEntry>> ofHosts_; // by partition
+    std::map<std::string, Offset> openEndsOfHosts_;
     std::map<std::string, AffectedPartition> kept_;
 };
 

@@ -102,4 +102,24 @@ std::optional<bool> isElectable(const PartitionReplicas& partition, const Replic
     return hasNode(state.isr, *replica.node);
 }
 
+bool hasLostLastInSyncLog(const PartitionReplicas& partition)
+{
+    if (!partition.assignment || partition.isMetadataLog()) {
+        return false;
+    }
+
+    const ClusterPartition& state = partition.assignment->state;
+    std::vector<std::int32_t> inSync = state.isr;
+    inSync.insert(inSync.end(), state.elr.begin(), state.elr.end());
+    if (inSync.empty()) { // they have registered as unclean since, and this has the last leader
+        inSync = state.lastKnownElr;
+    }
+
+    const auto hasLostItsLog = [&partition](std::int32_t node) {
+        const auto replica = std::ranges::find(partition.replicas, std::optional(node), &ReplicaState::node);
+        return replica != partition.replicas.end() && replica->absent && !replica->running;
+    };
+    return !inSync.empty() && std::ranges::all_of(inSync, hasLostItsLog);
+}
+
 } // namespace core

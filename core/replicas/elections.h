@@ -11,4 +11,8 @@ namespace core {
 /// Always false for the metadata log, whose leader is not chosen blindly: the voters compare their logs.
 std::optional<bool> isElectable(const PartitionReplicas& partition, const ReplicaState& replica);
 
+/// Whether the directories of all replicas that were last in sync are gone. The others may lag, so no file shows how
+/// far the log had come.
+bool hasLostLastInSyncLog(const PartitionReplicas& partition);
+
 } // namespace core

@@ -15336,8 +15336,8 @@
         <translation>用 --limit 列出更多</translation>
     </message>
     <message>
-        <source>compare requires two paths: A and B</source>
-        <translation>compare 需要两个路径：A 和 B</translation>
+        <source>compare requires two paths: A and B. To compare more replicas, give them all to seglens check</source>
+        <translation>compare 需要两个路径：A 和 B。如需比较更多副本，请把它们都传给 seglens check</translation>
     </message>
     <message>
         <source>compare expects two partition directories, two log files, or two other files of the same type</source>
@@ -29190,10 +29190,6 @@
         <translation>先不要修改 meta.properties。元数据日志恢复后，针对所有节点的下一次回答会给出写回旧目录 ID 的命令。</translation>
     </message>
     <message>
-        <source>A crash may have destroyed records of %1 from offset %2 on.</source>
-        <translation>崩溃可能已破坏 %1 从偏移量 %2 起的消息。</translation>
-    </message>
-    <message>
         <source>The crash has destroyed offsets %2 to at least %3 in this replica of %1. They may have been acknowledged.</source>
         <translation>崩溃破坏了 %1 的此副本中从偏移量 %2 到至少 %3 的消息。它们可能已被确认。</translation>
     </message>
@@ -30722,8 +30718,8 @@
         <translation>不会改动任何 .log 文件，并且可以撤销。</translation>
     </message>
     <message>
-        <source>Any records that a crash has destroyed stay lost. This can be undone.</source>
-        <translation>如有消息被崩溃破坏，它们不会恢复。此操作可以撤销。</translation>
+        <source>Any records that the fault has destroyed stay lost. This can be undone.</source>
+        <translation>如有消息被故障破坏，它们不会恢复。此操作可以撤销。</translation>
     </message>
     <message>
         <source>Nothing is lost if the remote segments are intact, which Seglens cannot check. This can be undone.</source>

@@ -3,7 +3,8 @@
 //   - The corrupt end begins with the header of the next batch, and is as long as that says.
 //   - The log ends in zeros or foreign bytes. That alone gives no offsets, and is no proof.
 // An incomplete last batch alone proves no loss, because its write may never have finished. But a log that has lost its
-// last pages looks the same, so the end is open. So is an end that batches of another log have overwritten.
+// last pages looks the same, so the end is open. So is an end that batches of another log have overwritten, and one
+// that went with the directory of the last in-sync replica.
 
 #include "core/health/affected/crashed_end.h"
 
@@ -15,6 +16,7 @@
 #include "core/health/catalogue/finding_sets.h"
 #include "core/health/replicas/surveyed_partition.h"
 #include "core/offsets/ascending_index.h"
+#include "core/replicas/elections.h"
 #include "core/segment/lookup.h"
 
 namespace core {
@@ -175,6 +177,9 @@ CrashedEnd CrashedEndFinder::endOf(const PartitionEvidence& evidence, std::span<
         if (lostEnd != lost.end() && (source == BrokerSource::Crashed || source == BrokerSource::CrashedOrCopied)) {
             end.openFrom = end.openFrom.value_or(knownEnd);
         }
+    }
+    if (evidence.compared != nullptr && hasLostLastInSyncLog(evidence.compared->partition)) {
+        end.openFrom = end.openFrom.value_or(knownEnd);
     }
     end.destroyed.count = std::max<std::int64_t>(end.destroyed.offsets.size(), 0);
     return end;

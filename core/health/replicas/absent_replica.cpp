@@ -17,10 +17,9 @@
 
 #include "core/health/replicas/absent_replica.h"
 
-#include <algorithm>
-
 #include "core/base/escape.h"
 #include "core/case/expected_replicas.h"
+#include "core/replicas/elections.h"
 
 namespace core {
 
@@ -41,30 +40,10 @@ Severity severityOfAbsentFollower(const ComparedPartition& compared, const Repli
     return compared.damagedReplicas().empty() ? Severity::Degraded : Severity::Info;
 }
 
-/// Tells whether none of the replicas that are left was in sync. The absent log may then have been longer than any
-/// other, so they do not show where the partition ended.
-bool mayHaveBeenLongestLog(const PartitionReplicas& partition, const ReplicaState& state)
-{
-    // `state.absent` means that there is no directory at all. Otherwise the directory is an earlier topic's, so the
-    // replica never had a log of this topic. The metadata log has no ISR.
-    if (!state.absent || !partition.assignment || partition.isMetadataLog()) {
-        return false;
-    }
-
-    const ClusterPartition& assigned = partition.assignment->state;
-    const auto isPresentAndInSync = [&assigned](const ReplicaState& each) {
-        const bool isInIsr = std::ranges::count(assigned.isr, each.node) > 0;
-        const bool isInElr = std::ranges::count(assigned.elr, each.node) > 0;
-        return !each.absent && (isInIsr || isInElr);
-    };
-    // A replica that is not in the case may be in sync, so all must have been seen.
-    return partition.hasAllReplicas() && std::ranges::none_of(partition.replicas, isPresentAndInSync);
-}
-
 Text whereAbsentRecordsAre(const ComparedPartition& compared, std::size_t replica)
 {
     Text intact = compared.whereIntact({replica});
-    if (!mayHaveBeenLongestLog(compared.partition(), compared.state(replica))) {
+    if (!compared.state(replica).absent || !hasLostLastInSyncLog(compared.partition())) {
         return intact;
     }
     return sentence(CORE_TEXT("core", "%1 No other replica was in sync, so later records and transaction markers may "

@@ -27,7 +27,7 @@ Text destroyedEndSentence(const AffectedPartition& partition)
         const AffectedEntry* const before = partition.at(*partition.openEnd + -1);
         return before != nullptr && isLost(before->state)
                    ? Text()
-                   : sentence(CORE_TEXT("core", "A crash may have destroyed records of %1 from offset %2 on."),
+                   : sentence(CORE_TEXT("core", "Possibly lost: any records that %1 had from offset %2 on."),
                               {name, arg::offset(partition.openEnd->value)});
     }
 

@@ -133,7 +133,7 @@ Text caveat::wordsOf(RepairRisk risk, const Wording& /*wording*/)
     case RepairRisk::NamesItsLoss:
         return sentence(CORE_TEXT("core", "This can be undone."));
     case RepairRisk::LeavesDestroyedEnd:
-        return sentence(CORE_TEXT("core", "Any records that a crash has destroyed stay lost. This can be undone."));
+        return sentence(CORE_TEXT("core", "Any records that the fault has destroyed stay lost. This can be undone."));
     case RepairRisk::ReliesOnTieredStorage:
         return sentence(CORE_TEXT(
             "core",

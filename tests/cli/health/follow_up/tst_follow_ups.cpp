@@ -279,6 +279,35 @@ private Q_SLOTS:
                  "server-log __consumer_offsets-1 60-119; server-log orders-1 5000-6999");
     }
 
+    /// Broker 2 was alone in the ISR when it lost its disk, and the others have 5,400 records of orders-0.
+    void theLastInSyncReplicaMayHaveHadMoreRecords()
+    {
+        const StepBench bench;
+        copyTree(fixture("ticket/zk-empty-last-isr") + "/zk-empty-last-isr", "case");
+        writeFile("case/kafka-2/data/meta.properties",
+                  ofText("version=0\nbroker.id=2\ncluster.id=Q8xuZMD3RzG4FGfXlA03vA\n"));
+        const auto mergeHosts = [] {
+            for (const int node : {1, 2, 3}) {
+                const CliRun result = StepBench::run(fmt::format("check --jsonl case/kafka-{} case/topics.txt", node));
+                writeFile(fmt::format("{}.jsonl", node), ofText(result.out));
+            }
+            return std::string("report --from 1.jsonl 2.jsonl 3.jsonl");
+        };
+        const auto openEndOfOrders = [](const Json& list) {
+            const auto isOrders = [](const Json& each) { return each.at("partition") == "orders-0"; };
+            const auto orders = std::find_if(list.begin(), list.end(), isOrders);
+            return orders != list.end() ? orders->at("openEnd") : Json();
+        };
+        QCOMPARE(openEndOfOrders(StepBench::run("check --json case").json().at("verdict").at("affected")), 5400);
+        QCOMPARE(openEndOfOrders(StepBench::run(mergeHosts() + " --json").json().at("affected")), 5400);
+
+        // The host has only one of the other replicas, as in the steps of a merge.
+        copyTree("case/kafka-1/data", "fetched");
+        journalOfRun("repair case/kafka-2/data case/topics.txt --partition orders-0 --replica fetched --as-peers");
+        QVERIFY(mentions(followUpsOf("check case"), "repair orders-0 5400+"));
+        QVERIFY(mentions(followUpsOf(mergeHosts()), "repair orders-0 5400+"));
+    }
+
     void aBrokerFromASnapshotMayHaveLostRecords()
     {
         const ClosedTicket ticket("snapshot-rf1");

@@ -109,8 +109,8 @@ private Q_SLOTS:
         QTest::addColumn<int>("size");
         QTest::addColumn<QByteArray>("words");
         QTest::newRow("header") << kFlushedBytes << kWrittenBytes << QByteArray("6880 to at least 6899");
-        QTest::newRow("only zeros") << kValidBytes << kWrittenBytes << QByteArray("may have destroyed");
-        QTest::newRow("unfinished write") << kFlushedBytes << kFlushedBytes << QByteArray("may have destroyed");
+        QTest::newRow("only zeros") << kValidBytes << kWrittenBytes << QByteArray("Possibly lost");
+        QTest::newRow("unfinished write") << kFlushedBytes << kFlushedBytes << QByteArray("Possibly lost");
     }
 
     void withoutIndexEntries()
@@ -123,7 +123,7 @@ private Q_SLOTS:
         PowerFailure::resize(".timeindex", 0);
 
         const std::string answer = PowerFailure::check();
-        QCOMPARE(mentions(answer, "has destroyed"), !words.startsWith("may"));
+        QCOMPARE(mentions(answer, "has destroyed"), !words.startsWith("Possibly"));
         QVERIFY(mentions(answer, words.constData()));
     }
 
