@@ -1758,8 +1758,8 @@
         <translation>最后一个日志段丢失或被删除，或还原了较旧的文件。</translation>
     </message>
     <message>
-        <source>If this replica becomes leader, it reuses offsets starting at {logEnd}, and followers truncate their logs to match.</source>
-        <translation>若此副本成为 leader，它会从 {logEnd} 起重新分配偏移量，follower 也会随之截断日志。</translation>
+        <source>If this replica becomes leader, it reuses offsets starting at {logEnd}, and any followers truncate their logs to match.</source>
+        <translation>若此副本成为 leader，它会从 {logEnd} 起重新分配偏移量；如有 follower，它们也会随之截断日志。</translation>
     </message>
     <message numerus="yes">
         <source>%n records are missing: the log end offset is {logEnd}, but the recovery point is {expected}.</source>
@@ -30880,6 +30880,10 @@
     <message>
         <source>Look for a copy of %1 on another broker or in a backup.</source>
         <translation>在其他 broker 上或备份中查找 %1 的拷贝。</translation>
+    </message>
+    <message>
+        <source>Do the same for %1.</source>
+        <translation>对 %1 也执行同样的操作。</translation>
     </message>
     <message>
         <source>If there is one, pass it as COPY, and accept no loss.</source>

@@ -122,7 +122,7 @@ CORE_TABLE CheckRow kSegmentSetRows[] = {
           .cause = CORE_TEXT("core", "The last segment was lost or deleted, or older files were restored."),
           .effect = BrokerEffect::DoesNotNotice,
           .inService = CORE_TEXT("core", "If this replica becomes leader, it reuses offsets starting at {logEnd}, and "
-                                         "followers truncate their logs to match."),
+                                         "any followers truncate their logs to match."),
           .fix = orIfAlone(
               {RepairVerb::Propose, false,
                CORE_TEXT("core", "Before this broker starts, copy the partition from a replica that has the missing "

@@ -213,7 +213,11 @@ std::vector<Text> followUpLines(std::span<const FollowUp> followUps)
             lines.push_back(sentence(CORE_TEXT("core", "The report also lists the earlier follow-ups.")));
             break;
         }
-        lines.push_back(followedBy(followUpEvent(ofEvent.front()), recordsOfFollowUps(ofEvent, kMostRangesInLine)));
+        // Whoever ran a repair has read its plan. Any other event is news, and needs a next step.
+        const FollowUp& first = ofEvent.front();
+        const Text advice = first.source == FollowUp::Source::Repair ? Text() : followUpAdvice(first).first;
+        lines.push_back(
+            followedBy(followedBy(followUpEvent(first), recordsOfFollowUps(ofEvent, kMostRangesInLine)), advice));
     }
     return lines;
 }

@@ -396,9 +396,12 @@ std::vector<Step> stepsBeforeAnswer(const Assessment& assessment)
     // The later steps of a problem build on the earlier ones, so they wait with them. A hold never waits.
     std::vector<Step> shown;
     std::set<std::size_t> waiting;
+    bool isStartWithheld = false;
     for (Step step : assessment.steps) {
         std::erase(step.incidents, assessment.question->incident);
-        if (mustWaitForAnswer(step)) {
+        const bool holdsOrStarts = step.kind == StepSpec::Hold || step.kind == StepSpec::Start;
+        isStartWithheld = isStartWithheld || (holdsOrStarts && step.incidents.empty());
+        if (mustWaitForAnswer(step) || (isStartWithheld && step.needsCluster)) {
             waiting.insert(step.incidents.begin(), step.incidents.end());
             continue;
         }

@@ -57,3 +57,12 @@ Text wordsOf(const ResetGroupsBeyondEnd& reset, const Wording& /*wording*/)
 }
 
 } // namespace core::act
+
+namespace core::caveat {
+
+Text wordsOf(const SameForOthers& others, const Wording& /*wording*/)
+{
+    return sentence(CORE_TEXT("core", "Do the same for %1."), {arg::text(partitionDirsPhrase(others.partitions))});
+}
+
+} // namespace core::caveat

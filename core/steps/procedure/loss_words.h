@@ -28,3 +28,14 @@ struct ResetGroupsBeyondEnd {
 Text wordsOf(const ResetGroupsBeyondEnd& reset, const Wording& wording);
 
 } // namespace core::act
+
+namespace core::caveat {
+
+/// On the advice for the first of several partitions that lack records. One start can discard them all.
+struct SameForOthers {
+    std::set<std::string> partitions;
+    bool operator==(const SameForOthers&) const = default;
+};
+Text wordsOf(const SameForOthers& others, const Wording& wording);
+
+} // namespace core::caveat

@@ -17,6 +17,7 @@
 #include "core/health/replicas/replica_survey.h"
 #include "core/health/verdict/crashed_end_words.h"
 #include "core/steps/command_lines/fix_advice.h"
+#include "core/steps/procedure/loss_words.h"
 #include "core/steps/procedure/wording.h"
 #include "core/steps/rules/accepted_loss.h"
 #include "core/steps/rules/destroyed_ends.h"
@@ -264,6 +265,17 @@ Actions give::advice(const IncidentFacts& incident)
     setCommand(step, kafkaCommandOf(fix));
     step.loses = fix.repair.loses;
     step.changesLogDir = step.changesLogDir || incident.mustChangeFilesByHand();
+
+    if (step.command.empty() && fix.severity == Severity::Loss && fix.has(Trait::Replicas | Trait::MissingRecords)) {
+        caveat::SameForOthers others;
+        for (const Finding* const each : incident.fixes()) {
+            others.partitions.insert(lastName(each->partition()));
+        }
+        others.partitions.erase(lastName(fix.partition()));
+        if (!others.partitions.empty()) {
+            step.caveats.emplace_back(std::move(others));
+        }
+    }
     return {std::move(step)};
 }
 

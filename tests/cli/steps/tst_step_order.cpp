@@ -119,6 +119,14 @@ private Q_SLOTS:
         QCOMPARE(steps[check + 1].at("kind"), "repair");
     }
 
+    void theAdviceNamesEveryLostPartition()
+    {
+        const RecordedCase recorded("jbod-first-disk-replaced");
+        const Json steps = RecordedCase::steps();
+        const std::string advice = steps.at(positionOfStep(steps, "backup")).dump();
+        QVERIFY2(mentions(advice, "Do the same for solo-1."), advice.c_str());
+    }
+
     void aTopicIsChangedAfterTheStartOfAHeldBroker()
     {
         const StepBench bench;

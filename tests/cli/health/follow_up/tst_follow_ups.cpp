@@ -243,6 +243,7 @@ private Q_SLOTS:
                 "{0} orders-0 6920-6999 7000+; {0} orders-1 6880-6999 7000+; {0} orders-2 6961-6999 7000+", source);
         };
         QCOMPARE(followUpsOf("check first.tgz"), allFrom("server-log"));
+        QVERIFY(mentions(StepBench::run("check after --depth walk").out, "Ask the owners of the producers"));
         QCOMPARE(followUpsOf("check after --depth walk"),
                  "server-log orders-0 6920+; server-log orders-1 6880+; server-log orders-2 6961+");
         QCOMPARE(followUpsOf("check first.tgz after --depth walk"), allFrom("earlier-archive"));

@@ -123,6 +123,14 @@ private Q_SLOTS:
         QVERIFY(mentions(runCli({"check", copy.path, "--source", "crashed", "--limit", "9"}).out, "--accept-loss"));
     }
 
+    /// The export of back-0 holds with either answer, but a start would cost records of other partitions.
+    void workAfterTheStartWaitsWithIt()
+    {
+        const std::string out = runCli({"check", test::fixture("clusters/elected-idle")}).out;
+        QVERIFY2(mentions(out, "Export the records") && mentions(out, "3. Answer the question"), out.c_str());
+        QVERIFY2(!mentions(out, "Once you have started the brokers"), out.c_str());
+    }
+
     void theLossOfAnotherProblemIsNotDenied()
     {
         const std::string out = runCli({"check", test::fixture("clusters/lossless-step-loses") + "/kafka-1"}).out;
