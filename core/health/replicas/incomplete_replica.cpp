@@ -47,6 +47,29 @@ OffsetSet damagedOffsetsOf(const ComparedPartition& compared, std::size_t replic
     return compared.lackedBy(replica) - OffsetSet(std::vector<OffsetSpan>{beyondEnd});
 }
 
+/// Tells whether log recovery takes records from this replica that the others have lost, so that none can give them
+/// back. Another follower may start too, and then keeps only what its own log recovery leaves.
+bool truncatesOnlyCopy(const ComparedPartition& compared, std::size_t replica)
+{
+    const ReplicaState& state = compared.state(replica);
+    const OffsetSet truncated =
+        intactOffsetsOf(state, compared.needs(replica)).from(state.recoveryCut.value_or(state.end));
+
+    OffsetSet neededByOthers;
+    OffsetSet keptByOthers;
+    for (std::size_t other = 0; other < compared.partition().replicas.size(); ++other) {
+        if (other == replica) {
+            continue;
+        }
+        const ReplicaState& peer = compared.state(other);
+        const ReplicaNeeds& needs = compared.needs(other);
+        const Offset keptBelow = needs.electable == false ? peer.recoveryCut.value_or(peer.end) : peer.end;
+        neededByOthers = neededByOthers | damagedOffsetsOf(compared, other);
+        keptByOthers = keptByOthers | intactOffsetsOf(peer, needs).below(keptBelow);
+    }
+    return !(commonOffsets(truncated, neededByOthers) - keptByOthers).empty();
+}
+
 /// Replicas that lack the same offsets.
 struct DamagedPlace {
     OffsetSet offsets;
@@ -258,7 +281,8 @@ private:
     {
         const Offset endAfterRecovery = state_.recoveryCut.value_or(state_.end);
         const bool cannotBeElected = needs_.electable == false; // as opposed to unknown
-        return firstLacked_ >= endAfterRecovery && cannotBeElected && !keepsDamageDespiteFetching(state_);
+        return firstLacked_ >= endAfterRecovery && cannotBeElected && !keepsDamageDespiteFetching(state_) &&
+               !truncatesOnlyCopy(compared_, replica_);
     }
 
     /// No record is lost for good and no election discards any, so this says what clients see until the restore.
