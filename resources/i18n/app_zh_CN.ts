@@ -27162,6 +27162,10 @@
         <translation>磁盘、网络、客户端</translation>
     </message>
     <message>
+        <source>If a partition causes trouble, send it with the collector, or run seglens check on its host.</source>
+        <translation>如果某个分区有异常，请用收集脚本发送该分区，或在其主机上运行 seglens check。</translation>
+    </message>
+    <message>
         <source>later changes to the files</source>
         <translation>文件此后的变化</translation>
     </message>

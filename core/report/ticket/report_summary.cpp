@@ -10,6 +10,7 @@
 #include "core/base/whole_name.h"
 #include "core/case/origin_commands.h"
 #include "core/fetch/fetch_effect.h"
+#include "core/health/catalogue/origin_findings.h"
 #include "core/health/first_minutes.h"
 #include "core/health/model/loss_words.h"
 #include "core/health/model/step_command.h"
@@ -76,6 +77,13 @@ void addWhatWasNotChecked(FrontPage& page, const Report& report)
         page.openQuestions = report.verdict.notChecked;
     }
     std::erase_if(page.openQuestions, [&page](const Text& each) { return std::ranges::count(page.outlook, each) > 0; });
+
+    // Rot shows in no file list, and without a step the page would leave its reader no way to find it.
+    const auto isOfUnsentSegments = [](const Finding& each) { return kLeftOutSegments.contains(each.id); };
+    if (page.steps.empty() && std::ranges::any_of(report.assessment->findings, isOfUnsentSegments)) {
+        page.openQuestions.push_back(sentence(CORE_TEXT(
+            "core", "If a partition causes trouble, send it with the collector, or run seglens check on its host.")));
+    }
 
     if (!report.hasLogs) {
         page.notChecked.push_back(sentence(CORE_TEXT("core", "the server log")));

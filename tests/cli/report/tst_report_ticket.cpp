@@ -178,6 +178,13 @@ private Q_SLOTS:
         QVERIFY(test::mentions(page, ">If no<"));
     }
 
+    void pageOneSaysHowToGetUnsentRecordsChecked()
+    {
+        const std::string page =
+            test::runCli({"report", test::fixture("ticket/harmless") + "/harmless/first.tgz", "-o", "-"}).out;
+        QVERIFY2(page.find("send it with the collector") < page.find("# Evidence"), page.c_str());
+    }
+
     void emptyPartitionsAreFolded()
     {
         const TicketCase demo;
