@@ -41,7 +41,11 @@ final class Engineer {
         Path folder = Files.createDirectory(desk.resolve("mail-" + ++mails));
         List<String> files = new ArrayList<>();
         for (Path attachment : mail.attachments()) {
-            files.add(desk.relativize(Files.copy(attachment, folder.resolve(attachment.getFileName()))).toString());
+            // Each host saves the same description of the topics under the same name.
+            Path copy = folder.resolve(attachment.getFileName());
+            if (!copy.endsWith("topics.txt") || !Files.exists(copy)) {
+                files.add(desk.relativize(Files.copy(attachment, copy)).toString());
+            }
         }
         if (mail.followsChanges()) {
             collected.clear();
@@ -73,7 +77,9 @@ final class Engineer {
             if (answer == null || answer.isCalm()) {
                 String headline = report.lines().filter(line -> line.startsWith("**")).findFirst().orElse("");
                 boolean isOver = headline.matches(".*(No problems found|(is|are) repaired\\.).*");
-                answer = new Answer(report, isOver && PrintedStep.readAll(report).isEmpty());
+                // What remains after a repair, such as sending lost records again, keeps no ticket open.
+                boolean hasWork = !report.contains("\n## What remains to do") && !PrintedStep.readAll(report).isEmpty();
+                answer = new Answer(report, isOver && !hasWork);
             }
         }
         return answer;

@@ -14,7 +14,7 @@ record PrintedStep(List<String> hosts, String text, String command) {
         // What belongs to a step is indented.
         for (String block : report.split("\\n+(?=\\S)")) {
             if (block.startsWith("## ")) {
-                isInSteps = block.startsWith("## What to do");
+                isInSteps = block.startsWith("## What to do") || block.startsWith("## What remains to do");
             }
 
             Matcher step = NUMBERED.matcher(block);
@@ -33,7 +33,7 @@ record PrintedStep(List<String> hosts, String text, String command) {
 
     /** What the report says between the heading of the steps and the first of them. */
     static String setUpOf(String report) {
-        Matcher above = Pattern.compile("(?s)\\n## What to do.*?\\n(.*?)\\n1\\. ").matcher(report);
+        Matcher above = Pattern.compile("(?s)\\n## What (?:remains )?to do.*?\\n(.*?)\\n1\\. ").matcher(report);
         return above.find() ? withoutMarkup(above.group(1)) : "";
     }
 

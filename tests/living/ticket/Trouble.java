@@ -50,6 +50,7 @@ final class Trouble {
                 cluster.waitInSync(PARTITIONS);
                 cluster.reassign(History.ORDERS, Cluster.NODES);
                 zeroPageAt(batch);
+                return Optional.of(consumeInVain());
             }
             case RACK_POWER_CUT -> new RackPowerCut(cluster, ledger).happen();
             case FLIPPED_BIT -> {
@@ -231,6 +232,10 @@ final class Trouble {
     private String startAndConsumeInVain() throws Exception {
         cluster.start(cluster.layout.brokers());
         cluster.waitInSync(List.of(History.ORDERS));
+        return consumeInVain();
+    }
+
+    private String consumeInVain() throws Exception {
         StringWriter error = new StringWriter();
         try (var consumer = cluster.consumer(History.ORDERS, NODE, false)) {
             Support.waitFor("a consumer to fail", () -> {
