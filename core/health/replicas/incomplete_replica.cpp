@@ -281,8 +281,7 @@ private:
     {
         const Offset endAfterRecovery = state_.recoveryCut.value_or(state_.end);
         const bool cannotBeElected = needs_.electable == false; // as opposed to unknown
-        return firstLacked_ >= endAfterRecovery && cannotBeElected && !keepsDamageDespiteFetching(state_) &&
-               !truncatesOnlyCopy(compared_, replica_);
+        return firstLacked_ >= endAfterRecovery && cannotBeElected && !keepsDamageDespiteFetching(state_);
     }
 
     /// No record is lost for good and no election discards any, so this says what clients see until the restore.
@@ -296,7 +295,7 @@ private:
         if (lacksOnlyItsEnd && keepsCorruptTail(state_)) {
             // The replica fetches its end again, but appends it behind the corrupt bytes, which stay in the log.
             draft_.variant("corrupt").fact("offset", state_.end);
-        } else if (lacksOnlyItsEnd || fetchesWhatItLacks()) {
+        } else if ((lacksOnlyItsEnd || fetchesWhatItLacks()) && !truncatesOnlyCopy(compared_, replica_)) {
             // `lacksOnlyItsEnd` needs no test of electability, because only a stopped replica is known to have lost its
             // end. If its election would discard records, describeConsequence() has chosen that warning instead.
             draft_.severity = Severity::Degraded;

@@ -2,6 +2,8 @@
 
 #include <QTest>
 
+#include <fmt/format.h>
+
 #include "core/case/open_case.h"
 #include "core/health/assess/assess.h"
 #include "tests/cli/case_steps.h"
@@ -189,6 +191,42 @@ private Q_SLOTS:
         QCOMPARE(StepBench::run("repair case --lossless --yes").exitCode, 0);
         const std::set<int> safe = nodesIn(permissionOf("preview case"), "safe");
         QVERIFY(!safe.contains(1) && !safe.contains(3));
+    }
+
+    /// Zeros between two batches remove no offset, but log recovery truncates there. Only broker 1 has the next batch.
+    void aFollowerKeepsTheOnlyIntactCopy()
+    {
+        const StepBench bench;
+        const std::string source = fixture("ticket/zk-empty-last-isr") + "/zk-empty-last-isr/kafka-1/data/orders-0";
+        const std::string segment = "/orders-0/00000000000000004040.log";
+        const auto positionOf = [&source](int offset) {
+            const Json found = StepBench::run(fmt::format("find {} --offset {} --json", source, offset)).json();
+            return found.at("pos").get<std::ptrdiff_t>();
+        };
+        constexpr int kZeros = 512;
+
+        for (const int node : {1, 2, 3}) {
+            const std::string dir = fmt::format("case/kafka-{}", node);
+            copyTree(source, dir + "/orders-0");
+            writeFile(dir + "/meta.properties",
+                      ofText(fmt::format("version=0\nbroker.id={}\ncluster.id=Q8xuZMD3RzG4FGfXlA03vA\n", node)));
+            writeFile(dir + "/replication-offset-checkpoint", ofText("0\n1\norders 0 5400\n"));
+            writeFile(dir + "/recovery-point-offset-checkpoint", ofText("0\n1\norders 0 4040\n"));
+
+            auto log = readFile(dir + segment);
+            if (node == 1) {
+                log.resize(static_cast<std::size_t>(positionOf(5300)));
+                log.insert(log.begin() + positionOf(4100), kZeros, std::byte{0});
+            } else {
+                std::fill_n(log.begin() + positionOf(5000) + kZeros, kZeros, std::byte{0});
+                writeFile(dir + "/.kafka_cleanshutdown", {});
+            }
+            writeFile(dir + segment, log);
+        }
+        writeFile("case/topics.txt",
+                  ofText("Topic: orders\tPartitionCount: 1\tReplicationFactor: 3\tConfigs: min.insync.replicas=1\n"
+                         "\tTopic: orders\tPartition: 0\tLeader: 2\tReplicas: 1,2,3\tIsr: 2\n"));
+        QVERIFY(nodesIn(permissionOf("check case --source crashed"), "unsafe").contains(1));
     }
 
     /// Broker 2 was the last in sync, and has a new disk. Its start erased 20,601 records.
