@@ -58,7 +58,7 @@ void MergedAffected::addPartition(const GatheredPartition& partition, const Repl
     } else if (isOnOneHost && openEndsOfHosts_.contains(partition.name)) {
         records.openEnd = openEndsOfHosts_.at(partition.name);
     }
-    if (!records.entries.empty()) {
+    if (!records.entries.empty() || records.openEnd) {
         kept_[partition.name] = std::move(records);
     }
 }

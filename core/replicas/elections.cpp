@@ -111,10 +111,11 @@ bool hasLostLastInSyncLog(const PartitionReplicas& partition)
     const ClusterPartition& state = partition.assignment->state;
     std::vector<std::int32_t> inSync = state.isr;
     inSync.insert(inSync.end(), state.elr.begin(), state.elr.end());
-    if (inSync.empty()) { // they have registered as unclean since, and this has the last leader
+    if (inSync.empty()) { // a broker leaves both when it registers as unclean, but stays the last known leader
         inSync = state.lastKnownElr;
     }
 
+    // A running broker may be about to create the directory of a new partition.
     const auto hasLostItsLog = [&partition](std::int32_t node) {
         const auto replica = std::ranges::find(partition.replicas, std::optional(node), &ReplicaState::node);
         return replica != partition.replicas.end() && replica->absent && !replica->running;

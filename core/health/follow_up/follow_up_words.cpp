@@ -92,6 +92,12 @@ const AftermathWords* worstWordsOf(const FollowUp& followUp)
     return found != kAftermathWords.end() ? &*found : nullptr;
 }
 
+Aftermath worstAftermathOf(const FollowUp& followUp)
+{
+    const AftermathWords* const words = worstWordsOf(followUp);
+    return words != nullptr ? words->aftermath : Aftermath::None;
+}
+
 /// The entries have counted the first records of an open end, as far as any file showed them.
 Offset firstUncountedOffset(const AffectedPartition& records)
 {
@@ -215,7 +221,8 @@ std::vector<Text> followUpLines(std::span<const FollowUp> followUps)
         }
         // Whoever ran a repair has read its plan. Any other event is news, and needs a next step.
         const FollowUp& first = ofEvent.front();
-        const Text advice = first.source == FollowUp::Source::Repair ? Text() : followUpAdvice(first).first;
+        const FollowUp& worst = *std::ranges::min_element(ofEvent, {}, worstAftermathOf);
+        const Text advice = first.source == FollowUp::Source::Repair ? Text() : followUpAdvice(worst).first;
         lines.push_back(
             followedBy(followedBy(followUpEvent(first), recordsOfFollowUps(ofEvent, kMostRangesInLine)), advice));
     }

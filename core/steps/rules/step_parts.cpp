@@ -266,7 +266,8 @@ Actions give::advice(const IncidentFacts& incident)
     step.loses = fix.repair.loses;
     step.changesLogDir = step.changesLogDir || incident.mustChangeFilesByHand();
 
-    if (step.command.empty() && fix.severity == Severity::Loss && fix.has(Trait::Replicas | Trait::MissingRecords)) {
+    const bool lacksRecords = fix.severity == Severity::Loss && fix.has(Trait::Replicas | Trait::MissingRecords);
+    if (lacksRecords && step.command.empty()) { // a command is for one partition, and the next check has the others
         caveat::SameForOthers others;
         for (const Finding* const each : incident.fixes()) {
             others.partitions.insert(lastName(each->partition()));

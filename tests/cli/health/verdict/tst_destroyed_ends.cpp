@@ -139,6 +139,10 @@ private Q_SLOTS:
         QVERIFY2(listed.at("entries").empty(), answer.c_str());
         QVERIFY2(!mentions(answer, "Nothing is lost") && !mentions(answer, "No data is lost"), answer.c_str());
         QVERIFY(!mentions(StepBench::run("check data/orders-0 --source live-copy --json").out, "openEnd"));
+
+        writeFile("host.jsonl", ofText(StepBench::run("check data --source crashed --jsonl").out));
+        const std::string merged = StepBench::run("report --from host.jsonl --json").out;
+        QVERIFY2(mentions(merged, R"("openEnd":6880)"), merged.c_str());
     }
 };
 
