@@ -207,6 +207,7 @@ private Q_SLOTS:
 
         for (const int node : {1, 2, 3}) {
             const std::string dir = fmt::format("case/kafka-{}", node);
+            fs::create_directories(dir);
             copyTree(source, dir + "/orders-0");
             writeFile(dir + "/meta.properties",
                       ofText(fmt::format("version=0\nbroker.id={}\ncluster.id=Q8xuZMD3RzG4FGfXlA03vA\n", node)));
