@@ -73,4 +73,10 @@ Text boundedRecordsPhrase(std::int64_t count, CountBound bound)
     return {kPatterns.at(static_cast<std::size_t>(bound)), {}, count};
 }
 
+Text openEndSentence(const std::string& partition, Offset from)
+{
+    return sentence(CORE_TEXT("core", "Possibly lost: any records that %1 had from offset %2 on."),
+                    {arg::path(partition), arg::offset(from.value)});
+}
+
 } // namespace core

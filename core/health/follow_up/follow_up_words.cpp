@@ -118,10 +118,11 @@ Text openEndsSentence(std::span<const FollowUp> followUps)
     if (partitions.empty()) {
         return {};
     }
-    return sentence(partitions.size() == 1
-                        ? CORE_TEXT("core", "Possibly lost: any records that %1 had from offset %2 on.")
-                        : CORE_TEXT("core", "Possibly lost: an unknown number of records at the end of %1."),
-                    {arg::text(partitionDirsPhrase(partitions)), arg::offset(lowest.value)});
+    if (partitions.size() == 1) {
+        return openEndSentence(*partitions.begin(), lowest);
+    }
+    return sentence(CORE_TEXT("core", "Possibly lost: an unknown number of records at the end of %1."),
+                    {arg::text(partitionDirsPhrase(partitions))});
 }
 
 Text recordsOfFollowUps(std::span<const FollowUp> followUps, std::size_t mostRanges)

@@ -2,6 +2,7 @@
 
 #include "core/base/paragraph.h"
 #include "core/health/verdict/source_question.h"
+#include "core/offsets/affected_names.h"
 
 namespace core {
 
@@ -21,16 +22,14 @@ Text destroyedEndSentence(const AffectedPartition& partition)
     if (!partition.openEnd) {
         return {};
     }
-    const TextArg name = arg::path(partition.name);
     const OffsetSet offsets = destroyedOffsetsOf(partition);
     if (offsets.empty()) {
         const AffectedEntry* const before = partition.at(*partition.openEnd + -1);
-        return before != nullptr && isLost(before->state)
-                   ? Text()
-                   : sentence(CORE_TEXT("core", "Possibly lost: any records that %1 had from offset %2 on."),
-                              {name, arg::offset(partition.openEnd->value)});
+        const bool followsLoss = before != nullptr && isLost(before->state);
+        return followsLoss ? Text() : openEndSentence(partition.name, *partition.openEnd);
     }
 
+    const TextArg name = arg::path(partition.name);
     Text destroyed =
         sentence(CORE_TEXT("core", "The crash has destroyed offsets %2 to at least %3 in this replica of "
                                    "%1. They may have been acknowledged."),
