@@ -9976,8 +9976,12 @@
         <translation>如果 {broker} 当选 leader，其他副本会截断到它的日志末尾。</translation>
     </message>
     <message>
-        <source>Confirm that {dir} is missing on the broker too, and not only in this copy.</source>
-        <translation>请确认 {dir} 在 broker 上同样缺失，而不只是这份拷贝中没有。</translation>
+        <source>Confirm that {dir} is missing on {broker} too, and not only in this copy.</source>
+        <translation>请确认 {dir} 在 {broker} 上同样缺失，而不只是这份拷贝中没有。</translation>
+    </message>
+    <message>
+        <source>Confirm that {dir} is missing on all its brokers, and not only in these copies.</source>
+        <translation>请确认 {dir} 在它所属的所有 broker 上都缺失，而不只是这些拷贝中没有。</translation>
     </message>
     <message numerus="yes">
         <source>Starting the cluster now can discard %n acknowledged records of {dir}.</source>
@@ -31968,7 +31972,7 @@
         <translation>仅凭检查结果无法确定安全的修复方法。在取得 %1 的结果之前，不要接受任何丢失。</translation>
     </message>
     <message>
-        <source>If it changes nothing, go on: the next merge tries again. The second time, run the collector with these partitions on each host.</source>
+        <source>If it changes nothing, go on: the next merge tries again. After two such tries, run the collector with these partitions on each host.</source>
         <translation>如果它没有做任何修改，请继续：下一次合并会再次尝试。第二次仍如此时，请在每台主机上运行收集脚本，并带上这些分区。</translation>
     </message>
     <message>

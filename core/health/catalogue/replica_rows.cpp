@@ -48,7 +48,7 @@ constexpr const char* kIfElected =
 
 constexpr const char* kUncleanEnd = CORE_TEXT("core", "A power failure, or files copied from a running broker.");
 constexpr StepSpec kConfirmAbsence{
-    CORE_TEXT("core", "Confirm that {dir} is missing on the broker too, and not only in this copy.")};
+    CORE_TEXT("core", "Confirm that {dir} is missing on {broker} too, and not only in this copy.")};
 
 constexpr const char* kStartsEmpty =
     CORE_TEXT("core", "The broker creates an empty log, which starts at offset 0 again.");
@@ -485,7 +485,8 @@ CORE_TABLE CheckRow kReplicaRows[] = {
                    .inService = kStartsEmpty,
                    .fix = kPutItBack,
                    .consequence = {kAllRecordsMissing},
-                   .confirm = kConfirmAbsence},
+                   .confirm = {CORE_TEXT(
+                       "core", "Confirm that {dir} is missing on all its brokers, and not only in these copies.")}},
                   // Added to "everywhere" in a merge, if a host's result has the high watermark.
                   {.variant = "everywhere-checkpointed",
                    .message = {CORE_TEXT("core", "The directory is missing on all brokers that it is assigned to. A "

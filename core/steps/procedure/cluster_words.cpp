@@ -161,8 +161,8 @@ Text caveat::wordsOf(const StartIsForAssignments& /*start*/, const Wording& /*wo
 
 Text caveat::wordsOf(const IfRefusedAgain& /*refusal*/, const Wording& /*wording*/)
 {
-    return sentence(CORE_TEXT("core", "If it changes nothing, go on: the next merge tries again. The second time, run "
-                                      "the collector with these partitions on each host."));
+    return sentence(CORE_TEXT("core", "If it changes nothing, go on: the next merge tries again. After two such tries, "
+                                      "run the collector with these partitions on each host."));
 }
 
 Text caveat::wordsOf(const CommandIsFromResult& /*command*/, const Wording& /*wording*/)
