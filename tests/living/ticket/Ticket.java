@@ -9,6 +9,11 @@ enum Ticket {
     /** The cluster keeps running, and takes more records before the answer comes. */
     ROT_ON_LEADER(Layout.COMBINED_HOSTS),
     RACK_POWER_CUT(Layout.COMBINED_HOSTS),
+    /** Somebody has deleted the oldest segment of the last in-sync replica. The whole cluster is stopped. */
+    DELETED_FIRST_SEGMENT(Layout.COMBINED_HOSTS),
+    DELETED_FIRST_SEGMENT_ZOOKEEPER(Layout.ZOOKEEPER),
+    /** A batch is intact only on a crashed follower, whose log recovery would truncate it. */
+    ONLY_COPY_ON_FOLLOWER(Layout.ONE_CONTROLLER),
     MALFORMED_CHECKPOINT(Layout.SINGLE),
     EMPTY_META_PROPERTIES(Layout.SINGLE),
     WRONG_CLUSTER_ID(Layout.COMBINED_HOSTS),

@@ -53,6 +53,11 @@ final class Trouble {
                 return Optional.of(consumeInVain());
             }
             case RACK_POWER_CUT -> new RackPowerCut(cluster, ledger).happen();
+            case DELETED_FIRST_SEGMENT, DELETED_FIRST_SEGMENT_ZOOKEEPER -> {
+                Support.run("find", logDir.resolve(History.ORDERS.toString()), "-name", "0".repeat(20) + ".*", "-delete");
+                cluster.start(cluster.layout.metadataNodes);
+            }
+            case ONLY_COPY_ON_FOLLOWER -> leaveOnlyCopyOnFollower();
             case FLIPPED_BIT -> {
                 flipBit(batch.segment(), batch.position() + batch.size() / 2);
                 return Optional.of(startAndConsumeInVain());
@@ -140,9 +145,10 @@ final class Trouble {
         Files.write(file, new byte[(int) Files.size(file)]);
     }
 
-    /** Adds batches to each partition, and kills the broker once its checkpoint has them. None of them is flushed. */
+    /** Adds batches to each partition, and kills node 1 once its checkpoint has them. None of them is flushed. */
     private void writeAndCrash(int batchCount) throws Exception {
-        cluster.start(List.of(NODE));
+        cluster.start(cluster.layout.brokers());
+        cluster.waitInSync(PARTITIONS);
         History history = new History(cluster);
         try (var producer = History.producer(cluster, Map.of())) {
             for (TopicPartition partition : PARTITIONS) {
@@ -179,12 +185,20 @@ final class Trouble {
 
     private void hideBadBatch() throws Exception {
         writeAndCrash(10);
-        Batch bad = doomedBatchOf(History.ORDERS, 8);
-        try (RandomAccessFile file = new RandomAccessFile(bad.segment().toFile(), "rw")) {
-            file.seek(bad.position() + bad.size() / 2);
-            file.write(new byte[100]);
-        }
+        zeroBytesIn(doomedBatchOf(History.ORDERS, 8));
         zeroCheckpoint();
+    }
+
+    private void leaveOnlyCopyOnFollower() throws Exception {
+        cluster.start(cluster.layout.metadataNodes);
+        writeAndCrash(8);
+        Support.waitFor("node 1 to leave the ISR", () -> cluster.describe(History.ORDERS).isr().size() == 2);
+        cluster.stop(List.of(3, 2));
+
+        for (int node : Cluster.NODES) {
+            List<Batch> all = Batch.readAll(cluster.logDir(node).resolve(History.ORDERS.toString()));
+            zeroBytesIn(all.get(all.size() - (node == NODE ? 6 : 3)));
+        }
     }
 
     /** Root creates a segment, in which the broker's user cannot write afterwards. */
@@ -208,6 +222,13 @@ final class Trouble {
 
     private static Path indexOf(Batch batch) {
         return Path.of(batch.segment().toString().replaceFirst("log$", "index"));
+    }
+
+    private static void zeroBytesIn(Batch batch) throws IOException {
+        try (RandomAccessFile file = new RandomAccessFile(batch.segment().toFile(), "rw")) {
+            file.seek(batch.position() + batch.size() / 2);
+            file.write(new byte[100]);
+        }
     }
 
     private static void flipBit(Path path, int position) throws IOException {
