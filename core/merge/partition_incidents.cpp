@@ -61,7 +61,7 @@ public:
 
     std::vector<Finding> run(ClusterReport& report)
     {
-        addComparedFindings();
+        addComparedFindings(report.hosts);
         noteLossIfRunning(report.assessment);
         if (report.timelines.size() < kMaxTimelines && std::ranges::any_of(findings_, isProblem)) {
             report.timelines[partition_.name] = timelineRows();
@@ -93,7 +93,7 @@ public:
 private:
     const HostedLogDir& logDirOfReplica(std::size_t replica) const { return logDirs_.of(partition_.replicas[replica]); }
 
-    void addComparedFindings()
+    void addComparedFindings(std::span<const HostSummary> hosts)
     {
         // A replica is named as scp would name it: "host:orders-0".
         ReplicaDetails words{
@@ -102,6 +102,12 @@ private:
         // lost records.
         for (const Offset marker : partition_.provenMarkers) {
             words.markers.push_back({.marker = TxnMarker{marker}});
+        }
+
+        for (std::size_t replica = 0; replica < partition_.replicas.size(); ++replica) {
+            if (hosts[logDirOfReplica(replica).host].status != HostSummary::Status::Checked) {
+                words.partlyChecked.insert(replica);
+            }
         }
 
         reportReplicas(partition_, comparison_, words, [this](std::size_t replica, Finding finding) {

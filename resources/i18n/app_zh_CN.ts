@@ -10144,6 +10144,10 @@
         <translation>它们在 %1 上完好。</translation>
     </message>
     <message>
+        <source>They should be on %1, whose files were not fully checked.</source>
+        <translation>它们应该在 %1 上，但那里的文件未经完整检查。</translation>
+    </message>
+    <message>
         <source>%1 on %2</source>
         <translation>%2 上的%1</translation>
     </message>

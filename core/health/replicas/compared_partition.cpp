@@ -210,7 +210,14 @@ Text ComparedPartition::whatOthersHave(const std::vector<std::size_t>& targets) 
     if (sources.empty()) { // the replicas are damaged at different offsets
         return sentence(CORE_TEXT("core", "Every record is intact on at least one replica."));
     }
-    return sentence(CORE_TEXT("core", "They are intact on %1."), {arg::text(brokersPhrase(sources))});
+
+    std::vector<std::size_t> checked = sources;
+    std::erase_if(checked, [this](std::size_t source) { return details_.partlyChecked.contains(source); });
+    if (checked.empty()) {
+        return sentence(CORE_TEXT("core", "They should be on %1, whose files were not fully checked."),
+                        {arg::text(brokersPhrase(sources))});
+    }
+    return sentence(CORE_TEXT("core", "They are intact on %1."), {arg::text(brokersPhrase(checked))});
 }
 
 Text ComparedPartition::whereIntact(const std::vector<std::size_t>& targets) const

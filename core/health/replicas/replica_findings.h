@@ -3,6 +3,7 @@
 // check of a case and the merged results of its hosts say the same.
 
 #include <functional>
+#include <set>
 
 #include "core/health/catalogue/finding.h"
 #include "core/health/producers/lost_markers.h"
@@ -20,6 +21,8 @@ struct ReplicaDetails {
     std::vector<LostMarker> markers = {};                 // transaction markers in the offsets that no replica has
     OffsetSet correctable = {};                           // of those offsets, the ones that a repair can correct
     bool showsKeys = true;                                // a message may quote the key of a record
+    /// The replicas of hosts that were checked only in part. The comparison takes their unread batches for intact.
+    std::set<std::size_t> partlyChecked = {};
 
     // These read the files, and are empty if the caller has none.
     /// Counts the records of a replica at these offsets. Compaction leaves fewer records than offsets.

@@ -222,6 +222,23 @@ private Q_SLOTS:
         QVERIFY(HostBench::merged(gate).at("startPermission").at("state") == "safe");
     }
 
+    void unreadBatchesAreNotCalledIntact()
+    {
+        const HostBench bench("clusters/healthy-base", {"plain-0"});
+        std::filesystem::remove("hosts/kafka-1/plain-0/00000000000000000140.log");
+        const auto mergedWith = [](const char* depthOfThird) {
+            test::writeFile("1.jsonl", test::ofText(checked({"hosts/kafka-1"})));
+            test::writeFile("2.jsonl", test::ofText(checked({"hosts/kafka-2", "--depth", "glance"})));
+            test::writeFile("3.jsonl", test::ofText(checked({"hosts/kafka-3", "--depth", depthOfThird})));
+            return HostBench::run("report --json --from 1.jsonl 2.jsonl 3.jsonl").out;
+        };
+
+        const std::string unread = mergedWith("glance");
+        QVERIFY2(test::mentions(unread, "They should be on brokers 2 and 3, whose files were not fully checked."),
+                 unread.c_str());
+        QVERIFY(test::mentions(mergedWith("walk"), "They are intact on broker 3."));
+    }
+
     void aLossIsAcceptedOnlyWithAllResults()
     {
         const HostBench bench("clusters/healthy-base", {"plain-0"});
