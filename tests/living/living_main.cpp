@@ -20,6 +20,7 @@
 #include <map>
 #include <regex>
 #include <set>
+#include <unistd.h>
 
 #include "core/format/text_files.h"
 #include "core/start/start.h"
@@ -586,6 +587,10 @@ int main(int argc, char** argv)
     const std::optional<Arguments> arguments = parse(argc, argv);
     if (!arguments || std::getenv("KAFKA_DIST") == nullptr) {
         fmt::print(stderr, "usage: KAFKA_DIST=DIR seglens_living RELEASE [--seed N] [--partitions N] [--alone N]\n");
+        return 2;
+    }
+    if (::geteuid() == 0) {
+        fmt::print(stderr, "This test runs the commands that Seglens prints, and does not do that as root.\n");
         return 2;
     }
     fmt::print("{}: seed {}\n", arguments->release, arguments->seed);

@@ -269,6 +269,12 @@ int run(const std::vector<std::string>& arguments)
             words.push_back(fs::exists(arguments[i]) && i > 0 ? fs::absolute(arguments[i]).string() : arguments[i]);
         }
     }
+    const bool runsSteps = !words.empty() && words[0] != "start";
+    if (runsSteps && ::geteuid() == 0) {
+        throw std::runtime_error("The simulator runs the commands that Seglens prints, and does not do that as root. "
+                                 "Start it as an ordinary user.");
+    }
+
     const bool temporary = options["--dir"].empty();
     const fs::path memory = ::access("/dev/shm", W_OK) == 0 ? "/dev/shm" : fs::temp_directory_path();
     const fs::path home =

@@ -1,6 +1,7 @@
 import java.io.IOException;
 import java.nio.file.*;
 import java.util.*;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** One of the customer's machines, as the script on-host makes it from a node's folder. */
@@ -41,11 +42,20 @@ record Host(Installation installation, Cluster cluster, int node) {
     }
 
     Outcome type(String command) throws Exception {
-        // The only thing for which a step may ask for root is to give files back to the broker's user.
-        if (command.matches("sudo (sh -c .)?ch(own|mod) .*")) {
-            return run("root", List.of("sh", "-ec", command.substring("sudo ".length())), "");
+        // No printed command runs as root. The one that needs root is compared with its known form, and done here.
+        if (givesLogDirBack(command)) {
+            Support.run("chown", "-RH", USER, logDir());
+            Support.run("chmod", "-R", "u+rwX", logDir());
+            return new Outcome(0, "");
         }
         return run(ADMINISTRATOR, List.of("sh", "-ec", command), "");
+    }
+
+    private boolean givesLogDirBack(String command) {
+        String path = Pattern.quote(asSeenHere(logDir().toString()));
+        String chown = "chown -RH? (-- )?" + USER + "(:nogroup)? " + path;
+        return command.matches("sudo " + chown)
+            || command.matches("sudo sh -c '" + chown + " && chmod -R u\\+rwX " + path + "'");
     }
 
     /** Types the command at a terminal, and answers its question with yes. */
