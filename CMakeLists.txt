@@ -15,6 +15,7 @@ option(SEGLENS_UNITY "Compile several sources as one translation unit" ON)
 option(SEGLENS_OPTIMIZE_ALL "Optimize all code of a Release build, not only its hot parts" OFF)
 option(SEGLENS_WERROR "Treat warnings as errors" OFF)
 set(SEGLENS_SANITIZE "" CACHE STRING "Sanitizers, as for -fsanitize=")
+set(SEGLENS_SAMPLE "" CACHE STRING "A number that selects a sample of the slow checks; empty selects all")
 set(SEGLENS_TEST_PREFIX "" CACHE STRING "What the names of all tests begin with")
 
 set(CMAKE_CXX_STANDARD 20)
@@ -69,10 +70,13 @@ if(SEGLENS_SANITIZE)
   list(APPEND sanitizer_options $<$<CXX_COMPILER_ID:GNU>:-Wno-maybe-uninitialized>)
 
   # In a release build only the product gets sanitizers, assertions and line numbers. The suites are compiled as they
-  # are without sanitizers, and so come from the compiler cache.
+  # are without sanitizers, and so come from the compiler cache. So do the units outside a sample, of which
+  # packaging/units.cmake takes care.
   if(CMAKE_BUILD_TYPE STREQUAL Release)
+    set(SEGLENS_SANITIZER_OPTIONS -Og -g1 -UNDEBUG ${sanitizer_options})
     set(is_suite $<BOOL:$<TARGET_PROPERTY:SEGLENS_TEST_CODE>>)
-    set(sanitizer_options "$<$<NOT:${is_suite}>:-Og;-g1;-UNDEBUG;${sanitizer_options}>")
+    set(is_sampled $<BOOL:$<TARGET_PROPERTY:SEGLENS_SAMPLES_UNITS>>)
+    set(sanitizer_options "$<$<NOT:$<OR:${is_suite},${is_sampled}>>:${SEGLENS_SANITIZER_OPTIONS}>")
   endif()
   target_compile_options(seglens_options INTERFACE "${sanitizer_options}")
   target_link_options(seglens_options INTERFACE -fsanitize=${SEGLENS_SANITIZE})

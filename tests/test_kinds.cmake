@@ -15,8 +15,9 @@ set(SEGLENS_SLOW_TESTS
   ui.account_view ui.case ui.explore ui.first_screen ui.hex_files ui.marks ui.one_loss ui.plan_view_repair
   ui.random_use ui.record_page ui.repair_actions ui.shell_screenshot ui.window_layout ui.zoom)
 
-# A slow test runs once: under the sanitizers, unless it is listed here. The sanitized build has no window, benchmark or
-# simulator. The command line's sweeps take several times as long in it, so only `slow --full` runs them there too.
+# A slow test runs once: under the sanitizers if it is in their sample, unless it is listed here. The sanitized build has
+# no window, benchmark or simulator. The command line's sweeps take several times as long in it, so only `slow --full`
+# runs them there too.
 set(SEGLENS_UNSANITIZED_TESTS ui.* bench.* simulator.* cli.* root.cli.*)
 
 # Each suite runs as an ordinary user. These functions give files away, mount or change their user, so they run again
@@ -53,15 +54,32 @@ add_test(NAME ${SEGLENS_TEST_PREFIX}user.remove COMMAND ${SEGLENS_ORDINARY_USER}
 set_tests_properties(${SEGLENS_TEST_PREFIX}user.prepare PROPERTIES FIXTURES_SETUP ${SEGLENS_TEST_PREFIX}user)
 set_tests_properties(${SEGLENS_TEST_PREFIX}user.remove PROPERTIES FIXTURES_CLEANUP ${SEGLENS_TEST_PREFIX}user)
 
+# The sanitizers' sample has the replays of the fuzz inputs, and every fourth other test. Since the units take turns by
+# threes, each test meets each sanitized unit within twelve commits.
+function(seglens_is_sanitized_test name result)
+  set(${result} ON PARENT_SCOPE)
+  if(NOT SEGLENS_SAMPLE STREQUAL "" AND NOT name MATCHES "^fuzz[.]")
+    string(MD5 hash ${name})
+    string(SUBSTRING ${hash} 0 1 digit)
+    math(EXPR turn "(0x${digit} + ${SEGLENS_SAMPLE}) % 4")
+    if(NOT turn EQUAL 0)
+      set(${result} OFF PARENT_SCOPE)
+    endif()
+  endif()
+endfunction()
+
 # The label by which packaging/dev selects a test.
 function(seglens_test_label name result)
   list(JOIN SEGLENS_SLOW_TESTS "|" slow)
   list(JOIN SEGLENS_UNSANITIZED_TESTS "|" unsanitized)
+  seglens_is_sanitized_test(${name} is_sanitized)
   if(name MATCHES "^living[.]")
     set(${result} living PARENT_SCOPE)
+  elseif(SEGLENS_SANITIZE AND NOT is_sanitized)
+    set(${result} slow PARENT_SCOPE)
   elseif(NOT name MATCHES "^(${slow})$")
     set(${result} quick PARENT_SCOPE)
-  elseif(name MATCHES "^(${unsanitized})$")
+  elseif(name MATCHES "^(${unsanitized})$" OR NOT is_sanitized)
     set(${result} slow PARENT_SCOPE)
   else()
     set(${result} sanitized PARENT_SCOPE)

@@ -11,10 +11,20 @@ file(GLOB scripts CONFIGURE_DEPENDS cases/*.txt)
 set(open --open ${CMAKE_CURRENT_SOURCE_DIR}/open-seeds.txt)
 set(simulator $<TARGET_FILE:seglens_simulator>)
 seglens_add_test(simulator.cases ${simulator} script ${scripts})
-# `packaging/dev slow` tries the first fifth of the seeds, and with --full all.
-seglens_add_test(simulator.seeds.1 ${simulator} seeds 1 300 ${open})
-seglens_add_test(simulator.seeds.2 ${simulator} seeds 301 1200 ${open})
-set_property(TEST ${SEGLENS_TEST_PREFIX}simulator.seeds.2 PROPERTY LABELS full)
-seglens_add_test(simulator.program ${simulator} seeds 1 100 ${open} --program $<TARGET_FILE:seglens> --dir disk)
+
+# A sample has one fifth of the seeds 1 to 1,500, and the real program gets the first 100 of that fifth.
+set(first 1)
+set(count 1500)
+if(NOT SEGLENS_SAMPLE STREQUAL "")
+  set(count 300)
+  math(EXPR first "1 + ${SEGLENS_SAMPLE} % 5 * ${count}")
+endif()
+seglens_add_test(simulator.seeds ${simulator} seeds ${first} ${count} ${open})
+set_property(TEST ${SEGLENS_TEST_PREFIX}simulator.seeds PROPERTY TIMEOUT 3600)
+seglens_add_test(simulator.program
+  ${simulator} seeds ${first} 100 ${open} --program $<TARGET_FILE:seglens> --dir disk)
+
+seglens_add_test(root.simulator.refuses ${simulator} seeds 1 0)
+set_property(TEST ${SEGLENS_TEST_PREFIX}root.simulator.refuses PROPERTY PASS_REGULAR_EXPRESSION "not do that as root")
 seglens_add_test(simulator.real_starts
   ${CMAKE_CURRENT_SOURCE_DIR}/real_starts ${simulator} ${PROJECT_SOURCE_DIR}/tests/data)

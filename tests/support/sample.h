@@ -1,5 +1,5 @@
 #pragma once
-// Exhaustive sweeps visit a seeded sample of their cases, and all of them with SEGLENS_FULL=1.
+// Exhaustive sweeps visit a sample of their cases, and all of them with SEGLENS_FULL=1.
 
 #include <cstdint>
 #include <cstdlib>
@@ -19,7 +19,16 @@ inline std::uint64_t sampleSeed()
     return given != nullptr ? std::strtoull(given, nullptr, 10) : 1;
 }
 
-/// Takes one case at random from every `stride` consecutive ones, so that no stretch of a sweep is left out.
+/// packaging/dev counts the commits into SEGLENS_SAMPLE. It moves only samples of the cases that a full run visits, and
+/// never makes up a new case, so a commit that passes in full passes with any number.
+inline std::uint64_t sampleNumber()
+{
+    const char* const given = std::getenv("SEGLENS_SAMPLE");
+    return given != nullptr ? std::strtoull(given, nullptr, 10) : 0;
+}
+
+/// Takes one case from every `stride` consecutive ones, so that no stretch of a sweep is left out. The next sample
+/// number takes its neighbour, so `stride` commits together visit all.
 class Sample {
 public:
     explicit Sample(int stride)
@@ -32,7 +41,7 @@ public:
     {
         const std::uint64_t place = seen_++ % stride_;
         if (place == 0) {
-            taken_ = random_() % stride_;
+            taken_ = (random_() % stride_ + sampleNumber()) % stride_;
         }
         return place != taken_;
     }
