@@ -1,7 +1,7 @@
 cmake_minimum_required(VERSION 3.25)
 # A default in the cache must come before project(), which would fill in CMake's own (-O3).
 set(CMAKE_CXX_FLAGS_RELEASE "-O2 -DNDEBUG" CACHE STRING "Flags of the Release build")
-project(seglens VERSION 0.8.0 LANGUAGES CXX)
+project(seglens VERSION 0.9.0 LANGUAGES CXX)
 
 # Without a build type, CMake would not optimize at all.
 if(PROJECT_IS_TOP_LEVEL AND NOT CMAKE_BUILD_TYPE AND NOT CMAKE_CONFIGURATION_TYPES)
