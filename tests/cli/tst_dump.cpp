@@ -32,6 +32,8 @@ private Q_SLOTS:
     void aFileThatIsAbsent();
     void aLoneIndexIsListedButNotVerified();
     void damagedFilesGetTheAnswersOfKafkasTool();
+    void oddLogsGetTheExitCodeOfKafkasTool();
+    void everyGapOfALargeLogIsListed();
 };
 
 void TestDump::optionsOfKafkasTool_data()
@@ -87,7 +89,7 @@ void TestDump::whatTheToolSaysOnStderrIsANote()
     QCOMPARE(unknown.exitCode, 0);
     QCOMPARE(unknown.err, std::string("seglens: Ignoring unknown file odd-0/unknown.bin\n"));
     const test::CliRun damaged = runCli({"dump", "odd-0/00000000000000000405.log"});
-    QCOMPARE(damaged.exitCode, 0); // looking at damage is no failure
+    QCOMPARE(damaged.exitCode, 1); // the tool throws over this size field
     QVERIFY(damaged.err.find("no batch starts at byte 90") != std::string::npos);
 }
 
@@ -120,16 +122,18 @@ void TestDump::damagedFilesGetTheAnswersOfKafkasTool()
         const auto out = tool.at("out").get<std::string>();
         QString err = QString::fromStdString(tool.at("err").get<std::string>());
 
-        // Unlike the tool, the dump reads a corrupt log to its end, and so does not fail over it.
         const bool isLog = args.back().ends_with(".log");
         const int exitCodeOfTool = tool.at("exitCode").get<int>();
-        QVERIFY2(run.exitCode == (isLog ? 0 : exitCodeOfTool), told.c_str());
+        QVERIFY2(run.exitCode == exitCodeOfTool, told.c_str());
         if (exitCodeOfTool != 0) { // the tool can throw in the middle of a line
             QVERIFY2(run.out.starts_with(out.substr(0, out.rfind('\n'))) && !run.err.empty(), told.c_str());
             const QString sanity = err.section(QStringLiteral("CorruptIndexException: "), 1);
             QVERIFY2(run.err.ends_with(QString(sanity).remove(QStringLiteral("$PWD/")).toStdString()), told.c_str());
         } else if (isLog) { // the dump finds batches in what the tool calls invalid bytes
             QVERIFY2(run.out.starts_with(out.substr(0, out.rfind("Found "))), told.c_str());
+            err.replace(QStringLiteral("$PWD"), QDir::currentPath());
+            const std::size_t list = std::min(run.err.find("Non-consecutive"), run.err.size());
+            QVERIFY2(run.err.substr(list) == err.toStdString(), told.c_str());
         } else {
             err.replace(QStringLiteral("$PWD"), QDir::currentPath());
             QVERIFY2(run.out == out && run.err == err.toStdString(), told.c_str());
@@ -137,5 +141,36 @@ void TestDump::damagedFilesGetTheAnswersOfKafkasTool()
     }
 }
 
+void TestDump::oddLogsGetTheExitCodeOfKafkasTool()
+{
+    const QString list = QString::fromStdString(test::asText(test::readFile("../golden/cases.tsv")));
+    for (const QString& line : list.split(QChar(u'\n')).filter(QStringLiteral(".log\t--print-data-log\t"))) {
+        const QStringList parts = line.split(QChar(u'\t'));
+        const int exitCode = parts[3] == QStringLiteral("fails") ? 1 : 0;
+        QVERIFY2(runCli({"dump", "--print-data-log", parts[1].toStdString()}).exitCode == exitCode, qPrintable(line));
+    }
+}
+
+void TestDump::everyGapOfALargeLogIsListed()
+{
+    const QTemporaryDir folder;
+    const std::string log = folder.path().toStdString() + "/00000000000000000000.log";
+    std::string expected = "Non-consecutive offsets in " + log + "\n";
+    test::SegmentBuilder segment;
+    segment.records(2);
+    for (int gap = 0; gap < 20; ++gap) { // threads share this log, so some gaps lie between their parts
+        const std::int64_t last = segment.nextOffset() - 1;
+        expected += "  " + std::to_string(last) + " is followed by " + std::to_string(last + 4) + "\n";
+        segment.gap(3).records(2, 20'000).records(1, 30'000);
+    }
+    test::writeFile(log, segment.log());
+
+    const test::CliRun deep = runCli({"dump", "--deep-iteration", "--threads=4", log});
+    QCOMPARE(deep.exitCode, 0);
+    QCOMPARE(deep.err, expected);
+    QCOMPARE(runCli({"dump", log}).err, std::string());
+}
+
 QTEST_GUILESS_MAIN(TestDump)
+#include "tests/support/segment_builder.h"
 #include "tst_dump.moc"

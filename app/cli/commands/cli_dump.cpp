@@ -98,8 +98,13 @@ std::string withoutControls(std::string_view text)
     return shown;
 }
 
-void dumpOne(Session& session, const std::string& path, const core::DumpOptions& options,
-             core::IndexMismatches& mismatches)
+/// What kafka-dump-log says after the last file.
+struct DumpEnding {
+    core::DumpMismatches mismatches;
+    bool toolFails = false;
+};
+
+void dumpOne(Session& session, const std::string& path, const core::DumpOptions& options, DumpEnding& ending)
 {
     const std::string shown = session.streams().outIsTerminal ? core::escapeName(javaPath(path)) : javaPath(path);
     const std::optional<OpenedPath> target = openTarget(session, path);
@@ -113,8 +118,8 @@ void dumpOne(Session& session, const std::string& path, const core::DumpOptions&
                                                                          : session.write(text);
                               },
                               [&](const std::string& note) { session.note(note); },
-                              [&] { session.setResult(kExitFindings); },
-                              [&](const core::IndexMismatch& mismatch) { mismatches.add(listed, mismatch); }};
+                              [&] { ending.toolFails = true; },
+                              [&](const core::DumpMismatch& mismatch) { ending.mismatches.add(listed, mismatch); }};
     const core::Status done =
         core::dumpFile(*target->opened.directory, filePathOf(target->opened), shown, options, session.context(), sink);
     if (!done) {
@@ -137,15 +142,19 @@ void runDump(Session& session)
     if (!options) {
         return;
     }
-    core::IndexMismatches mismatches;
+    DumpEnding ending;
     for (const std::string& file : files) {
         if (session.mustEnd()) {
             return;
         }
-        dumpOne(session, file, *options, mismatches);
+        dumpOne(session, file, *options, ending);
     }
     session.progress().clear();
-    std::move(mismatches).print(session.streams().err);
+    if (ending.toolFails) {
+        session.setResult(kExitFindings);
+        ending.mismatches.dropNonConsecutive();
+    }
+    std::move(ending.mismatches).print(session.streams().err);
 }
 
 } // namespace app

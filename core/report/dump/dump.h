@@ -9,7 +9,7 @@
 #include "core/base/run_context.h"
 #include "core/io/directory.h"
 #include "core/payload/internal_topic.h"
-#include "core/report/dump/index_mismatches.h"
+#include "core/report/dump/dump_mismatches.h"
 
 namespace core {
 
@@ -36,7 +36,7 @@ struct DumpSink {
     std::function<void(const std::string&)> note;
     /// Comes with a note about something that the tool gives up over, with exit code 1.
     std::function<void()> failed = [] {};
-    std::function<void(const IndexMismatch&)> mismatch = [](const IndexMismatch&) {};
+    std::function<void(const DumpMismatch&)> mismatch = [](const DumpMismatch&) {};
 
     void fail(const std::string& sentence) const
     {

@@ -181,6 +181,32 @@ std::string undecodableNote(const std::string& shownName, const BatchHeader& hea
     return note;
 }
 
+/// The offsets of the records in a chunk. Chunks are formatted in parallel, so what precedes the first is unknown.
+struct DumpedOffsets {
+    std::optional<Offset> first;
+    Offset last;
+    std::vector<DumpMismatch> nonConsecutive;
+
+    void add(Offset offset)
+    {
+        if (!first) {
+            first = offset;
+        } else if (offset != last + 1 && nonConsecutive.size() <= kMostListedMismatches) {
+            nonConsecutive.push_back({DumpMismatch::Kind::NonConsecutive, last.value, offset.value});
+        }
+        last = offset;
+    }
+};
+
+/// What comes with the text of a chunk.
+struct ChunkResult {
+    std::vector<std::string> notes;
+    bool toolFails = false; // kafka-dump-log throws over one of its batches
+    DumpedOffsets offsets;
+    std::uint64_t validEnd = 0;                   // of the last batch with a valid checksum
+    std::optional<std::uint64_t> vanishedAt = {}; // of a batch that was there when the chunk was measured
+};
+
 /// Turns batches into text. One for each thread's piece of work.
 class BatchFormatter {
 public:
@@ -201,24 +227,33 @@ public:
         const Bytes entry = log_.subspan(pos, header->size);
         const bool crcValid = computeBatchCrc(entry, header->magic) == header->crc;
         if (crcValid) {
-            validEnd_ = std::max(validEnd_, header->end());
+            result_.validEnd = std::max(result_.validEnd, header->end());
         }
         appendBatch(out.text(), *header, crcValid);
         out.text() += '\n';
+        if (header->magic < 0) { // the tool takes any magic above 2 for 2
+            std::string note = escapeName(input_.shownName);
+            appendField(note, ": the batch at byte ", header->pos.value);
+            fail(note + " has a negative magic byte");
+        }
         if (out.lineEnd() && (options_.deepIteration || options_.printDataLog)) {
             appendRecords(out, *header);
         } else if (header->codec() == CodecId::Unknown) {
             std::string note = escapeName(input_.shownName);
             appendField(note, ": the batch at byte ", header->pos.value);
-            notes_.push_back(note + " has an unknown compression type");
+            fail(note + " has an unknown compression type");
         }
     }
 
-    /// End of the last batch with a valid checksum.
-    std::uint64_t validEnd() const { return validEnd_; }
-    std::vector<std::string>& notes() { return notes_; }
+    ChunkResult& result() { return result_; }
 
 private:
+    void fail(std::string note)
+    {
+        result_.notes.push_back(std::move(note));
+        result_.toolFails = true;
+    }
+
     /// The tool reads the header whatever the length says, and fails only over the records.
     void appendTooShort(TextOut& out, std::uint64_t pos)
     {
@@ -232,7 +267,7 @@ private:
         if (!header || options_.deepIteration || options_.printDataLog) {
             std::string note = escapeName(input_.shownName);
             appendField(note, ": the entry at byte ", static_cast<std::int64_t>(pos));
-            notes_.push_back(note + " is too short for a batch");
+            fail(note + " is too short for a batch");
         }
     }
 
@@ -240,6 +275,7 @@ private:
     {
         bool readable = true;
         const DecodeOutcome outcome = decoder_.decodeInline(log_, header, [&](const Record& record) {
+            result_.offsets.add(record.offset);
             std::string& text = out.text();
             if (!options_.skipRecordMetadata) {
                 readable = appendRecordMetadata(text, header, record, decoder_.stream()) && readable;
@@ -253,8 +289,10 @@ private:
         if (out.stopped()) {
             return;
         }
-        if (outcome.state != DecodeOutcome::State::Whole || !readable) {
-            notes_.push_back(undecodableNote(input_.shownName, header, outcome));
+        if (outcome.state == DecodeOutcome::State::OverLimit) { // the tool has no such limit
+            result_.notes.push_back(undecodableNote(input_.shownName, header, outcome));
+        } else if (outcome.state != DecodeOutcome::State::Whole || !readable) {
+            fail(undecodableNote(input_.shownName, header, outcome));
         }
     }
 
@@ -268,7 +306,7 @@ private:
         if (!appendInternalContents(text, record, *options_.topicDecoder, prefix)) {
             std::string note = escapeName(input_.shownName);
             appendField(note, ": the record at offset ", record.offset.value);
-            notes_.push_back(note + " has no key to decode");
+            fail(note + " has no key to decode");
         }
     }
 
@@ -276,21 +314,13 @@ private:
     const DumpInput& input_;
     const DumpOptions& options_;
     BatchDecoder decoder_;
-    std::uint64_t validEnd_ = 0;
-    std::vector<std::string> notes_;
+    ChunkResult result_;
 };
 
 /// Some batches in a row.
 struct Chunk {
     std::uint64_t from = 0;
     std::uint64_t to = 0;
-};
-
-/// What comes with the text of a chunk.
-struct ChunkResult {
-    std::vector<std::string> notes;
-    std::uint64_t validEnd = 0;
-    std::optional<std::uint64_t> vanishedAt = {}; // of a batch that was there when the chunk was measured
 };
 
 class LogDump {
@@ -379,6 +409,9 @@ private:
                 for (const std::string& note : result.notes) {
                     sink_.note(note);
                 }
+                if (!isBeyondTool_) {
+                    answerAsTool(result);
+                }
                 if (result.vanishedAt) {
                     noteVanished(*result.vanishedAt);
                     ended_ = true;
@@ -387,22 +420,41 @@ private:
             });
     }
 
+    void answerAsTool(const ChunkResult& result)
+    {
+        if (result.toolFails) {
+            sink_.failed();
+        }
+        const DumpedOffsets& offsets = result.offsets;
+        if (!offsets.first) {
+            return;
+        }
+        if (*offsets.first != lastOffset_ + 1) {
+            sink_.mismatch({DumpMismatch::Kind::NonConsecutive, lastOffset_.value, offsets.first->value});
+        }
+        for (const DumpMismatch& each : offsets.nonConsecutive) {
+            sink_.mismatch(each);
+        }
+        lastOffset_ = offsets.last;
+    }
+
     ChunkResult format(const Chunk& chunk, TextOut& out) const
     {
         BatchFormatter formatter(log_, input_, options_);
         for (std::uint64_t pos = chunk.from; pos < chunk.to && !out.stopped() && !context_.stopRequested();) {
             const Frame frame = frameAt(log_, pos);
             if (frame.state != Frame::State::Whole) {
-                return {std::move(formatter.notes()), formatter.validEnd(), pos};
+                formatter.result().vanishedAt = pos;
+                break;
             }
             if (const ByteSpan batch{pos, pos + frame.size}; failsToRead(content_, batch)) {
-                formatter.notes().push_back(unreadableNote(batch));
+                formatter.result().notes.push_back(unreadableNote(batch));
             } else {
                 formatter.append(out, pos);
             }
             pos += frame.size;
         }
-        return {std::move(formatter.notes()), formatter.validEnd()};
+        return std::move(formatter.result());
     }
 
     /// Where to go on when no whole entry starts at `pos`; nothing at the end. kafka-dump-log stops there; it names the
@@ -415,6 +467,13 @@ private:
             return resumedAt_;
         }
         const Frame::State state = frameAt(log_, pos).state;
+        const bool hasVanished =
+            state == Frame::State::BadSize && content_.changedWhileReading() && !content_.hasUnreadable();
+        if (state == Frame::State::BadSize && !hasVanished && !isBeyondTool_) {
+            sink_.failed();
+        }
+        isBeyondTool_ = true;
+
         const bool limited = options_.maxBytes != kNoLimit;
         if (state == Frame::State::BadSize || (state == Frame::State::Torn && !limited)) {
             // An entry whose checksum is wrong may have led astray, so the search starts after the last good one.
@@ -426,7 +485,7 @@ private:
                 return next;
             }
         }
-        if (state == Frame::State::BadSize && content_.changedWhileReading() && !content_.hasUnreadable()) {
+        if (hasVanished) {
             noteVanished(pos);
         } else if (state == Frame::State::BadSize) {
             noteDamage(pos, log_.size());
@@ -467,6 +526,8 @@ private:
     std::uint64_t validEnd_ = 0;
     std::uint64_t resumedAt_ = 0;
     bool ended_ = false;
+    Offset lastOffset_ = {-1};  // the tool also expects 0 at the start of a later segment
+    bool isBeyondTool_ = false; // it has stopped, so what follows changes neither its exit code nor its list of offsets
 };
 
 } // namespace

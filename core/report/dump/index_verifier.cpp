@@ -74,7 +74,7 @@ void IndexVerifier::verify(std::size_t slot, const OffsetEntry& entry, std::int6
     } else if (std::cmp_greater(size, maxMessageSize)) {
         failAt(slot, fmt::format("has position {}, where the batch size {} exceeds --max-message-size", pos, size));
     } else if (*lastOffset != entry.offset) {
-        mismatch(IndexMismatch::Kind::LastOffset, entry.offset.value, lastOffset->value);
+        mismatch(DumpMismatch::Kind::LastOffset, entry.offset.value, lastOffset->value);
     } else {
         pages_.reached(pos);
     }
@@ -102,7 +102,7 @@ void IndexVerifier::verify(std::size_t slot, const TimeEntry& entry, const Offse
     const std::uint64_t pos = positionReaching(entry.offset, start);
     const std::optional<Offset> lastOffset = claimedLastOffset(log_.bytes(), pos);
     if (lastOffset != entry.offset) {
-        mismatch(IndexMismatch::Kind::OffsetNotFound, entry.offset.value, lastOffset.value_or(Offset{-1}).value);
+        mismatch(DumpMismatch::Kind::OffsetNotFound, entry.offset.value, lastOffset.value_or(Offset{-1}).value);
         return;
     }
     pages_.reached(pos);
@@ -113,10 +113,10 @@ void IndexVerifier::verify(std::size_t slot, const TimeEntry& entry, const Offse
         return;
     }
     if (*largest != entry.timestamp) {
-        mismatch(IndexMismatch::Kind::Timestamp, entry.timestamp.value, largest->value);
+        mismatch(DumpMismatch::Kind::Timestamp, entry.timestamp.value, largest->value);
     }
     if (previous >= entry.timestamp) {
-        mismatch(IndexMismatch::Kind::TimestampOrder, entry.timestamp.value, previous.value);
+        mismatch(DumpMismatch::Kind::TimestampOrder, entry.timestamp.value, previous.value);
     }
 }
 
@@ -133,7 +133,7 @@ Status IndexVerifier::finish() const
     return Done{};
 }
 
-void IndexVerifier::mismatch(IndexMismatch::Kind kind, std::int64_t indexed, std::int64_t other) const
+void IndexVerifier::mismatch(DumpMismatch::Kind kind, std::int64_t indexed, std::int64_t other) const
 {
     if (!context_.stopRequested()) { // a search that was stopped has not found its batch
         sink_.mismatch({kind, indexed, other});

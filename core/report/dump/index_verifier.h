@@ -30,7 +30,7 @@ private:
     void verify(std::size_t slot, const OffsetEntry& entry, std::int64_t maxMessageSize);
     void verify(std::size_t slot, const TimeEntry& entry, const OffsetIndexView& offsets);
     Status finish() const;
-    void mismatch(IndexMismatch::Kind kind, std::int64_t indexed, std::int64_t other) const;
+    void mismatch(DumpMismatch::Kind kind, std::int64_t indexed, std::int64_t other) const;
     void failAt(std::size_t slot, const std::string& reason);
     bool isInLog(std::int32_t position) const;
     std::optional<std::uint64_t> invalidLengthFrom(std::uint64_t start);
