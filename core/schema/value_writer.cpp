@@ -2,10 +2,10 @@
 
 #include <algorithm>
 #include <cmath>
-#include <fmt/format.h>
 #include <nettle/base64.h>
 
 #include "core/base/escape.h"
+#include "core/base/terminal_text.h"
 
 namespace core {
 
@@ -49,28 +49,13 @@ std::size_t unescapedLength(std::string_view text)
     return length;
 }
 
-/// Whether a character beyond ASCII controls a terminal or the direction of text. All of these begin with one of three
-/// bytes, so the letters of most languages need no call of escapeName().
-bool actsOnTerminals(std::string_view character)
-{
-    return std::string_view("\xc2\xd8\xe2").find(character[0]) != std::string_view::npos &&
-           escapeName(character) != character;
-}
-
 std::string escapeOfCharacter(std::string_view character)
 {
     constexpr std::string_view kShort = "\"\\\n\r\t";
     if (const std::size_t known = kShort.find(character[0]); known != std::string_view::npos) {
         return {'\\', "\"\\nrt"[known]};
     }
-
-    // The character has at most three bytes of UTF-8, so one escape is enough.
-    // The mask 0x1f suits a first byte of either length, 110xxxxx or 1110xxxx.
-    unsigned code = static_cast<std::uint8_t>(character[0]) & (character.size() == 1 ? 0x7fU : 0x1fU);
-    for (const char c : character.substr(1)) {
-        code = code << 6U | (static_cast<std::uint8_t>(c) & 0x3fU);
-    }
-    return fmt::format("\\u{:04x}", code);
+    return unicodeEscapeOf(character);
 }
 
 } // namespace

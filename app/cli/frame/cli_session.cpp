@@ -4,6 +4,7 @@
 #include <system_error>
 
 #include "core/base/escape.h"
+#include "core/base/terminal_text.h"
 #include "core/change/failing_disk_guard.h"
 #include "core/io/spool.h"
 #include "core/report/sheets/sheet_text.h"
@@ -156,7 +157,8 @@ bool Session::write(std::string_view text)
     if (streams_.outIsTerminal) {
         progress_.clear();
     }
-    const int problem = streams_.out(text);
+    // Text for people is escaped already, but JSON leaves C1 codes and direction overrides as they are.
+    const int problem = streams_.outIsTerminal ? streams_.out(core::withUnicodeEscapes(text)) : streams_.out(text);
     if (problem == 0) {
         return true;
     }

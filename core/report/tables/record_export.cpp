@@ -10,6 +10,7 @@
 #include <fmt/format.h>
 
 #include "core/base/escape.h"
+#include "core/base/terminal_text.h"
 #include "core/format/java_text.h"
 #include "core/report/tables/record_json.h"
 #include "core/report/text/csv.h"
@@ -23,18 +24,13 @@ constexpr std::string_view kCsvColumns = "offset,timestamp,time,key,keyEncoding,
                                          "control,segment,position,crcValid,transaction,decodedKey,decodedValue,"
                                          "schemaProblem";
 
-/// C0 and C1 codes other than tabs and line ends, which a terminal would act on.
+/// Whether a terminal would act on the text, or show it in another order. Tabs and line ends are ordinary text.
 bool hasControlCodes(std::string_view utf8)
 {
-    for (std::size_t i = 0; i < utf8.size(); ++i) {
-        const auto c = static_cast<unsigned char>(utf8[i]);
-        const bool isC0 = c < ' ' && c != '\t' && c != '\n' && c != '\r';
-        const bool isC1 = i > 0 && utf8[i - 1] == '\xc2' && c < 0xa0; // U+0080 to U+009F
-        if (isC0 || isC1) {
-            return true;
-        }
-    }
-    return false;
+    const auto isControlCode = [](char c) {
+        return (static_cast<unsigned char>(c) < ' ' && c != '\t' && c != '\n' && c != '\r') || c == '\x7f';
+    };
+    return std::ranges::any_of(utf8, isControlCode) || hasUnicodeControls(utf8);
 }
 
 /// Two cells: the content, and how to get the original bytes back from it.
@@ -68,9 +64,9 @@ std::string csvDecoded(const Record& record, const SchemaDecoder& schemas)
             }
             problems += english(why);
         }
-        cells += (json.empty() ? "" : csvText(json)) + ',';
+        cells += (json.empty() ? "" : csvText(withUnicodeEscapes(json))) + ',';
     }
-    return cells + (problems.empty() ? "" : csvText(problems));
+    return cells + (problems.empty() ? "" : csvText(withUnicodeEscapes(problems)));
 }
 
 /// One cell: a JSON array of [key, value] pairs.
@@ -84,7 +80,7 @@ std::string csvHeaders(const Record& record)
         appendPayloadJson(json, header.value, PayloadForm::Text);
         json += ']';
     }
-    return csvText(json + ']');
+    return csvText(withUnicodeEscapes(json + ']'));
 }
 
 /// A field that is named like one of the fixed columns, such as `time`, gets the name of its part in front.

@@ -141,6 +141,34 @@ private Q_SLOTS:
         QVERIFY(!isPlain(test::runCli({"dump", at("/orders-0/00000000000000000000.log")}).out)); // piped
     }
 
+    void everyPartOfARecord()
+    {
+        const std::string csi = "\xc2\x9b";
+        const std::string hebrew = "\xd7\xa9\xe2\x80\x8f"; // with a right-to-left mark, as ordinary prose has
+        test::SegmentBuilder segment;
+        segment.batch({.records = {{.key = "k" + kOverride, .value = csi, .headers = {{"h" + csi, "v" + kOverride}}},
+                                   {.value = hebrew}}});
+        test::writeFiles(at("parts"), {{"t-0/00000000000000000000.log", segment.log()}});
+
+        const std::string piped = test::runCli({"records", at("parts/t-0"), "--csv"}).out;
+        std::string shown = piped;
+        for (const char* const command :
+             {"records @parts/t-0 --payload text", "records @parts/t-0 --payload decoded --jsonl",
+              "records @parts/t-0 --csv", "find @parts/t-0 --offset 0 --payload text --json",
+              "fields @parts/t-0/00000000000000000000.log --payload text --json",
+              "dump @parts/t-0/00000000000000000000.log --print-data-log"}) {
+            const test::CliRun onTerminal = run(command);
+            QCOMPARE(onTerminal.exitCode, 0);
+            shown += onTerminal.out;
+        }
+        QVERIFY(shown.find(csi) == std::string::npos && shown.find(kOverride) == std::string::npos);
+        QVERIFY(piped.find(R"(0x6be280ae,hex,0xc29b,hex,"[[""h\u009b"",""v\u202e""]]")") != std::string::npos);
+        QVERIFY(piped.find('"' + hebrew + "\",text") != std::string::npos);
+
+        const test::Json rows = run("records @parts/t-0 --payload text --json").json().at("rows");
+        QCOMPARE(rows.at(0).at("key").get<std::string>(), "k" + kOverride);
+    }
+
     void reports()
     {
         for (const std::string& command :
@@ -185,4 +213,5 @@ private Q_SLOTS:
 };
 
 QTEST_GUILESS_MAIN(TestHostileText)
+#include "tests/support/partition_builder.h"
 #include "tst_hostile_text.moc"
