@@ -405,6 +405,24 @@ private:
     ServedLog log_;
 };
 
+/// The wrapper is valid, so every search of the broker ends where it should. Only the consumer rejects the record.
+void addStopsAtInnerMessages(Finding& finding, const ServedReplica& replica)
+{
+    const bool isLoaded = replica.start != nullptr;
+    const OffsetSpan served = isLoaded ? OffsetSpan{replica.start->result->logStart, replica.start->result->logEnd}
+                                       : OffsetSpan{replica.files.logStart().value_or(Offset{}), replica.account.end()};
+    ConsumerEffects effects{.stopsAtCrc = true};
+    for (const FindingPlace& place : finding.places) {
+        if (place.offset && served.contains(*place.offset)) {
+            effects.add({.kind = FetchEffect::Kind::Stops, .from = *place.offset, .to = *place.offset + 1});
+            effects.add({.kind = FetchEffect::Kind::Fails, .from = *place.offset, .to = *place.offset + 1});
+        }
+    }
+    if (!effects.ranges.empty()) {
+        finding.consumers = std::make_shared<const ConsumerEffects>(std::move(effects));
+    }
+}
+
 /// A group whose next fetch jumps over the corrupt bytes is not stuck on them.
 void dropGroupsThatSkip(std::vector<Finding>& findings)
 {
@@ -458,6 +476,12 @@ void addConsumerEffects(std::vector<Finding>& findings, const ServedReplica& rep
     if (!problems.empty() && replica.files.dir != kClusterMetadataDir) {
         EffectFinder(std::move(problems), replica, context).run();
         dropGroupsThatSkip(findings);
+    }
+    for (Finding& finding : findings) {
+        const bool hasConsumers = finding.dir == replica.files.dir && !finding.dir.starts_with(kOffsetsTopic);
+        if (hasConsumers && kCorruptInnerMessages.contains(finding.id)) {
+            addStopsAtInnerMessages(finding, replica);
+        }
     }
     dropGroupsThatMeetNoStop(findings);
 }

@@ -109,6 +109,9 @@ std::optional<Text> catalogueTitleWithEffects(const FindingAt& at, const Inciden
     if (kOffsetsOutOfOrder.contains(finding.id)) {
         return wrongOffsetsTitle(finding);
     }
+    if (kCorruptInnerMessages.contains(finding.id)) {
+        return titleOfLogEffects(*finding.consumers, partition);
+    }
     const Text effect = variant == "only-text" ? titleOfLogEffects(*finding.consumers, partition) : Text();
     return effect.empty() ? general : sentence(CORE_TEXT("core", "%1 %2"), {arg::text(*general), arg::text(effect)});
 }
@@ -330,7 +333,8 @@ bool effectsAddToTitle(const Finding& cause)
     if (cause.consumers == nullptr || stopsStartup(cause.effect)) {
         return false;
     }
-    return !cause.has(Trait::CorruptLog) || cause.consumers->failsWholePoll ||
+    const bool isCorruption = cause.has(Trait::CorruptLog) || kCorruptInnerMessages.contains(cause.id);
+    return !isCorruption || cause.consumers->failsWholePoll ||
            cause.consumers->first(FetchEffect::Kind::Skips) != nullptr;
 }
 

@@ -4,6 +4,7 @@
 #include <cstring>
 
 #include "core/base/parallel.h"
+#include "core/format/inner_message.h"
 #include "core/io/syscalls.h"
 #include "core/query/committed_reader.h"
 #include "core/segment/record_scan.h"
@@ -163,7 +164,8 @@ private:
             if (hit) {
                 RecordPlace place = placeOf(segment_, log_, header, record);
                 place.transaction = row_.transaction;
-                goOn = sink({place, &record, index, row_.crcValid});
+                const bool crcValid = row_.crcValid && !failsInnerCrc(header, decoder_.stream(), record);
+                goOn = sink({place, &record, index, crcValid});
             }
             ++index;
             return goOn && !(hit && std::is_same_v<Target, FromProducer>)&&!context_.stopRequested();

@@ -8,6 +8,7 @@
 #include "core/base/escape.h"
 #include "core/base/release_rules.h"
 #include "core/format/file_name.h"
+#include "core/format/inner_message.h"
 #include "core/health/replicas/replica_survey.h"
 #include "core/io/growing_content.h"
 #include "core/repair/record_rebatch.h"
@@ -15,6 +16,7 @@
 #include "core/repair/repair_steps.h"
 #include "core/repair/repair_unreadable.h"
 #include "core/segment/bit_flip.h"
+#include "core/segment/control_records.h"
 #include "core/segment/decode.h"
 #include "core/segment/emptied_log.h"
 #include "core/segment/file_roles.h"
@@ -234,12 +236,20 @@ private:
         }
         // The header of a compressed message of magic 0 or 1 has only its last offset.
         Offset first = header.baseOffset;
-        const auto noteOffset = [&first](const Record& record) {
+        bool hasInvalidControlRecord = false;
+        bool hasCorruptMessage = false;
+        const DecodeOutcome decoded = decoder_.decode(log_->bytes(), header, [&](const Record& record) {
             first = std::min(first, record.offset);
+            hasInvalidControlRecord = hasInvalidControlRecord || isInvalidControlRecord(header, record);
+            hasCorruptMessage = hasCorruptMessage || failsInnerCrc(header, decoder_.stream(), record);
             return true;
-        };
-        if (decoder_.decode(log_->bytes(), header, noteOffset).state == DecodeOutcome::State::Undecodable) {
+        });
+        if (decoded.state == DecodeOutcome::State::Undecodable || hasInvalidControlRecord) {
             leaveOut(header.size, header.nextOffset());
+            return;
+        }
+        if (hasCorruptMessage && decoded.state == DecodeOutcome::State::Whole) {
+            keepIntactMessages(header);
             return;
         }
         endLoss(header.magic < 2 ? first : header.baseOffset);
@@ -247,6 +257,25 @@ private:
         repeats_.keep(header);
         kept_ = header.nextOffset();
         anyBatch_ = true;
+    }
+
+    /// The messages that match their own CRC take the place of their wrapper, uncompressed.
+    void keepIntactMessages(const BatchHeader& wrapper)
+    {
+        copyWhole();
+        decoder_.decode(log_->bytes(), wrapper, [&](const Record& record) {
+            // No inner CRC covers the offset.
+            const bool isInOrder = std::max(kept_, segment_->base) <= record.offset && record.offset <= wrapper.lastOffset;
+            if (!isInOrder || failsInnerCrc(wrapper, decoder_.stream(), record)) {
+                leaveOut(record.length, std::min(record.offset, wrapper.lastOffset) + 1);
+                return true;
+            }
+            endLoss(record.offset);
+            orThrow(parts_.made.append(unwrappedMessage(wrapper, decoder_.stream(), record)));
+            kept_ = record.offset + 1;
+            anyBatch_ = true;
+            return true;
+        });
     }
 
     /// After corrupt bytes, and further on than a segment can reach or any other file shows.

@@ -8,6 +8,7 @@
 #include "app/cli/frame/cli_targets.h"
 #include "core/base/escape.h"
 #include "core/fetch/transaction_effects.h"
+#include "core/format/inner_message.h"
 #include "core/health/assess/lookup_after_start.h"
 #include "core/report/sheets/answers.h"
 #include "core/report/sheets/withheld_lookup.h"
@@ -242,11 +243,14 @@ private:
         const bool whole = log && place.batch.end() <= log.value().size();
         const bool crcValid = !whole || core::checkedBatchRow(log.value().bytes(), place.batch).crcValid;
         bool added = false;
-        if (place.isRecord && whole && !session_.arguments().payload.empty()) {
-            core::BatchDecoder().decode(log.value().bytes(), place.batch, [&](const core::Record& record) {
+        const bool showsPayload = !session_.arguments().payload.empty();
+        if (place.isRecord && whole && (showsPayload || core::isWrapper(place.batch))) {
+            core::BatchDecoder decoder;
+            decoder.decode(log.value().bytes(), place.batch, [&](const core::Record& record) {
                 added = record.offset == place.offset;
                 if (added) {
-                    addHit(target, place, &record, crcValid);
+                    const bool isIntact = crcValid && !core::failsInnerCrc(place.batch, decoder.stream(), record);
+                    addHit(target, place, showsPayload ? &record : nullptr, isIntact);
                 }
                 return !added;
             });

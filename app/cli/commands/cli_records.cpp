@@ -527,7 +527,7 @@ private:
                 hasUnverified = writer.appendUnverified(out, *found.damage, *outcomes_, unverified,
                                                         session_.arguments().producer, left);
             } else if (found.batch->crcValid()) {
-                writer.append(out, found.batch->header, found.transaction, left);
+                hasUnverified = writer.append(out, found.batch->header, found.transaction, left);
             } else {
                 hasUnverified = writer.appendUnverified(out, found.batch->header, found.transaction, unverified, left);
             }

@@ -582,6 +582,7 @@ private:
         result_.scanned.bytes += checked.scanned.bytes;
         result_.scanned.batches += checked.scanned.batches;
         result_.scanned.records += checked.scanned.records;
+        result_.scanned.wrappers += checked.scanned.wrappers;
     }
 
     /// Looks for partitions of an old cluster that can go into this one (core/health/adoption).

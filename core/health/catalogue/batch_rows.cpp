@@ -165,6 +165,28 @@ CORE_TABLE CheckRow kRecordRows[] = {
               .effect = BrokerEffect::DoesNotNotice,
               .inService = kBatchWrongOffsets,
               .fix = kBatchNoRepair}},
+    {.info = {"legacy-inner-crc", Depth::Decode, CORE_TEXT("core", "CRC mismatch inside a compressed message"),
+              CORE_TEXT("core", "In message formats v0 and v1, each record inside a compressed wrapper message has its "
+                                "own CRC. Log recovery verifies only the wrapper's, but consumers fail on the record."),
+              "health checks 5"},
+     .traits = Trait::OwnBytes,
+     .facts = {kLogPosition,
+               {"offset", FactKind::LogOffset},
+               {"storedCrc", FactKind::Hex32, CORE_TEXT("core", "Stored CRC")},
+               {"computedCrc", FactKind::Hex32, CORE_TEXT("core", "Computed CRC")}},
+     .text = {.message = {CORE_TEXT_N("core", "CRC mismatch in %n records inside compressed messages of segment "
+                                              "{segment}, the first at offset {offset} (position {position})."),
+                          "CRC mismatch in the record at offset {offset}, inside the compressed message at position "
+                          "{position} of segment {segment}."},
+              .cause = CORE_TEXT("core", "A bug or memory corruption before the records were compressed. The wrapper's "
+                                         "CRC is valid, so other replicas probably have the same bytes."),
+              .effect = BrokerEffect::DoesNotNotice,
+              .inService = CORE_TEXT("core", "The broker serves the record unchecked. The Java consumer fails on it "
+                                             "until it seeks past that offset."),
+              .fix = {RepairVerb::Salvage, false,
+                      CORE_TEXT("core", "Make consumers seek past the corrupt records, or remove only those records."),
+                      CORE_TEXT("core", "The corrupt records. They leave an offset gap.")},
+              .consequence = {CORE_TEXT("core", "The record at offset {offset} of {dir} is corrupt.")}}},
     {.info = {"ts-max-mismatch", Depth::Decode, CORE_TEXT("core", "Wrong max timestamp"),
               CORE_TEXT("core", "A batch header stores the largest timestamp of its records. Time-based retention and "
                                 "timestamp lookups rely on this value without verifying it."),

@@ -57,7 +57,9 @@ inline constexpr FindingSet kOffsetsOutOfOrder{
     .ids = "batch-offset-backwards batch-offset-below-base batch-offset-overflow batch-overlaps-next-segment"};
 
 /// Consumers fail on batches whose checksum is valid.
-inline constexpr FindingSet kUndecodableBatches{.ids = "batch-undecodable batch-count-mismatch"};
+inline constexpr FindingSet kUndecodableBatches{.ids = "batch-undecodable batch-count-mismatch legacy-inner-crc"};
+/// Of those, each place has the offset of one record, and consumers can read the rest of its batch.
+inline constexpr FindingSet kCorruptInnerMessages{.ids = "legacy-inner-crc"};
 
 /// A segment ends in bytes that are more than an unfinished write.
 inline constexpr FindingSet kUnreadableLogEnd{.ids = "log-zero-tail log-garbage-after-good"};

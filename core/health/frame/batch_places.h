@@ -1,6 +1,7 @@
 #pragma once
 // Batches of one segment that share a finding: how many, the first places, and the first header for the words.
 
+#include "core/format/inner_message.h"
 #include "core/health/frame/check_context.h"
 
 namespace core {
@@ -19,11 +20,5 @@ struct BatchPlaces {
         list.add({from, length, header.baseOffset});
     }
 };
-
-/// A wrapper of magic 0 or 1: its first offset is known only when its records are read.
-inline bool isWrapper(const BatchHeader& header)
-{
-    return header.isLegacy() && header.codec() != CodecId::None;
-}
 
 } // namespace core

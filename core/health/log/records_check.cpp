@@ -5,11 +5,18 @@
 #include "core/health/frame/walk_check.h"
 #include "core/health/log/record_audit.h"
 #include "core/io/pages_behind.h"
+#include "core/segment/control_records.h"
 #include "core/segment/decode.h"
 
 namespace core {
 
 namespace {
+
+/// Nearly all batches. Their records need no check beyond the audit.
+bool hasOrdinaryRecords(const BatchHeader& header)
+{
+    return !isWrapper(header) && (!header.isControl() || header.producerId >= 0);
+}
 
 DecodeOutcome decodeInto(RecordAudit& audit, BatchDecoder& decoder, Bytes log, const BatchHeader& header)
 {
@@ -51,6 +58,7 @@ public:
         overLimit_ = {};
         unordered_ = {};
         inner_ = {};
+        corruptMessages_ = {};
         wrongLargest_ = {};
         tombstones_ = {};
     }
@@ -74,6 +82,7 @@ public:
         reportOverLimit();
         reportUnordered();
         reportInner();
+        reportCorruptMessages();
         reportWrongLargest();
         reportTombstones();
         log_.reset();
@@ -96,6 +105,10 @@ private:
         BatchPlaces places;
         InnerOffsets offsets; // of the first place
     };
+    struct CorruptMessages {
+        PlaceList list; // for each, the bytes of its wrapper and its own offset
+        InnerCrc crc;   // of the first
+    };
     struct Tombstones {
         BatchPlaces places;
         std::int64_t records = 0;
@@ -109,10 +122,37 @@ private:
         return log_ && batch.crcValid() && batch.header.magic <= 2 && batch.header.end() <= log_->size();
     }
 
+    /// Also verifies what only some records have: a CRC of their own, or the content of a control record.
+    DecodeOutcome decodeAndVerify(RecordAudit& audit, const BatchHeader& header)
+    {
+        bool hasInvalidControlRecord = false;
+        DecodeOutcome decoded = decoder_.decode(log_->bytes(), header, [&](const Record& record) {
+            audit.see(record);
+            if (failsInnerCrc(header, decoder_.stream(), record)) {
+                addCorruptMessage(header, record);
+            }
+            hasInvalidControlRecord = hasInvalidControlRecord || isInvalidControlRecord(header, record);
+            return true;
+        });
+        if (hasInvalidControlRecord) {
+            decoded.state = DecodeOutcome::State::Undecodable;
+        }
+        return decoded;
+    }
+
+    void addCorruptMessage(const BatchHeader& wrapper, const Record& record)
+    {
+        if (corruptMessages_.list.empty()) {
+            corruptMessages_.crc = innerCrcOf(decoder_.stream(), record);
+        }
+        corruptMessages_.list.add({static_cast<std::uint64_t>(wrapper.pos.value), wrapper.size, record.offset});
+    }
+
     void decodeAndJudge(const BatchHeader& header)
     {
         RecordAudit audit(header);
-        const DecodeOutcome decoded = decodeInto(audit, decoder_, log_->bytes(), header);
+        const DecodeOutcome decoded = hasOrdinaryRecords(header) ? decodeInto(audit, decoder_, log_->bytes(), header)
+                                                                 : decodeAndVerify(audit, header);
         // Readers do not look for records where the header counts none.
         const bool hidesRecords = !header.isLegacy() && header.count == 0 && header.size > kMinBatchBytesV2;
         Places* places = hidesRecords ? &mismatched_ : listFor(decoded.state);
@@ -277,6 +317,21 @@ private:
         context_.report(std::move(finding));
     }
 
+    void reportCorruptMessages()
+    {
+        if (corruptMessages_.list.empty()) {
+            return;
+        }
+        const FindingPlace first = corruptMessages_.list.first.front();
+        FindingDraft finding = context_.draft("legacy-inner-crc", Severity::Wrong, segment_, segment_->log.name);
+        addPlaces(finding, corruptMessages_.list);
+        finding.fact("position", first.filePos)
+            .fact("offset", *first.offset)
+            .fact("storedCrc", corruptMessages_.crc.stored)
+            .fact("computedCrc", corruptMessages_.crc.computed);
+        context_.report(std::move(finding));
+    }
+
     void reportWrongLargest()
     {
         if (wrongLargest_.places.empty()) {
@@ -314,6 +369,7 @@ private:
     Places overLimit_;
     BatchPlaces unordered_;
     Inner inner_;
+    CorruptMessages corruptMessages_;
     WrongLargest wrongLargest_;
     Tombstones tombstones_;
 };
@@ -328,7 +384,7 @@ WalkPreview recordsPreview(const RunContext& run)
         for (WalkedBatch& batch : batches) {
             const BatchHeader& header = batch.header;
             RecordAudit audit(header);
-            if (batch.crcValid() && header.magic == 2 && header.count > 0 && !run.stopRequested() &&
+            if (batch.crcValid() && header.magic == 2 && header.count > 0 && hasOrdinaryRecords(header) && !run.stopRequested() &&
                 decodeInto(audit, decoder, log, header).state == DecodeOutcome::State::Whole &&
                 !isUnordered(header, audit) && !hasWrongMaxTimestamp(header, audit)) {
                 batch.preview = header.isControl() ? 0 : static_cast<std::int32_t>(audit.tombstones());

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "core/format/inner_message.h"
 #include "core/payload/record_sentence.h"
 #include "core/query/serde_guess.h"
 #include "core/report/tables/batch_rows.h"
@@ -245,10 +246,13 @@ bool RecordRowWriter::meetsRange(const BatchHeader& batch) const
     return range_.meets(first, batch.lastOffset.value);
 }
 
-void RecordRowWriter::append(TextOut& out, const BatchHeader& batch, TxnOutcome transaction, std::uint64_t& left)
+bool RecordRowWriter::append(TextOut& out, const BatchHeader& batch, TxnOutcome transaction, std::uint64_t& left)
 {
     if (!meetsRange(batch)) {
-        return;
+        return false;
+    }
+    if (isWrapper(batch)) {
+        return appendInnerMessages(out, batch, left);
     }
     const auto appendText = [&](const Record& record) {
         if (range_.holds(record.offset.value)) {
@@ -263,6 +267,25 @@ void RecordRowWriter::append(TextOut& out, const BatchHeader& batch, TxnOutcome 
             ? decoder_.decode(log_, batch, appendText)
             : json_.appendAll(out, decoder_, log_, range_, format_.format() == OutputFormat::Jsonl, left);
     appendUnreadRest(out, batch, outcome, left);
+    return false;
+}
+
+bool RecordRowWriter::appendInnerMessages(TextOut& out, const BatchHeader& wrapper, std::uint64_t& left)
+{
+    bool hasUnverified = false;
+    const DecodeOutcome outcome = decoder_.decode(log_, wrapper, [&](const Record& record) {
+        if (range_.holds(record.offset.value)) {
+            const bool crcValid = !failsInnerCrc(wrapper, decoder_.stream(), record);
+            hasUnverified = hasUnverified || !crcValid;
+            append(out, wrapper, crcValid, TxnOutcome::None, record);
+            if (--left == 0) {
+                out.stop();
+            }
+        }
+        return !out.stopped();
+    });
+    appendUnreadRest(out, wrapper, outcome, left);
+    return hasUnverified;
 }
 
 bool RecordRowWriter::appendUnverified(TextOut& out, const BatchHeader& batch, TxnOutcome transaction,

@@ -35,8 +35,8 @@ public:
                     const InternalDecoder& internal, RecordLook look);
 
     /// The records of an intact batch that lie in the range, until `out` stops. `left` counts rows down; at 0 `out` is
-    /// stopped.
-    void append(TextOut& out, const BatchHeader& batch, TxnOutcome transaction, std::uint64_t& left);
+    /// stopped. Returns whether one was marked as unverified, because it fails a CRC of its own.
+    bool append(TextOut& out, const BatchHeader& batch, TxnOutcome transaction, std::uint64_t& left);
     /// The same for a batch that fails its CRC, and for the readable records of a corrupt range. They are marked as
     /// unverified. Returns whether there was one.
     bool appendUnverified(TextOut& out, const BatchHeader& batch, TxnOutcome transaction,
@@ -49,6 +49,7 @@ public:
     void append(TextOut& out, const BatchHeader& batch, bool crcValid, TxnOutcome transaction, const Record& record);
 
 private:
+    bool appendInnerMessages(TextOut& out, const BatchHeader& wrapper, std::uint64_t& left);
     bool appendIfInRange(TextOut& out, const UnverifiedRecord& found, TxnOutcome transaction, std::uint64_t& left);
     void appendUnreadRest(TextOut& out, const BatchHeader& batch, const DecodeOutcome& outcome, std::uint64_t& left);
     bool meetsRange(const BatchHeader& batch) const;

@@ -38,7 +38,7 @@ CORE_TABLE LogMessage kClientMessages[] = {
                   "Tolerance exceeded in error handler*SerializationException",
                   "Deserialization exception handler is set to fail"},
      .versions = "0.10+",
-     .findings = {.traits = Trait::CorruptLog, .ids = "batch-undecodable"},
+     .findings = {.traits = Trait::CorruptLog, .ids = "batch-undecodable legacy-inner-crc"},
      .title = CORE_TEXT("core", "A consumer cannot deserialize a record"),
      .meaning = CORE_TEXT(
          "core", "The record is not in the format that the consumer expects, or it is corrupt (old clients use the "
@@ -225,7 +225,7 @@ CORE_TABLE LogMessage kClientMessages[] = {
      .patterns = {"Error processing fetch *on partition {dir}",
                   "Received exception when fetching the next record from {dir}", "Local: Bad message format"},
      .versions = "0.8+",
-     .findings = {.traits = Trait::CorruptLog | Trait::OffsetIndex, .ids = "batch-undecodable"},
+     .findings = {.traits = Trait::CorruptLog | Trait::OffsetIndex, .ids = "batch-undecodable legacy-inner-crc"},
      .title = CORE_TEXT("core", "A partition cannot be read at some offset"),
      .meaning = CORE_TEXT(
          "core", "The consumer or follower retries the same offset and makes no progress. A segment or its index "

@@ -322,7 +322,7 @@ CORE_TABLE LogMessage kSegmentMessages[] = {
                   "Message contents does not match its CRC"},
      .versions = "0.8+",
      .file = ".log",
-     .findings = {.traits = Trait::CorruptLog, .ids = "idx-position-not-batch-start"},
+     .findings = {.traits = Trait::CorruptLog, .ids = "idx-position-not-batch-start legacy-inner-crc"},
      .title = CORE_TEXT("core", "A batch failed its CRC check"),
      .meaning = CORE_TEXT(
          "core",

@@ -1,0 +1,24 @@
+#include "core/segment/control_records.h"
+
+#include "core/format/batch_layout.h"
+#include "core/format/control_fields.h"
+#include "core/format/control_layout.h"
+
+namespace core {
+
+bool isInvalidControlRecord(const BatchHeader& batch, const Record& record)
+{
+    if (!batch.isControl() || batch.producerId >= 0) {
+        return false;
+    }
+    const std::optional<std::int16_t> type = record.key ? controlType(*record.key) : std::nullopt;
+    if (!type) {
+        return true;
+    }
+    if (controlRecordSpec(*type) == nullptr) {
+        return false;
+    }
+    return !record.value || controlValueField(specOf(kRecord, "value"), type, *record.value, /*pos=*/0).damaged;
+}
+
+} // namespace core
