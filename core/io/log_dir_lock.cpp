@@ -3,12 +3,14 @@
 #include <array>
 #include <csignal>
 #include <fcntl.h>
+#include <filesystem>
 #include <sys/stat.h>
 #include <unistd.h>
 
 #include "core/base/escape.h"
 #include "core/base/kafka_names.h"
 #include "core/io/path.h"
+#include "core/io/path_status.h"
 #include "core/io/stat_times.h"
 #include "core/io/system.h"
 
@@ -101,13 +103,42 @@ bool isLeaseDenied([[maybe_unused]] const OpenFile& file, [[maybe_unused]] int t
 #endif
 }
 
+/// NFSv4 denies every lease for which its server has given no delegation, and a layer above it or a sandbox may do
+/// the same. That shows on a new file without a name, which nobody else can have open.
+bool deniesLeasesWithoutReason([[maybe_unused]] const OpenFile& file)
+{
+#ifdef __linux__
+    const std::string link = pathOfOpenFile(file);
+    if (withoutAtomicRename(fileSystemAt(link).value_or(0)) != nullptr) { // network file systems are among these
+        return true;
+    }
+
+    std::error_code failed;
+    const std::string dir = std::filesystem::read_symlink(link, failed).parent_path();
+    OpenFile unnamed(::open(dir.c_str(), O_TMPFILE | O_RDWR | O_CLOEXEC, S_IRUSR | S_IWUSR));
+    if (!unnamed) {
+        return false; // as on a full disk: in doubt, the denial counts
+    }
+    const OpenFile unused = sys::open(pathOfOpenFile(unnamed), sys::Open::Read);
+    unnamed = OpenFile();
+    return unused && isLeaseDenied(unused, F_RDLCK);
+#else
+    return false;
+#endif
+}
+
+bool showsOtherUser(const OpenFile& file, int leaseType)
+{
+    return isLeaseDenied(file, leaseType) && !deniesLeasesWithoutReason(file);
+}
+
 /// A broker opens the file first, and locks it a moment later. If it got the lock of a deleted file, it would run
 /// without anybody being able to tell.
 void outlastOtherUsersOf(const OpenFile& deleted)
 {
     constexpr int kPauseMs = 10;
     constexpr int kLongestWaitMs = 1000;
-    for (int waited = 0; waited < kLongestWaitMs && isLeaseDenied(deleted, F_WRLCK); waited += kPauseMs) {
+    for (int waited = 0; waited < kLongestWaitMs && showsOtherUser(deleted, F_WRLCK); waited += kPauseMs) {
         sys::pause(kPauseMs);
     }
 }
@@ -185,7 +216,7 @@ std::string pathOfOpenFile(const OpenFile& file)
 bool isOpenForWriting(const std::string& file)
 {
     const OpenFile opened = isOfKind(file, PathKind::File) ? sys::open(file, sys::Open::Read) : OpenFile();
-    return opened && isLeaseDenied(opened, F_RDLCK);
+    return opened && showsOtherUser(opened, F_RDLCK);
 }
 
 } // namespace core

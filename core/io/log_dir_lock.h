@@ -43,7 +43,8 @@ private:
 /// A path that leads to the open file, even if that has no name.
 std::string pathOfOpenFile(const OpenFile& file);
 
-/// Whether any process has the file open or mapped for writing. Only its owner and root can tell; otherwise false.
+/// Whether any process has the file open or mapped for writing. Only its owner and root can tell, and only on a file
+/// system that grants leases; otherwise false.
 bool isOpenForWriting(const std::string& file);
 
 } // namespace core

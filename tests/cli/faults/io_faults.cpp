@@ -65,6 +65,20 @@ int open(const char* path, int flags, ...)
                : ::openat(AT_FDCWD, path, flags, mode);
 }
 
+/// "lease": as NFSv4 answers for a file without a delegation.
+int fcntl(int fd, int command, ...)
+{
+    va_list rest;
+    va_start(rest, command);
+    void* const argument = va_arg(rest, void*);
+    va_end(rest);
+    if (command == F_SETLEASE && strikes("lease", pathOf(fd))) {
+        errno = EAGAIN;
+        return -1;
+    }
+    return original(fcntl, "fcntl")(fd, command, argument);
+}
+
 DIR* opendir(const char* path)
 {
     return strikes("descriptors", path) ? nullptr : original(opendir, "opendir")(path);

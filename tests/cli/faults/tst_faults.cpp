@@ -121,6 +121,19 @@ private Q_SLOTS:
         QVERIFY2(outcome.exitCode == 0 && outcome.has("[fault]"), outcome.text.c_str());
     }
 
+    void aFileSystemThatDeniesAllLeasesShowsNoWriter()
+    {
+        const std::string damage = "rm -f d/" + kFirstSegment + ".index;";
+        const std::string rebuild = "rebuild d/orders-0 --yes --backup out";
+        const Outcome inUse = run(damage + "exec 7>>$(ls d/orders-0/*.log | tail -1);", rebuild);
+        QVERIFY2(inUse.exitCode == 4 && inUse.has("is writing to"), inUse.text.c_str());
+
+        for (const std::string& command : {rebuild, std::string("undo d --yes --backup out")}) {
+            const Outcome outcome = run(fault("lease", ""), command);
+            QVERIFY2(outcome.exitCode == 0 && outcome.has("[fault]"), outcome.text.c_str());
+        }
+    }
+
     void aReadErrorIsNeitherCorruptionNorHealthy()
     {
         const std::vector<std::string> faults = {fault("page", kFirstSegment + ".log"),
