@@ -229,6 +229,9 @@ private:
     Result<bool> isAs(const std::string& path, const Expected& expected) const
     {
         const std::string absolute = joinPath(journal_.rootPath, path);
+        if (journal_.isMarked && absolute == joinPath(journal_.logDirPath, kMetaPropertiesFile)) {
+            return true; // it differs by the change's own mark
+        }
         return std::visit([&](const auto& what) { return is(absolute, what); }, expected);
     }
     static Result<bool> is(const std::string& path, Absent)
@@ -477,6 +480,9 @@ Objection objectionToResume(const Journal& journal, const std::string& journalPa
 {
     if (std::optional<Text> objection = objectionToState(journal)) {
         return objection;
+    }
+    if (journal.onlyMarkIsLeft) { // the result was verified, and a broker may have run on it since
+        return std::optional<Text>();
     }
     const StepWork work(journal, journalPath);
     const Looking looking(journal, context);

@@ -27,6 +27,9 @@ public:
     /// Runs `work`, which takes `step` or takes it back, unless somebody else has touched its files.
     Status run(const JournalStep& step, const std::function<Status()>& work, const RunContext& context);
 
+    /// Takes the files of `step` as they are now for the work of the change itself.
+    void noteResultOf(const JournalStep& step);
+
 private:
     std::vector<std::string> pathsOf(const JournalStep& step) const;
     bool touchesMetadataLog(const JournalStep& step) const;
@@ -34,7 +37,6 @@ private:
     std::vector<std::string> metadataFiles() const;
 
     void noteStamps(const std::vector<std::string>& paths);
-    void noteResultOf(const JournalStep& step);
     Status requireUnchanged(const std::vector<std::string>& paths) const;
     Status requireNoBroker();
     void outlastStartingNode(const RunContext& context) const;

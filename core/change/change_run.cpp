@@ -7,6 +7,7 @@
 #include "core/change/change_check.h"
 #include "core/change/change_store.h"
 #include "core/change/step_work.h"
+#include "core/change/unfinished_mark.h"
 #include "core/io/path.h"
 #include "core/io/path_status.h"
 
@@ -19,13 +20,70 @@ std::uint64_t bytesOfStep(const JournalStep& step)
     return 1 + (step.after ? step.after->size : 0);
 }
 
+/// Notes in the journal that this step is next, forward or back. The mark is there for each step but one that changes
+/// meta.properties, and never while the journal stands at such a step.
+Status advanceToStep(OpenChange& change, UnfinishedMark& mark, std::size_t index)
+{
+    const JournalStep& step = change.journal.steps[index];
+    const bool liftsMark = mark.isInTheWayOf(step);
+    if (liftsMark) {
+        if (Status removed = mark.remove(); !removed) {
+            return removed;
+        }
+        change.guard.noteResultOf(step);
+    }
+
+    const Status moved = moveTo(change.path, change.journal, static_cast<std::int64_t>(index));
+    return moved && !liftsMark ? mark.set() : moved;
+}
+
+/// The mark goes after the journal is saved. A broker may run as soon as it is gone, and a journal that was still open
+/// then could never be ended.
+Result<ChangeRecord> endChangeAs(ChangeRecord::State state, OpenChange& change, UnfinishedMark& mark)
+{
+    change.journal.state = state;
+    const Status saved = saveJournal(change.path, change.journal);
+    if (const Status ended = saved ? mark.remove() : saved; !ended) {
+        return ended.error();
+    }
+    return recordOf(change.path, change.journal);
+}
+
 } // namespace
+
+Status markAllAsUnfinished(std::vector<OpenChange>& changes, ChangeRecord::State ended)
+{
+    std::vector<UnfinishedMark> newMarks;
+    for (OpenChange& change : changes) {
+        const std::size_t touched = touchedSteps(change.journal);
+        UnfinishedMark mark(change.journal, change.path);
+        if (change.journal.state == ended || touched == 0 || mark.isInTheWayOf(change.journal.steps[touched - 1])) {
+            continue;
+        }
+
+        if (!change.journal.isMarked) {
+            newMarks.push_back(mark);
+        }
+        if (Status set = mark.set(); !set) {
+            for (UnfinishedMark& each : newMarks) {
+                [[maybe_unused]] const Status elseLeftToUndo = each.remove();
+            }
+            return set;
+        }
+    }
+    return Done{};
+}
 
 Result<ChangeRecord> takeSteps(OpenChange& change, const RunContext& context)
 {
     const std::string& journalPath = change.path;
     Journal& journal = change.journal;
     const StepWork work(journal, journalPath);
+    UnfinishedMark mark(journal, journalPath);
+    if (journal.onlyMarkIsLeft) {
+        return endChangeAs(ChangeRecord::State::Done, change, mark);
+    }
+
     std::uint64_t total = 0;
     for (const JournalStep& step : journal.steps) {
         total += bytesOfStep(step);
@@ -42,7 +100,7 @@ Result<ChangeRecord> takeSteps(OpenChange& change, const RunContext& context)
             }
             return makeError(Errc::Cancelled, CORE_TEXT("core", "cancelled; all files are unchanged"));
         }
-        if (Status moved = moveTo(journalPath, journal, static_cast<std::int64_t>(i)); !moved) {
+        if (Status moved = advanceToStep(change, mark, i); !moved) {
             return moved.error();
         }
         const auto take = [&] { return work.take(i); };
@@ -61,11 +119,7 @@ Result<ChangeRecord> takeSteps(OpenChange& change, const RunContext& context)
     if (!whole) {
         return whole.error();
     }
-    journal.state = ChangeRecord::State::Done;
-    if (Status saved = saveJournal(journalPath, journal); !saved) {
-        return saved.error();
-    }
-    return recordOf(journalPath, journal);
+    return endChangeAs(ChangeRecord::State::Done, change, mark);
 }
 
 Status takeStepsOfAll(std::vector<OpenChange>& changes, const RunContext& context)
@@ -98,6 +152,7 @@ Result<ChangeRecord> takeBackSteps(OpenChange& change, const RunContext& context
     const std::string& journalPath = change.path;
     Journal& journal = change.journal;
     const StepWork work(journal, journalPath);
+    UnfinishedMark mark(journal, journalPath);
     const std::size_t touched = touchedSteps(journal);
     if (journal.state != ChangeRecord::State::Undoing) {
         journal.state = ChangeRecord::State::Undoing;
@@ -112,7 +167,7 @@ Result<ChangeRecord> takeBackSteps(OpenChange& change, const RunContext& context
                 Errc::Cancelled, CORE_TEXT("core", "cancelled after %1 of %2 steps; run undo again to continue"),
                 {arg::count(static_cast<std::int64_t>(touched - i)), arg::count(static_cast<std::int64_t>(touched))});
         }
-        if (Status moved = moveTo(journalPath, journal, static_cast<std::int64_t>(i) - 1); !moved) {
+        if (Status moved = advanceToStep(change, mark, i - 1); !moved) {
             return moved.error();
         }
         if (Status staged = work.stageBackup(i - 1, context); !staged) {
@@ -133,11 +188,7 @@ Result<ChangeRecord> takeBackSteps(OpenChange& change, const RunContext& context
     if (Status timed = work.restoreDirTimes(); !timed) {
         return timed.error();
     }
-    journal.state = ChangeRecord::State::Undone;
-    if (Status saved = saveJournal(journalPath, journal); !saved) {
-        return saved.error();
-    }
-    return recordOf(journalPath, journal);
+    return endChangeAs(ChangeRecord::State::Undone, change, mark);
 }
 
 Result<std::string> journalFor(const std::string& pathOrJournal, const std::string& backupRoot, bool resumable)

@@ -13,6 +13,9 @@ struct OpenChange {
     Journal journal;
     ChangeGuard guard;
 };
+/// Marks the log dirs of all journals that are not in the state `ended` (unfinished_mark.h), or of none. It comes before
+/// the first step in any of them, so that no broker starts on one part of the change.
+Status markAllAsUnfinished(std::vector<OpenChange>& changes, ChangeRecord::State ended);
 /// Takes the steps from where the journal stands, and marks it done. When stopped, takes everything back.
 Result<ChangeRecord> takeSteps(OpenChange& change, const RunContext& context);
 /// takeSteps() for each journal of one change that is not done. It can be stopped only until the first one is.

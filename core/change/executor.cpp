@@ -95,7 +95,7 @@ public:
     /// No file has been touched yet: nothing to undo, so nothing to keep.
     void discard()
     {
-        if (journalPath_.empty()) {
+        if (journalPath_.empty() || journal_.isMarked) { // a mark that could not be removed needs its journal
             return;
         }
         journal_.step = -1;
@@ -260,15 +260,18 @@ private:
             all.emplace_back(*plans_[i], changes_[i], backups_, context_,
                              [&](std::uint64_t bytes) { context_.report(written += bytes, total); });
         }
+
+        Status done = Done{};
         for (const auto phase : {&Preparation::writeJournal, &Preparation::writeContents, &Preparation::markReady}) {
             for (Preparation& each : all) {
-                if (Status done = (each.*phase)(); !done) {
-                    std::for_each(all.rbegin(), all.rend(), [](Preparation& begun) { begun.discard(); });
-                    return done;
-                }
+                done = done ? (each.*phase)() : done;
             }
         }
-        return Done{};
+        done = done ? markAllAsUnfinished(changes_, ChangeRecord::State::Done) : done;
+        if (!done) {
+            std::for_each(all.rbegin(), all.rend(), [](Preparation& begun) { begun.discard(); });
+        }
+        return done;
     }
 
     PlanList plans_;

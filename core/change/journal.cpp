@@ -8,6 +8,7 @@
 #include "core/base/checksum.h"
 #include "core/base/escape.h"
 #include "core/change/change_names.h"
+#include "core/change/unfinished_mark.h"
 #include "core/io/disk_file.h"
 #include "core/io/path_status.h"
 #include "core/io/system.h"
@@ -48,6 +49,19 @@ std::optional<std::int64_t> lastStep(std::string_view text, ChangeRecord::State 
     return last;
 }
 
+/// The mark is removed last. A change that was killed just before is one that resume or undo must still end.
+void reopenForMark(Journal& journal)
+{
+    journal.onlyMarkIsLeft = journal.state == ChangeRecord::State::Done || journal.state == ChangeRecord::State::Undone;
+    if (journal.state == ChangeRecord::State::Done) {
+        journal.state = ChangeRecord::State::Started;
+        journal.step = std::ssize(journal.steps);
+    } else if (journal.state == ChangeRecord::State::Undone) {
+        journal.state = ChangeRecord::State::Undoing;
+        journal.step = -1;
+    }
+}
+
 } // namespace
 
 Status saveJournal(const std::string& path, const Journal& journal)
@@ -82,6 +96,10 @@ Result<Journal> loadJournal(const std::string& path)
         const std::string_view text(reinterpret_cast<const char*>(bytes.data()), bytes.size());
         journal->step =
             lastStep(text, journal->state, static_cast<std::int64_t>(journal->steps.size())).value_or(journal->step);
+    }
+    journal->isMarked = statusOf(markRecordBeside(path)).has_value();
+    if (journal->isMarked) {
+        reopenForMark(*journal);
     }
     return *std::move(journal);
 }

@@ -105,6 +105,10 @@ struct Journal {
     std::vector<FormerLog> formerLogs = {};
     std::vector<OpenGapsOfReplica> openGaps = {};
     std::optional<RepairMemory> memory = {};
+
+    // These two are not in the text. They follow from the record beside it (unfinished_mark.h).
+    bool isMarked = false;       // meta.properties may not be as it was
+    bool onlyMarkIsLeft = false; // the text says done or undone, but the change is not over until the mark is gone
     friend bool operator==(const Journal&, const Journal&) = default;
 };
 
@@ -113,7 +117,7 @@ std::optional<Journal> parseJournal(Bytes text);
 
 /// Atomically; what `progress` said before is void.
 Status saveJournal(const std::string& path, const Journal& journal);
-/// With what `progress` says. Malformed when it is none, or damaged.
+/// With what `progress` and the record of a mark say. Malformed when it is none, or damaged.
 Result<Journal> loadJournal(const std::string& path);
 /// Sets the step, on disk first. Cheap: a line is added to `progress`.
 Status moveTo(const std::string& journalPath, Journal& journal, std::int64_t step);

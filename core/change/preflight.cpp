@@ -12,6 +12,7 @@
 #include "core/change/change_describe.h"
 #include "core/change/change_group.h"
 #include "core/change/change_store.h"
+#include "core/change/unfinished_mark.h"
 #include "core/io/atomic_file.h"
 #include "core/io/copy_tree.h"
 #include "core/io/deleted_files.h"
@@ -61,6 +62,11 @@ constexpr Sentence kNoRoom{
 
 constexpr Sentence kFinished{CORE_TEXT("core", "No earlier change is incomplete.")};
 constexpr Sentence kInterrupted{CORE_TEXT("core", "An earlier change was interrupted: %1. Resume or undo it first.")};
+constexpr Sentence kMarkedUnfinished{
+    CORE_TEXT("core", "%1 shows that an earlier change was interrupted. Run seglens check for the steps that end it.")};
+constexpr Sentence kCannotBeMarked{
+    CORE_TEXT("core", "This user cannot modify %1, which must keep the broker from starting until the change is "
+                      "complete. Run Seglens as the owner of that file, or as root.")};
 constexpr Sentence kLeftover{CORE_TEXT(
     "core",
     "%1 is left over from an interrupted change. Undo that change using its backup folder, or remove the file.")};
@@ -183,6 +189,26 @@ std::optional<PreflightLine> whyNotWritable(const RepairPlan& plan, const PlanSt
         if (given || status->uid != sys::userId()) {
             return PreflightLine{false, {kNotOwner, {arg::path(path)}}};
         }
+    }
+    return std::nullopt;
+}
+
+/// What keeps meta.properties from getting the mark, in the file itself or in a copy that takes its place.
+std::optional<PreflightLine> whyNotMarkable(const RepairPlan& plan)
+{
+    if (!needsUnfinishedMark(plan)) {
+        return std::nullopt;
+    }
+    const std::string path = joinPath(plan.logDirPath, kMetaPropertiesFile);
+    const std::optional<PathStatus> status = linkStatusOf(path);
+    if (status && isImmutable(path)) {
+        return PreflightLine{false, {kImmutable, {arg::path(path)}}};
+    }
+
+    const bool mayRead = !status || mayAccess(path, Access::Read);
+    const bool mayReplace = mayAddNamesTo(plan.logDirPath) && !(status && isHeldByStickyBit(path, *status));
+    if (!mayRead || (!mayReplace && !mayAccess(path, Access::Write))) {
+        return PreflightLine{false, {kCannotBeMarked, {arg::path(path)}}};
     }
     return std::nullopt;
 }
@@ -448,7 +474,9 @@ PreflightLine checkWritable(const RepairPlan& plan)
                 {kNoRoomThere,
                  {arg::path(plan.partitionPath), arg::fileSize(room.value_or(0)), arg::fileSize(plan.newBytes())}}};
     }
-    return checkOwners(plan).value_or(PreflightLine{true, {kWritable, {arg::path(plan.partitionPath)}}});
+    const PreflightLine owners =
+        checkOwners(plan).value_or(PreflightLine{true, {kWritable, {arg::path(plan.partitionPath)}}});
+    return owners.ok ? whyNotMarkable(plan).value_or(owners) : owners;
 }
 
 PreflightLine checkBackup(const RepairPlan& plan, const std::string& backupRoot)
@@ -495,15 +523,21 @@ PreflightLine checkBackup(const RepairPlan& plan, const std::string& backupRoot)
 
 PreflightLine checkInterrupted(const RepairPlan& plan, const std::string& backupRoot)
 {
-    if (!hasInterruptedChange(backupRoot)) {
-        return {true, {kFinished}};
-    }
+    const bool hasOpenJournal = hasInterruptedChange(backupRoot);
     for (const std::string& path : {plan.partitionPath, plan.logDirPath}) {
-        for (const ChangeRecord& change : path.empty() ? std::vector<ChangeRecord>() : changesOf(path, backupRoot)) {
+        if (!hasOpenJournal || path.empty()) {
+            continue;
+        }
+        for (const ChangeRecord& change : changesOf(path, backupRoot)) {
             if (awaitsResumeOrUndo(change)) {
                 return {false, {kInterrupted, {arg::path(change.journal)}}};
             }
         }
+    }
+
+    // The journal may be in another backup folder, or lost.
+    if (hasUnfinishedMark(plan.logDirPath)) {
+        return {false, {kMarkedUnfinished, {arg::path(joinPath(plan.logDirPath, kMetaPropertiesFile))}}};
     }
     return {true, {kFinished}};
 }

@@ -95,6 +95,9 @@ Result<ChangeRecord> undo(const std::string& pathOrJournal, const std::string& b
     if (const std::optional<Text> noRoom = whyNoRoomForUndo(all)) {
         return refusalOf(*noRoom);
     }
+    if (const Status marked = markAllAsUnfinished(changes.value(), State::Undone); !marked) {
+        return marked.error();
+    }
     for (OpenChange& change : changes.value()) {
         if (change.journal.state != State::Undone) {
             if (const auto undone = takeBackSteps(change, context); !undone) {
@@ -121,7 +124,8 @@ Result<ChangeRecord> resume(const std::string& pathOrJournal, const std::string&
         return verified.error();
     }
     std::vector<OpenChange>& changes = verified.value();
-    if (const Status taken = takeStepsOfAll(changes, context); !taken) {
+    const Status marked = markAllAsUnfinished(changes, State::Done);
+    if (const Status taken = marked ? takeStepsOfAll(changes, context) : marked; !taken) {
         return taken.error();
     }
     return recordOf(path.value(), std::ranges::find(changes, path.value(), &OpenChange::path)->journal);

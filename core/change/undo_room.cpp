@@ -8,6 +8,7 @@
 #include "core/base/escape.h"
 #include "core/change/change_check.h"
 #include "core/change/step_work.h"
+#include "core/change/unfinished_mark.h"
 #include "core/io/path_status.h"
 
 namespace core {
@@ -101,13 +102,15 @@ std::optional<Text> whyNoRoomForUndo(std::span<const GroupMember> members)
         }
         const Journal& journal = member.journal.value();
 
-        // The journal is written anew beside itself, and its progress file is never larger than it.
-        const int journalFiles = touchedSteps(journal) > 0 ? 2 : 1;
+        // The journal is written anew beside itself, and neither its progress file nor the record of a mark is larger.
+        const bool hasStepsToUndo = touchedSteps(journal) > 0;
+        const bool recordsMark = hasStepsToUndo && !journal.isMarked && needsUnfinishedMark(journal);
+        const int journalFiles = 1 + (hasStepsToUndo ? 1 : 0) + (recordsMark ? 1 : 0);
         DiskOfUndo& ofJournal = diskAt(parentPath(member.path));
         ofJournal.bytes.takeThenFree(journalFiles * bytesAllocatedAt(member.path), 0);
         ofJournal.inodes.takeThenFree(journalFiles, 0);
 
-        if (touchedSteps(journal) > 0) {
+        if (hasStepsToUndo) {
             addUndoOfSteps(diskAt(journal.rootPath), journal, member.path);
         }
     }

@@ -2,6 +2,7 @@
 
 #include "core/format/java_text.h"
 #include "core/format/text_files.h"
+#include "core/format/unfinished_line.h"
 
 namespace core {
 
@@ -207,7 +208,8 @@ private:
 const std::string* MetaProperties::find(const std::string& key) const
 {
     for (auto property = properties.rbegin(); property != properties.rend(); ++property) { // the last one counts
-        if (property->first == key) {
+        // The mark of an unfinished change is no part of the identity. The model of startup asks for it separately.
+        if (property->first == key && !isUnfinishedProperty(key, property->second)) {
             return &property->second;
         }
     }

@@ -11,6 +11,7 @@
 #include "core/health/dirs/root_check.h"
 #include "core/health/incident.h"
 #include "core/segment/file_roles.h"
+#include "core/start/start_identity.h"
 #include "core/start/start_metadata.h"
 
 namespace core {
@@ -503,6 +504,10 @@ std::function<bool(const Finding&)> touchedBy(const PredictedStart& predicted)
 void agreeOnRoot(std::vector<std::vector<Finding>>& findings, std::size_t own, const StartPrediction& prediction)
 {
     const std::optional<StartFailure>& failure = prediction.failure;
+    if (failure && isOfUnfinishedChange(*failure)) {
+        return; // checkChanges() reports it, and the prediction has not got to any other file
+    }
+
     // The broker validates these files together, so the finding can be in any of its log dirs.
     const auto blamesMeta = [](const Finding& finding) {
         return isFailure(finding.effect) && finding.file == kMetaPropertiesFile;

@@ -6,6 +6,7 @@
 #include "core/base/kafka_names.h"
 #include "core/base/release_rules.h"
 #include "core/format/java_text.h"
+#include "core/format/unfinished_line.h"
 #include "core/payload/cluster_settings.h"
 
 namespace core {
@@ -13,6 +14,8 @@ namespace core {
 namespace {
 
 constexpr const char* kIdentitySection = "2.2";
+constexpr const char* kStoppedByUnfinishedChange = CORE_TEXT(
+    "core", "A change by Seglens is unfinished, and its line in meta.properties keeps the broker from loading those files.");
 
 StartFailure stops(Text reason)
 {
@@ -40,6 +43,7 @@ void readFile(const Directory& logDir, const Release& release, StartIdentity& id
             version == "0" && !rulesOf(release).kraftOnly; // a cluster that came from there keeps its files
     }
     identity.encoding = encodingProblem(core::textOf(content.value().bytes()));
+    identity.unfinishedJournal = journalInUnfinishedLine(core::textOf(content.value().bytes()));
     identity.blank = meta.properties.empty() || isZero(content.value().bytes());
     identity.nodeId = nodeIdOf(meta);
     identity.clusterId = textOf("cluster.id");
@@ -171,6 +175,32 @@ std::optional<StartFailure> identityFailure(const StartIdentity& own, const std:
                             kMetaPropertiesFile};
     }
     return std::nullopt;
+}
+
+std::optional<StartFailure> unfinishedChangeFailure(const StartIdentity& own, const std::vector<StartIdentity>& others,
+                                                    const ReleaseRules& rules)
+{
+    std::vector<StartIdentity> marked = others;
+    marked.push_back(own);
+    const bool hasOtherDisk = std::erase_if(marked, [](const auto& each) { return !each.unfinishedJournal; }) > 0;
+    if (marked.empty()) {
+        return std::nullopt;
+    }
+
+    // The version that brought directory IDs is also the first to treat a malformed file like a failed disk.
+    const bool runsWithoutThem =
+        rules.directoryIds && hasOtherDisk && std::ranges::none_of(marked, &StartIdentity::metadataLog);
+    StartFailure failure = stops(sentence(kStoppedByUnfinishedChange));
+    if (!runsWithoutThem) {
+        return failure;
+    }
+    failure.effect = StartFailure::Effect::DirOffline;
+    return own.unfinishedJournal ? std::optional(failure) : std::nullopt;
+}
+
+bool isOfUnfinishedChange(const StartFailure& failure)
+{
+    return failure.reason == sentence(kStoppedByUnfinishedChange);
 }
 
 std::optional<StartFailure> brokerIdFailure(const StartIdentity& own, const Settings& settings)

@@ -27,6 +27,9 @@ struct StartIdentity {
     std::optional<Text> encoding = {}; // why the broker may not find what an editor shows
     /// The voters in quorum-state, ascending. Read only for a Kafka version that compares them with its settings.
     std::vector<std::int32_t> storedVoters = {};
+    /// Set if the file has the mark of an unfinished change (core/format/unfinished_line.h), and escaped. The other
+    /// members tell of the file without that line.
+    std::optional<std::string> unfinishedJournal = {};
 
     /// Root files were copied selectively: a broker writes both of these before any other.
     bool isPartialCopy() const { return file == File::Absent && !recoveryPoints && !metadataLog; }
@@ -39,6 +42,11 @@ StartIdentity identityOf(const Directory& logDir, const Release& release);
 /// Nothing: the start goes on. `others`: the broker's further log dirs.
 std::optional<StartFailure> identityFailure(const StartIdentity& own, const std::vector<StartIdentity>& others,
                                             const StartOptions& options, const ReleaseRules& rules);
+
+/// What the mark of an unfinished change, in this log dir or in another, does to this one. It comes before all else.
+std::optional<StartFailure> unfinishedChangeFailure(const StartIdentity& own, const std::vector<StartIdentity>& others,
+                                                    const ReleaseRules& rules);
+bool isOfUnfinishedChange(const StartFailure& failure);
 
 /// In ZooKeeper mode: the stored broker.id is not the configured one, or an old version finds an empty file.
 std::optional<StartFailure> brokerIdFailure(const StartIdentity& own, const Settings& settings);

@@ -88,6 +88,10 @@ private:
             (identity_.isPartialCopy() && others_.empty())) {
             return;
         }
+        if (const auto marked = options.checksIdentity ? unfinishedChangeFailure(identity_, others_, rules_) : std::nullopt) {
+            fail(*marked);
+            return;
+        }
         if (identity_.zookeeper) {
             if (const auto failure = brokerIdFailure(identity_, options.settings)) {
                 fail(*failure);

@@ -15,7 +15,9 @@
 #include "core/health/catalogue/finding_draft.h"
 #include "core/health/incident.h"
 #include "core/health/log/gap_findings.h"
+#include "core/io/path_status.h"
 #include "core/offsets/gap_causes.h"
+#include "core/start/start_identity.h"
 
 namespace core {
 
@@ -73,18 +75,109 @@ bool wasLoggedBefore(const LogMatch& match, const Case& subject, std::size_t log
     const std::int64_t time = match.last.at.time;
     const std::map<std::string, std::int64_t>& modified = subject.evidence().modifiedMs;
     const auto file = modified.find(match.last.source);
+
+    // A broker fails on the mark of a change while that is unfinished.
+    const std::int64_t changedMs =
+        match.message == &logMessage("unfinished-repair") ? change.endedMs : change.startedMs;
     const bool fileIsOlder =
-        file != modified.end() && file->second <= change.startedMs && time <= change.startedMs + kMostAheadOfUtcMs;
+        file != modified.end() && file->second <= changedMs && time <= changedMs + kMostAheadOfUtcMs;
     if (change.journal.empty() || fileIsOlder) {
         return true;
     }
-    if (time <= 0 || time > change.startedMs) {
+    if (time <= 0 || time > changedMs) {
         return false;
     }
 
     // The line seems older. That is certain if no time zone can undo it, or if the broker has not run since the change.
     const bool ofEarlierRun = match.role == MessageRole::EndedEarlierRun;
-    return time + kMostBehindUtcMs <= change.startedMs || ofEarlierRun || !hasRunSinceChanges(subject, logDir);
+    return time + kMostBehindUtcMs <= changedMs || ofEarlierRun || !hasRunSinceChanges(subject, logDir);
+}
+
+FindingDraft draftOfUnfinished(const KnownChange& change, bool isMarked)
+{
+    FindingDraft finding("change-interrupted", Severity::Degraded);
+    finding.fact("journal", escapeName(change.journal)).fact("verb", escapeName(change.verb));
+    finding.fact("started", change.startedMs);
+
+    const bool isOvertaken = !change.canResume && !change.canUndo; // the files have changed since the interruption
+    if (change.isPacked) {
+        finding.variant("packed");
+    } else if (isOvertaken && isMarked) {
+        finding.variant("overtaken").variant("still-marked");
+    } else if (isOvertaken) {
+        finding.variant("overtaken").severity = Severity::Info;
+    } else if (change.state == KnownChange::State::UndoInterrupted) {
+        finding.variant("undoing");
+    } else if (!change.canResume || !change.canUndo) {
+        finding.variant(change.canUndo ? "only-undo" : "only-resume");
+    }
+    return finding;
+}
+
+/// For a mark whose journal the case does not have. The line can come from anywhere, so a step names the journal only
+/// if that is an unfinished one of this very log dir, in another backup folder.
+FindingDraft draftOfMark(const std::string& journal, const Directory& logDir)
+{
+    const std::optional<std::string> path = logDir.diskPath() ? realPath(*logDir.diskPath()) : std::nullopt;
+    if (path && isOfKind(journal, PathKind::File)) {
+        for (const KnownChange& change : knownChanges({*path}, parentPath(parentPath(journal)), {})) {
+            if (change.journal == journal && !isFinished(change)) {
+                return draftOfUnfinished(change, /*isMarked=*/true);
+            }
+        }
+    }
+
+    FindingDraft finding("change-interrupted", Severity::Degraded);
+    finding.fact("journal", journal).variant("no-journal");
+    return finding;
+}
+
+std::optional<StartFailure> failureByMark(const Case& subject, std::size_t logDir, const StartIdentity& own)
+{
+    const Broker& broker = subject.brokerOf(logDir);
+    std::vector<StartIdentity> others;
+    for (const std::size_t other : broker.logDirs) {
+        if (other != logDir) {
+            others.push_back(identityOf(*subject.logDirs()[other].directory, broker.settings.release));
+        }
+    }
+    return unfinishedChangeFailure(own, others, rulesOf(broker.settings.release));
+}
+
+std::vector<FindingDraft> draftsOfUnfinishedIn(const Case& subject, std::size_t index)
+{
+    const CaseLogDir& logDir = subject.logDirs()[index];
+    const StartIdentity identity = logDir.isInView() && logDir.directory->hasRootFiles()
+                                       ? identityOf(*logDir.directory, subject.brokerOf(index).settings.release)
+                                       : StartIdentity();
+    const std::optional<std::string>& marked = identity.unfinishedJournal;
+
+    std::vector<FindingDraft> drafts;
+    bool isMarkExplained = false;
+    for (const KnownChange& change : logDir.changes) {
+        if (isFinished(change)) {
+            continue;
+        }
+        // A backup folder can have been moved since, so a change that can still be ended is taken to own the mark.
+        const bool isNamed = marked && lastName(parentPath(*marked)) == lastName(parentPath(change.journal));
+        const bool ownsMark = marked && (isNamed || change.canResume || change.canUndo);
+        isMarkExplained = isMarkExplained || ownsMark;
+        drafts.push_back(draftOfUnfinished(change, ownsMark));
+    }
+    if (marked && !isMarkExplained) {
+        drafts.push_back(draftOfMark(*marked, *logDir.directory));
+    }
+
+    const std::optional<StartFailure> failure = marked ? failureByMark(subject, index, identity) : std::nullopt;
+    for (FindingDraft& finding : drafts) {
+        if (failure && finding.severity != Severity::Info) {
+            const bool aborts = failure->effect == StartFailure::Effect::AbortStart;
+            finding.effect = aborts ? BrokerEffect::WillNotStart : BrokerEffect::DirOffline;
+            finding.severity = aborts ? Severity::Fatal : Severity::Offline;
+            finding.broker = failure->reason;
+        }
+    }
+    return drafts;
 }
 
 } // namespace
@@ -93,24 +186,8 @@ std::vector<Finding> checkChanges(const Case& subject)
 {
     std::vector<Finding> found;
     for (std::size_t i = 0; i < subject.logDirs().size(); ++i) {
-        for (const KnownChange& change : subject.logDirs()[i].changes) {
-            if (isFinished(change)) {
-                continue;
-            }
-            FindingDraft finding("change-interrupted", Severity::Degraded);
+        for (FindingDraft& finding : draftsOfUnfinishedIn(subject, i)) {
             finding.logDir = static_cast<std::uint32_t>(i);
-            finding.fact("journal", escapeName(change.journal)).fact("verb", escapeName(change.verb));
-            finding.fact("started", change.startedMs);
-            if (change.isPacked) {
-                finding.variant("packed");
-            } else if (!change.canResume && !change.canUndo) {
-                // The files have changed since the interruption, so there is nothing left to do about it.
-                finding.variant("overtaken").severity = Severity::Info;
-            } else if (change.state == KnownChange::State::UndoInterrupted) {
-                finding.variant("undoing");
-            } else if (!change.canResume || !change.canUndo) {
-                finding.variant(change.canUndo ? "only-undo" : "only-resume");
-            }
             found.push_back(std::move(finding).finish());
         }
     }

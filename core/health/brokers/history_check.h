@@ -8,7 +8,7 @@
 
 namespace core {
 
-/// One finding for each log dir in view with an unfinished change.
+/// One finding for each unfinished change to a log dir, whether a journal or the mark in meta.properties shows it.
 std::vector<Finding> checkChanges(const Case& subject);
 
 /// Makes a note of a problem that only reports offsets which a finished change gave up.

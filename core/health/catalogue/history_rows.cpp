@@ -49,7 +49,26 @@ CORE_TABLE CheckRow kHistoryRows[] = {
           {.variant = "overtaken",
            .message = {CORE_TEXT("core", "seglens {verb} began at {started} and did not finish. The files have "
                                          "changed since, so it can be neither resumed nor undone.")},
-           .fix = {.how = CORE_TEXT("core", "The backups of this change are in the same folder as {journal}.")}}}},
+           .fix = {.how = CORE_TEXT("core", "The backups of this change are in the same folder as {journal}.")}},
+          // It is overtaken, but its line in meta.properties still stops the broker.
+          {.variant = "still-marked",
+           .steps = {kStopStep,
+                     {CORE_TEXT("core", "Remove the line that begins with version=Seglens from meta.properties. Do not "
+                                        "start the broker before the next check allows it.")},
+                     kCheckStep}},
+          // Only the line in meta.properties shows the change: in a copy, for another user, or without the backups.
+          {
+              .variant = "no-journal",
+              .message = {CORE_TEXT("core", "meta.properties shows that a change by Seglens has not finished.")},
+              .steps =
+                  {kStopStep,
+                   {CORE_TEXT("core", "On the broker's host, run seglens resume with the journal that meta.properties "
+                                      "names, as the user who began the change. If that refuses, run seglens undo "
+                                      "with the journal.")},
+                   {CORE_TEXT("core", "Only if the journal is lost or neither command works, remove the line that "
+                                      "begins with version=Seglens from meta.properties. Do not start the broker "
+                                      "before the next check allows it.")},
+                   kCheckStep}}}},
 };
 
 } // namespace

@@ -302,7 +302,18 @@ CORE_TABLE LogMessage kDirectoryMessages[] = {
                               "delete partitions unknown to its cluster."),
      .impact = Impact::Problem},
 
-    // This row must come before malformed-meta-properties.
+    // This row and the next must come before malformed-meta-properties.
+    {.id = "unfinished-repair",
+     .patterns = {"Seglens repair unfinished"},
+     .versions = "0.9+",
+     .findings = {.ids = "change-interrupted"},
+     .title = CORE_TEXT("core", "A change by Seglens is unfinished"),
+     .meaning = CORE_TEXT("core", "Seglens adds a line to meta.properties while it changes a log, so that no broker "
+                                  "starts on half of the change and discards records. The change was interrupted."),
+     .fix = CORE_TEXT("core", "Run seglens resume with the journal that the message names, or seglens undo if that "
+                              "refuses. Do not delete meta.properties or format the log directory."),
+     .impact = Impact::Problem},
+
     {.id = "not-formatted",
      .patterns = {"No readable meta.properties files found", "No `meta.properties` found in",
                   "Failed to read meta.properties file under dir *(No such file"},

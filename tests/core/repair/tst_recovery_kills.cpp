@@ -1,6 +1,6 @@
 // A repair with every kind of step, failing or killed at each of its system calls: what is left can be taken back, and,
 // once all new contents are written, ended. Undo and resume are killed likewise, and so is the plan of each repair
-// verb.
+// verb. After each kill the files are wholly as before, wholly as planned, or marked so that no broker loads them.
 
 #include <QTest>
 #include <cstring>
@@ -30,6 +30,19 @@ core::Result<core::ChangeRecord> executeAsPrograms(const core::RepairPlan& plan,
 {
     const core::Executed executed = core::executeAll({&plan, 1}, backups, context);
     return executed.failure ? core::Result<core::ChangeRecord>(*executed.failure) : executed.changes.at(0);
+}
+
+/// What a broker would load, which leaves out the staged files and the lock.
+test::FileMap withoutOurFiles(test::FileMap files)
+{
+    std::erase_if(files, [](const auto& file) { return file.first.ends_with(".seglens-tmp") || file.first == ".lock"; });
+    return files;
+}
+
+test::FileMap logsAmong(test::FileMap files)
+{
+    std::erase_if(files, [](const auto& file) { return !file.first.ends_with(".log"); });
+    return files;
 }
 
 /// Fails the call with this number among those of some kinds. If the same call follows at once, that fails too: what
@@ -74,6 +87,17 @@ class TestRecoveryKills : public QObject {
 private:
     std::unique_ptr<test::ChangeBench> bench_;
     test::Sample sample_{10};
+    test::FileMap original_; // the bench before its mixed plan, and after it
+    test::FileMap planned_;
+
+    bool isWholeOrMarked(const test::FileMap& before, const test::FileMap& after) const
+    {
+        const test::FileMap now = withoutOurFiles(test::bytesOf(bench_->tree()));
+        const bool isMarked =
+            now.contains("meta.properties") &&
+            test::asText(now.at("meta.properties")).find("version=Seglens repair unfinished") != std::string::npos;
+        return isMarked || now == withoutOurFiles(before) || now == withoutOurFiles(after);
+    }
 
     static std::string at(int step, const std::string& what) { return "step " + std::to_string(step) + ": " + what; }
 
@@ -97,6 +121,9 @@ private:
             }
             if (code == 8) { // the call failed, as a clone may: there is no after
                 continue;
+            }
+            if (!QTest::qVerify(isWholeOrMarked(original_, planned_), "isWholeOrMarked", at(step, "").c_str(), __FILE__, __LINE__)) {
+                return -1;
             }
             after(step);
             if (QTest::currentTestFailed()) {
@@ -174,6 +201,10 @@ private:
             return repair.writesCopy() || core::undo(bench_->root, bench_->backups, {}) ? 0 : 9;
         });
         QVERIFY2(code == 0 || code == 9, at(step, std::to_string(code)).c_str());
+        const test::FileMap original = test::bytesOf(before);
+        if (!repair.writesCopy() && logsAmong(original) != logsAmong(planned)) {
+            QVERIFY2(isWholeOrMarked(original, planned), at(step, "half a change").c_str());
+        }
         if (const auto last = core::lastChange(bench_->root, bench_->backups); resumes && last && last->resumable) {
             const auto resumed = core::resume(bench_->root, bench_->backups, {});
             QVERIFY2(resumed, at(step, resumed ? "" : resumed.error().detail).c_str());
@@ -190,6 +221,13 @@ private:
     }
 
 private Q_SLOTS:
+    void initTestCase()
+    {
+        const test::ChangeBench bench;
+        original_ = test::bytesOf(bench.tree());
+        QVERIFY(executeAsPrograms(bench.plan(), bench.backups, {}));
+        planned_ = test::bytesOf(bench.tree());
+    }
     void init() { bench_ = std::make_unique<test::ChangeBench>(); }
 
     void everyFailureIsToldAndTakenBack_data()
@@ -226,6 +264,7 @@ private Q_SLOTS:
                 QVERIFY2(done.error().detail.find(std::strerror(errorNumber)) != std::string::npos,
                          at(call, done.error().detail).c_str());
             }
+            QVERIFY2(isWholeOrMarked(original_, planned_), at(call, "half a change").c_str());
             undoes(call, before);
             if (QTest::currentTestFailed()) {
                 return;

@@ -1,5 +1,6 @@
 // What `check` makes of the changes that Seglens has made, and a change over three brokers that is killed anywhere.
 
+#include <QProcess>
 #include <QTest>
 
 #include <fmt/format.h>
@@ -120,6 +121,28 @@ class TestHistory : public QObject {
         return watch.points;
     }
 
+    /// Kills the repair of a corrupt segment of the demo between the renames of its .log and its .index.
+    static void killBetweenLogAndIndex()
+    {
+        takeDemo();
+        zero("d/orders-0/00000000000000002793.log", 8192, 4096);
+        const int code = inChild([] {
+            struct Dies : core::StepObserver {
+                int before(std::string_view step, const std::string& path) override
+                {
+                    if (step == "rename" && mentions(path, "2793.index")) {
+                        ::_exit(9);
+                    }
+                    return 0;
+                }
+                void after(std::string_view, const std::string&) override {}
+            } dies;
+            core::setStepObserver(&dies);
+            return run("repair d --accept-loss --yes").exitCode;
+        });
+        QCOMPARE(code, 9);
+    }
+
 private Q_SLOTS:
     void anAnnouncedGapIsANote()
     {
@@ -196,6 +219,43 @@ private Q_SLOTS:
         QCOMPARE(lossesIn("d server.log"), "logged-failure");
     }
 
+    void halfAChangeStopsTheBroker()
+    {
+        const StepBench bench;
+        killBetweenLogAndIndex();
+        const std::string meta = asText(readFile("d/meta.properties"));
+        QCOMPARE(QProcess::execute(QStringLiteral("tar"),
+                                   {QStringLiteral("cf"), QStringLiteral("d.tar"), QStringLiteral("d")}),
+                 0);
+
+        for (const std::string input : {"d", "d --backup nowhere", "d.tar"}) {
+            const CheckAnswer answer(run("check --json " + input));
+            QCOMPARE(causeOf(answer.json().at("incidents").at(0), answer.json()).at("id"), "change-interrupted");
+            QCOMPARE(answer.startOutcome(), "will-not-start");
+            QVERIFY(!answer.has("meta-invalid") && !answer.has("startup-fails"));
+            QVERIFY(mentions(meta, answer.evidence("change-interrupted").at("journal").get<std::string>()));
+            QVERIFY(mentions(answer.steps().dump(), "seglens resume"));
+
+            const std::string preview = run("preview " + input.substr(0, input.find(' '))).out;
+            QVERIFY2(mentions(preview, "unfinished") && !mentions(preview, "discards"), preview.c_str());
+        }
+        QCOMPARE(run("repair d --accept-loss --yes --backup nowhere").exitCode, 4);
+
+        QCOMPARE(StepBench::follow(StepBench::problems("d").at(0)), "");
+        QVERIFY(readFile("d/meta.properties") == readFile(sourceDir() + "/resources/demo/meta.properties"));
+        QCOMPARE(run("check d").exitCode, 0);
+    }
+
+    void aMarkWhoseJournalIsLostHasAFix()
+    {
+        const StepBench bench;
+        killBetweenLogAndIndex();
+        fs::remove_all("state");
+        const CheckAnswer answer(run("check d --json"));
+        QCOMPARE(answer.startOutcome(), "will-not-start");
+        QVERIFY(mentions(answer.steps().dump(), "remove the line that begins with version=Seglens"));
+    }
+
     void aKilledChangeEndsOnAllBrokersOrNone()
     {
         const StepBench bench;
@@ -215,10 +275,7 @@ private Q_SLOTS:
                 }
             }
             const std::vector<Json> incidents = StepBench::problems("new --depth glance");
-            if (incidents.empty()) {
-                QVERIFY(point == points.back() && filesIn("new") == after);
-                continue;
-            }
+            QVERIFY(!incidents.empty()); // after the last journal, its mark is still to be removed
             const std::size_t cause = incidents[0].at("findings").at(0);
             QCOMPARE(glanceAtNewCluster().json().at("findings").at(cause).at("id"), "change-interrupted");
             const bool resumes = mentions(incidents[0].dump(), "seglens resume");
@@ -235,7 +292,7 @@ private Q_SLOTS:
             ++(resumes ? resumed : undone);
         }
         QCOMPARE(undone, 5);
-        QCOMPARE(resumed, 3);
+        QCOMPARE(resumed, 4);
     }
 
     void aKilledUndoIsContinued()
