@@ -520,7 +520,8 @@ std::shared_ptr<const ConsumerEffects> effectsOnReplica(const FindingAt& at, con
     std::shared_ptr<const ConsumerEffects> earliest = ofReplica.consumers;
     const auto consider = [&](std::size_t i) {
         const Finding& each = at(i);
-        const bool isOfItsLog = each.logDir == ofReplica.logDir && each.has(Trait::CorruptLog);
+        const bool isCorruption = each.has(Trait::CorruptLog) || kCorruptInnerMessages.contains(each.id);
+        const bool isOfItsLog = each.logDir == ofReplica.logDir && isCorruption;
         const FetchEffect* const met = isOfItsLog && each.consumers ? effectOnArrival(*each.consumers) : nullptr;
         const FetchEffect* const known = earliest ? effectOnArrival(*earliest) : nullptr;
         if (met != nullptr && (known == nullptr || met->from < known->from)) {

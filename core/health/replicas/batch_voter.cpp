@@ -9,7 +9,9 @@
 
 #include <algorithm>
 
+#include "core/format/inner_message.h"
 #include "core/offsets/witnesses.h"
+#include "core/segment/decode.h"
 
 namespace core {
 
@@ -56,6 +58,13 @@ bool mayBeSameBatch(const BatchHeader& a, const BatchHeader& b)
     return haveSameOrigin && (wasRewrittenByCleaner(a) || wasRewrittenByCleaner(b));
 }
 
+bool differOnlyInContent(const BatchHeader& a, const BatchHeader& b)
+{
+    return a.crc != b.crc && a.magic == b.magic && a.baseOffset == b.baseOffset && a.lastOffset == b.lastOffset &&
+           a.maxTimestamp == b.maxTimestamp && a.partitionLeaderEpoch == b.partitionLeaderEpoch &&
+           a.producerId == b.producerId && a.baseSequence == b.baseSequence && a.count == b.count;
+}
+
 bool coversAllOffsets(const OffsetSet& set, OffsetSpan offsets)
 {
     const auto span = std::ranges::upper_bound(set.spans(), offsets.from, {}, &OffsetSpan::to);
@@ -92,7 +101,7 @@ BatchVoter::BatchVoter(std::size_t replica, const ReplicaFiles& files, std::size
 
 bool BatchVoter::failed() const
 {
-    return unreadable_ || unconfirmed_.size() > kMostUnconfirmedEntries;
+    return unreadable_ || unconfirmed_.size() + spoiled_.size() > kMostUnconfirmedEntries;
 }
 
 const BatchHeader* BatchVoter::counterpartOf(const BatchHeader& batch) const
@@ -113,6 +122,29 @@ void BatchVoter::noteBatchOfOther(std::size_t otherVoter, const BatchHeader& bat
     if (liesInGap) {
         gap_.bytesOnOthers[otherVoter] += batch.size;
     }
+}
+
+Tri BatchVoter::hasSoundRecords(const BatchHeader& batch) const
+{
+    const bool isInEarlierLog = logOfPrevious_ && batch == *previous_;
+    const Bytes log = isInEarlierLog ? logOfPrevious_->bytes() : log_.bytes();
+    BatchDecoder decoder;
+    bool hasCorruptMessage = false;
+    const DecodeOutcome decoded = decoder.decode(log, batch, [&](const Record& record) {
+        hasCorruptMessage = failsInnerCrc(batch, decoder.stream(), record);
+        return !hasCorruptMessage;
+    });
+    if (decoded.state == DecodeOutcome::State::OverLimit) {
+        return Tri::Unknown;
+    }
+    return decoded.state == DecodeOutcome::State::Whole && !hasCorruptMessage ? Tri::Yes : Tri::No;
+}
+
+void BatchVoter::rejectCurrentAsSpoiled()
+{
+    spoiled_.push_back(
+        {.segment = *segment_, .pos = static_cast<std::uint64_t>(current_->pos.value), .end = current_->end()});
+    advance();
 }
 
 void BatchVoter::confirmCurrent(VoterSet confirmers)
@@ -217,6 +249,9 @@ bool BatchVoter::canSkip(const BatchRun& run) const
 /// A file that cannot be opened counts as empty, so that reading its first header fails.
 void BatchVoter::openSegment(Offset base)
 {
+    if (previous_) {
+        logOfPrevious_ = log_;
+    }
     segment_ = base;
     const Result<FileContent> log = openFile(files_->files, files_->files.segment(base)->log.name);
     log_ = log ? log.value() : FileContent();
@@ -229,6 +264,7 @@ void BatchVoter::advance()
 {
     if (current_) {
         previous_ = std::exchange(current_, std::nullopt);
+        logOfPrevious_.reset();
     }
     gap_.corruptBytes = 0;
 

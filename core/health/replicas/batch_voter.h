@@ -2,6 +2,7 @@
 // One replica's part in the vote on batches (replica_vote.h). A voter goes through the headers of its intact batches.
 // It is told for each whether another replica confirms it, and collects the evidence against those that none does.
 
+#include "core/base/tri.h"
 #include "core/health/replicas/surveyed_partition.h"
 #include "core/io/pages_behind.h"
 
@@ -10,6 +11,10 @@ namespace core {
 /// False only if the headers prove that the batches of two replicas differ. So it is also true if compaction explains
 /// the difference, and for any batch of magic 0 or 1, about which nothing is ever proven.
 bool mayBeSameBatch(const BatchHeader& a, const BatchHeader& b);
+
+/// Whether the headers are those of one write, although the CRCs differ. The bytes of one may then have changed before
+/// its CRC was computed, which only the records show.
+bool differOnlyInContent(const BatchHeader& a, const BatchHeader& b);
 
 /// Whether `set` has all of `offsets`. Unlike the operators of OffsetSet, this allocates nothing.
 bool coversAllOffsets(const OffsetSet& set, OffsetSpan offsets);
@@ -85,6 +90,13 @@ public:
     /// Tells this voter of a batch of the voter with the index `otherVoter`, as that batch is voted on.
     void noteBatchOfOther(std::size_t otherVoter, const BatchHeader& batch);
 
+    /// Decodes the current batch, or a counterpart. Unknown if it is too large for that.
+    Tri hasSoundRecords(const BatchHeader& batch) const;
+    /// The batches whose records are corrupt under a valid CRC, while another replica has them intact.
+    const std::vector<SegmentSpan>& spoiled() const { return spoiled_; }
+
+    /// Moves on from the current batch, which is one of those.
+    void rejectCurrentAsSpoiled();
     /// Moves on from the current batch, which these other voters have too.
     void confirmCurrent(VoterSet confirmers);
     /// Moves on from the current batch, which no other replica has. `rivals` are the batches of `opponents` at
@@ -122,10 +134,12 @@ private:
     FileContent log_;
     PagesBehind pages_{FileContent()};
     std::optional<BatchHeader> previous_;
+    std::optional<FileContent> logOfPrevious_; // only if that is another than `log_`
     std::optional<BatchHeader> current_;
     GapBeforeCurrent gap_;
     bool unreadable_ = false;
 
+    std::vector<SegmentSpan> spoiled_;
     std::vector<UnconfirmedBatches> unconfirmed_;
     std::size_t followedByConfirmed_ = 0; // so many of those, from the first on, have `logsAgreeLater`
     VoterSet opponents_ = 0;              // that have contradicted the others

@@ -306,7 +306,7 @@ private:
                     draft_.variant("follower-only-tiered");
                 }
             }
-        } else if (firstForeign != state_.holes.end()) {
+        } else if (firstForeign != state_.holes.end() && !compared_.details().withSpoiledBatches.contains(replica_)) {
             draft_.variant("foreign").fact("offset", firstForeign->offsets.from);
         } else if (name.starts_with(kOffsetsTopic)) { // the two internal topics are read by coordinators, not consumers
             describeAffectedGroups();

@@ -198,6 +198,11 @@ private:
         details.correctable = correctableLostOffsets(surveyed);
         details.groups = groupsAffectedByHoles(surveyed, cluster_, context_);
         details.showsKeys = options_.showsKeys;
+        for (std::size_t replica = 0; replica < surveyed.files.size(); ++replica) {
+            if (surveyed.files[replica].hasSpoiledBatches) {
+                details.withSpoiledBatches.insert(replica);
+            }
+        }
         details.countRecords = [&surveyed](std::size_t replica, OffsetSpan offsets) {
             return countRecordsIn(surveyed.files[replica], offsets);
         };

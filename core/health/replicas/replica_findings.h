@@ -23,6 +23,7 @@ struct ReplicaDetails {
     bool showsKeys = true;                                // a message may quote the key of a record
     /// The replicas of hosts that were checked only in part. The comparison takes their unread batches for intact.
     std::set<std::size_t> partlyChecked = {};
+    std::set<std::size_t> withSpoiledBatches = {}; // the replicas with ReplicaFiles::hasSpoiledBatches
 
     // These read the files, and are empty if the caller has none.
     /// Counts the records of a replica at these offsets. Compaction leaves fewer records than offsets.

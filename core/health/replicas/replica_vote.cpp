@@ -16,6 +16,9 @@
 //
 // A foreign batch has a valid CRC, but belongs to another log. The replica is surveyed again without it. A disputed
 // batch stays in its log, but no restore copies it to another replica.
+//
+// A spoiled batch has a valid CRC over corrupt records. One intact copy outweighs any number of those, and they are
+// then treated as foreign.
 
 #include "core/health/replicas/replica_vote.h"
 
@@ -106,6 +109,22 @@ std::optional<std::size_t> voterWithLowestBatch(const std::vector<BatchVoter>& v
     return lowest;
 }
 
+enum class SpoiledCopy : std::uint8_t { Neither, Own, Other };
+
+/// Which of the two is corrupt while the other is intact, if the owner's current batch and `counterpart` are one write.
+SpoiledCopy spoiledCopyOf(const BatchVoter& owner, const BatchVoter& other, const BatchHeader& counterpart)
+{
+    if (!differOnlyInContent(*owner.current(), counterpart)) {
+        return SpoiledCopy::Neither;
+    }
+    const Tri isOwnSound = owner.hasSoundRecords(*owner.current());
+    const Tri isOtherSound = other.hasSoundRecords(counterpart);
+    if (isOwnSound == Tri::No && isOtherSound == Tri::Yes) {
+        return SpoiledCopy::Own;
+    }
+    return isOwnSound == Tri::Yes && isOtherSound == Tri::No ? SpoiledCopy::Other : SpoiledCopy::Neither;
+}
+
 /// Step 2. Returns false if not all batches could be voted on.
 bool voteOnAllBatches(std::vector<BatchVoter>& voters, const OffsetSet& agreed, Offset cleanedBelow,
                       const RunContext& context)
@@ -123,6 +142,7 @@ bool voteOnAllBatches(std::vector<BatchVoter>& voters, const OffsetSet& agreed, 
         VoterSet confirmers = coversAllOffsets(agreed, {batch.baseOffset, batch.nextOffset()}) ? kAllVoters : 0;
         VoterSet opponents = 0;
         bool othersHaveEnded = true;
+        bool isSpoiled = false;
         counterparts.clear();
         for (std::size_t i = 0; i < voters.size(); ++i) {
             if (i == *owner) {
@@ -132,13 +152,18 @@ bool voteOnAllBatches(std::vector<BatchVoter>& voters, const OffsetSet& agreed, 
             other.noteBatchOfOther(*owner, batch); // voters know each other by their index in `voters`
             othersHaveEnded = othersHaveEnded && !other.current();
             if (const BatchHeader* const counterpart = other.counterpartOf(batch)) {
-                (mayBeSameBatch(batch, *counterpart) ? confirmers : opponents) |= onlyVoter(i);
+                const SpoiledCopy spoiled = spoiledCopyOf(voters[*owner], other, *counterpart);
+                isSpoiled = isSpoiled || spoiled == SpoiledCopy::Own;
+                const bool confirms = spoiled == SpoiledCopy::Other || mayBeSameBatch(batch, *counterpart);
+                (confirms ? confirmers : opponents) |= onlyVoter(i);
                 counterparts.push_back(counterpart);
             }
         }
 
-        // Either call moves the voter on to its next batch.
-        if (confirmers != 0) {
+        // Each call moves the voter on to its next batch.
+        if (isSpoiled) {
+            voters[*owner].rejectCurrentAsSpoiled();
+        } else if (confirmers != 0) {
             voters[*owner].confirmCurrent(confirmers);
         } else {
             // A voter at its end can still have a counterpart: its last batch, which was voted on just before this one.
@@ -171,7 +196,10 @@ OffsetSet offsetsDistrustedOnOthers(const std::vector<BatchVoter>& voters, const
 /// Step 3, for the replica of one voter. Returns whether it has got new foreign batches.
 bool recordResultOfVote(ReplicaFiles& replica, const BatchVoter& voter, const OffsetSet& distrustedOnOthers)
 {
-    bool foundForeign = false;
+    bool foundForeign = !voter.spoiled().empty();
+    replica.hasSpoiledBatches = replica.hasSpoiledBatches || foundForeign;
+    replica.foreign.insert(replica.foreign.end(), voter.spoiled().begin(), voter.spoiled().end());
+
     std::vector<OffsetSpan> disputed;
     for (const UnconfirmedBatches& batches : voter.unconfirmed()) {
         // Suspect batches lose to a single other replica. If that replica's batches are suspect or outvoted at these

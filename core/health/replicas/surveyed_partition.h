@@ -54,6 +54,8 @@ struct ReplicaFiles {
     Offset gaplessFrom = {};
     /// Valid batches that are proven to be of another log, in order. A survey takes them for corrupt bytes.
     std::vector<SegmentSpan> foreign = {};
+    /// Whether some of those are this log's own, but have corrupt records under a valid CRC.
+    bool hasSpoiledBatches = false;
     /// The offsets at which another replica has other batches, while nothing shows which of the two is right.
     OffsetSet disputed = {};
     /// The parts of `digest`, in order.
