@@ -13,6 +13,8 @@
 #include "core/repair/repair_markers.h"
 #include "core/repair/repair_steps.h"
 #include "core/repair/tiered_epochs.h"
+#include "core/repair/repair_rotated.h"
+#include "core/health/catalogue/records_aside_sets.h"
 
 namespace core {
 
@@ -292,8 +294,13 @@ private:
     {
         for (const Finding* finding : with(RepairVerb::Names)) {
             attempt(*finding, [&] {
-                finding->repair.automatic && finding->segment ? renameBackStep(work_, finding->file, *finding->segment)
-                                                              : fileNameStep(work_, finding->file);
+                if (!finding->repair.automatic || !finding->segment) {
+                    fileNameStep(work_, finding->file);
+                } else if (kRotatedSegment.contains(finding->id)) {
+                    rejoinRotatedStep(work_, *finding->segment);
+                } else {
+                    renameBackStep(work_, finding->file, *finding->segment);
+                }
             });
         }
     }

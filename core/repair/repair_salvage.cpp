@@ -22,6 +22,7 @@
 #include "core/segment/file_roles.h"
 #include "core/segment/misdirected.h"
 #include "core/segment/repeated_batches.h"
+#include "core/segment/log_copies.h"
 
 namespace core {
 
@@ -109,7 +110,7 @@ private:
         bool changed = false;
     };
 
-    // Of what stands beside segments, a salvaged copy has no use.
+    // Of what stands beside segments, a salvaged copy has no use, unless it may have records that the log lacks.
     void dropOtherFiles()
     {
         for (const NamedFile& file : partition_.files) {
@@ -117,7 +118,7 @@ private:
             const bool ofSegment = isSegmentKind(kind);
             const bool stays = kind != FileKind::Foreign && file.name.state == FileState::Live && file.name.canonical &&
                                (!ofSegment || (file.name.base && partition_.segment(*file.name.base) != nullptr));
-            if (!stays) {
+            if (!stays && !mayBeCopyOfSegment(partition_, file)) {
                 work_.unlink(work_.in(file.entry.name), {{CORE_TEXT("core", "Remove the file")}},
                              {{CORE_TEXT("core", "The file does not belong to any segment.")}});
             }

@@ -173,6 +173,7 @@ CORE_TABLE CheckRow kSegmentSetRows[] = {
      .facts = {{"segments", FactKind::Count, CORE_TEXT("core", "Segments")},
                {"bytes", FactKind::Count, CORE_TEXT("core", "Bytes")},
                {"firstFile", FactKind::Name},
+               {"otherName", FactKind::Name, CORE_TEXT("core", "Deleted under another name")},
                {"partition", FactKind::Name},
                {"partitions", FactKind::Words}},
      .text = {.message = {CORE_TEXT_N("core", "The broker has %n deleted segments of {partition} open, starting with "
@@ -240,6 +241,37 @@ CORE_TABLE CheckRow kSegmentSetRows[] = {
                                      "Restore the .log files from a backup, or copy the partition from a replica that "
                                      "has these offsets."),
                            CORE_TEXT("core", "The missing records, but only if no replica or backup has them.")}}}},
+    {.info = {"seg-rotated", Depth::Glance, CORE_TEXT("core", "Segment emptied by log rotation"),
+              CORE_TEXT("core", "A tool such as logrotate took a segment for an application's log, and moved its batches "
+                                "into a copy such as .log.1.gz. The broker ignores that copy."),
+              "health checks 6"},
+     .traits = Trait::TitleNamesSegment | Trait::BeyondPrediction | Trait::DependsOnSettings,
+     .explains = {{Explains::SameSegment,
+                   {Trait::CorruptLog | Trait::CorruptTail | Trait::OffsetGap | Trait::MissingRecords |
+                        Trait::DanglingEntry | Trait::OffsetIndex | Trait::TimeIndex | Trait::TxnIndex,
+                    "seg-empty-middle"}},
+                  {Explains::SameGap, {.ids = "seg-gap seg-first-missing batch-offset-gap"}},
+                  {Explains::SamePartition,
+                   {Trait::BeyondLogEnd, "pid-sequence-gap seg-active-missing group-offset-beyond-end"}}},
+     .facts = {{"firstMissing", FactKind::LogOffset, CORE_TEXT("core", "First missing offset")},
+               {"lastMissing", FactKind::LogOffset, CORE_TEXT("core", "Last missing offset")},
+               {"missingOffsets", FactKind::Count, CORE_TEXT("core", "Missing offsets")},
+               {"copy", FactKind::Name, CORE_TEXT("core", "Rotated copy")}},
+     .text = {.message = {CORE_TEXT_N("core", "{file} lacks offsets {firstMissing} to {lastMissing}. Their batches "
+                                              "are in %n rotated copies, the last of which is {copy}."),
+                          "{file} lacks offsets {firstMissing} to {lastMissing}. Their batches are in the rotated "
+                          "copy {copy}."},
+              .cause = CORE_TEXT("core", "A tool such as logrotate rotates *.log files in the log directory. Exclude "
+                                         "that directory, or it will happen again."),
+              .effect = BrokerEffect::LeavesIt,
+              .inService = CORE_TEXT("core", "The broker does not read rotated copies."),
+              .fix = {RepairVerb::Names, true, CORE_TEXT("core", "Restore the segment from its rotated copies.")},
+              .consequence = {CORE_TEXT("core", "Log rotation took records out of segment {segment} of {dir}. They "
+                                                "can be restored from the rotated copy.")}},
+     .variants = {{.variant = "active",
+                   .effect = BrokerEffect::MakesWorse,
+                   .inService = CORE_TEXT("core", "The broker does not read rotated copies, and can give their offsets "
+                                                  "to new records.")}}},
     {.info = {"seg-empty-only", Depth::Glance, CORE_TEXT("core", "Empty partition"),
               CORE_TEXT("core", "The only segment of the partition is empty. Its base offset is the log end offset."),
               "health checks 6"},
@@ -280,6 +312,11 @@ CORE_TABLE CheckRow kSegmentSetRows[] = {
                    .cause = CORE_TEXT(
                        "core", "The file was renamed: it contains the batches of {canonicalName}, which is missing."),
                    .fix = {RepairVerb::Names, true, CORE_TEXT("core", "Restore the file's original name.")}},
+                  {.variant = "deleted-on-nfs",
+                   .cause = CORE_TEXT("core", "Someone deleted {canonicalName} while the broker had it open. NFS keeps "
+                                              "such a file under a .nfs name only until it is closed."),
+                   .consequence = {CORE_TEXT("core", "Segment {segment} of {dir} was deleted, but its records are "
+                                                     "still in a .nfs file.")}},
                   {.variant = "not-served",
                    .consequence = {CORE_TEXT("core", "Segment {segment} of {dir} was renamed, so the broker does not "
                                                      "serve its records.")}}}},

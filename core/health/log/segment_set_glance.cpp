@@ -13,6 +13,8 @@
 #include "core/segment/lookup.h"
 #include "core/segment/metadata_snapshots.h"
 #include "core/segment/walk.h"
+#include "core/segment/rotated_segments.h"
+#include "core/base/escape.h"
 
 namespace core {
 
@@ -246,11 +248,31 @@ void reportNames(CheckContext& context)
     }
 }
 
+void reportRotated(CheckContext& context)
+{
+    const PartitionDir& partition = context.partition();
+    const auto isForeign = [](const NamedFile& file) { return file.name.kind == FileKind::Foreign; };
+    if (std::ranges::none_of(partition.files, isForeign)) {
+        return;
+    }
+    for (const RotatedSegment& rotated : rotatedSegmentsOf(partition, context.compacted() == Tri::Yes)) {
+        const Segment* const segment = partition.segment(rotated.base);
+        FindingDraft finding = context.draft("seg-rotated", Severity::Loss, segment, segment->log.name);
+        addMissing(finding, {rotated.from, rotated.to});
+        finding.fact("copy", escapeName(rotated.copies.back())).plural(std::ssize(rotated.copies));
+        if (segment->isActive()) {
+            finding.variant("active");
+        }
+        context.report(std::move(finding));
+    }
+}
+
 } // namespace
 
 void glanceSegmentSet(CheckContext& context)
 {
     reportNames(context);
+    reportRotated(context);
     reportStart(context);
     reportEmpty(context);
 }

@@ -35,6 +35,7 @@
 #include <algorithm>
 
 #include "core/health/catalogue/named_facts.h"
+#include "core/health/catalogue/records_aside_sets.h"
 #include "core/repair/planner/case_repair.h"
 #include "core/repair/planner/finding_classes.h"
 
@@ -333,8 +334,9 @@ bool CaseRepair::mustWaitForRestore(const Finding& finding) const
         return true;
     }
 
-    // A correction of a corrupt batch is proven by its CRC, whatever the other replicas have.
-    if (isLosslessCorrection(phase_) && finding.has(Trait::CorruptLog | Trait::WrongCrc)) {
+    // A correction of a corrupt batch is proven by its CRC, whatever the other replicas have. So are rotated batches.
+    const bool isProvenByCrc = finding.has(Trait::CorruptLog | Trait::WrongCrc) || kRotatedSegment.contains(finding.id);
+    if (isLosslessCorrection(phase_) && isProvenByCrc) {
         return false;
     }
 

@@ -32,6 +32,7 @@
 #include "core/repair/planner/hidden_losses.h"
 #include "core/repair/planner/log_dir_work.h"
 #include "core/repair/planner/plan_guard.h"
+#include "core/repair/planner/unproven_loss.h"
 #include "core/repair/repair_unreadable.h"
 #include "core/repair/repair_verbs.h"
 #include "core/start/start_node.h"
@@ -324,6 +325,11 @@ private:
         // replace the original later, which is why checkGapInMetadataLog() applies to it nevertheless.
         if (!job_.request.isCopy()) {
             guarded.comparedByOffset = dirsWithChangedLogs(plan);
+        }
+        for (const std::string& dir : guarded.comparedByOffset) {
+            if (std::optional<Error> refusal = refusalOfCuttingRotatedLog(job_.subject, {job_.logDir, dir})) {
+                return std::move(*refusal);
+            }
         }
 
         if (keepsLossesVisible()) {

@@ -10,6 +10,7 @@
 #include "core/case/expected_replicas.h"
 #include "core/health/replicas/comparable_log.h"
 #include "core/health/replicas/replica_survey.h"
+#include "core/segment/log_copies.h"
 #include "core/segment/open_input.h"
 
 namespace core {
@@ -67,9 +68,42 @@ Status addCopiesInLogDir(const Opened& input, const LogDirSet::Member& logDir, c
     return Done{};
 }
 
+/// An emptied segment has no batch to compare with its backup, such as ...554.log.bak. So a backup that lies beside it
+/// is opened with that partition dir, whose topic ID and leader epochs prove which log it is of.
+std::optional<ReplicaCopy> backupOfEmptiedSegment(const std::string& path, const RunContext& context)
+{
+    const std::string name = lastName(path);
+    const std::optional<Offset> base = segmentNamedBy(name);
+    const std::string dir = parentPath(realPath(path).value_or(path));
+    if (!base || !parsePartitionDirName(lastName(dir))) {
+        return std::nullopt;
+    }
+
+    const Result<Opened> opened = openInput(dir, context);
+    const auto root = opened ? readRoot(*opened.value().directory) : opened.error();
+    Result<PartitionDir> files =
+        root ? glancePartition(opened.value().directory, opened.value().partitionDir, root.value()) : root.error();
+    const Result<FileContent> log = files ? openFile(files.value(), name) : files.error();
+    const Segment* const original = log ? files.value().segment(*base) : nullptr;
+    if (original == nullptr || original->log.size > 0 || !validBatchAt(log.value().bytes(), 0)) {
+        return std::nullopt;
+    }
+
+    PartitionDir& copy = files.value();
+    const auto backup = std::ranges::find(copy.files, name, [](const NamedFile& file) { return file.entry.name; });
+    if (backup == copy.files.end()) {
+        return std::nullopt;
+    }
+    copy.segments = {{.base = *base, .log = backup->entry}};
+    return ReplicaCopy{std::move(copy), path};
+}
+
 /// Returns the partition dirs with segments in one path of --replica.
 Result<std::vector<ReplicaCopy>> copiesAt(const std::string& path, const RunContext& context)
 {
+    if (std::optional<ReplicaCopy> backup = backupOfEmptiedSegment(path, context)) {
+        return std::vector{std::move(*backup)};
+    }
     const Result<Opened> opened = openInput(path, context);
     if (!opened) {
         return opened.error();

@@ -5,6 +5,8 @@
 #include "core/change/preflight.h"
 #include "core/health/replicas/uncompared_sources.h"
 #include "core/replicas/find_fills.h"
+#include "core/segment/cleanup_policy.h"
+#include "core/segment/rotated_segments.h"
 
 namespace core {
 
@@ -52,6 +54,26 @@ std::optional<Error> refusalOfUnprovenLoss(const Case& files, const CaseDir& rep
 std::optional<Error> refusalOfUnprovenLoss(const Case& after, const CaseDir& replica, const OffsetSet& lost)
 {
     return refusalOfLosing(lost, after, replica, /*surveyed=*/nullptr);
+}
+
+std::optional<Error> refusalOfCuttingRotatedLog(const Case& files, const CaseDir& replica)
+{
+    const std::shared_ptr<const Directory>& logDir = files.logDirs()[replica.logDir].directory;
+    const auto root = readRoot(*logDir);
+    const Result<PartitionDir> log = root ? glancePartition(logDir, replica.name, root.value()) : root.error();
+    if (!log) {
+        return std::nullopt;
+    }
+
+    const Settings settings = files.brokerOf(replica.logDir).settingsOf(log.value());
+    const std::vector<RotatedSegment> rotated =
+        rotatedSegmentsOf(log.value(), cleanupPolicyOf(log.value(), settings).everCompacted);
+    if (rotated.empty()) {
+        return std::nullopt;
+    }
+    return refusalOf(sentence(CORE_TEXT("core", "%1 has records that log rotation took out of %2. Restore them first, "
+                                                "with seglens repair --lossless."),
+                              {arg::path(rotated.front().copies.front()), arg::path(replica.name)}));
 }
 
 } // namespace core

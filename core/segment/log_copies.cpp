@@ -1,0 +1,84 @@
+#include "core/segment/log_copies.h"
+
+#include <algorithm>
+#include <array>
+
+#include "core/base/text.h"
+#include "core/io/archive_signature.h"
+#include "core/io/growing_content.h"
+#include "core/io/text_blocks.h"
+
+namespace core {
+
+namespace {
+
+constexpr std::size_t kLogNameLength = kOffsetDigits + std::string_view(".log").size();
+
+std::string_view withoutCodecEnding(std::string_view name)
+{
+    constexpr std::array<std::string_view, 5> kEndings = {".gz", ".zst", ".xz", ".bz2", ".lz4"};
+    const auto* const ending = std::ranges::find_if(kEndings, [name](auto each) { return name.ends_with(each); });
+    return ending == kEndings.end() ? name : name.substr(0, name.size() - ending->size());
+}
+
+} // namespace
+
+std::optional<Offset> segmentNamedBy(const std::string& name)
+{
+    if (name.size() <= kLogNameLength || parseFileName(name).kind != FileKind::Foreign) {
+        return std::nullopt;
+    }
+    const FileName log = parseFileName(std::string_view(name).substr(0, kLogNameLength));
+    return log.kind == FileKind::Log && log.canonical ? log.base : std::nullopt;
+}
+
+bool hasCompressedName(std::string_view name)
+{
+    return withoutCodecEnding(name).size() < name.size();
+}
+
+bool isRotatedName(const std::string& name)
+{
+    return segmentNamedBy(name) &&
+           withoutCodecEnding(name).find_first_not_of("0123456789.-_:T", kLogNameLength) == std::string_view::npos;
+}
+
+bool mayBeCopyOfSegment(const PartitionDir& partition, const NamedFile& file)
+{
+    if (file.name.kind != FileKind::Foreign || file.entry.size == 0) {
+        return false;
+    }
+    if (segmentNamedBy(file.entry.name)) {
+        return true;
+    }
+    const Result<FileContent> content = openFile(partition, file.entry.name);
+    return !content || validBatchAt(content.value().bytes(), 0) ||
+           archiveKind(content.value().bytes(0, kArchiveHeadBytes)) != ArchiveKind::None;
+}
+
+Result<FileContent> openUnpacked(const PartitionDir& partition, const std::string& name)
+{
+    Result<FileContent> file = openFile(partition, name);
+    if (!file || archiveKind(file.value().bytes(0, kArchiveHeadBytes)) != ArchiveKind::Compressed) {
+        return file;
+    }
+
+    GrowingContent unpacked;
+    Status written = Done{};
+    const Status read = readTextBlocks(file.value(), name, {}, [&](std::string_view block) {
+        written = unpacked.append(std::as_bytes(std::span(block)));
+        return static_cast<bool>(written);
+    });
+    if (!written) {
+        return written.error();
+    }
+
+    // Every batch has a checksum of its own, so those before the damage of a stream are of use.
+    const bool hasUsableBeginning = !read && read.error().code == Errc::Io && !unpacked.empty();
+    if (!read && !hasUsableBeginning) {
+        return read.error();
+    }
+    return unpacked.finish();
+}
+
+} // namespace core

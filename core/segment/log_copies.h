@@ -1,0 +1,26 @@
+#pragma once
+// Files that are named after a segment's .log file, such as ...554.log.1.gz or ...554.log.bak. The broker ignores them.
+
+#include <string_view>
+
+#include "core/segment/partition.h"
+
+namespace core {
+
+/// Returns the base offset of the segment whose .log file this one is named after. Nothing for Kafka's own files.
+std::optional<Offset> segmentNamedBy(const std::string& name);
+
+/// Whether the name ends in .gz or the like.
+bool hasCompressedName(std::string_view name);
+
+/// Whether log rotation gives such names: the .log file's, and then a number, a date or the ending of a codec.
+bool isRotatedName(const std::string& name);
+
+/// Whether a file that is not Kafka's can have batches, by its name or its first bytes.
+bool mayBeCopyOfSegment(const PartitionDir& partition, const NamedFile& file);
+
+/// Opens a file of the partition dir. One that is compressed is unpacked, into a temporary file if it is large. If its
+/// stream is cut or corrupt, the result is what precedes that place.
+Result<FileContent> openUnpacked(const PartitionDir& partition, const std::string& name);
+
+} // namespace core
