@@ -14,6 +14,7 @@
 #include "core/health/check_cache.h"
 #include "core/health/frame/partition_view.h"
 #include "core/input/frozen_dir.h"
+#include "core/segment/absent_targets.h"
 
 namespace core {
 
@@ -52,6 +53,11 @@ StartPrediction withoutFiles(StartPrediction prediction)
 
 Result<StartHandle> predictAlone(const PartitionDir& partition, const StartOptions& options, const RunContext& context)
 {
+    // What startup does depends on whether the volume is mounted by then.
+    if (const std::vector<std::string> links = danglingLogsOf(partition); !links.empty()) {
+        return recordAbsentTarget(*partition.directory, joinPath(partition.dir, links.front()));
+    }
+
     const auto before = partitionView(partition);
     Result<StartPrediction> made = predictStart(before, options, context);
     if (!made) {

@@ -12,6 +12,7 @@
 #include "core/io/disk_file.h"
 #include "core/io/path_status.h"
 #include "core/segment/nested_data.h"
+#include "core/segment/absent_targets.h"
 
 namespace core {
 
@@ -335,6 +336,9 @@ Result<PartitionDir> glancePartition(std::shared_ptr<const Directory> directory,
         }
     }
     partition.segments = segmentsOf(partition.files);
+    if (const std::vector<std::string> links = danglingLogsOf(partition); !links.empty()) {
+        recordAbsentTarget(*partition.directory, joinPath(dir, links.front()));
+    }
     if (partition.name &&
         (partition.name->state == PartitionDirState::Live || partition.name->state == PartitionDirState::Future)) {
         const auto& [topic, number, state, uid] = *partition.name;

@@ -277,11 +277,38 @@ CORE_TABLE CheckRow kLeftoverRows[] = {
                         "The broker skips a link whose target does not exist. It does not report the missing data."),
               kLeftoverSection},
      .traits = Trait::BeyondPrediction | Trait::Routine,
+     .facts = {{"link", FactKind::Name, CORE_TEXT("core", "Link")},
+               {"target", FactKind::Words, CORE_TEXT("core", "Target")}},
      .text = {.message = {CORE_TEXT("core", "{file} is a symbolic link whose target does not exist.")},
               .cause = CORE_TEXT("core", "The target was moved or deleted, or its volume is not mounted."),
               .effect = BrokerEffect::DoesNotNotice,
               .inService = CORE_TEXT("core", "The broker skips the link."),
-              .fix = {.how = CORE_TEXT("core", "Check whether the target held data that is still needed.")}}},
+              .fix = {.how = CORE_TEXT("core", "Check whether the target held data that is still needed.")}},
+     .variants =
+         {{.variant = "has-records",
+           .message = {CORE_TEXT_N("core", "%n .log files are symbolic links whose targets cannot be reached. The first, "
+                                           "{link}, leads to {target}."),
+                       "{link} is a symbolic link to {target}, which cannot be reached."},
+           .effect = BrokerEffect::MakesWorse,
+           .inService = CORE_TEXT("core", "A broker that starts without them fails, or gives their offsets to new "
+                                          "records and deletes their indexes."),
+           .fix = {RepairVerb::Propose, false,
+                   CORE_TEXT("core", "Before the broker starts, mount the volume of {target}, or correct the links.")},
+           .traits = Trait::OwnBytes | Trait::ComesFirst,
+           .consequence = {CORE_TEXT("core", "Segments of {dir} are links to files that cannot be reached, so their "
+                                             "records were not read.")},
+           .steps = {{.text = CORE_TEXT("core", "Do not start the broker while these links lead nowhere."),
+                      .kind = StepSpec::Hold},
+                     {CORE_TEXT("core", "Mount the volume of {target}, or correct the links. Remove the links only if "
+                                        "their targets are gone for good.")},
+                     kCheckStep}},
+          {.variant = "partitions",
+           .message = {CORE_TEXT_N("core", "%n partition directories are symbolic links whose targets cannot be "
+                                           "reached. The first, {link}, leads to {target}."),
+                       "{link} is a symbolic link to {target}, which cannot be reached."},
+           .inService = CORE_TEXT("core", "The broker cannot serve these partitions."),
+           .consequence = {CORE_TEXT("core", "{link} is a link to a directory that cannot be reached, so its records "
+                                             "were not read.")}}}},
     {.info = {"fs-mtime-anomaly", Depth::Walk, CORE_TEXT("core", "Unreliable file modification times"),
               CORE_TEXT(
                   "core",

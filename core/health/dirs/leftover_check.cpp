@@ -9,6 +9,7 @@
 #include "core/health/dirs/short_swap.h"
 #include "core/health/frame/walk_check.h"
 #include "core/input/frozen_dir.h"
+#include "core/segment/absent_targets.h"
 
 namespace core {
 
@@ -124,11 +125,20 @@ void reportNfsFiles(CheckContext& context)
 
 void reportLinks(CheckContext& context)
 {
-    for (const DirEntry& entry : context.partition().oddEntries) {
-        if (entry.kind != EntryKind::DanglingLink) {
-            continue;
+    const PartitionDir& partition = context.partition();
+    if (const std::vector<std::string> logs = danglingLogsOf(partition); !logs.empty()) {
+        // It names no file, because the findings about a file that could not be read are dropped.
+        FindingDraft finding = context.draft("fs-symlink-dangling", Severity::Offline, nullptr, {});
+        finding.count = logs.size();
+        finding.variant("has-records").fact("link", escapeName(logs.front()));
+        finding.phrase("target", targetOfLinkPhrase(*partition.directory, joinPath(partition.dir, logs.front())));
+        context.report(std::move(finding));
+        return;
+    }
+    for (const DirEntry& entry : partition.oddEntries) {
+        if (entry.kind == EntryKind::DanglingLink) {
+            context.report(context.draft("fs-symlink-dangling", Severity::Info, nullptr, entry.name));
         }
-        context.report(context.draft("fs-symlink-dangling", Severity::Info, nullptr, entry.name));
     }
 }
 

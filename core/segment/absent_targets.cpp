@@ -1,0 +1,39 @@
+#include "core/segment/absent_targets.h"
+
+#include "core/base/text.h"
+#include "core/input/placeholders.h"
+#include "core/io/path_status.h"
+#include "core/io/read_failures.h"
+#include "core/segment/file_roles.h"
+
+namespace core {
+
+std::vector<std::string> danglingLogsOf(const PartitionDir& partition)
+{
+    std::vector<std::string> names;
+    for (const DirEntry& entry : partition.oddEntries) {
+        const bool isDanglingLog =
+            entry.kind == EntryKind::DanglingLink && liveBase(parseFileName(entry.name), FileKind::Log);
+        // The links of git-annex have their own advice.
+        if (isDanglingLog && !placeholderErrorOf(*partition.directory, joinPath(partition.dir, entry.name))) {
+            names.push_back(entry.name);
+        }
+    }
+    return names;
+}
+
+Text targetOfLinkPhrase(const Directory& logDir, const std::string& path)
+{
+    const std::string link = logDir.displayPath(path);
+    const std::optional<std::string> target = isOfKind(link, PathKind::Link) ? resolvedPath(link) : std::nullopt;
+    return target ? sentence("%1", {arg::path(*target)}) : sentence(CORE_TEXT("core", "a path outside these files"));
+}
+
+Error recordAbsentTarget(const Directory& logDir, const std::string& path)
+{
+    const Error error = makeError(Errc::Io, CORE_TEXT("core", "%1 is a link to %2, which cannot be reached"),
+                                  {arg::path(path), arg::text(targetOfLinkPhrase(logDir, path))});
+    return ReadFailures::record(logDir.displayPath(path), error);
+}
+
+} // namespace core
