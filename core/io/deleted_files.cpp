@@ -29,17 +29,29 @@ std::optional<int> processThatLocks(const std::string& logDir)
     return isLocked && lock.l_pid > 0 ? std::optional(lock.l_pid) : std::nullopt;
 }
 
+constexpr const char* kDigitsOfNames = "0123456789";
+
+bool isInLivePartitionDir(const std::string& path)
+{
+    const std::string dir = lastName(parentPath(path));
+    const std::size_t beforeNumber = dir.find_last_not_of(kDigitsOfNames);
+    return beforeNumber != std::string::npos && dir[beforeNumber] == '-' && !dir.ends_with('-');
+}
+
 /// Retention, the cleaner and the deletion of a topic first give the file or its directory a suffix. A descriptor
 /// follows that rename, so what Kafka itself deletes never has a path of the form orders-0/00000000000000000000.log.
+/// Nor does it go on with the number or date that log rotation adds, as in .log.1.
 bool isPathOfLiveSegment(const std::string& path)
 {
-    constexpr const char* kDigits = "0123456789";
     constexpr std::size_t kDigitsOfBase = 20;
+    constexpr std::string_view kLog = ".log";
     const std::string file = lastName(path);
-    const std::string dir = lastName(parentPath(path));
-    const std::size_t beforeNumber = dir.find_last_not_of(kDigits);
-    const bool isPartition = beforeNumber != std::string::npos && dir[beforeNumber] == '-' && !dir.ends_with('-');
-    return isPartition && file.find_first_not_of(kDigits) == kDigitsOfBase && file.substr(kDigitsOfBase) == ".log";
+    if (file.find_first_not_of(kDigitsOfNames) != kDigitsOfBase || file.substr(kDigitsOfBase, kLog.size()) != kLog) {
+        return false;
+    }
+    const std::string added = file.substr(kDigitsOfBase + kLog.size());
+    const bool isRotated = added.find_first_of(".-") == 0 && added.find_first_of(kDigitsOfNames) == 1;
+    return isInLivePartitionDir(path) && (added.empty() || isRotated);
 }
 
 } // namespace
@@ -56,7 +68,7 @@ std::optional<std::vector<DeletedLogFile>> deletedLogFilesOfBroker(const std::st
     const std::string process = "/proc/" + std::to_string(*pid);
 
     bool hasSegmentOpen = false;
-    std::map<std::string, std::uint64_t> sizes;
+    std::map<std::string, DeletedLogFile> byPath;
     std::error_code failed;
     for (fs::directory_iterator each(process + "/fd", failed); each != fs::directory_iterator();
          each.increment(failed)) {
@@ -64,12 +76,13 @@ std::optional<std::vector<DeletedLogFile>> deletedLogFilesOfBroker(const std::st
         std::string path = fs::read_symlink(each->path(), closedMeanwhile);
         const bool isDeleted = path.ends_with(kDeletedMark);
         path.resize(path.size() - (isDeleted ? kDeletedMark.size() : 0));
-        if (!isPathOfLiveSegment(path)) {
+        const bool isNfsFile = !isDeleted && lastName(path).starts_with(".nfs") && isInLivePartitionDir(path);
+        if (!isPathOfLiveSegment(path) && !isNfsFile) {
             continue;
         }
         hasSegmentOpen = true;
-        if (const std::optional<PathStatus> status = isDeleted ? statusOf(each->path()) : std::nullopt) {
-            sizes[path] = status->size;
+        if (const std::optional<PathStatus> status = isDeleted || isNfsFile ? statusOf(each->path()) : std::nullopt) {
+            byPath[path] = {.path = process + "/root" + path, .size = status->size, .isNfsFile = isNfsFile};
         }
     }
     // A broker has every segment open, so a process without any only holds the lock.
@@ -77,11 +90,10 @@ std::optional<std::vector<DeletedLogFile>> deletedLogFilesOfBroker(const std::st
         return std::nullopt;
     }
 
-    const std::string root = process + "/root";
     std::vector<DeletedLogFile> files;
-    files.reserve(sizes.size());
-    for (const auto& [path, size] : sizes) {
-        files.push_back({.path = root + path, .size = size});
+    files.reserve(byPath.size());
+    for (auto& [path, file] : byPath) {
+        files.push_back(std::move(file));
     }
     return files;
 }

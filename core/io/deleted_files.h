@@ -1,5 +1,6 @@
 #pragma once
-// The segment files that were deleted while a broker has them open. Their bytes exist until it closes them.
+// The segment files that were deleted while a broker has them open. Their bytes exist until it closes them. That
+// includes a segment that log rotation had renamed before, and the .nfs files that stand for deleted ones on NFS.
 
 #include <cstdint>
 #include <optional>
@@ -11,6 +12,7 @@ namespace core {
 struct DeletedLogFile {
     std::string path = {}; // where it was. It leads there also if the broker has its own mounts, as in a container
     std::uint64_t size = 0;
+    bool isNfsFile = false; // so it still has a name, which does not tell whether it was a segment
 };
 
 /// Asks the process that holds the lock of `logDir`, and so covers its other log dirs too. Returns nothing if that

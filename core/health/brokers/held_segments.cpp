@@ -6,10 +6,13 @@
 #include "core/health/brokers/node_roles.h"
 #include "core/health/catalogue/finding_draft.h"
 #include "core/health/catalogue/finding_sets.h"
+#include "core/health/catalogue/records_aside_sets.h"
 #include "core/health/incident.h"
 #include "core/health/replicas/replica_phrases.h"
 #include "core/io/deleted_files.h"
 #include "core/io/path_status.h"
+#include "core/segment/log_copies.h"
+#include "core/segment/nfs_files.h"
 
 namespace core {
 
@@ -20,7 +23,7 @@ namespace {
 bool isReplacedForGood(const DeletedLogFile& deleted)
 {
     const std::optional<PathStatus> successor = statusOf(deleted.path);
-    if (!successor || successor->size < deleted.size) {
+    if (deleted.isNfsFile || !successor || successor->size < deleted.size) {
         return false;
     }
     const auto isLaterSegment = [name = lastName(deleted.path)](const DirEntry& entry) {
@@ -31,11 +34,31 @@ bool isReplacedForGood(const DeletedLogFile& deleted)
     return entries && std::ranges::any_of(entries.value(), isLaterSegment);
 }
 
+/// An index, or a segment that Kafka itself has deleted, also becomes a .nfs file.
+void dropNfsFilesWithoutRecords(std::vector<DeletedLogFile>& files)
+{
+    std::map<std::string, std::set<std::string>> withRecords; // by the path of the partition dir
+    std::erase_if(files, [&withRecords](const DeletedLogFile& file) {
+        if (!file.isNfsFile) {
+            return false;
+        }
+        const std::string dir = parentPath(file.path);
+        const auto [names, isNew] = withRecords.try_emplace(dir);
+        if (isNew) {
+            const auto logDir = diskDirectory(parentPath(dir), /*hasRootFiles=*/false);
+            const Result<PartitionDir> partition = glancePartition(logDir, lastName(dir), nullptr);
+            names->second = partition ? nfsFilesWithMissingRecords(partition.value()) : std::set<std::string>();
+        }
+        return !names->second.contains(lastName(file.path));
+    });
+}
+
 std::optional<std::vector<DeletedLogFile>> filesOnlyHeldBy(const Broker& broker, const Case& subject)
 {
     for (const auto& logDir : subject.directoriesOf(broker.logDirs)) {
         const std::optional<std::string> path = logDir->diskPath();
         if (auto files = path ? deletedLogFilesOfBroker(*path) : std::nullopt) {
+            dropNfsFilesWithoutRecords(*files);
             std::erase_if(*files, isReplacedForGood);
             return files;
         }
@@ -59,6 +82,7 @@ std::vector<Finding> findingsOfHeld(const std::vector<DeletedLogFile>& files, co
 {
     struct Held {
         std::string firstFile;
+        std::string otherName = {}; // than a segment's, if any of the files has one
         std::uint64_t segments = 0;
         std::uint64_t bytes = 0;
     };
@@ -67,6 +91,9 @@ std::vector<Finding> findingsOfHeld(const std::vector<DeletedLogFile>& files, co
     for (const DeletedLogFile& file : files) {
         const std::string dir = parentPath(file.path);
         Held& held = byDir.try_emplace(dir, Held{.firstFile = lastName(file.path)}).first->second;
+        if (!file.path.ends_with(".log")) {
+            held.otherName = lastName(file.path);
+        }
         ++held.segments;
         held.bytes += file.size;
         partitions.insert(lastName(dir));
@@ -82,6 +109,9 @@ std::vector<Finding> findingsOfHeld(const std::vector<DeletedLogFile>& files, co
         draft.fact("segments", held.segments).fact("bytes", held.bytes).fact("firstFile", held.firstFile);
         draft.fact("partition", escapeName(lastName(dir))).phrase("partitions", allPartitions);
         draft.plural(static_cast<std::int64_t>(held.segments));
+        if (!held.otherName.empty()) {
+            draft.fact("otherName", escapeName(held.otherName));
+        }
         findings.push_back(std::move(draft).finish());
     }
     return findings;
@@ -119,9 +149,25 @@ void warnOfAbsenceWhileRunning(Finding& finding, const Case& subject)
     }
 }
 
+bool showsSegmentDeletedUnderOtherName(const Finding& finding)
+{
+    const auto nameIn = [&finding](const char* fact) { return finding.evidence.find(fact).value_or(TextArg()).text; };
+    if (kNfsLeftover.contains(finding.id)) {
+        return !nameIn("withRecords").empty();
+    }
+    if (kHeldSegments.contains(finding.id)) {
+        return !nameIn("otherName").empty();
+    }
+    // Log rotation renames the active segment, compresses it and deletes it, while the broker goes on writing to it.
+    const bool isActive = finding.effect == BrokerEffect::MakesWorse;
+    return kRotatedSegment.contains(finding.id) && isActive && hasCompressedName(nameIn("copy"));
+}
+
 bool canShowDeletedSegment(const Finding& finding)
 {
-    return isProblem(finding) && (kLogFileIsGone.contains(finding.id) || kLogFileIsGoneOrShort.contains(finding.id));
+    const bool lacksLogFile = kLogFileIsGone.contains(finding.id) || kLogFileIsGoneOrShort.contains(finding.id);
+    const bool isSign = !kHeldSegments.contains(finding.id) && showsSegmentDeletedUnderOtherName(finding);
+    return isProblem(finding) && (lacksLogFile || isSign);
 }
 
 std::vector<std::size_t> signsOfDeletedSegments(std::span<const Finding> findings)
@@ -142,6 +188,10 @@ std::vector<std::size_t> signsOfDeletedSegments(std::span<const Finding> finding
         const Finding& finding = findings[i];
         // What copying explains is a problem only after a crash, and then no process is left.
         if (!canShowDeletedSegment(finding) || finding.copyExplains) {
+            continue;
+        }
+        if (showsSegmentDeletedUnderOtherName(finding)) {
+            signs.push_back(i);
             continue;
         }
         if (withRenamedFile.contains({finding.logDir, finding.dir})) { // it only seems to be missing

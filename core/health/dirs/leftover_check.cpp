@@ -10,6 +10,7 @@
 #include "core/health/frame/walk_check.h"
 #include "core/input/frozen_dir.h"
 #include "core/segment/absent_targets.h"
+#include "core/segment/nfs_files.h"
 
 namespace core {
 
@@ -106,11 +107,7 @@ void reportLeftovers(CheckContext& context, const char* id, FileState state)
 
 void reportNfsFiles(CheckContext& context)
 {
-    const auto isSillyRenamed = [](const NamedFile& file) {
-        const std::string& name = file.entry.name;
-        return name.starts_with(".nfs") && name.size() >= 8 &&
-               name.find_first_not_of("0123456789abcdefABCDEF.", 4) == std::string::npos;
-    };
+    const auto isSillyRenamed = [](const NamedFile& file) { return isNfsName(file.entry.name); };
     const PartitionDir& partition = context.partition();
     const auto first = std::ranges::find_if(partition.files, isSillyRenamed);
     if (first == partition.files.end()) {
@@ -120,6 +117,9 @@ void reportNfsFiles(CheckContext& context)
     FindingDraft finding = context.draft("fs-nfs-leftover", blocksDeletion ? Severity::Offline : Severity::Degraded,
                                          nullptr, first->entry.name);
     finding.count = static_cast<std::uint64_t>(std::ranges::count_if(partition.files, isSillyRenamed));
+    if (const std::set<std::string> logs = nfsFilesWithMissingRecords(partition); !logs.empty() && !blocksDeletion) {
+        finding.fact("withRecords", escapeName(*logs.begin()));
+    }
     context.report(std::move(finding));
 }
 

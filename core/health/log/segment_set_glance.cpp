@@ -15,6 +15,7 @@
 #include "core/segment/walk.h"
 #include "core/segment/rotated_segments.h"
 #include "core/base/escape.h"
+#include "core/segment/nfs_files.h"
 
 namespace core {
 
@@ -185,6 +186,9 @@ void reportRenamed(CheckContext& context, const NamedFile& file, Offset base)
         finding.variant("not-served");
     }
     finding.variant("renamed");
+    if (isNfsName(file.entry.name)) {
+        finding.variant("deleted-on-nfs");
+    }
     context.report(std::move(finding));
 }
 

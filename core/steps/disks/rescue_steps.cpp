@@ -34,8 +34,19 @@ namespace {
 using act::InRescue;
 using RescueCertainty = Rescue::Certainty;
 
-/// The test of `find` for a deleted segment. What Kafka deletes has a suffix in its name or in its directory's.
-constexpr const char* kIsDeletedSegment = R"sh(-lname "*[0-9]/0???????????????????.log (deleted)")sh";
+/// How the scripts recognise a deleted segment among the descriptors of a process.
+struct DeletedNames {
+    const char* findTest;
+    const char* markOfDeletion; // the pattern of what follows the path in the link
+};
+/// What Kafka deletes has a suffix in its name or in its directory's.
+constexpr DeletedNames kNamesOfSegments{.findTest = R"sh(-lname "*[0-9]/0???????????????????.log (deleted)")sh",
+                                        .markOfDeletion = " *"};
+/// These files are put back under the names that they had last, and the check after that has their repair.
+constexpr DeletedNames kAlsoOtherNames{
+    .findTest = R"sh("(" -lname "*[0-9]/0???????????????????.log (deleted)" -o )sh"
+                R"sh(-lname "*[0-9]/0???????????????????.log[.-][0-9]* (deleted)" -o -lname "*[0-9]/.nfs*" ")")sh",
+    .markOfDeletion = R"sh(" (deleted)")sh"};
 
 /// Passed to ssh, a command loses its quotes, and its script runs without arguments and without the first `set -e`.
 constexpr const char* kNeedsArgumentsScript = R"sh(set -e; : "${2:?run this command in a shell on the host}"; )sh";
@@ -53,29 +64,31 @@ constexpr const char* kFindLockScript =
 constexpr const char* kHolderLivesTest = R"sh([ "$2/fd/../cwd/open" -ef "$2/open" ])sh";
 
 /// Another user's process must not pass for one without deleted files. `find` fails if a connection closes meanwhile.
-std::string findDeletedScript()
+std::string findDeletedScript(const DeletedNames& names)
 {
     return fmt::format(R"sh({}{}: "${{lock:?no broker of this user runs in $1}}"; )sh"
                        R"sh(files=$(find ${{lock%/*}} {} 2>/dev/null || true); )sh",
-                       kResolvePathsScript, kFindLockScript, kIsDeletedSegment);
+                       kResolvePathsScript, kFindLockScript, names.findTest);
 }
 
 constexpr const char* kListDeletedScript = R"sh(for f in $files; do readlink $f; done)sh";
 
 /// A second run for the same broker takes over the first holder's files, some of which the broker may have closed.
-std::string findEarlierHolderScript()
+std::string findEarlierHolderScript(const DeletedNames& names)
 {
     return fmt::format(R"sh(old=; if {} && [ "$2/broker" -ef ${{lock%/fd/*}} ]; then old=$2.$$; )sh"
                        R"sh(files="$(find $(readlink "$2/fd") {}) $files"; fi; )sh",
-                       kHolderLivesTest, kIsDeletedSegment);
+                       kHolderLivesTest, names.findTest);
 }
 
-constexpr const char* kHoldOpenScript =
+constexpr const char* kHoldOpenScriptUpToMark =
     R"sh(: "${files:?no deleted segment is open}"; )sh"
     // The folder of an earlier rescue may have the only copy of other records.
     R"sh(if [ -e "$2" ]; then mv -T "$2" "$2.$$"; fi; mkdir -m 700 "$2"; cd "$2"; mkdir home copy; )sh"
     R"sh(ln -s ${lock%/fd/*} broker; top=$(readlink $lock); ulimit -n hard; )sh"
-    R"sh(for f in $files; do exec {n}<$f; f=$(readlink /proc/$$/fd/$n); f=${f% *}; d=${f%/*}; p=${d##*/}; )sh"
+    R"sh(for f in $files; do exec {n}<$f; f=$(readlink /proc/$$/fd/$n); f=${f%)sh";
+constexpr const char* kHoldOpenScriptAfterMark =
+    R"sh(}; d=${f%/*}; p=${d##*/}; )sh"
     // A broker in a container knows the log directory by another path.
     R"sh(if [ "${d%/*}" = "${top%/*}" ]; then d=$1/$p; fi; )sh"
     R"sh(mkdir -p "open/$p"; ln -sf ../../fd/$n "open/$p/${f##*/}"; ln -sfn "$d" "home/$p"; done; )sh"
@@ -91,14 +104,15 @@ constexpr const char* kNeedsRoomScript =
 constexpr const char* kCopyHeldScript = R"sh(cd "$2"; cp -RLp open/. copy; find copy -exec sync {} +)sh";
 
 /// Copying takes time, so the look for segments that the holder lacks comes last.
-std::string firstCopyScript()
+std::string firstCopyScript(const DeletedNames& names)
 {
     const std::string needsAllHeld = fmt::format(
-        R"sh(; for f in $(find broker/fd/ {} 2>/dev/null); do t=$(readlink $f); t=${{t% *}}; )sh"
+        R"sh(; for f in $(find broker/fd/ {} 2>/dev/null); do t=$(readlink $f); t=${{t%{}}}; )sh"
         R"sh([ $f -ef "open${{t#"${{t%/*/*}}"}}" ] || {{ echo "More segments were deleted. Do not stop the broker. )sh"
         R"sh(End what deletes them, then repeat this command." >&2; exit 1; }}; done; du -sh "$2/copy")sh",
-        kIsDeletedSegment);
-    return findDeletedScript() + findEarlierHolderScript() + kHoldOpenScript + kNeedsRoomScript + kCopyHeldScript +
+        names.findTest, names.markOfDeletion);
+    const std::string holdOpen = std::string(kHoldOpenScriptUpToMark) + names.markOfDeletion + kHoldOpenScriptAfterMark;
+    return findDeletedScript(names) + findEarlierHolderScript(names) + holdOpen + kNeedsRoomScript + kCopyHeldScript +
            needsAllHeld;
 }
 
@@ -146,13 +160,14 @@ public:
     /// `later` is the turn from the stop on, which the user skips too if there is nothing to rescue.
     Turn beforeStop(const Turn& later) const
     {
-        Turn turn{.exports = {action(InRescue::Copy, script(firstCopyScript()))}};
+        const DeletedNames& names = rescue_.takesOtherNames ? kAlsoOtherNames : kNamesOfSegments;
+        Turn turn{.exports = {action(InRescue::Copy, script(firstCopyScript(names)))}};
         if (rescue_.host.origin.inContainer) {
             turn.preparations.push_back(action(InRescue::ChoosePlace));
         }
         if (rescue_.certainty != RescueCertainty::Seen) {
             const act::ListDeletedSegments list{std::ssize(turn.exports) + std::ssize(actionsOf({.turns = {later}}))};
-            turn.preparations.push_back(action(list, script(findDeletedScript() + kListDeletedScript)));
+            turn.preparations.push_back(action(list, script(findDeletedScript(names) + kListDeletedScript)));
         }
         return turn;
     }
@@ -303,6 +318,7 @@ std::vector<Rescue> rescuesOf(const Case& subject, const AssessOptions& options,
                                .broker = index,
                                .hasOrigin = isForOrigin || !broker.running},
                       .logDir = logDirOnHost(origins[index], finding->logDir)};
+        rescue.takesOtherNames = std::ranges::any_of(findings, showsSegmentDeletedUnderOtherName);
         if (broker.running) {
             placeRescueHere(rescue, subject, broker);
         }
@@ -345,9 +361,11 @@ void addRescues(Procedure& procedure, std::span<const Rescue> rescues)
     }
     // Most such files are those of a crash, so the rescue itself is left to a check on the host.
     if (has(RescueCertainty::BrokerMayRun)) {
+        const bool takesOtherNames = std::ranges::any_of(rescues, &Rescue::takesOtherNames);
+        const DeletedNames& names = takesOtherNames ? kAlsoOtherNames : kNamesOfSegments;
         add(withCommand(
             {.what = InRescue::LookIfBrokerRuns},
-            Command::script(fmt::format("find /proc/[0-9]*/fd {} -ls 2>/dev/null || true", kIsDeletedSegment))));
+            Command::script(fmt::format("find /proc/[0-9]*/fd {} -ls 2>/dev/null || true", names.findTest))));
     }
     if (has(RescueCertainty::BrokerRuns) && !isCertain && !leavesDisk && !others.empty()) {
         add({.what = InRescue::GoOnIfNoneListed, .host = host});

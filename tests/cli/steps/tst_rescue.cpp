@@ -167,6 +167,41 @@ private Q_SLOTS:
         QVERIFY(test::readFile("NEW_DIR" + segment) == original);
     }
 
+    void aSegmentThatWasDeletedUnderAnotherNameIsRescued_data()
+    {
+        QTest::addColumn<bool>("isOnNfs");
+        QTest::newRow("NFS") << true;
+        QTest::newRow("rotated, compressed and deleted") << false;
+    }
+
+    void aSegmentThatWasDeletedUnderAnotherNameIsRescued()
+    {
+        QFETCH(bool, isOnNfs);
+        const RescueBench bench;
+        const std::string segment = "data/orders-0/00000000000000000000.log";
+        const std::string lastName = isOnNfs ? "data/orders-0/.nfs000000000012abcd00000001" : segment + ".1";
+        const auto original = test::readFile(segment);
+        BrokerWithOpenFiles broker("data");
+        std::filesystem::rename(segment, lastName);
+        if (isOnNfs) { // a copy shows no process, so its steps have the user look first
+            test::copyTree("data", "copy");
+            const std::string firstStep = RescueBench::check("copy").steps().at(0).at("command").dump();
+            QVERIFY2(test::mentions(firstStep, "/proc/") && test::mentions(firstStep, ".nfs"), firstStep.c_str());
+        } else {
+            std::filesystem::remove(lastName);
+            test::writeFile(segment, {});
+        }
+        RescueBench::verifyAllAnswersForbidStop();
+
+        const ReportedRescue rescue;
+        QCOMPARE(rescue.failureOf(ReportedRescue::Copy), "");
+        broker.stop();
+        std::filesystem::remove(lastName); // as the NFS client does
+        QCOMPARE(rescue.failureOf(ReportedRescue::PutBack), "");
+        QCOMPARE(RescueBench::run("repair data --lossless --yes").exitCode, 0);
+        QVERIFY(test::readFile(segment) == original);
+    }
+
     void onlyDeletionsByOthersAreReported_data()
     {
         QTest::addColumn<QString>("deletion");
