@@ -28,6 +28,7 @@
 #include "core/health/brokers/history_check.h"
 #include "core/health/brokers/last_quorum_leader.h"
 #include "core/health/brokers/own_directory.h"
+#include "core/health/brokers/records_aside.h"
 #include "core/health/brokers/replaced_voters.h"
 #include "core/health/brokers/rolled_back_voters.h"
 #include "core/health/check_cache.h"
@@ -147,6 +148,7 @@ public:
 
     Assessment run() &&
     {
+        takeAll(checkLinkedPartitions(case_));
         if ((options_.depth != Depth::Glance || options_.loadsUnharmed) && !segmentsWereNotSent(case_)) {
             summarizeReplicas(case_, options_, context_);
             compareReplicasOfCase();
@@ -169,6 +171,7 @@ public:
         takeAll(checkClusterIds(case_, options_.workingDir, context_));
         takeAll(checkLostMetadata(case_, options_.workingDir, context_));
         takeAll(checkRolledBackVoters(case_, options_.workingDir, context_.withoutProgress()));
+        takeAll(checkStrayRecords(case_, result_.findings));
         takeAll(checkRoomForReplicas(case_, result_.replicas, result_.findings, context_));
         takeAll(checkReplacedVoters(case_, result_.findings, context_.withoutProgress()));
         takeAll(checkLastQuorumLeader(case_, result_.findings));

@@ -539,6 +539,29 @@ CORE_TABLE CheckRow kRootRows[] = {
                                  "back. Otherwise delete it.")}),
           .consequence = {CORE_TEXT("core", "The broker does not serve the records in {dir}.")}},
      .variants = {kRootHoldsPartitions}},
+    {.info = {"dir-stray-has-records", Depth::Glance, CORE_TEXT("core", "Records that only a stray replica has"),
+              CORE_TEXT("core", "The broker renamed a partition's directory to -stray, although the partition still "
+                                "belongs to it. The partition then begins anew, and no replica serves the old records."),
+              kRootSection},
+     .traits = Trait::BeyondPrediction | Trait::OtherFiles,
+     .explains = {{Explains::SamePartition, {Trait::BeyondLogEnd, "group-offset-beyond-end replica-absent"}}},
+     .facts = {{"stray", FactKind::Name, CORE_TEXT("core", "Stray directory")},
+               {"firstOffset", FactKind::LogOffset, CORE_TEXT("core", "First offset")},
+               {"lastOffset", FactKind::LogOffset, CORE_TEXT("core", "Last offset")}},
+     .text = {.message = {CORE_TEXT("core", "{stray} has offsets {firstOffset} to {lastOffset}, and no replica of {dir} "
+                                            "has these records.")},
+              .cause = CORE_TEXT("core", "The broker started while the cluster metadata did not assign the partition "
+                                         "to it."),
+              .effect = BrokerEffect::LeavesIt,
+              .inService = CORE_TEXT("core", "The broker does not serve them, and gives their offsets to new records."),
+              .fix = {RepairVerb::Propose, false,
+                      CORE_TEXT("core", "Do not delete {stray}. Follow the steps of the check to get its records back.")},
+              .consequence = {CORE_TEXT_N("core", "Up to %n records of {dir} are not served. They are in a -stray "
+                                                  "directory, and can be recovered."),
+                              "%n record of {dir} is not served. It is in a -stray directory, and can be recovered."}},
+     .variants = {{.variant = "no-topic-id",
+                   .cause = CORE_TEXT("core", "The directory had no partition.metadata when the broker started.")},
+                  {.variant = "put-back", .effect = BrokerEffect::MakesWorse, .traits = Trait::ComesFirst}}},
     {.info = {"dir-empty", Depth::Glance, CORE_TEXT("core", "Partition without log segments"),
               CORE_TEXT("core", "The directory has no .log file, so the broker creates an empty log. Either the "
                                 "partition was being created or its segments were deleted."),

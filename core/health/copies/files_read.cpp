@@ -10,6 +10,7 @@
 #include <algorithm>
 
 #include "core/case/unsent_files.h"
+#include "core/health/catalogue/finding_sets.h"
 #include "core/health/copies/checked_account.h"
 #include "core/health/replicas/replica_check.h"
 #include "core/io/read_failures.h"
@@ -20,6 +21,17 @@ namespace core {
 namespace {
 
 constexpr FindingSet kSayNotSent{.ids = "segments-not-sent files-not-sent"};
+
+/// A group that stands beyond the log end has read records that the log no longer has.
+OffsetSet offsetsThatOnlyGroupShows(const Finding& finding)
+{
+    const std::optional<TextArg> end = finding.evidence.find("logEnd");
+    const std::optional<TextArg> committed = finding.evidence.find("committedOffset");
+    if (!kGroupBeyondEnd.contains(finding.id) || !end || !committed) {
+        return {};
+    }
+    return OffsetSet({OffsetSpan{Offset{end->number}, Offset{committed->number}}});
+}
 
 /// Returns nothing if the files that `place` names in this partition dir are here.
 std::optional<UnsentPlace> unsentInPartition(const Case& subject, std::size_t logDir, const std::string& dir,
@@ -100,7 +112,7 @@ UncomparedSources uncomparedSourcesOf(const Case& subject, const Assessment& ass
 
     const SurveyedPartition* const surveyed = survey != assessment.replicas.end() ? &*survey : nullptr;
     const OffsetSet lacking = offsetsWithoutSource(replica.logDir, checkedAccountOf(assessment, replica), surveyed);
-    return uncomparedSourcesOf(subject, replica, lacking, surveyed);
+    return uncomparedSourcesOf(subject, replica, lacking | offsetsThatOnlyGroupShows(finding), surveyed);
 }
 
 bool wereAllReplicasRead(const Case& subject, const Assessment& assessment, const Finding& finding)

@@ -3,6 +3,9 @@
 //   - Its broker is in the case, and its segments were not sent.
 //   - Its file is here, but is no part of a compared log. Such a file counts if it has a valid batch at a lacking
 //     offset. It may still be of another history, which a restore from it finds out.
+//
+// Such files are looked for, whatever their names and packed or not, in the partition dirs of the replica and its
+// peers, and in the partition's -stray and -delete directories on all disks of their brokers.
 
 #include "core/health/replicas/uncompared_sources.h"
 
@@ -11,8 +14,11 @@
 #include "core/health/replicas/comparable_log.h"
 #include "core/health/replicas/replica_peers.h"
 #include "core/health/replicas/replica_phrases.h"
+#include "core/health/replicas/stray_records.h"
+#include "core/io/archive_signature.h"
 #include "core/io/path.h"
 #include "core/offsets/partial_copy.h"
+#include "core/segment/log_copies.h"
 #include "core/segment/scrubbed.h"
 #include "core/segment/walk.h"
 
@@ -29,19 +35,19 @@ std::optional<std::size_t> indexAmongSurveyed(const SurveyedPartition& surveyed,
     return index < surveyed.comparison.needs.size() ? std::optional(index) : std::nullopt;
 }
 
-/// Whether the file can be a segment with a lacking offset, as far as that shows without reading all of it.
-bool mayHaveLackingOffset(const PartitionDir& log, const NamedFile& file, const FileContent& content,
-                          const OffsetSet& lacking)
+/// The lacking offsets that a segment with this base offset can have. It ended where a later one begins, or before.
+OffsetSet lackingInSegment(const PartitionDir& log, Offset base, const OffsetSet& lacking)
 {
-    if (file.name.kind == FileKind::Foreign) {
-        return validBatchAt(content.bytes(), 0).has_value();
-    }
-    // Retention can leave gigabytes of these. A deleted segment ended where a later one begins, or before.
-    if (file.name.state == FileState::Deleted && file.name.base) {
-        const auto next = std::ranges::upper_bound(log.segments, *file.name.base, {}, &Segment::base);
-        return next == log.segments.end() || !lacking.from(*file.name.base).below(next->base).empty();
-    }
-    return true;
+    const auto next = std::ranges::upper_bound(log.segments, base, {}, &Segment::base);
+    return next == log.segments.end() ? lacking.from(base) : lacking.from(base).below(next->base);
+}
+
+/// Whether the file begins with a batch, perhaps behind the zeros that log rotation leaves.
+bool beginsLikeSegment(const FileContent& content)
+{
+    constexpr std::size_t kOffsetAndLengthBytes = 12;
+    const auto isZero = [](std::byte each) { return each == std::byte{0}; };
+    return validBatchAt(content.bytes(), 0) || std::ranges::all_of(content.bytes(0, kOffsetAndLengthBytes), isZero);
 }
 
 std::optional<Offset> firstLackingOffsetIn(const FileContent& content, const OffsetSet& lacking)
@@ -59,6 +65,31 @@ std::optional<Offset> firstLackingOffsetIn(const FileContent& content, const Off
     };
     const Result<WalkSummary> walked = walkLog(content, /*options=*/{}, {.threads = 1}, searchOn);
     return walked ? found : std::nullopt;
+}
+
+/// Returns the file, without its place, if it has a lacking offset or may have one.
+std::optional<UncomparedFile> searchFile(const PartitionDir& log, const DirEntry& file, const OffsetSet& lacking)
+{
+    // Retention and log rotation can leave gigabytes, of which the names rule out most.
+    const FileName name = parseFileName(file.name);
+    const bool isDeletedOrAbsent = name.state == FileState::Deleted || file.kind == EntryKind::DanglingLink;
+    const std::optional<Offset> base =
+        name.kind == FileKind::Log && isDeletedOrAbsent ? name.base : segmentNamedBy(file.name);
+    const OffsetSet ofItsSegment = base ? lackingInSegment(log, *base, lacking) : OffsetSet();
+    if (base && ofItsSegment.empty()) {
+        return std::nullopt;
+    }
+
+    const Result<FileContent> content = openUnpacked(log, file.name);
+    const bool isOpen = content && archiveKind(content.value().bytes(0, kArchiveHeadBytes)) == ArchiveKind::None;
+    if (!isOpen && base) {
+        return UncomparedFile{.kind = UncomparedFile::Kind::Unread, .firstOffset = ofItsSegment.spans().front().from};
+    }
+    if (!isOpen || (name.kind == FileKind::Foreign && !base && !beginsLikeSegment(content.value()))) {
+        return std::nullopt;
+    }
+    const std::optional<Offset> first = firstLackingOffsetIn(content.value(), lacking);
+    return first ? std::optional(UncomparedFile{.firstOffset = *first}) : std::nullopt;
 }
 
 /// The real paths of the files that --replica has given for this replica. A copy is one file, or a directory.
@@ -87,7 +118,8 @@ bool hasOnlyPlainSegments(const Directory& logDir, const std::string& dir)
                const FileName name = parseFileName(entry.name);
                const bool isSegment =
                    name.kind == FileKind::Log && name.base && entry.name == segmentFileName(*name.base, ".log");
-               return name.kind == FileKind::Foreign || (name.kind == FileKind::Log && !isSegment);
+               return name.kind == FileKind::Foreign || entry.kind == EntryKind::DanglingLink ||
+                      (name.kind == FileKind::Log && !isSegment);
            });
 }
 
@@ -112,21 +144,51 @@ std::optional<UncomparedFile> uncomparedFileIn(const Case& subject, const Replic
         compared.insert(segment.log.name);
     }
 
-    for (const NamedFile& file : files.value().files) {
-        const bool mayHaveBatches = file.name.kind == FileKind::Log || file.name.kind == FileKind::Foreign;
-        if (!mayHaveBatches || compared.contains(file.entry.name)) {
+    std::vector<DirEntry> entries;
+    std::ranges::transform(files.value().files, std::back_inserter(entries), &NamedFile::entry);
+    std::ranges::copy_if(files.value().oddEntries, std::back_inserter(entries),
+                         [](const DirEntry& each) { return each.kind == EntryKind::DanglingLink; });
+
+    for (const DirEntry& file : entries) {
+        const FileKind kind = parseFileName(file.name).kind;
+        if ((kind != FileKind::Log && kind != FileKind::Foreign) || compared.contains(file.name)) {
             continue;
         }
-        const std::string path = directory->displayPath(joinPath(place.partitionDir, file.entry.name));
+        const std::string entry = joinPath(place.partitionDir, file.name);
+        const std::string path = directory->displayPath(entry);
         if (!copies.empty() && copies.contains(realPath(path).value_or(path))) {
             continue;
         }
-        const Result<FileContent> content = openFile(log, file.entry.name);
-        if (!content || !mayHaveLackingOffset(log, file, content.value(), lacking)) {
+        if (std::optional<UncomparedFile> found = searchFile(log, file, lacking)) {
+            found->logDir = place.logDir;
+            found->entry = entry;
+            found->path = path;
+            return found;
+        }
+    }
+    return std::nullopt;
+}
+
+/// Searches the partition's -stray and -delete directories on the broker of this log dir.
+std::optional<UncomparedFile> uncomparedDirBeside(const Case& subject, const ReplicaKey& place,
+                                                  const std::set<std::string>& copies, const OffsetSet& lacking)
+{
+    for (const SetAsideDir& dir : setAsideDirsOf(subject, place.logDir, place.partitionDir)) {
+        const std::string path = dir.files.directory->displayPath(dir.files.dir);
+        if (copies.contains(realPath(path).value_or(path))) {
             continue;
         }
-        if (const std::optional<Offset> first = firstLackingOffsetIn(content.value(), lacking)) {
-            return UncomparedFile{.path = path, .firstOffset = *first};
+        for (const Segment& segment : dir.files.segments) {
+            if (lackingInSegment(dir.files, segment.base, lacking).empty()) {
+                continue;
+            }
+            if (const std::optional<UncomparedFile> found = searchFile(dir.files, segment.log, lacking)) {
+                return UncomparedFile{.kind = UncomparedFile::Kind::SetAsideDir,
+                                      .logDir = dir.logDir,
+                                      .entry = dir.files.dir,
+                                      .path = path,
+                                      .firstOffset = found->firstOffset};
+            }
         }
     }
     return std::nullopt;
@@ -148,6 +210,16 @@ std::optional<UncomparedFile> firstUncomparedFile(const Case& subject, const Rep
             logDir == replica.logDir || surveyed == nullptr || indexAmongSurveyed(*surveyed, logDir);
         if (auto file = uncomparedFileIn(subject, {logDir, replica.partitionDir}, isLogCompared, copies, lacking)) {
             return file;
+        }
+    }
+
+    std::set<std::size_t> brokers;
+    for (const std::size_t logDir : logDirs) {
+        if (!brokers.insert(subject.logDirs()[logDir].broker).second) {
+            continue;
+        }
+        if (auto dir = uncomparedDirBeside(subject, {logDir, replica.partitionDir}, copies, lacking)) {
+            return dir;
         }
     }
     return std::nullopt;
@@ -172,6 +244,12 @@ Text UncomparedSources::whyLossIsUnproven(const std::string& partition) const
         return sentence(CORE_TEXT("core", "The records of %1 may be intact on %2, whose segments were not sent. Ask "
                                           "for those segments first: sh seglens-collect SETTINGS LOGS %1"),
                         {arg::path(partition), arg::text(nodesPhrase(brokersWithUnsentSegments))});
+    }
+    if (file && file->kind == UncomparedFile::Kind::Unread) {
+        return sentence(CORE_TEXT("core", "%1 may have the records from offset %2 on, and cannot be read. Make it "
+                                          "readable or unpack it before you accept a loss. If it is of no use, move it "
+                                          "out of the log directory."),
+                        {arg::path(file->path), arg::offset(file->firstOffset.value)});
     }
     if (file) {
         return sentence(CORE_TEXT("core", "%1 has a valid batch at offset %2, and was not compared with the log. Pass "

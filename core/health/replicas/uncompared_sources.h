@@ -8,11 +8,19 @@
 
 namespace core {
 
-/// A file with valid batches at offsets that a replica lacks, which no comparison has used. Examples are a backup of a
-/// segment beside the segment, a .log.deleted file, and a segment of a replica that could not be surveyed.
+/// A file with valid batches at offsets that a replica lacks, which no comparison has used. Examples are a backup or a
+/// rotated copy beside the segment, a .log.deleted or .nfs file, and a segment of a replica that could not be surveyed.
 struct UncomparedFile {
+    enum class Kind : std::uint8_t {
+        Batches,     // it has such a batch
+        SetAsideDir, // it is a -stray or -delete directory with a file that has one
+        Unread       // it is named after a segment with lacking offsets, and cannot be read or unpacked
+    };
+    Kind kind = Kind::Batches;
+    std::size_t logDir = 0;
+    std::string entry = {};  // its path in that log dir
     std::string path = {};   // as it is on disk, or as messages show it if it is in an archive
-    Offset firstOffset = {}; // the first lacking one that it has
+    Offset firstOffset = {}; // the first lacking one that it has, or may have
 };
 
 /// All that may have records which one replica lacks, and was not compared with it.

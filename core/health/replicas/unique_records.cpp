@@ -25,17 +25,6 @@ Tri haveSameRecordAt(const PartitionDir& one, const PartitionDir& other, Offset 
     return here == there ? Tri::Yes : Tri::No;
 }
 
-/// Compares the last record below `end` that both logs have. It tries a few offsets, to get past gaps and markers.
-Tri areSameLogBelow(const PartitionDir& one, const PartitionDir& other, Offset end)
-{
-    constexpr std::int64_t kMostProbes = 4;
-    Tri same = Tri::Unknown;
-    for (std::int64_t back = 1; back <= std::min(kMostProbes, end.value) && same == Tri::Unknown; ++back) {
-        same = haveSameRecordAt(one, other, end + -back);
-    }
-    return same;
-}
-
 struct ShownLogEnd {
     std::optional<Offset> atLeast = {};
     bool isExact = false; // otherwise records can follow, behind corrupt bytes or in files that were not read
@@ -137,6 +126,16 @@ private:
 };
 
 } // namespace
+
+Tri areSameLogBelow(const PartitionDir& one, const PartitionDir& other, Offset end)
+{
+    constexpr std::int64_t kMostProbes = 4;
+    Tri same = Tri::Unknown;
+    for (std::int64_t back = 1; back <= std::min(kMostProbes, end.value) && same == Tri::Unknown; ++back) {
+        same = haveSameRecordAt(one, other, end + -back);
+    }
+    return same;
+}
 
 std::optional<PartitionDir> UniqueRecordsFinder::open(std::size_t logDir, const std::string& dir)
 {

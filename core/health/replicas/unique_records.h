@@ -42,6 +42,9 @@ private:
     std::set<std::pair<std::size_t, std::string>> leftOut_;
 };
 
+/// Compares the last record below `end` that both logs have. It tries a few offsets, to get past gaps and markers.
+Tri areSameLogBelow(const PartitionDir& one, const PartitionDir& other, Offset end);
+
 /// Whether the partition has a replica on another broker, or the metadata log another voter.
 Tri hasOtherReplica(const Case& subject, std::size_t logDir, const std::string& dir);
 

@@ -118,24 +118,36 @@ Command commandToKeepDeletedSegments(const CaseFacts& ofCase, const Finding& fix
     return restoresWithoutLoss(ofCase, after, dir) ? command : Command();
 }
 
-Command commandToMoveLeftoverOut(const CaseFacts& ofCase, const Finding& fix, const UncomparedFile& file)
+} // namespace
+
+Command commandToMoveOutOf(const CaseFacts& ofCase, std::size_t logDir, const std::string& entry)
 {
-    const std::string entry = joinPath(lastName(fix.partition()), lastName(file.path));
-    const std::vector<CaseLogDir>& logDirs = ofCase.subject().logDirs();
-    for (std::size_t i = 0; i < logDirs.size(); ++i) {
-        if (logDirs[i].directory->displayPath(entry) == file.path) {
-            const std::string path = ofCase.commands().pathOfLogDir(i);
-            return moveOutCommand(path == "." ? logDirs[i].directory->diskPath().value_or(path) : path, {entry});
+    const std::string path = ofCase.commands().pathOfLogDir(logDir);
+    const Directory& directory = *ofCase.subject().logDirs()[logDir].directory;
+    return moveOutCommand(path == "." ? directory.diskPath().value_or(path) : path, {entry});
+}
+
+Actions give::useLeftoverFile(const IncidentFacts& incident)
+{
+    for (const Finding* const fix : incident.fixes()) {
+        if (const std::optional<UncomparedFile> file = incident.ofCase().factsOf(*fix).uncomparedFile()) {
+            return {stepForLeftoverFile(incident.ofCase(), *fix, *file)};
         }
     }
     return {};
 }
 
-} // namespace
-
 Action stepForLeftoverFile(const CaseFacts& ofCase, const Finding& fix, const UncomparedFile& file)
 {
     const TextArgs names{arg::path(lastName(fix.partition())), arg::path(lastName(file.path))};
+    if (file.kind == UncomparedFile::Kind::Unread) {
+        const Text text = sentence(CORE_TEXT("core", "%2 may have records that %1 lacks, but cannot be read. Make it "
+                                                     "readable, or unpack it. If that fails, move it out of the log "
+                                                     "directory and keep it."),
+                                   names);
+        return {.advice = text, .changesLogDir = true};
+    }
+
     const Text restore = sentence(CORE_TEXT("core", "%2 is not part of a log, but has records that %1 lacks. Restore "
                                                     "them from it before a startup deletes it."),
                                   names);
@@ -164,7 +176,7 @@ Action stepForLeftoverFile(const CaseFacts& ofCase, const Finding& fix, const Un
         sentence(CORE_TEXT("core", "%2 has records that %1 lacks, but they cannot be restored from it. Move it out of "
                                    "the log directory and keep it, because it may be their last copy."),
                  names);
-    return withCommand({.advice = text, .changesLogDir = true}, commandToMoveLeftoverOut(ofCase, fix, file));
+    return withCommand({.advice = text, .changesLogDir = true}, commandToMoveOutOf(ofCase, file.logDir, file.entry));
 }
 
 } // namespace core

@@ -21,6 +21,7 @@
 #include "core/health/catalogue/manual_fixes.h"
 #include "core/health/catalogue/named_facts.h"
 #include "core/health/catalogue/origin_findings.h"
+#include "core/health/catalogue/records_aside_sets.h"
 #include "core/health/copies/files_read.h"
 #include "core/health/incident_text.h"
 #include "core/health/replicas/listed_cluster.h"
@@ -50,7 +51,8 @@ bool isFixedByManualChange(const Finding& finding)
 {
     const bool replacesLogDir =
         finding.stepsFrom != nullptr && std::ranges::any_of(finding.stepsFrom->steps, &StepSpec::replacesLogDir);
-    return replacesLogDir || (!hasRepair(finding) && requiresChangeByHand(finding));
+    return replacesLogDir || kRecordsInStray.contains(finding.id) ||
+           (!hasRepair(finding) && requiresChangeByHand(finding));
 }
 
 bool isCorruptLogProblem(const Finding& finding)
@@ -328,7 +330,10 @@ const Finding* IncidentFacts::affectedClient() const
     for (const Incident* const occurrence : occurrences()) {
         for (const std::size_t i : occurrence->related) {
             const Finding& related = ofCase_.finding(i);
-            if (namesWhoIsAffected(related) && related.stepsFrom != nullptr) {
+            // A group is not reset while the records that it has read may come back.
+            const bool waitsForRecords = kGroupBeyondEnd.contains(related.id) &&
+                                         (holdsMissingSegment(fix()) || ofCase_.factsOf(related).uncomparedFile());
+            if (namesWhoIsAffected(related) && related.stepsFrom != nullptr && !waitsForRecords) {
                 return &related;
             }
         }
@@ -453,6 +458,19 @@ bool IncidentFacts::lacksRecordsOnRunningBroker() const
 {
     const auto runs = [this](std::size_t broker) { return ofCase_.subject().brokers()[broker].wasRunning(); };
     return lacksRecordsWithoutRepair() && std::ranges::any_of(brokers(), runs);
+}
+
+bool IncidentFacts::hasRecordsInStray() const
+{
+    return kRecordsInStray.contains(fix().id);
+}
+
+bool IncidentFacts::isGroupBeyondLeftover() const
+{
+    const auto hasLeftover = [this](const Finding* each) {
+        return ofCase_.factsOf(*each).uncomparedFile().has_value();
+    };
+    return !isNote() && kGroupBeyondEnd.contains(fix().id) && std::ranges::any_of(fixes(), hasLeftover);
 }
 
 bool IncidentFacts::overlapsBesideUnseenReplica() const

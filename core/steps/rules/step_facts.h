@@ -162,6 +162,10 @@ public:
     bool lacksRecordsOfUnseenReplica() const;
     /// Records are missing, no repair restores them, and a broker that lacks them runs, or ran during the copy.
     bool lacksRecordsOnRunningBroker() const;
+    /// A -stray directory has records that no replica serves.
+    bool hasRecordsInStray() const;
+    /// A group stands beyond the log end, and a file that is no part of the log has records from there.
+    bool isGroupBeyondLeftover() const;
     /// Segments overlap, and a replica outside the case may be able to replace them.
     bool overlapsBesideUnseenReplica() const;
 

@@ -22,11 +22,13 @@
 #include "core/steps/rules/accepted_loss.h"
 #include "core/steps/rules/destroyed_ends.h"
 #include "core/steps/rules/identity_steps.h"
+#include "core/steps/rules/leftover_steps.h"
 #include "core/steps/rules/only_copy.h"
 #include "core/steps/rules/room_steps.h"
 #include "core/steps/rules/safeguards.h"
 #include "core/steps/rules/step_parts.h"
 #include "core/steps/rules/stranded_steps.h"
+#include "core/steps/rules/stray_steps.h"
 #include "core/steps/rules/topic_id_steps.h"
 #include "core/steps/rules/zookeeper_steps.h"
 
@@ -71,6 +73,13 @@ CORE_TABLE StepRule kCaseRules[] = {
     {"ZooKeeper lost its data", &If::hasLostZooKeeperData, {give::rebuildZooKeeperData}, kFinal},
     // The way back depends on what the broker has written in its new place.
     {"unused log directory", &If::isOfUnusedLogDir, {give::serveStrandedRecords}},
+    // Their commands depend on which directory has more records, and on which disks they are.
+    {"records in a -stray directory", &If::hasRecordsInStray, {give::serveStrayRecords}, kFinal},
+    // The group has read records that may still be there. Its reset waits for the check after they were tried.
+    {"group beyond a leftover",
+     &If::isGroupBeyondLeftover,
+     {give::stopOwnBrokers, give::useLeftoverFile, give::check},
+     kFinal},
     // The general advice has no command, and must allow for KRaft.
     {"topic ID changed in ZooKeeper", &If::mayHaveLostTopicId, {give::adoptNewTopicId}, kFinal},
     // It must not be written again before anybody has seen it.

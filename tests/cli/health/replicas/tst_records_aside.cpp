@@ -1,0 +1,293 @@
+// Records that the broker does not serve, and that are still there: in rotated copies, in a -stray directory, or behind
+// a link. No step or repair calls them lost, and the steps bring them back.
+
+#include <QTest>
+
+#include <filesystem>
+
+#include "core/codec/codec.h"
+#include "tests/cli/case_steps.h"
+#include "tests/cli/check_answer.h"
+#include "tests/cli/log_bytes.h"
+#include "tests/support/paths.h"
+
+namespace fs = std::filesystem;
+
+class TestRecordsAside : public QObject {
+    Q_OBJECT
+
+    static constexpr const char* kClosedLog = "data/orders-0/00000000000000001178.log"; // offsets 1178 to 1699
+    static constexpr const char* kActiveLog = "data/orders-0/00000000000000002793.log"; // offsets 2793 to 3368
+    static constexpr const char* kStrayName = "orders-0.f1683430b6df47f288554073d0180fa8-stray";
+
+    // Where the batches with the offsets 2843 and 2891 begin in the active segment.
+    static constexpr std::size_t kPositionOf2843 = 3247;
+    static constexpr std::size_t kPositionOf2891 = 6836;
+
+    std::unique_ptr<test::StepBench> bench_;
+    std::string batches_; // of orders-0, before any damage
+
+    static test::CliRun run(const std::string& line) { return test::StepBench::run(line); }
+    static test::CheckAnswer check(const std::string& paths) { return test::CheckAnswer(run("check --json " + paths)); }
+    static std::string read(const std::string& path) { return test::asText(test::readFile(path)); }
+
+    static void write(const std::string& path, const std::string& bytes)
+    {
+        const std::vector<std::byte> plain = test::ofText(bytes);
+        if (path.ends_with(".gz")) {
+            test::writeFile(path, core::compress(core::CodecId::Gzip, 2, plain));
+        } else if (path.ends_with(".zst")) {
+            test::writeFile(path, core::compress(core::CodecId::Zstd, 2, plain));
+        } else {
+            test::writeFile(path, plain);
+        }
+    }
+
+    /// What a broker has in its file after it was emptied at `from`, and written on up to `to`.
+    static std::string writtenBetween(const std::string& log, std::size_t from, std::size_t to)
+    {
+        return std::string(from, '\0') + log.substr(from, to - from);
+    }
+
+    static bool givesUpOrResets(const test::CheckAnswer& answer)
+    {
+        const std::string steps = answer.steps().dump();
+        return test::mentions(steps, "--accept-loss") || test::mentions(steps, "--reset-offsets");
+    }
+
+    /// Runs the commands that change files, round by round, and returns what is wrong with them or with their result.
+    static std::string recoverWithoutLoss(const std::string& paths = "data")
+    {
+        constexpr int kMostRounds = 3;
+        for (int round = 0; round < kMostRounds && !test::StepBench::problems(paths).empty(); ++round) {
+            const test::CheckAnswer answer = check(paths);
+            if (givesUpOrResets(answer)) {
+                return answer.steps().dump();
+            }
+            test::Json changes = answer.steps();
+            std::erase_if(changes.get_ref<test::Json::array_t&>(), [](const test::Json& step) {
+                return step.at("kind") == "check" || test::mentions(step.at("command").dump(), "kafka-");
+            });
+            if (std::string failure = test::StepBench::follow({{"steps", changes}}); !failure.empty()) {
+                return failure;
+            }
+        }
+        return test::StepBench::problems(paths).empty() ? "" : run("check " + paths).out;
+    }
+
+    /// Leaves orders-0 as a broker does that finds it without partition.metadata. The new directory is in `data`.
+    static void markOrdersAsStray(const std::string& logDir)
+    {
+        const std::string stray = logDir + '/' + kStrayName;
+        fs::rename("data/orders-0", stray);
+        fs::create_directory("data/orders-0");
+        fs::rename(stray + "/partition.metadata", "data/orders-0/partition.metadata");
+        for (const char* const suffix : {".log", ".index", ".timeindex"}) {
+            write(std::string("data/orders-0/00000000000000000000") + suffix, "");
+        }
+        for (const char* const file : {"data/replication-offset-checkpoint", "data/recovery-point-offset-checkpoint"}) {
+            std::string lines = read(file);
+            const std::string old = "orders 0 3369";
+            write(file, lines.replace(lines.find(old), old.size(), "orders 0 0"));
+        }
+    }
+
+private Q_SLOTS:
+    void init()
+    {
+        bench_ = std::make_unique<test::StepBench>();
+        test::copyTree(test::sourceDir() + "/resources/demo", "data");
+        QCOMPARE(run("rebuild data/orders-0 --yes --backup earlier").exitCode, 0); // the demo has a corrupt index
+        batches_ = test::logBytesOf("data/orders-0");
+    }
+    void cleanup() { bench_.reset(); }
+
+    void anEmptiedSegmentIsRestoredFromItsCopy_data()
+    {
+        QTest::addColumn<QString>("segment");
+        QTest::addColumn<QString>("suffix");
+        for (const char* const suffix : {".1", ".1.gz", "-20270101", "-2027-01-01.zst", ".gz"}) {
+            QTest::newRow(suffix) << QString::fromLatin1(kClosedLog) << QString::fromLatin1(suffix);
+        }
+        QTest::newRow("active") << QString::fromLatin1(kActiveLog) << QStringLiteral(".1.gz");
+    }
+
+    void anEmptiedSegmentIsRestoredFromItsCopy()
+    {
+        QFETCH(QString, segment);
+        QFETCH(QString, suffix);
+        const std::string log = segment.toStdString();
+        write(log + suffix.toStdString(), read(log));
+        write(log, "");
+
+        QCOMPARE(test::causeOf(check("data").json().at("incidents").at(0), check("data").json()).at("id"),
+                 "seg-rotated");
+        QCOMPARE(recoverWithoutLoss(), "");
+        QVERIFY(test::logBytesOf("data/orders-0") == batches_);
+    }
+
+    void theRotationsOfASegmentThatWasWrittenOnAreJoined()
+    {
+        const std::string log = read(kActiveLog);
+        write(kActiveLog + std::string(".3.gz"), writtenBetween(log, 0, kPositionOf2843));
+        write(kActiveLog + std::string(".2.gz"), "");
+        write(kActiveLog + std::string(".1"), writtenBetween(log, kPositionOf2843, kPositionOf2891));
+        write(kActiveLog, writtenBetween(log, kPositionOf2891, log.size()));
+        fs::remove("data/.kafka_cleanshutdown");
+
+        QCOMPARE(check("data").evidence("seg-rotated").at("lastMissing"), 2890);
+        QCOMPARE(run("truncate data/orders-0 --to-offset 2793 --yes").exitCode, 4);
+        QCOMPARE(recoverWithoutLoss(), "");
+        QVERIFY(test::logBytesOf("data/orders-0") == batches_);
+    }
+
+    void onlyWhatNoCopyHasIsGivenUp()
+    {
+        const std::string log = read(kActiveLog);
+        write(kActiveLog + std::string(".2.gz"), writtenBetween(log, 0, kPositionOf2843));
+        write(kActiveLog, writtenBetween(log, kPositionOf2891, log.size()));
+
+        QCOMPARE(run("repair data --accept-loss --yes").exitCode, 0);
+        const std::string repaired = read(kActiveLog);
+        QVERIFY(repaired.starts_with(log.substr(0, kPositionOf2843)) &&
+                repaired.ends_with(log.substr(kPositionOf2891)));
+    }
+
+    void aBackupBesideAnEmptiedSegmentIsUsed()
+    {
+        write(kClosedLog + std::string(".bak"), read(kClosedLog));
+        write(kClosedLog, "");
+        QCOMPARE(recoverWithoutLoss(), "");
+        QVERIFY(test::logBytesOf("data/orders-0") == batches_);
+    }
+
+    void aCopyBesideAWholeSegmentIsNoProblem()
+    {
+        write(kClosedLog + std::string(".1.gz"), read(kClosedLog));
+        QVERIFY(check("data").isAllClear());
+    }
+
+    void noLossIsAcceptedBesideAFileThatMayHaveTheRecords_data()
+    {
+        QTest::addColumn<QString>("name");
+        QTest::addColumn<bool>("isReadable");
+        QTest::newRow("packed") << QStringLiteral("saved.gz") << true;
+        QTest::newRow("nfs") << QStringLiteral(".nfs000000000012abcd00000001") << true;
+        QTest::newRow("broken archive") << QStringLiteral("00000000000000001178.log.1.xz") << false;
+    }
+
+    void noLossIsAcceptedBesideAFileThatMayHaveTheRecords()
+    {
+        QFETCH(QString, name);
+        QFETCH(bool, isReadable);
+        const std::string copy = "data/orders-0/" + name.toStdString();
+        write(copy, isReadable ? read(kClosedLog)
+                               : std::string("\xfd"
+                                             "7zXZ\0 and no stream",
+                                             20));
+        write(kClosedLog, "");
+
+        QVERIFY(!givesUpOrResets(check("data")));
+        QCOMPARE(run("repair data --accept-loss --yes").exitCode, 4);
+        QVERIFY(fs::exists(copy) && fs::exists(kClosedLog));
+    }
+
+    void aStrayDirectoryIsPutBack_data()
+    {
+        QTest::addColumn<bool>("hasTopicId");
+        QTest::addColumn<bool>("isOnOtherDisk");
+        QTest::newRow("without a topic ID") << false << false;
+        QTest::newRow("with its topic ID") << true << false;
+        QTest::newRow("on the other disk") << false << true;
+    }
+
+    void aStrayDirectoryIsPutBack()
+    {
+        QFETCH(bool, hasTopicId);
+        QFETCH(bool, isOnOtherDisk);
+        const std::string logDir = isOnOtherDisk ? "disk2" : "data";
+        if (isOnOtherDisk) {
+            fs::create_directory(logDir);
+            QString identity = QString::fromStdString(read("data/meta.properties"));
+            identity.replace(QRegularExpression(QStringLiteral("directory.id=.*")),
+                             QStringLiteral("directory.id=b3RoZXItZGlzay1vZi1pdA"));
+            write(logDir + "/meta.properties", identity.toStdString());
+            fs::copy("data/.kafka_cleanshutdown", logDir);
+        }
+        markOrdersAsStray(logDir);
+        if (hasTopicId) {
+            fs::copy("data/orders-0/partition.metadata", logDir + '/' + kStrayName);
+        }
+
+        const std::string paths = isOnOtherDisk ? "data disk2" : "data";
+        QCOMPARE(check(paths).evidence("dir-stray-has-records").at("lastOffset"), 3368);
+        QVERIFY(test::mentions(run("check " + paths).out, "Do not start"));
+        QCOMPARE(recoverWithoutLoss(paths), "");
+        QVERIFY(test::logBytesOf(logDir + "/orders-0") == batches_);
+        QCOMPARE(read(logDir + "/orders-0/partition.metadata"),
+                 read(test::sourceDir() + "/resources/demo/orders-0/partition.metadata"));
+    }
+
+    void newRecordsAreExportedBeforeAStrayTakesTheirPlace()
+    {
+        markOrdersAsStray("data");
+        write("data/orders-0/00000000000000000000.log", read("data/prices-0/00000000000000000000.log"));
+        const std::string steps = check("data").steps().dump();
+        const std::size_t exportAt = steps.find("seglens records data/orders-0 ");
+        QVERIFY2(exportAt < steps.find("mv ") && test::mentions(steps, "mv -T data/" + std::string(kStrayName)),
+                 steps.c_str());
+    }
+
+    void aStrayOfTheSameLogOrAnotherTopicIsANote()
+    {
+        const std::string stray = std::string("data/") + kStrayName;
+        test::copyTree("data/orders-0", stray);
+        QVERIFY(check("data").isAllClear());
+
+        fs::remove_all(stray);
+        markOrdersAsStray("data");
+        fs::copy("data/prices-0/partition.metadata", stray);
+        QVERIFY(!check("data").has("dir-stray-has-records"));
+    }
+
+    void aStrayDirectoryFillsAGap()
+    {
+        test::copyTree("data/orders-0", std::string("data/") + kStrayName);
+        write(kClosedLog, "");
+        QCOMPARE(run("repair data --accept-loss --yes").exitCode, 4);
+        QCOMPARE(recoverWithoutLoss(), "");
+        QVERIFY(test::logBytesOf("data/orders-0") == batches_);
+    }
+
+    void whatALinkLeadsToIsNotLost_data()
+    {
+        QTest::addColumn<QString>("path");
+        QTest::newRow("closed segment") << QString::fromLatin1(kClosedLog);
+        QTest::newRow("active segment") << QString::fromLatin1(kActiveLog);
+        QTest::newRow("partition") << QStringLiteral("data/orders-0");
+    }
+
+    void whatALinkLeadsToIsNotLost()
+    {
+        QFETCH(QString, path);
+        const std::string link = path.toStdString();
+        fs::create_directory("unmounted");
+        fs::rename(link, "unmounted/target");
+        fs::create_symlink(fs::current_path() / "volume/target", link);
+
+        const test::CheckAnswer answer = check("data");
+        const std::string text = run("check data").out;
+        QVERIFY2(test::mentions(text, "volume/target") && test::mentions(text, "Do not start"), text.c_str());
+        QVERIFY2(!test::mentions(text, "DATA LOSS") && !givesUpOrResets(answer), text.c_str());
+        QCOMPARE(answer.loss().at("missing"), 0);
+        for (const char* const command : {"repair data --accept-loss", "truncate data/orders-0 --to-offset 554"}) {
+            QVERIFY2(run(command + std::string(" --yes")).exitCode != 0, command);
+        }
+
+        fs::rename("unmounted", "volume");
+        QVERIFY(check("data").isAllClear());
+    }
+};
+
+QTEST_GUILESS_MAIN(TestRecordsAside)
+#include "tst_records_aside.moc"
