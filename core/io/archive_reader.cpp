@@ -30,6 +30,13 @@ std::string lastEndingCut(const std::string& name)
     return dot == std::string::npos || dot == 0 ? base : base.substr(0, dot);
 }
 
+bool isNamedLikeCompressedTar(const std::string& name)
+{
+    const auto endsName = [&name](std::string_view ending) { return name.ends_with(ending); };
+    constexpr std::string_view kEndings[] = {".tar", ".tgz", ".tzst", ".txz", ".tbz", ".tbz2", ".tlz4"};
+    return lastEndingCut(name).ends_with(".tar") || std::ranges::any_of(kEndings, endsName);
+}
+
 EntryKind kindOfMember(unsigned type)
 {
     return type == AE_IFREG || type == 0 ? EntryKind::File : type == AE_IFDIR ? EntryKind::Directory : EntryKind::Other;
@@ -83,18 +90,29 @@ private:
     Status pass()
     {
         archive* const a = reader_.get();
-        // Named one by one: "all" would start other programs for some formats.
-        archive_read_support_format_tar(a);
-        archive_read_support_format_zip(a);
-        archive_read_support_filter_gzip(a);
-        archive_read_support_filter_zstd(a);
         if (source_.kind() == ArchiveKind::Compressed) {
+            // Skipped members and padding count too; the second term is for headers.
+            decompressed_.emplace(source_, context_, tree_.limits().unpackedBytes + tree_.limits().nameBytes);
+        }
+        const bool isSingleFile = decompressed_ && isSingleFileByHead(decompressed_->peek());
+        if (isSingleFile && decompressed_->peek().empty()) {
+            return addEmptyFile();
+        }
+
+        // Named one by one: "all" would start other programs for some formats.
+        if (!isSingleFile) {
+            archive_read_support_format_tar(a);
+            archive_read_support_format_zip(a);
+            archive_read_support_filter_gzip(a);
+            archive_read_support_filter_zstd(a);
+        }
+        if (isSingleFile) {
             archive_read_support_format_raw(a);
+        } else if (decompressed_) {
+            archive_read_support_format_raw(a); // after tar, or it would take a tar that is cut off in its first header
             // GNU tar writes one block of zeros too many if a file shrinks while it is read, as an index does when its
             // segment is rolled. That block must not be taken for the end of the archive.
             archive_read_set_format_option(a, "tar", "read_concatenated_archives", "1");
-            // Skipped members and padding count too; the second term is for headers.
-            decompressed_.emplace(source_, context_, tree_.limits().unpackedBytes + tree_.limits().nameBytes);
         } else if (source_.kind() == ArchiveKind::SevenZip) {
             archive_read_support_format_7zip(a);
         } else if (source_.kind() == ArchiveKind::Rar) {
@@ -106,6 +124,28 @@ private:
             return context_.stopRequested() ? Status(cancelled()) : Status(Done{});
         }
         return members();
+    }
+
+    /// libarchive takes leading zeros for the end of an empty tar, and has no format for an empty file. Segments and
+    /// indexes can be either.
+    bool isSingleFileByHead(Bytes head) const
+    {
+        if (isNamedLikeCompressedTar(tree_.name())) {
+            return false;
+        }
+        if (head.empty()) {
+            return decompressed_->failure().empty();
+        }
+        return head.front() == std::byte{0} && !containsTarHeader(head);
+    }
+
+    Status addEmptyFile()
+    {
+        ArchiveTree::Member member{.source = ownSource_};
+        member.entry.mode = 0644;
+        member.entry.identity = newIdentity();
+        const Result<std::string> added = tree_.add(lastEndingCut(tree_.name()), std::move(member));
+        return added ? Status(Done{}) : Status(added.error());
     }
 
     Status verifyCompression()

@@ -31,8 +31,12 @@ DecompressedStream::DecompressedStream(ArchiveSource& source, const RunContext& 
     , maxBytes_(maxBytes)
 {
     archive_read_support_format_raw(raw_.get());
+    archive_read_support_format_empty(raw_.get());
     archive_entry* entry = nullptr;
-    if (source.openIn(raw_.get()) != ARCHIVE_OK || archive_read_next_header(raw_.get(), &entry) != ARCHIVE_OK) {
+    const int code =
+        source.openIn(raw_.get()) == ARCHIVE_OK ? archive_read_next_header(raw_.get(), &entry) : ARCHIVE_FATAL;
+    ended_ = code == ARCHIVE_EOF; // the compressed file is empty
+    if (code != ARCHIVE_OK && !ended_) {
         keepFailure();
     }
     beginGzipMember();
@@ -59,8 +63,17 @@ void DecompressedStream::drain()
     }
 }
 
+Bytes DecompressedStream::peek()
+{
+    peeked_ = next();
+    return peeked_;
+}
+
 Bytes DecompressedStream::next()
 {
+    if (!peeked_.empty()) {
+        return std::exchange(peeked_, {});
+    }
     if (context_.stopRequested() || overLimit()) {
         failure_ = "stopped";
     }

@@ -33,6 +33,8 @@ public:
     int openIn(archive* reader);
     /// The next block; nothing at the end and after a failure.
     Bytes next();
+    /// The block that next() will return.
+    Bytes peek();
     /// Reads the rest, so that the checksums are verified.
     void drain();
 
@@ -60,6 +62,7 @@ private:
     std::unique_ptr<inflate_state> gzip_ = std::make_unique<inflate_state>();
     std::optional<isal_gzip_header> gzipHeader_;                                           // while it is being read
     std::unique_ptr<ZSTD_DCtx, std::size_t (*)(ZSTD_DCtx*)> zstd_{nullptr, ZSTD_freeDCtx}; // null for gzip
+    Bytes peeked_ = {};
     bool betweenMembers_ = false;
     bool ended_ = false;
     std::string failure_;
