@@ -1,14 +1,17 @@
 // Recognises segments and archives that were altered on their way from the broker, so that the user is told to copy
-// them again, and not to repair them. A .log file is tested for base64 or a hex dump, then for a change of character
-// encoding, and last for added carriage returns. For an archive, only byte order marks, replacement characters and the
-// line ends are looked at. Nothing is converted back.
+// them again, and not to repair them. A .log file is tested for base64 or a hex dump, then for replaced zeros and a
+// change of character encoding, and last for changed line ends. For an archive, only byte order marks, replacement
+// characters and the line ends are looked at. Nothing is converted back.
 
 #include "core/input/text_conversion.h"
 
 #include <algorithm>
+#include <array>
+#include <set>
 
 #include "core/base/escape.h"
 #include "core/format/batch.h"
+#include "core/input/changed_line_ends.h"
 #include "core/input/pasted_bytes.h"
 #include "core/io/archive_signature.h"
 
@@ -17,6 +20,7 @@ namespace core {
 namespace {
 
 constexpr std::string_view kUtf16Mark = "\xff\xfe";
+constexpr std::string_view kBigEndianUtf16Mark = "\xfe\xff";
 
 std::string_view headText(Bytes bytes, std::size_t length)
 {
@@ -28,25 +32,59 @@ Bytes textAsBytes(std::string_view text)
     return std::as_bytes(std::span(text.data(), text.size()));
 }
 
-/// The number of line feeds, or 0 if one of them has no CR before it.
-std::size_t lineEndsIfAllCrLf(std::string_view text)
+/// Every batch has zeros, beginning with those of its base offset.
+bool hasLostItsZeros(Bytes log)
 {
-    std::size_t count = 0;
-    for (std::size_t at = text.find('\n'); at != std::string_view::npos; at = text.find('\n', at + 1), ++count) {
-        if (at == 0 || text[at - 1] != '\r') {
-            return 0;
-        }
+    const std::string_view head = headText(log, kConversionHeadBytes);
+    if (head.find('\0') != std::string_view::npos) {
+        return false;
     }
-    return count;
+
+    // Unlike text that has overwritten the file, it still has the small numbers of a header, or the -1 of a null key.
+    const std::string_view header = head.substr(0, 2 * kMinBatchBytesV2);
+    const std::string_view unmarked = header.substr(header.starts_with(kUtf8Mark) ? kUtf8Mark.size() : 0);
+    const bool hasMagic = header.find_first_of("\1\2") != std::string_view::npos;
+    if (unmarked.starts_with("    ")) {
+        return hasMagic || header.find("\xff\xff\xff\xff") != std::string_view::npos;
+    }
+
+    // Random bytes have a zero within this length, and a pattern that fills a block has few different ones.
+    constexpr std::size_t kBeyondChance = 2'048;
+    constexpr std::size_t kFewestValues = 17;
+    return hasMagic && head.size() >= kBeyondChance && std::set<char>(head.begin(), head.end()).size() >= kFewestValues;
 }
 
-std::size_t leadingValidBatches(Bytes log)
+/// The timestamps and checksums of a broker's file are no valid UTF-8. They become so if each byte is taken for a
+/// Latin-1 character, or if those above 127 are dropped or replaced by "?".
+bool hasBecomeUtf8(Bytes log)
 {
-    std::size_t count = 0;
-    for (auto batch = validBatchAt(log, 0); batch; batch = validBatchAt(log, batch->end())) {
-        ++count;
+    // A page of zeros before a large text value is valid UTF-8 too, but has no header.
+    constexpr std::size_t kMagicBefore = 32;
+    constexpr std::ptrdiff_t kFewestOtherThanZero = 24;
+    const std::string_view header = headText(log, 2 * kMinBatchBytesV2);
+    const bool hasHeader = header.starts_with(std::string(3, '\0')) && header.find_first_of("\1\2") < kMagicBefore &&
+                           std::ssize(header) - std::ranges::count(header, '\0') >= kFewestOtherThanZero;
+    if (!hasHeader || header.size() < kMinBatchBytesV2) {
+        return false;
     }
-    return count;
+
+    // The head can end within a character, so it is only tested up to the last ASCII one.
+    std::string_view head = headText(log, kConversionHeadBytes);
+    for (int i = 0; i < 3 && static_cast<unsigned char>(head.back()) > 0x7f; ++i) {
+        head.remove_suffix(1);
+    }
+    return isUtf8(head);
+}
+
+/// An editor puts a byte order mark in front of the zeros of the base offset, or of the spaces that it made of them.
+bool beginsWithByteOrderMark(std::string_view head)
+{
+    const std::string blanks("\0 ", 2);
+    return std::ranges::any_of(std::array{kUtf8Mark, kUtf16Mark, kBigEndianUtf16Mark}, [&](std::string_view mark) {
+        const bool isBeforeBlanks =
+            head.starts_with(mark) && head.find_first_not_of(blanks, mark.size()) >= mark.size() + 3;
+        return isBeforeBlanks && head.find_first_of("\1\2") != std::string_view::npos;
+    });
 }
 
 /// A log begins with the zeros of its base offset, and every header has bytes that are no UTF-8.
@@ -56,6 +94,9 @@ bool isReencodedLog(Bytes log)
     const std::string_view head = headText(log, 3 * kMinBatchBytesV2);
     const std::string zeros(3, '\0');
     if (head.starts_with(std::string(kUtf16Mark) + zeros + zeros) || head.starts_with(std::string(kUtf8Mark) + zeros)) {
+        return true;
+    }
+    if (beginsWithByteOrderMark(head) || hasBecomeUtf8(log)) {
         return true;
     }
 
@@ -93,10 +134,20 @@ std::optional<TextConversion> encodingOfLog(Bytes log)
 const char* conversionSentence(TextConversion conversion)
 {
     switch (conversion) {
-    case TextConversion::LineEnds:
+    case TextConversion::AddedCarriageReturns:
         return CORE_TEXT("core", "%1 was altered in transit: a carriage return was added before every line feed. FTP "
                                  "text mode does this, and so does a terminal (ssh, docker or kubectl with -t). Do not "
                                  "repair the file. Copy it again in binary mode, preferably as a tar file");
+    case TextConversion::OtherLineEnds:
+        return CORE_TEXT("core",
+                         "%1 was altered in transit: its line ends were converted, for example by an editor, "
+                         "dos2unix or FTP text mode. Do not repair it. Copy it again in binary mode, preferably "
+                         "as a tar file");
+    case TextConversion::ZerosReplaced:
+        return CORE_TEXT("core",
+                         "%1 was altered in transit: its zero bytes were replaced or removed, as when a text "
+                         "editor such as Notepad saves a file. Do not repair it. Get the file again, and do not "
+                         "open it in an editor");
     case TextConversion::Base64:
         return CORE_TEXT("core", "%1 was altered in transit: it contains base64 text instead of binary segment data. "
                                  "Do not repair it. Decode it with base64 -d, or copy it again as a tar file");
@@ -117,31 +168,24 @@ const char* conversionSentence(TextConversion conversion)
 
 bool mayBeConverted(Bytes head)
 {
-    return encodingOfLog(head) || isReencodedLog(head) || lineEndsIfAllCrLf(textOf(head)) > 0;
+    return encodingOfLog(head) || hasLostItsZeros(head) || isReencodedLog(head) || lineEndsIfAllCrLf(textOf(head)) > 0;
 }
 
 std::optional<TextConversion> conversionOfLog(Bytes log)
 {
-    constexpr std::size_t kTriedBytes = std::size_t{4} << 20;
     if (const std::optional<TextConversion> encoding = encodingOfLog(log)) {
         return encoding;
+    }
+
+    if (hasLostItsZeros(log)) {
+        return TextConversion::ZerosReplaced;
     }
 
     // An intact batch can have those bytes by chance, and its CRC clears it.
     if (isReencodedLog(log) && !validBatchAt(log, 0)) {
         return TextConversion::Reencoded;
     }
-
-    // Remove the CR before each LF, and see whether more batches are valid then.
-    const std::string_view text = headText(log, kTriedBytes);
-    std::string undone;
-    for (std::size_t i = 0; i < text.size(); ++i) {
-        if (!text.substr(i).starts_with("\r\n")) {
-            undone += text[i];
-        }
-    }
-    const bool isImproved = leadingValidBatches(textAsBytes(undone)) > leadingValidBatches(textAsBytes(text));
-    return isImproved ? std::optional(TextConversion::LineEnds) : std::nullopt;
+    return changedLineEndsOf(log);
 }
 
 std::optional<TextConversion> conversionOfArchive(Bytes archive)
@@ -160,7 +204,7 @@ std::optional<TextConversion> conversionOfArchive(Bytes archive)
     const bool isPlain = archiveKind(textAsBytes(text.substr(0, kArchiveHeadBytes))) == ArchiveKind::Tar;
     // So without the added CRs, its size must be a multiple of the block size, which is kArchiveHeadBytes.
     const bool fits = !isPlain || (archive.size() - added) % kArchiveHeadBytes == 0;
-    return added >= kBeyondChance && fits ? std::optional(TextConversion::LineEnds) : std::nullopt;
+    return added >= kBeyondChance && fits ? std::optional(TextConversion::AddedCarriageReturns) : std::nullopt;
 }
 
 std::size_t bannerBytes(Bytes file)
@@ -177,7 +221,7 @@ std::size_t bannerBytes(Bytes file)
 
 std::string narrowedText(std::string_view content)
 {
-    const bool bigEndian = content.starts_with("\xfe\xff");
+    const bool bigEndian = content.starts_with(kBigEndianUtf16Mark);
     if (!bigEndian && !content.starts_with("\xff\xfe")) {
         return std::string(content.substr(content.starts_with(kUtf8Mark) ? kUtf8Mark.size() : 0));
     }

@@ -9,10 +9,12 @@
 namespace core {
 
 enum class TextConversion : std::uint8_t {
-    LineEnds,  // FTP in text mode and terminals put a CR before each LF
-    Reencoded, // PowerShell writes UTF-16, and other programs replace what is no UTF-8
-    Base64,    // someone encoded the file to get it through a terminal or a chat, and kept its name
-    HexDump,   // the same with xxd or the like
+    AddedCarriageReturns, // FTP in text mode and terminals put a CR before each LF
+    OtherLineEnds,        // dos2unix, an editor or a script has removed or replaced them
+    ZerosReplaced,        // Notepad saves a space for each zero byte, and a shell variable drops it
+    Reencoded,            // PowerShell writes UTF-16, and other programs replace what is no UTF-8
+    Base64,               // someone encoded the file to get it through a terminal or a chat, and kept its name
+    HexDump,              // the same with xxd or the like
 };
 
 /// Enough for mayBeConverted().
@@ -20,7 +22,7 @@ inline constexpr std::size_t kConversionHeadBytes = std::size_t{16} << 10;
 
 /// Quickly false for nearly every .log file that a broker wrote.
 bool mayBeConverted(Bytes head);
-/// Of a .log file. Added line ends count only if removing them makes a checksum right.
+/// Of a .log file. Changed line ends are only looked for near its beginning (changed_line_ends.h).
 std::optional<TextConversion> conversionOfLog(Bytes log);
 /// Of a file that should be an archive, and cannot be read as one.
 std::optional<TextConversion> conversionOfArchive(Bytes archive);

@@ -14,6 +14,7 @@
 #include "core/format/batch.h"
 #include "core/format/file_name.h"
 #include "core/format/index.h"
+#include "core/input/changed_line_ends.h"
 #include "core/input/log_dir_set.h"
 #include "core/input/lone_file.h"
 #include "core/input/placeholders.h"
@@ -34,6 +35,18 @@ std::optional<TextConversion> conversionOfFile(const Directory& logDir, const st
     const Result<FileContent> head = logDir.readPart(path, 0, kConversionHeadBytes);
     const Result<FileContent> log = head && mayBeConverted(head.value().bytes()) ? logDir.open(path) : Error{};
     return log ? conversionOfLog(log.value().bytes()) : std::nullopt;
+}
+
+/// Reads only a few batches, since most corrupt files were not converted.
+std::optional<TextConversion> changedLineEndsAt(const Directory& logDir, const std::string& path, std::uint64_t pos)
+{
+    constexpr std::size_t kBatches = 3;
+    Result<FileContent> part = logDir.readPart(path, pos, kConversionHeadBytes);
+    const std::optional<BatchHeader> first = part ? readTornHeader(part.value().bytes()) : std::nullopt;
+    if (first && first->size <= kLineEndWindowBytes && kBatches * first->size > kConversionHeadBytes) {
+        part = logDir.readPart(path, pos, kBatches * first->size);
+    }
+    return part ? changedLineEndsOf(part.value().bytes()) : std::nullopt;
 }
 
 /// Nobody downloads a log dir file by file. There, such text has overwritten the records, which is for the checks.
@@ -79,10 +92,11 @@ public:
         for (const Offset base : std::span(bases_).first(std::min(bases_.size(), kSampledSegments))) {
             const std::string path = pathOf(base, ".log");
             if (const std::optional<TextConversion> conversion = conversionOfFile(logDir_, path)) {
-                // A transfer converts all files alike, whereas people encode them one by one.
-                const bool isEncoded = conversion == TextConversion::Base64 || conversion == TextConversion::HexDump;
+                // A transfer converts all files alike, whereas people encode or edit them one by one.
+                const bool isByHand = conversion == TextConversion::Base64 || conversion == TextConversion::HexDump ||
+                                      conversion == TextConversion::ZerosReplaced;
                 const bool isOnlyFile = bases_.size() == 1 && logDir_.displayPath(dir_) == copy;
-                return conversionError(*conversion, isEncoded || isOnlyFile ? logDir_.displayPath(path) : copy);
+                return conversionError(*conversion, isByHand || isOnlyFile ? logDir_.displayPath(path) : copy);
             }
         }
         if (hasAppleDouble()) {
@@ -225,9 +239,12 @@ Opened withTransitDamage(Opened opened)
     return withFailures(std::move(opened), "copy:" + path, std::move(failures));
 }
 
-void recordIfAlteredInTransit(const Directory& logDir, const std::string& segmentPath)
+void recordIfAlteredInTransit(const Directory& logDir, const std::string& segmentPath, std::uint64_t corruptAt)
 {
-    const std::optional<TextConversion> conversion = conversionOfFile(logDir, segmentPath);
+    std::optional<TextConversion> conversion = conversionOfFile(logDir, segmentPath);
+    if (!conversion) {
+        conversion = changedLineEndsAt(logDir, segmentPath, corruptAt);
+    }
     const std::string path = logDir.displayPath(segmentPath);
     std::optional<Error> error =
         conversion ? conversionError(*conversion, path) : placeholderErrorOf(logDir, segmentPath);

@@ -11,8 +11,9 @@ namespace core {
 /// damage concerns a whole copy, so a log dir is only searched if a sample of its partitions has some.
 Opened withTransitDamage(Opened opened);
 
-/// For a .log file that looks corrupt. If it alone was converted or encoded, the sample may have missed it.
-void recordIfAlteredInTransit(const Directory& logDir, const std::string& segmentPath);
+/// For a .log file that looks corrupt from the position `corruptAt` on. The sample may have missed it, and does not see
+/// line ends that were removed.
+void recordIfAlteredInTransit(const Directory& logDir, const std::string& segmentPath, std::uint64_t corruptAt);
 
 /// The failures count for as long as the directory of the result lives, or until `path` is opened again.
 Opened withFailures(Opened opened, const std::string& path, std::vector<ReadFailure> failures);

@@ -408,8 +408,9 @@ void CheckContext::report(FindingDraft finding)
         }
     }
     const bool isOfCorruptLog = finding.has(Trait::CorruptLog | Trait::CorruptHeader) && finding.file.ends_with(".log");
-    if (isOfCorruptLog && finding.severity != Severity::Info) {
-        recordIfAlteredInTransit(*partition_.directory, joinPath(partition_.dir, finding.file));
+    if (isOfCorruptLog && finding.severity != Severity::Info && !reported_.contains({finding.id, finding.file})) {
+        recordIfAlteredInTransit(*partition_.directory, joinPath(partition_.dir, finding.file),
+                                 finding.places.empty() ? 0 : finding.places.front().filePos);
     }
     // Also where nobody asked: another row may depend on it.
     reported_.emplace(std::pair(finding.id, finding.file), !recording_);
