@@ -21,6 +21,7 @@
 #include "core/input/text_conversion.h"
 #include "core/input/web_page.h"
 #include "core/io/pages_behind.h"
+#include "core/segment/unfinished_copy.h"
 
 namespace core {
 
@@ -231,6 +232,9 @@ Opened withTransitDamage(Opened opened)
         addTransitDamage(failures, *member.directory, opened.partitionDir,
                          member.directory->displayPath(opened.partitionDir));
         std::ranges::move(placeholdersIn(*member.directory, opened.partitionDir), std::back_inserter(failures));
+        if (std::optional<ReadFailure> unfinished = unfinishedCopyIn(member.directory, opened.partitionDir)) {
+            failures.push_back(std::move(*unfinished));
+        }
         if (const auto* const saved = dynamic_cast<const LoneFile*>(member.directory.get())) {
             addFailedDownloads(failures, *saved);
         }

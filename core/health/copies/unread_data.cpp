@@ -157,7 +157,9 @@ void addReadFailures(Coverage& coverage, const std::vector<ReadFailure>& failure
 {
     for (const ReadFailure& failure : failures) {
         coverage.addUnreadable(failure.error);
-        if (const bool isCutOff = failure.member && !failure.othersPresent; isCutOff) {
+        // The error of an unfinished copy, which is cut off too, already says what to do.
+        const bool isOfArchive = failure.error.code != Errc::Unsupported;
+        if (const bool isCutOff = failure.member && !failure.othersPresent; isCutOff && isOfArchive) {
             coverage.unreadable.push_back(
                 sentence(CORE_TEXT("core", "The archive is incomplete, and the rest was not sent. Ask for it again.")));
         }

@@ -14,6 +14,7 @@
 #include "core/payload/cluster_state.h"
 #include "core/segment/metadata_snapshots.h"
 #include "core/segment/open_copy.h"
+#include "core/segment/unfinished_copy.h"
 
 namespace core {
 
@@ -411,6 +412,9 @@ void CheckContext::report(FindingDraft finding)
     if (isOfCorruptLog && finding.severity != Severity::Info && !reported_.contains({finding.id, finding.file})) {
         recordIfAlteredInTransit(*partition_.directory, joinPath(partition_.dir, finding.file),
                                  finding.places.empty() ? 0 : finding.places.front().filePos);
+    }
+    if (finding.severity != Severity::Info && !hasProblem_) {
+        recordIfUnfinished(partition_);
     }
     // Also where nobody asked: another row may depend on it.
     reported_.emplace(std::pair(finding.id, finding.file), !recording_);

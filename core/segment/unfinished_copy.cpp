@@ -1,0 +1,228 @@
+// A file with a temporary name shows an unfinished copy, unless
+//   - the file that it was to become is there, and is no smaller,
+//   - retention has deleted its segment since, or
+//   - it is a segment that provably has all its batches, so that only the rename is left (renamed_logs.h).
+
+#include "core/segment/unfinished_copy.h"
+
+#include <algorithm>
+#include <array>
+
+#include "core/input/lone_file.h"
+#include "core/io/pages_behind.h"
+
+namespace core {
+
+namespace {
+
+/// Opening a log dir must stay instant.
+constexpr std::size_t kNamesSearchedForTransfers = 10'000;
+
+constexpr auto kEndingsOfTransfers = std::to_array<std::string_view>({
+    ".filepart",   // WinSCP
+    ".part",       // Firefox, KDE
+    ".partial",    // rclone
+    ".crdownload", // Chrome, Edge
+    ".opdownload", // Opera
+    ".download",   // Safari
+    "_.gstmp",     // gsutil
+    "._COPYING_",  // hdfs dfs
+});
+
+/// rsync writes NAME as ".NAME.Xq3z9K".
+bool isTemporaryNameOfRsync(const std::string& name, const std::string& kafkaName)
+{
+    constexpr std::size_t kRandomCharacters = 6;
+    const std::string stem = '.' + kafkaName + '.';
+    return name.starts_with(stem) && name.size() == stem.size() + kRandomCharacters;
+}
+
+/// Returns the name of Kafka's that the file was to get. It is empty unless `name` is a temporary one of a transfer.
+std::string targetOfTransfer(const std::string& name)
+{
+    const bool hasEnding =
+        std::ranges::any_of(kEndingsOfTransfers, [&name](std::string_view ending) { return name.ends_with(ending); });
+    const bool isKafkasOwn = name.ends_with(".checkpoint.part"); // a metadata snapshot that is being written
+    if ((!hasEnding && !name.starts_with('.')) || isKafkasOwn || name.starts_with("._")) {
+        return {};
+    }
+    std::string target = embeddedKafkaName(name);
+    return hasEnding || isTemporaryNameOfRsync(name, target) ? target : std::string();
+}
+
+Error unfinishedCopyError(const std::string& path)
+{
+    return makeError(Errc::Unsupported,
+                     CORE_TEXT("core", "The copy is unfinished: %1 is the temporary file of a transfer that did not "
+                                       "complete. Do not rename or repair it. Copy the files again"),
+                     {arg::path(path)});
+}
+
+/// By any file, since the .log file of the next segment may not have arrived. Nothing for the active segment.
+std::optional<Offset> baseAfter(const PartitionDir& partition, Offset base)
+{
+    std::optional<Offset> next;
+    for (const NamedFile& file : partition.files) {
+        const bool showsSegment = file.name.kind == FileKind::Log || file.name.kind == FileKind::OffsetIndex;
+        if (showsSegment && file.name.state == FileState::Live && file.name.base > base) {
+            next = std::min(next.value_or(*file.name.base), *file.name.base);
+        }
+    }
+    return next;
+}
+
+bool isBelowLogStart(const PartitionDir& partition, Offset base)
+{
+    Offset start = partition.logStartCheckpoint.value_or(Offset{});
+    if (partition.leaderEpochs && !partition.leaderEpochs->entries.empty()) {
+        start = std::max(start, partition.leaderEpochs->entries.front().startOffset);
+    }
+    const std::optional<Offset> next = baseAfter(partition, base);
+    return next && *next <= start;
+}
+
+/// Whether the file consists of valid batches, which reach the next segment or the end that a clean shutdown recorded.
+bool isWholeSegment(const PartitionDir& partition, const std::string& name, Offset base)
+{
+    std::optional<Offset> end = baseAfter(partition, base);
+    if (!end && partition.root->cleanMarker) {
+        end = partition.recoveryPoint;
+    }
+    const Result<FileContent> log = end ? openFile(partition, name) : Error{};
+    if (!log) {
+        return false;
+    }
+
+    PagesBehind pages(log.value());
+    for (auto batch = validBatchAt(log.value().bytes(), 0); batch;
+         batch = validBatchAt(log.value().bytes(), batch->end())) {
+        pages.reached(batch->end());
+        if (batch->end() == log.value().size()) {
+            return batch->nextOffset() == *end;
+        }
+    }
+    return false;
+}
+
+/// `files` are all that lie beside it.
+bool isSuperseded(const NamedFile& temporary, const std::string& target, const std::vector<NamedFile>& files)
+{
+    return std::ranges::any_of(files, [&](const NamedFile& file) {
+        return file.entry.name == target && file.entry.size >= temporary.entry.size;
+    });
+}
+
+/// Returns the name of a file that shows an unfinished copy, if there is one.
+std::optional<std::string> unfinishedFileOf(const PartitionDir& partition)
+{
+    for (const NamedFile& file : partition.files) {
+        const std::string target = targetOfTransfer(file.entry.name);
+        if (target.empty() || isSuperseded(file, target, partition.files)) {
+            continue;
+        }
+        const FileName parsed = parseFileName(target);
+        const bool isOutdated = parsed.base && isBelowLogStart(partition, *parsed.base);
+        const bool isSegment = parsed.base && parsed.kind == FileKind::Log;
+        if (!isOutdated && !(isSegment && isWholeSegment(partition, file.entry.name, *parsed.base))) {
+            return file.entry.name;
+        }
+    }
+    return std::nullopt;
+}
+
+class TransferSearch {
+public:
+    explicit TransferSearch(std::shared_ptr<const Directory> logDir)
+        : logDir_(std::move(logDir))
+    {
+    }
+
+    /// Returns the path of the temporary file, as it is shown.
+    std::optional<std::string> inPartition(const std::string& dir)
+    {
+        const std::vector<DirEntry> entries = namesIn(dir);
+        // A saved file is shown under Kafka's name, and nothing beside it could prove it whole.
+        if (dynamic_cast<const RenamedFiles*>(logDir_.get()) != nullptr) {
+            for (const DirEntry& entry : entries) {
+                std::string path = logDir_->displayPath(joinPath(dir, entry.name));
+                if (!targetOfTransfer(lastName(path)).empty()) {
+                    return path;
+                }
+            }
+        }
+
+        const auto isTemporary = [](const DirEntry& entry) { return !targetOfTransfer(entry.name).empty(); };
+        if (std::ranges::none_of(entries, isTemporary)) {
+            return std::nullopt;
+        }
+        const auto root = readRoot(*logDir_);
+        const Result<PartitionDir> partition = root ? glancePartition(logDir_, dir, root.value()) : root.error();
+        const std::optional<std::string> name = partition ? unfinishedFileOf(partition.value()) : std::nullopt;
+        return name ? std::optional(logDir_->displayPath(joinPath(dir, *name))) : std::nullopt;
+    }
+
+    std::optional<std::string> inLogDir()
+    {
+        const std::vector<DirEntry> entries = namesIn("");
+        for (const DirEntry& entry : entries) {
+            const std::string target = targetOfTransfer(entry.name);
+            if (isRootFile(parseFileName(target).kind) && entryNamed(entries, target) == nullptr) {
+                return logDir_->displayPath(entry.name);
+            }
+            if (entry.kind != EntryKind::Directory || searched_ >= kNamesSearchedForTransfers) {
+                continue;
+            }
+            if (std::optional<std::string> found = inPartition(entry.name)) {
+                return found;
+            }
+        }
+        return std::nullopt;
+    }
+
+private:
+    std::vector<DirEntry> namesIn(const std::string& dir)
+    {
+        Result<std::vector<DirEntry>> entries = logDir_->names(dir);
+        if (!entries) {
+            return {};
+        }
+        searched_ += entries.value().size();
+        return std::move(entries).value();
+    }
+
+    std::shared_ptr<const Directory> logDir_;
+    std::size_t searched_ = 0;
+};
+
+} // namespace
+
+std::optional<ReadFailure> unfinishedCopyIn(const std::shared_ptr<const Directory>& logDir, const std::string& onlyDir)
+{
+    TransferSearch search(logDir);
+    const std::optional<std::string> file = onlyDir.empty() ? search.inLogDir() : search.inPartition(onlyDir);
+    if (!file) {
+        return std::nullopt;
+    }
+
+    // A saved file stands for itself. Any other copy is like an archive that is cut off in that file.
+    if (dynamic_cast<const LoneFile*>(logDir.get()) != nullptr) {
+        return ReadFailure{.path = *file, .error = unfinishedCopyError(*file)};
+    }
+    const std::string target = joinPath(parentPath(*file), targetOfTransfer(lastName(*file)));
+    return ReadFailure{.path = logDir->displayPath(onlyDir), .error = unfinishedCopyError(*file), .member = target};
+}
+
+void recordIfUnfinished(const PartitionDir& partition)
+{
+    const std::optional<std::string> name = unfinishedFileOf(partition);
+    if (!name) {
+        return;
+    }
+    // A new ReadFailures has only those of the open copies, and so what unfinishedCopyIn() has found.
+    const std::string dir = partition.directory->displayPath(partition.dir);
+    if (ReadFailures().affecting(dir).empty()) {
+        ReadFailures::record(joinPath(dir, targetOfTransfer(*name)), unfinishedCopyError(joinPath(dir, *name)));
+    }
+}
+
+} // namespace core
