@@ -8,6 +8,7 @@
 #include "core/base/kafka_names.h"
 #include "core/case/case_evidence.h"
 #include "core/health/catalogue/copy_rows.h"
+#include "core/health/copies/short_reads.h"
 #include "core/health/dirs/root_check.h"
 #include "core/health/left_out_kinds.h"
 #include "core/health/replicas/copied_replica.h"
@@ -18,6 +19,8 @@
 namespace core {
 
 namespace {
+
+constexpr FindingSet kSayEndIsLost{.ids = "seg-active-missing ck-hw-beyond-leo ck-rp-beyond-leo"};
 
 /// Whether `holds` is true for the place of any row that has the finding.
 bool anyCopyRowHolds(const Finding& finding, const std::function<bool(CopyPlace)>& holds)
@@ -74,6 +77,7 @@ public:
     PartitionJudge(const PartitionDir& partition, const Broker& broker, const LogStory* story)
         : partition_(partition)
         , broker_(broker)
+        , story_(story)
         , window_(partition, broker)
         , hasLostEnd_(CopyOrder(partition, broker).endByAllFiles(story) == CopiedEnd::Lost)
         , lacksOffsetIndexes_(window_.showsDeletedIndexes(FileKind::OffsetIndex))
@@ -94,6 +98,12 @@ public:
         const auto isOwnCut = [](const Finding& each) {
             return isProblem(each) && !each.copyExplains && kCutsOfLog.contains(each.id);
         };
+        // A failed read that no other damage accounts for has met the end at which the copy only seems to break off.
+        if (std::ranges::none_of(findings, isOwnCut)) {
+            for (Finding& finding : findings) {
+                finding.copyExplains = finding.copyExplains && !showsEndThatBrokerMet(finding);
+            }
+        }
         if (hasLostEnd_ || std::ranges::any_of(findings, isOwnCut)) {
             return;
         }
@@ -122,6 +132,18 @@ private:
         }
         const std::optional<Offset> base = segmentOf(finding);
         return !base || partition_.segments.empty() || *base >= partition_.segments.back().base;
+    }
+
+    bool showsEndThatBrokerMet(const Finding& finding) const
+    {
+        if (partition_.segments.empty() || !(kSignsOfLostEnd.contains(finding.id) || kCutsOfLog.contains(finding.id))) {
+            return false;
+        }
+        // A checkpoint beyond the end of the log names no segment.
+        const std::optional<OffsetSpan> missing = missingOffsetsOf(finding);
+        const Offset offset = missing ? missing->from : segmentOf(finding).value_or(partition_.segments.back().base);
+        const Segment* const segment = partition_.segmentOf(offset);
+        return segment != nullptr && hasBrokerMetEndOf(*segment, partition_, story_);
     }
 
     bool isOfDeletedIndex(const Finding& finding) const
@@ -227,6 +249,7 @@ private:
 
     const PartitionDir& partition_;
     const Broker& broker_;
+    const LogStory* story_;
     const CopyWindow window_;
     const bool hasLostEnd_;
     const bool lacksOffsetIndexes_;
@@ -279,8 +302,9 @@ void explainAccountByCopy(Account& account, std::span<const Finding> findings, c
             const bool isCorruptSegment = segment != nullptr && each.segment == segment->base &&
                                           each.has(Trait::CorruptLog | Trait::CorruptHeader);
             const bool lacksOffsets = missingOffsetsOf(each).value_or(OffsetSpan{}).contains(range.offsets.from);
+            const bool lacksEnd = range.location == AccountRange::Location::End && kSayEndIsLost.contains(each.id);
             const bool isOpen = isProblem(each) || each.has(Trait::Unsettled);
-            return isOpen && !each.copyExplains && (isCorruptSegment || lacksOffsets);
+            return isOpen && !each.copyExplains && (isCorruptSegment || lacksOffsets || lacksEnd);
         };
         if (isDamage(range.state) && std::ranges::none_of(findings, isOwnProblemThere)) {
             window.explain(range);
@@ -316,9 +340,14 @@ void judgeReplicaFinding(Finding& finding, std::span<const SurveyedPartition> su
             return isOnlyAboutKeys && windowOf(keys->replicaWithout).isPossible() &&
                    windowOf(keys->replicaWithout).wasCleaned();
         }
+        const PartitionDir& files = surveyed->files[own].files;
+        const LogStory* const story = subject.evidence().storyOf(broker.nodeId, /*alone=*/false);
+        if (!files.segments.empty() && hasBrokerMetEndOf(files.segments.back(), files, story)) {
+            return false;
+        }
         const CopyWindow window = windowOf(own);
         return place == CopyPlace::ReplicaGaps && window.isPossible() &&
-               copyExplainsAllGaps(states[own], surveyed->files[own].files, window);
+               copyExplainsAllGaps(states[own], files, window);
     };
     finding.copyExplains = anyCopyRowHolds(finding, holds);
 }

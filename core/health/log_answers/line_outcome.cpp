@@ -14,6 +14,7 @@
 
 #include "core/base/clock.h"
 #include "core/case/case_evidence.h"
+#include "core/health/copies/short_reads.h"
 #include "core/health/incident.h"
 #include "core/health/replicas/replica_peers.h"
 #include "core/health/replicas/replica_phrases.h"
@@ -438,7 +439,10 @@ LineOutcome LineJudge::outcomeOfCorruptBytes(const LoggedLine& line) const
 {
     // If a reader keeps getting corrupt bytes from sound files, they change on the way.
     const bool isOwn = isAboutOwnFiles(line);
-    if (!areBytesSound(line) || (!isOwn && line.match.persists)) {
+    // A file that was cut between two batches is valid, but the running broker goes on reading beyond its end.
+    const bool staysShort = line.broker != nullptr && line.broker->wasRunning() &&
+                            line.match.role != MessageRole::Past && isUnresolvedShortRead(line.match, *line.story);
+    if (!areBytesSound(line) || (!isOwn && line.match.persists) || staysShort) {
         return withDoubtAboutFiles(unlessFilesAreMissing(line, LineState::Open), line, case_);
     }
     const Text sound =

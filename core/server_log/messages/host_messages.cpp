@@ -36,7 +36,7 @@ CORE_TABLE LogMessage kHostMessages[] = {
                   "FileNotFoundException: /tmp/*-checkpoint*(No such file", "NoSuchFileException: /tmp/kafka-logs",
                   "NoSuchFileException: /tmp/kraft-"},
      .versions = "0.8+",
-     .findings = {.ids = "idx-orphan seg-missing seg-gap seg-active-missing"},
+     .findings = {.ids = "idx-orphan seg-missing seg-gap seg-active-missing replica-absent"},
      .title = CORE_TEXT("core", "Another program removed files from a log directory below /tmp"),
      .meaning = CORE_TEXT(
          "core", "Reboots, systemd-tmpfiles and tmpwatch clean out /tmp, which is where log.dirs points by default."),
@@ -100,7 +100,8 @@ CORE_TABLE LogMessage kHostMessages[] = {
     {.id = "short-segment",
      .patterns = {"Failed to read `*but reached end of file"},
      .versions = "0.10.2+",
-     .findings = {.traits = Trait::CorruptLog | Trait::DanglingEntry},
+     .findings = {.traits = Trait::CorruptLog | Trait::DanglingEntry,
+                  .ids = "seg-active-missing seg-gap seg-empty-middle"},
      .title = CORE_TEXT("core", "A read went beyond the end of a segment"),
      .meaning =
          CORE_TEXT("core", "The .log file is shorter than its index or the broker expects. It was truncated while the "

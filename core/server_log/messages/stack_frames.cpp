@@ -31,6 +31,8 @@ constexpr auto kFrameRules = std::to_array<FrameRule>({
      .frame = "NetworkReceive.readFrom",
      .caller = "kafka.network.Processor",
      .exact = "request-exhausts-memory"},
+    // Kafka wraps the EOFException of a segment that is too short in a CorruptRecordException.
+    {.general = "corrupt-record", .frame = "Utils.readFullyOrFail", .exact = "short-segment"},
     {.general = "invalid-setting", .frame = "getLogConfigs", .exact = "topic-setting-invalid"},
     {.general = "zookeeper-data-corrupt",
      .frame = "FileHeader.deserialize",
