@@ -379,6 +379,18 @@ bool isKnownDirName(const std::string& dir, const ReleaseRules& rules)
     return dir != kRemoteIndexCache || rules.knowsRemoteIndexCache;
 }
 
+bool isDottedDeleteDir(const std::string& dir)
+{
+    const bool isMarked = parsePartitionDirName(dir).value_or(PartitionDirName{}).state == PartitionDirState::Delete;
+    return isMarked && !parsePartitionDirName(dir.substr(0, dir.find('.')));
+}
+
+bool failsOnDottedDeleteDir(const std::string& dir, const Release& release)
+{
+    // KAFKA-5232
+    return release >= Release{0, 10, 2, 0} && release < Release{0, 10, 2, 2} && isDottedDeleteDir(dir);
+}
+
 std::optional<RequiredRelease> requiredRelease(const ClusterState* cluster)
 {
     const std::optional<int> level = cluster == nullptr ? std::nullopt : metadataLevelOf(*cluster);

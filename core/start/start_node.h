@@ -64,6 +64,10 @@ NodeStart startNode(const StartIdentity& own, const std::vector<StartIdentity>& 
 /// Whether this Kafka version can parse the name of a directory in a log dir. Newer versions added suffixes.
 bool isKnownDirName(const std::string& dir, const ReleaseRules& rules);
 inline constexpr const char* kRemoteIndexCache = "remote-log-index-cache";
+/// Whether this is a -delete directory whose name has no partition number before its first dot, as "pay.events-0.ID".
+bool isDottedDeleteDir(const std::string& dir);
+/// Whether this Kafka version fails on that directory, because it takes the first dot for the beginning of the ID.
+bool failsOnDottedDeleteDir(const std::string& dir, const Release& release);
 
 /// Why this Kafka version cannot read a partition, judged by the first batch of each segment; empty if it can.
 Text unreadableFormat(const Directory& logDir, const std::string& dir, const Release& release);

@@ -20,6 +20,10 @@ constexpr const char* kReplaceBootstrap =
     CORE_TEXT("core", "Restore bootstrap.checkpoint, or move it out of the log directory if the metadata log has "
                       "records. Only an empty metadata log needs the file.");
 
+constexpr const char* kMoveDeleteDirsOut =
+    CORE_TEXT("core", "Move {file} and any other -delete directory out of the log directory. The broker was about to "
+                      "remove them.");
+
 constexpr FixSpec kRaiseMetadataVersion{
     RepairVerb::Propose, false,
     CORE_TEXT("core", "Start Kafka 3.9, raise metadata.version with kafka-features.sh, and then upgrade.")};
@@ -738,7 +742,21 @@ CORE_TABLE CheckRow kStartupRows[] = {
               .cause = CORE_TEXT("core", "Kafka was downgraded."),
               .effect = BrokerEffect::WillNotStart,
               .fix = {RepairVerb::Propose, false,
-                      CORE_TEXT("core", "Move the directory out of the log directory before the downgrade.")}}},
+                      CORE_TEXT("core", "Move the directory out of the log directory before the downgrade.")}},
+     .variants =
+         {{.variant = "dotted-topic",
+           .title = CORE_TEXT("core", "Directory of a deleted topic with a dot in its name"),
+           .message = {CORE_TEXT(
+               "core",
+               "Kafka 0.10.2.0 and 0.10.2.1 cannot parse the name {file}, because "
+               "the topic has a dot (KAFKA-5232).")},
+           .cause = CORE_TEXT("core", "The broker stopped before it had removed the files of a deleted topic."),
+           .fix = {RepairVerb::Propose, false, kMoveDeleteDirsOut},
+           .steps = {kStopStep,
+                     replacingLogDir(
+                         {kMoveDeleteDirsOut,
+                          R"sh(sudo mv -v {logDir}/*-delete "$(mktemp -d {logDir}/../deleted-old.seglens.XXXXXX)")sh"}),
+                     kCheckStep}}}},
 };
 
 } // namespace

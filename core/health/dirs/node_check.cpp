@@ -254,8 +254,16 @@ void checkNode(const std::vector<LogDirFacts>& logDirs, const CheckOptions& opti
             continue;
         }
         for (const DirEntry& entry : entries.value()) {
-            if (logDirs[i].root->known && entry.kind == EntryKind::Directory && !isKnownDirName(entry.name, rules)) {
-                sink(i, draftOfLogDir("dir-unknown-to-version", Severity::Fatal, {}, entry.name).finish());
+            if (!logDirs[i].root->known || entry.kind != EntryKind::Directory) {
+                continue;
+            }
+            const bool isDotted = failsOnDottedDeleteDir(entry.name, release);
+            if (isDotted || !isKnownDirName(entry.name, rules)) {
+                FindingDraft finding = draftOfLogDir("dir-unknown-to-version", Severity::Fatal, {}, entry.name);
+                if (isDotted) {
+                    finding.variant("dotted-topic");
+                }
+                sink(i, std::move(finding).finish());
             }
         }
 

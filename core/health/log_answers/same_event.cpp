@@ -30,6 +30,8 @@ constexpr auto kPredictedFailures = std::to_array<PredictedFailure>({
     {.message = "zookeeper-cluster-changed", .findings = kDisksOfOtherBrokers},
     {.message = "broker-id-changed", .findings = kDisksOfOtherBrokers},
     {.message = "producer-state-not-replayed", .findings = kMayRejectOldMarker},
+    {.message = "log-loading-failed", .findings = {.ids = "dir-unknown-to-version"}},
+    {.message = "invalid-number", .findings = {.ids = "dir-unknown-to-version"}},
     {.message = "quorum-unreachable", .findings = kReplacedVoter, .stopsAllNodes = true},
 });
 
