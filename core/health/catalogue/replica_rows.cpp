@@ -520,6 +520,18 @@ CORE_TABLE CheckRow kReplicaRows[] = {
                    .fix = kPutOnNewDisk,
                    .consequence = {CORE_TEXT(
                        "core", "Partitions of {broker} were lost with its disk, unless another host has them.")}},
+                  {.variant = "peers-unknown",
+                   .message = {CORE_TEXT("core", "The directory is missing, although its high watermark on {broker} is "
+                                                 "{highWatermark}.")},
+                   .inService = kStartsEmpty,
+                   .fix = {.how = CORE_TEXT("core", "Put the directory back, or restore it from another replica or a "
+                                                    "backup, before the broker starts. If none has it, a start is your "
+                                                    "decision: the partition begins empty.")},
+                   .consequence = {kAllRecordsMissing}},
+                  // Added if the broker has failed on a missing file of the partition, which leaves nothing to confirm.
+                  {.variant = "vanished",
+                   .cause = CORE_TEXT("core", "The directory was deleted or moved while the broker was running."),
+                   .confirm = {""}},
                   {.variant = "earlier-archive",
                    .message = {CORE_TEXT("core",
                                          "An earlier archive shows this replica on a disk of {broker} that has since "

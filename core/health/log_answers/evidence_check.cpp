@@ -35,6 +35,7 @@
 #include "core/health/log_answers/deleted_offsets.h"
 #include "core/health/log_answers/files_on_log.h"
 #include "core/health/log_answers/line_in_case.h"
+#include "core/health/log_answers/logged_directories.h"
 #include "core/health/log_answers/removed_cause.h"
 #include "core/health/log_answers/same_event.h"
 #include "core/health/model/step_command.h"
@@ -498,19 +499,24 @@ private:
         const bool isAboutFiles =
             (message.impact == Impact::Problem || message.impact == Impact::Note) && isRepairable(message);
         const bool areAllFilesSound = isIntact(broker) && std::ranges::any_of(broker->logDirs, isNamed);
-        return isAboutFiles && (areAllFilesSound || wouldCauseShow(line, case_, coverage_));
+        return isAboutFiles && (areAllFilesSound || wouldCauseShow(line, case_, coverage_)) &&
+               absentPartitionSentence(line, case_).empty();
     }
 
-    Text whatTheFilesAdd(const LogMatch& match, const Broker* broker, const Finding* counterpart) const
+    Text whatTheFilesAdd(const LoggedLine& line, const Finding* counterpart) const
     {
+        const LogMatch& match = line.match;
         if (counterpart != nullptr) {
             const bool isNoProof = counterpart->inferred || counterpart->harmless ||
                                    (!isProblem(*counterpart) && counterpart->has(Trait::Topic));
             return isNoProof ? counterpart->sentence : sentence(CORE_TEXT("core", "The data files confirm this."));
         }
-        if (!isIntact(broker) || match.message->impact == Impact::Writes || match.message->impact == Impact::Loss ||
-            match.message->runEffect == RunEffect::Transient) {
+        if (!isIntact(line.broker) || match.message->impact == Impact::Writes ||
+            match.message->impact == Impact::Loss || match.message->runEffect == RunEffect::Transient) {
             return {};
+        }
+        if (Text absent = absentPartitionSentence(line, case_); !absent.empty()) {
+            return absent;
         }
         if (isRepairable(*match.message)) {
             return sentence(CORE_TEXT("core", "The log directories show no damage that could cause this."));
@@ -647,14 +653,15 @@ private:
                isAtLeast(counterpart.severity, milderOf(ofLine, Severity::Loss));
     }
 
-    Text proofOfError(const LogMatch& match, const Broker* broker, const Finding* counterpart, bool failure) const
+    Text proofOfError(const LoggedLine& line, const Finding* counterpart, bool failure) const
     {
+        const LogMatch& match = line.match;
         const Text repeats =
             match.count > 1 && !failure
                 ? sentence(CORE_TEXT("core", "This message was logged %1 times."), {arg::count(match.count)})
                 : Text();
-        return sentencesAsOneText({detailOf(match, match.last), sentenceOf(match.last), repeats,
-                                   whatTheFilesAdd(match, broker, counterpart)});
+        return sentencesAsOneText(
+            {detailOf(match, match.last), sentenceOf(match.last), repeats, whatTheFilesAdd(line, counterpart)});
     }
 
     /// A reader's error does not say that bytes are corrupt, so sound files alone do not end it. They do once a repair
@@ -698,6 +705,9 @@ private:
         if (Text rescue = rescueOfEarlyDeletion(line, case_); !rescue.empty()) {
             return rescue;
         }
+        if (Text moveOut = fixForDottedDeleteDir(line, case_); !moveOut.empty()) {
+            return moveOut;
+        }
         return fixWithStoredId(line.match, line.broker);
     }
 
@@ -738,7 +748,7 @@ private:
         const bool joins = confirmed && leadsOverLogLine(*counterpart, kind.severity);
         const char* const id = failure && !joins ? "logged-failure" : "logged-error";
         FindingDraft finding = draftOf(id, joins ? LoggedKind{Severity::Info} : kind, story, match, match.last, fix);
-        finding.phrase("proof", joins ? briefProofOf(match) : proofOfError(match, broker, counterpart, failure));
+        finding.phrase("proof", joins ? briefProofOf(match) : proofOfError(line.logged, counterpart, failure));
         if (confirmed) {
             finding.fact("confirmedBy", counterpart->id);
         }
@@ -747,7 +757,8 @@ private:
         }
 
         if (counterpart == nullptr && isIntact(broker) && kind.severity != Severity::Info &&
-            match.message->impact != Impact::Writes && isRepairable(*match.message)) {
+            match.message->impact != Impact::Writes && isRepairable(*match.message) &&
+            absentPartitionSentence(line.logged, case_).empty()) {
             finding.variant("not-in-files");
         }
         if (failure && waitsForFiles(line)) {

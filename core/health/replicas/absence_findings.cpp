@@ -3,7 +3,8 @@
 //   - nothing, if its broker may not have created it yet,
 //   - a loss (replica-absent), if no broker in the case has the partition, and either its disk was replaced or it is
 //     one of a few that had records and are missing from a stopped broker.
-//     It is also one if the replica can be elected, and the file list of another broker shows records,
+//     It is also one if its broker has failed on a missing file in it.
+//     And it is one if the replica can be elected, and the file list of another broker shows records,
 //   - otherwise a question (replica-not-here), which asks for the fact that would decide. Many partitions can be left
 //     out of a copy, so all that raise the same question share one finding.
 // The question is left out if the user asked only about some partitions, or if questionAbout() has nothing to ask.
@@ -14,8 +15,8 @@
 //   Elsewhere      it may be in a log dir of this broker that was not given
 //   Checkpointed   only the checkpoints name it, so it may have been deleted or moved on purpose
 //   Lingering      likewise, and there are signs that the broker has removed it itself
-// Only the first two can be a loss. Of a broker's AbsentReplicas, `all` has every kind and `logDirs` all but Elsewhere.
-// Absence::others are the other brokers to which the partition is assigned.
+// Without such a failure, only the first two can be a loss. Of a broker's AbsentReplicas, `all` has every kind and
+// `logDirs` all but Elsewhere. Absence::others are the other brokers to which the partition is assigned.
 //
 // The texts of the variants are in core/health/catalogue/replica_rows.cpp. Variants add up: each replaces only the
 // texts that it has, and the last one wins where they overlap.
@@ -24,6 +25,7 @@
 
 #include <algorithm>
 
+#include "core/case/case_evidence.h"
 #include "core/case/listed_files.h"
 #include "core/health/replicas/replica_peers.h"
 #include "core/health/replicas/replica_phrases.h"
@@ -91,14 +93,16 @@ private:
                 continue;
             }
 
-            const bool wasRemoved = looksCopiedWhole && absence.kind == Kind::Assigned && hadRecords(absence);
+            const bool isGoneByFiles = looksCopiedWhole && absence.kind == Kind::Assigned;
+            const bool isGoneByLog = hasVanishedUnderBroker(broker, dir, absence);
+            const bool wasRemoved = hadRecords(absence) && (isGoneByFiles || isGoneByLog);
             const bool mayBeUnfetched = !case_.peerCopies().empty() && !absence.others.empty();
             const bool isGoneFromBroker = (wasRemoved || absence.kind == Kind::WithItsDisk) && !mayBeUnfetched;
             // A loss has evidence of its own, and is reported whatever is in view. Its message names the broker, so it
             // needs a node ID. A mere question is only asked about a whole log dir: if the user chose some partitions,
             // the absence of the others means nothing.
             if (isGoneFromBroker && broker.nodeId && !cluster_.hasPartitionDir(dir)) {
-                reportLoss(*broker.nodeId, dir, absence, logged);
+                reportLoss(broker, dir, absence, logged);
             } else if (const auto holders =
                            logDirInView ? nodesErasedBy(broker, dir, absence) : std::vector<std::int32_t>();
                        !holders.empty()) {
@@ -107,6 +111,30 @@ private:
                 addToQuestion(broker, *logDirInView, dir, absence);
             }
         }
+    }
+
+    /// Tells whether the broker's last run has failed on a missing file of the partition, which it had not removed
+    /// itself. The directory was then not just left out of the copy.
+    bool hasVanishedUnderBroker(const Broker& broker, const std::string& dir, const Absence& absence) const
+    {
+        const LogStory* const story = case_.evidence().storyOf(broker.nodeId, case_.brokers().size() == 1);
+        if (story == nullptr || broker.running || absence.kind == Kind::Elsewhere) {
+            return false;
+        }
+
+        const auto missesFileOfPartition = [&](const LogMatch& match) {
+            return match.message->findings.contains("replica-absent") && match.last.at > story->lastGoodStart &&
+                   std::ranges::count(match.places, dir, &LogPlace::dir) > 0;
+        };
+        const auto showsRemoval = [&](const LogDigest& log) {
+            const auto events = log.partitionEvents.find(dir);
+            return log.nodeId == story->nodeId && events != log.partitionEvents.end() && !events->second.empty() &&
+                   events->second.back().kind == RunEvent::RemovesLog;
+        };
+        const auto isRenamed = [&dir](const std::string& other) { return other.starts_with(dir + '.'); };
+        return std::ranges::any_of(story->matches, missesFileOfPartition) &&
+               std::ranges::none_of(case_.evidence().logs, showsRemoval) &&
+               std::ranges::none_of(cluster_.listings.at(absence.logDir).dirs, isRenamed);
     }
 
     /// Without an entry in the checkpoint, the answer is no.
@@ -173,11 +201,12 @@ private:
         });
     }
 
-    /// Reports a replica that is gone from `node`, of a partition that no log dir in the case has.
-    void reportLoss(std::int32_t node, const std::string& dir, const Absence& absence, const LoggedLoss& logged) const
+    /// Reports a replica that is gone from its broker, of a partition that no log dir in the case has.
+    void reportLoss(const Broker& broker, const std::string& dir, const Absence& absence,
+                    const LoggedLoss& logged) const
     {
         FindingDraft draft = draftOfLogDir("replica-absent", Severity::Loss, dir, /*file=*/{});
-        draft.phrase("broker", nodesPhrase({node}));
+        draft.phrase("broker", nodesPhrase({*broker.nodeId}));
 
         const bool hasNewDisk = absence.kind == Kind::WithItsDisk;
         const auto lacksItToo = [&](std::int32_t other) { return isKnownToLack(other, dir); };
@@ -185,6 +214,8 @@ private:
             draft.variant("earlier-archive");
         } else if (absence.isOnlyInServerLog) {
             draft.variant("server-log");
+        } else if (absence.kind == Kind::Checkpointed || absence.kind == Kind::Lingering) {
+            draft.variant("peers-unknown");
         } else if (absence.others.empty()) {
             draft.variant(hasNewDisk ? "only-replica-new-disk" : "only-replica");
         } else if (std::ranges::all_of(absence.others, lacksItToo)) {
@@ -196,6 +227,10 @@ private:
             if (hasNewDisk) {
                 draft.variant("alone-new-disk");
             }
+        }
+
+        if (!hasNewDisk && hasVanishedUnderBroker(broker, dir, absence)) {
+            draft.variant("vanished");
         }
 
         // The checkpoints went with a replaced disk, so only the server log can tell how much was lost.

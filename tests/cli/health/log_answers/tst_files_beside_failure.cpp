@@ -1,0 +1,92 @@
+// Files that look sound are no all-clear while the broker's own log says otherwise. Real brokers wrote all fixtures.
+
+#include <QTest>
+
+#include "tests/cli/check_answer.h"
+#include "tests/cli/scratch_copy.h"
+
+class TestFilesBesideFailure : public QObject {
+    Q_OBJECT
+
+    static test::CliRun checked(const std::string& folder, std::vector<std::string> options = {})
+    {
+        options.insert(options.begin(), {"check", folder + "/data", folder + "/server.log"});
+        return test::runCli(options);
+    }
+
+    static std::string serverLogOf(const test::ScratchCopy& copy)
+    {
+        return test::asText(test::readFile(copy.path + "/server.log"));
+    }
+
+private Q_SLOTS:
+    // The log had 600 records, and was cut after 360. A consumer then fetched offset 500.
+    void aCopyDoesNotExplainTheEndThatTheBrokerMet()
+    {
+        const std::string folder = test::fixture("known/cut-under-broker");
+        const test::CheckAnswer answer(checked(folder, {"--json", "--source", "live-copy"}));
+        QVERIFY(answer.evidence("seg-active-missing").at("logEnd") == 360);
+        QVERIFY(answer.loss().at("missing") == 240);
+
+        for (const std::string& out : {checked(folder, {"--source", "live-copy"}).out, checked(folder).out}) {
+            QVERIFY2(test::mentions(out, "DATA LOSS") && test::mentions(out, "240 records"), out.c_str());
+            QVERIFY2(!test::mentions(out, "This is over") && !test::mentions(out, "nothing is lost"), out.c_str());
+        }
+    }
+
+    void aCopyStillExplainsAnEndThatTheBrokerHasNotMet()
+    {
+        // The file has 28,836 bytes, so this read has failed on another one.
+        const test::ScratchCopy copy(test::fixture("known/cut-under-broker"));
+        QByteArray log = QByteArray::fromStdString(serverLogOf(copy));
+        copy.write("server.log", log.replace("from position 38448", "from position 801").toStdString());
+        QVERIFY(!test::CheckAnswer(checked(copy.path, {"--json", "--source", "live-copy"})).has("seg-active-missing"));
+    }
+
+    // gone-0 had 200 records when its directory was deleted. The broker failed at the next roll.
+    void aPartitionThatVanishedUnderTheBrokerIsMissing()
+    {
+        for (const char* const mode : {"/zookeeper", "/kraft"}) {
+            const std::string folder = test::fixture("known/vanished-partition") + mode;
+            const test::CheckAnswer answer(checked(folder, {"--json"}));
+            QVERIFY(answer.finding("replica-absent").at("severity") == "loss");
+            QVERIFY(answer.evidence("replica-absent").at("highWatermark") == 200);
+
+            const std::string out = checked(folder).out;
+            QVERIFY2(!test::mentions(out, "no damage") && test::mentions(out, "Put the directory back"), out.c_str());
+        }
+    }
+
+    void aPartitionWithoutCommittedRecordsIsNamed()
+    {
+        const test::ScratchCopy copy(test::fixture("known/vanished-partition") + "/zookeeper");
+        copy.write("data/replication-offset-checkpoint", "0\n2\ngone 0 0\norders 0 600\n");
+        const std::string out = checked(copy.path).out;
+        QVERIFY2(test::mentions(out, "list gone-0, but") && !test::mentions(out, "no damage"), out.c_str());
+    }
+
+    // Kafka 0.10.2.1 stopped right after the topic pay.events was deleted, and failed at its next start.
+    void theDirectoryThatStopsKafka0102IsNamed()
+    {
+        const std::string dir = "pay.events-0.edf032a313d4486181a89a2ebc7a4f9a-delete";
+        const test::ScratchCopy copy(test::fixture("known/dotted-topic-delete"));
+        const test::CliRun run = checked(copy.path, {"--json"});
+        QVERIFY(test::mentions(test::CheckAnswer(run).finding("dir-unknown-to-version").dump(), dir));
+        const std::string steps = checked(copy.path).out;
+        QVERIFY2(test::mentions(steps, "/*-delete") && !test::mentions(steps, "to find the file"), steps.c_str());
+
+        const std::string data = copy.path + "/data";
+        QVERIFY(test::mentions(test::runCli({"preview", data, "--release", "0.10.2.1"}).out, dir));
+        QVERIFY(!test::CheckAnswer(test::runCli({"check", data, "--json", "--release", "0.10.2.2"}))
+                     .has("dir-unknown-to-version"));
+
+        // An excerpt does not show the version.
+        const std::string log = serverLogOf(copy);
+        copy.write("server.log", log.substr(log.rfind('[', log.rfind("INFO Loading logs"))));
+        const std::string out = checked(copy.path).out;
+        QVERIFY2(test::mentions(out, "Move " + dir), out.c_str());
+    }
+};
+
+QTEST_GUILESS_MAIN(TestFilesBesideFailure)
+#include "tst_files_beside_failure.moc"
