@@ -46,8 +46,13 @@ std::string RepairWork::fileBehind(const std::string& path, std::uint64_t size) 
 {
     const auto origin = orThrow(overlay()->origin(path));
     const std::optional<std::string> disk = overlay()->base().diskPath();
-    return disk && origin && origin->basePath && origin->kept == size ? joinPath(*disk, *origin->basePath)
-                                                                      : std::string();
+    if (!disk || !origin || !origin->basePath || origin->kept != size) {
+        return {};
+    }
+
+    // After a truncation on the overlay, the file on disk only begins with those bytes.
+    const std::optional<DirEntry> stored = orThrow(overlay()->base().find(*origin->basePath));
+    return stored && stored->size == size ? joinPath(*disk, *origin->basePath) : std::string();
 }
 
 void RepairWork::note(const std::string& path, Text what, Text why)

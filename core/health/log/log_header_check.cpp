@@ -262,6 +262,11 @@ void LogHeaderCheck::followEpoch(const BatchHeader& header)
     if (header.isLegacy() || header.partitionLeaderEpoch == -1) {
         return;
     }
+    // A batch with the offsets of a later segment, as after a misdirected write, rightly has a later epoch than the
+    // batches around it.
+    if (segment_->nextBase && header.baseOffset >= *segment_->nextBase) {
+        return;
+    }
     if (epochBefore_ && epochHere_) {
         const std::int32_t before = epochBefore_->header.partitionLeaderEpoch;
         const std::int32_t here = epochHere_->header.partitionLeaderEpoch;

@@ -319,8 +319,8 @@ GuardedPlan::Recovery CaseRepair::recoveryRuleFor(const LogDirWork& work) const
         return GuardedPlan::Recovery::NotForced;
     }
     // --lossless promises no loss, and a plan that restores or removes batches promises none beyond those that it
-    // lists. Any other plan makes no such promise.
-    if (request_.lossless || restoredOrRemovedBatches_) {
+    // lists. So does a step of `check`, which does not show the plan's warning. Any other plan makes no such promise.
+    if (request_.lossless || restoredOrRemovedBatches_ || scope_ == Scope::Rehearsal) {
         return GuardedPlan::Recovery::MustKeepAll;
     }
     return GuardedPlan::Recovery::MayDiscard;

@@ -11,6 +11,8 @@
 #include "core/health/assess/assess.h"
 #include "core/health/model/step_role.h"
 #include "core/io/lock.h"
+#include "core/repair/planner/case_repair.h"
+#include "core/repair/repair_steps.h"
 #include "core/steps/advise.h"
 #include "tests/cli/case_steps.h"
 #include "tests/cli/check_answer.h"
@@ -661,6 +663,49 @@ private Q_SLOTS:
         overwrite(logOf("data/prices-0", 110), 1602 + 16, "\x22"); // the batch at offset 140
         QCOMPARE(bench.run("repair data/prices-0 --lossless --yes").exitCode, 0);
         QVERIFY(logBytes("data/prices-0") == intact && sizes() == before);
+    }
+
+    /// The real commands find the shorter file on disk. In a rehearsal, the file on disk still has its old size.
+    void aLogThatAnEarlierStepHasTruncatedCanBePatched()
+    {
+        constexpr std::size_t kMagicAt = 1602 + 16; // of the batch at offset 140
+        constexpr std::size_t kLastBatchAt = 2796;
+        const test::StepBench bench;
+        test::copyTree(test::sourceDir() + "/resources/demo", "data");
+        const std::string intact(test::asText(test::readFile(logOf("data/prices-0", 110))));
+        overwrite(logOf("data/prices-0", 110), kMagicAt, "\x22");
+
+        std::string patched;
+        const auto truncateAndPatch = [&patched](core::RepairWork& work) {
+            const std::string log = logOf("prices-0", 110);
+            const core::HeaderPatch patch{.filePos = kMagicAt, .bytes = 1, .from = 0x22, .to = 2};
+            work.resize(log, kLastBatchAt, {}, {});
+            core::patchStep(work, work.partition(), core::Offset{110}, {&patch, 1});
+            patched = test::asText(work.open(log).bytes());
+        };
+        const core::RepairStage stage(core::diskDirectory("data", true));
+        QVERIFY(core::makeRepair(stage, "prices-0", {}, {}, truncateAndPatch));
+        QVERIFY(patched == intact.substr(0, kLastBatchAt));
+    }
+
+    /// The repair of gone-0 forces log recovery, which truncates inside-first-0. Its plan warns, and a step would not.
+    void noStepForcesARecoveryThatDiscardsRecords()
+    {
+        const std::string logDir = test::fixture("account/twin-topics") + "/twin-topics";
+        const core::Case subject = core::caseOf(core::diskDirectory(logDir, true));
+        const core::Assessment found = core::assess(subject, {}, {});
+        core::RepairRequest request;
+        for (const core::Finding& finding : found.findings) {
+            if (finding.partition() == "gone-0") {
+                request.ids.insert(finding.id);
+            }
+        }
+        request.partitions = {"gone-0"};
+
+        const core::RunContext context;
+        const core::RepairEvents events;
+        QVERIFY(core::CaseRepair(subject, found, core::CaseRepair::Scope::Case, context, events).apply(request));
+        QVERIFY(!core::CaseRepair(subject, found, core::CaseRepair::Scope::Rehearsal, context, events).apply(request));
     }
 
     void aMissingBrokerIsNamed()
