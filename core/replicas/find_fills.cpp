@@ -89,11 +89,11 @@ public:
 
         if (startsEmpty || needs_.outdated) {
             // An absent replica's `formerEnd` is its high watermark checkpoint. If that says 950 and the sources end at
-            // 900, nothing else shows that 900 to 949 existed. The sources' own high watermarks are left out, because a
-            // source that ends below its own lists that loss itself, in fillEnd(). An outdated target's `formerEnd` is
-            // ignored. That matters only if its log was cut from beyond the sources' end to below their start, and its
-            // loss beyond their end is then not listed.
-            const Offset end = target_.absent ? std::max(comparison_.end, target_.formerEnd) : comparison_.end;
+            // 900, nothing else shows that 900 to 949 existed. The same holds for a log that is only outdated because
+            // it has lost its segments. The sources' own high watermarks are left out, because a source that ends below
+            // its own lists that loss itself, in fillEnd().
+            const bool wasLonger = target_.absent || (needs_.outdated && target_.lostItsEnd());
+            const Offset end = wasLonger ? std::max(comparison_.end, target_.formerEnd) : comparison_.end;
             // In the third example, nobody can supply 0 to 499. They may as well have been deleted by retention, so
             // they are not wanted, and not called lost.
             addLost(fill({std::max(newStart, lowestStart), end}, reference_), kNoBytes);

@@ -244,6 +244,8 @@ private:
     std::map<std::size_t, std::size_t> reviewedChangeCounts_; // by log dir, how many of its file changes were reviewed
     std::map<CaseDir, Error> refusals_;
     DirSet refusedForFlippedBit_; // their last restore would have dropped a batch that --restore-bits can save
+    /// By partition, the offsets at which only a diverged replica had records. A restore can erase the sign of that.
+    std::map<std::string, OffsetSet> onlyInOtherHistory_;
 
     // The current request.
     RepairRequest request_;

@@ -80,6 +80,17 @@ bool partitionStillHas(const SurveyedPartition& surveyed, const LostRange& range
     return !mayBeCompacted && std::ranges::any_of(surveyed.files, hasBatch);
 }
 
+OffsetSet offsetsOnlyOfDivergedReplicas(const SurveyedPartition& surveyed)
+{
+    std::vector<OffsetSpan> diverged;
+    for (std::size_t i = 0; i < surveyed.comparison.needs.size(); ++i) {
+        if (const std::optional<Offset>& from = surveyed.comparison.needs[i].divergedAt) {
+            diverged.push_back({*from, surveyed.partition.replicas[i].end});
+        }
+    }
+    return OffsetSet(std::move(diverged)) - outcomeOf(surveyed.partition, surveyed.comparison).intact;
+}
+
 /// Returns the partitions that --partition has left unchecked, and whose logs end before their other files say.
 Result<std::set<std::string>> uncheckedWithLostEnd(const std::shared_ptr<const Directory>& logDir,
                                                    const std::shared_ptr<const RootState>& root,
@@ -271,13 +282,21 @@ void CaseRepair::forgetLossesThatOthersHave(const DirSet& replicas, const Survey
         if (surveyed != nullptr && surveyed->files.size() > 1) {
             withSeveralReplicas[replica.name] = surveyed;
         }
+        if (const SurveyedPartition* const before = surveyIndex_.find(replica.key())) {
+            OffsetSet& other = onlyInOtherHistory_[replica.name];
+            other = other | offsetsOnlyOfDivergedReplicas(*before);
+        }
     }
 
+    // Once a replica has given up its end, a peer that had diverged there only looks longer. Its records are others.
+    const auto isNoLoss = [&](const LostRange& range) {
+        const OffsetSet offsets({OffsetSpan{range.from, range.to}});
+        return withSeveralReplicas.contains(range.dir) &&
+               partitionStillHas(*withSeveralReplicas.at(range.dir), range) &&
+               commonOffsets(offsets, onlyInOtherHistory_[range.dir]).empty();
+    };
     for (auto& [logDir, work] : work_) {
-        std::erase_if(work.lost(), [&withSeveralReplicas](const LostRange& range) {
-            return withSeveralReplicas.contains(range.dir) &&
-                   partitionStillHas(*withSeveralReplicas.at(range.dir), range);
-        });
+        std::erase_if(work.lost(), isNoLoss);
     }
 }
 
