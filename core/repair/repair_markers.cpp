@@ -92,19 +92,27 @@ void loseOffsetsBefore(RepairWork& work, Offset marker, Offset logEnd)
 /// Announces the offsets at which a marker is written by guess. A marker whose exact offset is unknown takes the first
 /// free offset of its gap. If the gap is 10 to 12, that is 10. But 10 may have held a record, and with the marker
 /// there, no later check would see that anything is missing at 10. So offset 10 is announced as lost.
-void loseGuessedOffsets(RepairWork& work, const PartitionDir& partition, const std::vector<LostMarker>& markers)
+/// `givenUp` are the lost offsets before any marker has regained its own.
+void loseGuessedOffsets(RepairWork& work, const PartitionDir& partition, const std::vector<LostMarker>& markers,
+                        const OffsetSet& givenUp)
 {
     std::vector<OffsetSpan> taken;
     std::vector<OffsetSpan> gaps;
     for (const LostMarker& lost : markers) {
-        if (!lost.marker || lost.atEnd) { // the offsets at the log end are left to loseOffsetsBefore()
+        // Below the cleaner point, gaps are normal, so nothing suggests that the offset still had a record.
+        if (!lost.marker || partition.cleanerPoint > lost.marker->offset) {
             continue;
         }
-        // Below the cleaner point, gaps are normal, so nothing suggests that the offset still had a record.
-        const bool gapMayBeFromCompaction = partition.cleanerPoint > lost.marker->offset;
-        if (!gapMayBeFromCompaction) {
-            taken.push_back({lost.marker->offset, lost.marker->offset + 1});
-            gaps.push_back({lost.holeFrom, lost.holeTo});
+
+        // A gap at the log end can be endless. Only the part that is given up is known to have been written.
+        OffsetSet gap({OffsetSpan{lost.holeFrom, lost.holeTo}});
+        if (lost.atEnd) {
+            gap = commonOffsets(gap, givenUp);
+        }
+        const OffsetSet place({OffsetSpan{lost.marker->offset, lost.marker->offset + 1}});
+        std::ranges::copy(gap.spans(), std::back_inserter(gaps));
+        if (!commonOffsets(place, gap).empty()) {
+            taken.push_back(place.spans().front());
         }
     }
 
@@ -278,8 +286,9 @@ std::set<Offset> restoreMarkersStep(RepairWork& work, const MarkerWitnesses& wit
 
     // The order of these two matters. A guessed offset is announced as a range of its own, which its marker fills. If
     // regainMarkers() came second, it would take that range back.
+    const OffsetSet givenUp = offsetsGivenUpBy(work);
     regainMarkers(work, found);
-    loseGuessedOffsets(work, partition, found);
+    loseGuessedOffsets(work, partition, found, givenUp);
     stateTieredTransactions(work, partition);
 
     std::set<Offset> written;
