@@ -118,8 +118,13 @@ private:
         if (std::ranges::any_of(replicas_, hasHoles) || std::ranges::any_of(surveyed_.comparison.needs, hasDiverged)) {
             return true;
         }
-        // The digests of compacted replicas differ all the time.
-        return !isAnyReplicaCompacted(surveyed_, options_) && digestsDiffer();
+        // The digests of compacted replicas differ all the time, so those need corrupt bytes as a further sign.
+        const auto endsInCorruptBytes = [](const ReplicaState& replica) {
+            return !replica.running && replica.tail.isCorrupt();
+        };
+        const bool areDigestsTelling =
+            !isAnyReplicaCompacted(surveyed_, options_) || std::ranges::any_of(replicas_, endsInCorruptBytes);
+        return areDigestsTelling && digestsDiffer();
     }
 
     bool digestsDiffer() const
