@@ -108,11 +108,13 @@ std::optional<Text> proofByCommonBatch(const RestoreTarget& target, std::size_t 
 bool startsAfterTarget(const RestoreTarget& target, std::size_t source)
 {
     const ReplicaState& other = target.stateOf(source);
-    // The epochs must come from that file. Without it, the survey makes them up from the batches. Those always begin
-    // with the first batch, so a copy of a few late segments would pass for a log that retention has shortened.
-    const bool knowsItsEpochs = target.dirOf(source).leaderEpochs && !other.epochs.empty();
+    // Without that file, the survey makes the epochs up from the batches. Those always begin with the first batch, so a
+    // copy of a few late segments would pass for a log that retention has shortened. A broker's replica is no such
+    // copy.
+    const bool isAllOfItsLog = target.dirOf(source).leaderEpochs || !target.surveyed.partition.copiesMayBePartial;
     // A file that begins before the log may still cover the target's offsets, and must then be compared.
-    return target.state().end <= other.start && knowsItsEpochs && other.epochs.front().startOffset >= other.start;
+    const bool hasOnlyLaterEpochs = !other.epochs.empty() && other.epochs.front().startOffset >= other.start;
+    return target.state().end <= other.start && isAllOfItsLog && hasOnlyLaterEpochs;
 }
 
 /// Returns the last offset before one of the replicas ends or diverges.
