@@ -15,6 +15,7 @@ struct Batch {
     test::BuiltBatch content; // with every offset delta given
     ByteVector bytes;
     bool intact = true;
+    bool failsOnlyFetches = false; // it is not intact, but log recovery keeps it
 
     std::int64_t first() const { return content.baseOffset; }
     std::int64_t last() const { return content.baseOffset + content.lastOffsetDelta.value_or(0); }

@@ -112,12 +112,31 @@ void readRecords(Reader& in, std::int32_t count, std::int64_t baseTimestamp, tes
     }
 }
 
+/// No checksum covers the magic byte, and a broker reads any value above 2 as 2. Only those who fetch reject it.
+std::optional<Batch> batchWithUnknownMagicAt(ByteVector file, std::size_t pos)
+{
+    constexpr std::size_t kMagicAt = 16;
+    if (Reader{file, pos + kMagicAt}.take<std::int8_t>() <= 2) {
+        return std::nullopt;
+    }
+    const std::byte magic = std::exchange(file[pos + kMagicAt], std::byte{2});
+    std::optional<Batch> batch = batchAt(file, pos);
+    if (batch) {
+        batch->bytes[kMagicAt] = magic;
+        batch->failsOnlyFetches = std::exchange(batch->intact, false);
+    }
+    return batch;
+}
+
 /// Bytes that are no batch end the segment as one that is not intact.
 Segment readSegment(const ByteVector& file, std::int64_t base)
 {
     Segment segment{base};
     for (std::size_t pos = 0; pos < file.size(); pos += segment.batches.back()->bytes.size()) {
         std::optional<Batch> batch = batchAt(file, pos);
+        if (!batch) {
+            batch = batchWithUnknownMagicAt(file, pos);
+        }
         if (!batch) {
             batch = Batch{{}, ByteVector(file.begin() + static_cast<std::ptrdiff_t>(pos), file.end()), false};
             batch->content.baseOffset = segment.batches.empty() ? base : segment.batches.back()->last() + 1;
@@ -311,7 +330,8 @@ private:
     bool recover(Segment& segment)
     {
         Producers producers = log_.producersAt(segment.base);
-        const auto bad = std::ranges::find_if(segment.batches, [](const BatchPtr& batch) { return !batch->intact; });
+        const auto isInvalid = [](const BatchPtr& batch) { return !batch->intact && !batch->failsOnlyFetches; };
+        const auto bad = std::ranges::find_if(segment.batches, isInvalid);
         const bool cut = bad != segment.batches.end();
         segment.batches.erase(bad, segment.batches.end());
         segment.aborted.clear();
