@@ -326,6 +326,26 @@ public:
     /// Only the log of the replica that an unclean election chose shows it.
     bool needsOtherReplicas(const Harm& harm) const { return harm.cause >= 0 && !entry(harm.cause).current; }
 
+    /// Whether a replica from before an election has another record at the entry's offset, and nothing is left of the
+    /// entry's leader epoch or a later one. The files are then those of a replica that has merely lagged. With KRaft,
+    /// the metadata log would show the election.
+    bool isHiddenByEarlierHistory(const Entry& lost) const
+    {
+        const auto standsInItsPlace = [&](std::int64_t time) {
+            return !entry(time).current && entry(time).offset == lost.offset;
+        };
+        const auto isOfItsEpochOrLater = [&](std::int64_t time) { return entry(time).epoch >= lost.epoch; };
+        const auto knowsItsEpoch = [&](int broker) {
+            const std::string dir = partition_.logDir(broker) + partition_.dir() + "/";
+            const std::string epochs = textAt(cluster_.files, dir + "leader-epoch-checkpoint");
+            const std::size_t lastLine = epochs.size() < 2 ? std::string::npos : epochs.rfind('\n', epochs.size() - 2);
+            return lastLine != std::string::npos && std::strtol(&epochs[lastLine], nullptr, 10) >= lost.epoch;
+        };
+        return cluster_.metadata.mode == Mode::ZooKeeper && std::ranges::any_of(survivors_, standsInItsPlace) &&
+               std::ranges::none_of(survivors_, isOfItsEpochOrLater) &&
+               std::ranges::none_of(partition_.replicas, knowsItsEpoch);
+    }
+
     /// Of a marker: the only replica is an older copy, in which no file reaches it.
     bool leftNoTrace(std::int64_t time) const
     {
@@ -855,7 +875,8 @@ private:
             violate("outside the list, ", harm, partition);
         }
         // The offset of a replaced record also stands for the record that has replaced it.
-        if (lost.current && session_.listed->callsSaved(partition.dir(), lost.offset)) {
+        if (lost.current && session_.listed->callsSaved(partition.dir(), lost.offset) &&
+            !truth.isHiddenByEarlierHistory(lost)) {
             violate("although the list calls it saved, ", harm, partition);
         }
     }
