@@ -53,10 +53,17 @@ Result<ChangeRecord> endChangeAs(ChangeRecord::State state, OpenChange& change, 
 
 Status markAllAsUnfinished(std::vector<OpenChange>& changes, ChangeRecord::State ended)
 {
+    const bool isNeededSomewhere = std::ranges::any_of(changes, [ended](const OpenChange& change) {
+        return change.journal.state != ended && needsUnfinishedMark(change.journal);
+    });
+
     std::vector<UnfinishedMark> newMarks;
     for (OpenChange& change : changes) {
         const std::size_t touched = touchedSteps(change.journal);
         UnfinishedMark mark(change.journal, change.path);
+        if (isNeededSomewhere) {
+            mark.requireForGroup();
+        }
         if (change.journal.state == ended || touched == 0 || mark.isInTheWayOf(change.journal.steps[touched - 1])) {
             continue;
         }

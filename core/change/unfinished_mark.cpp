@@ -146,17 +146,21 @@ bool isStepOnLog(StepKind kind, const std::string& path, const std::string& to)
     return movesDirectory(kind) || (kind != StepKind::Attributes && (isLog(path) || isLog(to)));
 }
 
+bool hasLogDirToMark(const Journal& journal)
+{
+    // `place` can exchange a whole log dir, and would take the mark away with it.
+    const bool movesLogDir = std::ranges::any_of(journal.steps, [&journal](const JournalStep& step) {
+        return movesDirectory(step.kind) && joinPath(journal.rootPath, step.path) == journal.logDirPath;
+    });
+    return !journal.logDirPath.empty() && !movesLogDir;
+}
+
 } // namespace
 
 bool needsUnfinishedMark(const Journal& journal)
 {
     const auto changesLog = [](const JournalStep& step) { return isStepOnLog(step.kind, step.path, step.to); };
-    // `place` can exchange a whole log dir, and would take the mark away with it.
-    const bool movesLogDir = std::ranges::any_of(journal.steps, [&journal](const JournalStep& step) {
-        return movesDirectory(step.kind) && joinPath(journal.rootPath, step.path) == journal.logDirPath;
-    });
-    return !journal.logDirPath.empty() && !movesLogDir && journal.steps.size() > 1 &&
-           std::ranges::any_of(journal.steps, changesLog);
+    return hasLogDirToMark(journal) && journal.steps.size() > 1 && std::ranges::any_of(journal.steps, changesLog);
 }
 
 bool needsUnfinishedMark(const RepairPlan& plan)
@@ -190,8 +194,13 @@ UnfinishedMark::UnfinishedMark(Journal& journal, std::string journalPath)
     , journalPath_(std::move(journalPath))
     , file_(joinPath(journal.logDirPath, kMetaPropertiesFile))
     , setAside_(file_ + ".seglens-kept")
-    , isNeeded_(needsUnfinishedMark(journal))
+    , isNeeded_(journal.isMarked || needsUnfinishedMark(journal))
 {
+}
+
+void UnfinishedMark::requireForGroup()
+{
+    isNeeded_ = hasLogDirToMark(journal_);
 }
 
 bool UnfinishedMark::isInTheWayOf(const JournalStep& step) const

@@ -25,6 +25,10 @@ public:
     /// `journal` outlives it, and its `isMarked` is kept true to the disk.
     UnfinishedMark(Journal& journal, std::string journalPath);
 
+    /// Another log dir of the change needs the mark. If a broker ran on this one meanwhile, the change could be neither
+    /// resumed nor undone, and the other would stay half changed.
+    void requireForGroup();
+
     // Both can be repeated after they were cut off anywhere.
 
     /// Does nothing if the change needs no mark, and is cheap when repeated.

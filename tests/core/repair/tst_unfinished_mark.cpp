@@ -176,6 +176,27 @@ private Q_SLOTS:
         QVERIFY(core::stampOf(meta_) == untouched);
     }
 
+    void aLogDirThatWaitsForItsTurnIsMarkedToo()
+    {
+        prepare({});
+        const test::ChangeBench other;
+        const test::FileOnDisk metaOfOther = other.tree().at("meta.properties");
+        const core::RepairOutcome rebuilt{other.overlay()};
+        rebuilt.after->write(kIndex, test::ofText("an index")).value();
+        std::vector<core::RepairPlan> plans{plan(), other.plan(rebuilt)};
+        core::undoTogether(plans);
+
+        const int code = test::inChild([&] {
+            DiesAtRename dies(".index");
+            core::setStepObserver(&dies);
+            return core::executeAll(plans, backups_, {}).failure ? 1 : 0;
+        });
+        QVERIFY(code == 9 && stopsBroker());
+        QVERIFY(test::asText(other.tree().at("meta.properties").bytes).find("version=Seglens") != std::string::npos);
+        QVERIFY(core::resume(bench_.root, backups_, {}));
+        QVERIFY(other.tree().at("meta.properties") == metaOfOther);
+    }
+
     void aFullDiskLeavesAllAsItWas()
     {
         prepare({});
