@@ -537,6 +537,10 @@ void agreeOnPartition(std::vector<Finding>& findings, const std::string& dir, co
 {
     const StartPrediction& prediction = *predicted.prediction;
     const PartitionStart* const start = predicted.partition();
+    if (prediction.failure && isOfUnfinishedChange(*prediction.failure)) {
+        return; // as for the root
+    }
+
     // Without root files the kind of shutdown is unknown, so only a version that cannot read the files is certain.
     const bool fails = prediction.failure && (outlook.known || !prediction.incompatible.empty());
     if (!outlook.known && (outlook.recordsAtRisk > 0 || !outlook.possibleFailure.empty())) {

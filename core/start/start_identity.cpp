@@ -14,8 +14,7 @@ namespace core {
 namespace {
 
 constexpr const char* kIdentitySection = "2.2";
-constexpr const char* kStoppedByUnfinishedChange = CORE_TEXT(
-    "core", "A change by Seglens is unfinished, and its line in meta.properties keeps the broker from loading those files.");
+constexpr const char* kStoppedByUnfinishedChange = CORE_TEXT("core", "A line in meta.properties keeps the broker from loading an unfinished repair.");
 
 StartFailure stops(Text reason)
 {

@@ -84,12 +84,12 @@ private:
         for (const std::shared_ptr<const Directory>& other : options.otherLogDirs) {
             others_.push_back(identityOf(*other, prediction_.release));
         }
-        if (!(options.checksIdentity || options.checksNode) || !overlay_->hasRootFiles() ||
-            (identity_.isPartialCopy() && others_.empty())) {
+        if (const std::optional<StartFailure> failure = failureOnMark()) {
+            fail(*failure);
             return;
         }
-        if (const auto marked = options.checksIdentity ? unfinishedChangeFailure(identity_, others_, rules_) : std::nullopt) {
-            fail(*marked);
+        if (!(options.checksIdentity || options.checksNode) || !overlay_->hasRootFiles() ||
+            (identity_.isPartialCopy() && others_.empty())) {
             return;
         }
         if (identity_.zookeeper) {
@@ -112,6 +112,23 @@ private:
             action.section = "2.2";
             prediction_.rootActions.push_back(std::move(action));
         }
+    }
+
+    /// A repair that only borrows the broker's log recovery asks for none of these checks, and passes the mark.
+    std::optional<StartFailure> failureOnMark() const
+    {
+        const StartOptions& options = context_.options;
+        const bool isOfBroker = options.checksIdentity || options.checksNode;
+        if (!isOfBroker && !(options.checksFormats && identity_.unfinishedJournal)) {
+            return std::nullopt;
+        }
+
+        std::optional<StartFailure> failure = unfinishedChangeFailure(identity_, others_, rules_);
+        if (failure && !isOfBroker) {
+            // A check predicts each partition without the other disks, which decide whether the broker runs.
+            failure->effect = StartFailure::Effect::DirOffline;
+        }
+        return failure;
     }
 
     /// Who owns what a broker writes into the root.

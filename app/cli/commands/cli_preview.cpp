@@ -38,6 +38,7 @@
 #include "core/report/tables/permission_json.h"
 #include "core/report/tables/setting_rows.h"
 #include "core/report/tables/start_rows.h"
+#include "core/start/start_identity.h"
 #include "core/start/start_node.h"
 #include "core/start/what_if.h"
 
@@ -425,6 +426,9 @@ private:
                                    : CORE_TEXT("core", "Stray partitions, which the broker no longer serves: %1."),
                                becomesStray));
         preview.noteVersions(logDir.value(), options);
+        if (preview.prediction.failure && core::isOfUnfinishedChange(*preview.prediction.failure)) {
+            preview.note(core::sentence(CORE_TEXT("core", "Run seglens check for the steps that fix this.")));
+        }
         const core::FirstMinutes soon =
             core::predictFirstMinutes(case_, index, logDir.value(), preview.prediction, context);
         std::ranges::copy(soon.notes, std::back_inserter(preview.notes));

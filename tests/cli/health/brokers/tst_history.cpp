@@ -235,10 +235,12 @@ private Q_SLOTS:
             QVERIFY(!answer.has("meta-invalid") && !answer.has("startup-fails"));
             QVERIFY(mentions(meta, answer.evidence("change-interrupted").at("journal").get<std::string>()));
             QVERIFY(mentions(answer.steps().dump(), "seglens resume"));
+            QVERIFY(!mentions(run("check " + input).out, "startup discards"));
 
             const std::string preview = run("preview " + input.substr(0, input.find(' '))).out;
             QVERIFY2(mentions(preview, "unfinished") && !mentions(preview, "discards"), preview.c_str());
         }
+        QVERIFY(mentions(run("preview d/orders-0").out, "unfinished"));
         QCOMPARE(run("repair d --accept-loss --yes --backup nowhere").exitCode, 4);
 
         QCOMPARE(StepBench::follow(StepBench::problems("d").at(0)), "");
