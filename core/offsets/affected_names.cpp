@@ -34,6 +34,7 @@ constexpr auto kStateAfterRows = std::to_array<StateAfterRow>({
     {"removed", CORE_TEXT("core", "Removed by the repair")},
     {"exportable", CORE_TEXT("core", "Can only be exported")},
     {"removed-but-exportable", CORE_TEXT("core", "Removed, but can be exported")},
+    {"discarded", CORE_TEXT("core", "Discarded at startup, so export them first")},
     {"needs-backup", CORE_TEXT("core", "Lost, unless you have a backup")},
     {"needs-replica-or-backup", CORE_TEXT("core", "Lost, unless another replica or a backup has them")},
     {"needs-rescue", CORE_TEXT("core", "Rescued if the broker still has their files open")},

@@ -46,6 +46,7 @@ enum class StateAfter : std::uint8_t {
     Removed,
     Exportable,
     RemovedButExportable,
+    Discarded, // the end of a diverged log, which its broker truncates when it follows
     NeedsBackup,
     NeedsReplicaOrBackup,
     NeedsRescue,

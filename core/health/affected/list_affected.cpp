@@ -2,7 +2,7 @@
 // before it:
 //   1. what no replica has (lost_entries.h), also above the high watermark (crashed_end.h),
 //   2. what a start can discard (start_discard.h),
-//   3. what only some replicas lack, or have differently,
+//   3. what a diverged replica truncates, and what only some replicas lack or have differently,
 //   4. what is intact, but kept from consumers (finding_offsets.h),
 //   5. the rest of a replica that startup sets aside as stray, and what a leader would delete from tiered storage.
 
@@ -64,6 +64,7 @@ public:
              .offsets = offsets,
              .count = std::max(discard.intact, rest),
              .bound = discard.isUpperBound ? CountBound::UpTo : CountBound::Exact,
+             .after = discard.isDiverged ? StateAfter::Discarded : StateAfter::Unknown,
              .isOfDivergedLog = discard.isDiverged});
     }
 
@@ -73,8 +74,16 @@ public:
         if (evidence_.problems.empty()) {
             return;
         }
+
+        // Another replica can get other records back at the offsets of a diverged end. That does not save the end, so
+        // it takes these offsets first.
+        const OffsetSet correctable = entryFor(RecordState::Correctable).offsets;
+        AffectedEntry truncated = entryFor(RecordState::Diverged, /*except=*/correctable).within(endsLeftToTruncate());
+        truncated.after = StateAfter::Discarded;
+        add(std::move(truncated));
+
         add(entryFor(RecordState::Lacked));
-        add(entryFor(RecordState::Diverged, /*except=*/entryFor(RecordState::Correctable).offsets));
+        add(entryFor(RecordState::Diverged, /*except=*/correctable));
         const OffsetSet unsimulated = segmentsWithUnsimulatedIndex();
         for (const RecordState state : {RecordState::Correctable, RecordState::Blocked, RecordState::Skipped}) {
             add(entryFor(state));
@@ -129,6 +138,20 @@ private:
             return commonOffsets(onDisk, offsetsPutInto(entry.state, problemsOn(replica)));
         }
         return evidence_.replicas.size() == 1 && evidence_.compared == nullptr ? entry.offsets : onDisk;
+    }
+
+    /// The diverged ends that no restore replaces. Their brokers truncate them when they follow.
+    OffsetSet endsLeftToTruncate() const
+    {
+        OffsetSet ends;
+        const SurveyedPartition* const compared = evidence_.compared;
+        for (std::size_t i = 0; compared != nullptr && i < compared->comparison.needs.size(); ++i) {
+            const ReplicaNeeds& needs = compared->comparison.needs[i];
+            if (needs.divergedAt && !needs.otherTopic && !needs.mustReplaceDivergedEnd) {
+                ends = ends | evidence_.divergedIn(compared->partition.replicas[i].logDir);
+            }
+        }
+        return ends;
     }
 
     /// After a misdirected write, replicas differ within one leader epoch, and nothing may show which is right.

@@ -1,7 +1,8 @@
 // Each entry is divided in this order:
 //   1. Removed is what the repair announces as lost, unless a replica still has it.
-//   2. What the check afterwards still finds in the same trouble is left to the caller.
-//   3. The rest is saved if a replica has it afterwards, and otherwise removed too.
+//   2. A diverged end that the repair leaves stays discarded, although its offsets will have records.
+//   3. What the check afterwards still finds in the same trouble is left to the caller.
+//   4. The rest is saved if a replica has it afterwards, and otherwise removed too.
 
 #include "core/health/affected/state_after.h"
 
@@ -149,6 +150,10 @@ private:
             repeats_ = {};
         }
         add(entry.take(entry.isOfDivergedLog ? announced_ | replaced_ : announced_ - held_), StateAfter::Removed);
+        if (entry.after == StateAfter::Discarded) {
+            partition_.add(std::move(entry));
+            return;
+        }
         if (!after_.isRepaired(entry.state) || (checked_ != nullptr && staysAsAWhole(entry))) {
             add(entry, after_.otherwise(entry));
             return;
