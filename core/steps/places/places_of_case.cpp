@@ -95,29 +95,6 @@ StartPermission permissionAfterRepairs(const Assessment& assessment, const Chose
     return judgeStart(*assessment.startFacts, remaining, LoggedFailures::Ignore);
 }
 
-/// The broker that lacks the fewest records, and among equals the one that ran longest.
-void markBestToStart(std::span<StepBroker> brokers, const Case& subject, const StartFacts& facts)
-{
-    std::optional<std::size_t> best;
-    std::pair<std::ptrdiff_t, std::optional<TimestampMs>> bestRank;
-    for (const BrokerAtStart& each : facts.brokers) {
-        const std::optional<std::size_t> index = each.identity.broker;
-        if (!index || each.isRunning || each.identity.isController ||
-            brokers[*index].proof.afterSteps.state() == StartState::Unsafe) {
-            continue;
-        }
-        const std::pair rank(-std::ranges::count_if(each.replicas, &ReplicaAtStart::lacksAcknowledged),
-                             subject.brokers()[*index].time);
-        if (!best || rank > bestRank) {
-            best = index;
-            bestRank = rank;
-        }
-    }
-    if (best) {
-        brokers[*best].proof.isBestToStart = true;
-    }
-}
-
 /// A host alone cannot see that a leader will supply what the startup truncates, and would refuse a start that the
 /// whole case shows to be safe.
 bool reliesOnLeader(const CaseFacts& ofCase, std::size_t broker)
@@ -188,7 +165,6 @@ void addStartProofs(std::span<StepBroker> brokers, const CaseFacts& ofCase, cons
             facts.knowsAllReplicas && std::ranges::all_of(facts.replicas, &ReplicaAtStart::isOnlyReplica);
         broker.proof.previewSeesPeers = !isForOrigin && (broker.proof.hasNoPeers || (broker.hasPeers && isClusterDown));
     }
-    markBestToStart(brokers, subject, *assessment.startFacts);
 }
 
 } // namespace core

@@ -16,8 +16,7 @@ struct StartProof {
     BrokerPermission afterSteps = {}; // by the simulated actions; unknown for a broker that still runs
     bool hasNoPeers = false;          // so that no change of its files can affect another replica
     bool isWanted = true;             // false for a broker that is only context, which no step starts
-    bool isBestToStart = false;
-    bool isSafeAlready = false; // like all other brokers, so only the repair needs it stopped
+    bool isSafeAlready = false;       // like all other brokers, so only the repair needs it stopped
 
     Action preview = {};                 // without a command if the broker's files are unknown
     bool previewSeesPeers = false;       // so that its answer is the whole permission

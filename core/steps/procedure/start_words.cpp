@@ -245,17 +245,10 @@ Text act::wordsOf(const StartWithoutDirs& /*start*/, const Wording& wording)
         {names});
 }
 
-Text caveat::wordsOf(const StartWithoutProof& /*caveat*/, const Wording& wording)
+Text caveat::wordsOf(const StartWithoutProof& /*caveat*/, const Wording& /*wording*/)
 {
-    Text risk = sentence(CORE_TEXT("core", "Without that, a start is your decision. It can truncate logs, so it needs "
-                                           "a fresh copy of the log directories first."));
-    for (std::size_t i = 0; i < wording.places.size(); ++i) {
-        if (wording.places[i].proof.isBestToStart && wording.places[i].hasPeers) {
-            return followedBy(risk,
-                              sentence(CORE_TEXT("core", "The best one to begin with is %1."), {wording.names({i})}));
-        }
-    }
-    return risk;
+    return sentence(CORE_TEXT("core", "Without that, a start is your decision. It can truncate logs, so it needs a "
+                                      "fresh copy of the log directories first."));
 }
 
 Text caveat::wordsOf(const LoggedFailureStays& /*caveat*/, const Wording& /*wording*/)

@@ -199,6 +199,16 @@ private Q_SLOTS:
         }
     }
 
+    /// The archives have no records. The real start of broker 1, whose segment is short, erased 600 on all replicas.
+    void noBrokerIsSuggestedWithoutProof()
+    {
+        const StepBench bench;
+        copyTree(fixture("known/begin-with-short-broker"), "case");
+        const Json steps = bench.run("check --json case/kafka-1.tgz case/kafka-2.tgz case/kafka-3.tgz").json()["steps"];
+        const std::string last = steps.back().value("text", "") + steps.back().at("note").dump();
+        QVERIFY2(mentions(last, "a start is your decision") && !mentions(last, "broker 1"), last.c_str());
+    }
+
     void aLeaderWithoutAQuorumProtectsNothing()
     {
         const ElectionBench bench("combined");
