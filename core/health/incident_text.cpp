@@ -18,6 +18,7 @@
 #include "core/health/catalogue/finding_draft.h"
 #include "core/health/catalogue/finding_sets.h"
 #include "core/health/catalogue/named_facts.h"
+#include "core/health/catalogue/records_aside_sets.h"
 #include "core/health/consumer_effects.h"
 #include "core/health/model/loss_words.h"
 #include "core/health/title_in_case.h"
@@ -499,8 +500,12 @@ std::vector<Text> incidentReasons(const FindingAt& at, const Incident& incident,
             incident.related, [&](std::size_t i) { return quotesMessage(at(i), "recovery-truncated"); });
         add(at(truncation != incident.related.end() ? *truncation : *logged).sentence, /*essential=*/true);
     }
-    if (const auto affected =
-            std::ranges::find_if(incident.related, [&](std::size_t i) { return namesWhoIsAffected(at(i)); });
+    // The sentence about a group beyond the log end advises a reset, which is wrong once the records are back.
+    const bool recordsComeBack = kRotatedSegment.contains(cause.id) || kRecordsInStray.contains(cause.id);
+    const auto staysAffected = [&](std::size_t i) {
+        return namesWhoIsAffected(at(i)) && !(recordsComeBack && kGroupBeyondEnd.contains(at(i).id));
+    };
+    if (const auto affected = std::ranges::find_if(incident.related, staysAffected);
         affected != incident.related.end()) {
         add(at(*affected).sentence, reasons.size() < kMostReasons);
     }
