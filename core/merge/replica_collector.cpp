@@ -30,6 +30,7 @@
 #include "core/offsets/gap_causes.h"
 #include "core/offsets/journaled_gaps.h"
 #include "core/segment/cleanup_policy.h"
+#include "core/segment/rotated_segments.h"
 
 namespace core {
 
@@ -125,8 +126,9 @@ void surveyAgain(ResultReplica& replica, const PartitionChecked& checked, const 
     // A shortened list of holes would make the replica seem to have records that it lacks, so a replica with too many
     // is not compared at all. The lists of markers and given-up gaps are simply cut at the same limit. The merge can
     // then overstate a loss. The repair plans from the files, so it gives up only what is really lost.
-    // Nor is a replica compared whose renamed .log file has the records that it seems to lack.
-    const bool hasRenamedLog = !renamedLogsOf(checked.files, options.facts.compacted).empty();
+    // Nor is a replica compared whose renamed or rotated .log file has the records that it seems to lack.
+    const bool hasRenamedLog = !renamedLogsOf(checked.files, options.facts.compacted).empty() ||
+                               !rotatedSegmentsOf(checked.files, options.facts.compacted).empty();
     replica.usable = surveyed && surveyed->holes.size() <= kMaxListedHoles && !hasRenamedLog;
     replica.state = surveyed.value_or(replica.state);
 

@@ -163,7 +163,8 @@ SurveyedPartition ClusterSurvey::survey(const std::string& dir, const std::vecto
     leaveOutScrubbed(opened);
     for (std::size_t i = 0; i < opened.files.size(); ++i) {
         const bool wasRunning = case_.brokerOf(opened.locations[i].logDir).wasRunning();
-        opened.files[i].files = comparableLogOf(std::move(opened.files[i].files), settings, wasRunning);
+        PartitionDir& files = opened.files[i].files;
+        files = comparableLogOf(withRotatedSegmentsRejoined(std::move(files), settings), settings, wasRunning);
     }
 
     // The assignment comes from the metadata or from --describe, which also list the topic's own settings. Only then

@@ -10,9 +10,12 @@
 #include <algorithm>
 
 #include "core/health/log/renamed_logs.h"
+#include "core/io/overlay.h"
 #include "core/segment/cleanup_policy.h"
 #include "core/segment/file_roles.h"
 #include "core/segment/finished_swaps.h"
+#include "core/segment/log_copies.h"
+#include "core/segment/rotated_segments.h"
 
 namespace core {
 
@@ -100,6 +103,31 @@ PartitionDir comparableLogOf(PartitionDir files, const Settings& settings, bool 
         takeAsSegment(files, name, base);
     }
     return files;
+}
+
+PartitionDir withRotatedSegmentsRejoined(PartitionDir files, const Settings& settings)
+{
+    const auto isRotated = [](const NamedFile& file) {
+        return file.name.kind == FileKind::Foreign && isRotatedName(file.entry.name);
+    };
+    if (files.frozen != nullptr || std::ranges::none_of(files.files, isRotated)) {
+        return files;
+    }
+
+    const bool isCompacted = cleanupPolicyOf(files, settings).everCompacted;
+    const auto overlay = std::make_shared<Overlay>(files.directory);
+    for (const RotatedSegment& rotated : rotatedSegmentsOf(files, isCompacted)) {
+        const Result<RejoinedSegment> rejoined = rejoinSegment(files, rotated.base, isCompacted);
+        const std::string path = joinPath(files.dir, segmentFileName(rotated.base, ".log"));
+        if (!rejoined || !overlay->write(path, rejoined.value().log)) {
+            return files;
+        }
+    }
+    if (!overlay->isChanged(files.dir)) {
+        return files;
+    }
+    Result<PartitionDir> rejoined = glancePartition(overlay, files.dir, files.root);
+    return rejoined ? std::move(rejoined).value() : files;
 }
 
 } // namespace core

@@ -16,4 +16,8 @@ namespace core {
 /// The .swap files of a running broker stay, because it is swapping them in just now. Its replica cannot be surveyed.
 PartitionDir comparableLogOf(PartitionDir files, const Settings& settings, bool wasRunning);
 
+/// Returns the partition dir as if its rotated segments were restored (core/segment/rotated_segments.h), on an overlay
+/// of its log dir. A running broker's stay as they are. No restore may change the replica before they really are.
+PartitionDir withRotatedSegmentsRejoined(PartitionDir files, const Settings& settings);
+
 } // namespace core

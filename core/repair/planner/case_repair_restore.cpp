@@ -277,6 +277,9 @@ Result<std::optional<Error>> CaseRepair::whyNotRestore(const RestoreRequest& req
     if (std::optional<Error> obstacle = obstacleAmongReplicas(request, spread)) {
         return obstacle;
     }
+    if (std::optional<Error> rotated = refusalOfCuttingRotatedLog(current_, dir)) {
+        return rotated;
+    }
     if (request.allowed != AllowedLoss::None && !request.surveyed.comparison.needs[request.replica].lost.empty()) {
         if (std::optional<Error> unproven = refusalOfUnprovenLoss(current_, dir, accounts_, surveyIndex_)) {
             return unproven;

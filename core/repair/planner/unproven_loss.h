@@ -15,8 +15,8 @@ std::optional<Error> refusalOfUnprovenLoss(const Case& files, const CaseDir& rep
 /// The same for offsets that a plan has given up. `after` has the files that the plan leaves.
 std::optional<Error> refusalOfUnprovenLoss(const Case& after, const CaseDir& replica, const OffsetSet& lost);
 
-/// For `truncate` and `recover`, which cut a log where they are told to, or where it is damaged. Returns their refusal
-/// if rotated copies can make the log whole instead.
+/// For `truncate`, `recover` and a restore, which cut or rewrite a log. Returns their refusal while rotated copies have
+/// batches that belong into it.
 std::optional<Error> refusalOfCuttingRotatedLog(const Case& files, const CaseDir& replica);
 
 } // namespace core
