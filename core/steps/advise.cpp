@@ -44,9 +44,10 @@ namespace {
 /// the fix, because its repair at least removes the corrupt bytes.
 std::set<const Incident*> settleForRemovingCorruption(const Case& subject, Assessment& assessment)
 {
+    UncomparedSourcesCache sources(subject, assessment);
     std::set<const Incident*> unrecoverable;
     for (Incident& occurrence : assessment.verdict.incidents) {
-        if (leavesOnlyCorruption(subject, assessment, occurrence)) {
+        if (leavesOnlyCorruption(subject, assessment, sources, occurrence)) {
             occurrence.fix = occurrence.cause;
             unrecoverable.insert(&occurrence);
         }

@@ -45,6 +45,7 @@ void run(const bench::Options& options, const std::string& parent, const std::se
     };
     section("memory", bench::measureMemory, workloads); // first, while this process is small: see runChild()
     section("scale", bench::measureScale, dir.path());
+    section("damage", bench::measureDamage, dir.path());
     section("production", bench::measureProduction, dir.path());
     section("logs", bench::measureLogs, dir.path());
     section("lessons", bench::measureLessons);
@@ -89,7 +90,7 @@ int main(int argc, char** argv)
     app.add_option("--only", only, "Sections to run")
         ->check(CLI::IsMember({"memory", "scale", "logs", "lessons", "merge", "restore", "static", "walk", "decode",
                                "check", "recovery", "kafka", "commands", "rehearsal", "filter", "builds", "production",
-                               "bad-page"}));
+                               "bad-page", "damage"}));
     CLI11_PARSE(app, argc, argv);
     options.bytes = size << 20U;
     options.kafkaBytes = kafkaSize << 20U;

@@ -95,6 +95,37 @@ void measureGrowth(const Options& options, const std::string& root)
     }
 }
 
+/// Every second segment is gone.
+void writeGaps(const std::string& dir, std::uint64_t count)
+{
+    const std::vector<std::string> logs = writeSegments(dir, "orders", 2 * count + 1, kSegmentBytes).logs;
+    for (std::size_t i = 1; i < logs.size(); i += 2) {
+        for (const char* const extension : {".log", ".index", ".timeindex"}) {
+            std::filesystem::remove(std::filesystem::path(logs[i]).replace_extension(extension));
+        }
+    }
+}
+
+void writeCorruptSegments(const std::string& dir, std::uint64_t count)
+{
+    std::ranges::for_each(writeSegments(dir, "orders", count, kSegmentBytes).logs, corruptCopyOf);
+}
+
+void writeCutSegments(const std::string& dir, std::uint64_t count)
+{
+    for (const std::string& log : writeSegments(dir, "orders", count, kSegmentBytes).logs) {
+        std::filesystem::resize_file(log, kSegmentBytes / 2);
+    }
+}
+
+struct ScaledDamage {
+    const char* name;
+    void (*write)(const std::string& dir, std::uint64_t count);
+};
+
+constexpr ScaledDamage kScaledDamages[] = {
+    {"gaps", writeGaps}, {"corrupt segments", writeCorruptSegments}, {"cut segments", writeCutSegments}};
+
 void measureLargest(const Options& options, const std::string& root)
 {
     const std::uint64_t count = scaled(options, 20'000);
@@ -137,6 +168,32 @@ void measureScale(const Options& options, const std::string& root)
     if (!options.seglens.empty()) {
         measureGrowth(options, root);
         measureLargest(options, root);
+    }
+}
+
+void measureDamage(const Options& options, const std::string& root)
+{
+    if (options.seglens.empty()) {
+        return;
+    }
+    const std::uint64_t count = scaled(options, 1000);
+    const std::string few = root + "/few";
+    const std::string many = root + "/many";
+    printHeading(fmt::format("{} damaged places in one partition, over {}", count * 10, count));
+    for (const ScaledDamage& damage : kScaledDamages) {
+        damage.write(few, count);
+        damage.write(many, count * 10);
+        expect(runCommand(options, "check DIR", few).exitCode == 1, fmt::format("check misses the {}", damage.name));
+
+        for (const std::string command : {"check DIR", "report DIR -o DIR.html"}) {
+            compare({.name = fmt::format("{}, {}", command.substr(0, command.find(' ')), damage.name),
+                     .goal = 12,
+                     .ours = [&] { runCommand(options, command, many); },
+                     .theirs = [&] { runCommand(options, command, few); }},
+                    options.repeats);
+        }
+        std::filesystem::remove_all(few);
+        std::filesystem::remove_all(many);
     }
 }
 

@@ -38,6 +38,8 @@ void measureCheck(const Options& options, const std::vector<Workload>& workloads
 void measureRecovery(const Options& options, const std::string& root, const std::vector<Workload>& workloads);
 /// Commands on ten times the segments, partitions, producers and findings, and on very large directories.
 void measureScale(const Options& options, const std::string& root);
+/// `check` and `report` on ten times the gaps or damaged segments.
+void measureDamage(const Options& options, const std::string& root);
 /// Each built-in lesson from start to end.
 void measureLessons(const Options& options);
 /// `report --from` on the results of a large cluster.

@@ -115,6 +115,18 @@ UncomparedSources uncomparedSourcesOf(const Case& subject, const Assessment& ass
     return uncomparedSourcesOf(subject, replica, lacking | offsetsThatOnlyGroupShows(finding), surveyed);
 }
 
+UncomparedSources UncomparedSourcesCache::of(const Finding& finding)
+{
+    if (!offsetsThatOnlyGroupShows(finding).empty()) {
+        return uncomparedSourcesOf(case_, assessment_, finding);
+    }
+    const auto [known, isNew] = byReplica_.try_emplace({finding.logDir, lastName(finding.partition())});
+    if (isNew) {
+        known->second = uncomparedSourcesOf(case_, assessment_, finding);
+    }
+    return known->second;
+}
+
 bool wereAllReplicasRead(const Case& subject, const Assessment& assessment, const Finding& finding)
 {
     return assessment.coverage.isComplete() && uncomparedSourcesOf(subject, assessment, finding).isNone();

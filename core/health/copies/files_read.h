@@ -19,6 +19,24 @@ bool showBrokerIntact(std::span<const Finding> findings, const Case& subject, co
 /// Returns what may have the records that the finding's replica lacks, and was not compared with it.
 UncomparedSources uncomparedSourcesOf(const Case& subject, const Assessment& assessment, const Finding& finding);
 
+/// Asks uncomparedSourcesOf() once for each replica. That lists its directory and goes through its account, and a
+/// replica can have thousands of findings. The arguments must outlive this object, and their files and accounts stay.
+class UncomparedSourcesCache {
+public:
+    UncomparedSourcesCache(const Case& subject, const Assessment& assessment)
+        : case_(subject)
+        , assessment_(assessment)
+    {
+    }
+
+    UncomparedSources of(const Finding& finding);
+
+private:
+    const Case& case_;
+    const Assessment& assessment_;
+    std::map<ReplicaKey, UncomparedSources> byReplica_;
+};
+
 /// Whether every replica of the finding's partition is known and was read, so that no other can have what it lacks.
 bool wereAllReplicasRead(const Case& subject, const Assessment& assessment, const Finding& finding);
 

@@ -156,8 +156,12 @@ std::vector<Meaning> hintsAtUploadedRecords(const IncidentFacts& incident)
     constexpr std::size_t kMostPartitions = 3;
     const auto isOnlyUploaded = [](const AccountRange& range) { return isDamage(range.state) && range.uploaded; };
     std::map<std::string, OffsetSet> byPartition;
+    std::set<ReplicaKey> seen; // a replica can have thousands of findings
     for (const Finding* const fix : incident.fixes()) {
         const std::string partition = lastName(fix->partition());
+        if (!seen.insert({fix->logDir, partition}).second) {
+            continue;
+        }
         const Account* const account = checkedAccountOf(incident.ofCase().assessment(), {fix->logDir, partition});
         const OffsetSet offsets = account != nullptr ? offsetsWhere(*account, isOnlyUploaded) : OffsetSet();
         if (!offsets.empty() && byPartition.size() < kMostPartitions) {

@@ -22,7 +22,6 @@
 #include "core/health/catalogue/named_facts.h"
 #include "core/health/catalogue/origin_findings.h"
 #include "core/health/catalogue/records_aside_sets.h"
-#include "core/health/copies/files_read.h"
 #include "core/health/incident_text.h"
 #include "core/health/replicas/listed_cluster.h"
 #include "core/health/replicas/replica_check.h"
@@ -75,9 +74,11 @@ const CaseLogDir* firstLogDirThatIsNotOnDisk(const Case& subject)
 
 // One finding.
 
-FindingFacts::FindingFacts(const Case& subject, const Assessment& assessment, const Finding& finding)
+FindingFacts::FindingFacts(const Case& subject, const Assessment& assessment, UncomparedSourcesCache& sources,
+                           const Finding& finding)
     : case_(subject)
     , assessment_(assessment)
+    , sources_(sources)
     , finding_(finding)
 {
 }
@@ -108,7 +109,7 @@ std::vector<std::int32_t> FindingFacts::unseenReplicas() const
 
 std::optional<UncomparedFile> FindingFacts::uncomparedFile() const
 {
-    return uncomparedSourcesOf(case_, assessment_, finding_).file;
+    return sources_.of(finding_).file;
 }
 
 bool FindingFacts::hasUncomparedSource() const
@@ -118,7 +119,7 @@ bool FindingFacts::hasUncomparedSource() const
 
 bool FindingFacts::isLostForGood() const
 {
-    if (!wereAllReplicasRead(case_, assessment_, finding_)) {
+    if (!assessment_.coverage.isComplete() || !sources_.of(finding_).isNone()) {
         return false;
     }
 
@@ -237,7 +238,8 @@ bool FindingFacts::isBetterLeft() const
 /// Say that a corrupt batch has destroyed offsets 100 to 109 on the only replica. The incident's fix asks for those
 /// records, which nobody has. If this is true, the cause takes over as the fix, and the removal of the corrupt bytes is
 /// rehearsed instead.
-bool leavesOnlyCorruption(const Case& subject, const Assessment& assessment, const Incident& incident)
+bool leavesOnlyCorruption(const Case& subject, const Assessment& assessment, UncomparedSourcesCache& sources,
+                          const Incident& incident)
 {
     const Finding& cause = assessment.findings[incident.cause];
     const bool isRemovableCorruption = cause.has(Trait::CorruptLog) && hasRepair(cause);
@@ -249,7 +251,7 @@ bool leavesOnlyCorruption(const Case& subject, const Assessment& assessment, con
     // voters (Trait::HealedByQuorum).
     const Finding& fix = assessment.findings[incident.fix];
     const bool hasOtherCure = hasRepair(fix) || fix.has(Trait::HealedByQuorum);
-    return !hasOtherCure && FindingFacts(subject, assessment, fix).isLostForGood();
+    return !hasOtherCure && FindingFacts(subject, assessment, sources, fix).isLostForGood();
 }
 
 // The case.

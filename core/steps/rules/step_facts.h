@@ -7,7 +7,7 @@
 //
 // Most facts are worked out only when a rule asks, because those about other replicas look at their directories.
 
-#include "core/health/replicas/uncompared_sources.h"
+#include "core/health/copies/files_read.h"
 #include "core/steps/command_lines/case_commands.h"
 #include "core/steps/rehearsal/repair_candidate.h"
 
@@ -16,8 +16,9 @@ namespace core {
 /// What the rest of the case means for one finding, above all whether another replica may have its records.
 class FindingFacts {
 public:
-    /// All three must outlive this object.
-    FindingFacts(const Case& subject, const Assessment& assessment, const Finding& finding);
+    /// All must outlive this object.
+    FindingFacts(const Case& subject, const Assessment& assessment, UncomparedSourcesCache& sources,
+                 const Finding& finding);
 
     /// Whether the finding's repair removes corrupt bytes or acknowledged records. That makes final a loss which
     /// another replica, if there is one, could undo.
@@ -54,12 +55,14 @@ private:
 
     const Case& case_;
     const Assessment& assessment_;
+    UncomparedSourcesCache& sources_;
     const Finding& finding_;
 };
 
 /// Whether no replica has the incident's missing records, while the corrupt bytes in their place still stop the broker
 /// or its consumers. Removing those bytes is then all that is left to do.
-bool leavesOnlyCorruption(const Case& subject, const Assessment& assessment, const Incident& incident);
+bool leavesOnlyCorruption(const Case& subject, const Assessment& assessment, UncomparedSourcesCache& sources,
+                          const Incident& incident);
 
 /// What holds for all incidents of a case. The comments of IncidentFacts explain the facts that it passes on.
 class CaseFacts {
@@ -74,7 +77,7 @@ public:
     const CaseCommands& commands() const { return commands_; }
     const std::vector<Repeats>& incidents() const { return incidents_; }
     const Finding& finding(std::size_t index) const { return assessment_.findings[index]; }
-    FindingFacts factsOf(const Finding& finding) const { return {case_, assessment_, finding}; }
+    FindingFacts factsOf(const Finding& finding) const { return {case_, assessment_, sources_, finding}; }
     /// `which` is &Incident::cause or &Incident::fix. Returns that finding of each occurrence of the incident.
     std::vector<const Finding*> findingsOf(std::size_t incident, std::size_t Incident::*which) const;
     /// Returns indexes of Case::brokers(). Empty for a case without files, such as a server log alone.
@@ -96,6 +99,7 @@ public:
 private:
     const Case& case_;
     const Assessment& assessment_;
+    mutable UncomparedSourcesCache sources_{case_, assessment_};
     const RunContext& context_;
     CaseCommands commands_;
     std::vector<Repeats> incidents_;
