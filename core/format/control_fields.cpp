@@ -36,6 +36,10 @@ public:
         return true;
     }
 
+    /// Reads the fields of version 0, whatever the version field says.
+    void ignoreVersion() { ignoresVersion_ = true; }
+    bool sawNull() const { return sawNull_; }
+
 private:
     // `size` is what the field before said about this one: entries or bytes, -1 for null; nothing when it said none.
     bool readField(FieldBuilder& builder, const FlexField& field, std::optional<std::int64_t>& size)
@@ -62,10 +66,11 @@ private:
         if (field.rule != FlexField::Rule::Plain) {
             size = field.rule == FlexField::Rule::Size ? *value : *value - 1;
             if (*size < 0) {
+                sawNull_ = true;
                 builder.last().note = {{CORE_TEXT("core", "null")}};
             }
         } else if (std::string_view(field.spec.name) == "version") {
-            version_ = *value;
+            version_ = ignoresVersion_ ? 0 : *value;
         } else if (field.spec.kind == FieldKind::Time) {
             builder.last().note = timeNote(*value);
         }
@@ -118,6 +123,8 @@ private:
     Bytes bytes_;
     std::uint64_t start_ = 0;
     std::int64_t version_ = 0;
+    bool ignoresVersion_ = false;
+    bool sawNull_ = false;
 };
 
 } // namespace
@@ -151,6 +158,26 @@ Field controlValueField(const FieldSpec& spec, std::optional<std::int16_t> type,
         damageNote(&value, {{CORE_TEXT("core", "The value is too short for its fields.")}});
     }
     return value;
+}
+
+bool isValidControlValue(std::int16_t type, Bytes bytes)
+{
+    const ControlRecordSpec* const record = controlRecordSpec(type);
+    if (record == nullptr) {
+        return true;
+    }
+    if (record->isMarker()) {
+        return bytes.size() >= fixedBytes(kTransactionMarker);
+    }
+
+    const auto isWhole = [&](FlexReader reader) {
+        FieldBuilder builder(bytes, 0);
+        return reader.read(builder, record->message) && !reader.sawNull();
+    };
+    // Kafka 4.4 reads every such value as version 0. A later one may go by the version field.
+    FlexReader asVersionZero(bytes, 0);
+    asVersionZero.ignoreVersion();
+    return isWhole(asVersionZero) || isWhole(FlexReader(bytes, 0));
 }
 
 } // namespace core

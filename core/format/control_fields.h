@@ -12,4 +12,7 @@ namespace core {
 Field controlKeyField(const FieldSpec& spec, Bytes bytes, std::uint64_t pos);
 Field controlValueField(const FieldSpec& spec, std::optional<std::int16_t> type, Bytes bytes, std::uint64_t pos);
 
+/// Whether the value has all fields of its type, none of which may be null. True for an unknown type.
+bool isValidControlValue(std::int16_t type, Bytes bytes);
+
 } // namespace core

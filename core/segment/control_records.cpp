@@ -1,6 +1,5 @@
 #include "core/segment/control_records.h"
 
-#include "core/format/batch_layout.h"
 #include "core/format/control_fields.h"
 #include "core/format/control_layout.h"
 
@@ -18,7 +17,7 @@ bool isInvalidControlRecord(const BatchHeader& batch, const Record& record)
     if (controlRecordSpec(*type) == nullptr) {
         return false;
     }
-    return !record.value || controlValueField(specOf(kRecord, "value"), type, *record.value, /*pos=*/0).damaged;
+    return !record.value || !isValidControlValue(*type, *record.value);
 }
 
 } // namespace core
