@@ -18,6 +18,7 @@
 #include "core/health/catalogue/finding_sets.h"
 #include "core/health/catalogue/manual_fixes.h"
 #include "core/health/catalogue/named_facts.h"
+#include "core/health/catalogue/own_tail_advice.h"
 #include "core/health/check.h"
 #include "core/health/consumer_effects.h"
 #include "core/io/path.h"
@@ -266,6 +267,11 @@ private:
     /// A milder finding must not hide a worse one, whose fix is more urgent. A restore from other replicas is that fix.
     static bool mayAbsorb(const Finding& root, const Finding& effect, Explains::Scope scope)
     {
+        // No hold guards such a tail, so the steps of another problem would lead to the start without its export.
+        if (needsOnlyExport(effect)) {
+            return false;
+        }
+
         // A restore of its gaps leaves a replica its diverged end, which still has to be exported.
         if (effect.has(Trait::DiscardsOwnRecords) && root.has(Trait::Replicas) && root.logDir == effect.logDir) {
             return false;

@@ -213,7 +213,8 @@ ResultReplica readReplica(const JsonNode& json)
     state.end = logEnd.value_or(Offset{});
     state.formerEnd = state.end;
     state.highWatermark = offsetOf(json["highWatermark"]);
-    state.uncommitted = {.wasInFlight = isTrue(json["uncommittedWasInFlight"]),
+    state.uncommitted = {.longTailFrom = offsetOf(json["longTailFrom"]),
+                         .wasInFlight = isTrue(json["uncommittedWasInFlight"]),
                          .outlastsLag = isTrue(json["uncommittedOutlastsLag"])};
     state.facts.ownCleanerPoint = offsetOf(json["cleanedTo"]).value_or(Offset{});
     state.facts.tieredEnd = offsetOf(json["tieredEnd"]).value_or(Offset{});

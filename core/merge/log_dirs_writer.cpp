@@ -187,6 +187,9 @@ void writeReplica(JsonWriter& json, const ResultReplica& replica)
     if (state.uncommitted.outlastsLag) {
         json.member("uncommittedOutlastsLag", true);
     }
+    if (state.uncommitted.longTailFrom) {
+        json.member("longTailFrom", state.uncommitted.longTailFrom->value);
+    }
     if (state.facts.wasCleaned()) {
         json.member("cleanedTo", state.facts.cleanedBelow().value);
     }

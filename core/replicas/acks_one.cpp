@@ -143,6 +143,17 @@ bool hasDivergedAcksOneRecords(const PartitionReplicas& partition, const Replica
     return divergedAt && hasAcksOneRecordsFrom(partition, comparison, replica, *divergedAt);
 }
 
+bool hasLongDivergedTail(const PartitionReplicas& partition, const ReplicaComparison& comparison, std::size_t replica)
+{
+    const ReplicaState& holder = partition.replicas[replica];
+    const ReplicaNeeds& needs = comparison.needs[replica];
+    const std::optional<Offset>& longTailFrom = holder.uncommitted.longTailFrom;
+    if (!needs.divergedAt || !longTailFrom || needs.otherTopic || isWrittenOnlyByKafka(partition)) {
+        return false;
+    }
+    return *needs.divergedAt <= *longTailFrom && *needs.divergedAt < holder.end;
+}
+
 void followLaterLeader(const PartitionReplicas& partition, ReplicaComparison& comparison)
 {
     const std::optional<std::size_t> leader = replicaOfLaterLeader(partition, comparison);

@@ -3,7 +3,8 @@
 //
 // Every leader change under load discards a few of those: the lag of the in-sync followers. Such producers accept that,
 // so it is no finding. But below min.insync.replicas the high watermark stands still while their writes go on, and an
-// eligible leader replica (ELR) that lacks any number of them can be elected.
+// eligible leader replica (ELR) that lacks any number of them can be elected. So can any replica while a leader that is
+// cut off from the cluster goes on taking writes.
 
 #include "core/replicas/replica_model.h"
 
@@ -21,6 +22,9 @@ bool discardsAcksOneRecords(const PartitionReplicas& partition, const ReplicaCom
 /// Whether the replica has diverged, and discards such records of its own when it follows.
 bool hasDivergedAcksOneRecords(const PartitionReplicas& partition, const ReplicaComparison& comparison,
                                std::size_t replica);
+
+/// Whether the records that the replica discards when it follows were written for longer than a leader change takes.
+bool hasLongDivergedTail(const PartitionReplicas& partition, const ReplicaComparison& comparison, std::size_t replica);
 
 /// If Assignment::laterLeader was elected without such records, makes its log the history, from which the longer
 /// replicas have then diverged. `comparison` has no fills yet.

@@ -40,6 +40,8 @@ struct BrokerPermission {
     bool isRepairedCopy = false;       // the files at hand no longer show what the broker has
     bool keepsProblem = false;         // it has a problem that a start neither cures nor worsens
     bool hasOnlyLoggedFailure = false; // nothing else speaks against its own startup
+    bool hasTailToExport = false;      // its start discards the long tail that it wrote as a former leader
+    bool awaitsOnlyExport = false;     // and nothing else speaks against its own startup
 
     StartCondition ownStartup = {}; // its startup succeeds, and discards nothing of value
     StartCondition peers = {};      // it cannot make another replica discard records

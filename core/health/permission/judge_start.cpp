@@ -19,6 +19,7 @@
 #include "core/health/catalogue/adoption_rows.h"
 #include "core/health/catalogue/check_row.h"
 #include "core/health/catalogue/finding_sets.h"
+#include "core/health/catalogue/own_tail_advice.h"
 #include "core/health/incident_text.h"
 #include "core/health/permission/lasting_problems.h"
 #include "core/health/permission/permission_reasons.h"
@@ -71,6 +72,9 @@ const FindingRule kFindingRules[] = {
     // One such finding covers several brokers. ReplicaAtStart::isAbsent has it for each.
     {"partition directories are not here", [](const Finding& f) { return kJudgedByFacts.contains(f.id); },
      Bearing::None},
+
+    // ReplicaAtStart::recordsOfOwnTail has it.
+    {"a former leader's tail must be exported", needsOnlyExport, Bearing::None},
 
     {"a majority of a dynamic quorum has new directory IDs", saysQuorumIsLost, Bearing::HoldsCluster},
 
@@ -215,6 +219,20 @@ void judgeReplica(BrokerPermission& permission, const ReplicaAtStart& replica)
     objectTo(permission.peers, state, [&] { return reasonOfUnprovenReplica(replica, state); });
 }
 
+/// No file shows whether a tail was exported, so only the start ends this doubt. It is named beside any other.
+void judgeOwnTails(BrokerPermission& permission, const BrokerAtStart& broker)
+{
+    const Text reason = reasonOfOwnTails(broker);
+    StartCondition& startup = permission.ownStartup;
+    permission.hasTailToExport = !reason.empty();
+    if (!permission.hasTailToExport || startup.state == StartState::Unsafe) {
+        return;
+    }
+    permission.awaitsOnlyExport = startup.state == StartState::Safe;
+    startup = {.state = StartState::Unknown,
+               .reason = permission.awaitsOnlyExport ? reason : followedBy(startup.reason, reason)};
+}
+
 /// Replication never fetches the beginning of a log again. Once this replica leads, the others delete theirs too.
 bool spreadsMissingBeginning(const Finding& finding, const BrokerAtStart& broker)
 {
@@ -302,6 +320,7 @@ StartPermission judgeStart(const StartFacts& facts, const FindingRefs& findings,
         for (const ReplicaAtStart& replica : broker.replicas) {
             judgeReplica(permission, replica);
         }
+        judgeOwnTails(permission, broker);
 
         // Only a start ends this doubt, so it comes last, and hides none that must be settled before.
         for (std::size_t i = 0; i < findings.size() && permission.ownStartup.state == StartState::Safe; ++i) {

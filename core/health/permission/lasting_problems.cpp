@@ -2,6 +2,7 @@
 
 #include "core/health/catalogue/finding_sets.h"
 #include "core/health/catalogue/manual_fixes.h"
+#include "core/health/catalogue/own_tail_advice.h"
 
 namespace core {
 
@@ -24,7 +25,8 @@ std::set<std::size_t> logDirsWithLastingProblem(const FindingRefs& findings)
         const bool mayBeOver = finding.has(Trait::Logged);
         const bool isFetchedAgain =
             !finding.has(Trait::OutlivesFetching) && refetchedReplicas.contains({finding.logDir, finding.partition()});
-        const bool endsOnceBrokersRun = needsNoAction(finding) || kWaitsForBrokers.contains(finding.id);
+        const bool endsOnceBrokersRun =
+            needsNoAction(finding) || needsOnlyExport(finding) || kWaitsForBrokers.contains(finding.id);
         if (!mayBeOver && !isFetchedAgain && !endsOnceBrokersRun) {
             logDirs.insert(finding.logDir);
         }

@@ -4,6 +4,7 @@
 
 #include "core/health/catalogue/check_row.h"
 #include "core/health/incident_text.h"
+#include "core/health/replicas/replica_phrases.h"
 #include "core/io/path.h"
 
 namespace core {
@@ -41,6 +42,28 @@ Text reasonOfDivergence(const ReplicaAtStart& replica)
 {
     return sentence(CORE_TEXT("core", "The replica of %1 has diverged, and would truncate acknowledged records."),
                     {arg::path(replica.partition)});
+}
+
+Text reasonOfOwnTails(const BrokerAtStart& broker)
+{
+    std::int64_t records = 0;
+    std::set<std::string> partitions;
+    for (const ReplicaAtStart& replica : broker.replicas) {
+        if (replica.recordsOfOwnTail > 0) {
+            records += std::min(replica.recordsOfOwnTail, INT64_MAX - records);
+            partitions.insert(replica.partition);
+        }
+    }
+    if (partitions.empty()) {
+        return {};
+    }
+
+    const std::optional<std::int32_t>& node = broker.identity.node;
+    const Text name = node ? nodesPhrase({*node}) : sentence(CORE_TEXT("core", "the broker"));
+    return {{CORE_TEXT_N("core", "Starting %1 discards %n records of %2 that may have been acknowledged."),
+             "Starting %1 discards %n record of %2 that may have been acknowledged."},
+            {arg::text(name), arg::text(partitionDirsPhrase(partitions))},
+            records};
 }
 
 Text reasonOfUnprovenReplica(const ReplicaAtStart& replica, StartState state)

@@ -11,6 +11,8 @@ Text reasonOfFinding(const Finding& finding);
 Text reasonOfDoubt(const Finding& finding);
 Text reasonOfAbsence(const ReplicaAtStart& replica);
 Text reasonOfDivergence(const ReplicaAtStart& replica);
+/// This one names its broker, since it stands beside the reasons of others. Empty if the broker has no such tail.
+Text reasonOfOwnTails(const BrokerAtStart& broker);
 Text reasonOfUnprovenReplica(const ReplicaAtStart& replica, StartState state);
 Text reasonOfUnknownAssignments();
 /// Follows "Brokers 1, 2 and 3 can be started." Empty if the files prove everything.

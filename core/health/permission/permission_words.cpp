@@ -66,11 +66,12 @@ Text assumptionsOf(const PermittedBrokers& brokers)
 }
 
 /// One broker's reason stands for all. A host alone can show no more than that its own files will load, and steps wait
-/// for those words, so they must hold for every broker that is named.
-Text whatIsUnproven(const PermittedBrokers& brokers)
+/// for those words, so they must hold for every broker that is named. Empty if exports are all that is awaited.
+Text firstDoubtOf(const PermittedBrokers& brokers)
 {
     for (const BrokerPermission* const broker : brokers) {
-        if (broker->ownStartup.state != StartState::Safe && !broker->hasOnlyLoggedFailure) {
+        const bool endsWithStart = broker->hasOnlyLoggedFailure || broker->awaitsOnlyExport;
+        if (broker->ownStartup.state != StartState::Safe && !endsWithStart) {
             return broker->reason();
         }
     }
@@ -81,7 +82,29 @@ Text whatIsUnproven(const PermittedBrokers& brokers)
                             {arg::afterComma(broker->peers.reason)});
         }
     }
-    return followedBy(brokers.front()->reason(), sentence(CORE_TEXT("core", "Only a start can show that it is over.")));
+    for (const BrokerPermission* const broker : brokers) {
+        if (broker->hasOnlyLoggedFailure) {
+            return followedBy(broker->reason(), sentence(CORE_TEXT("core", "Only a start can show that it is over.")));
+        }
+    }
+    return {};
+}
+
+Text whatIsUnproven(const PermittedBrokers& brokers)
+{
+    Text tails;
+    for (const BrokerPermission* const broker : brokers) {
+        if (broker->awaitsOnlyExport) {
+            tails = followedBy(tails, broker->ownStartup.reason);
+        }
+    }
+
+    const Text doubt = firstDoubtOf(brokers);
+    if (doubt.empty()) {
+        return followedBy(tails,
+                          sentence(CORE_TEXT("core", "Once they are exported, nothing speaks against the start.")));
+    }
+    return followedBy(doubt, tails);
 }
 
 Text remarkOnLastingProblem(const PermittedBrokers& brokers)

@@ -53,6 +53,9 @@ ReplicaAtStart comparedReplicaAtStart(const PartitionReplicas& partition, const 
         facts.hasDiverged = *needs.divergedAt < std::min(state.highWatermark.value_or(state.end), state.end) ||
                             hasDivergedAcksOneRecords(partition, comparison, replica);
         facts.lacksAcknowledged = facts.lacksAcknowledged || *needs.divergedAt < comparison.committed;
+        if (hasLongDivergedTail(partition, comparison, replica)) {
+            facts.recordsOfOwnTail = state.end - *needs.divergedAt;
+        }
     }
     return facts;
 }

@@ -35,6 +35,8 @@ struct ReplicaAtStart {
     bool hasRestorableHoles = false;
     /// It has acknowledged records that it would discard to follow the others.
     bool hasDiverged = false;
+    /// The records of a long tail above its high watermark, which it would discard likewise (acks_one.h).
+    std::int64_t recordsOfOwnTail = 0;
 
     friend bool operator==(const ReplicaAtStart&, const ReplicaAtStart&) = default;
 };

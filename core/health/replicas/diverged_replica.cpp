@@ -9,6 +9,7 @@
 
 #include <algorithm>
 
+#include "core/health/catalogue/own_tail_advice.h"
 #include "core/replicas/acks_one.h"
 
 namespace core {
@@ -87,6 +88,12 @@ void judgeDivergedRecords(FindingDraft& draft, const ComparedPartition& compared
     } else if (isAboveHighWatermark && hasDivergedAcksOneRecords(partition, compared.comparison(), replica)) {
         draft.severity = Severity::Loss;
         draft.variant("only-copy").variant("only-copy-unconfirmed").variant("acks-one").plural(state.end - divergedAt);
+    } else if (isAboveHighWatermark && hasLongDivergedTail(partition, compared.comparison(), replica)) {
+        draft.severity = Severity::Loss;
+        draft.variant("only-copy")
+            .variant("only-copy-unconfirmed")
+            .advise(kOwnTailAdvice)
+            .plural(state.end - divergedAt);
     } else if (partition.isMetadataLog() || isAboveHighWatermark) {
         // In the metadata log, Raft only ever replaces records that were not committed.
         draft.severity = Severity::Info;

@@ -2,6 +2,8 @@
 
 #include <algorithm>
 #include <cstdlib>
+#include <deque>
+#include <functional>
 
 #include "core/health/replicas/partition_assignment.h"
 #include "core/replicas/acks_one.h"
@@ -51,35 +53,71 @@ struct HeadersOfEnd {
     std::int64_t durationMs() const { return latest.value - earliest.value; }
 };
 
-/// Stops early in a long end, of which the beginning tells enough.
-HeadersOfEnd readHeadersOfEnd(const PartitionDir& files, Offset highWatermark)
+/// Visits the batches from the last committed one on, for as long as `visit` returns true. Of a very long end, the
+/// beginning tells enough.
+void visitBatchesOfEnd(const PartitionDir& files, Offset highWatermark,
+                       const std::function<bool(const BatchHeader&, const Segment&)>& visit)
 {
     const auto later = std::ranges::lower_bound(files.segments, highWatermark, {}, &Segment::base);
     const auto ofLastCommitted = later == files.segments.begin() ? later : std::prev(later);
 
-    HeadersOfEnd headers{.idempotentUntil = highWatermark};
     int batchesLeft = 1'000'000;
     for (const Segment& segment : std::span(ofLastCommitted, files.segments.end())) {
         const Result<FileContent> log = openFile(files, segment.log.name);
         if (!log) {
-            break;
+            return;
         }
 
         const Bytes bytes = log.value().bytes();
         std::optional<BatchHeader> batch = batchAt(bytes, indexedPositionBelow(files, segment, highWatermark));
         for (; batch; batch = batchAt(bytes, batch->end())) {
-            if (batch->nextOffset() >= highWatermark) {
-                headers.add(*batch, highWatermark);
-                headers.appendedMs = segment.log.mtimeMs;
-            }
-            const bool isSettled =
-                headers.durationMs() > kReplicaLagTimeMaxMs && headers.idempotentUntil < headers.readUntil;
-            if (isSettled || --batchesLeft == 0) {
-                return headers;
+            const bool isOfEnd = batch->nextOffset() >= highWatermark;
+            if ((isOfEnd && !visit(*batch, segment)) || --batchesLeft == 0) {
+                return;
             }
         }
     }
+}
+
+HeadersOfEnd readHeadersOfEnd(const PartitionDir& files, Offset highWatermark)
+{
+    HeadersOfEnd headers{.idempotentUntil = highWatermark};
+    visitBatchesOfEnd(files, highWatermark, [&](const BatchHeader& batch, const Segment& segment) {
+        headers.add(batch, highWatermark);
+        headers.appendedMs = segment.log.mtimeMs;
+        const bool isSettled =
+            headers.durationMs() > kReplicaLagTimeMaxMs && headers.idempotentUntil < headers.readUntil;
+        return !isSettled;
+    });
     return headers;
+}
+
+/// Returns UncommittedEnd::longTailFrom. The checkpoint of a crashed broker is seconds old, so the time since the high
+/// watermark says nothing. What counts is the time since the logs diverged, and only a comparison finds that offset.
+std::optional<Offset> lastStartOfLongTail(const PartitionDir& files, Offset highWatermark)
+{
+    // An ordinary crash leaves the unreplicated writes of some milliseconds.
+    constexpr std::int64_t kLongTailMs = 5'000;
+    struct Write {
+        Offset offset;
+        TimestampMs time;
+    };
+
+    std::optional<Offset> start;
+    std::deque<Write> recent;
+    visitBatchesOfEnd(files, highWatermark, [&](const BatchHeader& batch, const Segment& /*segment*/) {
+        const bool mayBeAcknowledged = batch.producerId < 0 && batch.nextOffset() > highWatermark;
+        if (!mayBeAcknowledged || batch.maxTimestamp.value < 0) {
+            return true;
+        }
+        while (!recent.empty() && std::abs(batch.maxTimestamp.value - recent.front().time.value) > kLongTailMs) {
+            start = recent.front().offset;
+            recent.pop_front();
+        }
+        recent.push_back({batch.baseOffset, batch.maxTimestamp});
+        return true;
+    });
+    return start;
 }
 
 /// Brokers that are stopped under load leave the ISR one by one, so the last one keeps the requests of that moment.
@@ -111,6 +149,9 @@ UncommittedEnd uncommittedEndOf(const ReplicaState& state, const PartitionDir& f
         uncommitted.wasInFlight = headers.idempotentUntil >= state.end ||
                                   (headers.readUntil >= state.end && wasWrittenInOneMoment(headers, broker));
         uncommitted.outlastsLag = headers.durationMs() > kReplicaLagTimeMaxMs;
+    }
+    if (!broker.wasRunning()) {
+        uncommitted.longTailFrom = lastStartOfLongTail(files, *state.highWatermark);
     }
     if (const auto own =
             broker.cluster ? assignmentOf(*broker.cluster, files.dir, broker.settingsOf(files)) : std::nullopt) {

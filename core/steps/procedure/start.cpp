@@ -12,7 +12,8 @@ std::optional<ShownSafe> ShownSafe::of(const BrokerIndexes& started, std::span<c
         const StartProof& proof = places[i].proof;
         const StartState peers = proof.afterSteps.peers.state;
         const bool harmsNoPeer = peers == StartState::Safe || (peers == StartState::Unknown && proof.hasNoPeers);
-        return proof.afterSteps.ownStartup.state == StartState::Safe && harmsNoPeer;
+        const bool loads = proof.afterSteps.ownStartup.state == StartState::Safe || proof.afterSteps.awaitsOnlyExport;
+        return loads && harmsNoPeer;
     };
     return std::ranges::all_of(started, isSafe) ? std::optional(ShownSafe()) : std::nullopt;
 }

@@ -59,7 +59,7 @@ public:
                                                     "previewed the broker's files and allows it.")));
             addStart();
         } else if (isPlain()) {
-            addStartSaying(startIfPermitted());
+            allowExportedTails(addStartSaying(startIfPermitted()));
         } else {
             putConditionOnGates(CORE_TEXT("core", "Go on only if it says \"can be started\" of each stopped broker."));
             addStart();
@@ -143,12 +143,23 @@ private:
                         {arg::clause(awaited)});
     }
 
+    /// A broker with a diverged tail never gets the words "can be started". This quotes permission_words.cpp.
+    void allowExportedTails(Action& conditional) const
+    {
+        const auto hasTail = [](const StepBroker& place) { return place.proof.afterSteps.hasTailToExport; };
+        if (std::ranges::any_of(wording_.places, hasTail)) {
+            conditional.caveats.emplace_back(caveat::Quoted{sentence(
+                CORE_TEXT("core", "After the export, the answer \"nothing speaks against the start\" counts too."))});
+        }
+    }
+
     /// A gate that only prepares the last one, as by saving a file, says nothing to wait for.
     void putConditionOnGates(const char* condition)
     {
         for (Action& gate : actions_) {
             if (commandOfStep(gate).isSeglens("preview") || &gate == &actions_.back()) {
                 addFirstCaveat(gate, condition);
+                allowExportedTails(gate);
             }
         }
     }

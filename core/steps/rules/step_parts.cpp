@@ -13,6 +13,7 @@
 
 #include "core/base/whole_name.h"
 #include "core/health/catalogue/named_facts.h"
+#include "core/health/catalogue/own_tail_advice.h"
 #include "core/health/replicas/replica_findings.h"
 #include "core/health/replicas/replica_survey.h"
 #include "core/health/verdict/crashed_end_words.h"
@@ -110,7 +111,11 @@ std::vector<const Finding*> furtherReplicasToExport(const IncidentFacts& inciden
     std::set<std::string> partitions{lastName(first.partition())};
     std::vector<const Finding*> fixes;
     for (const Finding* const fix : incident.fixes()) {
-        if (fix->stepsFrom == first.stepsFrom && partitions.insert(lastName(fix->partition())).second) {
+        if (fix == &first || fix->stepsFrom != first.stepsFrom) {
+            continue;
+        }
+        // No check follows the export of a tail, so a second replica of the partition cannot wait either.
+        if (partitions.insert(lastName(fix->partition())).second || needsOnlyExport(*fix)) {
             fixes.push_back(fix);
         }
     }

@@ -149,6 +149,16 @@ private:
         return isSimulated_ && !isUnsafe(broker) && condition.state == StartState::Safe;
     }
 
+    /// The permission cannot see an export, but the earlier actions show it.
+    bool isSettledByExport(std::size_t broker) const
+    {
+        const auto exportsFromIt = [broker](const Action& each) {
+            return each.kind == StepSpec::Export && std::ranges::count(each.brokers, broker) > 0;
+        };
+        return isSimulated_ && !isUnsafe(broker) && proofOf(broker).afterSteps.awaitsOnlyExport &&
+               std::ranges::any_of(done_, exportsFromIt);
+    }
+
     bool needsPreview(std::size_t broker) const
     {
         // A host plans its repair again, so the simulation here does not show the result.
@@ -157,8 +167,8 @@ private:
         };
         const StartProof& proof = proofOf(broker);
         const bool isRepairedOnHost = proof.previewsAfterRepair && std::ranges::any_of(done_, repairsIt);
-        return isRepairedOnHost || proof.previewsInPlaceOfCheck ||
-               !isShownBySimulation(broker, proof.afterSteps.ownStartup);
+        const bool isShown = isShownBySimulation(broker, proof.afterSteps.ownStartup) || isSettledByExport(broker);
+        return isRepairedOnHost || proof.previewsInPlaceOfCheck || !isShown;
     }
 
     bool arePeersShown(std::size_t broker) const

@@ -105,7 +105,8 @@ private Q_SLOTS:
             return problems({test::fixture(name), "--only", "replica-diverged", "--only", "replica-behind"});
         };
         QCOMPARE(compared("partitions/replicas"), u""_s);
-        QCOMPARE(compared("partitions/replicas-diverged"), u""_s); // the old leader's end was never committed
+        // The old leader's end was never committed, but has 14 seconds of writes.
+        QVERIFY(compared("partitions/replicas-diverged").contains(u"replica-diverged"));
         const test::CheckAnswer answer(
             check({test::fixture("partitions/replicas-diverged"), "--only", "replica-diverged", "--json"}));
         QCOMPARE(answer.evidence("replica-diverged").at("offset"), 726);

@@ -1,0 +1,32 @@
+#pragma once
+// The advice for what a leader has written after it was cut off from its followers. The logs have diverged already, so
+// keeping its broker stopped saves nothing once that tail is exported.
+
+#include "core/health/catalogue/check_row.h"
+
+namespace core {
+
+/// For replica-diverged. The file is named after both ends, so that the export of a shorter tail does not overwrite it.
+/// The start names no broker, because one serves all incidents.
+inline constexpr FindingText kOwnTailAdvice{
+    .cause = CORE_TEXT("core", "The leader was cut off from its followers, and went on taking writes with acks=1."),
+    .fix = {RepairVerb::Propose, false,
+            CORE_TEXT("core", "Export the records from offset {offset} on before {broker} runs again.")},
+    .steps = {
+        kStopStep,
+        {.text = CORE_TEXT("core", "Export the records that only {broker} has, starting at offset {offset}."),
+         .command =
+             "seglens records {dirPath} --from {offset} --jsonl --payload base64 > {dir}-{offset}-{logEnd}.jsonl",
+         .kind = StepSpec::Export},
+        {.text = CORE_TEXT(
+             "core", "Start the stopped brokers. Until they have run, a check still reports the exported records."),
+         .kind = StepSpec::Start},
+        {.text = CORE_TEXT("core", "Produce the exported records again if you still need them. They get new offsets."),
+         .kind = StepSpec::OnCluster}}};
+
+inline bool needsOnlyExport(const Finding& finding)
+{
+    return finding.stepsFrom == &kOwnTailAdvice;
+}
+
+} // namespace core
