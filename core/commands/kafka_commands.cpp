@@ -14,6 +14,14 @@ Command abortCommandStart(const std::string& topic, std::int32_t partition)
                    {word::value(topic), word::number(partition)});
 }
 
+const char* toolOfGroupType(std::string_view type)
+{
+    if (type == "share") {
+        return "kafka-share-groups.sh";
+    }
+    return type == "streams" ? "kafka-streams-groups.sh" : "kafka-consumer-groups.sh";
+}
+
 } // namespace
 
 Command alterTopicCommand(const std::string& topic, const std::string& settings)
@@ -23,10 +31,11 @@ Command alterTopicCommand(const std::string& topic, const std::string& settings)
                    {word::value(topic), word::quoted(settings)});
 }
 
-Command resetGroupCommand(const std::string& group, bool streams, const std::string& topic, std::int32_t partition,
-                          const std::string& target)
+Command resetGroupCommand(const std::string& group, std::string_view type, const std::string& topic,
+                          std::int32_t partition, const std::string& target)
 {
-    Command command(streams ? "kafka-streams-groups.sh" : "kafka-consumer-groups.sh");
+    const bool streams = type == "streams";
+    Command command(toolOfGroupType(type));
     command.add("--bootstrap-server HOST:PORT --group %1", {word::value(group)});
     command.add(streams ? "--input-topic %1" : "--topic %1", {word::value(topic + ':' + std::to_string(partition))});
     return command.add("--reset-offsets %1 --execute", {word::quoted(target)});

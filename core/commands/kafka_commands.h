@@ -12,9 +12,9 @@ namespace core {
 
 /// `settings`: NAME=VALUE, separated by commas.
 Command alterTopicCommand(const std::string& topic, const std::string& settings);
-/// `target`: "--to-earliest".
-Command resetGroupCommand(const std::string& group, bool streams, const std::string& topic, std::int32_t partition,
-                          const std::string& target);
+/// `type` is Group::type, by which the tool differs. `target`: "--to-earliest".
+Command resetGroupCommand(const std::string& group, std::string_view type, const std::string& topic,
+                          std::int32_t partition, const std::string& target);
 Command deleteRecordsCommand(const std::string& topic, std::int32_t partition, Offset below);
 Command abortByOffsetCommand(const std::string& topic, std::int32_t partition, Offset first);
 /// For brokers that cannot describe their producers.

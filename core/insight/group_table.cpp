@@ -24,6 +24,7 @@ namespace {
 constexpr std::size_t kMaxGroupTableBytes = std::size_t{128} << 20;
 constexpr std::size_t kGroupEntryBytes = 400;                  // without the names
 constexpr std::int64_t kShortestOffsetRetentionMinutes = 1440; // the default up to Kafka 1.1
+constexpr std::int64_t kAcknowledgedState = 2;
 constexpr std::int64_t kArchivedState = 4; // the delivery state of a record that a share group will not get again
 
 // Key types in __consumer_offsets. Both 0 and 1 are offset commits.
@@ -311,11 +312,18 @@ private:
         if (start.value >= 0 || epoch != nullptr) {
             state.offset = start;
         }
+        if (epoch != nullptr) { // a snapshot lists all batches that still count
+            state.settledUntil = {-1};
+        }
         state.time = group.lastWrite;
         state.writtenAt = group.writtenAt;
 
         for (const PayloadValue& batch : value->at("StateBatches").of) {
-            if (batch.at("DeliveryState").number == kArchivedState) {
+            const std::int64_t delivery = batch.at("DeliveryState").number;
+            if (delivery == kAcknowledgedState || delivery == kArchivedState) {
+                state.settledUntil = std::max(state.settledUntil, Offset{batch.at("LastOffset").number} + 1);
+            }
+            if (delivery == kArchivedState) {
                 const std::int64_t deliveries = batch.at("DeliveryCount").number;
                 state.deliveries = std::max(state.deliveries, deliveries);
                 (deliveries > 1 ? state.exhausted : state.rejected)

@@ -59,6 +59,11 @@ struct GroupOffset {
     OffsetRanges exhausted = {}; // archived after more than one delivery
     OffsetRanges rejected = {};  // archived at the first delivery, as are transaction markers
     std::int64_t deliveries = 0; // the highest count among the archived
+    Offset settledUntil = {-1};  // after the last acknowledged or archived record
+
+    /// The group gets no record below this offset that it has been through. A share group's stored start offset can
+    /// lag behind the records that it has settled.
+    Offset reached() const { return std::max(offset, settledUntil); }
 };
 
 struct Group {

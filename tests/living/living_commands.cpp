@@ -70,8 +70,8 @@ std::vector<std::string> commandsFromCode()
 {
     return {render(core::abortByOffsetCommand("orders", 0, {10})),
             render(core::abortByProducerCommand("orders", 0, 4711, 0, 0)),
-            render(core::resetGroupCommand("billing", false, "orders", 0, "--to-offset 3")),
-            render(core::resetGroupCommand("shop", true, "orders", 0, "--to-earliest")),
+            render(core::resetGroupCommand("billing", "classic", "orders", 0, "--to-offset 3")),
+            render(core::resetGroupCommand("shop", "streams", "orders", 0, "--to-earliest")),
             render(core::deleteRecordsCommand("orders", 0, {2})),
             render(core::alterTopicCommand("orders", "retention.ms=-1,retention.bytes=-1,cleanup.policy=delete"))};
 }

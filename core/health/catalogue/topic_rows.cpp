@@ -95,7 +95,14 @@ CORE_TABLE CheckRow kTopicRows[] = {
            .message = {CORE_TEXT("core", "Group {group} committed offset {committedOffset}, but the only replica of "
                                          "{dir} ends at {logEnd}. Reset the group, or it can skip new records.")},
            .cause =
-               CORE_TEXT("core", "The offset was set by hand or copied from another cluster, or records were lost.")}}},
+               CORE_TEXT("core", "The offset was set by hand or copied from another cluster, or records were lost.")},
+          // Unlike a consumer, a share group does not fall back to auto.offset.reset.
+          {.variant = "share",
+           .message = {CORE_TEXT("core", "Share group {group} has reached offset {committedOffset}, but {dir} ends at "
+                                         "{logEnd}.")},
+           .inService = CORE_TEXT("core", "The group skips new records below that offset, without an error."),
+           .fix = {.how = CORE_TEXT("core", "Stop share group {group} and reset it to the first record that it has not "
+                                            "processed (kafka-share-groups.sh --reset-offsets).")}}}},
     {.info = {"group-offset-below-start", Depth::Walk, CORE_TEXT("core", "Committed offset below the log start"),
               CORE_TEXT("core", "Records were deleted before the group committed past them. A fetch at the committed "
                                 "offset fails with OFFSET_OUT_OF_RANGE."),

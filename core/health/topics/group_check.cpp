@@ -55,6 +55,20 @@ FindingDraft beyondEnd(const TopicContext& topic, const Group& group, const Grou
     return finding;
 }
 
+/// A share group only ever reaches offsets that the log has had, so no administrator can have put it there. The finding
+/// has no command: new records may follow the loss already, and a reset to the log end would skip them.
+FindingDraft shareGroupBeyondEnd(const TopicContext& topic, const GroupOffset& at)
+{
+    FindingDraft finding = topic.draft("group-offset-beyond-end", Severity::Degraded);
+    finding.fact("committedOffset", at.reached()).fact("committedAt", at.time).fact("logEnd", *topic.end);
+    finding.variant("share");
+    if (!isFinalCopy(topic)) {
+        finding.severity = Severity::Info;
+        finding.variant("may-lag");
+    }
+    return finding;
+}
+
 /// Without the topic's settings, `topic.start` is that of the local log, although the log may begin in tiered storage.
 bool mayBeInTieredStorage(const TopicContext& topic, Offset offset)
 {
@@ -190,7 +204,7 @@ void checkExpiry(const TopicContext& topic, const Group& group, GroupFindings& f
         }
         if (at.offset != at.expiry->offset) {
             finding.phrase("command",
-                           commandFact(resetGroupCommand(group.id, group.type == "streams", key.topic, key.partition,
+                           commandFact(resetGroupCommand(group.id, group.type, key.topic, key.partition,
                                                          "--to-offset " + std::to_string(at.expiry->offset.value))));
         }
         findings.add(group, std::move(finding));
@@ -263,19 +277,22 @@ void checkGroupOffsets(const TopicContext& topic)
 {
     GroupFindings findings;
     for (const auto& [group, at] : topic.positions) {
-        // `exhausted` are the records that a share group gave up after several deliveries. Such a group has only a
-        // start offset instead of a committed one, so the other checks skip it.
+        // `exhausted` are the records that a share group gave up after several deliveries.
         if (!at->exhausted.empty()) {
             findings.add(*group, archivedRecords(topic, topic.key, *at));
         }
-        if (group->type == "share" || at->offset.value < 0 || isDisposable(*group)) {
+        if (at->offset.value < 0 || isDisposable(*group)) {
             continue;
         }
+
         // The checkpoint checks report a log that ends below its own high watermark.
-        if (topic.end && at->offset > std::max(*topic.end, topic.partition.highWatermark.value_or(Offset{0})) &&
-            !hasGrownTo(topic, at->offset)) {
-            findings.add(*group, beyondEnd(topic, *group, *at));
-        } else if (at->offset < topic.start && !isOfEarlierTopic(topic, *at)) {
+        const Offset highWatermark = topic.partition.highWatermark.value_or(Offset{0});
+        const bool isBeyondEnd =
+            topic.end && at->reached() > std::max(*topic.end, highWatermark) && !hasGrownTo(topic, at->reached());
+        const bool isShareGroup = group->type == "share"; // the broker moves it to the log start itself
+        if (isBeyondEnd) {
+            findings.add(*group, isShareGroup ? shareGroupBeyondEnd(topic, *at) : beyondEnd(topic, *group, *at));
+        } else if (!isShareGroup && at->offset < topic.start && !isOfEarlierTopic(topic, *at)) {
             findings.add(*group, belowStart(topic, *group, *at));
         }
     }

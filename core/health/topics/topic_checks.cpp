@@ -82,7 +82,7 @@ RangeRead TopicContext::sample(Offset from, const RangeSink& sink) const
 
 Command TopicContext::resetCommand(const Group& group, const std::string& target) const
 {
-    return resetGroupCommand(group.id, group.type == "streams", key.topic, key.partition, target);
+    return resetGroupCommand(group.id, group.type, key.topic, key.partition, target);
 }
 
 /// Whether the groups must be read again: one seems to be below the log start offset, but the running broker (`frozen`)

@@ -65,4 +65,10 @@ Text wordsOf(const SameForOthers& others, const Wording& /*wording*/)
     return sentence(CORE_TEXT("core", "Do the same for %1."), {arg::text(partitionDirsPhrase(others.partitions))});
 }
 
+Text wordsOf(const ShareToolMayLackOffset& /*caveat*/, const Wording& /*wording*/)
+{
+    return sentence(CORE_TEXT("core", "If your version of the tool lacks --to-offset, use --to-earliest, which "
+                                      "delivers the older records again."));
+}
+
 } // namespace core::caveat

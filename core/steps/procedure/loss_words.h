@@ -38,4 +38,8 @@ struct SameForOthers {
 };
 Text wordsOf(const SameForOthers& others, const Wording& wording);
 
+/// On the reset of a share group.
+struct ShareToolMayLackOffset {};
+Text wordsOf(const ShareToolMayLackOffset& caveat, const Wording& wording);
+
 } // namespace core::caveat

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "core/base/escape.h"
 #include "core/commands/kafka_commands.h"
 #include "core/health/affected/known_groups.h"
 #include "core/health/catalogue/finding_sets.h"
@@ -50,18 +51,26 @@ std::optional<Offset> endAfterLoss(const IncidentFacts& incident, const Finding&
     return lost.spans().back().from;
 }
 
-bool isReportedBeyondEnd(const Assessment& assessment, const std::string& dir)
+/// Such a group gets its advice from its own finding.
+bool isReportedBeyondEnd(const Assessment& assessment, const Group& group, const std::string& dir)
 {
-    return std::ranges::any_of(assessment.findings, [&dir](const Finding& each) {
-        return isProblem(each) && kGroupBeyondEnd.contains(each.id) && lastName(each.partition()) == dir;
+    const std::string name = escapeName(group.id);
+    return std::ranges::any_of(assessment.findings, [&](const Finding& each) {
+        return isProblem(each) && kGroupBeyondEnd.contains(each.id) && lastName(each.partition()) == dir &&
+               factOf(each, "group").value_or(TextArg()).text == name;
     });
 }
 
-bool standsBeyond(const Group& group, const PartitionKey& partition, Offset end)
+/// Returns nothing if the group gets the records that are written from `end` on.
+std::optional<Offset> targetOfReset(const Group& group, const PartitionKey& partition, Offset end)
 {
-    const auto committed = group.offsets.find(partition);
-    return committed != group.offsets.end() && committed->second.offset > end && group.type != "share" &&
-           !isDisposable(group);
+    const auto found = group.offsets.find(partition);
+    if (found == group.offsets.end() || found->second.reached() <= end || isDisposable(group)) {
+        return std::nullopt;
+    }
+    // A share group can have settled later records while earlier ones still wait for their delivery.
+    const Offset start = found->second.offset;
+    return start >= Offset{0} ? std::min(start, end) : end;
 }
 
 } // namespace
@@ -91,24 +100,45 @@ Actions give::resetsBeyondEnd(const IncidentFacts& incident)
     const Case& subject = ofCase.subject();
     const GroupTable table =
         groupsKnownTo(subject, subject.brokerOf(incident.fix().logDir), ofCase.context().withoutProgress());
-    act::ResetGroupsBeyondEnd reset;
-    Command command;
-    std::size_t resets = 0;
+    std::vector<GroupReset> resets;
     for (const auto& [dir, end] : ends) {
         const PartitionDirName name = parsePartitionDirName(dir).value_or(PartitionDirName());
         for (const Group& group : table.groups) {
-            if (resets < kMostResetsOfStep && standsBeyond(group, {name.topic, name.partition}, end) &&
-                !isReportedBeyondEnd(ofCase.assessment(), dir)) {
-                ++resets;
-                reset.groups.insert(group.id);
-                reset.partitions.insert(dir);
-                command.andThen(resetGroupCommand(group.id, group.type == "streams", name.topic, name.partition,
-                                                  "--to-offset " + std::to_string(end.value)));
+            const std::optional<Offset> target = targetOfReset(group, {name.topic, name.partition}, end);
+            if (target && resets.size() < kMostResetsOfStep && !isReportedBeyondEnd(ofCase.assessment(), group, dir)) {
+                resets.push_back({group.id, group.type, name.topic, name.partition, *target});
             }
         }
     }
-    const Action step{.what = reset, .kind = StepSpec::OnCluster, .needsCluster = true};
-    return resets > 0 ? Actions{withCommand(step, command)} : Actions();
+    return resetSteps(resets);
+}
+
+Actions resetSteps(std::span<const GroupReset> resets)
+{
+    // A share group needs another tool, whose failure must not keep the other groups from their reset.
+    Actions steps;
+    for (const bool ofShareGroups : {false, true}) {
+        act::ResetGroupsBeyondEnd what;
+        Command command;
+        for (const GroupReset& reset : resets) {
+            if ((reset.type == "share") == ofShareGroups) {
+                what.groups.insert(reset.group);
+                what.partitions.insert(reset.topic + '-' + std::to_string(reset.partition));
+                command.andThen(resetGroupCommand(reset.group, reset.type, reset.topic, reset.partition,
+                                                  "--to-offset " + std::to_string(reset.offset.value)));
+            }
+        }
+        if (command.empty()) {
+            continue;
+        }
+
+        Action step{.what = what, .kind = StepSpec::OnCluster, .needsCluster = true};
+        if (ofShareGroups) {
+            step.caveats.emplace_back(caveat::ShareToolMayLackOffset{});
+        }
+        steps.push_back(withCommand(step, command));
+    }
+    return steps;
 }
 
 } // namespace core

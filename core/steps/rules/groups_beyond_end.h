@@ -4,9 +4,24 @@
 
 #include "core/steps/rules/step_facts.h"
 
+namespace core {
+
+struct GroupReset {
+    std::string group = {}; // not escaped
+    std::string type = {};  // as Group::type
+    std::string topic = {};
+    std::int32_t partition = 0;
+    Offset offset = {};
+};
+
+/// Returns at most one step for the share groups, and one for all others.
+Actions resetSteps(std::span<const GroupReset> resets);
+
+} // namespace core
+
 namespace core::give {
 
-/// Returns at most one step that resets those groups, in the partitions whose end the incident's steps give up.
+/// Returns the steps that reset those groups, in the partitions whose end the incident's steps give up.
 Actions resetsBeyondEnd(const IncidentFacts& incident);
 
 } // namespace core::give
