@@ -63,8 +63,9 @@ struct HostIncident {
     // A result has these three only for the first of several like incidents, and one of Seglens 0.1 for none.
     Text consequence = {};
     std::vector<Text> why = {};
-    Actions advice = {}; // the host's steps, unless they have a repair
+    Actions advice = {}; // made anew from the host's steps, unless they have a repair (stored_advice.h)
 
+    std::optional<Action> adviceOfFix = {}; // likewise from the sentence on the fix, if the result has one
     Need need = Need::Nothing;
     OwnRepairs repairs = {};
     std::shared_ptr<const AffectedRecords> affected = {}; // HostResult::affected, once the merge has the incident

@@ -1,9 +1,9 @@
 #include "core/merge/host_steps.h"
 
 #include "core/health/catalogue/manual_fixes.h"
-#include "core/merge/stored_commands.h"
 #include "core/steps/command_lines/case_commands.h"
 #include "core/steps/command_lines/fix_advice.h"
+#include "core/steps/procedure/cluster_words.h"
 
 namespace core {
 
@@ -24,6 +24,16 @@ void addCatalogueStep(Actions& steps, const StepSpec& spec, const Finding& findi
         step->partition = finding.partition();
         steps.push_back(std::move(*step));
     }
+}
+
+/// With the server logs, since a problem may show only in them.
+Command checkOfWholeHost(const ClusterHost& host)
+{
+    Command check = host.onAllFiles(Command("seglens check"));
+    if (!host.origin.logsPath.empty()) {
+        check.add("%1", {word::path(host.origin.logsPath)});
+    }
+    return host.placed(std::move(check));
 }
 
 } // namespace
@@ -70,14 +80,11 @@ Action adviceOnHost(Action action, const ClusterHosts& hosts)
     }
     const ClusterHost& host = hosts.all[*action.hostOfBroker];
     action.host = host.label;
-    if (action.command.empty()) {
-        return action;
-    }
 
     Command command = commandOfStep(action);
-    if (command.empty() || command.isSeglens("check")) {
-        command = commandOfStoredLine(action.command, host);
-    } else if (!host.hasOrigin) {
+    if (action.what.is<act::CheckForAdvice>()) {
+        command = checkOfWholeHost(host);
+    } else if (command.empty() || !host.hasOrigin) {
         return action;
     } else if (command.tool == Command::Tool::Kafka && !command.formatsStorage()) {
         command = hosts.connected(command);

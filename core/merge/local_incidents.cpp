@@ -1,7 +1,7 @@
 // A local incident that the comparison has left standing is reported as its host described it. Its steps can be:
 //
 //   - a part of that host's repair (replica_repairs.h);
-//   - the host's own advice, such as aborting a hanging transaction;
+//   - the host's own advice, or a new check on it that prints that advice (stored_advice.h);
 //   - a hold and a request for the assignments, if the host has only empty folders (empty_host_steps.h);
 //   - the finding's sentence on how to fix it, if the result has no steps for the incident.
 
@@ -16,7 +16,6 @@
 #include "core/io/path.h"
 #include "core/merge/empty_host_steps.h"
 #include "core/merge/replica_collector.h"
-#include "core/steps/command_lines/fix_advice.h"
 
 namespace core {
 
@@ -67,8 +66,8 @@ Actions takeAdvice(LocalIncident& incident, bool getsRepair)
     }
 
     const auto isStop = [](const Action& each) { return each.kind == StepSpec::Stop; };
-    if (std::ranges::all_of(advice, isStop) && !cause.repair.how.empty()) {
-        advice.push_back(adviceOfFix(cause));
+    if (std::ranges::all_of(advice, isStop) && incident.adviceOfFix) {
+        advice.push_back(*incident.adviceOfFix);
     }
     if (isProblem(cause) && incident.need == HostIncident::Need::ByHand) {
         advice.insert(std::ranges::find_if(advice, &Action::needsCluster), {.kind = StepSpec::Check});

@@ -141,6 +141,8 @@ std::vector<StepBroker> placesOfHosts(const ClusterHosts& hosts, const HostedLog
         proof.isSafeAlready = permission.state() == StartState::Safe;
         if (!proof.afterSteps.broker || worseOf(proof.afterSteps.state(), each.state()) != proof.afterSteps.state()) {
             proof.afterSteps = each;
+            // The reasons can quote a result, whose text must not get into a step.
+            proof.afterSteps.ownStartup.reason = proof.afterSteps.peers.reason = {};
         }
     }
     return places;

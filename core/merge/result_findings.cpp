@@ -6,7 +6,8 @@
 //   3. incidentsOf() groups the findings again. This also works for a result that ends before `incidents`.
 //
 // The merge takes over no step that repairs, because the host chose it without seeing the other replicas. Instead, the
-// incident's `need` and `repairs` tell the merge what to choose from (replica_repairs.h).
+// incident's `need` and `repairs` tell the merge what to choose from (replica_repairs.h). Other steps are made anew
+// (stored_advice.h).
 
 #include "core/merge/result_findings.h"
 
@@ -18,11 +19,10 @@
 #include "core/health/incident.h"
 #include "core/io/path.h"
 #include "core/merge/misplaced_quotes.h"
+#include "core/merge/stored_advice.h"
 #include "core/merge/stored_effects.h"
-#include "core/steps/command_lines/fix_advice.h"
 #include "core/steps/disks/rescue_steps.h"
-#include "core/steps/procedure/cluster_words.h"
-#include "core/steps/stored_step.h"
+#include "core/steps/procedure/loss_words.h"
 
 namespace core {
 
@@ -39,26 +39,49 @@ using untrusted::textOf;
 constexpr std::size_t kMaxReasonsOfIncident = 20;
 constexpr std::size_t kMaxAdviceOfIncident = 20;
 
-/// Returns a step of the host as advice. Results before Seglens 0.6 do not say which steps start a broker, but for the
-/// step that is the fix of `cause`, the tables of this version tell.
-Action adviceOfHost(const JsonNode& json, const Finding& cause)
+/// The findings of an incident whose sentences a step is compared with. The later ones are mostly repeats.
+constexpr std::size_t kMaxAdvisingFindings = 10;
+
+/// Makes advice from stored steps that lie all before the start, or all after it. Steps build on each other, so if one
+/// cannot be made anew, a check on the host stands for them all. The resets of groups stay, since no later check may
+/// show the need for them. The first of `findings` is the cause.
+Actions adviceFromSteps(std::span<const JsonNode> steps, std::span<const Finding> findings)
 {
-    const Text text = storedSentence(textOf(json["text"]));
-    Action advice = text == cause.repair.how ? adviceOfFix(cause) : Action{.advice = text};
-    advice.command = textOf(json["command"], untrusted::kMaxCommandBytes);
-    if (const Text note = storedTextOf(json["note"]); !note.empty()) {
-        advice.caveats.emplace_back(caveat::Quoted{note});
+    Actions all;
+    Actions resets;
+    Action check = checkForAdviceOn(findings.front());
+    bool needsCheck = false;
+    for (const JsonNode& step : steps.first(std::min(steps.size(), kMaxAdviceOfIncident))) {
+        const StepSpec::Kind kind = textOf(step["kind"]) == "hold" ? StepSpec::Hold : StepSpec::Own;
+        check.kind = kind == StepSpec::Hold ? kind : check.kind;
+        check.needsCluster = isTrue(step["needsCluster"]);
+        check.startsBroker = check.startsBroker || isTrue(step["startsBroker"]);
+
+        const Actions rebuilt = rebuiltSteps(step, findings);
+        needsCheck = needsCheck || rebuilt.empty();
+        for (Action advice : rebuilt) {
+            advice.kind = kind;
+            advice.needsCluster = check.needsCluster;
+            advice.startsBroker = advice.startsBroker || isTrue(step["startsBroker"]);
+            if (advice.what.is<act::ResetGroupsBeyondEnd>()) {
+                resets.push_back(advice);
+            }
+            all.push_back(std::move(advice));
+        }
     }
-    if (!advice.command.empty()) {
-        advice.caveats.emplace_back(caveat::CommandIsFromResult{});
+    if (!needsCheck) {
+        return all;
     }
-    advice.loses = storedTextOf(json["loses"]);
-    advice.needsCluster = isTrue(json["needsCluster"]);
-    if (isPresent(json["startsBroker"])) {
-        advice.startsBroker = isTrue(json["startsBroker"]);
+    resets.push_back(std::move(check));
+    return resets;
+}
+
+Text lossOfOwnRepair(const Finding& finding, const std::string& words)
+{
+    if (words.empty()) {
+        return {};
     }
-    recogniseStoredStep(advice);
-    return advice;
+    return ownLossLike(words, finding).value_or(sentence(CORE_TEXT("core", "What the plan of this repair lists.")));
 }
 
 OwnRepairs ownRepairOf(const Finding& finding, const JsonNode& repair)
@@ -77,7 +100,7 @@ OwnRepairs ownRepairOf(const Finding& finding, const JsonNode& repair)
 
     OwnRepairs own{.ids = {finding.id},
                    .mustBeNamed = !isAutomatic,
-                   .loses = storedTextOf(repair["loses"]),
+                   .loses = lossOfOwnRepair(finding, textOf(repair["loses"])),
                    .changesOwner = is(RepairVerb::Permissions)};
     if (!parsePartitionDirName(lastName(finding.partition()))) {
         own.rootFiles.insert(finding.file.empty() && finding.dir.empty() ? finding.id
@@ -87,21 +110,17 @@ OwnRepairs ownRepairOf(const Finding& finding, const JsonNode& repair)
 }
 
 /// A lost end needs these after any repair.
-Actions groupResetsAmong(std::span<const JsonNode> steps, const Finding& cause)
+Actions groupResetsAmong(std::span<const JsonNode> steps, std::span<const Finding> findings)
 {
-    Actions resets;
-    for (const JsonNode& step : steps.first(std::min(steps.size(), kMaxAdviceOfIncident))) {
-        Action advice = adviceOfHost(step, cause);
-        if (advice.needsCluster && advice.command.find("--reset-offsets") != std::string::npos &&
-            !untrusted::isOverlongCommand(step["command"])) {
-            resets.push_back(std::move(advice));
-        }
-    }
-    return resets;
+    std::vector<JsonNode> resets;
+    std::ranges::copy_if(steps, std::back_inserter(resets), [](const JsonNode& step) {
+        return isTrue(step["needsCluster"]) && textOf(step["command"]).find("--reset-offsets") != std::string::npos;
+    });
+    return adviceFromSteps(resets, findings);
 }
 
-/// Decides from the host's steps what the incident needs, and keeps them unless they have a repair.
-void takeSteps(HostIncident& incident, const Finding& cause, std::span<const JsonNode> steps)
+/// Decides from the host's steps what the incident needs, and makes its advice from them unless they have a repair.
+void takeSteps(HostIncident& incident, std::span<const Finding> findings, std::span<const JsonNode> steps)
 {
     using Need = HostIncident::Need;
 
@@ -111,19 +130,23 @@ void takeSteps(HostIncident& incident, const Finding& cause, std::span<const Jso
     }
 
     incident.need = Need::Nothing;
+    std::vector<JsonNode> beforeStop;
+    std::vector<JsonNode> whileStopped;
+    std::vector<JsonNode> afterStart;
+    bool hasStop = false;
+    bool checksAfterStart = false;
     for (const JsonNode& step : steps) {
-        if (looksForDeletedSegments(textOf(step["command"]))) {
+        // The merge has its own rescue, and puts its own condition on a start.
+        if (looksForDeletedSegments(textOf(step["command"])) || isStoredConditionOfStart(textOf(step["text"]))) {
             continue;
         }
         const std::string kind = textOf(step["kind"]);
         const bool isAfterStart = isTrue(step["needsCluster"]);
 
-        // A command that was cut could do something else.
-        const bool isCut = kind != "repair" && kind != "check" && untrusted::isOverlongCommand(step["command"]);
         const bool sharesRepair = textOf(step["text"]).starts_with("The repair of an earlier incident");
-        if (isCut || sharesRepair || kind == "repair" || kind == "fetch") {
-            incident.need = isCut ? Need::Unknown : Need::Repair;
-            incident.advice = groupResetsAmong(steps, cause);
+        if (sharesRepair || kind == "repair" || kind == "fetch") {
+            incident.need = Need::Repair;
+            incident.advice = groupResetsAmong(steps, findings);
             return;
         }
         if (kind != "advice" && !isAfterStart) {
@@ -131,16 +154,26 @@ void takeSteps(HostIncident& incident, const Finding& cause, std::span<const Jso
         }
 
         // The merge has its own stop, check and start.
-        const bool isFrame = !isAfterStart && (kind == "check" || kind == "start" || isTrue(step["rehearsed"]));
-        if (isFrame || incident.advice.size() == kMaxAdviceOfIncident) {
-            continue;
-        }
         if (kind == "stop") {
-            incident.advice.push_back({.kind = StepSpec::Stop});
-        } else {
-            incident.advice.push_back(adviceOfHost(step, cause));
-            incident.advice.back().kind = kind == "hold" ? StepSpec::Hold : StepSpec::Own;
+            hasStop = true;
+        } else if (kind == "check") {
+            checksAfterStart = checksAfterStart || isAfterStart;
+        } else if (isAfterStart) {
+            afterStart.push_back(step);
+        } else if (kind != "start" && !isTrue(step["rehearsed"])) {
+            (hasStop ? whileStopped : beforeStop).push_back(step);
         }
+    }
+
+    Actions& advice = incident.advice;
+    advice = adviceFromSteps(beforeStop, findings);
+    if (hasStop) {
+        advice.push_back({.kind = StepSpec::Stop});
+    }
+    std::ranges::move(adviceFromSteps(whileStopped, findings), std::back_inserter(advice));
+    std::ranges::move(adviceFromSteps(afterStart, findings), std::back_inserter(advice));
+    if (checksAfterStart) {
+        advice.push_back({.kind = StepSpec::Check, .needsCluster = true});
     }
 }
 
@@ -152,7 +185,10 @@ HostIncident unlistedIncident(const HostSummary& summary, const std::string& id,
     finding.severity = severity;
     finding.sentence = storedSentence(summary.sentence);
     finding.repair.how = storedSentence(summary.action);
-    return {.findings = {finding}, .severity = severity, .need = HostIncident::Need::Unknown};
+    return {.findings = {finding},
+            .severity = severity,
+            .adviceOfFix = checkForAdviceOn(finding),
+            .need = HostIncident::Need::Unknown};
 }
 
 } // namespace
@@ -238,13 +274,15 @@ void ResultFindings::add(const JsonNode& json, Severity severity)
     // Unless the host's steps say otherwise (takeSteps), a repair is assumed to need a stopped broker.
     const bool hasFix = textOf(json["repair"]["verb"]) != repairVerbName(RepairVerb::None);
     const bool hasRepair = isProblem(finding) && hasFix && !needsNoAction(finding);
-    incidentOfCause_.push_back({.title = title,
-                                .path = joinPath(joinPath(logDirPath, finding.dir), finding.file),
-                                .need = hasRepair ? HostIncident::Need::Repair : HostIncident::Need::Nothing,
-                                .repairs = ownRepairOf(finding, json["repair"])});
     indexAtPosition_[listed_] = findings_.size();
     ++listed_;
+    storedFacts_.push_back(storedFactsOf(finding.id, json["evidence"]));
+    const std::string path = joinPath(joinPath(logDirPath, finding.dir), finding.file);
     findings_.push_back(std::move(finding));
+    incidentOfCause_.push_back({.title = title,
+                                .path = path,
+                                .need = hasRepair ? HostIncident::Need::Repair : HostIncident::Need::Nothing,
+                                .repairs = ownRepairOf(withStoredFacts(findings_.size() - 1), json["repair"])});
 }
 
 void ResultFindings::addIncidentTexts(const JsonNode& incident)
@@ -269,7 +307,14 @@ void ResultFindings::addIncidentTexts(const JsonNode& incident)
     }
     // Earlier versions gave steps to a problem that ends by itself.
     if (!needsNoAction(findings_[cause])) {
-        takeSteps(described, findings_[cause], elementsOf(incident["steps"]));
+        std::vector<Finding> advising;
+        for (const JsonNode& each : elementsOf(incident["findings"])) {
+            const auto found = indexAtPosition_.find(naturalOf(each).value_or(*position));
+            if (found != indexAtPosition_.end() && advising.size() < kMaxAdvisingFindings) {
+                advising.push_back(withStoredFacts(found->second));
+            }
+        }
+        takeSteps(described, advising, elementsOf(incident["steps"]));
     }
 
     // If orders-0 and orders-1 have the same incident, only orders-0 has got texts and steps. The repair that add() has
@@ -298,6 +343,10 @@ std::vector<HostIncident> ResultFindings::intoIncidents(const HostSummary& summa
         // comes first, which may be another one.
         incident.findings.push_back(findings_[group.cause]);
         incident.findings.front().repair = findings_[group.fix].repair;
+        if (const Text& how = findings_[group.fix].repair.how; !how.empty()) {
+            incident.adviceOfFix = ownAdviceLike(english(how), withStoredFacts(group.fix))
+                                       .value_or(checkForAdviceOn(findings_[group.cause]));
+        }
         for (const std::size_t related : group.related) {
             if (isProblem(findings_[related]) && incident.findings.size() < kMostPlaces) {
                 incident.findings.push_back(findings_[related]);
@@ -316,6 +365,14 @@ std::vector<HostIncident> ResultFindings::intoIncidents(const HostSummary& summa
         incidents.push_back(unlistedIncident(summary, worstFindingId, worst));
     }
     return incidents;
+}
+
+Finding ResultFindings::withStoredFacts(std::size_t index) const
+{
+    Finding finding = findings_[index];
+    finding.facts = storedFacts_[index];
+    finding.evidence = {};
+    return finding;
 }
 
 /// incidentsOf() tells log dirs apart by Finding::logDir, so each path gets a number of its own.

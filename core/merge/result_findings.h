@@ -29,8 +29,10 @@ public:
 
 private:
     std::uint32_t numberOfLogDir(const std::string& path);
+    Finding withStoredFacts(std::size_t index) const;
 
     std::vector<Finding> findings_;
+    std::vector<TextArgs> storedFacts_; // by finding; they only serve to make its advice anew
     /// For each finding, the incident that it would be the cause of, still without findings.
     std::vector<HostIncident> incidentOfCause_;
     std::int64_t listed_ = 0;                             // the findings so far, harmless ones included

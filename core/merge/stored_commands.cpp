@@ -1,8 +1,10 @@
 #include "core/merge/stored_commands.h"
 
 #include <algorithm>
+#include <charconv>
 
 #include "core/base/shell_word.h"
+#include "core/io/path.h"
 #include "core/steps/command_lines/case_commands.h"
 
 namespace core {
@@ -46,6 +48,35 @@ std::vector<std::string> wordsOfStoredText(std::string_view text)
     return quotes == Quotes::None ? words : std::vector<std::string>();
 }
 
+/// Takes only the values. The command is then written anew, whatever else these words had.
+std::optional<GroupReset> resetOfStoredWords(const std::vector<std::string>& words)
+{
+    const auto valueOfOption = [&words](std::string_view option) {
+        const auto found = std::ranges::find(words, option);
+        return words.end() - found > 1 ? *std::next(found) : std::string();
+    };
+    const auto isShareTool = [](const std::string& word) { return lastName(word).starts_with("kafka-share-groups"); };
+
+    GroupReset reset{.group = valueOfOption("--group"), .type = "streams"};
+    std::string partition = valueOfOption("--input-topic");
+    if (partition.empty()) {
+        partition = valueOfOption("--topic");
+        reset.type = !words.empty() && isShareTool(words.front()) ? "share" : "classic";
+    }
+    std::ranges::replace(partition, ':', '-');
+    const std::optional<PartitionDirName> name = parsePartitionDirName(partition);
+
+    const std::string offset = valueOfOption("--to-offset");
+    const auto [end, error] = std::from_chars(offset.data(), offset.data() + offset.size(), reset.offset.value);
+    const bool hasOffset = error == std::errc() && end == offset.data() + offset.size() && reset.offset >= Offset{0};
+    if (!name || !hasOffset || !isPlainStoredName(reset.group) || !isPlainStoredName(partition)) {
+        return std::nullopt;
+    }
+    reset.topic = name->topic;
+    reset.partition = name->partition;
+    return reset;
+}
+
 } // namespace
 
 CheckedWith readCheckedWith(std::string_view text)
@@ -66,34 +97,32 @@ CheckedWith readCheckedWith(std::string_view text)
     return checked;
 }
 
-Command commandOfStoredLine(const std::string& line, const ClusterHost& host)
+bool isPlainStoredName(std::string_view name)
 {
-    // An export goes into the typist's folder, where the broker's user may not write.
-    const std::size_t arrow = line.rfind(" > ");
-    const auto file = wordsOfStoredText(arrow == std::string::npos ? "" : line.substr(arrow + 3));
-    const bool isExport = file.size() == 1 && !file[0].starts_with('.') && file[0].find('/') == std::string::npos;
-    std::vector<std::string> words = wordsOfStoredText(isExport ? line.substr(0, arrow) : line);
+    constexpr std::size_t kLongestFileName = 255;
+    const auto isVisibleAscii = [](char c) { return c > ' ' && c <= '~'; };
+    return !name.empty() && name.size() <= kLongestFileName && std::ranges::all_of(name, isVisibleAscii);
+}
 
-    constexpr std::string_view kProgram = "seglens ";
-    const bool isOfSeglens = line.starts_with(kProgram);
-    Command command = host.placed(Command("seglens check"));
-    if (words.size() < 2) {
-        const std::string script =
-            isOfSeglens ? shellWord(command.place.program) + ' ' + line.substr(kProgram.size()) : line;
-        command = host.placed(Command("sh -c %1", {word::quoted(singleQuoted(script))}));
-    } else if (isOfSeglens) {
-        command.verb = shellWord(words[1]);
-        command.add("%1", {word::values({words.begin() + 2, words.end()})});
-        command.place.backupFolder.clear(); // the line has its own
-    } else {
-        command = host.placed(Command("%1", {word::values(words)}));
+std::vector<GroupReset> readStoredResets(std::string_view line)
+{
+    constexpr std::string_view kAnd = " && ";
+    constexpr std::size_t kMostResets = 20;
+
+    std::vector<GroupReset> resets;
+    while (resets.size() < kMostResets) {
+        const std::size_t end = line.find(kAnd);
+        const std::optional<GroupReset> reset = resetOfStoredWords(wordsOfStoredText(line.substr(0, end)));
+        if (!reset) {
+            return {};
+        }
+        resets.push_back(*reset);
+        if (end == std::string_view::npos) {
+            return resets;
+        }
+        line.remove_prefix(end + kAnd.size());
     }
-    command.outputFile = isExport && words.size() >= 2 ? file[0] : "";
-
-    const auto isNamed = [&line](const std::string& logDir) { return line.find(logDir) != std::string::npos; };
-    const bool touchesLogDirs = isOfSeglens || std::ranges::any_of(host.origin.logDirs, isNamed);
-    command.user = touchesLogDirs && !line.starts_with("sudo ") ? Command::User::Broker : Command::User::Anyone;
-    return command;
+    return {};
 }
 
 } // namespace core

@@ -3,14 +3,17 @@
 // is read as words, which are quoted again, so that the shell of whoever types them expands and chains nothing.
 
 #include "core/merge/result_log_dir.h"
-#include "core/steps/command_lines/cluster_hosts.h"
+#include "core/steps/rules/groups_beyond_end.h"
 
 namespace core {
 
 /// Reads the member `checkedWith`. It is dropped if it has anything that no check stores, such as --yes.
 CheckedWith readCheckedWith(std::string_view text);
 
-/// Returns the command of a stored step for its host. A script becomes one word, which a visible `sh -c` runs.
-Command commandOfStoredLine(const std::string& line, const ClusterHost& host);
+/// Whether a stored name is one short word, which cannot read as an instruction where a step quotes it.
+bool isPlainStoredName(std::string_view name);
+
+/// Returns the groups, partitions and offsets of a chain of resets. Empty if any part is something else.
+std::vector<GroupReset> readStoredResets(std::string_view line);
 
 } // namespace core

@@ -682,6 +682,7 @@ private:
             }
             if (view_ == "merged") {
                 followProof(step);
+                any = followAdviceOfHost(step) || any;
             }
             if (command.empty() || command.starts_with("seglens check") || command.starts_with("seglens report") ||
                 command.starts_with("seglens preview") || step.value("needsCluster", false) ||
@@ -702,6 +703,37 @@ private:
             fs::remove_all(case_ / "seglens/fetched"); // the collector packs only the log dirs
         }
         return any || asksForFiles;
+    }
+
+    /// If the step leaves a problem to the check on a host, runs that check and the commands of that problem's advice.
+    bool followAdviceOfHost(const Json& step)
+    {
+        static const std::regex defers(R"(follow its advice on ([a-z-]+)\.)");
+        const std::string text = textOf(step, "text");
+        std::smatch id;
+        if (!std::regex_search(text, id, defers) || step.value("needsCluster", false)) {
+            return false;
+        }
+
+        Words check = argumentsOf(textOf(step, "command"));
+        check.emplace_back("--json");
+        const Json answer = Json::parse(seglens(check).out);
+        bool any = false;
+        for (const Json& incident : answer.value("incidents", Json::array())) {
+            if (answer.at("findings").at(incident.at("findings").at(0).get<std::size_t>()).at("id") != id.str(1)) {
+                continue;
+            }
+            for (const Json& advice : stepsOf(incident)) {
+                const std::string command = textOf(advice, "command");
+                const bool asksCluster = command.starts_with("kafka-") && !command.starts_with("kafka-storage");
+                const bool changesFiles = !command.empty() && !command.starts_with("seglens ") && !asksCluster &&
+                                          !command.starts_with("find /proc/") && !advice.value("needsCluster", false);
+                if (changesFiles && !followed_.contains(command)) {
+                    any = followCommand(advice) || any;
+                }
+            }
+        }
+        return any;
     }
 
     /// Whether it may have changed what a check finds.

@@ -81,6 +81,20 @@ Text act::wordsOf(const AskForFiles& ask, const Wording& wording)
                       sentence(CORE_TEXT("core", "An archive can contain records and credentials.")));
 }
 
+Text act::wordsOf(const CheckForAdvice& check, const Wording& wording)
+{
+    const Text problem = check.findingId.empty() ? sentence(CORE_TEXT("core", "this problem"))
+                                                 : sentence("%1", {arg::name(check.findingId)});
+    if (wording.action.startsBroker) {
+        return sentence(CORE_TEXT("core", "Run this check, and follow its advice on %1. That includes a start. Take no "
+                                          "repair from it, because it does not see the other hosts."),
+                        {arg::text(problem)});
+    }
+    return sentence(CORE_TEXT("core", "Run this check, and follow its advice on %1. Take no repair and no start from "
+                                      "it, because it does not see the other hosts."),
+                    {arg::text(problem)});
+}
+
 Text act::wordsOf(const ReturnOwnership& /*ownership*/, const Wording& /*wording*/)
 {
     return sentence(CORE_TEXT("core", "Give the files back to the broker's user."));
@@ -163,11 +177,6 @@ Text caveat::wordsOf(const IfRefusedAgain& /*refusal*/, const Wording& /*wording
 {
     return sentence(CORE_TEXT("core", "If it changes nothing, go on: the next merge tries again. After two such tries, "
                                       "run the collector with these partitions on each host."));
-}
-
-Text caveat::wordsOf(const CommandIsFromResult& /*command*/, const Wording& /*wording*/)
-{
-    return sentence(CORE_TEXT("core", "The command comes from this host's result, so read it before you run it."));
 }
 
 Text caveat::wordsOf(const IfMergeObjects& /*objection*/, const Wording& wording)

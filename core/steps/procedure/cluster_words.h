@@ -36,6 +36,11 @@ struct AskForFiles {
     bool isLastResort = false; // the missing results may be enough
     bool operator==(const AskForFiles&) const = default;
 };
+/// In the place of advice that a result has only as text.
+struct CheckForAdvice {
+    std::string findingId = {}; // empty if this version does not know it
+    bool operator==(const CheckForAdvice&) const = default;
+};
 struct ReturnOwnership {};
 
 struct SaveLeaders {};
@@ -56,6 +61,7 @@ Text wordsOf(const ExportFromHost& exported, const Wording& wording);
 Text wordsOf(const RepairFromResults& repair, const Wording& wording);
 Text wordsOf(const AskForMissingResults& ask, const Wording& wording);
 Text wordsOf(const AskForFiles& ask, const Wording& wording);
+Text wordsOf(const CheckForAdvice& check, const Wording& wording);
 Text wordsOf(const ReturnOwnership& ownership, const Wording& wording);
 Text wordsOf(const SaveLeaders& save, const Wording& wording);
 Text wordsOf(const CopyLeadersToHosts& copy, const Wording& wording);
@@ -78,7 +84,6 @@ struct DestroyedEnds {
 struct NoAutomaticRestart {};
 struct StartIsForAssignments {};
 struct IfRefusedAgain {};
-struct CommandIsFromResult {};
 struct IfMergeObjects {};
 struct IfPreviewObjects {};
 struct NewDisksStartLast {
@@ -89,7 +94,6 @@ Text wordsOf(const DestroyedEnds& ends, const Wording& wording);
 Text wordsOf(const NoAutomaticRestart& restart, const Wording& wording);
 Text wordsOf(const StartIsForAssignments& start, const Wording& wording);
 Text wordsOf(const IfRefusedAgain& refusal, const Wording& wording);
-Text wordsOf(const CommandIsFromResult& command, const Wording& wording);
 Text wordsOf(const IfMergeObjects& objection, const Wording& wording);
 Text wordsOf(const IfPreviewObjects& objection, const Wording& wording);
 Text wordsOf(const NewDisksStartLast& disks, const Wording& wording);
