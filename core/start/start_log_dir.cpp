@@ -270,7 +270,9 @@ private:
         std::vector<std::string> dirs;
         std::set<std::pair<std::string, std::int64_t>> seen;
         for (const DirEntry& entry : orThrow(overlay_->list(""))) {
-            if (entry.kind == EntryKind::Directory && overlay_->hasRootFiles() && !isKnownDirName(entry.name, rules_)) {
+            const bool canParse =
+                isKnownDirName(entry.name, rules_) && !failsOnDottedDeleteDir(entry.name, prediction_.release);
+            if (entry.kind == EntryKind::Directory && overlay_->hasRootFiles() && !canParse) {
                 fail({StartFailure::Effect::AbortStart,
                       {{CORE_TEXT("core", "This Kafka version cannot parse the directory name %1.")},
                        {arg::path(entry.name)}},

@@ -76,7 +76,7 @@ private Q_SLOTS:
         QVERIFY2(test::mentions(steps, "/*-delete") && !test::mentions(steps, "to find the file"), steps.c_str());
 
         const std::string data = copy.path + "/data";
-        QVERIFY(test::mentions(test::runCli({"preview", data, "--release", "0.10.2.1"}).out, dir));
+        QVERIFY(test::mentions(test::runCli({"preview", data, "--release", "0.10.2.1"}).out, "cannot parse the"));
         QVERIFY(!test::CheckAnswer(test::runCli({"check", data, "--json", "--release", "0.10.2.2"}))
                      .has("dir-unknown-to-version"));
 
