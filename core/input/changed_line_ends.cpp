@@ -147,6 +147,10 @@ bool lacksLineEndAmongAllBytes(std::string_view text)
 {
     constexpr std::size_t kCommon = 10;
     constexpr std::ptrdiff_t kMostValues = 200;
+    // A console producer sends no line ends either, and a batch that is merely cut off must not pass for this.
+    if (frameAt(bytesOfView(text), 0).state != Frame::State::Whole) {
+        return false;
+    }
     if (text.find('\r') != std::string_view::npos && text.find('\n') != std::string_view::npos) {
         return false;
     }

@@ -168,7 +168,8 @@ const char* conversionSentence(TextConversion conversion)
 
 bool mayBeConverted(Bytes head)
 {
-    return encodingOfLog(head) || hasLostItsZeros(head) || isReencodedLog(head) || lineEndsIfAllCrLf(textOf(head)) > 0;
+    return encodingOfLog(head) || hasLostItsZeros(head) || isReencodedLog(head) ||
+           lineEndsIfAllCrLf(textOf(head)) > 0 || changedLineEndsOf(head);
 }
 
 std::optional<TextConversion> conversionOfLog(Bytes log)
