@@ -13,6 +13,7 @@
 #include "core/base/paragraph.h"
 #include "core/format/file_name.h"
 #include "core/input/brokers.h"
+#include "core/input/foreign_layout.h"
 #include "core/input/log_dir_set.h"
 #include "core/input/lone_file.h"
 #include "core/input/pasted_bytes.h"
@@ -24,6 +25,7 @@
 #include "core/segment/open_folder_archives.h"
 #include "core/segment/open_saved.h"
 #include "core/segment/partition.h"
+#include "core/segment/unfinished_copy.h"
 
 namespace core {
 
@@ -248,7 +250,11 @@ FoundData findDataAndArchives(const Directory& top, std::vector<std::string>& ar
         Result<std::vector<DirEntry>> entries = isNew ? top.names(dir) : std::vector<DirEntry>();
         if (entries) {
             for (const DirEntry& entry : entries.value()) {
-                if (entry.kind == EntryKind::File && isNamedLikeArchiveOrPart(entry.name)) {
+                // A download that broke off is opened too, so that its broker is not left out in silence.
+                const std::string finished = withoutTransferEnding(entry.name);
+                const bool isDownload =
+                    isNamedLikeArchive(finished) && entryNamed(entries.value(), finished) == nullptr;
+                if (entry.kind == EntryKind::File && (isNamedLikeArchiveOrPart(entry.name) || isDownload)) {
                     archivePaths.push_back(joinPath(dir, entry.name));
                 }
             }

@@ -40,8 +40,7 @@ bool isTemporaryNameOfRsync(const std::string& name, const std::string& kafkaNam
 /// Returns the name of Kafka's that the file was to get. It is empty unless `name` is a temporary one of a transfer.
 std::string targetOfTransfer(const std::string& name)
 {
-    const bool hasEnding =
-        std::ranges::any_of(kEndingsOfTransfers, [&name](std::string_view ending) { return name.ends_with(ending); });
+    const bool hasEnding = !withoutTransferEnding(name).empty();
     const bool isKafkasOwn = name.ends_with(".checkpoint.part"); // a metadata snapshot that is being written
     if ((!hasEnding && !name.starts_with('.')) || isKafkasOwn || name.starts_with("._")) {
         return {};
@@ -195,6 +194,16 @@ private:
 };
 
 } // namespace
+
+std::string withoutTransferEnding(const std::string& name)
+{
+    for (const std::string_view ending : kEndingsOfTransfers) {
+        if (name.ends_with(ending)) {
+            return name.substr(0, name.size() - ending.size());
+        }
+    }
+    return {};
+}
 
 std::optional<ReadFailure> unfinishedCopyIn(const std::shared_ptr<const Directory>& logDir, const std::string& onlyDir)
 {

@@ -7,6 +7,9 @@
 
 namespace core {
 
+/// Returns "data.tgz" for "data.tgz.crdownload". Empty if the name has no such ending.
+std::string withoutTransferEnding(const std::string& name);
+
 /// Searches the root files and the partition dirs, or only `onlyDir` if that is not empty. The failure concerns all of
 /// those, since the transfer may not have reached other files at all. A large log dir is not searched to its end.
 std::optional<ReadFailure> unfinishedCopyIn(const std::shared_ptr<const Directory>& logDir, const std::string& onlyDir);

@@ -102,6 +102,18 @@ private Q_SLOTS:
         QCOMPARE(unlessCopyIsBlamed(fs::path(file).parent_path(), "The copy is unfinished"), "");
     }
 
+    void anUnfinishedArchiveInAFolderIsNamed()
+    {
+        const auto archiveOf = [this](const std::string& name) {
+            return test::packed({{.path = name, .bytes = test::readFile(inDemo(name))}}, "pax", "gzip");
+        };
+        test::ByteVector part = archiveOf(kSegment);
+        part.resize(part.size() / 2);
+        saved("ticket/b.tgz.crdownload", part);
+        const std::string whole = saved("ticket/a.tgz", archiveOf("prices-0/00000000000000000055.log"));
+        QCOMPARE(unlessCopyIsBlamed(fs::path(whole).parent_path(), "b.tgz.crdownload"), "");
+    }
+
     void theLeftoverOfARepeatedTransferIsHarmless()
     {
         demo_->write(std::string(kSegment) + ".filepart", bytesOf(kSegment).substr(0, 9'000));
