@@ -153,6 +153,29 @@ private Q_SLOTS:
                 repaired.ends_with(log.substr(kPositionOf2891)));
     }
 
+    void whatWasRotatedOnAllReplicasIsNotLost()
+    {
+        test::copyTree(test::fixture("ticket/swap-hides-intact-replica") + "/swap-hides-intact-replica", "case");
+        const std::string batches = test::logBytesOf("case/kafka-1/d2/pair-0");
+        std::vector<std::string> logs;
+        for (const auto& entry : fs::recursive_directory_iterator("case")) {
+            if (entry.path().extension() == ".log" && entry.path().parent_path().filename() == "pair-0") {
+                logs.push_back(entry.path());
+            }
+        }
+        for (const std::string& log : logs) {
+            write(log + ".1.gz", read(log));
+            write(log, "");
+        }
+
+        const std::string answer = run("check case --partition pair-0").out;
+        QVERIFY2(test::mentions(answer, "seg-rotated") && !test::mentions(answer, "lost on all"), answer.c_str());
+        QCOMPARE(run("repair case --partition pair-0 --lossless --yes").exitCode, 0);
+        QVERIFY(test::logBytesOf("case/kafka-1/d2/pair-0") == batches);
+        const std::string after = run("check case --partition pair-0").out;
+        QVERIFY2(!test::mentions(after, "Lost:"), after.c_str());
+    }
+
     void aBackupBesideAnEmptiedSegmentIsUsed()
     {
         write(kClosedLog + std::string(".bak"), read(kClosedLog));
@@ -221,7 +244,8 @@ private Q_SLOTS:
 
         const std::string paths = isOnOtherDisk ? "data disk2" : "data";
         QCOMPARE(check(paths).evidence("dir-stray-has-records").at("lastOffset"), 3368);
-        QVERIFY(test::mentions(run("check " + paths).out, "Do not start"));
+        const std::string text = run("check " + paths).out;
+        QVERIFY2(test::mentions(text, "Do not start") && !test::mentions(text, "Reset the group"), text.c_str());
         QCOMPARE(recoverWithoutLoss(paths), "");
         QVERIFY(test::logBytesOf(logDir + "/orders-0") == batches_);
         QCOMPARE(read(logDir + "/orders-0/partition.metadata"),
