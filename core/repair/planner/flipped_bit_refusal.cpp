@@ -18,14 +18,18 @@ constexpr Offset kBeyondAnyLog{INT64_MAX};
 Result<std::optional<Offset>> firstBatchWithFlippedBit(const PartitionDir& partition, const OffsetSet& offsets,
                                                        const RunContext& context)
 {
+    const auto hasAnyOf = [&offsets](OffsetSpan wanted) {
+        const auto span = std::ranges::upper_bound(offsets.spans(), wanted.from, {}, &OffsetSpan::to);
+        return span != offsets.spans().end() && span->from < wanted.to;
+    };
+
     std::optional<Offset> found;
     const auto searchBlock = [&](const WalkBlock& block) {
         for (const WalkedBatch& batch : block.batches) {
             // The CRC does not cover the base offset. A flip there is no CRC mismatch, and is corrected as a wrong
             // header.
             const Offset base = batch.header.baseOffset;
-            const auto hasBase = [base](const OffsetSpan& span) { return span.from <= base && base < span.to; };
-            if (!batch.crcValid() && std::ranges::any_of(offsets.spans(), hasBase) && findBitFlip(batch)) {
+            if (!batch.crcValid() && hasAnyOf({base, base + 1}) && findBitFlip(batch)) {
                 found = base;
                 return false; // ends the walk
             }
@@ -34,8 +38,7 @@ Result<std::optional<Offset>> firstBatchWithFlippedBit(const PartitionDir& parti
     };
 
     for (const Segment& segment : partition.segments) {
-        const OffsetSet ofSegment({{segment.base, segment.nextBase.value_or(kBeyondAnyLog)}});
-        if (commonOffsets(ofSegment, offsets).empty()) {
+        if (!hasAnyOf({segment.base, segment.nextBase.value_or(kBeyondAnyLog)})) {
             continue;
         }
 

@@ -95,19 +95,26 @@ void deleteProducerFiles(RepairWork& work, const PartitionDir& before)
 std::set<Offset> giveUpLostOffsets(RepairWork& work, const RestoreTarget& target, const PartitionDir& before)
 {
     const ReplicaNeeds& needs = target.needs();
-    const std::vector<SurveyedHole>& holes = target.state().holes;
+    std::map<std::pair<Offset, Offset>, std::uint64_t> bytesByHole;
+    for (const SurveyedHole& hole : target.state().holes) {
+        bytesByHole.try_emplace({hole.offsets.from, hole.offsets.to}, hole.bytes.size);
+    }
+
     std::set<Offset> stale;
     for (const OffsetSpan& lost : needs.lost) {
         // The number of corrupt bytes is only known for a hole as a whole. If a source fills a part of the hole, or the
         // loss lies after the log end, no hole matches, and the loss is recorded with its offsets and 0 bytes.
-        const auto hole = std::ranges::find(holes, lost, &SurveyedHole::offsets);
-        work.lose({.from = lost.from, .to = lost.to, .bytes = hole != holes.end() ? hole->bytes.size : 0});
+        const auto hole = bytesByHole.find({lost.from, lost.to});
+        work.lose({.from = lost.from, .to = lost.to, .bytes = hole != bytesByHole.end() ? hole->second : 0});
 
         // An entry of a transaction index whose marker is given up would hide the producer's later records.
-        for (const Segment& segment : before.segments) {
-            const bool overlapsLoss = segment.base < lost.to && segment.nextBase.value_or(lost.to) > lost.from;
-            if (segment.txnIndex && overlapsLoss) {
-                stale.insert(segment.base);
+        const auto endsBeforeLoss = [&lost](const Segment& each) {
+            return each.nextBase.value_or(lost.to) <= lost.from;
+        };
+        auto segment = std::ranges::partition_point(before.segments, endsBeforeLoss);
+        for (; segment != before.segments.end() && segment->base < lost.to; ++segment) {
+            if (segment->txnIndex) {
+                stale.insert(segment->base);
             }
         }
     }

@@ -8,6 +8,7 @@
 #include "core/base/kafka_names.h"
 #include "core/repair/planner/plan_repair.h"
 #include "core/repair/repair_work.h"
+#include "core/steps/advise.h"
 #include "tests/support/bytes.h"
 #include "tests/support/partition_builder.h"
 #include "tests/support/repair_bench.h"
@@ -62,6 +63,27 @@ std::shared_ptr<CountedReads> crashedLogDir(const std::string& path, const std::
     return std::make_shared<CountedReads>(path);
 }
 
+/// The directory entries that a check lists, if each segment is followed by a gap or has a corrupt batch.
+std::size_t entriesListedByCheck(int segments, bool withGaps)
+{
+    test::PartitionBuilder builder;
+    for (std::int64_t i = 0; i < segments; ++i) {
+        builder.segment(i * (withGaps ? 12 : 6)).records(2).records(2).records(2);
+    }
+    test::FileMap files = builder.files();
+    for (auto& [path, bytes] : files) {
+        if (!withGaps && path.ends_with(".log")) {
+            bytes[bytes.size() / 2] ^= std::byte{0xff};
+        }
+    }
+    const QTemporaryDir work;
+    test::writeFiles(work.path().toStdString(), files);
+
+    const auto logDir = std::make_shared<CountedReads>(work.path().toStdString());
+    const core::Assessment assessment = core::assessAndAdvise(core::caseOf(logDir, {}), {}, {});
+    return assessment.reaches(core::Severity::Wrong) ? logDir->entries.load() : 0;
+}
+
 } // namespace
 
 class TestLinearWork : public QObject {
@@ -81,6 +103,15 @@ private Q_SLOTS:
         QCOMPARE(many->checkpointReads.load(), few->checkpointReads.load());
         const auto points = core::readRoot(*planned.value().after).value()->recoveryPoints.entries;
         QCOMPARE(std::ranges::count(points, core::Offset{0}, &core::PartitionOffset::offset), 40);
+    }
+
+    void checkOfManyDamagedSegments()
+    {
+        for (const bool withGaps : {true, false}) {
+            const std::size_t few = entriesListedByCheck(8, withGaps);
+            QVERIFY(few > 0);
+            QVERIFY(entriesListedByCheck(80, withGaps) <= 10 * few);
+        }
     }
 
     void startupWithASecondLogDir()
