@@ -43,6 +43,7 @@ std::vector<Text> notCheckedOf(const Coverage& coverage)
              {arg::fileSize(coverage.undecodedBytes), arg::fileSize(coverage.decodeLimitBytes)},
              static_cast<std::int64_t>(coverage.undecodedPartitions)});
     }
+    add(done && coverage.innerCrcsUnread, CORE_TEXT("core", "The CRCs inside compressed messages of the formats v0 and v1 were not verified. Add --depth decode for that."));
     add(!coverage.rootFiles, CORE_TEXT("core", "The log directory's top-level files are not included, so checkpoints "
                                                "and the clean shutdown file were not checked."));
     add(coverage.metadataUnread, CORE_TEXT("core", "The metadata log was not read: feature levels, the quorum and "

@@ -37,6 +37,7 @@ struct Coverage {
     Tri uncompared = Tri::No;        // partitions have replicas on brokers that are not in the case
     bool remoteSegments = false;     // some offsets are only in tiered storage
     bool confluentTier = false;      // some of those are in Confluent's own tiered storage
+    bool innerCrcsUnread = false;    // compressed messages of magic 0 or 1 may be among what was not decoded
     bool withoutTopics = false;      // there is no partition, and the root files show that there should be none
 
     /// There is no partition, and nothing shows that this is right.

@@ -585,7 +585,8 @@ private:
         result_.scanned.bytes += checked.scanned.bytes;
         result_.scanned.batches += checked.scanned.batches;
         result_.scanned.records += checked.scanned.records;
-        result_.scanned.wrappers += checked.scanned.wrappers;
+        const bool wasDecoded = options_.depth == Depth::Decode && checked.coverage.undecodedPartitions == 0;
+        result_.coverage.innerCrcsUnread |= checked.scanned.wrappers > 0 && !wasDecoded;
     }
 
     /// Looks for partitions of an old cluster that can go into this one (core/health/adoption).

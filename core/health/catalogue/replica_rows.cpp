@@ -32,7 +32,7 @@ constexpr Explains kEffectsOnReplicas{
          Trait::LeaderEpochs | Trait::LostMarker | Trait::SkippedByRecovery,
      "batch-offset-backwards batch-offset-below-base batch-offset-overflow batch-overlaps-next-segment "
      "seg-first-missing seg-active-missing seg-empty-middle seg-gap log-start-beyond-leo kraft-log-gap "
-     "pid-sequence-gap "
+     "pid-sequence-gap legacy-inner-crc "
      "kraft-log-missing kraft-metadata-reset startup-discards-records"}};
 
 constexpr FixSpec kRestoreFix{RepairVerb::Restore, false,

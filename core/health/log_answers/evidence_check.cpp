@@ -38,6 +38,7 @@
 #include "core/health/log_answers/logged_directories.h"
 #include "core/health/log_answers/removed_cause.h"
 #include "core/health/log_answers/same_event.h"
+#include "core/health/log_answers/unread_crcs.h"
 #include "core/health/model/step_command.h"
 #include "core/health/replicas/unique_records.h"
 #include "core/segment/setting_value.h"
@@ -485,6 +486,11 @@ private:
                showBrokerIntact(ofFiles_, case_, *broker);
     }
 
+    bool isIntactFor(const LogMessage& message, const Broker* broker) const
+    {
+        return isIntact(broker) && !mayBeOfUnreadCrc(message, coverage_);
+    }
+
     /// The log ends with a failure that these files would show and no longer do, so it was repaired since.
     bool isRepaired(const LoggedLine& line) const
     {
@@ -511,7 +517,7 @@ private:
                                    (!isProblem(*counterpart) && counterpart->has(Trait::Topic));
             return isNoProof ? counterpart->sentence : sentence(CORE_TEXT("core", "The data files confirm this."));
         }
-        if (!isIntact(line.broker) || match.message->impact == Impact::Writes ||
+        if (!isIntactFor(*match.message, line.broker) || match.message->impact == Impact::Writes ||
             match.message->impact == Impact::Loss || match.message->runEffect == RunEffect::Transient) {
             return {};
         }
@@ -756,7 +762,7 @@ private:
             finding.fact("confirmedIn", escapeName(joinPath(lastName(counterpart->dir), lastName(counterpart->file))));
         }
 
-        if (counterpart == nullptr && isIntact(broker) && kind.severity != Severity::Info &&
+        if (counterpart == nullptr && isIntactFor(*match.message, broker) && kind.severity != Severity::Info &&
             match.message->impact != Impact::Writes && isRepairable(*match.message) &&
             absentPartitionSentence(line.logged, case_).empty()) {
             finding.variant("not-in-files");

@@ -16,6 +16,7 @@
 #include "core/case/case_evidence.h"
 #include "core/health/copies/short_reads.h"
 #include "core/health/incident.h"
+#include "core/health/log_answers/unread_crcs.h"
 #include "core/health/replicas/replica_peers.h"
 #include "core/health/replicas/replica_phrases.h"
 #include "core/offsets/partial_copy.h"
@@ -459,7 +460,8 @@ bool LineJudge::areBytesSound(const LoggedLine& line) const
                                !match.message->findings.traits.hasAny(Trait::CorruptLog);
     const bool hasDecodedAll = coverage_.depth == Depth::Decode && coverage_.undecodedPartitions == 0;
     const std::vector<const Broker*> sources = possibleSourcesOf(line, case_);
-    if (!coverage_.isComplete() || (needsDecoding && !hasDecodedAll) || !whyFilesCannotTell(line, case_).empty()) {
+    const bool causeWouldShow = (!needsDecoding || hasDecodedAll) && !mayBeOfUnreadCrc(*match.message, coverage_);
+    if (!coverage_.isComplete() || !causeWouldShow || !whyFilesCannotTell(line, case_).empty()) {
         return false;
     }
 

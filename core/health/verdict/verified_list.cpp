@@ -55,11 +55,8 @@ VerifiedItem verifiedBatches(const Assessment& checked, const PartitionDir& file
     const Sentence outerValid{
         CORE_TEXT("core", "batches in %1. Their CRCs are valid, but those inside compressed messages were not read."),
         CORE_TEXT("core", "batch in %1. Its CRC is valid, but those inside the compressed message were not read.")};
-
-    const bool wasDecoded = checked.coverage.depth == Depth::Decode && checked.coverage.undecodedPartitions == 0;
-    const bool hasUnreadCrcs = checked.scanned.wrappers > 0 && !wasDecoded;
     return verifiedItem(CORE_TEXT("core", "Batches"), static_cast<std::int64_t>(checked.scanned.batches),
-                        hasUnreadCrcs ? outerValid : allValid, {arg::text(segments)});
+                        checked.coverage.innerCrcsUnread ? outerValid : allValid, {arg::text(segments)});
 }
 
 VerifiedItem verifiedOffsets(const Account& account)
