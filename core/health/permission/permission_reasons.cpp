@@ -38,6 +38,13 @@ Text reasonOfAbsence(const ReplicaAtStart& replica)
                     {arg::path(replica.partition)});
 }
 
+Text reasonOfLostTombstones(const ReplicaAtStart& replica)
+{
+    return sentence(CORE_TEXT("core", "Repair %1 first. Log recovery can truncate tombstones that the other replicas "
+                                      "no longer have, and deleted keys then return."),
+                    {arg::path(replica.partition)});
+}
+
 Text reasonOfDivergence(const ReplicaAtStart& replica)
 {
     return sentence(CORE_TEXT("core", "The replica of %1 has diverged, and would truncate acknowledged records."),

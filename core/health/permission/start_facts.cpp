@@ -22,6 +22,19 @@ bool mayLackRecordsAboveCheckpoints(const PartitionReplicas& partition, const Re
     return state.absent || state.hasCrashed() || state.lostItsEnd() || (isOutOfSync && checkpointsLag);
 }
 
+bool recoveryCutsWhatPeersCompacted(const PartitionReplicas& partition, const ReplicaState& state,
+                                    const ReplicaNeeds& needs)
+{
+    const bool keepsEarlierRecords = state.recoveryCut && *state.recoveryCut > state.start;
+    if (!keepsEarlierRecords) {
+        return false;
+    }
+    const OffsetSet truncated = intactOffsetsOf(state, needs).from(*state.recoveryCut);
+    return std::ranges::any_of(partition.replicas, [&](const ReplicaState& peer) {
+        return &peer != &state && !truncated.below(peer.facts.ownCleanerPoint).empty();
+    });
+}
+
 } // namespace
 
 ReplicaAtStart comparedReplicaAtStart(const PartitionReplicas& partition, const ReplicaComparison& comparison,
@@ -47,6 +60,7 @@ ReplicaAtStart comparedReplicaAtStart(const PartitionReplicas& partition, const 
 
     const auto fillsHole = [&state](const ReplicaFill& fill) { return fill.offsets.from < state.end; };
     facts.hasRestorableHoles = !state.holes.empty() && std::ranges::any_of(needs.fills, fillsHole);
+    facts.mayLoseTombstones = recoveryCutsWhatPeersCompacted(partition, state, needs);
 
     // Raft only ever replaces records that were not committed.
     if (needs.divergedAt && !partition.isMetadataLog()) {

@@ -33,6 +33,9 @@ struct ReplicaAtStart {
     /// Another replica has records that are corrupt or missing within this log. The broker can take such a place for
     /// the end of its log.
     bool hasRestorableHoles = false;
+    /// Log recovery truncates intact records that another replica has compacted. It cannot fetch the tombstones among
+    /// them again once they have expired there, and then keeps the values that they had deleted.
+    bool mayLoseTombstones = false;
     /// It has acknowledged records that it would discard to follow the others.
     bool hasDiverged = false;
     /// The records of a long tail above its high watermark, which it would discard likewise (acks_one.h).
