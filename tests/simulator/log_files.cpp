@@ -121,10 +121,12 @@ std::optional<Batch> batchWithUnknownMagicAt(ByteVector file, std::size_t pos)
     }
     const std::byte magic = std::exchange(file[pos + kMagicAt], std::byte{2});
     std::optional<Batch> batch = batchAt(file, pos);
-    if (batch) {
-        batch->bytes[kMagicAt] = magic;
-        batch->failsOnlyFetches = std::exchange(batch->intact, false);
+    if (!batch || !batch->intact) {
+        return std::nullopt;
     }
+    batch->bytes[kMagicAt] = magic;
+    batch->intact = false;
+    batch->failsOnlyFetches = true;
     return batch;
 }
 
