@@ -22,6 +22,7 @@
 #include "core/merge/stored_advice.h"
 #include "core/merge/stored_effects.h"
 #include "core/steps/disks/rescue_steps.h"
+#include "core/steps/procedure/cluster_words.h"
 #include "core/steps/procedure/loss_words.h"
 
 namespace core {
@@ -72,8 +73,15 @@ Actions adviceFromSteps(std::span<const JsonNode> steps, std::span<const Finding
     if (!needsCheck) {
         return all;
     }
-    resets.push_back(std::move(check));
-    return resets;
+
+    // One action cannot both forbid a start and make one. Beside a hold, the start is withheld with what builds on it.
+    Actions advice = std::move(resets);
+    if (check.kind == StepSpec::Hold && check.startsBroker) {
+        advice.push_back({.what = check.what, .kind = StepSpec::Hold, .needsCluster = check.needsCluster});
+        check.kind = StepSpec::Own;
+    }
+    advice.push_back(std::move(check));
+    return advice;
 }
 
 Text lossOfOwnRepair(const Finding& finding, const std::string& words)
@@ -172,8 +180,13 @@ void takeSteps(HostIncident& incident, std::span<const Finding> findings, std::s
     }
     std::ranges::move(adviceFromSteps(whileStopped, findings), std::back_inserter(advice));
     std::ranges::move(adviceFromSteps(afterStart, findings), std::back_inserter(advice));
-    if (checksAfterStart) {
-        advice.push_back({.kind = StepSpec::Check, .needsCluster = true});
+
+    const auto asksHostAfterStart = [](const Action& each) {
+        return each.needsCluster && each.what.is<act::CheckForAdvice>();
+    };
+    if (checksAfterStart && std::ranges::none_of(advice, asksHostAfterStart)) {
+        advice.push_back(checkForAdviceOn(findings.front()));
+        advice.back().needsCluster = true;
     }
 }
 

@@ -85,6 +85,11 @@ Text act::wordsOf(const CheckForAdvice& check, const Wording& wording)
 {
     const Text problem = check.findingId.empty() ? sentence(CORE_TEXT("core", "this problem"))
                                                  : sentence("%1", {arg::name(check.findingId)});
+    if (wording.action.kind == StepSpec::Hold) {
+        return sentence(CORE_TEXT("core", "Do not start a broker yet. Run this check, and follow its advice on %1. "
+                                          "Take no repair from it, because it does not see the other hosts."),
+                        {arg::text(problem)});
+    }
     if (wording.action.startsBroker) {
         return sentence(CORE_TEXT("core", "Run this check, and follow its advice on %1. That includes a start. Take no "
                                           "repair from it, because it does not see the other hosts."),
