@@ -108,7 +108,10 @@ void writeGaps(const std::string& dir, std::uint64_t count)
 
 void writeCorruptSegments(const std::string& dir, std::uint64_t count)
 {
-    std::ranges::for_each(writeSegments(dir, "orders", count, kSegmentBytes).logs, corruptCopyOf);
+    for (const std::string& log : writeSegments(dir, "orders", count, kSegmentBytes).logs) {
+        constexpr int kInFirstRecord = 100;
+        std::fstream(log, std::ios::in | std::ios::out).seekp(kInFirstRecord) << "corrupt!";
+    }
 }
 
 void writeCutSegments(const std::string& dir, std::uint64_t count)
