@@ -4,6 +4,7 @@
 
 #include "core/base/kafka_names.h"
 #include "core/health/replicas/replica_peers.h"
+#include "core/health/replicas/stray_topic.h"
 #include "core/health/replicas/unique_records.h"
 #include "core/io/path_status.h"
 #include "core/offsets/partial_copy.h"
@@ -32,22 +33,23 @@ DirsByFormerName listSetAsideDirs(const Directory& logDir)
 
 /// This is asked for each damaged partition, and a log dir can have thousands. So the listing of one on disk is kept
 /// while its stamp is the same.
-DirsByFormerName setAsideNamesIn(const Directory& logDir)
+std::shared_ptr<const DirsByFormerName> setAsideNamesIn(const Directory& logDir)
 {
     const std::optional<std::string> path = logDir.diskPath();
     if (!path) {
-        return listSetAsideDirs(logDir);
+        return std::make_shared<const DirsByFormerName>(listSetAsideDirs(logDir));
     }
 
     struct Listing {
         FileStamp stamp;
-        DirsByFormerName dirs;
+        std::shared_ptr<const DirsByFormerName> dirs;
     };
     thread_local std::map<std::string, Listing> listings;
     const FileStamp stamp = stampOf(*path);
     Listing& listing = listings[*path];
-    if (listing.stamp != stamp) {
-        listing = {.stamp = stamp, .dirs = listSetAsideDirs(*diskDirectory(*path, logDir.hasRootFiles()))};
+    if (listing.dirs == nullptr || listing.stamp != stamp) {
+        DirsByFormerName dirs = listSetAsideDirs(*diskDirectory(*path, logDir.hasRootFiles()));
+        listing = {.stamp = stamp, .dirs = std::make_shared<const DirsByFormerName>(std::move(dirs))};
     }
     return listing.dirs;
 }
@@ -96,18 +98,20 @@ std::string currentTopicIdOf(const Case& subject, const Broker& broker, const st
 }
 
 /// A topic can be deleted and created again under its name.
-bool isOfCurrentTopic(const Case& subject, const Broker& broker, const std::string& partition, const PartitionDir& dir)
+Tri isOfCurrentTopic(const Case& subject, const Broker& broker, const std::string& partition, const PartitionDir& dir)
 {
     if (const std::string id = readableTopicIdOf(dir); !id.empty()) {
-        return id == currentTopicIdOf(subject, broker, partition);
+        return id == currentTopicIdOf(subject, broker, partition) ? Tri::Yes : Tri::No;
     }
 
-    // The lack of a topic ID is a reason for -stray, but not for -delete. The leader epochs of a topic only rise.
+    // The lack of a topic ID is a reason for -stray, but not for -delete.
+    if (!dir.name || dir.name->state != PartitionDirState::Stray) {
+        return Tri::No;
+    }
     const std::optional<Assignment> assignment = assignmentKnownTo(subject, broker, partition);
-    const bool knowsEpochs = assignment && assignment->state.leaderEpoch >= 0 && !broker.running && dir.leaderEpochs &&
-                             !dir.leaderEpochs->entries.empty();
-    const bool isOfLaterEpoch = knowsEpochs && dir.leaderEpochs->entries.back().epoch > assignment->state.leaderEpoch;
-    return dir.name && dir.name->state == PartitionDirState::Stray && !isOfLaterEpoch;
+    const std::map<std::size_t, PartitionDir> live = liveDirsOf(subject, broker.logDirs, partition);
+    return isStrayOfCurrentTopic(dir, live.empty() ? nullptr : &live.begin()->second, broker.cluster.get(),
+                                 assignment ? assignment->state.leaderEpoch : -1);
 }
 
 OffsetSpan offsetsAtAGlance(const PartitionDir& files)
@@ -176,6 +180,9 @@ std::optional<StrayRecords> strayRecordsOfPartition(const Case& subject, const B
     const std::uint64_t newBytes = successor != nullptr ? successor->logBytes() : 0;
     const bool peersHaveRecords =
         std::ranges::any_of(peers, [](const auto& peer) { return peer.second.logBytes() > 0; });
+    const bool mayReplaceSuccessor =
+        newBytes == 0 || (newBytes < largest.files.logBytes() &&
+                          isOfCurrentTopic(subject, broker, partition, largest.files) == Tri::Yes);
     return StrayRecords{.partition = partition,
                         .logDir = largest.logDir,
                         .dir = largest.files.dir,
@@ -184,7 +191,7 @@ std::optional<StrayRecords> strayRecordsOfPartition(const Case& subject, const B
                         .successorLogDir = own.empty() ? std::nullopt : std::optional(own.begin()->first),
                         .successorHasTopicId = successor != nullptr && !readableTopicIdOf(*successor).empty(),
                         .successorHasRecords = newBytes > 0,
-                        .isPutBack = !peersHaveRecords && newBytes < largest.files.logBytes()};
+                        .isPutBack = !peersHaveRecords && mayReplaceSuccessor};
 }
 
 } // namespace
@@ -194,10 +201,10 @@ std::vector<SetAsideDir> setAsideDirsOf(const Case& subject, std::size_t logDir,
     const Broker& broker = subject.brokerOf(logDir);
     std::vector<SetAsideDir> dirs;
     for (const std::size_t disk : broker.logDirs) {
-        const DirsByFormerName names = setAsideNamesIn(*subject.logDirs()[disk].directory);
-        for (auto [name, end] = names.equal_range(partition); name != end; ++name) {
+        const auto names = setAsideNamesIn(*subject.logDirs()[disk].directory);
+        for (auto [name, end] = names->equal_range(partition); name != end; ++name) {
             std::optional<PartitionDir> files = glanceWithoutRoot(subject, disk, name->second);
-            if (files && files->logBytes() > 0 && isOfCurrentTopic(subject, broker, partition, *files)) {
+            if (files && files->logBytes() > 0 && isOfCurrentTopic(subject, broker, partition, *files) != Tri::No) {
                 dirs.push_back({.logDir = disk, .files = std::move(*files)});
             }
         }
@@ -209,7 +216,8 @@ std::vector<StrayRecords> strayRecordsOf(const Case& subject, const Broker& brok
 {
     std::set<std::string> partitions;
     for (const auto& logDir : subject.directoriesOf(broker.logDirs)) {
-        for (const auto& [partition, dir] : setAsideNamesIn(*logDir)) {
+        const auto names = setAsideNamesIn(*logDir);
+        for (const auto& [partition, dir] : *names) {
             if (dir.ends_with("-stray")) {
                 partitions.insert(partition);
             }
