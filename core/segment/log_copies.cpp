@@ -21,6 +21,16 @@ std::string_view withoutCodecEnding(std::string_view name)
     return ending == kEndings.end() ? name : name.substr(0, name.size() - ending->size());
 }
 
+bool isPackedCopy(const Result<FileContent>& file)
+{
+    return file && archiveKind(file.value().bytes(0, kArchiveHeadBytes)) == ArchiveKind::Compressed;
+}
+
+Error refusalToUnpack()
+{
+    return {Errc::Refused, "too much to unpack"};
+}
+
 } // namespace
 
 std::optional<Offset> segmentNamedBy(const std::string& name)
@@ -56,17 +66,18 @@ bool mayBeCopyOfSegment(const PartitionDir& partition, const NamedFile& file)
            archiveKind(content.value().bytes(0, kArchiveHeadBytes)) != ArchiveKind::None;
 }
 
-Result<FileContent> openUnpacked(const PartitionDir& partition, const std::string& name)
+Result<FileContent> openUnpacked(const PartitionDir& partition, const std::string& name, std::uint64_t mostBytes)
 {
     Result<FileContent> file = openFile(partition, name);
-    if (!file || archiveKind(file.value().bytes(0, kArchiveHeadBytes)) != ArchiveKind::Compressed) {
+    if (!isPackedCopy(file)) {
         return file;
     }
 
     GrowingContent unpacked;
     Status written = Done{};
     const Status read = readTextBlocks(file.value(), name, {}, [&](std::string_view block) {
-        written = unpacked.append(std::as_bytes(std::span(block)));
+        const bool fits = block.size() <= mostBytes - unpacked.size();
+        written = fits ? unpacked.append(std::as_bytes(std::span(block))) : Status(refusalToUnpack());
         return static_cast<bool>(written);
     });
     if (!written) {
@@ -79,6 +90,35 @@ Result<FileContent> openUnpacked(const PartitionDir& partition, const std::strin
         return read.error();
     }
     return unpacked.finish();
+}
+
+CopyOpener::CopyOpener(const PartitionDir& partition)
+    : partition_(partition)
+{
+    // This leaves room for the zeros with which each copy after the first rotation begins.
+    constexpr std::uint64_t kMostUnpackedPerByte = 100;
+    for (const NamedFile& file : partition.files) {
+        bytesLeft_ += file.name.kind == FileKind::Foreign ? file.entry.size * kMostUnpackedPerByte : 0;
+    }
+}
+
+Result<FileContent> CopyOpener::open(const std::string& name)
+{
+    if (Result<FileContent> file = openFile(partition_, name); !isPackedCopy(file)) {
+        return file;
+    }
+    if (filesLeft_ == 0) {
+        return refusalToUnpack();
+    }
+
+    --filesLeft_;
+    Result<FileContent> content = openUnpacked(partition_, name, bytesLeft_);
+    if (content) {
+        bytesLeft_ -= content.value().size();
+    } else if (content.error().code != Errc::Io) { // it has used up the budget
+        filesLeft_ = 0;
+    }
+    return content;
 }
 
 } // namespace core

@@ -20,7 +20,22 @@ bool isRotatedName(const std::string& name);
 bool mayBeCopyOfSegment(const PartitionDir& partition, const NamedFile& file);
 
 /// Opens a file of the partition dir. One that is compressed is unpacked, into a temporary file if it is large. If its
-/// stream is cut or corrupt, the result is what precedes that place.
-Result<FileContent> openUnpacked(const PartitionDir& partition, const std::string& name);
+/// stream is cut or corrupt, the result is what precedes that place. Refused if it unpacks to more than `mostBytes`.
+Result<FileContent> openUnpacked(const PartitionDir& partition, const std::string& name,
+                                 std::uint64_t mostBytes = UINT64_MAX);
+
+/// Opens the files of one search. Those that are compressed share a budget, since a few bytes can unpack to gigabytes.
+class CopyOpener {
+public:
+    explicit CopyOpener(const PartitionDir& partition);
+
+    /// As openUnpacked(). Refused if the file is beyond the budget.
+    Result<FileContent> open(const std::string& name);
+
+private:
+    const PartitionDir& partition_;
+    std::size_t filesLeft_ = 2'000;
+    std::uint64_t bytesLeft_ = std::uint64_t{16} << 20;
+};
 
 } // namespace core

@@ -7,9 +7,13 @@
 //
 // A Rejoining
 //   1. finds where the data of the .log file begins, and goes on only if something is missing before it,
-//   2. lists the runs of valid batches in the copies that belong before that data,
+//   2. lists the runs of valid batches in the copies that belong before that data. A copy is left out if the indexes
+//      or the leader epochs contradict it,
 //   3. chains them by their offsets. Where offsets are missing between two, the zeros stay, so that a check shows the
-//      loss, and the indexes still fit.
+//      loss, and the indexes still fit. If two runs differ at an offset, nothing tells which is right, and none is
+//      used.
+//
+// A copy that is not used still keeps a loss from being accepted (uncompared_sources.h).
 
 #include "core/segment/rotated_segments.h"
 
@@ -20,6 +24,7 @@
 #include "core/base/text.h"
 #include "core/io/growing_content.h"
 #include "core/segment/batch_finder.h"
+#include "core/segment/copy_witnesses.h"
 #include "core/segment/emptied_log.h"
 #include "core/segment/log_copies.h"
 #include "core/segment/walk.h"
@@ -63,7 +68,7 @@ public:
     }
 
     /// Returns nothing if the files `names` have no batch that the segment lacks.
-    std::optional<RotatedSegment> plan(const std::vector<std::string>& names)
+    std::optional<RotatedSegment> plan(const std::vector<std::string>& names, CopyOpener& opener)
     {
         Result<FileContent> log = openFile(partition_, segment_.log.name);
         if (!log) {
@@ -75,8 +80,11 @@ public:
             return std::nullopt;
         }
 
+        const CopyWitnesses witnesses(partition_, segment_, own_.firstOffset.has_value());
         for (const std::string& name : names) {
-            readCopy(name);
+            if (Result<FileContent> content = opener.open(name)) {
+                readCopy({.name = name, .content = std::move(content).value()}, witnesses);
+            }
         }
         chainRuns();
         return chain_.empty() ? std::nullopt : std::optional(summary());
@@ -118,7 +126,6 @@ private:
         std::uint64_t end = 0;
         Offset first = {};
         Offset next = {};
-        std::uint32_t lastCrc = 0;
     };
 
     /// Retention and compaction also take batches away, and a copy from before that must not bring them back.
@@ -132,39 +139,55 @@ private:
         const bool beginsWithHole = own_.pos > 0;
         const bool wasEmptied = log_.size() == 0 && (segment_.isActive() || isEmptied(partition_, segment_));
         const bool beginsLate = log_.size() == 0 || own_.beginsWithBatch;
-        return beginsWithHole || wasEmptied || (beginsLate && !isCompacted_);
+
+        // Without the root files, nothing shows whether the log cleaner has been here.
+        const bool wasNeverCleaned = !isCompacted_ && partition_.root->known;
+        return beginsWithHole || wasEmptied || (beginsLate && wasNeverCleaned);
     }
 
-    /// A copy that cannot be read is left to the search for other sources (uncompared_sources.h).
-    void readCopy(const std::string& name)
+    void readCopy(Copy opened, const CopyWitnesses& witnesses)
     {
-        Result<FileContent> content = openUnpacked(partition_, name);
-        if (!content) {
-            return;
-        }
-        copies_.push_back({.name = name, .content = std::move(content).value()});
+        copies_.push_back(std::move(opened));
         Copy& copy = copies_.back();
+        const std::size_t runsBefore = runs_.size();
 
         constexpr std::size_t kMostRuns = 100'000;
+        bool isOfOtherLog = false;
         const auto takeBlock = [&](const WalkBlock& block) {
             for (const WalkedBatch& batch : block.batches) {
+                isOfOtherLog |= batch.crcValid() && showsOtherLog(batch.header, witnesses);
                 takeBatch(batch);
             }
             for (const DamagedRange& damage : block.damage) {
                 copy.hasMore |= damage.zeroBytes < damage.bytes;
             }
-            return runs_.size() < kMostRuns;
+            return !isOfOtherLog && runs_.size() < kMostRuns;
         };
         const Result<WalkSummary> walked = walkLog(copy.content, {}, {.threads = 1}, takeBlock);
-        copy.hasMore |= !walked || runs_.size() >= kMostRuns;
+        copy.hasMore |= !walked || isOfOtherLog || runs_.size() >= kMostRuns;
+
+        if (isOfOtherLog) {
+            runs_.resize(runsBefore);
+        }
+        if (runs_.size() == runsBefore) {
+            copy.content = {};
+        }
+    }
+
+    /// The offset from which on the log has its batches.
+    Offset endOfLack() const { return own_.firstOffset.value_or(segment_.nextBase.value_or(Offset{INT64_MAX})); }
+
+    bool showsOtherLog(const BatchHeader& batch, const CopyWitnesses& witnesses) const
+    {
+        const bool beginsInLack = segment_.base <= batch.baseOffset && batch.baseOffset < endOfLack();
+        return beginsInLack && (batch.lastOffset >= endOfLack() || witnesses.contradict(batch));
     }
 
     void takeBatch(const WalkedBatch& batch)
     {
         const BatchHeader& header = batch.header;
-        const Offset limit = own_.firstOffset.value_or(segment_.nextBase.value_or(Offset{INT64_MAX}));
-        const bool belongsBeforeOwnData =
-            segment_.base <= header.baseOffset && header.baseOffset <= header.lastOffset && header.lastOffset < limit;
+        const bool belongsBeforeOwnData = segment_.base <= header.baseOffset &&
+                                          header.baseOffset <= header.lastOffset && header.lastOffset < endOfLack();
         if (!batch.crcValid() || !belongsBeforeOwnData) {
             copies_.back().hasMore = true;
             return;
@@ -179,7 +202,6 @@ private:
         }
         runs_.back().end = header.end();
         runs_.back().next = header.nextOffset();
-        runs_.back().lastCrc = header.crc;
     }
 
     void chainRuns()
@@ -187,48 +209,35 @@ private:
         std::ranges::stable_sort(runs_, [](const Run& one, const Run& other) {
             return one.first != other.first ? one.first < other.first : one.next > other.next;
         });
+        const Run* furthest = nullptr;
         for (const Run& run : runs_) {
-            const bool overlaps = !chain_.empty() && run.first < chain_.back().next;
-            const std::optional<Run> rest = overlaps ? restBehind(chain_.back(), run) : run;
-            if (!rest || (isCompacted_ && !fitsOffsetIndex(run))) {
-                copies_[run.copy].hasMore = true;
-            } else if (rest->pos < rest->end) {
-                chain_.push_back(*rest);
+            if (furthest == nullptr || furthest->next <= run.first) {
+                chain_.push_back(run);
+                furthest = &run;
+            } else if (!agreeWhereTheyOverlap(*furthest, run)) {
+                chain_.clear();
+                return;
+            } else if (furthest->next < run.next) {
+                chain_.push_back({.copy = run.copy,
+                                  .pos = furthest->end,
+                                  .end = run.end,
+                                  .first = furthest->next,
+                                  .next = run.next});
+                furthest = &run;
             }
         }
     }
 
-    /// Returns the part of `run` behind the last batch of `before`, or nothing unless it has that very batch.
-    std::optional<Run> restBehind(const Run& before, Run run) const
+    /// A batch has the same position in all copies of a segment.
+    bool agreeWhereTheyOverlap(const Run& earlier, const Run& later) const
     {
-        const Bytes bytes = copies_[run.copy].content.bytes();
-        while (run.pos < run.end) {
-            const std::optional<BatchHeader> batch = readBatchHeader(bytes, run.pos);
-            if (!batch) {
-                break;
-            }
-            run.pos = batch->end();
-            run.first = batch->nextOffset();
-            if (run.first >= before.next) {
-                return run.first == before.next && batch->crc == before.lastCrc ? std::optional(run) : std::nullopt;
-            }
+        if (later.pos < earlier.pos || later.pos >= earlier.end) {
+            return false;
         }
-        return std::nullopt;
-    }
-
-    /// The log cleaner moves batches, so the index tells a copy from before a compaction.
-    bool fitsOffsetIndex(const Run& run) const
-    {
-        const Result<FileContent> file = segment_.index ? openFile(partition_, segment_.index->name) : Error{};
-        const OffsetIndexView index = file ? OffsetIndexView(file.value(), segment_.base) : OffsetIndexView();
-        for (std::size_t i = 0, entries = index.entries(); i < entries; ++i) {
-            const auto pos = static_cast<std::uint64_t>(index.at(i).position);
-            if (run.pos <= pos && pos < run.end) {
-                const std::optional<BatchHeader> batch = validBatchAt(copies_[run.copy].content.bytes(), pos);
-                return batch && batch->baseOffset <= index.at(i).offset;
-            }
-        }
-        return true;
+        const std::uint64_t length = std::min(earlier.end, later.end) - later.pos;
+        const Bytes one = copies_[earlier.copy].content.bytes(later.pos, length);
+        const Bytes other = copies_[later.copy].content.bytes(later.pos, length);
+        return std::ranges::equal(one, other);
     }
 
     RotatedSegment summary() const
@@ -292,8 +301,9 @@ std::map<Offset, std::vector<std::string>> rotatedNamesIn(const PartitionDir& pa
 std::vector<RotatedSegment> rotatedSegmentsOf(const PartitionDir& partition, bool isCompacted)
 {
     std::vector<RotatedSegment> all;
+    CopyOpener opener(partition);
     for (const auto& [base, names] : rotatedNamesIn(partition)) {
-        if (auto rotated = Rejoining(partition, *partition.segment(base), isCompacted).plan(names)) {
+        if (auto rotated = Rejoining(partition, *partition.segment(base), isCompacted).plan(names, opener)) {
             all.push_back(std::move(*rotated));
         }
     }
@@ -310,8 +320,9 @@ Result<RejoinedSegment> rejoinSegment(const PartitionDir& partition, Offset base
         return refusal;
     }
 
+    CopyOpener opener(partition);
     Rejoining rejoining(partition, *segment, isCompacted);
-    std::optional<RotatedSegment> parts = rejoining.plan(rotatedNamesIn(partition)[base]);
+    std::optional<RotatedSegment> parts = rejoining.plan(rotatedNamesIn(partition)[base], opener);
     Result<FileContent> log = parts ? rejoining.join() : refusal;
     if (!log) {
         return log.error();

@@ -8,6 +8,7 @@
 #include "core/io/content_parts.h"
 #include "core/offsets/log_beginning.h"
 #include "core/offsets/witnesses.h"
+#include "core/segment/displaced_records.h"
 #include "core/segment/emptied_log.h"
 #include "core/segment/file_roles.h"
 #include "core/segment/lookup.h"
@@ -267,6 +268,13 @@ void reportRotated(CheckContext& context)
         if (segment->isActive()) {
             finding.variant("active");
         }
+        context.report(std::move(finding));
+    }
+
+    for (const DisplacedRecords& displaced : displacedRecordsOf(partition)) {
+        FindingDraft finding =
+            context.draft("seg-rotated-differs", Severity::Degraded, partition.segment(displaced.base), displaced.copy);
+        finding.fact("firstOffset", displaced.firstOffset);
         context.report(std::move(finding));
     }
 }

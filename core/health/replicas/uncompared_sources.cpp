@@ -68,7 +68,8 @@ std::optional<Offset> firstLackingOffsetIn(const FileContent& content, const Off
 }
 
 /// Returns the file, without its place, if it has a lacking offset or may have one.
-std::optional<UncomparedFile> searchFile(const PartitionDir& log, const DirEntry& file, const OffsetSet& lacking)
+std::optional<UncomparedFile> searchFile(const PartitionDir& log, const DirEntry& file, const OffsetSet& lacking,
+                                         CopyOpener& opener)
 {
     // Retention and log rotation can leave gigabytes, of which the names rule out most.
     const FileName name = parseFileName(file.name);
@@ -80,10 +81,13 @@ std::optional<UncomparedFile> searchFile(const PartitionDir& log, const DirEntry
         return std::nullopt;
     }
 
-    const Result<FileContent> content = openUnpacked(log, file.name);
+    const Result<FileContent> content = opener.open(file.name);
     const bool isOpen = content && archiveKind(content.value().bytes(0, kArchiveHeadBytes)) == ArchiveKind::None;
     if (!isOpen && base) {
         return UncomparedFile{.kind = UncomparedFile::Kind::Unread, .firstOffset = ofItsSegment.spans().front().from};
+    }
+    if (!content && content.error().code == Errc::Refused) {
+        return UncomparedFile{.kind = UncomparedFile::Kind::Unread, .firstOffset = lacking.spans().front().from};
     }
     if (!isOpen || (name.kind == FileKind::Foreign && !base && !beginsLikeSegment(content.value()))) {
         return std::nullopt;
@@ -149,6 +153,7 @@ std::optional<UncomparedFile> uncomparedFileIn(const Case& subject, const Replic
     std::ranges::copy_if(files.value().oddEntries, std::back_inserter(entries),
                          [](const DirEntry& each) { return each.kind == EntryKind::DanglingLink; });
 
+    CopyOpener opener(log);
     for (const DirEntry& file : entries) {
         const FileKind kind = parseFileName(file.name).kind;
         if ((kind != FileKind::Log && kind != FileKind::Foreign) || compared.contains(file.name)) {
@@ -159,7 +164,7 @@ std::optional<UncomparedFile> uncomparedFileIn(const Case& subject, const Replic
         if (!copies.empty() && copies.contains(realPath(path).value_or(path))) {
             continue;
         }
-        if (std::optional<UncomparedFile> found = searchFile(log, file, lacking)) {
+        if (std::optional<UncomparedFile> found = searchFile(log, file, lacking, opener)) {
             found->logDir = place.logDir;
             found->entry = entry;
             found->path = path;
@@ -178,11 +183,12 @@ std::optional<UncomparedFile> uncomparedDirBeside(const Case& subject, const Rep
         if (copies.contains(realPath(path).value_or(path))) {
             continue;
         }
+        CopyOpener opener(dir.files);
         for (const Segment& segment : dir.files.segments) {
             if (lackingInSegment(dir.files, segment.base, lacking).empty()) {
                 continue;
             }
-            if (const std::optional<UncomparedFile> found = searchFile(dir.files, segment.log, lacking)) {
+            if (const std::optional<UncomparedFile> found = searchFile(dir.files, segment.log, lacking, opener)) {
                 return UncomparedFile{.kind = UncomparedFile::Kind::SetAsideDir,
                                       .logDir = dir.logDir,
                                       .entry = dir.files.dir,

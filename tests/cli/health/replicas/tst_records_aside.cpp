@@ -2,6 +2,7 @@
 // a link. No step or repair calls them lost, and the steps bring them back.
 
 #include <QTest>
+#include <QtEndian>
 
 #include <filesystem>
 
@@ -18,6 +19,8 @@ class TestRecordsAside : public QObject {
 
     static constexpr const char* kClosedLog = "data/orders-0/00000000000000001178.log"; // offsets 1178 to 1699
     static constexpr const char* kActiveLog = "data/orders-0/00000000000000002793.log"; // offsets 2793 to 3368
+    static constexpr const char* kFirstLog = "data/orders-0/00000000000000000000.log";  // in epoch 0 of 10
+    static constexpr const char* kLogOfPrices = "data/prices-0/00000000000000000000.log";
     static constexpr const char* kStrayName = "orders-0.f1683430b6df47f288554073d0180fa8-stray";
 
     // Where the batches with the offsets 2843 and 2891 begin in the active segment.
@@ -47,6 +50,17 @@ class TestRecordsAside : public QObject {
     static std::string writtenBetween(const std::string& log, std::size_t from, std::size_t to)
     {
         return std::string(from, '\0') + log.substr(from, to - from);
+    }
+
+    /// The checksum of a batch does not cover its leader epoch.
+    static std::string inLeaderEpoch(std::string log, char epoch)
+    {
+        constexpr std::size_t kLengthAt = 8;
+        constexpr std::size_t kEpochAt = 12;
+        for (std::size_t pos = 0; pos < log.size(); pos += kEpochAt + qFromBigEndian<quint32>(&log[pos + kLengthAt])) {
+            log[pos + kEpochAt + 3] = epoch;
+        }
+        return log;
     }
 
     static bool givesUpOrResets(const test::CheckAnswer& answer)
@@ -190,6 +204,98 @@ private Q_SLOTS:
         QVERIFY(check("data").isAllClear());
     }
 
+    void aCopyOfAnotherLogIsNotJoined()
+    {
+        write(kLogOfPrices + std::string(".1"), read(kFirstLog));
+        write(kLogOfPrices, "");
+        QVERIFY(!check("data").has("seg-rotated"));
+    }
+
+    void eachWitnessRulesOutACopy_data()
+    {
+        QTest::addColumn<QString>("witness");
+        for (const char* const witness : {"00000000000000000000.index", "00000000000000000000.timeindex"}) {
+            QTest::newRow(witness) << QString::fromLatin1(witness);
+        }
+    }
+
+    void eachWitnessRulesOutACopy()
+    {
+        QFETCH(QString, witness);
+        const std::string path = "data/orders-0/" + witness.toStdString();
+        const std::string entries = read(path);
+        write("data/orders-0/00000000000000000000.index", "");
+        write("data/orders-0/00000000000000000000.timeindex", "");
+        write(kFirstLog + std::string(".1"), read("data/__transaction_state-0/00000000000000000000.log"));
+        write(kFirstLog, "");
+        fs::remove("data/orders-0/leader-epoch-checkpoint");
+        QVERIFY(check("data").has("seg-rotated"));
+
+        write(path, entries);
+        QVERIFY(!check("data").has("seg-rotated"));
+    }
+
+    void aCopyOfAnotherLeaderEpochIsNotJoined()
+    {
+        write(kClosedLog + std::string(".1"), inLeaderEpoch(read(kClosedLog), 3));
+        write(kClosedLog, "");
+        QVERIFY(!check("data").has("seg-rotated"));
+        QCOMPARE(run("repair data --accept-loss --yes").exitCode, 4);
+    }
+
+    void theEpochOfARestartDoesNotRuleOutACopy()
+    {
+        write(kActiveLog + std::string(".1"), read(kActiveLog));
+        write(kActiveLog, "");
+        write("data/orders-0/leader-epoch-checkpoint", "0\n6\n0 0\n2 554\n4 1178\n6 1700\n8 2295\n12 2793\n");
+        QVERIFY(check("data").has("seg-rotated"));
+    }
+
+    void copiesAreJoinedOnlyIfTheyAgree()
+    {
+        const std::string log = read(kActiveLog);
+        write(kActiveLog + std::string(".1"), log);
+        write(kActiveLog + std::string(".2"), log.substr(0, kPositionOf2843));
+        write(kActiveLog, "");
+        QVERIFY(check("data").has("seg-rotated"));
+
+        write(kActiveLog + std::string(".2"), inLeaderEpoch(log.substr(0, kPositionOf2843), 11));
+        QVERIFY(!check("data").has("seg-rotated"));
+        QVERIFY(!givesUpOrResets(check("data")));
+    }
+
+    void whatCompactionMayHaveRemovedIsNotBroughtBack()
+    {
+        constexpr std::size_t kFirstBatchBytes = 294;
+        fs::create_directory("alone");
+        test::copyTree("data/prices-0", "alone/prices-0");
+        const std::string log = "alone/prices-0/00000000000000000055.log";
+        write(log + ".20260101", read(log));
+        write(log, read(log).substr(kFirstBatchBytes));
+        const test::CheckAnswer answer = check("alone/prices-0");
+        QVERIFY(!answer.has("seg-rotated") && !answer.has("seg-rotated-differs"));
+    }
+
+    void copiesBeyondTheBudgetAreNotReadAndBlockALoss()
+    {
+        const std::string zeros(std::size_t{12} << 20, '\0');
+        write(kClosedLog + std::string(".1.zst"), zeros);
+        fs::copy(kClosedLog + std::string(".1.zst"), kClosedLog + std::string(".2.zst"));
+        write(kClosedLog, "");
+        const test::CliRun repair = run("repair data --accept-loss --yes");
+        QCOMPARE(repair.exitCode, 4);
+        QVERIFY2(test::mentions(repair.out + repair.err, ".log.2.zst"), repair.err.c_str());
+    }
+
+    void recordsWhoseOffsetsWereReusedAreExported()
+    {
+        write(kLogOfPrices + std::string(".1.gz"), read(kFirstLog));
+        const test::CheckAnswer answer = check("data");
+        QCOMPARE(answer.evidence("seg-rotated-differs").at("firstOffset"), 0);
+        const std::string steps = answer.steps().dump();
+        QVERIFY2(test::mentions(steps, "seglens records " + std::string(kLogOfPrices) + ".1.gz "), steps.c_str());
+    }
+
     void noLossIsAcceptedBesideAFileThatMayHaveTheRecords_data()
     {
         QTest::addColumn<QString>("name");
@@ -255,10 +361,27 @@ private Q_SLOTS:
     void newRecordsAreExportedBeforeAStrayTakesTheirPlace()
     {
         markOrdersAsStray("data");
-        write("data/orders-0/00000000000000000000.log", read("data/prices-0/00000000000000000000.log"));
+        write(kFirstLog, inLeaderEpoch(read(kLogOfPrices), 11));
         const std::string steps = check("data").steps().dump();
         const std::size_t exportAt = steps.find("seglens records data/orders-0 ");
         QVERIFY2(exportAt < steps.find("mv ") && test::mentions(steps, "mv -T data/" + std::string(kStrayName)),
+                 steps.c_str());
+    }
+
+    void aStrayWhoseEpochsBeganAgainIsOfAnEarlierTopic()
+    {
+        markOrdersAsStray("data");
+        write(kFirstLog, read(kLogOfPrices));
+        QVERIFY(!check("data").has("dir-stray-has-records"));
+    }
+
+    void aStrayOfUnknownTopicDoesNotReplaceRecords()
+    {
+        markOrdersAsStray("data");
+        write(kFirstLog, inLeaderEpoch(read(kLogOfPrices), 10));
+        const std::string steps = check("data").steps().dump();
+        QVERIFY2(test::mentions(steps, "seglens records data/" + std::string(kStrayName)) &&
+                     !test::mentions(steps, "mv -T"),
                  steps.c_str());
     }
 
