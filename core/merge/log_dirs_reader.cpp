@@ -214,6 +214,7 @@ ResultReplica readReplica(const JsonNode& json)
     state.formerEnd = state.end;
     state.highWatermark = offsetOf(json["highWatermark"]);
     state.uncommitted = {.longTailFrom = offsetOf(json["longTailFrom"]),
+                         .isUntimed = !untrusted::isPresent(json["longTailFrom"]),
                          .wasInFlight = isTrue(json["uncommittedWasInFlight"]),
                          .outlastsLag = isTrue(json["uncommittedOutlastsLag"])};
     state.facts.ownCleanerPoint = offsetOf(json["cleanedTo"]).value_or(Offset{});

@@ -187,8 +187,8 @@ void writeReplica(JsonWriter& json, const ResultReplica& replica)
     if (state.uncommitted.outlastsLag) {
         json.member("uncommittedOutlastsLag", true);
     }
-    if (state.uncommitted.longTailFrom) {
-        json.member("longTailFrom", state.uncommitted.longTailFrom->value);
+    if (present && state.highWatermark && *state.highWatermark < state.end) {
+        json.member("longTailFrom", valueOf(state.uncommitted.longTailFrom));
     }
     if (state.facts.wasCleaned()) {
         json.member("cleanedTo", state.facts.cleanedBelow().value);

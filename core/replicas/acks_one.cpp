@@ -154,6 +154,18 @@ bool hasLongDivergedTail(const PartitionReplicas& partition, const ReplicaCompar
     return *needs.divergedAt <= *longTailFrom && *needs.divergedAt < holder.end;
 }
 
+bool hasUntimedDivergedTail(const PartitionReplicas& partition, const ReplicaComparison& comparison,
+                            std::size_t replica)
+{
+    const ReplicaState& holder = partition.replicas[replica];
+    const ReplicaNeeds& needs = comparison.needs[replica];
+    const bool isRoutine = holder.uncommitted.wasInFlight || isWrittenOnlyByKafka(partition);
+    if (!holder.uncommitted.isUntimed || !needs.divergedAt || needs.otherTopic || isRoutine) {
+        return false;
+    }
+    return std::max(*needs.divergedAt, holder.highWatermark.value_or(holder.end)) < holder.end;
+}
+
 void followLaterLeader(const PartitionReplicas& partition, ReplicaComparison& comparison)
 {
     const std::optional<std::size_t> leader = replicaOfLaterLeader(partition, comparison);

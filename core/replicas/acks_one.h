@@ -26,6 +26,10 @@ bool hasDivergedAcksOneRecords(const PartitionReplicas& partition, const Replica
 /// Whether the records that the replica discards when it follows were written for longer than a leader change takes.
 bool hasLongDivergedTail(const PartitionReplicas& partition, const ReplicaComparison& comparison, std::size_t replica);
 
+/// Whether it discards records above its high watermark, of which its result does not tell that.
+bool hasUntimedDivergedTail(const PartitionReplicas& partition, const ReplicaComparison& comparison,
+                            std::size_t replica);
+
 /// If Assignment::laterLeader was elected without such records, makes its log the history, from which the longer
 /// replicas have then diverged. `comparison` has no fills yet.
 void followLaterLeader(const PartitionReplicas& partition, ReplicaComparison& comparison);

@@ -87,6 +87,7 @@ struct UncommittedEnd {
     std::optional<std::vector<std::int32_t>> lastIsr = {};
     /// The last offset from which on the batches without a producer ID span over 5 seconds.
     std::optional<Offset> longTailFrom = {};
+    bool isUntimed = false; // results before Seglens 0.9 do not have that offset
 
     // Only a clean shutdown checkpoints the exact high watermark, so these are false without one:
     bool wasInFlight = false; // they all needed acks=all, or were written in the moment in which the ISR shrank

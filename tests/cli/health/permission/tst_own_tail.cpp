@@ -77,6 +77,19 @@ private Q_SLOTS:
         }
     }
 
+    void aResultOfAnEarlierVersionProvesNoStart()
+    {
+        const IsolatedLeader bench;
+        const std::string merge = bench.merge();
+        QByteArray result = QByteArray::fromStdString(bench.run("check --jsonl case/kafka-1/data").out);
+        QVERIFY(result.contains("longTailFrom"));
+        writeFile("kafka-1.jsonl", ofText(result.replace("longTailFrom", "unknownMember").toStdString()));
+
+        const Json permission = bench.permissionOfFirst(merge);
+        QVERIFY2(permission.at("state") == "unknown" && mentions(permission.at("reason"), "Check that host again"),
+                 permission.dump().c_str());
+    }
+
     /// Twelve batches span about 6 seconds, and eight about 4.
     void aTailOfUnderFiveSecondsStaysANote()
     {
