@@ -4,6 +4,7 @@
 #include "core/input/placeholders.h"
 #include "core/io/path_status.h"
 #include "core/io/read_failures.h"
+#include "core/segment/expired_files.h"
 #include "core/segment/file_roles.h"
 
 namespace core {
@@ -12,8 +13,9 @@ std::vector<std::string> danglingLogsOf(const PartitionDir& partition)
 {
     std::vector<std::string> names;
     for (const DirEntry& entry : partition.oddEntries) {
+        const std::optional<Offset> base = liveBase(parseFileName(entry.name), FileKind::Log);
         const bool isDanglingLog =
-            entry.kind == EntryKind::DanglingLink && liveBase(parseFileName(entry.name), FileKind::Log);
+            entry.kind == EntryKind::DanglingLink && base && !isOfExpiredSegment(partition, *base);
         // The links of git-annex have their own advice.
         if (isDanglingLog && !placeholderErrorOf(*partition.directory, joinPath(partition.dir, entry.name))) {
             names.push_back(entry.name);

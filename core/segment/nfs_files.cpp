@@ -2,17 +2,11 @@
 
 #include <algorithm>
 
+#include "core/segment/expired_files.h"
+
 namespace core {
 
 namespace {
-
-/// Whether the broker itself has deleted the records below this offset. It trims the leader epochs when it does.
-bool isBelowKnownLogStart(const PartitionDir& partition, Offset offset)
-{
-    const bool hasEpochs = partition.leaderEpochs && !partition.leaderEpochs->entries.empty();
-    return offset < partition.logStartCheckpoint ||
-           (hasEpochs && offset < partition.leaderEpochs->entries.front().startOffset);
-}
 
 bool isInLiveSegment(const PartitionDir& partition, Offset offset)
 {

@@ -1,6 +1,6 @@
 // A file with a temporary name shows an unfinished copy, unless
-//   - the file that it was to become is there, and is no smaller,
-//   - retention has deleted its segment since, or
+//   - the file that it was to become is there, and is no smaller if it is a segment,
+//   - it is a producer snapshot, or retention has deleted its segment since, or
 //   - it is a segment that provably has all its batches, so that only the rename is left (renamed_logs.h).
 
 #include "core/segment/unfinished_copy.h"
@@ -10,6 +10,7 @@
 
 #include "core/input/lone_file.h"
 #include "core/io/pages_behind.h"
+#include "core/segment/expired_files.h"
 
 namespace core {
 
@@ -52,38 +53,16 @@ std::string targetOfTransfer(const std::string& name)
 Error unfinishedCopyError(const std::string& path)
 {
     return makeError(Errc::Unsupported,
-                     CORE_TEXT("core", "The copy is unfinished: %1 is the temporary file of a transfer that did not "
-                                       "complete. Do not rename or repair it. Copy the files again"),
+                     CORE_TEXT("core",
+                               "The copy is unfinished: %1 is the temporary file of a transfer that did not "
+                               "complete. Do not rename or repair it. Copy the files again, into an empty folder"),
                      {arg::path(path)});
-}
-
-/// By any file, since the .log file of the next segment may not have arrived. Nothing for the active segment.
-std::optional<Offset> baseAfter(const PartitionDir& partition, Offset base)
-{
-    std::optional<Offset> next;
-    for (const NamedFile& file : partition.files) {
-        const bool showsSegment = file.name.kind == FileKind::Log || file.name.kind == FileKind::OffsetIndex;
-        if (showsSegment && file.name.state == FileState::Live && file.name.base > base) {
-            next = std::min(next.value_or(*file.name.base), *file.name.base);
-        }
-    }
-    return next;
-}
-
-bool isBelowLogStart(const PartitionDir& partition, Offset base)
-{
-    Offset start = partition.logStartCheckpoint.value_or(Offset{});
-    if (partition.leaderEpochs && !partition.leaderEpochs->entries.empty()) {
-        start = std::max(start, partition.leaderEpochs->entries.front().startOffset);
-    }
-    const std::optional<Offset> next = baseAfter(partition, base);
-    return next && *next <= start;
 }
 
 /// Whether the file consists of valid batches, which reach the next segment or the end that a clean shutdown recorded.
 bool isWholeSegment(const PartitionDir& partition, const std::string& name, Offset base)
 {
-    std::optional<Offset> end = baseAfter(partition, base);
+    std::optional<Offset> end = baseAfterSegment(partition, base);
     if (!end && partition.root->cleanMarker) {
         end = partition.recoveryPoint;
     }
@@ -106,8 +85,10 @@ bool isWholeSegment(const PartitionDir& partition, const std::string& name, Offs
 /// `files` are all that lie beside it.
 bool isSuperseded(const NamedFile& temporary, const std::string& target, const std::vector<NamedFile>& files)
 {
+    // Only a log always grows. An index is trimmed when its segment rolls.
     return std::ranges::any_of(files, [&](const NamedFile& file) {
-        return file.entry.name == target && file.entry.size >= temporary.entry.size;
+        const bool isShorterLog = file.name.kind == FileKind::Log && file.entry.size < temporary.entry.size;
+        return file.entry.name == target && !isShorterLog;
     });
 }
 
@@ -120,7 +101,8 @@ std::optional<std::string> unfinishedFileOf(const PartitionDir& partition)
             continue;
         }
         const FileName parsed = parseFileName(target);
-        const bool isOutdated = parsed.base && isBelowLogStart(partition, *parsed.base);
+        const bool isOutdated = parsed.kind == FileKind::ProducerSnapshot || // the broker deletes old ones
+                                (parsed.base && isOfExpiredSegment(partition, *parsed.base));
         const bool isSegment = parsed.base && parsed.kind == FileKind::Log;
         if (!isOutdated && !(isSegment && isWholeSegment(partition, file.entry.name, *parsed.base))) {
             return file.entry.name;

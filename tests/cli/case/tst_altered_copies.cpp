@@ -117,6 +117,9 @@ private Q_SLOTS:
     void theLeftoverOfARepeatedTransferIsHarmless()
     {
         demo_->write(std::string(kSegment) + ".filepart", bytesOf(kSegment).substr(0, 9'000));
+        const std::string folder = fs::path(kSegment).parent_path().string() + "/";
+        demo_->write(folder + ".00000000000000001178.index.Xq3z9K", std::string(65'536, '\0')); // not yet trimmed
+        demo_->write(folder + ".00000000000000001179.snapshot.Xq3z9K", "x");                    // since deleted
         QCOMPARE(problemsOf(demo_->path), kOfDemo);
         QVERIFY(test::runCli({"check", demo_->path, "--json"}).json()["verdict"]["complete"] == true);
     }

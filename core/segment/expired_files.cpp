@@ -1,0 +1,32 @@
+#include "core/segment/expired_files.h"
+
+#include <algorithm>
+
+namespace core {
+
+bool isBelowKnownLogStart(const PartitionDir& partition, Offset offset)
+{
+    const bool hasEpochs = partition.leaderEpochs && !partition.leaderEpochs->entries.empty();
+    return offset < partition.logStartCheckpoint ||
+           (hasEpochs && offset < partition.leaderEpochs->entries.front().startOffset);
+}
+
+std::optional<Offset> baseAfterSegment(const PartitionDir& partition, Offset base)
+{
+    std::optional<Offset> next;
+    for (const NamedFile& file : partition.files) {
+        const bool showsSegment = file.name.kind == FileKind::Log || file.name.kind == FileKind::OffsetIndex;
+        if (showsSegment && file.name.state == FileState::Live && file.name.base > base) {
+            next = std::min(next.value_or(*file.name.base), *file.name.base);
+        }
+    }
+    return next;
+}
+
+bool isOfExpiredSegment(const PartitionDir& partition, Offset base)
+{
+    const std::optional<Offset> next = baseAfterSegment(partition, base);
+    return next && isBelowKnownLogStart(partition, Offset{next->value - 1});
+}
+
+} // namespace core
