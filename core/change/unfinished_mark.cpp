@@ -252,10 +252,11 @@ Status UnfinishedMark::setAnew()
         return keepingTimeOfLogDir(journal_.logDirPath, [this] { return createFile(); });
     }
     const bool mayWrite = mayAccess(file_, Access::Write);
-    const bool isShared = original.links > 1 || isOfKind(file_, PathKind::Link);
+    const bool isLink = isOfKind(file_, PathKind::Link); // it may lead anywhere, so its target is never written
+    const bool isShared = original.links > 1 || isLink;
     if (!mayWrite || isShared || !actsAsOwner(original.uid)) {
         Status replaced = putMarkedCopyInPlace(content.value(), original);
-        if (replaced || !mayWrite) {
+        if (replaced || !mayWrite || isLink) {
             return replaced;
         }
         if (Status back = putOriginalBack(); !back) {
@@ -276,7 +277,7 @@ Status UnfinishedMark::createFile() const
 Status UnfinishedMark::appendLine(const std::string& content) const
 {
     const FileStamp before = stampOf(file_);
-    const OpenFile file = sys::open(realPath(file_).value_or(file_), sys::Open::WriteNoLink);
+    const OpenFile file = sys::open(file_, sys::Open::WriteNoLink);
     if (!file || !sys::seek(file.fd(), content.size())) {
         return ioError("open", file_, errno);
     }
@@ -292,9 +293,10 @@ Status UnfinishedMark::appendLine(const std::string& content) const
 Status UnfinishedMark::putMarkedCopyInPlace(const std::string& content, const PathStatus& original) const
 {
     const std::string marked = content + unfinishedLineAfter(content, journalPath_);
-    FileAttributes attributes{kModeOfMarkedCopy, original.uid, original.gid, original.mtimeSeconds,
+    FileAttributes attributes{original.mode, original.uid, original.gid, original.mtimeSeconds,
                               original.mtimeNanoseconds};
     if (!mayKeepOwner(original.uid, original.gid)) {
+        attributes.mode = kModeOfMarkedCopy;
         attributes.uid = sys::userId();
         attributes.gid = sys::groupId();
     }
