@@ -51,7 +51,10 @@ bool CopyWitnesses::contradict(const BatchHeader& batch) const
 bool CopyWitnesses::contradictByOffsetIndex(const BatchHeader& batch) const
 {
     const auto entry = std::ranges::lower_bound(offsets_, batch.baseOffset, {}, &OffsetEntry::offset);
-    if (entry != offsets_.begin() && std::prev(entry)->position >= batch.pos.value) {
+
+    // The header of a compressed legacy batch has only its last offset, so an entry with a lower one can be its own.
+    const std::int64_t latestEarlierEntry = batch.isLegacy() ? batch.pos.value : batch.pos.value - 1;
+    if (entry != offsets_.begin() && std::prev(entry)->position > latestEarlierEntry) {
         return true;
     }
     if (entry == offsets_.end() || entry->position <= batch.pos.value) {

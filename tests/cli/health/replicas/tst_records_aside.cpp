@@ -251,6 +251,15 @@ private Q_SLOTS:
         QVERIFY(check("data").has("seg-rotated"));
     }
 
+    void aCopyWithCompressedLegacyBatchesIsJoined()
+    {
+        test::copyTree(test::fixture("partitions/magic1-0.10.2.2") + "/data", "old");
+        const std::string log = "old/m1-gzip-0/00000000000000000000.log";
+        write(log + ".1", read(log));
+        write(log, "");
+        QVERIFY(check("old").has("seg-rotated"));
+    }
+
     void copiesAreJoinedOnlyIfTheyAgree()
     {
         const std::string log = read(kActiveLog);
