@@ -376,6 +376,32 @@ private Q_SLOTS:
         }
     }
 
+    void undoNeverAppearsWhereRebuildWas()
+    {
+        const auto placeOf = [](const QWidget* widget) { return QRect(widget->mapToGlobal(QPoint()), widget->size()); };
+        for (const QSize size : {QSize(900, 520), QSize(1366, 768)}) {
+            const test::PartitionCopy copy;
+            copy.appendZeros(test::kTimeIndex, 120);
+            const ShownWindow shown(copy.dir, copy.backups());
+            shown.window->resize(size);
+            QTRY_VERIFY(shown.isReady());
+            const ui::HealthView& health = *shown.view<ui::HealthView>("health");
+            auto* const rebuild = health.findChild<QPushButton*>(u"health.rebuild"_s);
+            QTRY_VERIFY(rebuild->isVisible() && shown.isReady());
+            const QRect pressed = placeOf(rebuild);
+
+            rebuild->click();
+            QTRY_VERIFY(shown.document().hasWritten() && shown.isReady());
+            QCoreApplication::processEvents(); // for the layout
+            QList<QAbstractButton*> undos = health.findChildren<QAbstractButton*>();
+            undos.removeIf([](const auto* each) { return !each->isVisible() || each->text() != u"Undo"; });
+            QVERIFY(!undos.isEmpty());
+            for (const QAbstractButton* const undo : undos) {
+                QVERIFY(!pressed.intersects(placeOf(undo)));
+            }
+        }
+    }
+
     void aRebuildThatChangesTheOwnerShowsItsPlanFirst()
     {
         if (::geteuid() != 0) {

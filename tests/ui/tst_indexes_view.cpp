@@ -732,13 +732,21 @@ private Q_SLOTS:
         QCOMPARE(marks(), 5U);
         page.lookUp(u"1314"_s);
 
+        const QRect pressed(button->mapToGlobal(QPoint()), button->size());
         page.click(button);
         QVERIFY(isOnDisk(orders().files()));
         QCOMPARE(marks(), 0U);
         QCOMPARE(page.diagram()->notes().value(1), u"1314 is here"_s);
-        QCOMPARE(button->text(), u"Undo rebuild"_s);
+
+        // The second click of a double click does nothing, wherever in the button it falls.
+        auto* const undo = page.child<QAbstractButton>("indexes.undo");
+        QVERIFY(undo->isVisible() && !undo->hasFocus());
+        QVERIFY(!pressed.intersects(QRect(undo->mapToGlobal(QPoint()), undo->size())));
+        page.click(button);
+        QVERIFY(isOnDisk(orders().files()));
+
         page.press(page.entries(), Qt::Key_Down); // ends the lookup
-        page.press(button, Qt::Key_Space);
+        page.press(undo, Qt::Key_Space);
         QCOMPARE(page.shown(), u"1209 .index 11"_s);
         QVERIFY(isOnDisk(files));
         QCOMPARE(marks(), 5U);

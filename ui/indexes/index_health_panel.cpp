@@ -212,6 +212,7 @@ IndexHealthPanel::IndexHealthPanel(const ViewContext& context, QWidget* parent)
     count_->setObjectName(QStringLiteral("indexes.count"));
     table_->setObjectName(QStringLiteral("indexes.health"));
     plan_->setObjectName(QStringLiteral("indexes.plan"));
+    undo_->setObjectName(QStringLiteral("indexes.undo"));
     note_->setObjectName(QStringLiteral("indexes.note"));
 
     header_->add(count_, 1);
@@ -313,9 +314,8 @@ void IndexHealthPanel::press()
         ids.insert(finding->id);
     }
     if (!ids.empty()) {
+        button_->setMinimumWidth(button_->width()); // a shorter text would move Undo under the pointer
         rebuild_->start(std::move(ids));
-    } else if (rebuild_->canUndo()) {
-        rebuild_->undo();
     } else {
         plan();
     }
@@ -414,30 +414,34 @@ bool IndexHealthPanel::isBusy() const
     return document.isWriting() || (document.stage() != Document::Stage::Ready && !rebuild_->outcome().isEmpty());
 }
 
-/// The main button rebuilds, or else undoes the last rebuild, or else opens a plan, as press() does. The links offer
-/// what the button does not.
+/// The main button rebuilds, or else opens a plan, as press() does. It never undoes, and stays in its place when its
+/// work is done, so that the second click of a double click does nothing.
 void IndexHealthPanel::refreshButtons(std::size_t quickFiles)
 {
     const bool rebuilds = quickFiles > 0;
-    const bool undoes = !rebuilds && rebuild_->canUndo();
     const bool plans = canPlan();
+    const bool isDone = !rebuilds && !plans && rebuild_->canUndo();
 
     if (!context_.document.isWriting()) { // meanwhile, the button keeps its place and the focus
         if (rebuilds) {
             button_->setText(tr("Rebuild %Ln index(es)", nullptr, pluralCount(quickFiles)));
         } else {
-            button_->setText(undoes ? tr("Undo rebuild") : tr("Plan repair…"));
+            button_->setText(isDone ? tr("Rebuilt") : tr("Plan repair…"));
         }
         button_->setProperty("primary", rebuilds);
         const Tint iconTint = rebuilds ? Tint::OnAccent : Tint::Text;
-        button_->setIcon(icon(undoes ? QStringLiteral("undo") : QStringLiteral("wrench"), iconTint));
+        button_->setIcon(isDone ? QIcon() : icon(QStringLiteral("wrench"), iconTint));
+        if (isDone && button_->hasFocus()) { // Qt would pass the focus on to Undo
+            table_->setFocus();
+        }
+        button_->setEnabled(!isDone);
     }
-    button_->setVisible(rebuilds || undoes || plans || isBusy());
+    button_->setVisible(rebuilds || isDone || plans || isBusy());
     button_->setFont(bold(bodyFont()));
     button_->setFixedHeight(scaled(30));
 
     offerButton(plan_, rebuilds && plans ? tr("Show plan") : QString());
-    offerButton(undo_, rebuild_->canUndo() && !undoes ? tr("Undo") : QString());
+    offerButton(undo_, rebuild_->canUndo() ? tr("Undo") : QString());
 }
 
 /// What a rebuild does, or why there is none.
