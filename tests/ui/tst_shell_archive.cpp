@@ -17,6 +17,7 @@
 #include "ui/document/recent.h"
 #include "ui/look/banner.h"
 #include "ui/window/status_line.h"
+#include "ui/window/verdict_bar.h"
 
 using namespace Qt::Literals::StringLiterals;
 
@@ -61,6 +62,7 @@ private Q_SLOTS:
     void partitionsOfALogDirAreWalked();
     void nothingIsWrittenIntoOne();
     void theBannerExtractsIt();
+    void aRepairedExtractionIsNoAllClear();
     void aStoppedExtractionLeavesNothing();
     void theCollectorsInvitesNoRepair();
     void aDroppedOneReplacesTheDemo();
@@ -142,6 +144,27 @@ void TestShellArchive::theBannerExtractsIt()
     for (const auto& [name, bytes] : files) {
         QCOMPARE(test::readFile(extracted.toStdString() + "/" + name), bytes);
     }
+}
+
+void TestShellArchive::aRepairedExtractionIsNoAllClear()
+{
+    const QString extracted = bench_->demo() + u".extracted"_s;
+    QVERIFY(QDir().rename(bench_->demo(), extracted));
+    bench_->open(extracted + u"/orders-0"_s);
+    bench_->workspace().showPage(u"indexes"_s);
+    bench_->settle();
+    window().findChild<QPushButton*>(u"indexes.rebuild"_s)->click();
+    QTRY_VERIFY_WITH_TIMEOUT(document().hasWritten() && window().isLoaded(), 90'000);
+
+    QVERIFY(!document().verdict().problem.severity);
+    QCOMPARE(window().verdictBar()->words().look, ui::Look::Slow);
+    QVERIFY(window().verdictBar()->words().headline.startsWith(u"Only a copy was repaired."));
+
+    bench_->open(extracted);
+    const auto saysSo = [](const QLabel* label) {
+        return label->isVisible() && label->text().contains(u"The broker still needs the steps.");
+    };
+    QVERIFY(std::ranges::any_of(window().findChildren<QLabel*>(), saysSo));
 }
 
 void TestShellArchive::aStoppedExtractionLeavesNothing()

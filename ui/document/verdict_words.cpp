@@ -2,7 +2,9 @@
 
 #include <QRegularExpression>
 
+#include "core/case/known_copies.h"
 #include "core/health/model/loss_words.h"
+#include "core/health/permission/start_facts.h"
 #include "core/health/verdict/unreadable_words.h"
 #include "ui/look/words.h"
 
@@ -97,6 +99,27 @@ VerdictWords wordScope(const core::Assessment& whole, std::span<const core::Case
         }
     }
     return {.look = whole.verdict.complete ? Look::Ok : Look::Info, .headline = allClear};
+}
+
+bool isAllClearOfCopy(const core::Assessment* assessment)
+{
+    if (assessment == nullptr || assessment->startFacts == nullptr) {
+        return false;
+    }
+    const auto isOfCopy = [](const core::BrokerAtStart& each) { return each.identity.isRepairedCopy; };
+    return assessment->verdict.problem.rating == core::Rating::Healthy &&
+           std::ranges::any_of(assessment->startFacts->brokers, isOfCopy);
+}
+
+VerdictWords wordRepairedCopy()
+{
+    const QString advice = localizedSource(
+        CORE_TEXT("core", "The broker still needs the steps. The report of the original archive has them."));
+    return {.look = lookOf(core::Severity::Degraded),
+            .headline = localizedSource(core::kOnlyCopyWasRepaired),
+            .details = {advice},
+            .adviceText = advice,
+            .keepsAdvice = true};
 }
 
 } // namespace ui

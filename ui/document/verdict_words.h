@@ -38,6 +38,10 @@ VerdictWords wordVerdict(const core::Verdict& verdict, const core::Coverage& cov
 /// For a part of a case whose problems all lie elsewhere. `notes` are the incidents of that part.
 VerdictWords wordScope(const core::Assessment& whole, std::span<const core::CaseIncident* const> notes,
                        const QString& allClear);
+/// Whether the files look healthy only because a copy of them was repaired, such as an extracted archive.
+bool isAllClearOfCopy(const core::Assessment* assessment);
+/// Takes the place of that all-clear, since the broker still has the problem.
+VerdictWords wordRepairedCopy();
 /// The first sentence without its full stop, and the rest.
 std::pair<QString, QString> splitSentence(const QString& text);
 

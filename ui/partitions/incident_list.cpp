@@ -302,9 +302,12 @@ void IncidentList::addHeader(const QString& title, const QString& remark)
 void IncidentList::addState(const core::Verdict& verdict, std::span<const core::CaseIncident* const> notes)
 {
     const bool elsewhere = verdict.problem.severity.has_value();
-    const VerdictWords words =
+    VerdictWords words =
         elsewhere ? wordScope(*assessment_, notes, tr("No problems found in %1").arg(context_.document.scopeTitle()))
                   : wordVerdict(verdict);
+    if (isAllClearOfCopy(assessment_.get())) {
+        words = wordRepairedCopy();
+    }
 
     QBoxLayout* const section = addSection();
     auto* const sign = new QLabel(content_);

@@ -16,6 +16,7 @@
 #include "ui/document/extract.h"
 #include "ui/document/names.h"
 #include "ui/document/offered_steps.h"
+#include "ui/document/verdict_words.h"
 #include "ui/log/record_actions.h"
 #include "ui/log/step_export.h"
 #include "ui/look/elided_label.h"
@@ -254,7 +255,9 @@ void PlanView::refreshAnswer()
         break;
     case State::Done:
         // No tick while the new check is running or still finds problems. The verdict bar has its result.
-        look = copied_.empty() ? lookOf(document.verdict().problem.rating) : Look::Info;
+        look = copied_.empty() && !isAllClearOfCopy(document.assessment().get())
+                   ? lookOf(document.verdict().problem.rating)
+                   : Look::Info;
         answer = wordDone(way(), partitionName(), change_ ? static_cast<int>(change_->files.size()) : 0);
         detail = copied_.empty() ? QString()
                                  : tr("The copy is in %1; %2 is unchanged.").arg(escapedName(copied_), partitionName());
@@ -313,6 +316,7 @@ void PlanView::refreshButtons()
     place_->setVisible(state_ == State::Done && !copied_.empty());
     output_->setVisible(ready && steps && way().isCopy());
     health_->setVisible(state_ == State::Done || state_ == State::Undone);
+    health_->setMinimumWidth(execute_->width()); // it takes that place, so that a double click cannot land on Undo
     const bool isCurrent = ready && (steps || showsStages()) && !planned_.checks.filesChanged;
     const bool isFinished =
         state_ == State::Done && (!isStaged(way()) || !context_.document.verdict().problem.severity);

@@ -689,7 +689,7 @@ void MainWindow::adoptWorkspace(Workspace* workspace)
                 }
             });
     connect(&document, &Document::assessed, this, [this, &document] {
-        if (document.isAsGiven() && document.paths().size() == 1) {
+        if (document.isAsGiven() && document.paths().size() == 1 && !isAllClearOfCopy(document.assessment().get())) {
             recent_.judged(document.path(), document.verdict().problem);
         }
         actions_->refresh();
@@ -839,6 +839,10 @@ void MainWindow::refreshVerdict()
             std::ranges::count(document.verdict().incidents, core::Incident::Kind::Problem, &core::Incident::kind) - 1;
         more > 0 && document.partition() != nullptr && result != nullptr && !document.isLive()) {
         words.adviceText = tr("%Ln more problem(s).", nullptr, static_cast<int>(more));
+    }
+    if (words.look == Look::Ok && isAllClearOfCopy(result.get())) {
+        words = wordRepairedCopy();
+        place.title.clear();
     }
     addFollowUps(workspace_->document(), words, place);
     addSourceQuestion(document, place.adds && overview()->showsCheck(), words, place);
