@@ -384,14 +384,28 @@ private:
 
     void split()
     {
+        const std::vector<const Finding*> asked = with(RepairVerb::Split);
+        if (asked.empty()) {
+            return;
+        }
+
+        // Each split simulates log recovery of the partition, so a large one gets only a few at a time.
+        constexpr std::size_t kMostSegmentsRecovered = 5'000;
+        const std::size_t mostSplits = 1 + kMostSegmentsRecovered / (1 + work_.partition().segments.size());
         std::set<Offset> done;
-        for (const Finding* finding : with(RepairVerb::Split)) {
-            if (finding->segment && done.insert(*finding->segment).second) {
-                attempt(*finding, [&] {
-                    finding->has(Trait::TooLarge) ? splitBySizeStep(work_, *finding->segment)
-                                                  : splitStep(work_, *finding->segment);
-                });
+        for (const Finding* finding : asked) {
+            if (!finding->segment || !done.insert(*finding->segment).second) {
+                continue;
             }
+            if (done.size() > mostSplits) {
+                tell(*finding, {{CORE_TEXT("core", "There are too many such segments for one repair. Check again "
+                                                   "afterwards.")}});
+                return;
+            }
+            attempt(*finding, [&] {
+                finding->has(Trait::TooLarge) ? splitBySizeStep(work_, *finding->segment)
+                                              : splitStep(work_, *finding->segment);
+            });
         }
     }
 

@@ -114,6 +114,12 @@ void writeCorruptSegments(const std::string& dir, std::uint64_t count)
     }
 }
 
+/// The middle of each segment is the base offset of a batch.
+void writeWrongOffsets(const std::string& dir, std::uint64_t count)
+{
+    std::ranges::for_each(writeSegments(dir, "orders", count, kSegmentBytes).logs, corruptCopyOf);
+}
+
 void writeCutSegments(const std::string& dir, std::uint64_t count)
 {
     for (const std::string& log : writeSegments(dir, "orders", count, kSegmentBytes).logs) {
@@ -126,8 +132,10 @@ struct ScaledDamage {
     void (*write)(const std::string& dir, std::uint64_t count);
 };
 
-constexpr ScaledDamage kScaledDamages[] = {
-    {"gaps", writeGaps}, {"corrupt segments", writeCorruptSegments}, {"cut segments", writeCutSegments}};
+constexpr ScaledDamage kScaledDamages[] = {{"gaps", writeGaps},
+                                           {"corrupt segments", writeCorruptSegments},
+                                           {"wrong offsets", writeWrongOffsets},
+                                           {"cut segments", writeCutSegments}};
 
 void measureLargest(const Options& options, const std::string& root)
 {
