@@ -4,6 +4,7 @@
 #include <set>
 
 #include "core/health/affected/start_discard.h"
+#include "core/health/catalogue/own_tail_advice.h"
 
 namespace core {
 
@@ -28,6 +29,9 @@ bool bearsOnState(const Finding& problem, RecordState state)
     }
     if (state == RecordState::Blocked) {
         return problem.has(Trait::OpenTransaction);
+    }
+    if (state == RecordState::Lacked && needsOnlyExport(problem)) {
+        return false; // a tail that is left to the start keeps no other replica from being restored
     }
     return isAtLeast(problem.severity, Severity::Loss) || problem.cost.avoidable ||
            (state == RecordState::Discardable && disownsRecords(problem)) ||

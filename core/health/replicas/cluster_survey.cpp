@@ -265,7 +265,8 @@ void ClusterSurvey::readReplicas(SurveyedPartition& surveyed, OpenedReplicas ope
 
         state->logDir = logDir;
         state->cleanShutdown = cleanShutdownOf(logDir);
-        state->uncommitted = uncommittedEndOf(*state, replica.files, case_.brokerOf(logDir));
+        state->uncommitted =
+            uncommittedEndOf(*state, replica.files, case_.brokerOf(logDir), /*getsCompared=*/opened.files.size() > 1);
         state->possibleEarlierStart = possibleEarlierStartOf(*state, replica.files, options.facts.tiered);
         if (const Broker& broker = case_.brokerOf(logDir); broker.source == BrokerSource::LiveCopy) {
             leaveOutEffectsOfCopy(*state, replica.files, CopyWindow(replica.files, broker));

@@ -137,7 +137,8 @@ bool wasWrittenInOneMoment(const HeadersOfEnd& headers, const Broker& broker)
 
 } // namespace
 
-UncommittedEnd uncommittedEndOf(const ReplicaState& state, const PartitionDir& files, const Broker& broker)
+UncommittedEnd uncommittedEndOf(const ReplicaState& state, const PartitionDir& files, const Broker& broker,
+                                bool getsCompared)
 {
     if (!state.highWatermark || *state.highWatermark >= state.end) {
         return {};
@@ -150,7 +151,7 @@ UncommittedEnd uncommittedEndOf(const ReplicaState& state, const PartitionDir& f
                                   (headers.readUntil >= state.end && wasWrittenInOneMoment(headers, broker));
         uncommitted.outlastsLag = headers.durationMs() > kReplicaLagTimeMaxMs;
     }
-    if (!broker.wasRunning()) {
+    if (getsCompared && !broker.wasRunning()) {
         uncommitted.longTailFrom = lastStartOfLongTail(files, *state.highWatermark);
     }
     if (const auto own =
