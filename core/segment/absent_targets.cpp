@@ -9,6 +9,17 @@
 
 namespace core {
 
+namespace {
+
+/// No volume that is mounted later gives such a link a target.
+bool isLinkLoop(const Directory& logDir, const std::string& path)
+{
+    const std::string link = logDir.displayPath(path);
+    return isOfKind(link, PathKind::Link) && !resolvedPath(link);
+}
+
+} // namespace
+
 std::vector<std::string> danglingLogsOf(const PartitionDir& partition)
 {
     std::vector<std::string> names;
@@ -17,7 +28,9 @@ std::vector<std::string> danglingLogsOf(const PartitionDir& partition)
         const bool isDanglingLog =
             entry.kind == EntryKind::DanglingLink && base && !isOfExpiredSegment(partition, *base);
         // The links of git-annex have their own advice.
-        if (isDanglingLog && !placeholderErrorOf(*partition.directory, joinPath(partition.dir, entry.name))) {
+        const std::string path = joinPath(partition.dir, entry.name);
+        if (isDanglingLog && !isLinkLoop(*partition.directory, path) &&
+            !placeholderErrorOf(*partition.directory, path)) {
             names.push_back(entry.name);
         }
     }

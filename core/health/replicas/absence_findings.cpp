@@ -7,7 +7,8 @@
 //     And it is one if the replica can be elected, and the file list of another broker shows records,
 //   - otherwise a question (replica-not-here), which asks for the fact that would decide. Many partitions can be left
 //     out of a copy, so all that raise the same question share one finding.
-// The question is left out if the user asked only about some partitions, or if questionAbout() has nothing to ask.
+// The question is left out if the user asked only about some partitions, if a -stray directory has the records, or if
+// questionAbout() has nothing to ask.
 //
 // Absence::Kind says how sure it is that the replica should be in the given files:
 //   WithItsDisk    its log dir was replaced by a newly formatted one
@@ -29,6 +30,7 @@
 #include "core/case/listed_files.h"
 #include "core/health/replicas/replica_peers.h"
 #include "core/health/replicas/replica_phrases.h"
+#include "core/health/replicas/stray_records.h"
 #include "core/offsets/partial_copy.h"
 #include "core/replicas/elections.h"
 
@@ -87,6 +89,8 @@ private:
         // To be cautious, a directory that a running broker lacks is not taken for removed: its files are changing.
         const bool looksCopiedWhole = !broker.running && lacksOnlyAFew(broker);
         const LoggedLoss logged = loggedLossOf(broker);
+        const std::vector<StrayRecords> strays =
+            cluster_.absent.at(&broker).all.empty() ? std::vector<StrayRecords>() : strayRecordsOf(case_, broker);
 
         for (const auto& [dir, absence] : cluster_.absent.at(&broker).all) {
             if (alreadyReported_.contains({absence.logDir, dir}) || mayNotExistYet(broker, absence)) {
@@ -107,7 +111,7 @@ private:
                            logDirInView ? nodesErasedBy(broker, dir, absence) : std::vector<std::int32_t>();
                        !holders.empty()) {
                 reportErasure(*broker.nodeId, dir, absence, holders);
-            } else if (logDirInView) {
+            } else if (logDirInView && std::ranges::count(strays, dir, &StrayRecords::partition) == 0) {
                 addToQuestion(broker, *logDirInView, dir, absence);
             }
         }
