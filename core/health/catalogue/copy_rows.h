@@ -44,6 +44,8 @@ inline constexpr FindingSet kSignsOfCrash{.ids = "log-zero-tail log-zero-hole lo
 /// that loss (core/offsets/copy_order.h).
 inline constexpr FindingSet kSignsOfLostEnd{Trait::BeyondLogEnd | Trait::DanglingEntry,
                                             "log-torn-tail seg-active-missing seg-not-listed dir-empty"};
+/// Findings that stand for the offsets which a log lacks at its end.
+inline constexpr FindingSet kSayEndIsLost{.ids = "seg-active-missing ck-hw-beyond-leo ck-rp-beyond-leo"};
 /// Findings after which the batches of a log do not follow each other.
 inline constexpr FindingSet kCutsOfLog{Trait::CorruptLog | Trait::CorruptHeader | Trait::OffsetGap,
                                        "seg-active-missing seg-first-missing seg-empty-middle "

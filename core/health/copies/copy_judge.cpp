@@ -20,8 +20,6 @@ namespace core {
 
 namespace {
 
-constexpr FindingSet kSayEndIsLost{.ids = "seg-active-missing ck-hw-beyond-leo ck-rp-beyond-leo"};
-
 /// Whether `holds` is true for the place of any row that has the finding.
 bool anyCopyRowHolds(const Finding& finding, const std::function<bool(CopyPlace)>& holds)
 {

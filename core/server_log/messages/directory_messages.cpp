@@ -312,7 +312,7 @@ CORE_TABLE LogMessage kDirectoryMessages[] = {
                                   "starts on half of the change and discards records. The change was interrupted."),
      .fix = CORE_TEXT("core",
                       "If the line is still in meta.properties, run seglens resume with the journal that it names, or "
-                      "seglens undo if that refuses. Do not delete meta.properties or format the log directory."),
+                      "else seglens undo. Do not delete meta.properties or format the log directory."),
      .impact = Impact::Problem},
 
     {.id = "not-formatted",
