@@ -303,20 +303,17 @@ private Q_SLOTS:
             QVERIFY2(!dumpHas(stepsWith("/logDirs/0/checkedWith", " --config a=" + text), "added"), text.c_str());
         }
 
-        const Json advice{{"kind", "advice"}, {"text", "Look."}, {"command", "seglens --version; added"}};
-        const Json steps = stepsWith("/incidents/0/steps", Json::array({advice}));
-        QVERIFY2(dumpHas(steps, " --version; added'") && dumpHas(steps, "read it before"), steps.dump(1).c_str());
-
-        const std::pair<const char*, const char*> storedAndPrinted[] = {
-            {R"(sudo $'\x72m' 'a b')", "sudo rm 'a b'"}, {"sudo true; added", "sh -c 'sudo true; added'"},
-            {"df $(added)", "sh -c 'df $(added)'"},      {"df\nadded", R"(sh -c 'df\x0aadded')"},
-            {"df 'open", R"(sh -c 'df '\''open')"},      {"df -i > free.txt", "df -i > free.txt"},
-        };
-        for (const auto& [stored, printed] : storedAndPrinted) {
+        // Whatever command a step has stored, the merge prints a new check on that host.
+        std::set<std::string> printed;
+        for (const char* const stored : {"seglens --version; added", R"(sudo $'\x72m' 'a b')", "sudo true; added",
+                                         "df $(added)", "df\nadded", "df 'open", "df -i > free.txt"}) {
             const Json step{{"kind", "advice"}, {"text", "Look."}, {"command", stored}};
             const Json all = stepsWith("/incidents/0/steps", Json::array({step}));
-            QVERIFY2(dumpHas(all, Json(printed).dump()), all.dump(1).c_str());
+            QVERIFY2(dumpHas(all, "seglens check") && !dumpHas(all, "added") && !dumpHas(all, "Look."),
+                     all.dump(1).c_str());
+            printed.insert(all.dump());
         }
+        QCOMPARE(printed.size(), 1U);
     }
 
     void pipedDescribeMayComeInPieces()
