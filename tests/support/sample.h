@@ -19,8 +19,8 @@ inline std::uint64_t sampleSeed()
     return given != nullptr ? std::strtoull(given, nullptr, 10) : 1;
 }
 
-/// packaging/dev counts the commits into SEGLENS_SAMPLE. It moves only samples of the cases that a full run visits, and
-/// never makes up a new case, so a commit that passes in full passes with any number.
+/// packaging/dev sets SEGLENS_SAMPLE by the commit. It only selects among the cases that a full run visits, and never
+/// makes up a new one.
 inline std::uint64_t sampleNumber()
 {
     const char* const given = std::getenv("SEGLENS_SAMPLE");
@@ -28,7 +28,7 @@ inline std::uint64_t sampleNumber()
 }
 
 /// Takes one case from every `stride` consecutive ones, so that no stretch of a sweep is left out. The next sample
-/// number takes its neighbour, so `stride` commits together visit all.
+/// number takes its neighbour.
 class Sample {
 public:
     explicit Sample(int stride)

@@ -84,6 +84,9 @@ std::string findingsIn(const std::string& dir)
     std::string all;
     Json checked = test::runCli({"check", dir, "--json"}).json();
     for (Json& finding : checked["findings"]) {
+        if (finding["id"] == "ck-malformed") { // the whole line becomes filler, so another field of it can fail first
+            finding["filePos"] = nullptr;
+        }
         all += Json{finding["id"], finding["severity"], finding["file"], finding["filePos"], finding["count"]}.dump();
     }
     return all;

@@ -279,7 +279,10 @@ private Q_SLOTS:
         const core::Case whole = caseAt({folder.toStdString()});
         Answer expected = answerOf(whole);
         // An archive keeps the owners, which the unpacked fixtures do not.
-        if (!archive.isEmpty() && !archive.contains(u"belong-to-root")) {
+        // And a kind of file that it lacks altogether counts as not sent.
+        const bool lacksKindOfFile =
+            archive.contains(u"metadata-log-gone-alone") || archive.contains(u"tiered-without-metadata");
+        if (!archive.isEmpty() && !archive.contains(u"belong-to-root") && !lacksKindOfFile) {
             QCOMPARE(answerOf(caseAt({archive.toStdString()})).text(), expected.text());
         }
         // Listing two copies of one disk states that they belong to one broker, which is another question.

@@ -754,8 +754,12 @@ private Q_SLOTS:
                 const test::FaultAt dies(step % 2 == 0 ? test::Fault::DieBefore : test::Fault::DieAfter, step);
                 return copy.change({"repair", copy.path, "--depth", "walk", "--threads", "1"}).exitCode;
             });
-            if (code == 0) {
+            if (code == 0 && step % 2 == 0) {
                 break;
+            }
+            if (code == 0) { // no kill follows a call that fails, such as the removal of an absent file
+                QCOMPARE(copy.change({"undo", copy.path}).exitCode, 0);
+                continue;
             }
             QCOMPARE(code, 9);
             if (++kills % 2 == 0 && copy.change({"resume", copy.path}).exitCode == 0) {
