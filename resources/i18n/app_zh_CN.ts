@@ -23542,10 +23542,6 @@
         </translation>
     </message>
     <message>
-        <source>While the broker is stopped, move the log directory to a local disk or a block volume, and delete the .nfs files.</source>
-        <translation>请在 broker 停止期间，将日志目录移到本地磁盘或块存储卷，并删除 .nfs 文件。</translation>
-    </message>
-    <message>
         <source>No group can join or commit offsets, so consumers in groups receive no records.</source>
         <translation>所有消费者组都无法加入或提交偏移量，因此组内的消费者收不到消息。</translation>
     </message>
@@ -27618,10 +27614,6 @@
     <message>
         <source>Start %1.</source>
         <translation>启动 %1。</translation>
-    </message>
-    <message>
-        <source>The best one to begin with is %1.</source>
-        <translation>最适合先启动的是 %1。</translation>
     </message>
     <message>
         <source>Do the same on every other node.</source>
@@ -31764,10 +31756,6 @@
         </translation>
     </message>
     <message>
-        <source>The command comes from this host&apos;s result, so read it before you run it.</source>
-        <translation>该命令来自这台主机的结果，运行前请先阅读。</translation>
-    </message>
-    <message>
         <source>to list at most %1 records, use --limit %1</source>
         <translation>如需最多列出 %1 条消息，请使用 --limit %1</translation>
     </message>
@@ -32006,6 +31994,446 @@
     <message>
         <source>Interrupt the next step just before it starts %1. Go on only if kafka-topics then shows another broker leading each replicated partition.</source>
         <translation>请在下一步即将启动 %1 时暂停。仅当此时 kafka-topics 显示每个多副本分区的 leader 都在其他 broker 上时才继续。</translation>
+    </message>
+    <message>
+        <source>%1 shows that an earlier change was interrupted. Run seglens check for the steps that end it.</source>
+        <translation>%1 表明之前的更改被中断。请运行 seglens check，查看结束该更改的步骤。</translation>
+    </message>
+    <message>
+        <source>This user cannot modify %1, which must keep the broker from starting until the change is complete. Run Seglens as the owner of that file, or as root.</source>
+        <translation>当前用户无法修改 %1，而更改完成之前要靠该文件阻止 broker 启动。请以该文件的所有者或 root 身份运行 Seglens。</translation>
+    </message>
+    <message>
+        <source>CRC mismatch inside a compressed message</source>
+        <translation>压缩消息内部的 CRC 不匹配</translation>
+    </message>
+    <message>
+        <source>In message formats v0 and v1, each record inside a compressed wrapper message has its own CRC. Log recovery verifies only the wrapper&apos;s, but consumers fail on the record.</source>
+        <translation>在消息格式 v0 和 v1 中，压缩的包装消息内的每条消息都有自己的 CRC。日志恢复只校验包装消息的 CRC，但消费者读到该消息时会失败。</translation>
+    </message>
+    <message numerus="yes">
+        <source>CRC mismatch in %n records inside compressed messages of segment {segment}, the first at offset {offset} (position {position}).</source>
+        <translation>
+            <numerusform>日志段 {segment} 的压缩消息内有 %n 条消息的 CRC 不匹配，第一条位于偏移量 {offset}（物理位置 {position}）。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>A bug or memory corruption before the records were compressed. The wrapper&apos;s CRC is valid, so other replicas probably have the same bytes.</source>
+        <translation>消息压缩之前发生了程序错误或内存损坏。包装消息的 CRC 有效，因此其他副本很可能有相同的字节。</translation>
+    </message>
+    <message>
+        <source>The broker serves the record unchecked. The Java consumer fails on it until it seeks past that offset.</source>
+        <translation>Broker 不经校验就提供该消息。Java 消费者读到它时会一直失败，直到跳过该偏移量。</translation>
+    </message>
+    <message>
+        <source>Make consumers seek past the corrupt records, or remove only those records.</source>
+        <translation>让消费者跳过损坏的消息，或者只移除这些消息。</translation>
+    </message>
+    <message>
+        <source>The corrupt records. They leave an offset gap.</source>
+        <translation>损坏的消息。它们会留下偏移量空缺。</translation>
+    </message>
+    <message>
+        <source>The record at offset {offset} of {dir} is corrupt.</source>
+        <translation>{dir} 中偏移量 {offset} 处的消息已损坏。</translation>
+    </message>
+    <message>
+        <source>Has records that the log lacks</source>
+        <translation>含有日志缺少的消息</translation>
+    </message>
+    <message>
+        <source>While the broker is stopped, move the log directory to a local disk or a block volume. Delete the .nfs files only if no check reports missing records.</source>
+        <translation>请在 broker 停止期间，将日志目录移到本地磁盘或块存储卷。只有在检查未报告消息缺失时，才删除 .nfs 文件。</translation>
+    </message>
+    <message>
+        <source>Remove the line that begins with version=Seglens from meta.properties. Do not start the broker before the next check allows it.</source>
+        <translation>从 meta.properties 中删除以 version=Seglens 开头的那一行。在下一次检查允许之前，不要启动 broker。</translation>
+    </message>
+    <message>
+        <source>meta.properties shows that a change by Seglens has not finished.</source>
+        <translation>meta.properties 表明 Seglens 的一次更改尚未完成。</translation>
+    </message>
+    <message>
+        <source>On the broker&apos;s host, run seglens resume with the journal that meta.properties names, as the user who began the change. If that refuses, run seglens undo with the journal.</source>
+        <translation>在 broker 所在主机上，以发起更改的用户运行 seglens resume，并传入 meta.properties 中写明的操作日志。如果被拒绝，请用该操作日志运行 seglens undo。</translation>
+    </message>
+    <message>
+        <source>Only if the journal is lost or neither command works, remove the line that begins with version=Seglens from meta.properties. Do not start the broker before the next check allows it.</source>
+        <translation>仅当操作日志已丢失或两个命令都无法执行时，才从 meta.properties 中删除以 version=Seglens 开头的那一行。在下一次检查允许之前，不要启动 broker。</translation>
+    </message>
+    <message>
+        <source>Link</source>
+        <translation>链接</translation>
+    </message>
+    <message>
+        <source>Target</source>
+        <translation>链接目标</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n .log files are symbolic links whose targets cannot be reached. The first, {link}, leads to {target}.</source>
+        <translation>
+            <numerusform>%n 个 .log 文件是目标无法访问的符号链接。第一个是 {link}，指向 {target}。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>A broker that starts without them fails, or gives their offsets to new records and deletes their indexes.</source>
+        <translation>缺少这些文件时，broker 会启动失败，或者把其中的偏移量分配给新消息并删除它们的索引。</translation>
+    </message>
+    <message>
+        <source>Before the broker starts, mount the volume of {target}, or correct the links.</source>
+        <translation>在 broker 启动之前，挂载 {target} 所在的卷，或更正这些链接。</translation>
+    </message>
+    <message>
+        <source>Segments of {dir} are links to files that cannot be reached, so their records were not read.</source>
+        <translation>{dir} 的日志段是指向无法访问的文件的链接，因此其中的消息未被读取。</translation>
+    </message>
+    <message>
+        <source>Do not start the broker while these links lead nowhere.</source>
+        <translation>只要这些链接的目标无法访问，就不要启动 broker。</translation>
+    </message>
+    <message>
+        <source>Mount the volume of {target}, or correct the links. Remove the links only if their targets are gone for good.</source>
+        <translation>挂载 {target} 所在的卷，或更正这些链接。只有在目标确实无法找回时，才删除这些链接。</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n partition directories are symbolic links whose targets cannot be reached. The first, {link}, leads to {target}.</source>
+        <translation>
+            <numerusform>%n 个分区目录是目标无法访问的符号链接。第一个是 {link}，指向 {target}。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The broker cannot serve these partitions.</source>
+        <translation>broker 无法为这些分区提供服务。</translation>
+    </message>
+    <message>
+        <source>{link} is a link to a directory that cannot be reached, so its records were not read.</source>
+        <translation>{link} 是指向无法访问的目录的链接，因此其中的消息未被读取。</translation>
+    </message>
+    <message>
+        <source>The leader was cut off from its followers, and went on taking writes with acks=1.</source>
+        <translation>leader 与其 follower 失去联系后，仍在继续接受 acks=1 的写入。</translation>
+    </message>
+    <message>
+        <source>Export the records from offset {offset} on before {broker} runs again.</source>
+        <translation>在 {broker} 再次运行之前，导出从偏移量 {offset} 起的消息。</translation>
+    </message>
+    <message>
+        <source>Start the stopped brokers. Until they have run, a check still reports the exported records.</source>
+        <translation>启动已停止的 broker。在它们运行之前，检查仍会报告已导出的消息。</translation>
+    </message>
+    <message>
+        <source>The directory is missing, although its high watermark on {broker} is {highWatermark}.</source>
+        <translation>该目录不存在，但它在 {broker} 上的高水位是 {highWatermark}。</translation>
+    </message>
+    <message>
+        <source>Put the directory back, or restore it from another replica or a backup, before the broker starts. If none has it, a start is your decision: the partition begins empty.</source>
+        <translation>在 broker 启动之前，把该目录放回原处，或从其他副本或备份中恢复。如果哪里都没有，是否启动由你决定：该分区将从空日志开始。</translation>
+    </message>
+    <message>
+        <source>The directory was deleted or moved while the broker was running.</source>
+        <translation>broker 运行期间，该目录被删除或移走了。</translation>
+    </message>
+    <message>
+        <source>Records that only a stray replica has</source>
+        <translation>只有 stray 副本才有的消息</translation>
+    </message>
+    <message>
+        <source>The broker renamed a partition&apos;s directory to -stray, although the partition still belongs to it. The partition then begins anew, and no replica serves the old records.</source>
+        <translation>分区仍然属于该 broker，但 broker 给它的目录加上了 -stray 后缀。分区随后从头开始，没有任何副本提供旧消息。</translation>
+    </message>
+    <message>
+        <source>Stray directory</source>
+        <translation>stray 目录</translation>
+    </message>
+    <message>
+        <source>{stray} has offsets {firstOffset} to {lastOffset}, and no replica of {dir} has these records.</source>
+        <translation>{stray} 含有偏移量 {firstOffset} 至 {lastOffset}，而 {dir} 的所有副本都没有这些消息。</translation>
+    </message>
+    <message>
+        <source>The broker started while the cluster metadata did not assign the partition to it.</source>
+        <translation>broker 启动时，集群元数据没有把该分区分配给它。</translation>
+    </message>
+    <message>
+        <source>The broker does not serve them, and gives their offsets to new records.</source>
+        <translation>broker 不提供这些消息，并把它们的偏移量分配给新消息。</translation>
+    </message>
+    <message>
+        <source>Do not delete {stray}. Follow the steps of the check to get its records back.</source>
+        <translation>不要删除 {stray}。请按照检查给出的步骤找回其中的消息。</translation>
+    </message>
+    <message numerus="yes">
+        <source>Up to %n records of {dir} are not served. They are in a -stray directory, and can be recovered.</source>
+        <translation>
+            <numerusform>{dir} 最多有 %n 条消息无法被消费。它们在一个 -stray 目录中，可以找回。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The directory had no partition.metadata when the broker started.</source>
+        <translation>broker 启动时，该目录中没有 partition.metadata。</translation>
+    </message>
+    <message>
+        <source>Deleted under another name</source>
+        <translation>以其他名称被删除</translation>
+    </message>
+    <message>
+        <source>Segment emptied by log rotation</source>
+        <translation>日志段被日志轮转清空</translation>
+    </message>
+    <message>
+        <source>A tool such as logrotate took a segment for an application&apos;s log, and moved its batches into a copy such as .log.1.gz. The broker ignores that copy.</source>
+        <translation>logrotate 之类的工具把日志段当成了应用日志，将其中的批次移到了 .log.1.gz 这样的副本文件中。broker 会忽略该文件。</translation>
+    </message>
+    <message>
+        <source>Rotated copy</source>
+        <translation>轮转副本</translation>
+    </message>
+    <message numerus="yes">
+        <source>{file} lacks offsets {firstMissing} to {lastMissing}. Their batches are in %n rotated copies, the last of which is {copy}.</source>
+        <translation>
+            <numerusform>{file} 缺少偏移量 {firstMissing} 至 {lastMissing}。这些批次在 %n 个轮转副本中，最后一个是 {copy}。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>A tool such as logrotate rotates *.log files in the log directory. Exclude that directory, or it will happen again.</source>
+        <translation>logrotate 之类的工具在轮转日志目录中的 *.log 文件。请排除该目录，否则问题会再次发生。</translation>
+    </message>
+    <message>
+        <source>The broker does not read rotated copies.</source>
+        <translation>broker 不读取轮转副本。</translation>
+    </message>
+    <message>
+        <source>Restore the segment from its rotated copies.</source>
+        <translation>从轮转副本恢复该日志段。</translation>
+    </message>
+    <message>
+        <source>Log rotation took records out of segment {segment} of {dir}. They can be restored from the rotated copy.</source>
+        <translation>日志轮转从 {dir} 的日志段 {segment} 中移走了消息。这些消息可以从轮转副本恢复。</translation>
+    </message>
+    <message>
+        <source>The broker does not read rotated copies, and can give their offsets to new records.</source>
+        <translation>broker 不读取轮转副本，并且可能把其中的偏移量分配给新消息。</translation>
+    </message>
+    <message>
+        <source>Someone deleted {canonicalName} while the broker had it open. NFS keeps such a file under a .nfs name only until it is closed.</source>
+        <translation>有人在 broker 仍打开 {canonicalName} 时删除了它。NFS 以 .nfs 名称保留这种文件，但只保留到它被关闭为止。</translation>
+    </message>
+    <message>
+        <source>Segment {segment} of {dir} was deleted, but its records are still in a .nfs file.</source>
+        <translation>{dir} 的日志段 {segment} 已被删除，但其中的消息仍在一个 .nfs 文件中。</translation>
+    </message>
+    <message>
+        <source>Move {file} and any other -delete directory out of the log directory. The broker was about to remove them.</source>
+        <translation>把 {file} 和其他所有 -delete 目录移出日志目录。broker 本来就要删除它们。</translation>
+    </message>
+    <message>
+        <source>Directory of a deleted topic with a dot in its name</source>
+        <translation>名称含点号的已删除主题的目录</translation>
+    </message>
+    <message>
+        <source>Kafka 0.10.2.0 and 0.10.2.1 cannot parse the name {file}, because the topic has a dot (KAFKA-5232).</source>
+        <translation>主题名含有点号，因此 Kafka 0.10.2.0 和 0.10.2.1 无法解析目录名 {file}（KAFKA-5232）。</translation>
+    </message>
+    <message>
+        <source>The broker stopped before it had removed the files of a deleted topic.</source>
+        <translation>broker 还没删完已删除主题的文件就停止了。</translation>
+    </message>
+    <message>
+        <source>Share group {group} has reached offset {committedOffset}, but {dir} ends at {logEnd}.</source>
+        <translation>共享组 {group} 已到达偏移量 {committedOffset}，但 {dir} 止于 {logEnd}。</translation>
+    </message>
+    <message>
+        <source>The group skips new records below that offset, without an error.</source>
+        <translation>该组会跳过低于此偏移量的新消息，且不报错。</translation>
+    </message>
+    <message>
+        <source>Stop share group {group} and reset it to the first record that it has not processed (kafka-share-groups.sh --reset-offsets).</source>
+        <translation>停止共享组 {group}，并将其重置到第一条尚未处理的消息（kafka-share-groups.sh --reset-offsets）。</translation>
+    </message>
+    <message>
+        <source>The checkpoints list %1, but its directory is missing.</source>
+        <translation>检查点文件中列有 %1，但它的目录不存在。</translation>
+    </message>
+    <message>
+        <source>Move %1 and the other -delete directories out of the log directory. Kafka 0.10.2.0 and 0.10.2.1 cannot parse such a name if the topic has a dot.</source>
+        <translation>把 %1 和其他 -delete 目录移出日志目录。主题名含有点号时，Kafka 0.10.2.0 和 0.10.2.1 无法解析这样的目录名。</translation>
+    </message>
+    <message>
+        <source>Repair %1 first. Log recovery can truncate tombstones that the other replicas no longer have, and deleted keys then return.</source>
+        <translation>请先修复 %1。日志恢复可能截断其他副本已不再保留的墓碑消息，已删除的键就会重新出现。</translation>
+    </message>
+    <message numerus="yes">
+        <source>Starting %1 discards %n records of %2 that may have been acknowledged.</source>
+        <translation>
+            <numerusform>启动 %1 会丢弃 %2 中 %n 条可能已确认的消息。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Once they are exported, nothing speaks against the start.</source>
+        <translation>导出这些消息后，即无其他因素妨碍启动。</translation>
+    </message>
+    <message>
+        <source>%1 may have the records from offset %2 on, and cannot be read. Make it readable or unpack it before you accept a loss. If it is of no use, move it out of the log directory.</source>
+        <translation>%1 可能含有从偏移量 %2 开始的消息，但无法读取。接受丢失之前，请先使其可读或将其解压。如果它没有用，请将其移出日志目录。</translation>
+    </message>
+    <message>
+        <source>batches in %1. Their CRCs are valid, but those inside compressed messages were not read.</source>
+        <translation>个批次（%1），CRC 全部有效，但未读取压缩消息内部的 CRC。</translation>
+    </message>
+    <message>
+        <source>batch in %1. Its CRC is valid, but those inside the compressed message were not read.</source>
+        <translation>个批次（%1），CRC 有效，但未读取压缩消息内部的 CRC。</translation>
+    </message>
+    <message>
+        <source>The CRCs inside compressed messages of the formats v0 and v1 were not verified. Add --depth decode for that.</source>
+        <translation>未校验 v0 和 v1 格式压缩消息内部的 CRC。如需校验，请加上 --depth decode。</translation>
+    </message>
+    <message>
+        <source>%1 was altered in transit: its line ends were converted, for example by an editor, dos2unix or FTP text mode. Do not repair it. Copy it again in binary mode, preferably as a tar file</source>
+        <translation>%1 在传输途中被改动：其中的换行符被转换过，例如经过了编辑器、dos2unix 或 FTP 文本模式。不要修复它。请以二进制模式重新复制，最好打包成 tar 文件</translation>
+    </message>
+    <message>
+        <source>%1 was altered in transit: its zero bytes were replaced or removed, as when a text editor such as Notepad saves a file. Do not repair it. Get the file again, and do not open it in an editor</source>
+        <translation>%1 在传输途中被改动：其中的零字节被替换或删除了，用记事本等文本编辑器保存文件时就会这样。不要修复它。请重新获取该文件，且不要用编辑器打开</translation>
+    </message>
+    <message>
+        <source>What the plan of this repair lists.</source>
+        <translation>此修复的计划中列出的内容。</translation>
+    </message>
+    <message>
+        <source>Discarded at startup, so export them first</source>
+        <translation>启动时会被丢弃，请先导出</translation>
+    </message>
+    <message>
+        <source>%1 has records that log rotation took out of %2. Restore them first, with seglens repair --lossless.</source>
+        <translation>%1 含有日志轮转从 %2 中移走的消息。请先用 seglens repair --lossless 恢复它们。</translation>
+    </message>
+    <message>
+        <source>Restore the batches from the rotated copies</source>
+        <translation>从轮转副本恢复批次</translation>
+    </message>
+    <message>
+        <source>Log rotation took offsets %1 to %2 out of this file.</source>
+        <translation>日志轮转从该文件中移走了偏移量 %1 至 %2。</translation>
+    </message>
+    <message>
+        <source>All its batches are in %1 again.</source>
+        <translation>其中的所有批次都已回到 %1。</translation>
+    </message>
+    <message>
+        <source>a path outside these files</source>
+        <translation>这些文件之外的路径</translation>
+    </message>
+    <message>
+        <source>%1 is a link to %2, which cannot be reached</source>
+        <translation>%1 是指向 %2 的链接，而该目标无法访问</translation>
+    </message>
+    <message>
+        <source>no rotated copy has the batches that segment %1 lacks</source>
+        <translation>没有任何轮转副本含有日志段 %1 缺少的批次</translation>
+    </message>
+    <message>
+        <source>A change by Seglens is unfinished</source>
+        <translation>Seglens 的更改尚未完成</translation>
+    </message>
+    <message>
+        <source>Seglens adds a line to meta.properties while it changes a log, so that no broker starts on half of the change and discards records. The change was interrupted.</source>
+        <translation>Seglens 更改日志期间会在 meta.properties 中添加一行，以免 broker 在只完成一半的更改上启动而丢弃消息。这次更改被中断了。</translation>
+    </message>
+    <message>
+        <source>A line in meta.properties keeps the broker from loading an unfinished repair.</source>
+        <translation>meta.properties 中有一行会阻止 broker 加载未完成的修复。</translation>
+    </message>
+    <message>
+        <source>Do not start a broker yet. Run this check, and follow its advice on %1. Take no repair from it, because it does not see the other hosts.</source>
+        <translation>暂时不要启动任何 broker。运行此检查，并按它对 %1 的建议操作。不要执行其中的修复，因为它看不到其他主机。</translation>
+    </message>
+    <message>
+        <source>Run this check, and follow its advice on %1. That includes a start. Take no repair from it, because it does not see the other hosts.</source>
+        <translation>运行此检查，并按它对 %1 的建议操作，其中包含一次启动。不要执行其中的修复，因为它看不到其他主机。</translation>
+    </message>
+    <message>
+        <source>Run this check, and follow its advice on %1. Take no repair and no start from it, because it does not see the other hosts.</source>
+        <translation>运行此检查，并按它对 %1 的建议操作。不要执行其中的修复和启动，因为它看不到其他主机。</translation>
+    </message>
+    <message>
+        <source>If your version of the tool lacks --to-offset, use --to-earliest, which delivers the older records again.</source>
+        <translation>如果所用版本的工具没有 --to-offset，请改用 --to-earliest，较早的消息会再次投递。</translation>
+    </message>
+    <message>
+        <source>After the export, the answer &quot;nothing speaks against the start&quot; counts too.</source>
+        <translation>导出之后，结论“无其他因素妨碍启动”同样算数。</translation>
+    </message>
+    <message>
+        <source>%2 may have records that %1 lacks, but cannot be read. Make it readable, or unpack it. If that fails, move it out of the log directory and keep it.</source>
+        <translation>%2 可能含有 %1 缺少的消息，但无法读取。请使其可读，或将其解压。如果不行，请将其移出日志目录并保留。</translation>
+    </message>
+    <message>
+        <source>The old and the new records of %1 have the same offsets. Export those that will not be served.</source>
+        <translation>%1 的旧消息和新消息具有相同的偏移量。请导出其中不会被提供的那一部分。</translation>
+    </message>
+    <message>
+        <source>Give each -stray directory the topic ID of its partition.</source>
+        <translation>为每个 -stray 目录写入其分区的主题 ID。</translation>
+    </message>
+    <message>
+        <source>Move the exported directories out of the log directory, and keep them.</source>
+        <translation>将已导出的目录移出日志目录，并保留它们。</translation>
+    </message>
+    <message>
+        <source>Put the records of %1 back, by giving the -stray directory its old name. Nothing is deleted.</source>
+        <translation>恢复 -stray 目录原来的名称，从而放回 %1 的消息。不会删除任何内容。</translation>
+    </message>
+    <message>
+        <source>The broker still needs the steps. The report of the original archive has them.</source>
+        <translation>broker 上仍需执行处理步骤，见原始归档的报告。</translation>
+    </message>
+    <message>
+        <source>The start truncates the end of %1, which can have acknowledged records. Check that host again with this version of Seglens.</source>
+        <translation>启动会截断 %1 的末尾，其中可能有已确认的消息。请用当前版本的 Seglens 重新检查该主机。</translation>
+    </message>
+    <message>
+        <source>The copy is unfinished: %1 is the temporary file of a transfer that did not complete. Do not rename or repair it. Copy the files again, into an empty folder</source>
+        <translation>复制尚未完成：%1 是一次未完成的传输留下的临时文件。不要给它改名，也不要修复它。请在一个空文件夹中重新复制这些文件</translation>
+    </message>
+    <message>
+        <source>Records that only a rotated copy has</source>
+        <translation>仅轮转副本中存在的记录</translation>
+    </message>
+    <message>
+        <source>A rotated copy such as .log.1 has other batches than its segment at the same offsets. The broker ignores that copy.</source>
+        <translation>轮转副本（如 .log.1）在相同偏移量处的批次与其日志段不同。Broker 会忽略该副本。</translation>
+    </message>
+    <message>
+        <source>{file} has records that the log lacks. At offset {firstOffset}, the log has a different batch.</source>
+        <translation>{file} 中有日志所缺少的记录。在偏移量 {firstOffset} 处，日志中是另一个批次。</translation>
+    </message>
+    <message>
+        <source>Log rotation emptied the segment, and after a restart the broker gave its offsets to new records. Or the file is a copy of another log.</source>
+        <translation>日志轮转清空了该日志段，重启后 Broker 将其偏移量分配给了新记录。也可能该文件是另一个日志的副本。</translation>
+    </message>
+    <message>
+        <source>Export the records of {file} with seglens records, and then move the file out of the log directory.</source>
+        <translation>用 seglens records 导出 {file} 中的记录，然后将该文件移出日志目录。</translation>
+    </message>
+    <message>
+        <source>A rotated copy in {dir} has records that the broker does not serve.</source>
+        <translation>{dir} 中的一个轮转副本含有 Broker 不提供的记录。</translation>
+    </message>
+    <message>
+        <source>Export the records of {file}.</source>
+        <translation>导出 {file} 中的记录。</translation>
+    </message>
+    <message>
+        <source>Move {file} out of the log directory, and keep it. Produce those of its records again that you still need.</source>
+        <translation>将 {file} 移出日志目录并保留。重新生产其中仍然需要的记录。</translation>
+    </message>
+    <message>
+        <source>There are too many such segments for one repair. Check again afterwards.</source>
+        <translation>这类日志段太多，一次修复处理不完。请在修复后重新检查。</translation>
+    </message>
+    <message>
+        <source>If the line is still in meta.properties, run seglens resume with the journal that it names, or else seglens undo. Do not delete meta.properties or format the log directory.</source>
+        <translation>如果 meta.properties 中仍有这一行，请用其中写明的操作日志运行 seglens resume，或者运行 seglens undo。不要删除 meta.properties，也不要格式化日志目录。</translation>
     </message>
 </context>
 <context>
@@ -35198,10 +35626,6 @@ should be %3.</source>
         <source>checking…</source>
         <translation>正在检查…</translation>
     </message>
-    <message>
-        <source>Undo rebuild</source>
-        <translation>撤销重建</translation>
-    </message>
     <message numerus="yes">
         <source>Rebuild %Ln index(es)</source>
         <translation>
@@ -35251,6 +35675,10 @@ should be %3.</source>
     <message>
         <source>entries in each file</source>
         <translation>各文件的索引项数</translation>
+    </message>
+    <message>
+        <source>Rebuilt</source>
+        <translation>已重建</translation>
     </message>
 </context>
 <context>
