@@ -103,12 +103,8 @@ VerdictWords wordScope(const core::Assessment& whole, std::span<const core::Case
 
 bool isAllClearOfCopy(const core::Assessment* assessment)
 {
-    if (assessment == nullptr || assessment->startFacts == nullptr) {
-        return false;
-    }
-    const auto isOfCopy = [](const core::BrokerAtStart& each) { return each.identity.isRepairedCopy; };
-    return assessment->verdict.problem.rating == core::Rating::Healthy &&
-           std::ranges::any_of(assessment->startFacts->brokers, isOfCopy);
+    return assessment != nullptr && assessment->verdict.problem.rating == core::Rating::Healthy &&
+           assessment->startFacts != nullptr && assessment->startFacts->hasRepairedCopy;
 }
 
 VerdictWords wordRepairedCopy()

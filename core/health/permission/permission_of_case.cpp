@@ -131,7 +131,7 @@ void addBrokersWithoutFiles(StartFacts& facts, const Case& subject, std::span<co
 StartFacts startFactsOf(const Case& subject, const Assessment& assessment,
                         const std::map<std::size_t, StartupReading>& readings, const RunContext& context)
 {
-    StartFacts facts;
+    StartFacts facts{.hasRepairedCopy = std::ranges::any_of(subject.logDirs(), isRepairedCopy)};
     for (const auto& [index, reading] : readings) {
         const Broker& broker = subject.brokers()[index];
         if (!isGivenAsBroker(subject, broker)) {

@@ -237,8 +237,7 @@ std::vector<Text> shownPermission(const Assessment& assessment)
 {
     const bool isAnythingWrong =
         std::ranges::any_of(assessment.findings, isProblem) || assessment.startPermission.state() == StartState::Unsafe;
-    const auto isOfCopy = [](const BrokerAtStart& each) { return each.identity.isRepairedCopy; };
-    if (!isAnythingWrong && assessment.startFacts && std::ranges::any_of(assessment.startFacts->brokers, isOfCopy)) {
+    if (!isAnythingWrong && assessment.startFacts && assessment.startFacts->hasRepairedCopy) {
         return {sentence(kOnlyCopyWasRepaired)};
     }
 

@@ -72,6 +72,7 @@ std::optional<std::int32_t> emptyNodeOf(const Finding& finding);
 
 struct StartFacts {
     std::vector<BrokerAtStart> brokers = {};
+    bool hasRepairedCopy = false; // also where only a partition was checked, and so no broker is listed
 };
 
 } // namespace core
