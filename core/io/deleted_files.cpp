@@ -82,7 +82,9 @@ std::optional<std::vector<DeletedLogFile>> deletedLogFilesOfBroker(const std::st
         }
         hasSegmentOpen = true;
         if (const std::optional<PathStatus> status = isDeleted || isNfsFile ? statusOf(each->path()) : std::nullopt) {
-            byPath[path] = {.path = process + "/root" + path, .size = status->size, .isNfsFile = isNfsFile};
+            byPath[path] = {.path = std::string(process).append("/root").append(path),
+                            .size = status->size,
+                            .isNfsFile = isNfsFile};
         }
     }
     // A broker has every segment open, so a process without any only holds the lock.

@@ -32023,7 +32023,7 @@
     </message>
     <message>
         <source>The broker serves the record unchecked. The Java consumer fails on it until it seeks past that offset.</source>
-        <translation>Broker 不经校验就提供该消息。Java 消费者读到它时会一直失败，直到跳过该偏移量。</translation>
+        <translation>broker 不经校验就提供该消息。Java 消费者读到它时会一直失败，直到跳过该偏移量。</translation>
     </message>
     <message>
         <source>Make consumers seek past the corrupt records, or remove only those records.</source>
@@ -32138,7 +32138,7 @@
         <translation>只有 stray 副本才有的消息</translation>
     </message>
     <message>
-        <source>The broker renamed a partition&apos;s directory to -stray, although the partition still belongs to it. The partition then begins anew, and no replica serves the old records.</source>
+        <source>The broker renamed a partition&apos;s directory to -stray, although the partition still belongs to it. The partition then begins empty, and no replica serves the old records.</source>
         <translation>分区仍然属于该 broker，但 broker 给它的目录加上了 -stray 后缀。分区随后从头开始，没有任何副本提供旧消息。</translation>
     </message>
     <message>
@@ -32397,35 +32397,35 @@
     </message>
     <message>
         <source>Records that only a rotated copy has</source>
-        <translation>仅轮转副本中存在的记录</translation>
+        <translation>仅轮转副本中存在的消息</translation>
     </message>
     <message>
         <source>A rotated copy such as .log.1 has other batches than its segment at the same offsets. The broker ignores that copy.</source>
-        <translation>轮转副本（如 .log.1）在相同偏移量处的批次与其日志段不同。Broker 会忽略该副本。</translation>
+        <translation>轮转副本（如 .log.1）在相同偏移量处的批次与其日志段不同。broker 会忽略该副本。</translation>
     </message>
     <message>
         <source>{file} has records that the log lacks. At offset {firstOffset}, the log has a different batch.</source>
-        <translation>{file} 中有日志所缺少的记录。在偏移量 {firstOffset} 处，日志中是另一个批次。</translation>
+        <translation>{file} 中有日志所缺少的消息。在偏移量 {firstOffset} 处，日志中是另一个批次。</translation>
     </message>
     <message>
         <source>Log rotation emptied the segment, and after a restart the broker gave its offsets to new records. Or the file is a copy of another log.</source>
-        <translation>日志轮转清空了该日志段，重启后 Broker 将其偏移量分配给了新记录。也可能该文件是另一个日志的副本。</translation>
+        <translation>日志轮转清空了该日志段，重启后 broker 将其偏移量分配给了新消息。也可能该文件是另一个日志的副本。</translation>
     </message>
     <message>
         <source>Export the records of {file} with seglens records, and then move the file out of the log directory.</source>
-        <translation>用 seglens records 导出 {file} 中的记录，然后将该文件移出日志目录。</translation>
+        <translation>用 seglens records 导出 {file} 中的消息，然后将该文件移出日志目录。</translation>
     </message>
     <message>
         <source>A rotated copy in {dir} has records that the broker does not serve.</source>
-        <translation>{dir} 中的一个轮转副本含有 Broker 不提供的记录。</translation>
+        <translation>{dir} 中的一个轮转副本含有 broker 不提供的消息。</translation>
     </message>
     <message>
         <source>Export the records of {file}.</source>
-        <translation>导出 {file} 中的记录。</translation>
+        <translation>导出 {file} 中的消息。</translation>
     </message>
     <message>
         <source>Move {file} out of the log directory, and keep it. Produce those of its records again that you still need.</source>
-        <translation>将 {file} 移出日志目录并保留。重新生产其中仍然需要的记录。</translation>
+        <translation>将 {file} 移出日志目录并保留。重新生产其中仍然需要的消息。</translation>
     </message>
     <message>
         <source>There are too many such segments for one repair. Check again afterwards.</source>

@@ -541,7 +541,7 @@ CORE_TABLE CheckRow kRootRows[] = {
      .variants = {kRootHoldsPartitions}},
     {.info = {"dir-stray-has-records", Depth::Glance, CORE_TEXT("core", "Records that only a stray replica has"),
               CORE_TEXT("core", "The broker renamed a partition's directory to -stray, although the partition still "
-                                "belongs to it. The partition then begins anew, and no replica serves the old records."),
+                                "belongs to it. The partition then begins empty, and no replica serves the old records."),
               kRootSection},
      .traits = Trait::BeyondPrediction | Trait::OtherFiles,
      .explains = {{Explains::SamePartition, {Trait::BeyondLogEnd, "group-offset-beyond-end replica-absent"}}},
