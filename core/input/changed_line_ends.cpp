@@ -76,8 +76,12 @@ bool isValidOnceUndone(std::string_view text, const LineEndChange& change)
     constexpr std::size_t kMostTriedBytes = std::size_t{4} << 20;
     const std::size_t end = std::min(batchEnd, batch.size());
     std::size_t triedBytes = 0;
-    for (std::size_t at = batch.find(change.after); at < end && triedBytes < kMostTriedBytes;
-         at = batch.find(change.after, at + 1)) {
+
+    // No checksum covers the first fields. Any byte that is added there completes a batch which has lost its first
+    // one, as at the edge of a misdirected page.
+    constexpr std::size_t kUncoveredBytes = 16;
+    for (std::size_t at = batch.find(change.after, leavesTraces ? 0 : kUncoveredBytes);
+         at < end && triedBytes < kMostTriedBytes; at = batch.find(change.after, at + 1)) {
         if (isValid(std::string(batch).replace(at, change.after.size(), change.before)) ||
             (leavesTraces && isValid(undoneEverywhere(batch, change, at)))) {
             return true;
