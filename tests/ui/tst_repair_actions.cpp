@@ -232,7 +232,7 @@ void TestRepairActions::failedAndResumed()
     const std::string name = "crc-s1-first-unclean";
     const Files planned = recoveredByCore(name);
     int resumed = 0;
-    for (const int at : {60, 80, 95, 105, 112, 116}) {
+    for (const int at : {60, 80, 95, 105, 112, 116, 122, 126, 130}) {
         Case broken(name);
         broken.trigger(u"repair.other.recover"_s);
         QTRY_VERIFY(broken.isIn(State::Ready));

@@ -159,7 +159,7 @@ private Q_SLOTS:
         bench.open(path);
 
         // The verdict and the repair of a crash are shown once the user has said that the broker crashed.
-        if (std::ranges::any_of(bench.document().assessment()->incidents, &core::CaseIncident::asksForSource)) {
+        if (bench.document().assessment()->question != nullptr) {
             auto* const crashed = bench.window().findChild<QPushButton*>(u"verdict.crashed"_s);
             QVERIFY(crashed->isVisible() && !bench.window().verdictBar()->primaryButton()->isVisible());
             QTest::mouseClick(crashed, Qt::LeftButton);
