@@ -11,14 +11,14 @@ set(SEGLENS_SLOW_TESTS
   cli.log_answers cli.look cli.nothing_vanishes cli.one_answer cli.one_repair cli.origin_steps cli.plan_text
   cli.random_repairs cli.rehearsed_steps cli.repair_order cli.replicas cli.report_account cli.visible_losses
   cli.host_commands cli.large_broker cli.rescue
-  root.cli.owners
+  root.cli.owners root.simulator.*
   ui.account_view ui.case ui.explore ui.first_screen ui.hex_files ui.marks ui.one_loss ui.plan_view_repair
   ui.random_use ui.record_page ui.repair_actions ui.shell_screenshot ui.window_layout ui.zoom)
 
 # A slow test runs once: under the sanitizers if it is in their sample, unless it is listed here. The sanitized build has
 # no window, benchmark or simulator. The command line's sweeps take several times as long in it, so only `slow --full`
 # runs them there too.
-set(SEGLENS_UNSANITIZED_TESTS ui.* bench.* simulator.* cli.* root.cli.*)
+set(SEGLENS_UNSANITIZED_TESTS ui.* bench.* simulator.* cli.* root.cli.* root.simulator.*)
 
 # Each suite runs as an ordinary user. These functions give files away, mount or change their user, so they run again
 # as root, in the test root.AREA.NAME.
