@@ -10,6 +10,7 @@
 #include <algorithm>
 
 #include "core/base/equal_span.h"
+#include "core/base/stable_order.h"
 #include "core/health/catalogue/finding_sets.h"
 #include "core/health/catalogue/manual_fixes.h"
 #include "core/health/incident_text.h"
@@ -257,8 +258,14 @@ void LocalIncidents::reportRemaining(MergedCauses& causes, std::span<HostSummary
     // them.
     const bool clusterIsStopped = areAllBrokersSeenStopped();
 
+    // Some advice goes only to the first hosts that need it. Those must not depend on the order of the results.
+    const auto byHostName = [&hosts](const LocalIncident& a, const LocalIncident& b) {
+        return hosts[a.host()].name < hosts[b.host()].name;
+    };
+
     AdvisedHosts advised;
-    for (LocalIncident& incident : incidents_) {
+    for (const std::size_t index : stableOrder(incidents_, byHostName)) {
+        LocalIncident& incident = incidents_[index];
         HostSummary& host = hosts[incident.host()];
         const bool waitsForStoppedCluster = clusterIsStopped && kWaitsForBrokers.contains(incident.cause().id);
         if (incident.superseded || waitsForStoppedCluster) {

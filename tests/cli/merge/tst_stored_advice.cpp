@@ -95,6 +95,30 @@ private Q_SLOTS:
         QVERIFY2(mentions(steps, "follow its advice on dir-foreign-name") && !mentions(steps, "mkdir"), steps.c_str());
     }
 
+    void theSameHostIsAskedInAnyOrderOfTheResults()
+    {
+        const StepBench bench;
+        copyTree(fixture("known/one-broker-down"), "case");
+        const auto askedHosts = [&](const std::string& digits) {
+            std::string command = "report --json --from";
+            for (const char digit : digits) {
+                command += std::string(" case/kafka-") + digit + ".start.jsonl";
+            }
+
+            const Json merged = bench.run(command).json();
+            std::string hosts;
+            for (const Json& step : merged.at("steps")) {
+                if (mentions(step.at("text").dump(), "follow its advice on described-unavailable")) {
+                    hosts += step.at("host").get<std::string>();
+                }
+            }
+            return hosts;
+        };
+
+        QCOMPARE(askedHosts("123"), "kafka-1");
+        QCOMPARE(askedHosts("321"), "kafka-1");
+    }
+
     void theAdviceOfAServerLogStays()
     {
         const StepBench bench;
