@@ -1,6 +1,6 @@
 // A file with a temporary name shows an unfinished copy, unless
 //   - the file that it was to become is there, and is no smaller if it is a segment,
-//   - it is a producer snapshot, or retention has deleted its segment since, or
+//   - it is a producer snapshot that a later one has replaced, or retention has deleted its segment since, or
 //   - it is a segment that provably has all its batches, so that only the rename is left (renamed_logs.h).
 
 #include "core/segment/unfinished_copy.h"
@@ -92,6 +92,15 @@ bool isSuperseded(const NamedFile& temporary, const std::string& target, const s
     });
 }
 
+/// The broker deletes a producer snapshot only after it has written a later one.
+bool isReplacedSnapshot(const FileName& name, const PartitionDir& partition)
+{
+    const auto isLater = [&name](const NamedFile& file) {
+        return file.name.kind == FileKind::ProducerSnapshot && file.name.base > name.base;
+    };
+    return name.kind == FileKind::ProducerSnapshot && std::ranges::any_of(partition.files, isLater);
+}
+
 /// Returns the name of a file that shows an unfinished copy, if there is one.
 std::optional<std::string> unfinishedFileOf(const PartitionDir& partition)
 {
@@ -101,8 +110,8 @@ std::optional<std::string> unfinishedFileOf(const PartitionDir& partition)
             continue;
         }
         const FileName parsed = parseFileName(target);
-        const bool isOutdated = parsed.kind == FileKind::ProducerSnapshot || // the broker deletes old ones
-                                (parsed.base && isOfExpiredSegment(partition, *parsed.base));
+        const bool isOutdated =
+            isReplacedSnapshot(parsed, partition) || (parsed.base && isOfExpiredSegment(partition, *parsed.base));
         const bool isSegment = parsed.base && parsed.kind == FileKind::Log;
         if (!isOutdated && !(isSegment && isWholeSegment(partition, file.entry.name, *parsed.base))) {
             return file.entry.name;

@@ -94,6 +94,19 @@ private Q_SLOTS:
         QCOMPARE(unlessCopyIsBlamed(demo_->path, "The copy is unfinished"), "");
     }
 
+    void norIfItHasStoppedInAProducerSnapshot()
+    {
+        const std::string snapshot = "00000000000000001178.snapshot";
+        const std::vector<fs::path> files(fs::directory_iterator(inDemo("orders-0")), {});
+        for (const fs::path& file : files) {
+            if (file.filename() >= snapshot) {
+                fs::remove(file);
+            }
+        }
+        demo_->write("orders-0/" + snapshot + ".filepart", "x");
+        QCOMPARE(unlessCopyIsBlamed(demo_->path, "The copy is unfinished"), "");
+    }
+
     void anUnfinishedDownloadOnItsOwn()
     {
         const test::ByteVector part = test::ofText(bytesOf(kSegment).substr(0, 9'000));
