@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "core/segment/file_roles.h"
+
 namespace core {
 
 bool isBelowKnownLogStart(const PartitionDir& partition, Offset offset)
@@ -26,7 +28,15 @@ std::optional<Offset> baseAfterSegment(const PartitionDir& partition, Offset bas
 bool isOfExpiredSegment(const PartitionDir& partition, Offset base)
 {
     const std::optional<Offset> next = baseAfterSegment(partition, base);
-    return next && isBelowKnownLogStart(partition, Offset{next->value - 1});
+    if (!next) {
+        return false;
+    }
+    const Offset last{next->value - 1};
+
+    // The leader epochs also begin late if their file was lost once. Retention would have taken the index too.
+    const bool hasIndex = std::ranges::any_of(
+        partition.files, [base](const NamedFile& file) { return liveBase(file.name, FileKind::OffsetIndex) == base; });
+    return hasIndex ? last < partition.logStartCheckpoint : isBelowKnownLogStart(partition, last);
 }
 
 } // namespace core
