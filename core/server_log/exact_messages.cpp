@@ -33,6 +33,7 @@ constexpr auto kSameFaults = std::to_array<SameFault>({
     {.exact = "group-too-large", .general = "group-not-stored"},
     {.exact = "disk-full", .general = "mapped-file-fault"},
     {.exact = "request-exhausts-memory", .general = "out-of-memory"},
+    {.exact = "unfinished-repair", .general = "not-formatted"},
 });
 
 bool namesFaultBetter(const LogMessage& exact, const LogMessage& general)

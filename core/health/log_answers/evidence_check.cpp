@@ -144,6 +144,10 @@ const char* kindOfNote(const LogMatch& match)
 /// Damage that a repair of the files removes can produce this message.
 bool isRepairable(const LogMessage& message)
 {
+    // Its finding names no repair, but seglens resume and undo remove the cause like one.
+    if (&message == &logMessage("unfinished-repair")) {
+        return true;
+    }
     return std::ranges::any_of(allChecks(), [&](const CheckInfo& check) {
         const RepairVerb verb = checkRow(check.id).text.fix.verb;
         return verb != RepairVerb::None && verb != RepairVerb::Propose && message.findings.contains(check.id);
