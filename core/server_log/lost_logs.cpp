@@ -45,6 +45,10 @@ class PartitionLife {
 public:
     void take(const SourcedEvent& each, const BrokerRun& run)
     {
+        if (lastRun_ != nullptr && lastRun_ != &run) {
+            endAtShutdown_ = lastRun_->shutDown ? std::optional(end_) : std::nullopt;
+        }
+
         switch (each.event.kind) {
         case RunEvent::RemovesLog: // it was deleted or reassigned, so its records are no longer expected here
             isLost_ = false;
@@ -96,7 +100,10 @@ private:
             // someone has put the old files back, unless the run before had already shown 100: then producers wrote 100
             // new records. Any other end may be new records too. A follower, however, copies the leader's records, and
             // the leader may have got more meanwhile, so any end from 100 on counts.
-            const bool restored = event.kind == RunEvent::LoadsLog && event.end == loss_.endBefore && end_ != event.end;
+            // After a crash, only log recovery shows how far the run before had come.
+            const std::int64_t endOfRunBefore = endAtShutdown_.value_or(end_);
+            const bool restored =
+                event.kind == RunEvent::LoadsLog && event.end == loss_.endBefore && endOfRunBefore != event.end;
             const bool caughtUp = loss_.refetching && event.end >= loss_.endBefore;
             if (restored || caughtUp) {
                 isLost_ = false;
@@ -110,6 +117,7 @@ private:
     bool isLost_ = false;
     RecreatedPartition loss_ = {};
     std::int64_t end_ = 0;
+    std::optional<std::int64_t> endAtShutdown_ = {}; // of the run before, unless that has crashed
     bool cameBack_ = false;
     const BrokerRun* lastRun_ = nullptr; // the last one in which the partition existed
 };

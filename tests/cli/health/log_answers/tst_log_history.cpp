@@ -224,6 +224,11 @@ private Q_SLOTS:
         row("and fetched again", before + again + created + follows + ends(60, "t-0", 900), "");
         row("and not yet fetched", before + again + created + follows + ends(60, "t-0", 100), "loss created-anew");
         row("and restored", before + again + created + stopOfNode(60) + startOfNode(1, 70, loads(72, "t-0", 500)), "");
+        const std::string recovers = ends(71, "t-0", 500) + loads(72, "t-0", 500);
+        row("and restored, with log recovery", before + again + created + stopOfNode(60) + startOfNode(1, 70, recovers),
+            "");
+        row("and written to the same end before a crash", before + again + created + startOfNode(1, 70, recovers),
+            "loss created-anew");
         row("deleted before",
             before +
                 loggedAt(25,
@@ -250,6 +255,24 @@ private Q_SLOTS:
             paths.push_back(write("server-2.log", peer.toStdString()));
         }
         QCOMPARE(LogAnswer(paths).problems.c_str(), problems.constData());
+    }
+
+    /// Kafka 4.4.0 logs the mark, and then exits because it has no readable meta.properties.
+    void aStartThatAnUnfinishedChangeStoppedIsOverAfterTheChange()
+    {
+        const std::string data = dir_->path().toStdString() + "/data";
+        copyTree(sourceDir() + "/resources/demo", data);
+        const std::string log = write(
+            "server.log",
+            loggedAt(0, "INFO Registered `kafka:type=kafka.Log4jController` MBean") +
+                loggedAt(1, "ERROR Error while reading meta.properties file " + data + "/meta.properties") +
+                "java.lang.RuntimeException: Invalid meta.properties version string 'Seglens repair unfinished. Run "
+                "seglens resume /x/journal.json. Do not delete this file'\n" +
+                loggedAt(1, "ERROR Exiting Kafka due to fatal exception") +
+                "java.lang.RuntimeException: No readable meta.properties files found.\n");
+
+        QCOMPARE(LogAnswer({log}).problems.c_str(), "fatal unfinished-repair");
+        QCOMPARE(LogAnswer({data, log}).problems.c_str(), "");
     }
 
     /// Up to Kafka 1.0 the controller starts before its own broker registers.
