@@ -180,9 +180,11 @@ std::optional<StrayRecords> strayRecordsOfPartition(const Case& subject, const B
     const std::uint64_t newBytes = successor != nullptr ? successor->logBytes() : 0;
     const bool peersHaveRecords =
         std::ranges::any_of(peers, [](const auto& peer) { return peer.second.logBytes() > 0; });
-    const bool mayReplaceSuccessor =
-        newBytes == 0 || (newBytes < largest.files.logBytes() &&
-                          isOfCurrentTopic(subject, broker, partition, largest.files) == Tri::Yes);
+
+    // Without a proof of its topic, a stray must neither replace records, nor bring back those of a deleted topic.
+    const bool isProven = isOfCurrentTopic(subject, broker, partition, largest.files) == Tri::Yes;
+    const bool needsNoProof = newBytes == 0 && !predatesDeletionOfTopic(largest.files, broker.cluster.get());
+    const bool mayReplaceSuccessor = needsNoProof || (isProven && newBytes < largest.files.logBytes());
     return StrayRecords{.partition = partition,
                         .logDir = largest.logDir,
                         .dir = largest.files.dir,

@@ -14,7 +14,23 @@ struct GlancedLifetime {
     BatchHeader first;
     std::int32_t lastEpoch = -1;
     TimestampMs lastTime = {};
+    TimestampMs lastWrite = {}; // which a copy may have changed
 };
+
+/// The checkpoint knows the epochs behind the glanced batch. It has no checksum, so it must agree with that batch.
+std::int32_t lastEpochAfter(const BatchHeader& glanced, const PartitionDir& files)
+{
+    const std::int32_t ofBatch = glanced.partitionLeaderEpoch;
+    if (!files.leaderEpochs || files.leaderEpochs->entries.empty()) {
+        return ofBatch;
+    }
+
+    const std::vector<EpochEntry>& entries = files.leaderEpochs->entries;
+    const bool contradictsBatch = std::ranges::any_of(entries, [&](const EpochEntry& entry) {
+        return entry.startOffset <= glanced.baseOffset && entry.epoch > ofBatch;
+    });
+    return contradictsBatch ? ofBatch : std::max(ofBatch, entries.back().epoch);
+}
 
 std::optional<GlancedLifetime> glancedLifetimeOf(const PartitionDir& files)
 {
@@ -28,16 +44,13 @@ std::optional<GlancedLifetime> glancedLifetimeOf(const PartitionDir& files)
         return std::nullopt;
     }
 
-    const SegmentGlance newest =
-        glanceSegment(files, *std::find_if(files.segments.rbegin(), files.segments.rend(), hasBytes));
-    const BatchHeader late = newest.firstBatch.value_or(*first);
-    GlancedLifetime life{.first = *first,
-                         .lastEpoch = late.partitionLeaderEpoch,
-                         .lastTime = std::max(late.maxTimestamp, newest.lastTimestamp.value_or(late.maxTimestamp))};
-    if (files.leaderEpochs && !files.leaderEpochs->entries.empty()) {
-        life.lastEpoch = std::max(life.lastEpoch, files.leaderEpochs->entries.back().epoch);
-    }
-    return life;
+    const Segment& newest = *std::find_if(files.segments.rbegin(), files.segments.rend(), hasBytes);
+    const SegmentGlance glance = glanceSegment(files, newest);
+    const BatchHeader late = glance.firstBatch.value_or(*first);
+    return GlancedLifetime{.first = *first,
+                           .lastEpoch = lastEpochAfter(late, files),
+                           .lastTime = std::max(late.maxTimestamp, glance.lastTimestamp.value_or(late.maxTimestamp)),
+                           .lastWrite = TimestampMs{newest.log.mtimeMs}};
 }
 
 /// When a topic of this name was last created or deleted, if the metadata log reaches back so far.
@@ -74,11 +87,11 @@ Tri isStrayOfCurrentTopic(const PartitionDir& stray, const PartitionDir* success
     const auto created = timeOfLastTopicEvent(cluster, stray.name->topic, TopicEvent::Kind::Created);
     const auto deleted = timeOfLastTopicEvent(cluster, stray.name->topic, TopicEvent::Kind::Deleted);
 
-    // The leader epochs of a topic only rise. Old timestamps alone prove nothing, since producers choose them.
+    // The leader epochs of a topic only rise. Producers choose the timestamps, so the file must be old too.
     const bool isAheadOfCluster = leaderEpoch >= 0 && old->lastEpoch > leaderEpoch;
     const bool epochsBeganAgain =
         now && now->first.partitionLeaderEpoch < old->lastEpoch && areRivalsInOneEpoch(old->first, now->first);
-    const bool endsBeforeDeletion = deleted && old->lastTime < *deleted;
+    const bool endsBeforeDeletion = deleted && std::max(old->lastTime, old->lastWrite) < *deleted;
     if (isAheadOfCluster || epochsBeganAgain || endsBeforeDeletion) {
         return Tri::No;
     }
@@ -86,6 +99,14 @@ Tri isStrayOfCurrentTopic(const PartitionDir& stray, const PartitionDir* success
     const bool beginsAfterCreation = created && old->first.maxTimestamp >= *created;
     const bool precedesSuccessor = now && now->first.partitionLeaderEpoch > old->lastEpoch;
     return beginsAfterCreation && precedesSuccessor ? Tri::Yes : Tri::Unknown;
+}
+
+bool predatesDeletionOfTopic(const PartitionDir& stray, const ClusterState* cluster)
+{
+    const std::optional<GlancedLifetime> life = glancedLifetimeOf(stray);
+    const auto deleted =
+        stray.name ? timeOfLastTopicEvent(cluster, stray.name->topic, TopicEvent::Kind::Deleted) : std::nullopt;
+    return life && deleted && life->lastTime < *deleted;
 }
 
 } // namespace core

@@ -10,4 +10,7 @@ namespace core {
 Tri isStrayOfCurrentTopic(const PartitionDir& stray, const PartitionDir* successor, const ClusterState* cluster,
                           std::int32_t leaderEpoch);
 
+/// Whether a topic of its name was deleted after the timestamps of all its records.
+bool predatesDeletionOfTopic(const PartitionDir& stray, const ClusterState* cluster);
+
 } // namespace core
