@@ -128,7 +128,7 @@ void surveyAgain(ResultReplica& replica, const PartitionChecked& checked, const 
     // then overstate a loss. The repair plans from the files, so it gives up only what is really lost.
     // Nor is a replica compared whose renamed or rotated .log file has the records that it seems to lack.
     const bool hasRenamedLog = !renamedLogsOf(checked.files, options.facts.compacted).empty() ||
-                               !rotatedSegmentsOf(checked.files, options.facts.compacted).empty();
+                               !rotatedCopiesOf(checked.files, options.facts.compacted).restorable.empty();
     replica.usable = surveyed && surveyed->holes.size() <= kMaxListedHoles && !hasRenamedLog;
     replica.state = surveyed.value_or(replica.state);
 

@@ -292,16 +292,21 @@ private:
 
     void names()
     {
+        std::vector<const Finding*> rotated;
         for (const Finding* finding : with(RepairVerb::Names)) {
-            attempt(*finding, [&] {
-                if (!finding->repair.automatic || !finding->segment) {
-                    fileNameStep(work_, finding->file);
-                } else if (kRotatedSegment.contains(finding->id)) {
-                    rejoinRotatedStep(work_, *finding->segment);
-                } else {
-                    renameBackStep(work_, finding->file, *finding->segment);
-                }
-            });
+            if (!finding->repair.automatic || !finding->segment) {
+                attempt(*finding, [&] { fileNameStep(work_, finding->file); });
+            } else if (kRotatedSegment.contains(finding->id)) {
+                rotated.push_back(finding);
+            } else {
+                attempt(*finding, [&] { renameBackStep(work_, finding->file, *finding->segment); });
+            }
+        }
+
+        // These come last, because a file that gets its name back changes the list of segments.
+        std::optional<RotatedRepair> repair;
+        for (const Finding* finding : rotated) {
+            attempt(*finding, [&] { (repair ? *repair : repair.emplace(work_)).rejoin(*finding->segment); });
         }
     }
 

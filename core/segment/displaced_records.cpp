@@ -46,23 +46,26 @@ std::optional<Offset> firstDisplacedOffsetIn(const FileContent& copy, const File
 
 } // namespace
 
-std::vector<DisplacedRecords> displacedRecordsOf(const PartitionDir& partition)
+ComparedCopies compareRotatedCopies(const PartitionDir& partition)
 {
-    std::vector<DisplacedRecords> all;
+    ComparedCopies all;
     CopyOpener opener(partition);
     for (const NamedFile& file : partition.files) {
         const std::string& name = file.entry.name;
         const bool isRotated = file.name.kind == FileKind::Foreign && isRotatedName(name);
         const std::optional<Offset> base = isRotated ? segmentNamedBy(name) : std::nullopt;
         const Segment* const segment = base ? partition.segment(*base) : nullptr;
-        if (segment == nullptr || segment->log.size == 0) {
+        if (segment == nullptr) {
             continue;
         }
 
         const Result<FileContent> log = openFile(partition, segment->log.name);
         const Result<FileContent> copy = log ? opener.open(name) : log.error();
-        if (const auto first = copy ? firstDisplacedOffsetIn(copy.value(), log.value()) : std::nullopt) {
-            all.push_back({.base = segment->base, .copy = name, .firstOffset = *first});
+        const bool hasBoth = copy && segment->log.size > 0;
+        if (const auto first = hasBoth ? firstDisplacedOffsetIn(copy.value(), log.value()) : std::nullopt) {
+            all.displaced.push_back({.base = segment->base, .copy = name, .firstOffset = *first});
+        } else if (opener.hasLeftUnread(name)) {
+            all.unread.push_back(name);
         }
     }
     return all;

@@ -12,7 +12,12 @@ struct DisplacedRecords {
     Offset firstOffset = {}; // at which the copy and the .log file have different batches
 };
 
-/// Reads nothing unless the partition dir has a file with the name of a rotated copy.
-std::vector<DisplacedRecords> displacedRecordsOf(const PartitionDir& partition);
+struct ComparedCopies {
+    std::vector<DisplacedRecords> displaced;
+    std::vector<std::string> unread; // the compressed copies that could not be unpacked to their end
+};
+
+/// Compares each rotated copy with its segment. Reads nothing unless the partition dir has a file with such a name.
+ComparedCopies compareRotatedCopies(const PartitionDir& partition);
 
 } // namespace core

@@ -31,6 +31,36 @@ Error refusalToUnpack()
     return {Errc::Refused, "too much to unpack"};
 }
 
+struct UnpackedCopy {
+    FileContent content;
+    bool isWhole = false;
+};
+
+Result<UnpackedCopy> unpackCopy(const FileContent& packed, const std::string& name, std::uint64_t mostBytes)
+{
+    GrowingContent unpacked;
+    Status written = Done{};
+    const Status read = readTextBlocks(packed, name, {}, [&](std::string_view block) {
+        const bool fits = block.size() <= mostBytes - unpacked.size();
+        written = fits ? unpacked.append(std::as_bytes(std::span(block))) : Status(refusalToUnpack());
+        return static_cast<bool>(written);
+    });
+    if (!written) {
+        return written.error();
+    }
+
+    // Every batch has a checksum of its own, so those before the damage of a stream are of use.
+    const bool hasUsableBeginning = !read && read.error().code == Errc::Io && !unpacked.empty();
+    if (!read && !hasUsableBeginning) {
+        return read.error();
+    }
+    Result<FileContent> content = unpacked.finish();
+    if (!content) {
+        return content.error();
+    }
+    return UnpackedCopy{.content = std::move(content).value(), .isWhole = static_cast<bool>(read)};
+}
+
 } // namespace
 
 std::optional<Offset> segmentNamedBy(const std::string& name)
@@ -66,32 +96,6 @@ bool mayBeCopyOfSegment(const PartitionDir& partition, const NamedFile& file)
            archiveKind(content.value().bytes(0, kArchiveHeadBytes)) != ArchiveKind::None;
 }
 
-Result<FileContent> openUnpacked(const PartitionDir& partition, const std::string& name, std::uint64_t mostBytes)
-{
-    Result<FileContent> file = openFile(partition, name);
-    if (!isPackedCopy(file)) {
-        return file;
-    }
-
-    GrowingContent unpacked;
-    Status written = Done{};
-    const Status read = readTextBlocks(file.value(), name, {}, [&](std::string_view block) {
-        const bool fits = block.size() <= mostBytes - unpacked.size();
-        written = fits ? unpacked.append(std::as_bytes(std::span(block))) : Status(refusalToUnpack());
-        return static_cast<bool>(written);
-    });
-    if (!written) {
-        return written.error();
-    }
-
-    // Every batch has a checksum of its own, so those before the damage of a stream are of use.
-    const bool hasUsableBeginning = !read && read.error().code == Errc::Io && !unpacked.empty();
-    if (!read && !hasUsableBeginning) {
-        return read.error();
-    }
-    return unpacked.finish();
-}
-
 CopyOpener::CopyOpener(const PartitionDir& partition)
     : partition_(partition)
 {
@@ -104,21 +108,29 @@ CopyOpener::CopyOpener(const PartitionDir& partition)
 
 Result<FileContent> CopyOpener::open(const std::string& name)
 {
-    if (Result<FileContent> file = openFile(partition_, name); !isPackedCopy(file)) {
+    Result<FileContent> file = openFile(partition_, name);
+    if (!isPackedCopy(file)) {
         return file;
     }
+
+    notUnpacked_.insert(name);
     if (filesLeft_ == 0) {
         return refusalToUnpack();
     }
-
     --filesLeft_;
-    Result<FileContent> content = openUnpacked(partition_, name, bytesLeft_);
-    if (content) {
-        bytesLeft_ -= content.value().size();
-    } else if (content.error().code != Errc::Io) { // it has used up the budget
-        filesLeft_ = 0;
+    const Result<UnpackedCopy> unpacked = unpackCopy(file.value(), name, bytesLeft_);
+    if (!unpacked) {
+        if (unpacked.error().code != Errc::Io) { // it has used up the budget
+            filesLeft_ = 0;
+        }
+        return unpacked.error();
     }
-    return content;
+
+    bytesLeft_ -= unpacked.value().content.size();
+    if (unpacked.value().isWhole) {
+        notUnpacked_.erase(name);
+    }
+    return unpacked.value().content;
 }
 
 } // namespace core

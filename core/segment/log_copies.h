@@ -1,6 +1,7 @@
 #pragma once
 // Files that are named after a segment's .log file, such as ...554.log.1.gz or ...554.log.bak. The broker ignores them.
 
+#include <set>
 #include <string_view>
 
 #include "core/segment/partition.h"
@@ -19,21 +20,21 @@ bool isRotatedName(const std::string& name);
 /// Whether a file that is not Kafka's can have batches, by its name or its first bytes.
 bool mayBeCopyOfSegment(const PartitionDir& partition, const NamedFile& file);
 
-/// Opens a file of the partition dir. One that is compressed is unpacked, into a temporary file if it is large. If its
-/// stream is cut or corrupt, the result is what precedes that place. Refused if it unpacks to more than `mostBytes`.
-Result<FileContent> openUnpacked(const PartitionDir& partition, const std::string& name,
-                                 std::uint64_t mostBytes = UINT64_MAX);
-
 /// Opens the files of one search. Those that are compressed share a budget, since a few bytes can unpack to gigabytes.
 class CopyOpener {
 public:
     explicit CopyOpener(const PartitionDir& partition);
 
-    /// As openUnpacked(). Refused if the file is beyond the budget.
+    /// Opens a file of the partition dir. One that is compressed is unpacked, into a temporary file if it is large. If
+    /// its stream is cut or corrupt, the result is what precedes that place. Refused if the file is beyond the budget.
     Result<FileContent> open(const std::string& name);
+
+    /// Whether open() has left packed bytes of this file unread, whatever it returned.
+    bool hasLeftUnread(const std::string& name) const { return notUnpacked_.contains(name); }
 
 private:
     const PartitionDir& partition_;
+    std::set<std::string> notUnpacked_;
     std::size_t filesLeft_ = 2'000;
     std::uint64_t bytesLeft_ = std::uint64_t{16} << 20;
 };

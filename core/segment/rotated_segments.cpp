@@ -13,20 +13,18 @@
 //      loss, and the indexes still fit. If two runs differ at an offset, nothing tells which is right, and none is
 //      used.
 //
-// A copy that is not used still keeps a loss from being accepted (uncompared_sources.h).
+// A copy that is not used is reported, and keeps a loss from being accepted (uncompared_sources.h).
 
 #include "core/segment/rotated_segments.h"
 
 #include <algorithm>
 #include <array>
-#include <map>
 
 #include "core/base/text.h"
 #include "core/io/growing_content.h"
 #include "core/segment/batch_finder.h"
 #include "core/segment/copy_witnesses.h"
 #include "core/segment/emptied_log.h"
-#include "core/segment/log_copies.h"
 #include "core/segment/walk.h"
 
 namespace core {
@@ -83,11 +81,24 @@ public:
         const CopyWitnesses witnesses(partition_, segment_, own_.firstOffset.has_value());
         for (const std::string& name : names) {
             if (Result<FileContent> content = opener.open(name)) {
-                readCopy({.name = name, .content = std::move(content).value()}, witnesses);
+                const bool hasUnreadRest = opener.hasLeftUnread(name);
+                readCopy({.name = name, .content = std::move(content).value(), .hasMore = hasUnreadRest}, witnesses);
             }
         }
         chainRuns();
         return chain_.empty() ? std::nullopt : std::optional(summary());
+    }
+
+    /// Must follow plan().
+    std::vector<ContradictedCopy> contradicted() const
+    {
+        std::vector<ContradictedCopy> found;
+        for (const Copy& copy : copies_) {
+            if (copy.firstLacked && (copy.isOfOtherLog || chain_.empty())) {
+                found.push_back({.base = segment_.base, .name = copy.name, .firstOffset = *copy.firstLacked});
+            }
+        }
+        return found;
     }
 
     /// Must follow a plan() that has returned something.
@@ -117,6 +128,8 @@ private:
         std::string name;
         FileContent content;
         bool hasMore = false; // than zeros and the batches in the chain
+        bool isOfOtherLog = false;
+        std::optional<Offset> firstLacked = {}; // the base offset of its first valid batch that the segment lacks
     };
 
     /// Valid batches of one copy that follow each other without other bytes between them.
@@ -152,21 +165,23 @@ private:
         const std::size_t runsBefore = runs_.size();
 
         constexpr std::size_t kMostRuns = 100'000;
-        bool isOfOtherLog = false;
         const auto takeBlock = [&](const WalkBlock& block) {
             for (const WalkedBatch& batch : block.batches) {
-                isOfOtherLog |= batch.crcValid() && showsOtherLog(batch.header, witnesses);
+                if (batch.crcValid() && beginsInLack(batch.header)) {
+                    copy.firstLacked = copy.firstLacked.value_or(batch.header.baseOffset);
+                    copy.isOfOtherLog |= batch.header.lastOffset >= endOfLack() || witnesses.contradict(batch.header);
+                }
                 takeBatch(batch);
             }
             for (const DamagedRange& damage : block.damage) {
                 copy.hasMore |= damage.zeroBytes < damage.bytes;
             }
-            return !isOfOtherLog && runs_.size() < kMostRuns;
+            return !copy.isOfOtherLog && runs_.size() < kMostRuns;
         };
         const Result<WalkSummary> walked = walkLog(copy.content, {}, {.threads = 1}, takeBlock);
-        copy.hasMore |= !walked || isOfOtherLog || runs_.size() >= kMostRuns;
+        copy.hasMore |= !walked || copy.isOfOtherLog || runs_.size() >= kMostRuns;
 
-        if (isOfOtherLog) {
+        if (copy.isOfOtherLog) {
             runs_.resize(runsBefore);
         }
         if (runs_.size() == runsBefore) {
@@ -177,10 +192,9 @@ private:
     /// The offset from which on the log has its batches.
     Offset endOfLack() const { return own_.firstOffset.value_or(segment_.nextBase.value_or(Offset{INT64_MAX})); }
 
-    bool showsOtherLog(const BatchHeader& batch, const CopyWitnesses& witnesses) const
+    bool beginsInLack(const BatchHeader& batch) const
     {
-        const bool beginsInLack = segment_.base <= batch.baseOffset && batch.baseOffset < endOfLack();
-        return beginsInLack && (batch.lastOffset >= endOfLack() || witnesses.contradict(batch));
+        return segment_.base <= batch.baseOffset && batch.baseOffset < endOfLack();
     }
 
     void takeBatch(const WalkedBatch& batch)
@@ -188,7 +202,8 @@ private:
         const BatchHeader& header = batch.header;
         const bool belongsBeforeOwnData = segment_.base <= header.baseOffset &&
                                           header.baseOffset <= header.lastOffset && header.lastOffset < endOfLack();
-        if (!batch.crcValid() || !belongsBeforeOwnData) {
+        const bool fitsSegment = header.end() <= INT32_MAX; // the positions in an index have 32 bits
+        if (!batch.crcValid() || !belongsBeforeOwnData || !fitsSegment) {
             copies_.back().hasMore = true;
             return;
         }
@@ -298,31 +313,40 @@ std::map<Offset, std::vector<std::string>> rotatedNamesIn(const PartitionDir& pa
 
 } // namespace
 
-std::vector<RotatedSegment> rotatedSegmentsOf(const PartitionDir& partition, bool isCompacted)
+RotatedCopies rotatedCopiesOf(const PartitionDir& partition, bool isCompacted)
 {
-    std::vector<RotatedSegment> all;
+    RotatedCopies all;
     CopyOpener opener(partition);
     for (const auto& [base, names] : rotatedNamesIn(partition)) {
-        if (auto rotated = Rejoining(partition, *partition.segment(base), isCompacted).plan(names, opener)) {
-            all.push_back(std::move(*rotated));
+        Rejoining rejoining(partition, *partition.segment(base), isCompacted);
+        if (std::optional<RotatedSegment> rotated = rejoining.plan(names, opener)) {
+            all.restorable.push_back(std::move(*rotated));
         }
+        std::ranges::move(rejoining.contradicted(), std::back_inserter(all.contradicted));
     }
     return all;
 }
 
-Result<RejoinedSegment> rejoinSegment(const PartitionDir& partition, Offset base, bool isCompacted)
+SegmentRejoiner::SegmentRejoiner(const PartitionDir& partition, bool isCompacted)
+    : partition_(partition)
+    , isCompacted_(isCompacted)
+    , names_(rotatedNamesIn(partition))
+    , opener_(partition)
+{
+}
+
+Result<RejoinedSegment> SegmentRejoiner::rejoin(Offset base)
 {
     const Error refusal =
         makeError(Errc::Refused, CORE_TEXT("core", "no rotated copy has the batches that segment %1 lacks"),
                   {arg::offset(base.value)});
-    const Segment* const segment = partition.segment(base);
+    const Segment* const segment = partition_.segment(base);
     if (segment == nullptr) {
         return refusal;
     }
 
-    CopyOpener opener(partition);
-    Rejoining rejoining(partition, *segment, isCompacted);
-    std::optional<RotatedSegment> parts = rejoining.plan(rotatedNamesIn(partition)[base], opener);
+    Rejoining rejoining(partition_, *segment, isCompacted_);
+    std::optional<RotatedSegment> parts = rejoining.plan(names_[base], opener_);
     Result<FileContent> log = parts ? rejoining.join() : refusal;
     if (!log) {
         return log.error();

@@ -2,6 +2,9 @@
 // Segments whose first batches log rotation has moved into copies beside them. A tool such as logrotate takes *.log for
 // an application's log, copies or renames the file, and leaves an empty one.
 
+#include <map>
+
+#include "core/segment/log_copies.h"
 #include "core/segment/partition.h"
 
 namespace core {
@@ -15,15 +18,39 @@ struct RotatedSegment {
     std::vector<std::string> spent = {};  // the copies that have nothing besides, including empty ones
 };
 
+/// A copy that has batches which its segment lacks, but is contradicted by another copy or by the partition's files.
+struct ContradictedCopy {
+    Offset base = {};
+    std::string name = {};
+    Offset firstOffset = {}; // of those batches
+};
+
+struct RotatedCopies {
+    std::vector<RotatedSegment> restorable;
+    std::vector<ContradictedCopy> contradicted;
+};
+
 /// Reads nothing unless the partition dir has a file with the name of a rotated copy.
-std::vector<RotatedSegment> rotatedSegmentsOf(const PartitionDir& partition, bool isCompacted);
+RotatedCopies rotatedCopiesOf(const PartitionDir& partition, bool isCompacted);
 
 struct RejoinedSegment {
     RotatedSegment parts = {};
     FileContent log = {}; // the batches of the copies, and then all that the .log file has
 };
 
-/// Refused unless rotatedSegmentsOf() lists the segment.
-Result<RejoinedSegment> rejoinSegment(const PartitionDir& partition, Offset base, bool isCompacted);
+/// Log rotation hits every segment of a partition, so the files are listed once for all of them.
+class SegmentRejoiner {
+public:
+    SegmentRejoiner(const PartitionDir& partition, bool isCompacted);
+
+    /// Refused unless rotatedCopiesOf() lists the segment as restorable.
+    Result<RejoinedSegment> rejoin(Offset base);
+
+private:
+    const PartitionDir& partition_;
+    bool isCompacted_;
+    std::map<Offset, std::vector<std::string>> names_;
+    CopyOpener opener_;
+};
 
 } // namespace core

@@ -32400,10 +32400,6 @@
         <translation>仅轮转副本中存在的消息</translation>
     </message>
     <message>
-        <source>A rotated copy such as .log.1 has other batches than its segment at the same offsets. The broker ignores that copy.</source>
-        <translation>轮转副本（如 .log.1）在相同偏移量处的批次与其日志段不同。broker 会忽略该副本。</translation>
-    </message>
-    <message>
         <source>{file} has records that the log lacks. At offset {firstOffset}, the log has a different batch.</source>
         <translation>{file} 中有日志所缺少的消息。在偏移量 {firstOffset} 处，日志中是另一个批次。</translation>
     </message>
@@ -32434,6 +32430,34 @@
     <message>
         <source>If the line is still in meta.properties, run seglens resume with the journal that it names, or else seglens undo. Do not delete meta.properties or format the log directory.</source>
         <translation>如果 meta.properties 中仍有这一行，请用其中写明的操作日志运行 seglens resume，或者运行 seglens undo。不要删除 meta.properties，也不要格式化日志目录。</translation>
+    </message>
+    <message>
+        <source>A rotated copy such as .log.1 has records that the log lacks, and that cannot be put back into it. The broker ignores that copy.</source>
+        <translation>轮转副本（如 .log.1）中有日志缺少的消息，且这些消息无法放回日志。broker 会忽略该副本。</translation>
+    </message>
+    <message>
+        <source>{file} has records from offset {firstOffset} on that the log lacks. Another copy, an index or the leader epochs contradict them, so they are not restored.</source>
+        <translation>{file} 中有日志缺少的消息，从偏移量 {firstOffset} 开始。它们与另一个副本、索引或 Leader Epoch 相矛盾，因此不会被恢复。</translation>
+    </message>
+    <message>
+        <source>Rotated copy that could not be read</source>
+        <translation>无法读取的轮转副本</translation>
+    </message>
+    <message>
+        <source>A compressed copy such as .log.1.gz is corrupt, or too large to be unpacked during a check. It may have records that the log lacks.</source>
+        <translation>压缩副本（如 .log.1.gz）已损坏，或者太大，无法在检查时解压。其中可能有日志缺少的消息。</translation>
+    </message>
+    <message>
+        <source>{file} could not be unpacked to its end, because it is corrupt or too large.</source>
+        <translation>{file} 已损坏或太大，无法完整解压。</translation>
+    </message>
+    <message>
+        <source>Unpack {file} in its place, and check again. If that fails, move it out of the log directory, and keep it.</source>
+        <translation>请就地解压 {file}，然后重新检查。如果解压失败，请将它移出日志目录并保留。</translation>
+    </message>
+    <message>
+        <source>A rotated copy in {dir} could not be read, and may have records that the log lacks.</source>
+        <translation>{dir} 中有一个轮转副本无法读取，其中可能有日志缺少的消息。</translation>
     </message>
 </context>
 <context>

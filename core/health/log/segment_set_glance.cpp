@@ -253,6 +253,34 @@ void reportNames(CheckContext& context)
     }
 }
 
+/// After a restart, nothing but these copies shows that records are missing.
+void reportUnusedCopies(CheckContext& context, const std::vector<ContradictedCopy>& contradicted)
+{
+    const PartitionDir& partition = context.partition();
+    const auto draftDiffering = [&](Offset base, const std::string& copy, Offset firstOffset) {
+        FindingDraft finding = context.draft("seg-rotated-differs", Severity::Degraded, partition.segment(base), copy);
+        finding.fact("firstOffset", firstOffset);
+        return finding;
+    };
+
+    const ComparedCopies compared = compareRotatedCopies(partition);
+    std::set<std::string> reported;
+    for (const DisplacedRecords& each : compared.displaced) {
+        context.report(draftDiffering(each.base, each.copy, each.firstOffset));
+        reported.insert(each.copy);
+    }
+    for (const ContradictedCopy& each : contradicted) {
+        if (!reported.contains(each.name)) {
+            FindingDraft finding = draftDiffering(each.base, each.name, each.firstOffset);
+            finding.variant("contradicted");
+            context.report(std::move(finding));
+        }
+    }
+    for (const std::string& copy : compared.unread) {
+        context.report(context.draft("seg-rotated-unread", Severity::Degraded, nullptr, copy));
+    }
+}
+
 void reportRotated(CheckContext& context)
 {
     const PartitionDir& partition = context.partition();
@@ -260,7 +288,9 @@ void reportRotated(CheckContext& context)
     if (std::ranges::none_of(partition.files, isForeign)) {
         return;
     }
-    for (const RotatedSegment& rotated : rotatedSegmentsOf(partition, context.compacted() == Tri::Yes)) {
+
+    const RotatedCopies copies = rotatedCopiesOf(partition, context.compacted() == Tri::Yes);
+    for (const RotatedSegment& rotated : copies.restorable) {
         const Segment* const segment = partition.segment(rotated.base);
         FindingDraft finding = context.draft("seg-rotated", Severity::Loss, segment, segment->log.name);
         addMissing(finding, {rotated.from, rotated.to});
@@ -271,12 +301,7 @@ void reportRotated(CheckContext& context)
         context.report(std::move(finding));
     }
 
-    for (const DisplacedRecords& displaced : displacedRecordsOf(partition)) {
-        FindingDraft finding =
-            context.draft("seg-rotated-differs", Severity::Degraded, partition.segment(displaced.base), displaced.copy);
-        finding.fact("firstOffset", displaced.firstOffset);
-        context.report(std::move(finding));
-    }
+    reportUnusedCopies(context, copies.contradicted);
 }
 
 } // namespace

@@ -116,8 +116,10 @@ PartitionDir withRotatedSegmentsRejoined(PartitionDir files, const Settings& set
 
     const bool isCompacted = cleanupPolicyOf(files, settings).everCompacted;
     const auto overlay = std::make_shared<Overlay>(files.directory);
-    for (const RotatedSegment& rotated : rotatedSegmentsOf(files, isCompacted)) {
-        const Result<RejoinedSegment> rejoined = rejoinSegment(files, rotated.base, isCompacted);
+    const RotatedCopies copies = rotatedCopiesOf(files, isCompacted);
+    SegmentRejoiner rejoiner(files, isCompacted);
+    for (const RotatedSegment& rotated : copies.restorable) {
+        const Result<RejoinedSegment> rejoined = rejoiner.rejoin(rotated.base);
         const std::string path = joinPath(files.dir, segmentFileName(rotated.base, ".log"));
         if (!rejoined || !overlay->write(path, rejoined.value().log)) {
             return files;

@@ -92,8 +92,13 @@ std::optional<UncomparedFile> searchFile(const PartitionDir& log, const DirEntry
     if (!isOpen || (name.kind == FileKind::Foreign && !base && !beginsLikeSegment(content.value()))) {
         return std::nullopt;
     }
-    const std::optional<Offset> first = firstLackingOffsetIn(content.value(), lacking);
-    return first ? std::optional(UncomparedFile{.firstOffset = *first}) : std::nullopt;
+    if (const std::optional<Offset> first = firstLackingOffsetIn(content.value(), lacking)) {
+        return UncomparedFile{.firstOffset = *first};
+    }
+    if (base && opener.hasLeftUnread(file.name)) {
+        return UncomparedFile{.kind = UncomparedFile::Kind::Unread, .firstOffset = ofItsSegment.spans().front().from};
+    }
+    return std::nullopt;
 }
 
 /// The real paths of the files that --replica has given for this replica. A copy is one file, or a directory.

@@ -67,7 +67,7 @@ std::optional<Error> refusalOfCuttingRotatedLog(const Case& files, const CaseDir
 
     const Settings settings = files.brokerOf(replica.logDir).settingsOf(log.value());
     const std::vector<RotatedSegment> rotated =
-        rotatedSegmentsOf(log.value(), cleanupPolicyOf(log.value(), settings).everCompacted);
+        rotatedCopiesOf(log.value(), cleanupPolicyOf(log.value(), settings).everCompacted).restorable;
     if (rotated.empty()) {
         return std::nullopt;
     }

@@ -4,6 +4,7 @@
 #include <QTest>
 #include <QtEndian>
 
+#include <chrono>
 #include <filesystem>
 
 #include "core/codec/codec.h"
@@ -273,6 +274,50 @@ private Q_SLOTS:
         QVERIFY(!givesUpOrResets(check("data")));
     }
 
+    void copiesThatContradictEachOtherAreReported()
+    {
+        const std::string log = read(kActiveLog);
+        write(kActiveLog + std::string(".1"), inLeaderEpoch(log, 11));
+        write(kActiveLog + std::string(".2"), log);
+        write(kActiveLog, "");
+
+        const test::CheckAnswer answer = check("data");
+        QCOMPARE(answer.evidence("seg-rotated-differs").at("firstOffset"), 2793);
+        const std::string steps = answer.steps().dump();
+        QVERIFY2(test::mentions(steps, "seglens records " + std::string(kActiveLog) + ".1 "), steps.c_str());
+
+        fs::rename(kActiveLog + std::string(".1"), "kept");
+        QCOMPARE(recoverWithoutLoss(), "");
+        QVERIFY(test::logBytesOf("data/orders-0") == batches_);
+    }
+
+    void aCopyThatIsTooLargeToUnpackIsNoAllClear()
+    {
+        const std::string zeros(std::size_t{24} << 20, '\0');
+        write(kLogOfPrices + std::string(".1.zst"), zeros + read(kLogOfPrices));
+        QVERIFY(check("data").has("seg-rotated-unread"));
+    }
+
+    void aCopyWhoseStreamBreaksIsKept()
+    {
+        // The first member of the gzip file has a wrong checksum, so the second is not reached.
+        const std::string log = read(kActiveLog);
+        const std::string copy = kActiveLog + std::string(".1.gz");
+        write("first.gz", log.substr(0, kPositionOf2843) + std::string(std::size_t{4} << 20, '\0'));
+        write("second.gz", log.substr(kPositionOf2843));
+        std::string first = read("first.gz");
+        constexpr std::size_t kTrailerBytes = 8;
+        first[first.size() - kTrailerBytes] ^= 1;
+        test::writeFile(copy, test::ofText(first + read("second.gz")));
+        write(kActiveLog, "");
+
+        run("repair data --finding seg-rotated --lossless --yes");
+        QCOMPARE(read(kActiveLog), log.substr(0, kPositionOf2843));
+        QVERIFY(fs::exists(copy));
+        const test::CheckAnswer answer = check("data");
+        QVERIFY(answer.has("seg-rotated-unread") && !givesUpOrResets(answer));
+    }
+
     void whatCompactionMayHaveRemovedIsNotBroughtBack()
     {
         constexpr std::size_t kFirstBatchBytes = 294;
@@ -384,6 +429,33 @@ private Q_SLOTS:
         QVERIFY(!check("data").has("dir-stray-has-records"));
     }
 
+    void aCorruptEpochCheckpointDoesNotDismissAStray()
+    {
+        markOrdersAsStray("data");
+        write("data/" + std::string(kStrayName) + "/leader-epoch-checkpoint", "0\n1\n74 0\n");
+        QVERIFY(check("data").has("dir-stray-has-records"));
+    }
+
+    void aStrayWithRecordsFromBeforeADeletionIsNotPutBack()
+    {
+        test::copyTree(test::fixture("known/stray-of-recreated-topic"), "again");
+        const auto writtenIn = [](int year) {
+            const std::chrono::sys_seconds day = std::chrono::sys_days(std::chrono::year(year) / 1 / 1);
+            for (const auto& entry : fs::recursive_directory_iterator("again")) {
+                if (entry.path().parent_path().string().ends_with("-stray")) {
+                    fs::last_write_time(entry, std::chrono::file_clock::from_sys(day));
+                }
+            }
+            return check("again");
+        };
+        QVERIFY(!writtenIn(2020).has("dir-stray-has-records"));
+
+        // A replay keeps the timestamps of its records, so they may be of the new topic.
+        const std::string steps = writtenIn(2040).steps().dump();
+        QVERIFY2(test::mentions(steps, "seglens records again/orders-0.") && !test::mentions(steps, "mv -T"),
+                 steps.c_str());
+    }
+
     void aStrayOfUnknownTopicDoesNotReplaceRecords()
     {
         markOrdersAsStray("data");
@@ -413,6 +485,15 @@ private Q_SLOTS:
         QCOMPARE(run("repair data --accept-loss --yes").exitCode, 4);
         QCOMPARE(recoverWithoutLoss(), "");
         QVERIFY(test::logBytesOf("data/orders-0") == batches_);
+    }
+
+    void lateLeaderEpochsDoNotMakeALinkExpired()
+    {
+        fs::remove(kFirstLog);
+        fs::create_symlink(fs::current_path() / "volume/target", kFirstLog);
+        write("data/orders-0/leader-epoch-checkpoint", "0\n1\n10 2793\n");
+        const std::string text = run("check data").out;
+        QVERIFY2(test::mentions(text, "volume/target") && test::mentions(text, "Do not start"), text.c_str());
     }
 
     void whatALinkLeadsToIsNotLost_data()
