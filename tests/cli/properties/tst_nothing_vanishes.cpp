@@ -39,6 +39,12 @@ std::vector<std::string> pathsOf(const core::Case& subject, const std::vector<st
     return paths;
 }
 
+/// The cluster has no use for a stray, so it lacks nothing without one.
+bool isStray(const std::string& dir)
+{
+    return dir.ends_with("-stray");
+}
+
 core::Case without(const core::Case& subject, std::size_t logDir, const std::string& dir)
 {
     const auto overlay = std::make_shared<core::Overlay>(subject.logDirs()[logDir].directory);
@@ -77,7 +83,7 @@ private Q_SLOTS:
         for (std::size_t i = 0; i < whole.logDirs().size(); ++i) {
             const core::LogDirListing listing = core::listLogDir(*whole.logDirs()[i].directory).value();
             for (const std::string& dir : listing.partitionDirs) {
-                QVERIFY2(sample.skips() || !isAllClear(verdictOn(without(whole, i, dir))),
+                QVERIFY2(sample.skips() || isStray(dir) || !isAllClear(verdictOn(without(whole, i, dir))),
                          whole.logDirs()[i].directory->displayPath(dir).c_str());
             }
         }
@@ -94,7 +100,7 @@ private Q_SLOTS:
         for (std::size_t i = 0; i < alone.logDirs().size(); ++i) {
             const core::LogDirListing listing = core::listLogDir(*alone.logDirs()[i].directory).value();
             for (const std::string& dir : listing.partitionDirs) {
-                if (sample.skips()) {
+                if (sample.skips() || isStray(dir)) {
                     continue;
                 }
                 const core::Verdict verdict = verdictOn(without(alone, i, dir));
