@@ -37,7 +37,6 @@ struct BrokerPermission {
     std::optional<std::int32_t> node = {};
     std::string host = {};             // escaped; set in merged results
     bool isController = false;         // a KRaft node that is no broker
-    bool isRepairedCopy = false;       // the files at hand no longer show what the broker has
     bool keepsProblem = false;         // it has a problem that a start neither cures nor worsens
     bool hasOnlyLoggedFailure = false; // nothing else speaks against its own startup
     bool hasTailToExport = false;      // its start discards the long tail that it wrote as a former leader

@@ -143,9 +143,9 @@ StartFacts startFactsOf(const Case& subject, const Assessment& assessment,
             .broker = index, .node = broker.nodeId, .isController = isDedicatedController(subject, broker)};
         added.logDirs = broker.logDirs;
         added.isRunning = broker.wasRunning();
-        added.identity.isRepairedCopy =
+        const bool isOnlyCopyRepaired =
             std::ranges::any_of(broker.logDirs, [&](std::size_t i) { return isRepairedCopy(subject.logDirs()[i]); });
-        if (added.identity.isRepairedCopy) {
+        if (isOnlyCopyRepaired) {
             added.startup.reason = sentence(kOnlyCopyWasRepaired);
         } else if (const char* const why = whyStartupIsUnread(subject, assessment, broker, reading)) {
             added.startup.reason = sentence(why);
