@@ -22,6 +22,11 @@ inline std::string_view textOf(Bytes bytes)
     return {reinterpret_cast<const char*>(bytes.data()), bytes.size()};
 }
 
+inline Bytes textAsBytes(std::string_view text)
+{
+    return std::as_bytes(std::span(text));
+}
+
 inline bool isZero(Bytes bytes)
 {
     return bytes.empty() ||

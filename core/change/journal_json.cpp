@@ -21,11 +21,6 @@ using nlohmann::json;
 constexpr int kJournalVersion = 3;
 constexpr int kVersionWithoutPositions = 2; // which earlier programs can still undo
 
-Bytes viewAsBytes(std::string_view text)
-{
-    return std::as_bytes(std::span(text));
-}
-
 std::string hex(std::uint32_t value)
 {
     return fmt::format("{:08x}", value);
@@ -648,7 +643,7 @@ std::string journalText(const Journal& journal)
     std::string text = change.dump();
     dirs.moveInto(text, "dirs");
     steps.moveInto(text, "steps");
-    const std::uint32_t checksum = crc32c(viewAsBytes(text));
+    const std::uint32_t checksum = crc32c(textAsBytes(text));
     const bool inPlace =
         std::ranges::any_of(journal.steps, [](const JournalStep& step) { return step.pos.has_value(); });
     text.insert(0, fmt::format(R"({{"seglensJournal":{},"crc32c":"{}","change":)",
@@ -676,7 +671,7 @@ std::optional<Journal> parseJournal(Bytes text)
     std::string compact = change.dump(-1, ' ', false, json::error_handler_t::replace);
     dirs.moveInto(compact, "dirs");
     steps.moveInto(compact, "steps");
-    if (crc32c(viewAsBytes(compact)) != reader.checksum(whole, "crc32c") || reader.failed()) {
+    if (crc32c(textAsBytes(compact)) != reader.checksum(whole, "crc32c") || reader.failed()) {
         return std::nullopt;
     }
     Journal journal = reader.journal(change, version);

@@ -40,11 +40,6 @@ struct MarkRecord {
     std::int64_t mtimeNanoseconds = 0;
 };
 
-Bytes bytesOfMarkText(std::string_view text)
-{
-    return std::as_bytes(std::span(text));
-}
-
 /// A copy, since the file is about to change.
 Result<std::string> readMarkText(const std::string& path)
 {
@@ -63,7 +58,7 @@ Status writeMarkRecord(const std::string& path, const MarkRecord& record)
 {
     const std::string text =
         fmt::format("{} {} {} {}\n", record.size, record.checksum, record.mtimeSeconds, record.mtimeNanoseconds);
-    const Status written = writeTemporary(path, FileContent(bytesOfMarkText(text), nullptr),
+    const Status written = writeTemporary(path, FileContent(textAsBytes(text), nullptr),
                                           {kModeOfMarkRecord, sys::userId(), sys::groupId()}, /*keepTime=*/false);
     return written ? syncDirectory(parentPath(path)) : written;
 }
@@ -88,7 +83,7 @@ std::optional<MarkRecord> parseMarkRecord(std::string_view text)
 bool isRecordedContent(std::string_view content, const MarkRecord& record)
 {
     const auto size = static_cast<std::size_t>(std::max<std::int64_t>(record.size, 0));
-    return size <= content.size() && crc32c(bytesOfMarkText(content.substr(0, size))) == record.checksum &&
+    return size <= content.size() && crc32c(textAsBytes(content.substr(0, size))) == record.checksum &&
            isOnlyUnfinishedLine(content.substr(size));
 }
 
@@ -240,7 +235,7 @@ Status UnfinishedMark::setAnew()
     }
     const PathStatus original = statusOf(file_).value_or(PathStatus());
     const MarkRecord record{.size = exists ? std::ssize(content.value()) : MarkRecord::kNoFile,
-                            .checksum = crc32c(bytesOfMarkText(content.value())),
+                            .checksum = crc32c(textAsBytes(content.value())),
                             .mtimeSeconds = original.mtimeSeconds,
                             .mtimeNanoseconds = original.mtimeNanoseconds};
     journal_.isMarked = true;
@@ -269,7 +264,7 @@ Status UnfinishedMark::setAnew()
 Status UnfinishedMark::createFile() const
 {
     const std::string line = unfinishedLineAfter({}, journalPath_);
-    const Status written = writeTemporary(file_, FileContent(bytesOfMarkText(line), nullptr),
+    const Status written = writeTemporary(file_, FileContent(textAsBytes(line), nullptr),
                                           {kModeOfMarkedCopy, sys::userId(), sys::groupId()}, /*keepTime=*/false);
     return written ? syncDirectory(journal_.logDirPath) : written;
 }
@@ -282,7 +277,7 @@ Status UnfinishedMark::appendLine(const std::string& content) const
         return ioError("open", file_, errno);
     }
     const std::string line = unfinishedLineAfter(content, journalPath_);
-    if (Status written = writeAll(file.fd(), bytesOfMarkText(line), file_); !written) {
+    if (Status written = writeAll(file.fd(), textAsBytes(line), file_); !written) {
         return written;
     }
     // A check takes the times of the root files for the broker's last writes.
@@ -302,7 +297,7 @@ Status UnfinishedMark::putMarkedCopyInPlace(const std::string& content, const Pa
     }
     return keepingTimeOfLogDir(journal_.logDirPath, [&] {
         const Status written =
-            writeTemporary(setAside_, FileContent(bytesOfMarkText(marked), nullptr), attributes, /*keepTime=*/true);
+            writeTemporary(setAside_, FileContent(textAsBytes(marked), nullptr), attributes, /*keepTime=*/true);
         return written ? exchangeFiles(file_, setAside_) : written;
     });
 }
@@ -365,7 +360,7 @@ Status UnfinishedMark::takeLineOut() const
         return attributes.error();
     }
     const std::string rest = withoutUnfinishedLine(content.value());
-    return replaceFile(file_, bytesOfMarkText(rest), attributes.value(), /*keepTime=*/true);
+    return replaceFile(file_, textAsBytes(rest), attributes.value(), /*keepTime=*/true);
 }
 
 } // namespace core

@@ -17,11 +17,6 @@ namespace core {
 
 namespace {
 
-Bytes bytesOfView(std::string_view text)
-{
-    return std::as_bytes(std::span(text.data(), text.size()));
-}
-
 struct LineEndChange {
     std::string_view before;
     std::string_view after;
@@ -61,12 +56,12 @@ bool isValidOnceUndone(std::string_view text, const LineEndChange& change)
 
     // A size that makes no sense can only be explained by a change in the size field or before it.
     constexpr std::size_t kMostMissingBytes = 16;
-    const Frame frame = frameAt(bytesOfView(text), 0);
+    const Frame frame = frameAt(textAsBytes(text), 0);
     const bool hasSize = frame.size > 0 && frame.size <= text.size() + kMostMissingBytes;
     const std::size_t batchEnd = hasSize ? frame.size : kLogOverhead;
     const std::string_view batch = hasSize ? text.substr(0, 2 * frame.size) : text;
 
-    const auto isValid = [](const std::string& undone) { return validBatchAt(bytesOfView(undone), 0).has_value(); };
+    const auto isValid = [](const std::string& undone) { return validBatchAt(textAsBytes(undone), 0).has_value(); };
     const bool leavesTraces = !change.after.empty();
     if (leavesTraces && isValid(undoneEverywhere(batch, change, std::string_view::npos))) {
         return true;
@@ -152,7 +147,7 @@ bool lacksLineEndAmongAllBytes(std::string_view text)
     constexpr std::size_t kCommon = 10;
     constexpr std::ptrdiff_t kMostValues = 200;
     // A console producer sends no line ends either, and a batch that is merely cut off must not pass for this.
-    if (frameAt(bytesOfView(text), 0).state != Frame::State::Whole) {
+    if (frameAt(textAsBytes(text), 0).state != Frame::State::Whole) {
         return false;
     }
     if (text.find('\r') != std::string_view::npos && text.find('\n') != std::string_view::npos) {

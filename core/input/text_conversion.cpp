@@ -27,11 +27,6 @@ std::string_view headText(Bytes bytes, std::size_t length)
     return textOf(bytes).substr(0, length);
 }
 
-Bytes textAsBytes(std::string_view text)
-{
-    return std::as_bytes(std::span(text.data(), text.size()));
-}
-
 /// Every batch has zeros, beginning with those of its base offset.
 bool hasLostItsZeros(Bytes log)
 {

@@ -42,7 +42,7 @@ Result<UnpackedCopy> unpackCopy(const FileContent& packed, const std::string& na
     Status written = Done{};
     const Status read = readTextBlocks(packed, name, {}, [&](std::string_view block) {
         const bool fits = block.size() <= mostBytes - unpacked.size();
-        written = fits ? unpacked.append(std::as_bytes(std::span(block))) : Status(refusalToUnpack());
+        written = fits ? unpacked.append(textAsBytes(block)) : Status(refusalToUnpack());
         return static_cast<bool>(written);
     });
     if (!written) {
