@@ -299,6 +299,7 @@ CORE_TABLE CheckRow kLeftoverRows[] = {
                                              "records were not read.")},
            .steps = {{.text = CORE_TEXT("core", "Do not start the broker while these links lead nowhere."),
                       .kind = StepSpec::Hold},
+                     kStopStep, // a running broker does not open the segments when they are back
                      {CORE_TEXT("core", "Mount the volume of {target}, or correct the links. Remove the links only if "
                                         "their targets are gone for good.")},
                      kCheckStep}},

@@ -524,6 +524,17 @@ private Q_SLOTS:
         fs::rename("unmounted", "volume");
         QVERIFY(check("data").isAllClear());
     }
+
+    /// Until it is restarted, it serves none of those records, and gives the offsets of the last segment to new ones.
+    void aBrokerThatRunsWithoutTheVolumeIsStopped()
+    {
+        fs::remove(kActiveLog);
+        fs::create_symlink(fs::current_path() / "volume/target", kActiveLog);
+        fs::remove("data/.kafka_cleanshutdown");
+
+        const std::string text = run("check data --source live-copy").out;
+        QVERIFY2(test::mentions(text, "Stop the broker"), text.c_str());
+    }
 };
 
 QTEST_GUILESS_MAIN(TestRecordsAside)
