@@ -3,6 +3,9 @@
 // At a lost end that does not hold: a leader gives those offsets to new records, while a follower fetches the old ones
 // again. The leader epochs tell the two apart, because only what lies below the next leader's first offset is old. The
 // exception is a single broker in ZooKeeper mode, which can go on in its old epoch.
+//
+// If a volume comes back with the last segments, leader-epoch-checkpoint gives their offsets to a leader that ran
+// without them. Only the epochs in the batches show that they are old.
 
 #include "core/health/follow_up/replica_now.h"
 
@@ -11,6 +14,7 @@
 #include "core/base/kafka_names.h"
 #include "core/health/replicas/replica_peers.h"
 #include "core/io/path.h"
+#include "core/segment/lookup.h"
 
 namespace core {
 
@@ -19,6 +23,27 @@ namespace {
 bool wasRemovedByRepair(const AffectedEntry& entry)
 {
     return entry.after == StateAfter::Removed || entry.after == StateAfter::RemovedButExportable;
+}
+
+/// The leader epoch of the batch that has the offset before `next`.
+std::optional<std::int32_t> epochBefore(const PartitionDir& files, Offset next)
+{
+    const Result<LookupResult> found = findOffset(files, Offset{next.value - 1}, {}, {.withTruth = false});
+    if (!found || !found.value().broker) {
+        return std::nullopt;
+    }
+    const BatchHeader& batch = found.value().broker->batch;
+    const bool tellsEpoch = batch.baseOffset < next && batch.partitionLeaderEpoch >= 0;
+    return tellsEpoch ? std::optional(batch.partitionLeaderEpoch) : std::nullopt;
+}
+
+/// Returns an offset up to which the batches go on in the leader epoch of the last one before the cut.
+Offset endOfEpochAcross(const ReplicaNow& now, Offset cut)
+{
+    const std::optional<std::int32_t> epoch = cut > Offset{0} ? epochBefore(now.files, cut) : std::nullopt;
+    const Offset end = now.startOfNextLeader({cut + 1}).value_or(now.endOfBatches());
+    const bool goesOn = epoch && end > cut && epochBefore(now.files, end) == epoch;
+    return goesOn ? end : cut;
 }
 
 /// Returns the offset up to which the replica has the records of its lost end again.
@@ -30,7 +55,9 @@ Offset endOfReturnedRecords(const ReplicaNow& now, const LogCut& cut)
     if (!now.broker.kraft && now.isReplicated != Tri::Yes) {
         return cut.at;
     }
-    return now.startOfNextLeader(cut).value_or(now.isReplicated == Tri::No ? cut.at : now.endOfBatches());
+    const Offset nextLeader =
+        now.startOfNextLeader(cut).value_or(now.isReplicated == Tri::No ? cut.at : now.endOfBatches());
+    return nextLeader == cut.at ? endOfEpochAcross(now, cut.at) : nextLeader;
 }
 
 /// A lost beginning ends at the log start offset at once, so retention must have gone beyond it. Unlike a gap, it had

@@ -6,6 +6,7 @@
 
 #include <chrono>
 #include <filesystem>
+#include <fmt/format.h>
 
 #include "core/codec/codec.h"
 #include "tests/cli/case_steps.h"
@@ -62,6 +63,28 @@ class TestRecordsAside : public QObject {
             log[pos + kEpochAt + 3] = epoch;
         }
         return log;
+    }
+
+    static void appendLeaderEpochs(const std::string& lines)
+    {
+        const std::string entries = "0 0\n2 554\n4 1178\n6 1700\n8 2295\n10 2793\n" + lines + '\n';
+        write("data/orders-0/leader-epoch-checkpoint",
+              fmt::format("0\n{}\n{}", std::ranges::count(entries, '\n'), entries));
+    }
+
+    /// The lines of a run on that day of January, which has loaded orders-0 with that log end offset.
+    static std::string loggedRun(const std::string& day, int logEnd)
+    {
+        return fmt::format(
+            "[2026-01-{0} 08:40:10,951] INFO Registered `kafka:type=kafka.Log4jController` MBean "
+            "(org.apache.kafka.server.logger.Log4jControllerRegistration)\n"
+            "[2026-01-{0} 08:40:11,583] INFO Completed load of Log(dir=/data/orders-0, topic=orders, partition=0, "
+            "highWatermark=0, lastStableOffset=0, logStartOffset=0, logEndOffset={1}) with 6 segments in 48ms "
+            "(org.apache.kafka.storage.internals.log.LogManager)\n"
+            "[2026-01-{0} 08:40:11,976] INFO [KafkaRaftServer nodeId=1] Kafka Server started "
+            "(kafka.server.KafkaRaftServer)\n"
+            "[2026-01-{0} 08:40:19,530] INFO [BrokerServer id=1] shut down completed (kafka.server.BrokerServer)\n",
+            day, logEnd);
     }
 
     static bool givesUpOrResets(const test::CheckAnswer& answer)
@@ -534,6 +557,32 @@ private Q_SLOTS:
 
         const std::string text = run("check data --source live-copy").out;
         QVERIFY2(test::mentions(text, "Stop the broker"), text.c_str());
+    }
+
+    void anEndThatIsBackIsNotLost_data()
+    {
+        QTest::addColumn<QString>("lastEpochs");
+        QTest::addColumn<int>("epochFrom2891");
+        QTest::addColumn<bool>("isLost");
+        QTest::newRow("the volume is back") << "12 2891" << 10 << false;
+        QTest::newRow("and the broker has run again") << "12 2891\n14 3369" << 10 << false;
+        QTest::newRow("new records have the offsets") << "12 2891" << 12 << true;
+    }
+
+    /// The broker ran once with a log that ended at 2891, and became its leader in epoch 12.
+    void anEndThatIsBackIsNotLost()
+    {
+        QFETCH(QString, lastEpochs);
+        QFETCH(int, epochFrom2891);
+        QFETCH(bool, isLost);
+        const std::string log = read(kActiveLog);
+        write(kActiveLog, log.substr(0, kPositionOf2891) +
+                              inLeaderEpoch(log.substr(kPositionOf2891), static_cast<char>(epochFrom2891)));
+        appendLeaderEpochs(lastEpochs.toStdString());
+        write("server.log", loggedRun("05", 3369) + loggedRun("06", 2891));
+
+        const std::string text = run("check data server.log").out;
+        QVERIFY2(test::mentions(text, "Lost: ") == isLost, text.c_str());
     }
 };
 
