@@ -211,13 +211,22 @@ std::optional<PartitionActions::Deed> PartitionActions::onIndex(const Finding& f
                          {arg::offset(finding.segment->value)})};
 }
 
+/// Most startups drop an epoch without records from the end of the file, which corrects no entry before it.
+bool dropsOnlyLaterEpochs(const StartAction& action, const Finding& finding)
+{
+    const auto isLater = [&finding](const EpochEntry& dropped) {
+        return dropped.pos > finding.places.front().filePos;
+    };
+    return action.op == StartOp::EpochDrop && !finding.places.empty() && std::ranges::all_of(action.epochs, isLater);
+}
+
 std::optional<PartitionActions::Deed> PartitionActions::onEpochs(const Finding& finding) const
 {
     for (const StartOp op :
          {StartOp::EpochDrop, StartOp::EpochAdd, StartOp::EpochClamp, StartOp::EpochWrite, StartOp::EpochRewrite}) {
         const StartAction* const action = find(op);
         const bool written = action != nullptr && (op != StartOp::EpochWrite || !action->epochs.empty());
-        if (written) {
+        if (written && !dropsOnlyLaterEpochs(*action, finding)) {
             const bool worse = finding.effect == BrokerEffect::MakesWorse; // the local batches do not show them all
             return Deed{worse ? BrokerEffect::MakesWorse : BrokerEffect::Repairs,
                         sentence(CORE_TEXT("core", "Startup rewrites leader-epoch-checkpoint."))};

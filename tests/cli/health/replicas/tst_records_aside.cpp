@@ -584,6 +584,15 @@ private Q_SLOTS:
         const std::string text = run("check data server.log").out;
         QVERIFY2(test::mentions(text, "Lost: ") == isLost, text.c_str());
     }
+
+    /// On 4.4.0, the start removed only the epoch at the log end offset.
+    void aStartDoesNotCorrectAnEpochInsideTheLog()
+    {
+        appendLeaderEpochs("12 2891\n14 3369");
+
+        const std::string text = run("check data").out;
+        QVERIFY2(test::mentions(text, "--finding lepoch-mismatch-batches"), text.c_str());
+    }
 };
 
 QTEST_GUILESS_MAIN(TestRecordsAside)
