@@ -171,6 +171,11 @@ Offset firstTransactionOffset(const PartitionDir& files, const Segment& segment,
     return first;
 }
 
+bool hasAbortedTransactions(const Segment& segment)
+{
+    return segment.txnIndex && segment.txnIndex->size > 0;
+}
+
 class EffectFinder {
 public:
     EffectFinder(std::map<Offset, SegmentProblems> problems, const ServedReplica& replica, const RunContext& context)
@@ -179,6 +184,7 @@ public:
         , rewritten_(segmentsRewrittenBy(replica.start))
         , missing_(offsetsIn(replica.account, OffsetState::Missing))
         , log_(logAsServed(replica, rewritten_, context))
+        , hasAborts_(std::ranges::any_of(replica.files.segments, hasAbortedTransactions))
     {
     }
 
@@ -235,9 +241,8 @@ private:
                 finding->severity = Severity::Degraded;
             }
         };
-        const auto hasAborts = [](const Segment& each) { return each.txnIndex && each.txnIndex->size > 0; };
         std::ranges::for_each(problems.timeIndex, rate);
-        if (!problems.offsetIndex.empty() && std::ranges::none_of(replica_.files.segments, hasAborts)) {
+        if (!hasAborts_) {
             std::ranges::for_each(problems.offsetIndex, rate);
         }
     }
@@ -403,6 +408,7 @@ private:
     std::set<Offset> rewritten_;
     OffsetSet missing_;
     ServedLog log_;
+    bool hasAborts_;
 };
 
 /// The wrapper is valid, so every search of the broker ends where it should. Only the consumer rejects the record.

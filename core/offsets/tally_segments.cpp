@@ -103,7 +103,7 @@ Offset likelyEndOfSegment(const PartitionDir& partition, const Segment& segment)
     // The batches do not lead to the end of the file, or name impossible offsets. Others may follow them, so the
     // segment is taken to have all that it can have. It is not empty, so that is at least one offset, even if the
     // checkpoints are behind.
-    const Offset most = segment.nextBase ? *segment.nextBase : checkpointedEnd(partition);
+    const Offset most = expectedEndOf(partition, segment);
     return std::max(most, segment.base + 1);
 }
 

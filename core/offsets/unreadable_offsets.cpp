@@ -12,7 +12,7 @@ namespace {
 Offset witnessedEndOfSegment(const PartitionDir& partition, const Segment& segment)
 {
     if (!hasUncheckpointedEnd(partition, segment)) {
-        return segment.nextBase.value_or(checkpointedEnd(partition));
+        return expectedEndOf(partition, segment);
     }
     const auto endOf = [&segment](const auto& index) {
         const std::size_t entries = index.entries();

@@ -117,6 +117,11 @@ Offset checkpointedEnd(const PartitionDir& partition)
     return end;
 }
 
+Offset expectedEndOf(const PartitionDir& partition, const Segment& segment)
+{
+    return segment.nextBase ? *segment.nextBase : checkpointedEnd(partition);
+}
+
 std::optional<Offset> lastTimeIndexOffset(const PartitionDir& partition, const std::string& file, Offset base)
 {
     return lastIndexedOffset<TimeIndexView>(partition, file, base);

@@ -20,6 +20,8 @@ bool hasEpochFileWithContent(const PartitionDir& partition);
 std::vector<Witness> endWitnessesOf(const PartitionDir& partition);
 /// The highest offset that one of those, or the name of an offset index, shows the log to have reached.
 Offset checkpointedEnd(const PartitionDir& partition);
+/// The base offset of the next segment. Only for the active one is it checkpointedEnd(), which goes through all files.
+Offset expectedEndOf(const PartitionDir& partition, const Segment& segment);
 
 /// The offset that the last entry of a time index names. Nothing if the file is unreadable or has no entries.
 std::optional<Offset> lastTimeIndexOffset(const PartitionDir& partition, const std::string& file, Offset base);

@@ -16,8 +16,7 @@ void dropRepeatsStep(RepairWork& work, Offset base)
     }
     const std::string path = work.in(segment->log.name);
     const FileContent log = work.open(path);
-    const std::vector<ByteSpan> copies =
-        removableRepeatsIn(log, segment->nextBase.value_or(checkpointedEnd(partition)), work.run());
+    const std::vector<ByteSpan> copies = removableRepeatsIn(log, expectedEndOf(partition, *segment), work.run());
     work.stopIfAsked();
     if (copies.empty()) {
         refuse(sentence(CORE_TEXT("core", "%1 has changed since it was checked."), {arg::path(segment->log.name)}));

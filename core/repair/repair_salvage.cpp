@@ -202,7 +202,7 @@ private:
             return;
         }
         if (hasZeroedBaseOffset(header)) {
-            leaveOut(header.size, checkpointedEnd(partition_));
+            leaveOut(header.size, checkpointedEnd_);
             keepWhole(0, 0); // the segment stays, since it is the only one
             anyBatch_ = true;
             return;
@@ -282,7 +282,7 @@ private:
     /// After corrupt bytes, and further on than a segment can reach or any other file shows.
     bool isRuledOut(const BatchHeader& header) const
     {
-        const Offset reached = std::max({kept_, partition_.segments.back().base, checkpointedEnd(partition_)});
+        const Offset reached = std::max({kept_, partition_.segments.back().base, checkpointedEnd_});
         return lostBytes_ > 0 && header.baseOffset > reached && header.baseOffset - reached > INT32_MAX;
     }
 
@@ -294,7 +294,7 @@ private:
             header.isLegacy() || !segment_->isActive()) {
             return false;
         }
-        return header.end() == log_->size() && checkpointedEnd(partition_) > header.nextOffset();
+        return header.end() == log_->size() && checkpointedEnd_ > header.nextOffset();
     }
 
     void countRepeated(const BatchHeader& header)
@@ -485,7 +485,8 @@ private:
     const SalvageRequest& request_;
     std::optional<Offset> firstChanged_;
     const PartitionDir partition_; // without what is unreadable
-    MisdirectedFinder finder_{partition_, checkpointedEnd(partition_), work_.run()};
+    const Offset checkpointedEnd_ = checkpointedEnd(partition_);
+    MisdirectedFinder finder_{partition_, checkpointedEnd_, work_.run()};
     std::vector<MisdirectedBatches> misdirected_; // in this segment
     BatchDecoder decoder_;
     const FileContent* log_ = nullptr;

@@ -464,7 +464,7 @@ bool LogDamageCheck::displacesOffsets(const RangeFault& fault) const
     if (!range.atEnd) {
         return fault.places.count > 1 || range.nextGood > from;
     }
-    return at_.segment->nextBase.value_or(checkpointedEnd(context_.partition())) > from;
+    return expectedEndOf(context_.partition(), *at_.segment) > from;
 }
 
 void LogDamageCheck::reportText(const char* id, RangeFault& fault)

@@ -56,7 +56,7 @@ public:
     {
         before_.reset();
         at_ = {};
-        context_.tally().addUnread(segment, segment.nextBase.value_or(checkpointedEnd(context_.partition())));
+        context_.tally().addUnread(segment, expectedEndOf(context_.partition(), segment));
     }
 
 private:
@@ -144,7 +144,7 @@ bool OffsetLedgerCheck::isReadable(const BatchHeader& header, bool inSequence)
     }
     const bool overflows = at_.odd && at_.odd->kind == Kind::Overflow;
     const bool hasPlaceInLog =
-        overflows ? header.lastOffset < segment.nextBase.value_or(checkpointedEnd(context_.partition())) : at_.misnamed;
+        overflows ? header.lastOffset < expectedEndOf(context_.partition(), segment) : at_.misnamed;
     return inSequence || (hasPlaceInLog && header.baseOffset > before);
 }
 
@@ -246,7 +246,7 @@ void OffsetLedgerCheck::endSegment(const WalkSummary& /*summary*/)
             at_.backwards.repeatsUpTo = at_.newInRepeat->to + -1;
         }
         if (const std::optional<FileContent> log = context_.open(at_.segment->log.name)) {
-            const Offset end = at_.segment->nextBase.value_or(checkpointedEnd(context_.partition()));
+            const Offset end = expectedEndOf(context_.partition(), *at_.segment);
             at_.backwards.areExactCopies = !removableRepeatsIn(*log, end, run_).empty();
         }
         reportBackwards(context_, *at_.segment, std::move(at_.backwards));

@@ -13,6 +13,7 @@
 #include "core/health/producers/marker_evidence.h"
 #include "core/health/producers/producer_replay.h"
 #include "core/io/pages_behind.h"
+#include "core/offsets/offset_set.h"
 #include "core/offsets/replica_facts.h"
 #include "core/offsets/witnesses.h"
 #include "core/segment/walk_once.h"
@@ -26,11 +27,22 @@ namespace {
 constexpr std::size_t kMostCuts = 100'000;
 constexpr std::size_t kMarkersOnEachSide = 4; // enough to find the place in the coordinator's log
 
+OffsetSet offsetsOfRanges(const std::vector<LostRange>& ranges)
+{
+    std::vector<OffsetSpan> spans;
+    spans.reserve(ranges.size());
+    for (const LostRange& range : ranges) {
+        spans.push_back({range.from, range.to});
+    }
+    return OffsetSet(std::move(spans));
+}
+
 class CutFinder {
 public:
     CutFinder(const PartitionDir& log, const MarkerSearch& search)
         : log_(log)
         , search_(search)
+        , givenUp_(offsetsOfRanges(search.givenUp))
         , next_(log.segments.front().base)
     {
     }
@@ -115,9 +127,8 @@ private:
 
     bool isGivenUp(Offset from, Offset to) const
     {
-        return std::ranges::any_of(search_.givenUp, [&](const LostRange& range) {
-            return range.from < to && from < range.to && range.from < range.to;
-        });
+        const auto span = std::ranges::upper_bound(givenUp_.spans(), from, {}, &OffsetSpan::to);
+        return span != givenUp_.spans().end() && span->from < to;
     }
 
     void addHoleBefore(const BatchHeader& header)
@@ -311,6 +322,7 @@ private:
 
     const PartitionDir& log_;
     const MarkerSearch& search_;
+    OffsetSet givenUp_;
     CutTransactions found_;
     std::map<std::int64_t, Producer> producers_;
     BatchDecoder decoder_;

@@ -97,13 +97,14 @@ std::vector<RepairPart> partsOfCommand(const RepairRequest& request, const Repai
 {
     std::vector<RepairPart> parts;
     parts.reserve(effect.helped.size() + 1);
+    std::set<const Finding*> chosen;
     for (const HelpedProblem& problem : effect.helped) {
         parts.push_back(partForProblem(problem, request, effect));
+        chosen.insert(problem.fix);
     }
 
-    const auto isAcceptedInPassing = [&effect](const Finding* fix) {
-        const bool wasChosen = std::ranges::count(effect.helped, fix, &HelpedProblem::fix) > 0;
-        return !wasChosen && isAboutMissingRecords(fix) && !fix->has(Trait::Replicas);
+    const auto isAcceptedInPassing = [&chosen](const Finding* fix) {
+        return !chosen.contains(fix) && isAboutMissingRecords(fix) && !fix->has(Trait::Replicas);
     };
     if (request.acceptLoss && std::ranges::any_of(effect.ended, isAcceptedInPassing)) {
         parts.push_back({RepairPart::Kind::AcceptMissing});
