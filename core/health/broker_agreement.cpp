@@ -10,6 +10,7 @@
 #include "core/format/file_name.h"
 #include "core/health/dirs/root_check.h"
 #include "core/health/incident.h"
+#include "core/offsets/lost_offsets.h"
 #include "core/segment/file_roles.h"
 #include "core/start/start_identity.h"
 #include "core/start/start_metadata.h"
@@ -410,13 +411,8 @@ std::vector<StartupDiscard> discardsOf(const PartitionStart& partition, const St
     if (loss.records() == 0) {
         return {};
     }
-    std::vector<OffsetSpan> spans;
-    spans.reserve(partition.lost.size());
-    for (const LostRange& range : partition.lost) {
-        spans.push_back({range.from, range.to});
-    }
     return {
-        {partition.dir, OffsetSet(std::move(spans)), loss.records(), loss.intact(), isCertain, loss.isUpperBound()}};
+        {partition.dir, offsetsOfRanges(partition.lost), loss.records(), loss.intact(), isCertain, loss.isUpperBound()}};
 }
 
 StartOutlook startOutlook(const StartPrediction& prediction)

@@ -35,6 +35,7 @@
 
 #include "core/base/release_rules.h"
 #include "core/io/growing_content.h"
+#include "core/offsets/lost_offsets.h"
 #include "core/offsets/replica_facts.h"
 #include "core/segment/file_roles.h"
 #include "core/segment/walk_once.h"
@@ -247,11 +248,7 @@ Text removeCorruptDataAction()
 
 OffsetSet offsetsGivenUpBy(const RepairWork& work)
 {
-    std::vector<OffsetSpan> lost;
-    for (const LostRange& range : work.outcome().lost) {
-        lost.push_back({range.from, range.to});
-    }
-    return OffsetSet(std::move(lost));
+    return offsetsOfRanges(work.outcome().lost);
 }
 
 std::set<Offset> restoreMarkersStep(RepairWork& work, const MarkerWitnesses& witnesses, bool beyondEnd)

@@ -13,7 +13,7 @@
 #include "core/health/producers/marker_evidence.h"
 #include "core/health/producers/producer_replay.h"
 #include "core/io/pages_behind.h"
-#include "core/offsets/offset_set.h"
+#include "core/offsets/lost_offsets.h"
 #include "core/offsets/replica_facts.h"
 #include "core/offsets/witnesses.h"
 #include "core/segment/walk_once.h"
@@ -26,16 +26,6 @@ namespace {
 // Limits the cuts, and also the holes that may be compaction. Cuts by a certain hole may reach twice this number.
 constexpr std::size_t kMostCuts = 100'000;
 constexpr std::size_t kMarkersOnEachSide = 4; // enough to find the place in the coordinator's log
-
-OffsetSet offsetsOfRanges(const std::vector<LostRange>& ranges)
-{
-    std::vector<OffsetSpan> spans;
-    spans.reserve(ranges.size());
-    for (const LostRange& range : ranges) {
-        spans.push_back({range.from, range.to});
-    }
-    return OffsetSet(std::move(spans));
-}
 
 class CutFinder {
 public:

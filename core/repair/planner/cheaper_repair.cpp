@@ -3,7 +3,7 @@
 #include <algorithm>
 
 #include "core/base/kafka_names.h"
-#include "core/offsets/offset_set.h"
+#include "core/offsets/lost_offsets.h"
 #include "core/segment/walk_once.h"
 
 namespace core {
@@ -12,12 +12,7 @@ namespace {
 
 std::int64_t countOffsetsLostBy(const RepairPlan& plan)
 {
-    std::vector<OffsetSpan> spans;
-    spans.reserve(plan.lost.size());
-    for (const LostRange& range : plan.lost) {
-        spans.push_back({range.from, range.to});
-    }
-    return OffsetSet(std::move(spans)).size();
+    return offsetsOfRanges(plan.lost).size();
 }
 
 /// A repair reads the whole partition, so it is only planned if the segment that is cut gives a reason.
