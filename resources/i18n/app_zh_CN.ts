@@ -32452,8 +32452,8 @@
         <translation>{file} 已损坏或太大，无法完整解压。</translation>
     </message>
     <message>
-        <source>Unpack {file} in its place, and check again. If that fails, move it out of the log directory, and keep it.</source>
-        <translation>请就地解压 {file}，然后重新检查。如果解压失败，请将它移出日志目录并保留。</translation>
+        <source>Unpack {file} in its place, and check again. If that fails, first run any repair that restores records from it. Then move it out of the log directory, and keep it.</source>
+        <translation>请就地解压 {file}，然后重新检查。如果解压失败，请先执行能从该文件恢复消息的修复（如果有），再将它移出日志目录并保留。</translation>
     </message>
     <message>
         <source>A rotated copy in {dir} could not be read, and may have records that the log lacks.</source>

@@ -297,7 +297,7 @@ CORE_TABLE CheckRow kSegmentSetRows[] = {
               .cause = CORE_TEXT("core", "A tool such as logrotate rotates *.log files in the log directory. Exclude "
                                          "that directory, or it will happen again."),
               .effect = BrokerEffect::LeavesIt,
-              .fix = {RepairVerb::Propose, false, CORE_TEXT("core", "Unpack {file} in its place, and check again. If that fails, move it out of the log directory, and keep it.")},
+              .fix = {RepairVerb::Propose, false, CORE_TEXT("core", "Unpack {file} in its place, and check again. If that fails, first run any repair that restores records from it. Then move it out of the log directory, and keep it.")},
               .consequence = {CORE_TEXT("core", "A rotated copy in {dir} could not be read, and may have records that the log lacks.")}}},
     {.info = {"seg-empty-only", Depth::Glance, CORE_TEXT("core", "Empty partition"),
               CORE_TEXT("core", "The only segment of the partition is empty. Its base offset is the log end offset."),

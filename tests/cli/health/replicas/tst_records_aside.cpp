@@ -333,6 +333,8 @@ private Q_SLOTS:
         first[first.size() - kTrailerBytes] ^= 1;
         test::writeFile(copy, test::ofText(first + read("second.gz")));
         write(kActiveLog, "");
+        const std::string steps = check("data").steps().dump();
+        QVERIFY2(test::mentions(steps, "first run any repair that restores records"), steps.c_str());
 
         run("repair data --finding seg-rotated --lossless --yes");
         QCOMPARE(read(kActiveLog), log.substr(0, kPositionOf2843));
